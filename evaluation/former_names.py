@@ -324,6 +324,12 @@ keep_names(
         "evaluation.meeting.recorded_words": now_in("evaluation.former.functions", "system_way"),
         "evaluation.opinion.forms": now_in("evaluation.former.fields", "WordsField"),
         "evaluation.opinion.sheet": now_in("evaluation.former.readers", "read_rows"),
+        "evaluation.opinion.sheets.correction": {"CorrectionSheet": "evaluation.result.raised.sheet.OpinionSheet"},
+        "evaluation.opinion.sheets.entry": now_in("evaluation.result.raised.sheet", "OpinionSheet")
+        | now_in("evaluation.result.raised.rows", "OpinionSheetRow", "ask_about"),
+        "evaluation.opinion.views.entry_sheet": dict.fromkeys(
+            ("opinion_sheet", "correct_opinions"), "evaluation.result.raised.views.opinion_sheet"
+        ),
         "evaluation.plan.days": {"chinese_day": "documents.statements.count.day_words"},
         "evaluation.plan.forms.drawing_up": {"Day": "documents.forms.fields.DayInput"},
         "evaluation.plan.papers": now_in("documents.statements.result", "votes_words")

@@ -1,8 +1,9 @@
 """Facts of the papers after the vote: 反馈意见书, 异议答复书, 整改通知, 整改方案, 整改情况报告, 整改台账."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import Annotated, Literal
+from typing import Annotated, Any, Literal
 
 from documents.facts.base import ByDeputy, OfDeputy, OfRound, P
 from documents.facts.deadlines import Deadlines
@@ -49,15 +50,23 @@ class FeedbackLetter(OfDeputy, Deadlines):
     praise: tuple[str, ...] = ()
     general: tuple[str, ...] = ()  # released opinions that are neither praise nor among `problems`
     corrections: str = ""  # the part of `recorded` that is about them
+    number: int = 1  # a further letter gives only what was passed on after the earlier ones
+    as_handed_over: Mapping[str, Any] | None = None  # the fields for what was said, as they read on its day
 
     def without_progress(self) -> "FeedbackLetter":
-        """The office may word a problem after the letter went out."""
+        """The office may read, word or withdraw an opinion after the letter went out."""
         problems, remarks = self.as_raised or (self.problems, self.remarks)
-        return replace(self, problems=problems, remarks=remarks)
+        said = {"problems": problems, "remarks": remarks, **(self.as_handed_over or {})}
+        return replace(self, withheld=0, unread=0, **said)
+
+    def without_result(self) -> "FeedbackLetter":
+        """Return it as a further letter, which repeats neither the evaluation nor the right to object."""
+        bare = replace(self, comments="", warning="", correction="", corrections="", is_poor=False)
+        return replace(bare, objection_due=None, objection_until=None, objection_days=0)
 
     @property
     def heard(self) -> Annotated[bool, P("有意见", "there are comments to pass on to the deputy")]:
-        return bool(self.comments or self.problems or self.remarks)
+        return bool(self.comments or self.problems or self.general or set(self.remarks) - set(self.praise))
 
     @property
     def comment_parts(self) -> Annotated[tuple[PartRow, ...], P("评议意见各段", "the evaluation, with its headings")]:
@@ -77,19 +86,21 @@ class FeedbackLetter(OfDeputy, Deadlines):
 
     @property
     def your_votes(self) -> Annotated[str, P("得票情况", "the ballots, the votes that were given, and the grade")]:
-        return feedback.your_votes(self)
+        return "" if self.number > 1 else feedback.your_votes(self)
 
     @property
     def corrected(self) -> Annotated[str, P("计票更正", "corrections of these figures; may be empty")]:
+        if self.number > 1:
+            return ""
         return self.corrections + self.told * (self.round.is_corrected and bool(self.recorded or self.round.announced))
 
     @property
-    def opinions(self) -> Annotated[tuple[PartRow, ...], P("意见各部分", "praise, problems and ballot comments")]:
+    def opinions(self) -> Annotated[tuple[PartRow, ...], P("意见各部分", "praise, problems and other opinions")]:
         return feedback.opinions(self)
 
     @property
     def has_parts(self) -> Annotated[bool, P("分节", "the letter gives more than the result")]:
-        return bool(self.comments or self.opinions)
+        return self.number == 1 and bool(self.comments or self.opinions)
 
     @property
     def sender(self) -> Annotated[str, P("反馈单位", "the group that held the meeting; otherwise the organiser")]:

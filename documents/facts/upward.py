@@ -228,6 +228,7 @@ class PresidiumReport(OfYear):
     planned_on: date | None = None  # if all measures were drawn up on one day
     praise: int = 0  # of the opinions
     complaints: int = 0
+    referred: int = 0  # opinions besides these, which went to another body
     told_on: date | None = None  # if everybody was told on one day
     chosen: tuple[str, ...] = ()  # projects, once that is public
     planned: int = 0  # subjects with a measure for each of their problems

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 def title(letter: "FeedbackLetter") -> str:
     match kind := subjects_of(letter.round):
         case "deputy":
-            return "述职评议反馈意见书"
+            return f"述职评议{'补充' * (letter.number > 1)}反馈意见书"
         case "department" | "official" | "matter":
             return f"{letter.round.organiser}关于{letter.titled}的评议意见"
         case "decision":
@@ -30,6 +30,8 @@ def title(letter: "FeedbackLetter") -> str:
 def occasion(letter: "FeedbackLetter") -> str:
     """Which meeting, how the subject reported there, and who voted."""
     shared, words = letter.round, hall_words(letter.round)
+    if letter.number > 1:
+        return f"{words.vote}结果和有关意见此前已向{words.you}反馈。现将此后整理的意见补充反馈如下。"
     day, voters = f"{day_words(letter.met_on)}，" if letter.met_on else "", shared.counted_voters.called
     held, passed_on = (
         f"{day}{met(shared)}",
@@ -81,15 +83,14 @@ def your_votes(letter: "FeedbackLetter") -> str:
 
 def opinions(letter: "FeedbackLetter") -> tuple[PartRow, ...]:
     """What voters said. It follows the result and, if there is one, the evaluation in words."""
-    shared = letter.round
-    who = "选民" * shared.by_voters
+    who = "选民" * letter.round.by_voters
+    others = dict.fromkeys((*letter.general, *(said for said in letter.remarks if said not in letter.praise)))
     parts = (
         (f"{who}肯定的方面", _listed(letter.praise)),
         (f"{who}提出的问题和建议", _listed(letter.problems)),
-        (f"{who}提出的其他意见", _listed(letter.general)),
-        (f"{shared.words.ballot}上的意见", _listed(letter.remarks)),
+        (f"{who}提出的其他意见", _listed(tuple(others))),
     )
-    return numbered(parts, after=1 + bool(letter.comments))
+    return numbered(parts, after=(letter.number == 1) + bool(letter.comments))
 
 
 def with_wordings(title: str, wordings: Collection[str]) -> str:
@@ -133,7 +134,7 @@ def other_comments(letter: "FeedbackLetter") -> str:
     words = letter.round.words
     if others := _not_given(letter.withheld, letter.unread):
         return f"{'另有' if letter.remarks else f'{words.ballot}上有'}{others}。"
-    if letter.heard or letter.general:
+    if letter.heard:
         return ""
     return f"除{words.vote}结果外，没有其他意见向{words.you}反馈。"
 

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Literal, assert_never, cast
 from documents.statements.count import ballots
 from documents.statements.parts import in_a_row
 from documents.statements.result import results, was_told
-from documents.statements.speeches import ADDRESSES
+from documents.statements.speeches import ADDRESSES, on_the_agenda
 
 if TYPE_CHECKING:
     from documents.facts import MeetingRecord, ResultBulletin, Round, SpokenRow
@@ -129,7 +129,7 @@ def business(minutes: "OfMinutes") -> str:
     done = (
         met(shared, minutes.title, minutes.place),
         hearing_of(shared, len(heard), heard) if heard else "",
-        f"进行{discussing(shared)}" if minutes.spoken else "",
+        f"进行{discussing(shared)}" if minutes.spoken or minutes.discussion == "held" else "",
         f"开展{shared.words.secret_vote}" if minutes.issued else "",
     )
     chair = f"会议由{minutes.host}主持。" if minutes.host else ""
@@ -165,6 +165,20 @@ def what_was_said(shared: "Round", spoken: Iterable["SpokenRow"]) -> str:
         lines.append(f"{number}.{row.speaker}{said}：{row.text}")
         lines += [f"{shared.words.party if of_things else row.name}答：{row.answer}"] if row.answer else []
     return "\n".join(lines)
+
+
+def unminuted_discussion(minutes: "OfMinutes") -> str:
+    """Return the sentence for questions and comments of which no word was typed; empty if the agenda has none."""
+    step = agenda_words(minutes.round.words, decides=minutes.round.decides)["questions"]
+    match minutes.discussion:
+        case "held":
+            return f"会议进行了{step}。"
+        case "foreseen":
+            return on_the_agenda(step)
+        case "":
+            return ""
+        case _:
+            assert_never(minutes.discussion)
 
 
 def the_vote(minutes: "OfMinutes") -> str:

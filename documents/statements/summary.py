@@ -4,7 +4,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from documents.statements.parts import PartRow, numbered, paragraphs
-from documents.statements.proceedings import discussing, hall_words, who_reported
+from documents.statements.proceedings import discussing, hall_words, unminuted_discussion, who_reported
 from documents.statements.speeches import last_item, paragraphs_of
 
 if TYPE_CHECKING:
@@ -16,7 +16,7 @@ def parts(summary: "MeetingSummary") -> tuple[tuple[PartRow, ...], tuple[PartRow
     shared, demands = summary.round, summary.text_of("demands")
     before = (
         (hall_words(shared).hearing, _heard(summary)),
-        (f"{discussing(shared)}{'和提问' if summary.spoken else '意见'}", _discussed(summary)),
+        (f"{discussing(shared)}{'和提问' if summary.spoken or summary.discussion else '意见'}", _discussed(summary)),
         (shared.words.secret_vote, summary.vote_held),
     )
     closing = last_item(pledge=bool(summary.pledges), leadership=True)
@@ -44,4 +44,4 @@ def _discussed(summary: "MeetingSummary") -> str:
     answers = sum(bool(row.answer) for row in summary.spoken)
     answered = f"，{summary.round.words.party}{'' if answers == len(summary.spoken) else '对部分问题'}作了回答"
     raised = f"到会人员提出问题和意见{len(summary.spoken)}条{answered * bool(answers)}。" if summary.spoken else ""
-    return paragraphs(raised, summary.text_of("views"))
+    return paragraphs(raised or unminuted_discussion(summary), summary.text_of("views"))

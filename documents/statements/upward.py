@@ -277,6 +277,8 @@ def _prepared(report: "PresidiumReport") -> str:
         among = "、".join(f"{kind}{count}条" for kind, count in kinds.items() if count)
         collected = f"收集{'选民' * (shared.by_voters and shared.about_deputies)}意见{report.opinions}条"
         said += f"通过{report.channels_used or shared.channels}{collected}{among and '，其中'}{among}。"
+    if report.referred:
+        said += f"{'另' * bool(report.opinions)}有{report.referred}条意见转交有关机关处理。"
     return said
 
 

@@ -141,6 +141,13 @@ class CarriesItem(Refusal):
     now = _("Move the whole group, or take the opinion out of its group and check the rectification list.")
 
 
+class NotChecked(Refusal):
+    code = "opinion.not_checked"
+    what = _("This wording is only a proposal.")
+    why = _("What is left after masking can still tell who spoke.")
+    now = _("Change it, or tick the box under it.")
+
+
 class BuiltOn(Refusal):
     code = "opinion.built_on"
     what = _("This opinion cannot be corrected.")

@@ -29,7 +29,9 @@ from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from evaluation.table_reader.sheets import LARGEST_FILE
 
-READERS = _("Read by the office and the reviewer, who take out names and numbers before the deputy sees it.")
+READERS = _(
+    "Read first by the office or a reader whom it names. Names and numbers are taken out before the deputy sees it."
+)
 NO_LONGER = _(
     "Opinion collection for this deputy has closed. Your text is still below. Choose another deputy or contact the "
     "congress office."

@@ -11,13 +11,14 @@ from evaluation.core.recording import (
     recordings_of,
 )
 from evaluation.opinion.models import CollectionClosing, Opinion
-from evaluation.opinion.queries import SummaryLine, closing_of, summaries_with_wordings
+from evaluation.opinion.queries import SummaryLine, closing_of, summaries_with_wordings, waiting, waiting_for
 from evaluation.opinion.states import Channel, OpinionState
 from evaluation.plan.models import Assessment
 from evaluation.plan.parameters import Rules
 from evaluation.plan.presenters.plan import history_of_closings
 from evaluation.plan.states import PlanState, Stage
 from evaluation.plan.steps import has_step
+from evaluation.roster.models import Membership
 
 MOST_TOPICS = 12
 
@@ -25,8 +26,8 @@ MOST_TOPICS = 12
 class OpinionsPage:
     """The opinions about one deputy, as those who moderate them see them."""
 
-    def __init__(self, assessment: Assessment) -> None:
-        self.assessment = assessment
+    def __init__(self, assessment: Assessment, reader: Membership | None = None) -> None:
+        self.assessment, self.reader = assessment, reader
         self.subject = assessment.subject
         self.rules = Rules.of(assessment.plan.parameters)
 
@@ -34,9 +35,11 @@ class OpinionsPage:
     def opinions(self) -> list[Opinion]:
         return list(self.assessment.opinions.select_related("topic"))
 
-    @property
+    @cached_property
     def quarantined(self) -> list[Opinion]:
-        return [opinion for opinion in self.opinions if opinion.is_waiting]
+        """Those that wait for the reader."""
+        unread = waiting_for(self.reader) if self.reader else waiting()
+        return list(unread.filter(assessment=self.assessment))
 
     @property
     def set_aside(self) -> list[Opinion]:

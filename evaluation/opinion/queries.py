@@ -9,7 +9,7 @@ from django.db.models import Exists, F, Max, OuterRef, Prefetch, Q, QuerySet
 
 from evaluation.core.pages.per_page import once_per_page
 from evaluation.core.tables import number_of
-from evaluation.core.transitions import NOBODY, through
+from evaluation.core.transitions import NOBODY
 from evaluation.opinion.models import CollectionClosing, Opinion, OpinionPoster, OpinionTopic, OwnTopic
 from evaluation.opinion.rules import MOST_NAMED
 from evaluation.opinion.states import TO_BE_READ, OpinionState
@@ -17,7 +17,7 @@ from evaluation.opinion.topics.proposing import TopicList, topic_list
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import Rules
 from evaluation.plan.queries import current_closing
-from evaluation.plan.relations import interested, is_no_subject, of, office, oneself, reviewer
+from evaluation.plan.relations import cases_of, interested, is_no_subject, of, office, oneself, reviewer
 from evaluation.plan.states import PlanState, Stage
 from evaluation.plan.steps import with_step
 from evaluation.plan.transitions import in_open_year
@@ -38,16 +38,37 @@ def released() -> QuerySet[Opinion]:
     return Opinion.objects.filter(state=OpinionState.KEPT)
 
 
+def collected() -> QuerySet[Opinion]:
+    """Return what a paper counts as collected: what was released or referred. Only the number may be told."""
+    return Opinion.objects.filter(state__in=(OpinionState.KEPT, OpinionState.REFERRED))
+
+
 def waiting() -> QuerySet[Opinion]:
     """What the office has still to read."""
     return Opinion.objects.filter(state__in=TO_BE_READ)
 
 
-def visible_to(by: Membership, plan: Plan | None = None) -> QuerySet[Opinion]:
-    """The office sees all of its congress, a reviewer what is said of the own deputies, a collector the own notes.
+def raw_reader(by: Membership) -> Q:
+    """Return the assessments of which this person reads what voters said before it is passed on.
 
-    Deputies do not come here, in whatever role: they see the summary table, without channel, date and collector.
-    Of those who are evaluated with them, they see what is released.
+    That is the office. Where the plan says so it is the named reviewer too, unless they are being evaluated.
+    """
+    readers = office(by)
+    if by.role == Role.GROUP_LEADER and not cases_of(by):
+        readers |= reviewer(by) & Q(plan__in=Plan.objects.filter(parameters__reviewer_reads__value=True).values("pk"))
+    return readers
+
+
+def handler(by: Membership) -> Q:
+    """Return the opinions that this person may pass on or hold back: a reviewer only those that they typed."""
+    return of(raw_reader)(by) | of(reviewer)(by) & Q(collector=by.pk)
+
+
+def visible_to(by: Membership, plan: Plan | None = None) -> QuerySet[Opinion]:
+    """The office sees all of its congress, and so does a `raw_reader`. Anybody else sees only their own entries.
+
+    Deputies and reviewers read the summary table, without channel, date and collector. Of those who are evaluated
+    with them, the office's own people see what is released.
     """
     inside = opinions().filter(assessment__plan__congress_id=by.congress_id)
     inside = inside.filter(assessment__plan=plan) if plan else inside
@@ -58,15 +79,18 @@ def visible_to(by: Membership, plan: Plan | None = None) -> QuerySet[Opinion]:
     match by.role:
         case Role.ORGANISER:
             return inside
-        case Role.GROUP_LEADER if plan:
-            return inside.filter(through("assessment", _moderator(by)) | Q(collector_id=by.pk))
         case Role.GROUP_LEADER:
-            reviewed = list(reviewed_by(by).order_by().values_list("pk", flat=True))  # else no index is used
-            return inside.filter(Q(assessment__in=reviewed) | Q(collector_id=by.pk))
+            read = list(read_by(by).order_by().values_list("pk", flat=True))  # else no index is used
+            return inside.filter(Q(assessment__in=read) | Q(collector_id=by.pk))
         case Role.COLLECTOR:
             return inside.filter(collector_id=by.pk)
         case _:
             return inside.none()
+
+
+def read_by(by: Membership) -> QuerySet[Assessment]:
+    """Return the deputies about whom this person reads raw words: see `raw_reader`. Never their own case."""
+    return Assessment.objects.filter(raw_reader(by), ~interested(by))
 
 
 def reviewed_by(by: Membership) -> QuerySet[Assessment]:
@@ -84,7 +108,8 @@ def next_after(by: Membership, assessment: Assessment) -> Assessment | None:
 def waiting_for(by: Membership) -> QuerySet[Opinion]:
     """What this person can read and decide on now, also if the year was sealed or the deputy has left its list."""
     return waiting().filter(
-        through("assessment", _moderator(by)),
+        handler(by),
+        ~of(interested)(by),
         assessment__plan__state__in=(PlanState.RUNNING, *ARCHIVED),
     )
 
@@ -164,14 +189,14 @@ def topics_of_office(congress_id: int) -> TopicList:
     return topic_list(tuple(OwnTopic.objects.filter(congress=congress_id).values_list("title", "words")))
 
 
-def is_cited(rows: QuerySet[Opinion]) -> bool:
+def is_cited(rows: QuerySet[Any]) -> bool:
     """Whether a later stage refers to one of them, as a rectification item does."""
     return any(cited_among(rows))
 
 
-def cited_among(rows: QuerySet[Opinion]) -> Iterator[int]:
+def cited_among(rows: QuerySet[Any]) -> Iterator[int]:
     """The IDs of those that a later stage refers to."""
-    links: list[Any] = list(Opinion._meta.get_fields(include_hidden=True))  # noqa: SLF001 - Django documents it
+    links: list[Any] = list(rows.model._meta.get_fields(include_hidden=True))  # noqa: SLF001 - Django documents it
     for link in links:
         if link.auto_created and not link.concrete:
             citing: QuerySet[Any] = QuerySet(link.related_model).filter(**{f"{link.field.name}__in": rows})

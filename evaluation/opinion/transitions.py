@@ -11,7 +11,7 @@ from evaluation.core.transitions import Condition, Transition
 from evaluation.core.undoing.way_back import REPEAT, Correction
 from evaluation.opinion.errors import NotCollected, NotStanding
 from evaluation.opinion.models import OpinionPoster
-from evaluation.opinion.queries import ARCHIVED, collector, opinions, reviewed_by
+from evaluation.opinion.queries import ARCHIVED, collector, handler, opinions, reviewed_by
 from evaluation.opinion.recording import FOR_COLLECTOR
 from evaluation.opinion.states import TO_BE_READ, OpinionState
 from evaluation.plan import relations
@@ -21,7 +21,7 @@ from evaluation.plan.recording import for_reviewer
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.plan.steps import at_step
 from evaluation.plan.transitions import by_reviewer, in_open_year
-from evaluation.roster.models import Congress, Membership
+from evaluation.roster.models import Congress
 from evaluation.roster.relations import staff
 from evaluation.roster.states import Role
 
@@ -29,11 +29,7 @@ COLLECTED = at_step(Stage.OPINIONS, "", NotCollected)
 WAITS_AGAIN = Correction("opinion.put_back_opinion")
 
 
-def _reviewer_who_entered(by: Membership) -> Q:
-    return relations.of(relations.reviewer)(by) & Q(collector=by.pk)
-
-
-moderating = partial(by_reviewer, rows=opinions)
+moderating = partial(by_reviewer, rows=opinions, who=handler)
 # no sealed paper counts what was not released, so its voter can still be answered
 unreleased_in_archive = Q(assessment__plan__state__in=ARCHIVED) & ~Q(state=OpinionState.KEPT)
 answering = partial(
@@ -64,7 +60,6 @@ RESTORE = moderating("opinion.restore_opinion", to=OpinionState.UNREAD, back=Cor
 REWORD = moderating("opinion.reword_opinion", back=Correction("opinion.restore_opinion"))
 CORRECT = moderating(
     "opinion.correct_opinion",
-    who=_reviewer_who_entered,
     needs=[*in_open_year(), Condition(Q(state__in=(OpinionState.KEPT, *TO_BE_READ)), NotStanding)],
     back=REPEAT,
 )

@@ -1,6 +1,6 @@
 from django.urls import path
 
-from evaluation.opinion.views import collation, entry_sheet, opinions, posters
+from evaluation.opinion.views import collation, opinions, posters
 
 urlpatterns = [
     path("opinions/", opinions.list_opinions, name="list_opinions"),
@@ -10,8 +10,6 @@ urlpatterns = [
     path("opinions/mine/", opinions.my_opinions, name="my_opinions"),
     path("opinions/about/<slug:code>/", opinions.moderate_opinions, name="moderate_opinions"),
     path("opinions/about/<slug:code>/collate/", collation.collate_opinions, name="collate_opinions"),
-    path("opinions/of/<slug:code>/", entry_sheet.opinion_sheet, name="opinion_sheet"),
-    path("opinions/of/<slug:code>/correct/", entry_sheet.correct_opinions, name="correct_opinions"),
     path("opinions/of/<slug:code>/collate/", collation.collate_plan_opinions, name="collate_plan_opinions"),
     path("opinions/topics/", collation.opinion_topics, name="opinion_topics"),
     path("opinions/topics/remove/", collation.remove_topic_words, name="remove_topic_words"),

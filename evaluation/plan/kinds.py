@@ -118,11 +118,12 @@ class Parameter:
     frozen: bool = False  # by publishing: who votes, about what, on which scale and by which rule
     edited: bool = True  # False for rules that define the scheme
     off_at_first: bool = False  # a switch that is off in a new plan, and on in those that are older than it
+    on_at_first: bool = False  # the other way round
 
     @property
     def at_first(self) -> Any:
         """Its value in a new plan whose scheme is silent."""
-        return False if self.off_at_first else self.default
+        return self.on_at_first or (False if self.off_at_first else self.default)
 
     def read(self, parameters: Mapping[str, Mapping[str, Any]], key: str) -> Any:
         """A plan that was published before a rule existed keeps its default. Raises KeyError where there is none."""

@@ -332,6 +332,14 @@ class Rules:
         default=False,
         frozen=True,
     )
+    reviewer_reads: bool = rule(
+        Kind.SWITCH,
+        Section.REPORT,
+        _("A named reviewer who is not being evaluated also reads voters' own words"),
+        _("Otherwise only the office reads them. Use it where the office's own clerk is evaluated."),
+        default=False,
+        optional=True,
+    )
     stages: tuple[str, ...] = rule(
         Kind.SOME_OF,
         Section.AFTER,
@@ -380,6 +388,15 @@ class Rules:
         _("Who signs the report to that body"),
         _("Printed as entered above the date. Leave blank to use the name from the settings."),
         default="",
+        optional=True,
+    )
+    hands_over_letters: bool = rule(
+        Kind.SWITCH,
+        Section.AFTER,
+        _("After an announcement, feedback is complete once the letters are handed over"),
+        _("Applies only if the plan has a feedback stage."),
+        default=False,
+        on_at_first=True,
         optional=True,
     )
     objections: bool = rule(

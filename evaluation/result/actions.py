@@ -38,6 +38,7 @@ from evaluation.result.models import Objection, RemarkState, Result, VoterRemark
 from evaluation.result.queries import last_day_to_object, meeting_of, results_of
 from evaluation.result.remark_wording import marker_of, proposed_wording, reword
 from evaluation.result.states import ResultState
+from evaluation.result.telling.letters import record_handover
 from evaluation.result.transitions import (
     ACKNOWLEDGE,
     ANNOUNCE,
@@ -211,7 +212,10 @@ def feed_back(*, result: Result, text: str, by: Membership) -> Logged[Result]:
     check_not_before(by, counted, _("That is the day of the meeting."))
     result.notified_at, result.notified_entered_at, result.notified_by = happened_at(by), timezone.now(), by
     result.save(update_fields=["notified_at", "notified_entered_at", "notified_by"])
-    return Logged(_worded(result, text) if text.strip() or entry_of(by) is None else result)
+    if text.strip() or entry_of(by) is None:
+        _worded(result, text)
+    record_handover(result, happened_on(by))
+    return Logged(result)
 
 
 @action(WRITE_LETTER)

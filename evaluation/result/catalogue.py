@@ -14,7 +14,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.facts import vocabulary_of
 from evaluation.plan.papers.registry import Entry, Offer, deputy_papers, meeting_papers, plan_papers
 from evaluation.plan.states import Stage
-from evaluation.result.models import Result
+from evaluation.result.models import Result, VoterRemark
 from evaluation.result.papers.outgoing import (
     chosen_projects,
     cover_letter,
@@ -30,6 +30,7 @@ from evaluation.result.papers.results import (
     tally_sheet,
 )
 from evaluation.result.queries import has_letter, results_of
+from evaluation.result.telling.letters import letters_of
 
 
 @meeting_papers.register(order=30)
@@ -48,7 +49,8 @@ def sheets(meeting: Meeting) -> Iterator[Offer]:
 def comments(meeting: Meeting) -> Iterator[Offer]:
     # of a meeting that was counted by hand, no comment on record does not mean that none was made
     is_over = meeting.state == MeetingState.CLOSED and not meeting.adds_to_id
-    if is_over and (tally_of(meeting) is None or remarks_at(meeting).exists()):
+    written = VoterRemark.objects.filter(assessment__in=meeting.deputies.values("assessment"))
+    if is_over and (tally_of(meeting) is None or remarks_at(meeting).exists() or written.exists()):
         yield Offer("comment_summary", partial(comment_summary, meeting))
 
 
@@ -79,6 +81,8 @@ def feedback(assessment: Assessment) -> Iterator[Offer]:
     if not has_letter(result):
         return
     yield Offer("feedback_letter", partial(feedback_letter, result))
+    for further in letters_of(result)[1:] if result.handovers.exists() else ():
+        yield Offer("feedback_letter", partial(feedback_letter, result, number=further.number), f"-{further.number}")
     if vocabulary_of(assessment.plan) not in {DEPUTY, DECISION}:
         yield Offer("cover_letter", partial(cover_letter, result))
     for number, objection in enumerate(result.objections.exclude(answered_at=None), 1):

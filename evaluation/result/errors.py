@@ -88,3 +88,24 @@ class DecisionRefused(Refusal):
     status = 422
     what = _("The decision was not recorded.")
     why = "%(reason)s"
+
+
+class NoBallotComments(Refusal):
+    code = "result.no_ballot_comments"
+    what = _("No comment on a ballot can be entered for this deputy.")
+    why = _("The vote must be counted, its ballots must allow comments, and at least %(least)s people must have voted.")
+    now = _("Record the count first, or empty this row.")
+
+
+class NotHeard(Refusal):
+    code = "result.not_heard"
+    what = _("This cannot be recorded about %(name)s.")
+    why = _("Their meeting has not taken place yet.")
+    now = _("Check the name and the source.")
+
+
+class NotHandedOver(Refusal):
+    code = "result.not_handed_over"
+    what = _("There is nothing to take back.")
+    why = _("No letter is recorded as handed over.")
+    now = _("Reload the page.")

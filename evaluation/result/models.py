@@ -1,5 +1,6 @@
 from django.db import models
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from documents.grades import glossed
 from evaluation.core.models import Recording
@@ -16,6 +17,7 @@ class RemarkState(models.TextChoices):
     QUARANTINED = "quarantined", _("Names someone: needs checking")
     WITHHELD = "withheld", _("Not shared with the deputy")
     UNREAD = "unread", _("Not read yet")
+    REFERRED = "referred", pgettext_lazy("opinion", "Referred")
 
 
 TO_BE_READ = (RemarkState.UNREAD, RemarkState.QUARANTINED)
@@ -28,7 +30,9 @@ class VoterRemark(models.Model):
     text = models.CharField(max_length=300)  # as it is passed on
     original = models.CharField(max_length=300, blank=True, default="", db_default="")  # if the office changed `text`
     state = models.CharField(max_length=12, choices=RemarkState)
+    state_reason = models.CharField(max_length=200, blank=True, default="", db_default="")
     is_problem = models.BooleanField(default=False)
+    is_praise = models.BooleanField(null=True, blank=True)  # None: nobody has said that it is praise, or none
 
     class Meta:
         ordering = ["pk"]
@@ -113,6 +117,21 @@ class Result(models.Model):
     @property
     def is_last(self) -> bool:
         return bool(self.standing_json and self.standing_json["last"])
+
+
+class Handover(models.Model):
+    """A feedback letter reached the deputy. What is passed on afterwards goes into a further one."""
+
+    result = models.ForeignKey(Result, models.CASCADE, related_name="handovers")
+    day = models.DateField()
+    told = models.JSONField(default=list)  # each a `telling.letters.Told`, as it read on that day
+    asks_for_plan = models.BooleanField(default=False)
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"{self.result.assessment} {self.day}"
 
 
 class GradeCount(models.Model):

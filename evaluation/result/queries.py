@@ -3,23 +3,23 @@
 from collections.abc import Collection, Iterable, Sequence
 from datetime import date, timedelta
 
-from django.db.models import Exists, Q, QuerySet, TextField
-from django.db.models.functions import Coalesce
+from django.db.models import Exists, Q, QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext
 
 from evaluation.core.calendar import last_day_as_told
 from evaluation.core.transitions import NOBODY
-from evaluation.meeting.models import Meeting, Remark
+from evaluation.meeting.models import Meeting
 from evaluation.meeting.tellers import open_to_teller
-from evaluation.opinion.models import Opinion
-from evaluation.opinion.queries import released
+from evaluation.opinion.queries import read_by
+from evaluation.opinion.states import Nature
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import due_on, rules_of
-from evaluation.plan.relations import interested, of, oneself, reviewer
+from evaluation.plan.relations import of, oneself, reviewer
 from evaluation.plan.states import Stage
 from evaluation.plan.subjects import of_units_of
 from evaluation.result.models import RemarkState, Result, VoterRemark
+from evaluation.result.raised.gathering import passed_on
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.relations import while_in_office
@@ -129,9 +129,9 @@ def _counted_at(meeting: Meeting) -> Q:
 
 
 def remarks_visible_to(member: Membership) -> QuerySet[VoterRemark]:
-    """Ballot comments: all for whoever informs the deputy; those that were shared for the readers of a told result."""
+    """Ballot comments: all for a `raw_reader`; those that were passed on for the readers of a told result."""
     told = with_readable_words(member).filter(notified_at__isnull=False).values("assessment")
-    sorting = Assessment.objects.filter(reviewer(member), ~interested(member))
+    sorting = read_by(member)
     return VoterRemark.objects.filter(Q(assessment__in=sorting) | Q(assessment__in=told, state=RemarkState.PASSED_ON))
 
 
@@ -153,35 +153,25 @@ def seen_at(member: Membership, meeting: Meeting) -> QuerySet[Result]:
 
 def problems_raised(assessments: Iterable[Assessment]) -> dict[int, list[str]]:
     """Assessment → the problems that voters named: before the meeting, at it and on the ballot, each once."""
-    found: dict[int, list[str]] = {assessment.pk: [] for assessment in assessments}
-    heard = released().filter(assessment__in=found, is_problem=True).order_by("pk")
-    asked = Remark.objects.filter(
-        agenda_item__assessment__in=found, agenda_item__meeting__practice_of=None, is_problem=True
-    )
-    written = VoterRemark.objects.filter(assessment__in=found, is_problem=True)
-    for pk, text in [
-        *heard.values_list("assessment", Coalesce("topic__title", "text", output_field=TextField())),
-        *asked.values_list("agenda_item__assessment", "text"),
-        *written.values_list("assessment", "text"),
-    ]:
-        if text not in found[pk]:
-            found[pk].append(text)
-    return found
+    numbers = [assessment.pk for assessment in assessments]
+    gathered = passed_on(numbers)
+    problems = ((about, [raised for raised in gathered[about] if raised.is_problem]) for about in numbers)
+    return {about: list(dict.fromkeys(raised.title or raised.wording for raised in named)) for about, named in problems}
 
 
 def praise_given(assessment: Assessment) -> tuple[str, ...]:
-    """What voters praised before the meeting, each once and in the words that were released."""
-    return _wordings(released().filter(assessment=assessment, is_praise=True, is_problem=False))
+    """What voters praised, each once and in the words that were passed on."""
+    return _wordings(assessment, Nature.PRAISE)
 
 
 def general_opinions(assessment: Assessment) -> tuple[str, ...]:
-    """The same for what was released as neither praise nor a problem or suggestion."""
-    return _wordings(released().filter(assessment=assessment, is_problem=False).exclude(is_praise=True))
+    """The same for what was passed on as neither praise nor a problem or suggestion."""
+    return _wordings(assessment, Nature.OTHER)
 
 
-def _wordings(heard: QuerySet[Opinion]) -> tuple[str, ...]:
-    rows = heard.order_by("pk").values_list("text", "topic__title", "shows_wording")
-    return tuple(dict.fromkeys(text if is_shown else title or text for text, title, is_shown in rows))
+def _wordings(assessment: Assessment, nature: Nature) -> tuple[str, ...]:
+    entries = passed_on([assessment.pk])[assessment.pk]
+    return tuple(dict.fromkeys(raised.wording for raised in entries if raised.nature == nature))
 
 
 def has_letter(result: Result) -> bool:

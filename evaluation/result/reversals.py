@@ -6,6 +6,7 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.core.undoing.reversals import Reversal, register
 from evaluation.result import taking_back
 from evaluation.result.models import Result
+from evaluation.result.telling.actions import take_back_handover
 
 
 def _page(result: Result) -> str:
@@ -35,6 +36,13 @@ register(
         taking_back.withdraw_feedback,
         _("Withdraw the feedback"),
         _("The result counts as not yet given, and the person concerned is notified. Your text is kept."),
+        page=_page,
+        about=_name,
+    ),
+    Reversal(
+        take_back_handover,
+        _("Take back the handing over of the letter"),
+        _("The last letter counts as not yet handed over, and takes in what was passed on since."),
         page=_page,
         about=_name,
     ),

@@ -56,6 +56,7 @@ def take_back_objection(*, result: Result, by: Membership) -> Logged[Result]:  #
 def take_back_feedback(*, result: Result, by: Membership) -> Logged[Result]:  # noqa: ARG001 - for `@action`
     """The written evaluation stays, to be given with the right day."""
     withdraw_recordings(recordings_of(result).filter(action=FEED_BACK.name))
+    result.handovers.all().delete()
     result.notified_at = result.notified_entered_at = result.notified_by = None
     result.save(update_fields=["notified_at", "notified_entered_at", "notified_by"])
     return Logged(result)
@@ -91,6 +92,7 @@ def withdraw_feedback(*, result: Result, reason: str, by: Membership) -> Logged[
 def untell(result: Result) -> None:
     """The deputy no longer sees the result, and is told so."""
     notify_deputy(result.assessment, f"result.untold:{timezone.now().timestamp()}", TOLD_BY_MISTAKE)
+    result.handovers.all().delete()
     result.state, result.notified_at, result.notified_entered_at = ResultState.GRADED, None, None
     result.notified_by = None
     result.save(update_fields=["state", "notified_at", "notified_entered_at", "notified_by"])

@@ -12,14 +12,15 @@ from evaluation.core.transitions import Condition, Transition
 from evaluation.core.undoing.way_back import REPEAT, Correction, Undo
 from evaluation.meeting.states import NOT_OVER, MeetingState
 from evaluation.meeting.transitions import NOT_CANCELLED, OPEN_YEAR, leading, leading_for_real
+from evaluation.opinion.queries import raw_reader
 from evaluation.plan.errors import NotTakingPart, NotUnderWay
 from evaluation.plan.recording import for_deputy, for_reviewer, recorder
 from evaluation.plan.relations import deputy, of
 from evaluation.plan.states import IN_FORCE, Participation, Stage
 from evaluation.plan.steps import at_step, in_turn
 from evaluation.plan.transitions import YEAR, by_reviewer, by_writer
-from evaluation.result.errors import OnTheSpot, WrongState
-from evaluation.result.models import Objection, Result
+from evaluation.result.errors import NotHandedOver, OnTheSpot, WrongState
+from evaluation.result.models import Handover, Objection, Result
 from evaluation.result.queries import results, with_readable_words
 from evaluation.result.states import ResultState
 
@@ -54,7 +55,16 @@ FEED_BACK = reviewing(
     back=Correction("result.withdraw_feedback"),
 )
 WRITE_LETTER = reviewing("result.write_letter", within={GRADED, *NOTIFIED}, needs=FEEDBACK, back=REPEAT)
-SORT_REMARKS = reviewing("result.sort_remarks", back=REPEAT)
+HAND_OVER = reviewing(
+    "result.hand_over_letter", within=NOTIFIED, needs=FEEDBACK, back=Correction("result.take_back_handover")
+)
+_handed_over = Q(Exists(Handover.objects.filter(result=OuterRef("pk"))))
+TAKE_BACK_HANDOVER = reviewing(
+    "result.take_back_handover",
+    needs=[*FEEDBACK, Condition(_handed_over, NotHandedOver)],
+    back=Correction("result.hand_over_letter"),
+)
+SORT_REMARKS = reviewing("result.sort_remarks", who=of(raw_reader), back=REPEAT)
 ANSWER = reviewing(
     "result.answer_objection",
     within={DISPUTED},

@@ -1,10 +1,13 @@
 from django.urls import path
 
 from evaluation.result.follow_up import views as follow_up
+from evaluation.result.raised.views import opinion_sheet
 from evaluation.result.telling import views as telling
 from evaluation.result.views import decisions, hall_count, joint_file, one_result, results, tally
 
 urlpatterns = [
+    path("opinions/of/<slug:code>/", opinion_sheet, name="opinion_sheet"),
+    path("opinions/of/<slug:code>/correct/", opinion_sheet, name="correct_opinions"),
     path("results/", results.list_results, name="list_results"),
     path("results/<slug:code>/", one_result.result, name="result"),
     path("results/<slug:code>/feedback/", one_result.feed_back, name="feed_back"),

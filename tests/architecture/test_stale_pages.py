@@ -51,7 +51,7 @@ EXPECTED = {
     "points": "edit_points",
     "public": "edit_article my_public_page public_page_of public_site record_consents",
     "rectification": "correct_item",
-    "result": "correct_talk sort_remarks",
+    "result": "correct_talk write_letter",
     "review": "record_review_step",
     "roster": "choose_areas choose_voters correct_term edit_deputy edit_listed_person grant_leave move_mandate "
     "set_office",

@@ -68,8 +68,8 @@ def test_forty_untidy_opinions_are_collated_in_twenty_clicks(people: People, des
     page.evaluate(COUNT_CLICKS)  # the page is not loaded again, or no further click would be counted
 
     # the marked ones, one by one
-    presses("确认文字", line("王桂兰"), "待核对4条")
-    presses("确认文字", line("张有福"), "待核对3条")
+    for name in ("王桂兰", "张有福"):
+        line(name).get_by_label("看不出是谁提的").click()
     types(line("红包").get_by_label("转交给哪个单位"), "镇纪委")
     presses("转交", line("红包"), "已登记转交镇纪委")
     presses("不采纳", line("饭桶"), "待核对1条")

@@ -66,7 +66,7 @@ def collates(clerk, about):
         place.get_by_label(label).click()
         place.get_by_label(label).fill(words)
 
-    presses("确认文字", "王桂兰", "待核对3条")
+    page.get_by_role("listitem").filter(has_text="王桂兰").get_by_label("看不出是谁提的").click()
     types(page.get_by_role("listitem").filter(has_text="红包"), "转交给哪个单位", "镇纪委")
     presses("转交", "红包", "已登记转交镇纪委")
     presses("不采纳", "狗屁", "待核对1条")

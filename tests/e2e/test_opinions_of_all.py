@@ -49,6 +49,7 @@ def test_typed_or_pasted_opinions_are_released_in_six_clicks(deputies, people, d
     assert page.locator("[name=new1-text]").evaluate("box => box.scrollHeight <= box.clientHeight + 1"), "shown whole"
     clerk.chooses("意见已收齐").presses("保存并通过")
     expect(page.locator("[name=new0-wording]")).to_have_value("有人说看病难")
+    page.locator("[name=new0-wording]").fill("群众反映看病难")
     clerk.presses("保存并通过").sees(f"其中{count}条已审核通过")
 
     assert page.url.endswith(reverse("year_of", args=[plan.code]))
@@ -77,9 +78,8 @@ def test_forty_untidy_opinions_about_five_deputies_are_collated_in_fifteen_click
         expect(page.get_by_role("status").filter(has_text=then)).to_be_visible()
         clerk.looks()
 
-    for left, name in zip((7, 6, 5, 4), ("王桂兰", "张有福", "吕小宝", "丁美华"), strict=True):
-        presses("确认文字", line(name), f"待核对{left}条")
-    presses("确认文字", line("去年搬来"), "待核对3条")
+    for words in ("王桂兰", "张有福", "吕小宝", "丁美华", "去年搬来"):
+        line(words).get_by_label("看不出是谁提的").click()
     line("红包").get_by_label("转交给哪个单位").fill("镇纪委")
     presses("转交", line("红包"), "待核对2条")
     presses("不采纳", line("饭桶"), "待核对1条")

@@ -127,7 +127,7 @@ def reviews(clerk: Visitor) -> None:
 
 
 def collates(clerk: Visitor) -> None:
-    page = goes_on(clerk, "登记选民意见").presses("审核", within=main_of(clerk)).page
+    page = goes_on(clerk, "登记选民意见").presses("归并同类意见", within=main_of(clerk)).page
 
     def line(words: str) -> Locator:
         return page.get_by_role("listitem").filter(has_text=words)
@@ -142,8 +142,8 @@ def collates(clerk: Visitor) -> None:
     presses("转交", line("红包"))
     for words in ("饭桶", "无抵押"):
         presses("不采纳", line(words))
-    for _held in range(page.get_by_role("button", name="确认文字").count()):
-        presses("确认文字")
+    for stands in page.get_by_label("看不出是谁提的").all():
+        stands.click()
     for words in ("能不能多来", "什么时候"):
         presses("一般意见", line(words))
     for words in street.PRAISE:

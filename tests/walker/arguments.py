@@ -35,6 +35,11 @@ from evaluation.rectification.models import Item
 from evaluation.rectification.transitions import UNLIST
 from evaluation.report import actions as report
 from evaluation.report.models import PassageRemark
+from evaluation.result.models import VoterRemark
+from evaluation.result.raised.actions import reword_raised
+from evaluation.result.raised.comments import add_comments
+from evaluation.result.raised.gathering import RaisedState
+from evaluation.result.raised.settling import Settlement, settle_raised, split_raised
 from evaluation.result.tally import actions as tally_actions
 from evaluation.result.tally.decisions import decide_shortfalls
 from evaluation.review import actions as review
@@ -124,6 +129,11 @@ def _sheet(row: Any) -> Any:
     return signed_sheet([item.assessment for item in row.deputies.all()], best=row.tallies.count())
 
 
+def _something_raised(assessment):
+    """Unsaved where nothing was said in the hall."""
+    return Remark.objects.filter(agenda_item__assessment=assessment).first() or Remark(pk=0)
+
+
 def _a_deputy_of(congress):
     """Unsaved where no deputy has an account: there is nobody to do it to."""
     return (
@@ -207,6 +217,10 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         },
         opinion.arrange_opinions: {"placings": [opinion.Placing([], Nature.PROBLEM, "路灯")]},
         opinion.correct_opinion: {"text": "路灯不亮"},
+        reword_raised: {"origin": _something_raised},
+        settle_raised: {"origin": _something_raised, "settlement": Settlement(RaisedState.PASSED_ON, "problem")},
+        split_raised: {"origin": _something_raised, "parts": ["路不平"]},
+        add_comments: {"comments": lambda _row: [VoterRemark(text="多走访", state="unread")]},
         opinion.import_opinions: {"rows": []},
         plan.add_assessment: {"name": "路增补"},
         plan.add_step: {"name": "report_upward"},

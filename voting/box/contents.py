@@ -63,3 +63,8 @@ def lock_slips(poll: Poll) -> Counter[SlipStatus]:
     """
     slips = poll.credentials.select_for_update().order_by("public_key")
     return Counter(SlipStatus(status) for status in slips.values_list("status", flat=True))
+
+
+def discard_remarks(poll_code: str) -> None:
+    """Delete the opened remarks. Once comments from paper join their copies, these would tell which came by phone."""
+    Remark.objects.filter(question__poll__code=poll_code).delete()

@@ -11,7 +11,12 @@ REPORTS = DeskPage(_("Record and review the reports"), "report_sheet", (report.D
 OPINIONS = DeskPage(_("Record the opinions"), "opinion_sheet")
 PACK = DeskPage(_("Prepare for the meeting"), "hold_meeting", parameter="plan")
 COUNT = DeskPage(_("Record tally"), "record_held_meeting", parameter="plan")
-TELLING = DeskPage(_("Record the feedback"), "telling_sheet", (result.GIVE_RESULT, result.ACKNOWLEDGE))
+COMMENTS = DeskPage(_("Read the comments on ballots"), "opinion_sheet", (result.READ_REMARKS,))
+TELLING = DeskPage(
+    _("Record the feedback"),
+    "telling_sheet",
+    (result.GIVE_RESULT, result.HAND_OVER, result.HAND_OVER_FURTHER, result.ACKNOWLEDGE),
+)
 MEASURES = DeskPage(
     _("Record problems and measures"),
     "measures_sheet",

@@ -17,7 +17,7 @@ from evaluation.plan.states import Participation, Stage
 from evaluation.rectification.models import ListClosing
 from evaluation.rectification.transitions import PLAN as PLAN_ITEM
 from evaluation.report.models import ReportReview, ReportVersion
-from evaluation.result.models import Result
+from evaluation.result.models import Handover, Result
 from evaluation.review.models import RecordedStep
 from evaluation.review.states import Step
 
@@ -54,7 +54,10 @@ def done_on() -> Case:
         ),
         Stage.CIRCULATION: _recorded(Step.CIRCULATION),
         Stage.MEETING: _last_day(held.filter(Q(plan=PLAN) | Q(plan__part_of=PLAN)), "starts_at"),
-        Stage.FEEDBACK: _last_day(Result.objects.filter(assessment__plan=PLAN), "notified_at"),
+        Stage.FEEDBACK: Coalesce(
+            _latest(Handover.objects.filter(result__assessment__plan=PLAN), "day"),
+            _last_day(Result.objects.filter(assessment__plan=PLAN), "notified_at"),
+        ),
         Stage.RECTIFICATION: Coalesce(
             _last_day(ListClosing.objects.filter(assessment__plan=PLAN, reopened_at=None), "closed_at"),
             _last_day(CaseStep.objects.filter(case__item__assessment__plan=PLAN, action=PLAN_ITEM.name), "at"),

@@ -26,7 +26,7 @@ from evaluation.rectification.models import Item
 from evaluation.rectification.queries import DONE, ESCALATED
 from evaluation.rectification.todos import outlasting_the_stage
 from evaluation.result.queries import visible_to as results_visible_to
-from evaluation.result.todos import ANSWER, GIVE_RESULT, READ_REMARKS
+from evaluation.result.todos import ANSWER, GIVE_RESULT, HAND_OVER, READ_REMARKS
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from workflows.kinds import PRIVATE, kinds
@@ -208,7 +208,7 @@ class Year:
     @property
     def _feedback_is_owed(self) -> bool:
         """Deputies who were told have days of their own for a reply."""
-        owed = [kind.name for kind in (GIVE_RESULT, ANSWER, READ_REMARKS)]
+        owed = [kind.name for kind in (GIVE_RESULT, HAND_OVER, ANSWER, READ_REMARKS)]
         return Todo.objects.filter(period=period_of(self.plan), kind__in=owed).exists()
 
     def _last(self, stage: Stage) -> date | None:

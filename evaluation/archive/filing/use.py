@@ -68,7 +68,8 @@ def _had_feedback(about: Assessment) -> bool:
     if about.result.notified_at is None:
         return False
     is_on_paper = Stage.FEEDBACK in about.plan.on_paper or about.review_steps.filter(step="letter").exists()
-    return is_on_paper or about.result.state != ResultState.ANNOUNCED or bool(about.result.feedback_text)
+    is_written = bool(about.result.feedback_text) or about.result.handovers.exists()
+    return is_on_paper or about.result.state != ResultState.ANNOUNCED or is_written
 
 
 def tells_results(kind: str) -> bool:

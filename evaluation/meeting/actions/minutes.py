@@ -41,11 +41,15 @@ def change_remark(
     text: str,
     answer: str = "",
     is_problem: bool = False,
+    raised_by: str | None = None,
+    kind: str = "",
     by: Membership,
 ) -> Logged[Remark]:
     """Correct a line of the minutes, or mark it as a problem. Raises EmptyRemark."""
     if not text.strip():
         raise EmptyRemark
     remark.text, remark.answer, remark.is_problem = text.strip(), answer.strip(), is_problem
-    remark.save(update_fields=["text", "answer", "is_problem"])
+    remark.raised_by = remark.raised_by if raised_by is None else raised_by.strip()
+    remark.kind = kind or remark.kind
+    remark.save(update_fields=["text", "answer", "is_problem", "raised_by", "kind"])
     return Logged(remark)

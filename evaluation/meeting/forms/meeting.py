@@ -213,9 +213,13 @@ class ScrutineerForm(forms.Form):
 class RemarkForm(forms.Form):
     """One line of the minutes."""
 
-    kind = forms.ChoiceField(label=_("Remark type"), choices=RemarkKind.choices, initial=RemarkKind.QUESTION)
+    kind = forms.ChoiceField(label=_("Remark type"), choices=RemarkKind.choices, initial=RemarkKind.COMMENT)
     raised_by = forms.CharField(label=_("Speaker"), max_length=60, required=False)
-    text = LongTextField(label=_("What was said"), widget=forms.Textarea(attrs={"rows": 2}))
+    text = LongTextField(
+        label=_("What was said"),
+        help_text=_("The deputy reads this in the feedback letter."),
+        widget=forms.Textarea(attrs={"rows": 2}),
+    )
     answer = LongTextField(label=_("Answer"), required=False, widget=forms.Textarea(attrs={"rows": 2}))
     is_problem = forms.BooleanField(label=_("Problem needing rectification"), required=False)
 

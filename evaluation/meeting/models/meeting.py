@@ -23,6 +23,7 @@ from evaluation.meeting.states import (
     SpeechKind,
     VotingBy,
 )
+from evaluation.opinion.states import OpinionState
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parties import own_word_for_voters
 from evaluation.plan.states import Delivery
@@ -313,6 +314,11 @@ class Remark(models.Model):
     raised_by = models.CharField(_("raised by"), max_length=60, blank=True)
     answer = models.TextField(blank=True)
     is_problem = models.BooleanField(default=False)
+    is_praise = models.BooleanField(default=False, db_default=False)
+    # the minutes keep `text` whatever becomes of it; these say what the letter and rectification get
+    wording = models.TextField(blank=True, default="", db_default="")  # if it is passed on in other words
+    state = models.CharField(max_length=12, choices=OpinionState, default=OpinionState.KEPT, db_default="kept")
+    state_reason = models.CharField(max_length=200, blank=True, default="", db_default="")
     at = models.DateTimeField(auto_now_add=True)
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
 

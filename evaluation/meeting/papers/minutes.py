@@ -89,7 +89,7 @@ def _minutes(meeting: Meeting) -> dict[str, Any]:
             "present": present,
             "on_leave": on_leave,
             "absent": absent,
-            "guests": guests_words(meeting, present=True),
+            "guests": guests_words(meeting, present=True, named=True),
             "spoken": tuple(
                 _spoken(remark, meeting, respell) for remark in remarks if remark.kind != RemarkKind.LEADERSHIP
             ),

@@ -37,12 +37,14 @@ def as_recorded(minutes: dict[str, Any], tally: RecordedTally) -> dict[str, Any]
 
 
 def _speeches_as_stated(minutes: dict[str, Any], meeting: Meeting) -> dict[str, Any]:
-    """Without a run sheet, the plan's speeches and the named leader's stand unless something else is recorded."""
+    """Without a run sheet, the plan's speeches stand as items of the agenda, and the named leader's as made."""
     if meeting.adds_to_id or done_steps(meeting):
         return {}
     rules, minuted = rules_of(meeting), {row.kind for row in minutes["speeches"]}
     foreseen = [
-        SpeechRow(kind) for kind in ADDRESSES if kind in rules.sequence and kind not in {*minuted, "leadership"}
+        SpeechRow(kind, is_foreseen=True)
+        for kind in ADDRESSES
+        if kind in rules.sequence and kind not in {*minuted, "leadership"}
     ]
     is_called = rules.leadership_remarks or "leadership" in rules.sequence
     leader = respelling(meeting)(meeting.commenting_leader) if is_called else ""

@@ -1,5 +1,6 @@
 """What happened at a meeting, from its run sheet and its list: the minutes say this and no more."""
 
+from collections.abc import Mapping
 from typing import Any, cast
 
 from documents.facts.minutes import ReasonRow
@@ -8,7 +9,7 @@ from documents.vocabulary import reword
 from evaluation.meeting import steps
 from evaluation.meeting.models import AgendaItem, Attendee, Meeting, StepDone, line_of
 from evaluation.meeting.proceedings.spelling import respelling
-from evaluation.meeting.queries import agenda_of, done_steps, is_absent, is_short, left_out_of
+from evaluation.meeting.queries import agenda_of, done_steps, is_absent, is_short, left_out_of, rules_of
 from evaluation.meeting.recorded import AS_RECORDED
 from evaluation.meeting.states import ClockState, Presence
 from evaluation.meeting.steps import Step
@@ -66,10 +67,21 @@ def proceedings(meeting: Meeting) -> dict[str, Any]:
         "skipped": tuple(skipped),
         "excused": tuple(ReasonRow(name=person.name, reason=_leave(person)) for person in excused),
         "speeches": tuple(speeches),
+        "discussion": _discussion(meeting, done),
         "leader_spoke": steps.LEADERSHIP in done and not _skipped(done[steps.LEADERSHIP]),
         "opened": (steps.SIGN_IN if is_short(meeting) else steps.QUORUM) in done,
         "closed": steps.CLOSE in done,
     }
+
+
+def _discussion(meeting: Meeting, done: Mapping[str, StepDone]) -> str:
+    """Return what is known of questions and comments: "held", "foreseen", or nothing if they were all skipped."""
+    if meeting.adds_to_id or steps.QUESTIONS not in rules_of(meeting).sequence:
+        return ""
+    turns = (done.get(Step(steps.QUESTIONS, item.order).key) for item in agenda_of(meeting))
+    if taken := [turn for turn in turns if turn]:
+        return "" if all(map(_skipped, taken)) else "held"
+    return "foreseen"
 
 
 def silent_at(meeting: Meeting) -> set[str]:

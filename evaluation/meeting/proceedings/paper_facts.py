@@ -22,6 +22,7 @@ from voting.models import Poll
 
 NOON = 12
 MOST_POSTS = 4  # kinds of guests that are named one by one
+_MOST_NAMED = 12
 
 
 def clock_words(meeting: Meeting) -> str:
@@ -88,7 +89,7 @@ def _has_sheet_alone(meeting: Meeting) -> bool:
 def guests_words(meeting: Meeting, *, present: bool = False, named: bool = False) -> str:
     """Who attends without a vote, by post: 乡镇人大主席15人. Many different posts are summed up.
 
-    `present`: only those who have come. `named`: a few with posts are named, as a chair welcomes them.
+    `present`: only those who have come. `named`: those with posts are named, unless they are many.
     """
     guests = meeting.attendees.filter(votes=False, staff=False).exclude(on_agenda()).exclude(stayed_away())
     if present and _has_sheet_alone(meeting):
@@ -96,11 +97,11 @@ def guests_words(meeting: Meeting, *, present: bool = False, named: bool = False
     elif present:
         guests = guests.filter(presence=Presence.PRESENT)
     rows = list(guests.values_list("title", "voter", "name"))
-    if named and len(rows) <= MOST_POSTS and all(post and not voter for post, voter, _name in rows):
-        return "、".join(f"{post}{name}" for post, _voter, name in rows)
     posts = Counter("选民代表" if voter else post for post, voter, _name in rows)
-    if not posts:
-        return ""
+    by_name = [(post, name) for post, voter, name in rows if named and post and not voter and posts[post] <= MOST_POSTS]
+    by_name = by_name if len(by_name) <= _MOST_NAMED else []
+    posts -= Counter(post for post, _name in by_name)
+    counted = [f"{post}{count}人" for post, count in posts.items()]
     if "" in posts or len(posts) > MOST_POSTS:
-        return f"有关人员{posts.total()}人"
-    return "、".join(f"{post}{count}人" for post, count in posts.items())
+        counted = [f"有关人员{posts.total()}人"]
+    return "、".join([*(f"{post}{name}" for post, name in by_name), *counted])

@@ -6,7 +6,7 @@ from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.opinion.errors import CarriesItem, TitleMissing
 from evaluation.opinion.models import Opinion, OpinionTopic
-from evaluation.opinion.queries import is_cited
+from evaluation.opinion.queries import handler, is_cited
 from evaluation.opinion.rules import LONGEST_TITLE
 from evaluation.opinion.states import Nature, OpinionState, fields_of
 from evaluation.opinion.transitions import ARRANGE
@@ -40,8 +40,9 @@ def arrange_opinions(
     An emptied topic stays stored, and no list shows it. Raises CarriesItem, TitleMissing, TextTooLong.
     """
     topics = {topic.pk: topic for topic in assessment.topics.all()}
-    movable = assessment.opinions.exclude(state__in=[OpinionState.SET_ASIDE, OpinionState.REFERRED])
-    grouped = dict(movable.exclude(topic=None).values_list("pk", "topic"))
+    standing = assessment.opinions.exclude(state__in=[OpinionState.SET_ASIDE, OpinionState.REFERRED])
+    movable = standing.filter(handler(by))
+    grouped = dict(standing.exclude(topic=None).values_list("pk", "topic"))
     homes: list[int | None] = []
     for placing in placings:
         values: dict[str, object] = {**fields_of(placing.nature)}

@@ -1,4 +1,4 @@
-"""Putting right a slip in one's own entry."""
+"""Putting right a slip in an entry, such as the wrong deputy."""
 
 from datetime import date
 

@@ -9,7 +9,7 @@ from evaluation.opinion import checks
 from evaluation.opinion.errors import BodyMissing
 from evaluation.opinion.marking import Marker
 from evaluation.opinion.models import Opinion, OpinionTopic
-from evaluation.opinion.queries import waiting
+from evaluation.opinion.queries import handler, waiting
 from evaluation.opinion.rules import LONGEST_CELL
 from evaluation.opinion.states import OpinionState
 from evaluation.opinion.transitions import GATHER, KEEP, PUT_BACK, REFER, RELEASE, RESTORE, REWORD, SET_ASIDE
@@ -22,7 +22,7 @@ def keep_opinion(*, opinion: Opinion, by: Membership) -> Logged[Opinion]:
     """Release one opinion. What is marked in it is masked, unless the office has worded it already."""
     if not opinion.is_checked:
         _word(opinion, Marker(opinion.assessment)(opinion.text).wording)
-    return Logged(_because(opinion, ""))
+    return Logged(_because(opinion, "", shows_wording=True))
 
 
 @action(RELEASE)
@@ -34,7 +34,7 @@ def release_opinions(
     `with_wordings`: `by` has read each of them, so the deputy reads them under a group's title too.
     """
     marker, chosen = Marker(assessment), {opinion.pk for opinion in opinions}
-    unread = waiting().filter(assessment=assessment).only("text", "is_checked")
+    unread = waiting().filter(handler(by), assessment=assessment).only("text", "is_checked")
     clear = [row for row in unread if row.pk in chosen and not marker.holds(row)]
     Opinion.objects.filter(pk__in=[row.pk for row in clear]).update(
         state=OpinionState.KEPT, state_reason="", shows_wording=with_wordings
@@ -48,6 +48,8 @@ def release_opinions(
 def reword_opinion(*, opinion: Opinion, text: str, by: Membership) -> Logged[Opinion]:
     """Say in which words it is passed on. People's numbers are masked even so. Raises EmptyText, TooLong."""
     _word(opinion, checks.clean_text(text, LONGEST_CELL))
+    if opinion.state == OpinionState.KEPT:
+        _because(opinion, "", shows_wording=True)
     return Logged(opinion)
 
 
@@ -93,8 +95,8 @@ def _out_of_topic(opinion: Opinion) -> Opinion:
     return opinion
 
 
-def _because(opinion: Opinion, reason: str) -> Opinion:
-    opinion.state_reason, opinion.shows_wording = clean_text(reason, 200), False
+def _because(opinion: Opinion, reason: str, *, shows_wording: bool = False) -> Opinion:
+    opinion.state_reason, opinion.shows_wording = clean_text(reason, 200), shows_wording
     opinion.save(update_fields=["state_reason", "shows_wording"])
     return opinion
 
@@ -110,5 +112,5 @@ def gather_topic(
     """Say once what several opinions have in common: one line of the summary table."""
     topic = OpinionTopic.objects.create(assessment=assessment, title=title.strip(), order=assessment.topics.count() + 1)
     own = [opinion.pk for opinion in opinions if opinion.assessment_id == assessment.pk]
-    Opinion.objects.filter(pk__in=own).update(topic=topic)
+    Opinion.objects.filter(handler(by), pk__in=own).update(topic=topic)
     return Logged(topic, {"opinions": len(own)}, topic)

@@ -4,13 +4,16 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
+from django.db.models import Q
+
 from evaluation.opinion.marking import Marker, Marking, markers_of
 from evaluation.opinion.models import Opinion, OpinionTopic
-from evaluation.opinion.queries import topics_of_office
+from evaluation.opinion.queries import handler, topics_of_office
 from evaluation.opinion.rules import LONGEST_TITLE
 from evaluation.opinion.states import Nature, OpinionState
 from evaluation.opinion.topics.proposing import Topic, TopicList
 from evaluation.plan.models import Assessment
+from evaluation.roster.models import Membership
 
 READ = ("assessment", "text", "original", "is_checked", "is_problem", "is_praise", "stands_alone", "topic", "state")
 
@@ -27,14 +30,6 @@ class Entry:
     @property
     def is_held(self) -> bool:
         return self.opinion.is_waiting and bool(self.marking)
-
-    @property
-    def is_only_masked(self) -> bool:
-        """Whether it is held for nothing but numbers. A name or an address may be the writer's, and needs a look."""
-        marking = self.marking
-        if not (self.is_held and marking) or marking.doubts:
-            return False
-        return all(mark.kind == "number" for mark in marking.marks)
 
     @property
     def is_undecided(self) -> bool:
@@ -81,11 +76,13 @@ class _Stored(NamedTuple):
     topics: list[OpinionTopic]
 
 
-def _read(assessments: Sequence[Assessment]) -> list[_Stored]:
-    """For subjects of one congress, in four queries."""
+def _read(assessments: Sequence[Assessment], by: Membership | None) -> list[_Stored]:
+    """For subjects of one congress, in four queries. With `by`, only the opinions that this person handles."""
     markers, listed = markers_of(assessments), topics_of_office(assessments[0].plan.congress_id)
     stored = {assessment.pk: _Stored(markers[assessment], listed, [], []) for assessment in assessments}
-    for opinion in Opinion.objects.filter(assessment__in=stored).only(*READ, "state_reason"):
+    for opinion in Opinion.objects.filter(handler(by) if by else Q(), assessment__in=stored).only(
+        *READ, "state_reason"
+    ):
         stored[opinion.assessment_id].opinions.append(opinion)
     for topic in OpinionTopic.objects.filter(assessment__in=stored):
         stored[topic.assessment_id].topics.append(topic)
@@ -95,9 +92,9 @@ def _read(assessments: Sequence[Assessment]) -> list[_Stored]:
 class Collation:
     """Each opinion is in one of `held`, `groups`, `singles` and `put_away`, in the order of arrival. Saves nothing."""
 
-    def __init__(self, assessment: Assessment, stored: _Stored | None = None) -> None:
+    def __init__(self, assessment: Assessment, stored: _Stored | None = None, by: Membership | None = None) -> None:
         self.assessment, self.parts = assessment, [self]
-        marker, self._topics, opinions, topics = stored or _read([assessment])[0]
+        marker, self._topics, opinions, topics = stored or _read([assessment], by)[0]
         self.entries: dict[int, Entry] = {}
         self.held: list[Entry] = []
         self.put_away: list[Entry] = []
@@ -152,8 +149,8 @@ class Collation:
 class JointCollation(Collation):
     """Several subjects of one plan on one screen. `parts` has the collation of each; `assessment` is the first."""
 
-    def __init__(self, assessments: Sequence[Assessment]) -> None:
-        stored = _read(assessments)
+    def __init__(self, assessments: Sequence[Assessment], by: Membership | None = None) -> None:
+        stored = _read(assessments, by)
         self.assessment, self._topics = assessments[0], stored[0].topic_list
         self.parts = [Collation(*part) for part in zip(assessments, stored, strict=True)]
         self.entries = {number: entry for part in self.parts for number, entry in part.entries.items()}

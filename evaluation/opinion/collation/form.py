@@ -66,10 +66,11 @@ class CollationForm:
         return self.data.get(name, "").replace("\0", "").strip()
 
     def wording(self, number: int) -> str | None:
-        """The new wording of an opinion, if it was changed or its own button was pressed."""
+        """The new wording of an opinion, if it was changed, or ticked as one that can stand."""
         if f"wording-{number}" not in self.data:
             return None
         typed = self.text(f"wording-{number}")
-        if str(number) in self.about.split(",") and self.step in {"reword", "restore", "refer", "set_aside"}:
-            return typed if self.step == "reword" else None
-        return typed if fingerprint(typed) != self.text(f"shown-{number}") else None
+        if str(number) in self.about.split(",") and self.step in {"restore", "refer", "set_aside"}:
+            return None
+        is_changed = fingerprint(typed) != self.text(f"shown-{number}")
+        return typed if is_changed or f"stands-{number}" in self.data else None

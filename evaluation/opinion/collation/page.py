@@ -39,6 +39,8 @@ class Editor(NamedTuple):
     shown: str
     note: str
     original: str
+    is_masked: bool = False  # the wording is only proposed
+    stands: bool = False
 
 
 class OpinionLine(NamedTuple):
@@ -113,7 +115,6 @@ class CollationPage:
         self.is_joint = isinstance(collation, JointCollation)
         self._names = {part.assessment.pk: part.assessment.subject.name * self.is_joint for part in collation.parts}
         self.held = [self._line(entry, [self._name(entry), *self._why_marked(entry)]) for entry in collation.held]
-        self.masked = [str(entry.opinion.pk) for entry in collation.held[:MOST_EDITORS] if entry.is_only_masked]
         self.sections = [self._section(part) for part in collation.parts if part.groups or part.singles]
         self.groups = [card for section in self.sections for card in section.groups]
         self.unaccepted = sum(card.awaits_acceptance for card in self.groups)
@@ -197,6 +198,8 @@ class CollationPage:
             shown=fingerprint(entry.wording),
             note=self.typed.get(f"note-{number}", reason),
             original=entry.opinion.original,
+            is_masked=entry.is_held,
+            stands=f"stands-{number}" in self.typed,
         )
 
     def _why_marked(self, entry: Entry) -> list[str]:

@@ -11,7 +11,7 @@ from evaluation.opinion import actions
 from evaluation.opinion.actions import Placing
 from evaluation.opinion.collation.decisions import Collation, Entry, weightiest
 from evaluation.opinion.collation.form import CollationForm, SentGroup, numbers_in, proof_of_reading
-from evaluation.opinion.errors import DifferentDeputies, GroupMissing, NoneTicked, ReasonMissing
+from evaluation.opinion.errors import DifferentDeputies, GroupMissing, NoneTicked, NotChecked, ReasonMissing
 from evaluation.opinion.states import DECIDED, Nature
 from evaluation.roster.models import Membership
 
@@ -49,17 +49,16 @@ class Collating:
         }  # fmt: skip
         if self.uses_ticks and not self.chosen:
             raise NoneTicked
+        if self.form.step == "reword" and any(map(self._is_unchecked, self.chosen)):
+            raise NotChecked
         for entry in self.collation.entries.values():
-            if (text := self._wording(entry)) is not None:
+            if (text := self.form.wording(entry.opinion.pk)) is not None:
                 actions.reword_opinion(opinion=entry.opinion, text=text, by=self.by)
         self._store([group for group in self.form.groups.values() if group.is_changed])
         return steps[self.form.step]() if self.form.step in steps else _("Saved.")
 
-    def _wording(self, entry: Entry) -> str | None:
-        """A button for several confirms no proposal that needs a look by itself."""
-        text = self.form.wording(entry.opinion.pk)
-        is_swept = "," in self.form.about and entry.is_held and not entry.is_only_masked
-        return None if is_swept and text == entry.wording else text
+    def _is_unchecked(self, entry: Entry) -> bool:
+        return entry.is_held and self.form.wording(entry.opinion.pk) is None
 
     @property
     def chosen(self) -> list[Entry]:
@@ -124,6 +123,7 @@ class Collating:
     def _release_all(self) -> str:
         """All that was on the screen; what has come in since has not been read."""
         shown = [*self.form.singles, *(number for group in self.form.groups.values() for number in group.numbers)]
+        shown += [entry.opinion.pk for entry in self.collation.held if not self._is_unchecked(entry)]
         clear = {entry.opinion.pk for entry in self._entries(shown) if entry.opinion.is_waiting}
         self._accept([group for group in self.form.groups.values() if clear.isdisjoint(group.numbers)])
         return self._release(self._entries(shown))

@@ -1,1 +1,1 @@
-"""Opinions in rows: an Excel list, and the sheets on which they are typed or corrected."""
+"""The columns of a list of opinions that is kept in Excel."""

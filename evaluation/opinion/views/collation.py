@@ -25,7 +25,7 @@ from evaluation.opinion.collation.page import REASONS, CollationPage, StoredText
 from evaluation.opinion.collation.saving import Collating
 from evaluation.opinion.forms import OwnTopicForm
 from evaluation.opinion.models import OwnTopic
-from evaluation.opinion.queries import next_after, topics_of_office, waiting, with_heard
+from evaluation.opinion.queries import next_after, topics_of_office, waiting_for, with_heard
 from evaluation.opinion.topics.proposing import topic_list
 from evaluation.opinion.transitions import ADD_WORDS, RELEASE
 from evaluation.opinion.views.opinions import reviewed_assessment, reviewed_plan
@@ -40,14 +40,14 @@ def collate_opinions(request: MemberRequest, code: str) -> HttpResponse:
     """After each step the focus, and with it the view, returns to where the user was: `?at=`."""
     assessment = reviewed_assessment(request, code)
     facts = {"following": next_after(request.membership, assessment)}
-    return _collate(request, lambda: (Collation(assessment), facts))
+    return _collate(request, lambda: (Collation(assessment, by=request.membership), facts))
 
 
 @require_http_methods(["GET", "POST"])
 def collate_plan_opinions(request: MemberRequest, code: str) -> HttpResponse:
     """The same screen for all deputies about whom opinions wait. When none is left, it returns to the year."""
     by, plan = request.membership, reviewed_plan(request, code)
-    has_unread = Exists(waiting().filter(assessment=OuterRef("pk")))
+    has_unread = Exists(waiting_for(by).filter(assessment=OuterRef("pk")))
     unread = list(with_heard(RELEASE.open_to(by).filter(has_unread, plan=plan)))
     if not unread:
         if not messages.get_messages(request):
@@ -56,7 +56,7 @@ def collate_plan_opinions(request: MemberRequest, code: str) -> HttpResponse:
         return HttpResponseClientRedirect(year) if "HX-Request" in request.headers else redirect(year)
     sizes = accumulate((vars(about)["heard"] + vars(about)["unread"] for about in unread), initial=0)
     chosen = [about for about, before in zip(unread, sizes, strict=False) if before < _MOST_ON_SCREEN]
-    return _collate(request, lambda: (JointCollation(chosen), {"further": len(unread) - len(chosen)}))
+    return _collate(request, lambda: (JointCollation(chosen, by), {"further": len(unread) - len(chosen)}))
 
 
 def _collate(request: MemberRequest, read: Callable[[], _Shown]) -> HttpResponse:

@@ -1,5 +1,6 @@
 """Collecting and moderating opinions."""
 
+from collections import Counter
 from collections.abc import Mapping
 from functools import partial
 
@@ -46,6 +47,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.subjects import name_contains, subject_name
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
+from evaluation.roster.states import Role
 from evaluation.roster.views.table_imports import receive_table
 
 NAMED = 50  # deputies above the list of opinions; the search finds the others
@@ -70,6 +72,10 @@ def list_opinions(request: MemberRequest) -> HttpResponse:
     table = OpinionsTable(found.filter(assessment__plan__in=running) if is_narrowed else found)
     to_close = closable(by).count() if reviewed else 0
     own_plans = {one["plan"] for one in named if one["pk"] in reviewed}
+    if by.role != Role.ORGANISER:
+        own_unread = Counter(waiting_for(by).values_list("assessment", flat=True))
+        for one in named:
+            one["unread"] = own_unread[one["pk"]]
     unread_in = {one["plan"] for one in named if one["pk"] in reviewed and one["unread"]}
     facts = {
         "sheets": [plan for plan in running if plan.pk in own_plans], "unread_in": unread_in,
@@ -149,7 +155,7 @@ def moderate_opinions(request: MemberRequest, code: str) -> HttpResponse:
 
 
 def _moderation_page(request: MemberRequest, assessment: Assessment, facts: Mapping[str, object]) -> HttpResponse:
-    page = OpinionsPage(assessment)
+    page = OpinionsPage(assessment, request.membership)
     table = SummaryTable(page.lines)
     table.title = _("Opinions about %(name)s") % {"name": page.subject.name}
     close = offer_recording(forms.Form(), request, CLOSE, assessment) if page.is_open else None

@@ -9,6 +9,7 @@ from evaluation.plan.actions.common import replace_items, replace_schedule
 from evaluation.plan.errors import UnknownScheme
 from evaluation.plan.from_above import fitted_to
 from evaluation.plan.models import Plan
+from evaluation.plan.parameters import PARAMETERS
 from evaluation.plan.queries import open_term, schedule_of
 from evaluation.plan.schemes.shipped import preset_named
 from evaluation.plan.states import Source
@@ -46,6 +47,8 @@ def copy_plan(*, plan: Plan, year: int, by: Membership) -> Logged[Plan]:
     """
     preset = preset_named(plan.scheme, plan.congress.level)
     usual = preset.parameters if preset else {}
+    switched_on = {"value": True, "source": Source.DEFAULT.value, "basis": ""}
+    newer = {key: switched_on for key, rule in PARAMETERS.items() if rule.on_at_first}
     copy = Plan.objects.create(
         congress=plan.congress,
         term=open_term(plan.congress, year),
@@ -55,7 +58,7 @@ def copy_plan(*, plan: Plan, year: int, by: Membership) -> Logged[Plan]:
         subjects=plan.subjects,
         title=plan.title.replace(str(plan.year), str(year)),
         # the scheme's values for parameters that were added to the product after `plan` was drawn up
-        parameters={**usual, **plan.parameters, **_cited_anew(plan, usual)},
+        parameters={**newer, **usual, **plan.parameters, **_cited_anew(plan, usual)},
         steps_done=["edit_grading", "edit_plan", "edit_schedule"],
         copied_from=plan,
     )

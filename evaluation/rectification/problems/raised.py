@@ -7,13 +7,15 @@ those with the same words.
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from datetime import date
 from hashlib import sha256
 from typing import Any
 
 from django.db.models import F, Q, QuerySet
+from django.utils import timezone
 
 from evaluation.cases.feedback import VoterFeedback, register_feedback
-from evaluation.cases.models import Case
+from evaluation.cases.models import Case, Step
 from evaluation.meeting.models import Remark
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.states import Nature
@@ -24,9 +26,11 @@ from evaluation.rectification.models import Decision, Dispute, Item
 from evaluation.rectification.problems.points import Point, points_in
 from evaluation.rectification.queries import DONE, FOLLOWED, items
 from evaluation.rectification.states import ItemSource
+from evaluation.rectification.transitions import PLAN
 from evaluation.result.models import Result, VoterRemark
 from evaluation.result.papers.office_wording import bare
 from evaluation.result.raised.gathering import passed_on
+from evaluation.result.telling.letters import OWES_PLAN
 
 Origin = Opinion | Remark | VoterRemark | Point
 # origin model → (field of Item and Decision, source)
@@ -133,6 +137,19 @@ def candidates(assessment: Assessment, items: Iterable[Item] = ()) -> Iterator[C
     """What was raised, and is answered neither by one of `items` nor by a decision."""
     decisions = with_topic(assessment.problem_decisions.all())
     yield from unanswered(raised_about([assessment.pk])[assessment.pk], [*items, *decisions])
+
+
+@OWES_PLAN.append
+def _owes_plan(assessment: Assessment, day: date | None, is_poor: bool) -> bool:  # noqa: FBT001 - the hook's form
+    """Return whether on this day, or now, a problem was without its measure. A poor result asks for at least one."""
+    listed = list(with_topic(assessment.items.all()))
+    planned = Step.objects.filter(case__in=listed, action=PLAN.name).order_by("-at")
+    first_planned = {case: timezone.localdate(at) for case, at in planned.values_list("case", "at")}
+    if day and any(planned_on > day for planned_on in first_planned.values()):
+        return True
+    if any(not item.measure and item.state not in DONE for item in listed) or (is_poor and not listed):
+        return True
+    return any(candidate.is_problem for candidate in candidates(assessment, listed))
 
 
 def answers_to(opinion: Opinion) -> tuple[list[Item], list[Decision]]:

@@ -14,7 +14,7 @@ from evaluation.meeting.papers import where
 from evaluation.meeting.papers.minutes import meeting_summary
 from evaluation.meeting.queries import agenda_of, rules_of
 from evaluation.opinion.papers import channels_of, usual_topics_of
-from evaluation.opinion.queries import released
+from evaluation.opinion.queries import collected, released
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.papers.facts import about, mandate_words, round_of
 from evaluation.plan.parties import covering_body, holding_group
@@ -90,7 +90,12 @@ def news_brief(meeting: Meeting) -> NewsBrief:
 def _asked_beforehand(meetings: Sequence[Meeting]) -> dict[str, Any]:
     listed = [item.assessment_id for meeting in meetings for item in agenda_of(meeting)]
     heard = released().filter(assessment__in=listed)
-    return {"opinions": heard.count(), "channels": channels_of(heard), "topics": usual_topics_of(heard)[:NAMED_TOPICS]}
+    came_in = collected().filter(assessment__in=listed)
+    return {
+        "opinions": came_in.count(),
+        "channels": channels_of(came_in),
+        "topics": usual_topics_of(heard)[:NAMED_TOPICS],
+    }
 
 
 def joint_brief(meetings: Sequence[Meeting]) -> NewsBrief:

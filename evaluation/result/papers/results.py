@@ -1,5 +1,7 @@
 """The papers about results: 计票统计表, 测评结果报告单, 评议意见汇总, 反馈意见书, 异议核查答复书."""
 
+from collections import defaultdict
+from collections.abc import Callable, Sequence
 from copy import copy
 from dataclasses import replace
 from datetime import date, datetime, time
@@ -47,10 +49,10 @@ from evaluation.meeting.presenters.officers import signers
 from evaluation.meeting.presenters.outcome import share
 from evaluation.meeting.proceedings.course import silent_at
 from evaluation.meeting.proceedings.spelling import correction_note, deputy_note, respelling
-from evaluation.meeting.queries import agenda_of, done_steps, poll_of, remarks_about, rules_of
+from evaluation.meeting.queries import agenda_of, done_steps, poll_of, rules_of
 from evaluation.meeting.recorded import WAYS, graded, signers_of, tally_of
 from evaluation.meeting.states import RemarkKind
-from evaluation.opinion.queries import summaries_with_wordings
+from evaluation.opinion.states import Nature
 from evaluation.plan.models import Assessment
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.papers.facts import about, at_meeting, round_of, vocabulary_of
@@ -60,30 +62,29 @@ from evaluation.plan.states import Delivery, Stage
 from evaluation.result.grading.from_count import corrections_for, time_to_plan_from
 from evaluation.result.grading.joint import own_figures
 from evaluation.result.grading.poor_results import is_poor_result
-from evaluation.result.models import TO_BE_READ, Objection, RemarkState, Result, VoterRemark
+from evaluation.result.models import Objection, Result
 from evaluation.result.papers.office_wording import in_office_words
 from evaluation.result.presenters.result import base_of
 from evaluation.result.presenters.standings import named_standings
 from evaluation.result.queries import (
-    general_opinions,
     last_day_to_object,
     measures_due,
     meeting_of,
     notified_on,
     paper_moved,
-    praise_given,
-    problems_raised,
     results_of,
     time_to_object_from,
 )
+from evaluation.result.raised.gathering import BALLOT, Raised, RaisedState, everything_raised
 from evaluation.result.states import ResultState
+from evaluation.result.telling.letters import Letter, Told, asks_for_plan, awaits_first_letter, letters_of
 from evaluation.result.transitions import ANSWER
 from voting.models import Poll
 from voting.queries.results import certified_tally
 from voting.states import Channel
 
 AFTER_POOR_WORDS = after_poor_words(words_of(DEPUTY), of_deputy=True)
-SPOKEN_WORDS = {
+SPOKEN_WORDS: dict[str, str] = {
     RemarkKind.QUESTION: "会上提问",
     RemarkKind.COMMENT: "会上评议",
     RemarkKind.LEADERSHIP: "领导讲话",
@@ -209,24 +210,32 @@ def result_sheet(meeting: Meeting) -> ResultSheet:
 
 def comment_summary(meeting: Meeting) -> CommentSummary:
     """评议意见汇总: what was said at the meeting and written on ballots, as far as the deputy is told."""
-    written = VoterRemark.objects.filter(assessment__in=agenda_of(meeting).values("assessment"))
+    subjects = [item.assessment for item in agenda_of(meeting)]
+    gathered = everything_raised([subject.pk for subject in subjects])
+    written = [raised for entries in gathered.values() for raised in entries if raised.source == BALLOT]
     return CommentSummary(
         **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
-        comments=tuple(row for item in agenda_of(meeting) for row in _comments(item.assessment)),
-        withheld=written.filter(state=RemarkState.WITHHELD).count(),
-        unread=written.filter(state__in=TO_BE_READ).count(),
-        reworded=written.filter(state=RemarkState.PASSED_ON).exclude(original="").count(),
+        comments=tuple(row for subject in subjects for row in _comments(subject, gathered[subject.pk])),
+        **_not_given(written),
+        reworded=sum(raised.is_passed_on and bool(getattr(raised.origin, "original", "")) for raised in written),
     )
 
 
-def _comments(assessment: Assessment) -> list[CommentRow]:
-    """In the words that were passed on, never in those of a problem's item."""
+def _not_given(entries: Sequence[Raised]) -> dict[str, Any]:
+    """How many comments on ballots are held back, and how many nobody has read."""
+    states = [raised.state for raised in entries if raised.source == BALLOT and not raised.is_passed_on]
+    unread = states.count(RaisedState.WAITING)
+    return {"withheld": len(states) - unread, "unread": unread}
+
+
+def _comments(assessment: Assessment, entries: Sequence[Raised]) -> list[CommentRow]:
+    sources: dict[str, str] = {**SPOKEN_WORDS, BALLOT: reword("测评票", vocabulary_of(assessment.plan))}
     name = assessment.subject.name
-    said = [(row.text, SPOKEN_WORDS[RemarkKind(row.kind)], row.is_problem) for row in remarks_about(assessment)]
-    written = assessment.voter_remarks.filter(state=RemarkState.PASSED_ON)
-    source = reword("测评票", vocabulary_of(assessment.plan))
-    said += [(row.text, source, row.is_problem) for row in written]
-    return [CommentRow(name=name, text=text, source=source, problem=is_problem) for text, source, is_problem in said]
+    return [
+        CommentRow(name=name, text=raised.wording, source=sources[raised.source], problem=raised.is_problem)
+        for raised in entries
+        if raised.is_passed_on and raised.source in sources
+    ]
 
 
 def votes_in_words(result: Result) -> str:
@@ -277,24 +286,50 @@ def _when_answered(objection: Objection) -> dict[str, Any]:
     return {"counts": counts, "grade": row.grade, "recorded": recorded_words(tally, named)}
 
 
-def feedback_letter(result: Result, *, to_tell_on: date | None = None) -> FeedbackLetter:
-    """反馈意见书: the result, what was said, and the problems that voters raised before and at the meeting.
+def _said(told: Sequence[Told], worded: Callable[[str], str]) -> dict[str, Any]:
+    """Return the parts of a letter that give these. The problems of a group stand in one line, under its title."""
+    wordings: dict[str, dict[str, None]] = defaultdict(dict)
+    for entry in told:
+        wordings[entry.nature][entry.wording] = None
+    groups: dict[str, dict[str, None]] = defaultdict(dict)
+    for entry in told:
+        if entry.nature == Nature.PROBLEM:
+            groups[entry.title or entry.wording][entry.wording] = None
+    problems = (
+        with_wordings(title, said) if worded(title) == title else worded(title) for title, said in groups.items()
+    )
+    remarks = (entry.wording for entry in told if entry.source == BALLOT and entry.nature != Nature.PROBLEM)
+    return {
+        "praise": tuple(wordings[Nature.PRAISE]),
+        "problems": tuple(dict.fromkeys(problems)),
+        "general": tuple(wordings[Nature.OTHER]),
+        "remarks": tuple(dict.fromkeys(remarks)),
+    }
 
-    `to_tell_on`: of a result that is not told yet, the letter as it will read once that day is entered.
+
+def _day_of(result: Result, sent: Letter, to_tell_on: date | None) -> date | None:
+    """Return the day of its handing over, or the one that is planned. A first letter may go with the telling."""
+    notified = notified_on(result)
+    if sent.handover:
+        return max(sent.handover.day, notified or date.min)
+    return to_tell_on if sent.number > 1 or (notified and awaits_first_letter(result.assessment.plan)) else notified
+
+
+def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: int = 1) -> FeedbackLetter:
+    """反馈意见书: the result, and all that was passed on until it was handed over. A further letter gives the rest.
+
+    `to_tell_on`: of a letter that has not gone out, the letter as it will read once that day is entered.
     """
     if to_tell_on and result.notified_at is None:
         result = copy(result)
         result.notified_at = timezone.make_aware(datetime.combine(to_tell_on, time(12)))
         result.notified_entered_at = timezone.now()
     assessment = result.assessment
-    meeting = meeting_of(assessment)
-    notified, written = notified_on(result), assessment.voter_remarks
-    worded, passed_on = in_office_words(assessment), written.filter(state=RemarkState.PASSED_ON)
-    remarks = tuple(row.text for row in passed_on if not row.is_problem or worded(row.text) == row.text)
-    raised, said = problems_raised([assessment])[assessment.pk], tuple(row.text for row in passed_on)
-    lines = summaries_with_wordings([assessment])[assessment]
-    in_full = {line.words: with_wordings(line.words, line.wordings) for line in lines}
-    problems = dict.fromkeys(in_full.get(problem, problem) for problem in map(worded, raised))
+    meeting, notified = meeting_of(assessment), notified_on(result)
+    entries = everything_raised([assessment.pk])[assessment.pk]
+    sent = letters_of(result, [raised for raised in entries if raised.is_passed_on])[number - 1]
+    day = _day_of(result, sent, to_tell_on)
+    owes_plan = asks_for_plan(result, sent, day)
     objection_due = None if _objected_before(result, time_to_object_from(result)) else last_day_to_object(result)
     shared, rules = round_of(assessment.plan, [assessment]), Rules.of(assessment.plan.parameters)
     counting = counting_of(by_phone=result.by_phone, by_paper=result.by_paper + paper_moved([result])[assessment.pk])
@@ -304,7 +339,8 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None) -> Feedba
     may_object = objection_due or (notified is None and rules.objections)
     letter = FeedbackLetter(
         round=at_meeting(shared, assessment.plan, meeting.title, meeting.group) if meeting else shared,
-        made_on=notified,
+        made_on=day,
+        number=number,
         written=assessment.delivery == Delivery.WRITTEN,
         silent=meeting is not None and assessment.subject.name in silent_at(meeting),
         way="" if result.tally_id else how_counted(shared.words, (meeting and joint_boxes(meeting)) or own),
@@ -316,18 +352,14 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None) -> Feedba
         counts=votes_in_words(result),
         votes=() if result.standing_json else (*votes, ("弃权", result.abstained), ("无效", result.invalid_rows)),
         corrections=correction_words(result.tally, corrections) if result.tally else "",
-        praise=praise_given(assessment),
-        general=general_opinions(assessment),
         grade=result.grade,
         warning=result.warnings + (consequences(shared, rules.after_poor) if is_poor else ""),
         is_poor=is_poor,
         comments=result.feedback_text,
-        withheld=written.filter(state=RemarkState.WITHHELD).count(),
-        unread=written.filter(state__in=TO_BE_READ).count(),
-        problems=tuple(problem for problem in problems if problem not in remarks),
-        remarks=remarks,
-        as_raised=(tuple(in_full.get(problem, problem) for problem in raised if problem not in said), said),
-        measures_due=measures_due(assessment.plan, time_to_plan_from(result)),
+        **_not_given(entries),
+        **_said(sent.told, in_office_words(assessment)),
+        as_handed_over=_said(sent.as_handed_over, str),
+        measures_due=measures_due(assessment.plan, time_to_plan_from(result)) if owes_plan else None,
         stage_ends=due_on(assessment.plan, Stage.RECTIFICATION) if rules.sign_off else None,  # else measures suffice
         objection_due=objection_due,
         objection_until=objection_due,
@@ -336,6 +368,7 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None) -> Feedba
         objection_later=_why_later(result, meeting),
     )
     letter = with_aftermath(letter, meeting, [assessment.code], named=corrections) if meeting else letter
+    letter = letter.without_result() if number > 1 else letter
     return letter.as_signed_on(letter.made_on) if letter.made_on else replace(letter, **letter.deadlines_on(None))
 
 

@@ -23,7 +23,7 @@ from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
 from evaluation.result.follow_up.presenters import FollowUp, follow_up_of
 from evaluation.result.grading.poor_results import is_poor_result
-from evaluation.result.models import TO_BE_READ, Objection, RemarkState, Result, VoterRemark
+from evaluation.result.models import TO_BE_READ, Handover, Objection, RemarkState, Result, VoterRemark
 from evaluation.result.presenters.remarks import RemarkRow, remark_rows
 from evaluation.result.presenters.result import Row, base_of, chart_of, rule_of, totals_of
 from evaluation.result.presenters.standings import named_standings
@@ -36,6 +36,8 @@ from evaluation.result.queries import (
     results,
     with_readable_words,
 )
+from evaluation.result.raised.transitions import REWORD_RAISED
+from evaluation.result.telling.letters import letters_of
 from evaluation.result.transitions import (
     ACKNOWLEDGE,
     ANSWER,
@@ -128,6 +130,20 @@ class ResultPage:
     def sorts_remarks(self) -> bool:
         return self.result.assessment.voter_remarks.exists() and allowed(self.member, SORT_REMARKS, self.result)
 
+    @cached_property
+    def takes_comments(self) -> bool:
+        """Whether this reader may type what was written on paper ballots."""
+        has_paper = self.rules.ballot_remarks and bool(self.result.by_paper or self.result.tally_id)
+        return has_paper and self.member.role not in SUBJECT_ROLES and allowed(self.member, SORT_REMARKS, self.result)
+
+    @property
+    def passed_on(self) -> list[str]:
+        return sorted(remark.text for remark in self.remarks if remark.state == RemarkState.PASSED_ON)
+
+    @property
+    def unread(self) -> int:
+        return sum(remark.state in TO_BE_READ for remark in self.remarks)
+
     @property
     def ticks(self) -> tuple[set[int], set[int]]:
         """The remarks that are passed on, and those that name a problem."""
@@ -138,7 +154,7 @@ class ResultPage:
     def decides_problems(self) -> bool:
         """Where no rectification stage leads to them."""
         about = self.result.assessment
-        if has_step(about.plan, Stage.RECTIFICATION) or not allowed(self.member, SORT_REMARKS, self.result):
+        if has_step(about.plan, Stage.RECTIFICATION) or not allowed(self.member, REWORD_RAISED, about):
             return False
         return about.plan.is_review or bool(problems_raised([about])[about.pk])
 
@@ -188,7 +204,18 @@ class ResultPage:
         answered = range(1, sum(bool(objection.answered_at) for objection in self.objections) + 1)
         answers = [f"objection_answer-{code}" + (f"-{number}" if number > 1 else "") for number in answered]
         feedback = _("Download feedback letter"), f"feedback_letter-{code}"
-        return [feedback, *((_("Download answer to the objection"), key) for key in answers)]
+        later = letters_of(self.result)[1:] if self.handovers else []
+        further = [f"feedback_letter-{code}-{letter.number}" for letter in later]
+        return [
+            feedback,
+            *((_("Download further letter"), key) for key in further),
+            *((_("Download answer to the objection"), key) for key in answers),
+        ]
+
+    @cached_property
+    def handovers(self) -> list[Handover]:
+        may_have = getattr(self.result, "has_handover", True)
+        return list(self.result.handovers.all()) if may_have and self.reads_words else []
 
     @cached_property
     def _recordings(self) -> dict[tuple[str, date], Recording]:
@@ -271,6 +298,9 @@ class ResultPage:
             notified = _("Announced at the meeting") if self.rules.announce == "on_the_spot" else _("Shared privately")
             who = str(self.result.notified_by.user) if self.result.notified_by else ""
             steps.append(self._step(notified, self.result.notified_at, FEED_BACK.name, who=who))
+        for number, handover in enumerate(self.handovers):
+            if number or self.rules.announce == "on_the_spot":
+                steps.append({"at": handover.day, "what": _("Feedback letter handed over")})
         for objection in self.objections if self.reads_words else ():
             steps.append(self._step(_("Objection raised"), objection.raised_at, OBJECT.name, note=objection.text))
             steps += [

@@ -1,4 +1,4 @@
-"""What the office does with things that were raised, whichever way they came in."""
+"""Changing the one wording in which something is passed on, whichever way it came in."""
 
 from evaluation.core.free_text.personal_details import without_numbers
 from evaluation.core.texts import clean_text
@@ -45,7 +45,7 @@ def _reword(raised: Raised, wording: str) -> None:
             own_words, row.text, row.is_checked = row.own_words, wording, True
             row.original = "" if wording == own_words else own_words
         case Remark():
-            row.text = wording
+            row.wording = "" if wording == row.text else wording
         case _:
             reword(row, wording)
     row.save()

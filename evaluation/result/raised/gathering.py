@@ -13,13 +13,20 @@ from evaluation.meeting.models import Remark
 from evaluation.meeting.states import RemarkKind
 from evaluation.opinion.collation.decisions import nature_of
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.states import Nature, OpinionState
+from evaluation.opinion.states import Channel, Nature, OpinionState
 from evaluation.plan.models import Assessment
 from evaluation.result.models import RemarkState, VoterRemark
 
 Origin = Opinion | Remark | VoterRemark
 Assessments = Sequence[int] | QuerySet[Assessment]
 BALLOT = "ballot"
+SOURCES: dict[str, object] = {
+    **dict(Channel.choices),
+    RemarkKind.COMMENT: _("Comment in the hall"),
+    RemarkKind.QUESTION: _("Question in the hall"),
+    RemarkKind.LEADERSHIP: RemarkKind.LEADERSHIP.label,
+    BALLOT: _("Comment on a ballot"),
+}
 
 
 class RaisedState(TextChoices):
@@ -116,15 +123,25 @@ def _remarks(assessments: Assessments) -> Iterator[Raised]:
     spoken = Remark.objects.filter(agenda_item__assessment__in=assessments, agenda_item__meeting__practice_of=None)
     spoken = spoken.filter(Q(is_problem=True) | ~Q(kind=RemarkKind.LEADERSHIP))
     for remark in spoken.annotate(about=F("agenda_item__assessment")).order_by("pk"):
+        state = _STATES.get(remark.state, RaisedState.WAITING)
         yield Raised(
             key=f"remark-{remark.pk}",
             origin=remark,
             assessment_id=remark.about,
             source=remark.kind,
-            nature=Nature.PROBLEM if remark.is_problem else Nature.OTHER,
-            state=RaisedState.PASSED_ON,
-            wording=remark.text,
+            nature=_nature(remark, state),
+            state=state,
+            wording=remark.wording or remark.text if state == RaisedState.PASSED_ON else "",
+            reason=remark.state_reason,
         )
+
+
+def _nature(row: Remark | VoterRemark, state: RaisedState) -> Nature:
+    if row.is_problem:
+        return Nature.PROBLEM
+    if row.is_praise is None and state == RaisedState.WAITING:
+        return Nature.UNDECIDED
+    return Nature.PRAISE if row.is_praise else Nature.OTHER
 
 
 def _comments(assessments: Assessments) -> Iterator[Raised]:
@@ -141,9 +158,10 @@ def _comments(assessments: Assessments) -> Iterator[Raised]:
             origin=comment,
             assessment_id=comment.assessment_id,
             source=BALLOT,
-            nature=Nature.PROBLEM if comment.is_problem else Nature.OTHER,
+            nature=_nature(comment, state),
             state=state,
             wording=comment.text if state == RaisedState.PASSED_ON else "",
+            reason=comment.state_reason,
         )
         entries.append(raised)
     yield from sorted(entries, key=lambda raised: raised.origin.text)

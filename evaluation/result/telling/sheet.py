@@ -6,7 +6,7 @@ from functools import cached_property
 from typing import Any
 
 from django import forms
-from django.db.models import Count, Q
+from django.db.models import Q
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
@@ -16,6 +16,7 @@ from django.utils.translation import gettext_lazy as _
 from documents.forms.merging import proposed
 from evaluation.core.forms.doubts import question
 from evaluation.core.recording import THE_OFFICE, Owner, recording
+from evaluation.opinion.queries import read_by
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import acting_reviewers, rules_of
 from evaluation.plan.sheets.cells import ChoiceCell, DayCell, KnownCell, TextCell
@@ -23,11 +24,14 @@ from evaluation.plan.sheets.forms import Sheet, SheetRow
 from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
 from evaluation.result import actions
-from evaluation.result.models import TO_BE_READ, Result, VoterRemark
+from evaluation.result.models import Result
 from evaluation.result.queries import results
+from evaluation.result.raised.gathering import RaisedState, everything_raised
+from evaluation.result.telling.actions import hand_over_letter
 from evaluation.result.telling.deliveries import BY_PROCESS
+from evaluation.result.telling.letters import letters_to_hand_over
 from evaluation.result.todos import is_final
-from evaluation.result.transitions import ACKNOWLEDGE, FEED_BACK
+from evaluation.result.transitions import ACKNOWLEDGE, FEED_BACK, HAND_OVER
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
@@ -42,7 +46,8 @@ class _Awaited:
     is_untold: bool
     is_undelivered: bool
     is_unacknowledged: bool
-    unread: int  # ballot comments
+    unread: int  # what waits for the office
+    letter: int = 0  # the number of the letter that is to be handed over; 0: none, or it goes with the telling
 
 
 def _awaited(plan: Plan, by: Membership) -> list[_Awaited]:
@@ -52,12 +57,12 @@ def _awaited(plan: Plan, by: Membership) -> list[_Awaited]:
     replies = ACKNOWLEDGE.open_to(recording(by, on=timezone.localdate())).filter(assessment__plan=plan)
     replies = replies.prefetch_related("objections") if asks_reply else replies.none()
     unacknowledged = {result.pk for result in replies if not is_final(result, result.assessment)}
+    letters = letters_to_hand_over(HAND_OVER.open_to(by).filter(assessment__plan=plan).prefetch_related("handovers"))
     rows = results().filter(assessment__plan=plan).annotate(is_untold=FEED_BACK.flag(by))
-    rows = rows.filter(
-        Q(is_untold=True) | Q(pk__in=unacknowledged) | Q(assessment__in=undelivered, notified_at__isnull=False)
-    )
-    remarks = VoterRemark.objects.filter(assessment__plan=plan, state__in=TO_BE_READ).order_by()
-    unread = dict(remarks.values_list("assessment").annotate(Count("pk")))
+    unsent = Q(assessment__in=[*undelivered, *letters], notified_at__isnull=False)
+    rows = rows.filter(Q(is_untold=True) | Q(pk__in=unacknowledged) | unsent)
+    gathered = everything_raised(read_by(by).filter(plan=plan))
+    unread = {about: sum(raised.state == RaisedState.WAITING for raised in gathered[about]) for about in gathered}
     return [
         _Awaited(
             result,
@@ -65,6 +70,7 @@ def _awaited(plan: Plan, by: Membership) -> list[_Awaited]:
             is_undelivered=result.assessment_id in undelivered,
             is_unacknowledged=result.pk in unacknowledged or (asks_reply and result.is_untold),
             unread=unread.get(result.assessment_id, 0),
+            letter=letters.get(result.assessment_id, 0),
         )
         for result in rows.select_related("assessment__reviewer__user").order_by("assessment__order", "pk")
     ]
@@ -84,13 +90,19 @@ class _Row(SheetRow):
         page = reverse("result", args=[result.assessment.code])
         self.show(about=format_html('<a href="{}">{}</a>', page, result.assessment.subject.name))
         self.initial.update(text=result.feedback_text, told=proposed(value=True))
-        if not (self.item.is_untold or self.item.is_undelivered):
+        if not (self.item.is_untold or self.item.is_undelivered or self.item.letter):
             self.show(told="")
         if not self.item.is_unacknowledged:
             self.show(reply="")
-        if self.item.unread:
-            words = gettext("Ballot comments to read first: %d") % self.item.unread
-            self.below = format_html('<a href="{}">{}</a>', page, words)
+        if self.item.letter > 1:
+            self.show(text="")
+            key = f"feedback_letter-{result.assessment.code}-{self.item.letter}"
+            letter = reverse("paper", args=[self.sheet.plan.code, key])
+            self.below = format_html('<a href="{}">{}</a>', letter, gettext("Download further letter"))
+        elif self.item.unread:
+            words = gettext("Opinions waiting: %d. What is passed on later goes into a further letter.")
+            sheet = reverse("opinion_sheet", args=[self.sheet.plan.code], query={"then": "telling"})
+            self.below = format_html('<a href="{}">{}</a>', sheet, words % self.item.unread)
 
     @cached_property
     def is_filled(self) -> bool:
@@ -104,8 +116,10 @@ class _Row(SheetRow):
         if is_told and self.item.is_untold:
             teller = self.recorder(by, owner=self.sheet.teller) if self.sheet.is_recorded else by
             actions.feed_back(result=result, text=typed["text"], by=teller)
-        elif typed["text"].split() != result.feedback_text.split():
+        elif "text" in typed and typed["text"].split() != result.feedback_text.split():
             actions.write_letter(result=result, text=typed["text"], by=by)
+        if is_told and self.item.letter:
+            hand_over_letter(result=result, day=typed.get("day"), by=by)
         if is_told and self.item.is_undelivered:
             day = typed.get("day") or timezone.localdate()
             BY_PROCESS[self.sheet.plan.process].record(result.assessment, day, by)
@@ -137,6 +151,8 @@ class TellingSheet(Sheet):
 
     def prepare(self) -> None:
         untold = [row.result.assessment for row in self.awaited if row.is_untold]
+        if not untold:
+            self.columns["told"].label = _("Letter delivered")
         if not (self.is_recorded and any(acting_reviewers(untold))):
             del self.fields["told_by"]
         if not (self.is_recorded and any(row.is_unacknowledged for row in self.awaited)):

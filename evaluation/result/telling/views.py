@@ -2,15 +2,16 @@ from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from evaluation.core.views import answer, only_for
 from evaluation.plan.models import Plan
-from evaluation.plan.queries import plans_seen_by
+from evaluation.plan.queries import plans_seen_by, rules_of
 from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
-from evaluation.result.queries import has_letter, with_readable_words
+from evaluation.result.queries import has_letter, measures_due, with_readable_words
 from evaluation.result.telling.sheet import TellingSheet
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
@@ -31,7 +32,12 @@ def telling_sheet(request: MemberRequest, code: str) -> HttpResponse:
         return redirect("year_of", code)
 
     def facts() -> dict[str, object]:
-        return {"letters": letters if _has_letters(plan, by) else "", "has_step": has_step(plan, Stage.FEEDBACK)}
+        plans_due = None if rules_of(plan).measures_days else measures_due(plan, None)
+        return {
+            "letters": letters if _has_letters(plan, by) else "",
+            "has_step": has_step(plan, Stage.FEEDBACK),
+            "plans_due": plans_due if plans_due and plans_due >= timezone.localdate() else None,
+        }
 
     return answer(request, sheet.save, sheet, template="result/telling_sheet.html", facts=facts, then=then)
 

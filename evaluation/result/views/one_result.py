@@ -10,6 +10,7 @@ from typing import Any
 from django import forms
 from django.contrib import messages
 from django.db import transaction
+from django.db.models import Exists, OuterRef
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -21,7 +22,6 @@ from documents.forms.answering import posted
 from documents.forms.kept_uploads import untaken_files
 from documents.forms.seen import decides_on
 from documents.forms.stale_pages import remember
-from evaluation.core.forms.fields import TicksField
 from evaluation.core.forms.recording import DAY, FIELDS, offer_recording
 from evaluation.core.recording import in_person, recording
 from evaluation.core.tables import as_excel, wants_excel
@@ -30,7 +30,7 @@ from evaluation.core.views import answer
 from evaluation.result import actions, taking_back
 from evaluation.result.errors import ObjectionTyped
 from evaluation.result.forms import AnswerForm, FeedbackForm, ObjectionForm, ReplyForm
-from evaluation.result.models import Result
+from evaluation.result.models import Handover, Result
 from evaluation.result.presenters.one_result import ResultPage
 from evaluation.result.queries import meeting_of, visible_to
 from evaluation.result.tables import figures_of
@@ -42,7 +42,10 @@ PAGE = "result/result.html"
 
 
 def _page_of(request: MemberRequest, code: str) -> ResultPage:
-    row = get_object_or_404(visible_to(request.membership).prefetch_related("grades"), assessment__code=code)
+    readable = visible_to(request.membership).annotate(
+        has_handover=Exists(Handover.objects.filter(result=OuterRef("pk")))
+    )
+    row = get_object_or_404(readable.prefetch_related("grades"), assessment__code=code)
     return ResultPage(row, request.membership, meeting_of(row.assessment))
 
 
@@ -72,19 +75,11 @@ def _stored(page: ResultPage) -> forms.Form:
     if page.may_feed_back or page.may_write_letter:
         label = FeedbackForm.base_fields["text"].label
         form.fields["text"] = forms.Field(label=label, initial=page.result.feedback_text)
-    if page.sorts_remarks:
-        passed_on, problems = page.ticks
-        form.fields |= {"passed_on": TicksField(initial=passed_on), "problems": TicksField(initial=problems)}
-    for row in page.remark_rows:
-        form.fields[f"wording-{row.remark.pk}"] = forms.Field(label=_("Shared in these words"), initial=row.wording)
     return form
 
 
 def _context(request: MemberRequest, page: ResultPage) -> dict[str, object]:
     stored = remember(request, _stored(page), "office", address=reverse("result", args=[page.result.assessment.code]))
-    if "ticks" in request.POST:
-        page.show_wordings(_wordings(request))
-        page.show_ticks(*_ticks(request))
     return {"page": page, "stored": stored, **_forms(request, page)}
 
 
@@ -112,7 +107,7 @@ def _wordings(request: MemberRequest) -> dict[int, str]:
 
 
 def _save_the_rest(request: MemberRequest, page: ResultPage, pressed: Transition[Result]) -> None:
-    """Ticks and the letter's text bind nobody, so every button saves them."""
+    """Every button saves the letter's text, and the ticks of a page that an earlier release showed."""
     by, text = in_person(request.membership), request.POST.get("text", "").replace("\r\n", "\n").strip()
     passed_on, problems = _ticks(request)
     wordings = _wordings(request)

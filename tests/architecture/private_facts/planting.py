@@ -183,9 +183,10 @@ class MarkedYear:
         channel, today = rules_of(self.plan).channels[0], timezone.localdate()
         said = {"assessment": self.subject, "channel": channel, "heard_on": today, "text": text(OPINION)}
         aside, referred, reworded = (add_opinion(**said, by=self.member("collector")) for _ in range(3))
-        set_aside_opinion(opinion=aside, reason="与履职无关", by=self.leader)
-        refer_opinion(opinion=referred, body="镇纪委", by=self.leader)
-        keep_opinion(opinion=reword_opinion(opinion=reworded, text="希望多走访", by=self.leader), by=self.leader)
+        assert self.subject.reviewer == self.leader  # who reviews, and must find none of these words
+        set_aside_opinion(opinion=aside, reason="与履职无关", by=self.office)
+        refer_opinion(opinion=referred, body="镇纪委", by=self.office)
+        keep_opinion(opinion=reword_opinion(opinion=reworded, text="希望多走访", by=self.office), by=self.office)
 
     def _results(self):
         """Every ballot carries one of two comments; only `subject` is told one of them."""

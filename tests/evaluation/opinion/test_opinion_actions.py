@@ -184,7 +184,7 @@ def test_a_wrong_or_late_code_finds_nothing(poster: OpinionPoster, assessment: A
 def test_similar_opinions_become_one_line(assessment: Assessment, people: People) -> None:
     alike = [heard(assessment, people.collector), heard(assessment, people.collector, "路灯坏了一直没人修")]
     heard(assessment, people.collector, "希望多到村里来")
-    gather_topic(assessment=assessment, title="路灯长期无人维修", opinions=alike, by=people.colleague)
+    gather_topic(assessment=assessment, title="路灯长期无人维修", opinions=alike, by=people.insider)
     assert summary(assessment) == [("路灯长期无人维修", 2), ("希望多到村里来", 1)]
 
 
@@ -225,11 +225,7 @@ def test_a_faulty_list_names_every_fault_and_saves_nothing(assessment: Assessmen
 def test_who_sees_opinions(assessment: Assessment, people: People) -> None:
     heard(assessment, people.collector)
     names = ("insider", "colleague", "collector", "other_leader", "deputy", "presidium", "stranger", "superior")
-    assert {name for name in names if visible_to(getattr(people, name)).exists()} == {
-        "insider",
-        "colleague",
-        "collector",
-    }
+    assert {name for name in names if visible_to(getattr(people, name)).exists()} == {"insider", "collector"}
     assert collectable(people.collector).get() == assessment
     assert not collectable(people.other_leader).exists()
 

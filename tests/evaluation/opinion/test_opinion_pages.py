@@ -218,7 +218,7 @@ def test_moderating(assessment: Assessment, people: People, signed_in: SignIn) -
     held = post_opinion(
         poster=poster, assessment=assessment, text="看 http://x", by=system_membership(people.town)
     ).opinion
-    browser = signed_in(people.colleague)
+    browser = signed_in(people.insider)
     page = browser.get(reverse("moderate_opinions", args=[assessment.code])).content.decode()
     assert "待审核意见1条" in page, "said before the collection is closed over it"
     browser.post(reverse("gather_topic", args=[assessment.code]), {"title": "路灯", "opinions": [o.pk for o in alike]})
@@ -247,7 +247,7 @@ def test_what_only_a_reader_finds_alike_is_gathered_and_what_was_let_through_by_
 ) -> None:
     texts = ("办理之后没有回访", "希望多问问群众满不满意", "加微信贷款")
     heard_ones = [heard(assessment, people.collector, text) for text in texts]
-    browser = signed_in(people.colleague)
+    browser = signed_in(people.insider)
     gather = reverse("gather_topic", args=[assessment.code])
     browser.post(gather, {"title": "加强回访", "opinions": [opinion.pk for opinion in heard_ones[:2]]})
     browser.post(gather, {"title": "广告", "opinions": [heard_ones[2].pk], "then": "set_aside"})

@@ -65,7 +65,9 @@ def test_a_group_takes_no_opinion_about_somebody_else(about, other, clerk):
     assert list(Opinion.objects.values()) == before
 
 
-def test_a_leader_gets_only_those_whom_they_review(about, other, people, signed_in):
+def test_a_named_reader_gets_only_those_whom_they_review(about, other, people, signed_in):
+    about.plan.parameters["reviewer_reads"] = {"value": True, "source": "local", "basis": ""}
+    about.plan.save()
     arrive(about, "路灯不亮")
     (foreign,) = arrive(other, "杆子倒了")
     screen = Screen(signed_in(people.colleague), about.plan)
@@ -74,13 +76,14 @@ def test_a_leader_gets_only_those_whom_they_review(about, other, people, signed_
     assert list(waiting()) == [foreign]
 
 
-def test_masked_ones_are_checked_at_once_but_not_an_introduction_or_an_accusation(about, other, clerk):
+def test_one_press_releases_the_masked_ones_that_were_ticked_or_changed(about, other, clerk):
     named, plain = arrive(about, "作业太多，微信abc12345", "我是去年搬来那户，路不平")
     number, accusing = arrive(other, "路不平，电话13912345678", "王大爷说他收了红包")
-    screen = Screen(clerk, about.plan).press(f"reword:{named.pk},{number.pk}").press("release_all")
-    assert (summary(about), summary(other)) == ([("作业太多", 1)], [("路不平", 1)])
+    checked = {f"stands-{named.pk}": "on", f"wording-{number.pk}": "村道不平"}
+    screen = Screen(clerk, about.plan).press("release_all", typed=checked)
+    assert (summary(about), summary(other)) == ([("作业太多", 1)], [("村道不平", 1)])
     assert list(waiting()) == [plain, accusing]
-    screen.press(f"reword:{plain.pk}").press("release_all")
+    screen.press(f"reword:{plain.pk}", typed={f"stands-{plain.pk}": "on"}).press("release_all")
     assert list(waiting()) == [accusing]
 
 

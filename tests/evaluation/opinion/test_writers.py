@@ -7,7 +7,7 @@ from evaluation.core.free_text.writers import anonymous_wording, tells_of_writer
 from evaluation.opinion.queries import summary, waiting
 from tests.evaluation.opinion.collation.test_collation import arrive
 from tests.evaluation.opinion.screen import Screen
-from tests.evaluation.opinion.sheets.test_entry_sheet import TANG, about, filled  # noqa: F401 - fixtures
+from tests.evaluation.result.raised.test_entry_sheet import TANG, about, filled  # noqa: F401 - fixtures
 
 
 @pytest.mark.parametrize(
@@ -39,16 +39,15 @@ def test_the_proposal_drops_who_speaks_and_keeps_what_is_said(text, wording, tel
 
 @pytest.mark.pages
 @pytest.mark.slow
-def test_the_button_for_several_settles_only_numbers(about, people, signed_in):  # noqa: F811
+def test_no_button_confirms_a_masked_text_as_it_was_proposed(about, people, signed_in):  # noqa: F811
     held = arrive(about, f"我也叫{TANG}，住家属院2栋301。夜里噪音大", "隔壁刘大勇家养狗不拴绳", "帮我孙子解决了入学")
     first, second = arrive(about, "路不平，电话13912345678", "水压低，电话13912345679")
     screen = Screen(signed_in(people.insider), about)
-    assert screen.at(f"//button[@value='reword:{first.pk},{second.pk}']")
-    everything = ",".join(str(opinion.pk) for opinion in (*held, first, second))
-    screen.answer = screen.browser.post(screen.address, screen.fields() | {"do": f"reword:{everything}"}, follow=True)
+    for opinion in (held[0], first):
+        assert "只是系统的建议" in screen.press(f"reword:{opinion.pk}").answer.text
     screen.press("release_all")
-    assert list(waiting()) == list(held)
-    screen.press(f"reword:{held[0].pk}").press("release_all")
+    assert list(waiting()) == [*held, first, second]
+    screen.press("release_all", typed={f"stands-{held[0].pk}": "on"})
     assert ("夜里噪音大", 1) in summary(about)
 
 

@@ -12,7 +12,7 @@ from evaluation.core.models import Todo
 from evaluation.meeting.actions import open_vote
 from evaluation.rectification.models import Item
 from evaluation.result.actions import acknowledge_result, announce_results, sort_remarks
-from evaluation.result.models import RemarkState, Result, VoterRemark
+from evaluation.result.models import Result, VoterRemark
 from evaluation.result.papers.results import feedback_letter
 from evaluation.result.queries import problems_raised
 from evaluation.roster.models import Membership
@@ -47,16 +47,15 @@ def test_a_ballot_comment_reaches_page_and_letter_once_the_office_has_read_it(
     assert "校园周边" not in letter(result) + deputy.get(page).text
     assert ("尚待审阅" in letter(result), "未予转告" in letter(result)) == (False, False)
     assert asked.exists()
-    shown = signed_in(here.people.insider).get(page).text
+    shown = signed_in(here.people.insider).get(reverse("opinion_sheet", args=[here.plan.code])).text
     assert "校园周边" in shown
-    assert " checked" not in shown
     sort_remarks(result=result, passed_on=[VoterRemark.objects.get().pk], problems=[], by=here.people.insider)
     assert "希望继续关注校园周边交通安全" in letter(result)
     assert "希望继续关注校园周边交通安全" in deputy.get(page).text
     assert not asked.exists()
 
 
-def test_a_remark_that_names_somebody_waits_for_whoever_informs_the_deputy(
+def test_a_remark_that_names_somebody_waits_for_the_office(
     hall: Callable[..., Hall], signed_in: Callable[[Membership], Client]
 ) -> None:
     here = hall("county", ballot_remarks=True)
@@ -66,9 +65,7 @@ def test_a_remark_that_names_somebody_waits_for_whoever_informs_the_deputy(
     page = reverse("result", args=[result.assessment.code])
     assert somebody not in signed_in(here.people.deputy).get(page).content.decode()
     office = signed_in(here.people.insider)
-    shown = office.get(page).text
-    assert somebody in shown
-    assert shown.count(str(RemarkState.QUARANTINED.label)) == 1
+    assert f"<mark>{somebody}</mark>" in office.get(reverse("opinion_sheet", args=[here.plan.code])).text
     walk = VoterRemark.objects.get(text="多到村里走走")
     ticked = {"passed_on": [walk.pk], "problems": [walk.pk]}
     assert office.post(reverse("sort_remarks", args=[result.assessment.code]), ticked).status_code == 302

@@ -79,7 +79,8 @@ def test_the_letters_take_the_typed_words_and_a_day_to_come_and_tell_nobody(plan
 def test_a_leader_tells_the_own_group_in_person(plan, people, signed_in):
     VoterRemark.objects.create(assessment=plan.assessments.first(), text="很少见到", state="unread")
     tab = sheet(signed_in(people.colleague), plan)
-    assert ("请先审阅票面意见1条" in tab.text, tab.controls(cell(plan, 2, "text"))) == (True, [])
+    assert ("待审核" in tab.text, tab.controls(cell(plan, 2, "text"))) == (False, [])
+    assert "还有1条意见待审核" in sheet(signed_in(people.insider), plan).text
     assert tab.press().status == 422  # in person, words are needed
     tab.enter(cell(plan, 1, "text"), "履职认真。").press()
     assert (told(), Recording.objects.count()) == ([days_ago(0), None], 0)

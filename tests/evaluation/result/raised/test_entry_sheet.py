@@ -52,7 +52,7 @@ def test_rows_are_released_as_stated_with_the_values_for_all_unless_changed(abou
 
 def test_one_of_no_stated_kind_waits_and_is_asked_about_next(about, filled):
     saved = filled((TANG, "多办讲座"), (TANG, "路灯不亮", "问题")).press()
-    assert saved.response["Location"] == reverse("collate_plan_opinions", args=[about.plan.code])
+    assert saved.response["Location"] == reverse("opinion_sheet", args=[about.plan.code])
     assert [opinion.text for opinion in waiting()] == ["多办讲座"]
 
 
@@ -104,7 +104,7 @@ def test_the_same_save_can_close_the_collection(about, filled, rows):
     sheet = filled(*rows)
     assert sheet.enter("closes", "on").press().status == 302
     assert (bool(closing_of(about)), len(summary(about))) == (True, len(rows))
-    assert sheet.reopened().form is None
+    assert sheet.reopened().root.xpath("//tbody[@data-new]") == []
 
 
 def test_the_blank_forms_of_all_are_one_file_beside_the_sheet(filled):

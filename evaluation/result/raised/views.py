@@ -1,0 +1,36 @@
+"""The page of the sheet, with the blank forms, the poster and what came in by other ways."""
+
+from django.contrib import messages
+from django.http import HttpResponse
+from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from evaluation.core.views import answer
+from evaluation.opinion.queries import waiting_for
+from evaluation.opinion.views.opinions import reviewed_plan
+from evaluation.result.raised.sheet import OpinionSheet
+from evaluation.roster.requests import MemberRequest
+
+
+@require_http_methods(["GET", "POST"])
+def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
+    """It stays while something of this save waits. Else it returns to the year, or with `?then=telling` to that."""
+    sheet = OpinionSheet(request, reviewed_plan(request, code))
+
+    def facts() -> dict[str, int]:
+        return {"waiting": waiting_for(request.membership).filter(assessment__in=sheet.deputies).count()}
+
+    def go_on(saved: int) -> HttpResponse:
+        if saved:
+            counts = {"saved": saved, "released": sheet.released}
+            messages.success(request, _("Opinions saved: %(saved)s. Released: %(released)s.") % counts)
+        if sheet.cleaned_data.get("closes"):
+            messages.success(request, _("Collection closed."))
+        if sheet.left_waiting:
+            messages.warning(request, _("Opinions waiting: %(count)s") % {"count": sheet.left_waiting})
+        if sheet.left_waiting or sheet.only:
+            return redirect(request.get_full_path())
+        return redirect("telling_sheet" if request.GET.get("then") == "telling" else "year_of", code)
+
+    return answer(request, sheet.save, sheet, template="result/raised_sheet.html", facts=facts, then=go_on)

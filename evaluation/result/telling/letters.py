@@ -1,0 +1,100 @@
+"""Which feedback letters a deputy gets, and what each of them tells. Each passed-on thing is in exactly one."""
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import NamedTuple
+
+from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.queries import rules_of
+from evaluation.plan.states import Process, Stage
+from evaluation.plan.steps import has_step
+from evaluation.result.grading.poor_results import is_poor_result
+from evaluation.result.models import Handover, Result
+from evaluation.result.raised.gathering import Raised, passed_on
+
+OWES_PLAN: list[Callable[[Assessment, date | None, bool], bool]] = []
+"""Rectification comes later, and registers here: (subject, day, whether the result is poor) → a plan is owed."""
+
+
+class Told(NamedTuple):
+    """The part of a `Raised` that a letter gives. A `Handover` stores these."""
+
+    key: str
+    source: str
+    nature: str
+    title: str
+    wording: str
+
+
+@dataclass(frozen=True, slots=True)
+class Letter:
+    """`told` has today's wordings. Without a `handover` the letter has yet to go out, and takes what comes in."""
+
+    number: int
+    told: list[Told]
+    handover: Handover | None = None
+
+    @property
+    def as_handed_over(self) -> list[Told]:
+        return [Told(*stored) for stored in self.handover.told] if self.handover else self.told
+
+
+def letters_of(result: Result, entries: Sequence[Raised] | None = None) -> list[Letter]:
+    """Return the letters that were handed over, then one for what they left out; before any, the first letter.
+
+    `entries`: what is passed on about its subject, if that was read already.
+    """
+    entries = passed_on([result.assessment_id])[result.assessment_id] if entries is None else entries
+    left = {
+        raised.key: Told(raised.key, raised.source, raised.nature, raised.title, raised.wording) for raised in entries
+    }
+    letters = []
+    for number, handover in enumerate(result.handovers.all(), 1):
+        keys = (Told(*stored).key for stored in handover.told)
+        letters.append(Letter(number, [left.pop(key) for key in keys if key in left], handover))
+    if left or not letters:
+        letters.append(Letter(len(letters) + 1, list(left.values())))
+    return letters
+
+
+def awaits_first_letter(plan: Plan) -> bool:
+    """Return whether an announced result is still to be followed by its letter."""
+    rules = rules_of(plan)
+    is_asked = rules.hands_over_letters and rules.announce == "on_the_spot" and Stage.FEEDBACK in rules.stages
+    return is_asked and plan.process == Process.CYCLE and Stage.FEEDBACK not in plan.on_paper
+
+
+def letters_to_hand_over(results: Iterable[Result]) -> dict[int, int]:
+    """Return, by the ID of its assessment, the number of the letter that each of these told results awaits.
+
+    Their `handovers` should be prefetched.
+    """
+    told = [result for result in results if result.notified_at]
+    awaited = {result.assessment_id: 1 for result in told if awaits_first_letter(result.assessment.plan)}
+    if handed := [result for result in told if result.handovers.all()]:
+        entries = passed_on([result.assessment_id for result in handed])
+        for result in handed:
+            last = letters_of(result, entries[result.assessment_id])[-1]
+            awaited[result.assessment_id] = 0 if last.handover else last.number
+    return {about: number for about, number in awaited.items() if number}
+
+
+def asks_for_plan(result: Result, letter: Letter, day: date | None) -> bool:
+    """Return whether the letter of this day asks for a rectification plan. A review always does."""
+    if letter.handover:
+        return letter.handover.asks_for_plan
+    about = result.assessment
+    if about.plan.is_review:
+        return True
+    is_poor = letter.number == 1 and is_poor_result(result, rules_of(about.plan))
+    return any(owes_plan(about, day, is_poor) for owes_plan in OWES_PLAN)
+
+
+def record_handover(result: Result, day: date) -> bool:
+    """Note that the next letter went out; return whether there was one. A review records its own deliveries."""
+    plan, letter = result.assessment.plan, letters_of(result)[-1]
+    if letter.handover or plan.is_review or not has_step(plan, Stage.FEEDBACK):
+        return False
+    Handover.objects.create(result=result, day=day, told=letter.told, asks_for_plan=asks_for_plan(result, letter, day))
+    return True

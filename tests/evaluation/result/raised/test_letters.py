@@ -1,0 +1,100 @@
+"""All that was passed on is in one letter, and a letter that was handed over stays right."""
+
+import pytest
+from django.urls import reverse
+
+from documents.statements.count import day_words
+from evaluation.archive.catalogue import find
+from evaluation.archive.filing.finals import lines_of_facts
+from evaluation.core.models import Todo
+from evaluation.core.recording import recording
+from evaluation.core.todos import refresh
+from evaluation.plan.actions import copy_plan
+from evaluation.plan.models import Assessment
+from evaluation.plan.queries import rules_of
+from evaluation.rectification.actions import add_item, plan_item
+from evaluation.result.models import Result
+from evaluation.result.raised.actions import reword_raised
+from evaluation.result.telling.actions import hand_over_letter, take_back_handover
+from tests.evaluation.result.raised.town import MET, TANG
+from tests.evaluation.result.sheets import days_ago
+
+pytestmark = [pytest.mark.pages, pytest.mark.slow]
+
+
+def asked(here):
+    todos = Todo.objects.filter(kind__startswith="outcome.hand_over", subject_id=here.tang.pk)
+    return list(todos.values_list("kind", flat=True))
+
+
+def test_the_letter_gives_all_that_was_passed_on_under_its_nature(town):
+    here = town().meets()
+    rows = [
+        ("热心", "表扬", "会上"),
+        ("路不平", "问题", "票面"),
+        ("多关注校车", "", "会上"),
+        ("低保怎么办", "", "提问"),
+    ]
+    here.sheet(*((TANG, *row) for row in rows)).press()
+    assert (
+        "二、选民肯定的方面\n热心。\n三、选民提出的问题和建议\n路不平。\n四、选民提出的其他意见\n1.多关注校车；\n2.低保怎么办。"
+        in here.letter()
+    )
+
+
+def test_announcing_leaves_the_feedback_open_until_the_letters_are_handed_over(town):
+    here = town().meets()
+    assert (asked(here), here.facts().made_on) == (["outcome.hand_over"], None)
+    assert here.telling().enter("day", str(days_ago(MET + 1))).press().status == 422
+    here.telling().enter("day", str(days_ago(5))).press()
+    assert (asked(here), here.facts().made_on) == ([], days_ago(5))
+    take_back_handover(result=Result.objects.get(assessment=here.tang), by=here.by)
+    assert asked(here) == ["outcome.hand_over"]
+
+
+def test_an_older_plan_goes_on_as_it_began_and_its_copy_asks(town):
+    here = town()
+    del here.plan.parameters["hands_over_letters"]
+    here.plan.scheme = "own"
+    here.plan.save()
+    here.meets()
+    refresh(Assessment, [here.tang.pk])
+    assert (asked(here), here.facts().made_on) == ([], days_ago(MET))
+    assert rules_of(copy_plan(plan=here.plan, year=2027, by=here.by)).hands_over_letters
+
+
+def test_what_is_passed_on_later_goes_into_a_further_letter(town):
+    here, key = town().meets(), "feedback_letter-{}"
+    key = key.format(here.tang.code)
+    here.sheet((TANG, "路不平", "问题", "会上")).press()
+    here.telling().enter("day", str(days_ago(5))).press()
+    handed_over = lines_of_facts(find(here.plan, key))
+    here.sheet((TANG, "常停水", "问题", "票面")).press()
+    reword_raised(assessment=here.tang, origin=here.raised()[0].origin, text="村道失修", by=here.by)
+    assert lines_of_facts(find(here.plan, key)) == handed_over
+    further = here.letter(number=2)
+    assert [words in further for words in ("补充反馈意见书", "常停水", "村道", "称职")] == [True, True, False, False]
+    assert asked(here) == ["outcome.hand_over_further"]
+    telling = here.telling()
+    (address,) = telling.root.xpath("//a[text()='下载补充反馈意见书']/@href")
+    assert (address, telling.client.get(address).status_code) == (
+        reverse("paper", args=[here.plan.code, f"{key}-2"]),
+        200,
+    )
+    telling.press()
+    assert (asked(here), here.facts(number=2).made_on) == ([], days_ago(0))
+
+
+@pytest.mark.parametrize(("letter_ago", "is_owed"), [(15, True), (5, False)])
+def test_a_plan_is_asked_for_only_where_one_is_owed_on_the_day_of_the_letter(town, letter_ago, is_owed):
+    here = town(measures_days=30, sign_off=False)
+    here.plan.schedule.filter(stage="rectification").update(due_on=days_ago(-90))
+    here.meets().sheet((TANG, "路不平", "问题", "会上")).press()
+    assert f"制定整改方案，于{day_words(here.facts().measures_due)}前送" in here.letter()
+    assert here.facts().measures_due < days_ago(-20)
+    assert "整改" not in here.letter(here.other)
+    clerk = recording(here.by, on=days_ago(10))
+    item = add_item(assessment=here.tang, problem="路不平", raised=here.raised()[0].origin, by=clerk)
+    plan_item(item=item, measure="修路", responsible=TANG, due_on=None, lock_version=item.lock_version, by=clerk)
+    hand_over_letter(result=Result.objects.get(assessment=here.tang), day=days_ago(letter_ago), by=here.by)
+    assert ("制定整改方案" in here.letter()) == is_owed

@@ -1,0 +1,169 @@
+"""Opinions, remarks in the hall and comments on ballots are entered and read on one sheet."""
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from documents.errors import Refusal
+from evaluation.core.models import AuditEvent
+from evaluation.meeting.models import Meeting
+from evaluation.meeting.papers.minutes import meeting_record
+from evaluation.opinion import actions
+from evaluation.opinion.models import OpinionPoster
+from evaluation.rectification.models import Item
+from evaluation.result.models import Result, VoterRemark
+from evaluation.result.raised.actions import reword_raised
+from evaluation.result.raised.gathering import RaisedState
+from evaluation.result.raised.settling import Settlement, settle
+from evaluation.roster.queries import system_membership
+from tests.evaluation.result.raised.town import OTHER, TANG
+
+pytestmark = [pytest.mark.pages, pytest.mark.slow]
+WAYS = {"visit": "走访", "comment": "会上评议", "ballot": "票面意见"}
+
+
+def posted(here, text, nature=""):
+    poster = OpinionPoster.objects.get_or_create(plan=here.plan)[0]
+    by = system_membership(here.plan.congress)
+    return actions.post_opinion(poster=poster, assessment=here.tang, text=text, nature=nature, by=by)
+
+
+def cell(raised, column):
+    return f"row{raised.key}-{column}"
+
+
+def test_one_save_takes_all_three_ways_and_the_minutes_have_the_remark(town):
+    here = town().meets()
+    tab = here.sheet(
+        (TANG, "路灯不亮", "问题", "走访"),
+        (TANG, "多关注校车", "", "会上"),
+        (TANG, "热心", "表扬", "票面"),
+        source="comment",
+    )
+    assert tab.form.get("data-draft") == "tab"
+    assert tab.enter("new1-speaker", "石磊").enter("new1-answer", "下月去查").press().status == 302
+    assert here.states() == [
+        ("visit", "problem", "passed_on", "路灯不亮"),
+        ("comment", "other", "passed_on", "多关注校车"),
+        ("ballot", "praise", "passed_on", "热心"),
+    ]
+    assert (
+        "石磊对唐小溪代表提出意见：多关注校车\n唐小溪答：下月去查"
+        in meeting_record(Meeting.objects.get()).what_was_said
+    )
+
+
+@pytest.mark.parametrize("source", WAYS)
+def test_each_is_split_moved_held_back_and_brought_back(town, source):
+    here = town().meets()
+    here.sheet((TANG, "很热心，但是路坏了不修", "表扬", WAYS[source])).press()
+    (whole,) = here.raised()
+    split = here.sheet().enter(cell(whole, "text"), "很热心|路坏了不修").press()
+    assert split.response["Location"] == split.address
+    part = next(raised for raised in here.raised() if raised.state == "waiting")
+    here.sheet().enter(cell(part, "about"), OTHER).enter(cell(part, "nature"), "问题").press()
+    assert here.states() == [(source, "praise", "passed_on", "很热心")]
+    assert here.states(here.other) == [(source, "problem", "passed_on", "路坏了不修")]
+
+    (moved,) = here.raised(here.other)
+    refused = here.sheet().enter(cell(moved, "outcome"), "转交").press()
+    assert refused.root.xpath("//tbody[@data-faulty]/@id") == [f"row{moved.key}"]
+    refused.enter(cell(moved, "reason"), "交通局").press()
+    assert [(raised.state, raised.reason, raised.wording) for raised in here.raised(here.other)] == [
+        ("referred", "交通局", "")
+    ]
+    here.sheet().enter(cell(moved, "outcome"), "通过").press()
+    assert here.states(here.other) == [(source, "problem", "passed_on", "路坏了不修")]
+
+
+@pytest.mark.parametrize("source", WAYS)
+def test_a_masked_text_waits_until_it_is_changed_or_said_to_stand(town, source):
+    here = town().meets()
+    asked = here.sheet((TANG, "路灯不亮，电话13900000000", "问题", WAYS[source])).press()
+    assert (asked.status, here.raised()) == (422, [])
+    asked.press()
+    (held,) = here.raised()
+    assert held.state == "waiting"
+    assert here.sheet().enter("passes_all", "on").press().status == 422
+    here.sheet().enter(cell(held, "wording"), "村道路灯不亮").press()
+    assert here.states() == [(source, "problem", "passed_on", "村道路灯不亮")]
+    assert "13900000000" in here.sheet().text
+    assert "1390" not in here.letter()
+
+
+def test_what_waits_is_passed_on_only_when_the_office_says_that_it_has_read_it(town):
+    here = town()
+    posted(here, "路灯不亮", "problem")
+    here.sheet((TANG, "热心", "表扬"), source="visit").press()
+    assert [raised.state for raised in here.raised()] == ["waiting", "passed_on"]
+    opened = here.sheet()
+    posted(here, "常停水", "problem")
+    opened.enter("passes_all", "on").press()
+    assert [raised.state for raised in here.raised()] == ["passed_on", "passed_on", "waiting"]
+
+
+def test_the_code_of_a_split_opinion_follows_its_problem(town):
+    here = town()
+    code = posted(here, "很热心，但是路坏了不修", "praise").private_code
+    here.sheet().enter(cell(here.raised()[0], "text"), "很热心｜路坏了不修").press()
+    here.sheet().enter(cell(here.raised()[1], "nature"), "问题").press()
+    assert (actions.look_up(code).text, actions.look_up(code).own_words) == ("路坏了不修", "很热心，但是路坏了不修")
+
+
+def test_comments_from_paper_are_stored_among_the_others_by_their_text(town):
+    here = town().meets()
+    by_phone = VoterRemark.objects.create(assessment=here.tang, text="b 路不平", state="passed_on", is_problem=True)
+    item = Item.objects.create(assessment=here.tang, problem="b 路不平", source="remark", written=by_phone)
+    key, logged = here.raised()[0].key, AuditEvent.objects.latest("pk").pk
+    here.sheet((TANG, "c 多走访", "一般"), (TANG, "a 热心", "表扬"), source="ballot").press()
+    stored = list(VoterRemark.objects.values_list("pk", "text"))
+    assert [text for _pk, text in stored] == ["a 热心", "b 路不平", "c 多走访"]
+    assert [pk - stored[0][0] for pk, _text in stored] == [0, 1, 2]
+    item.refresh_from_db()
+    assert (item.written.text, here.raised()[1].key) == ("b 路不平", key)
+    events = AuditEvent.objects.filter(pk__gt=logged, action__regex="^(opinion|result)")
+    assert list(events.values_list("action", "facts")) == [("result.sort_remarks", {})]
+
+
+def test_no_comment_is_taken_where_too_few_voted(town):
+    here = town().meets()
+    Result.objects.filter(assessment=here.tang).update(returned=4)
+    refused = here.sheet((TANG, "多走访", "一般"), source="ballot").press()
+    assert ("不少于5人" in refused.text, VoterRemark.objects.count()) == (True, 0)
+
+
+def test_a_new_wording_of_a_remark_leaves_the_minutes_as_they_are(town):
+    here = town().meets()
+    here.sheet((TANG, "我家门口太黑", "问题"), source="comment").press()
+    reword_raised(assessment=here.tang, origin=here.raised()[0].origin, text="村道照明不足", by=here.by)
+    assert ("村道照明不足" in here.letter(), "门口" in here.letter()) == (True, False)
+    assert meeting_record(Meeting.objects.get()).spoken[0].text == "我家门口太黑"
+
+
+@pytest.mark.parametrize("is_named_reader", [False, True])
+def test_a_reviewer_reads_raw_words_only_where_the_plan_names_him(town, people, is_named_reader):
+    here, leader = town(reviewer_reads=is_named_reader).meets(), people.colleague
+    assert here.tang.reviewer == leader
+    raw = posted(here, "别说是我讲的", "problem").opinion
+    comment = VoterRemark.objects.create(assessment=here.tang, text="别说是我写的", state="unread")
+    client, code = here.signed_in(leader), here.tang.code
+    pages = [reverse(name, args=[code]) for name in ("moderate_opinions", "collate_opinions", "result")]
+    pages += [reverse("list_opinions"), reverse("opinion_sheet", args=[here.plan.code])]
+    read = "".join(client.get(page).text for page in pages)
+    assert ("我讲的" in read, "我写的" in read) == (is_named_reader, is_named_reader)
+    assert ("审核整理群众意见" in client.get("/").text) == is_named_reader
+    released = actions.release_opinions(assessment=here.tang, opinions=[raw], by=leader)
+    assert bool(released) == is_named_reader
+    if not is_named_reader:
+        with pytest.raises(Refusal):
+            settle(assessment=here.tang, origin=comment, settlement=Settlement(RaisedState.PASSED_ON), by=leader)
+    own = here.sheet((TANG, "常停水", "问题"), by=leader, source="visit").enter("day", str(timezone.localdate()))
+    own.press()
+    assert ("visit", "problem", "passed_on", "常停水") in here.states()
+
+
+def test_a_reviewer_who_is_evaluated_is_no_reader_whatever_the_plan_says(town, people):
+    here = town(reviewer_reads=True, peers_review=True)
+    here.plan.assessments.create(mandate=people.leader_mandate, order=9)
+    posted(here, "别说是我讲的")
+    assert "我讲的" not in here.sheet(by=people.colleague).text

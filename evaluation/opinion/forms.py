@@ -30,7 +30,7 @@ from evaluation.roster.states import Role
 from evaluation.table_reader.sheets import LARGEST_FILE
 
 READERS = _(
-    "Read first by the office or a reader whom it names. Names and numbers are taken out before the deputy sees it."
+    "Read by the office or a reader whom it names. Names and numbers are taken out before the deputy sees it."
 )
 NO_LONGER = _(
     "Opinion collection for this deputy has closed. Your text is still below. Choose another deputy or contact the "

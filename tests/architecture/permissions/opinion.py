@@ -25,7 +25,7 @@ correct_opinions   GET    200     200    404    404    404   404     404    404 
 correct_opinions   POST   422     422    404    404    404   404     404    404    404   | 404    404   404    | in
 make_plan_poster   POST   set     set    404    404    404   404     404    404    404   | 404    404   404    | in
 show_reports       POST   set     403    404    404    404   404     404    404    404   | 404    404   404    | in
-collate_plan_opinions GET 200     200    404    404    404   404     404    404    404   | 404    404   404    | in
+collate_plan_opinions GET 200     set    404    404    404   404     404    404    404   | 404    404   404    | in
 collate_plan_opinions POST set    set    404    404    404   404     404    404    404   | 404    404   404    | in
 opinion_topics     GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
 opinion_topics     POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
@@ -35,8 +35,8 @@ make_poster        POST   set     set    404    404    404   404     404    404 
 close_collection   POST   set     set    404    404    404   404     404    404    404   | 404    404   404    | in
 close_collections  POST   set     set    set    403    403   set     403    403    403   | set    403   set    | in
 reopen_collection  POST   409     409    404    404    404   404     404    404    404   | 404    404   404    | in
-keep_opinion       POST   set     set    404    404    404   403     404    404    404   | 404    404   404    | in
-set_aside_opinion  POST   set     set    404    404    404   403     404    404    404   | 404    404   404    | in
+keep_opinion       POST   set     404    404    404    404   403     404    404    404   | 404    404   404    | in
+set_aside_opinion  POST   set     404    404    404    404   403     404    404    404   | 404    404   404    | in
 poster             GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
 poster_picture     GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
 post_opinion       GET    200

@@ -31,14 +31,14 @@ def test_the_minutes_name_the_guests_and_the_leader_who_comments(people, signed_
     record(clerk, meeting, 30, (20, 10), **leader)
     for kind in MINUTES:
         words = paper(clerk, meeting, kind)
-        assert ("镇党委副书记1人" in words, "沈长河作了点评。" in words, "表态" in words) == (True, True, False)
+        assert ("镇党委副书记许志强" in words, "沈长河作了点评。" in words, "表态" in words) == (True, True, False)
 
 
-def test_the_minutes_of_a_review_have_the_speeches_of_its_plan(people, signed_in):
+def test_the_minutes_of_a_review_name_the_speeches_of_its_plan_as_foreseen(people, signed_in):
     rate(running_review(people.insider), people.insider, 20)
     for kind in MINUTES:
         words = paper(signed_in(people.insider), Meeting.objects.get(), kind)
-        assert ("听取了调查报告" in words, "听取了表态发言" in words, "点评" in words) == (True, True, False)
+        assert ("安排了听取调查报告" in words, "安排了表态发言" in words, "点评" in words) == (True, True, False)
 
 
 def test_letters_hand_over_no_opinions_where_there_are_none(people):

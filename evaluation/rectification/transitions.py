@@ -13,6 +13,7 @@ from evaluation.cases.transitions import OfCase
 from evaluation.core.recording import in_person
 from evaluation.core.transitions import NOBODY, Condition, Transition, through
 from evaluation.core.undoing.way_back import NO_CHANGE, REPEAT, Correction, Undo
+from evaluation.opinion.queries import raw_reader
 from evaluation.plan import relations
 from evaluation.plan.errors import NotTakingPart, NotUnderWay
 from evaluation.plan.models import Assessment
@@ -65,11 +66,6 @@ list_not_sealed = Condition(Q(plan__state=PlanState.RUNNING) | Q(pk__in=closed_a
 def raiser(by: Membership) -> Q:
     """Who may add an item: the deputy, the reviewer or the office."""
     return relations.writer(by) | relations.reviewer(by)
-
-
-def reads_voters(by: Membership) -> Q:
-    """Who reads a voter's own words and the office's reasons: no leader, and no reviewer as such."""
-    return relations.office(by)
 
 
 def sitting_deputy(by: Membership) -> Q:
@@ -274,7 +270,7 @@ UNLIST = deciding(
 ruling = partial(
     Transition,
     rows=disputes,
-    who=lambda by: through("item__assessment", reads_voters(by)),
+    who=lambda by: through("item__assessment", raw_reader(by)),
     never=lambda by: through("item__assessment", relations.interested(by)),
     needs=[Condition(Q(item__assessment__plan__state__in=FOLLOWED), NotUnderWay)],
     within={DisputeState.WAITING},
@@ -300,5 +296,5 @@ def speaks_for_office(by: Membership, about: Assessment) -> bool:
 
 def is_office_for(by: Membership, about: Assessment) -> bool:
     """Return whether this person reads what stays with the office in this subject's case."""
-    rows = reads_voters(by)
+    rows = raw_reader(by)
     return rows != NOBODY and relations.stands_to(about, rows & ~relations.interested(by))

@@ -149,7 +149,7 @@ def given(people: People) -> dict[str, Any]:
         "names": [("县水利局", "")], "quote": "x", "files": [("x.docx", b"x")],
         "batch": ReportBatch.objects.create(plan=plan, by=people.insider), "hand_in": False, "opened": True, "page": 1,
         "place": "x", "words": {}, "paper": None, "passed_on": [], "problems": [], "placings": [],
-        "officer": 1, "texts": {},
+        "is_done": True, "officer": 1, "texts": {},
     }  # fmt: skip
 
 

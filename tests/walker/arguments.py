@@ -241,6 +241,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         public.delete_article: {"reason": "重复发布"},
         public.edit_article: article,
         public.write_article: article,
+        rectification.confirm_item: {"is_done": True},
         rectification.decide_problem: {
             "raised": lambda row: _untouched_proposals(row).first() or Item(assessment=row),
             "reason": "过于笼统",

@@ -342,6 +342,11 @@ class World(Cycle):
         return archive.file_supplement(plan=plan, reason="迟交", attached=attached, by=self.by)
 
     @cached_property
+    def unconfirmed_item(self) -> Item:
+        about = factories.make_assessment(self._make_plan(sign_off=False), self.mandate)
+        return about.items.create(problem="走访偏少", source="self", state="under_way", is_unconfirmed=True)
+
+    @cached_property
     def carried_item(self) -> Item:
         later, earlier = (factories.make_assessment(self._make_plan(), self.mandate) for _year in range(2))
         old = earlier.items.create(problem="走访偏少", source="self", state="carried_over")

@@ -19,10 +19,12 @@ from evaluation.rectification.models import Item
 from evaluation.rectification.papers.items import open_items_before, rectify_ledger
 from evaluation.rectification.queries import open_items, overdue
 from evaluation.result.models import Objection, Result
+from evaluation.result.raised.actions import reword_raised
 from evaluation.roster.models import Deputy, Mandate, Term
 from tests.evaluation.rectification.five import CODES, EXIT, LAMPS, ROAD, WATER, listed, raise_five, solved
 from tests.evaluation.rectification.test_following import text_of
 from tests.evaluation.rectification.test_sheets import fill, sheet
+from tests.evaluation.result.raised.town import TANG, Town
 from tests.factories import publish
 from tests.people import sign_in
 from tests.tabs import Tab
@@ -218,3 +220,15 @@ def test_the_years_table_counts_only_what_was_listed(people):
             actions.decide_problem(assessment=about, raised=opinion, problem=text, reason="已转办", by=people.insider)
     page = sign_in(people.insider).get(reverse("year_of", args=[about.plan.code])).text
     assert ('done">2/2' in page, "5/5" in page) == (True, False)
+
+
+def test_a_remark_in_the_hall_has_one_wording_and_its_letter_stays_right(people, signed_in):
+    town = Town(people, signed_in).meets()
+    town.sheet((TANG, "路不平", "问题", "会上")).press()
+    town.telling().press()
+    sent = text_of(town.facts().without_progress())
+    fill(sheet(signed_in(town.by), "measures", town.plan), "路不平", problem="村道破损").press()
+    assert [entry.wording for entry in town.raised()] == ["村道破损"]
+    reword_raised(assessment=town.tang, origin=town.raised()[0].origin, text="村道失修", by=town.by)
+    assert Item.objects.get().problem == "村道失修"
+    assert text_of(town.facts().without_progress()) == sent

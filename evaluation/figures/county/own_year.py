@@ -173,11 +173,13 @@ def _with_problems(figures: Contents, plans: Sequence[Plan]) -> Contents:
 
     Nor does an office that collected opinions or rectified on paper.
     """
-    counts = counts_of(accounts_of(Assessment.objects.filter(plan__in=plans)).values())
+    accounts = accounts_of(Assessment.objects.filter(plan__in=plans)).values()
+    counts = counts_of(accounts)
     on_paper = {stage for plan in plans for stage in plan.on_paper}
     rectifying = [rules for rules in map(rules_of, plans) if Stage.RECTIFICATION in rules.stages]
     knows_raised = bool(counts.raised or (rectifying and not on_paper & {Stage.OPINIONS, Stage.RECTIFICATION}))
     knows_solved = knows_raised and Stage.RECTIFICATION not in on_paper and bool(rectifying)
+    knows_solved &= not any(item.is_open and item.is_unconfirmed for account in accounts for item in account.items)
     return replace(
         figures,
         problems_raised=counts.raised if knows_raised else None,

@@ -16,7 +16,7 @@ from evaluation.cases.models import Step
 from evaluation.core.free_text.personal_details import marks_in, without_details
 from evaluation.core.models import Recording
 from evaluation.core.recording import recordings_of
-from evaluation.core.transitions import NOBODY, Transition, allowed_among, may_record
+from evaluation.core.transitions import Transition, allowed_among, may_record
 from evaluation.opinion.models import Opinion
 from evaluation.plan.queries import due_on
 from evaluation.plan.states import Stage
@@ -44,11 +44,12 @@ from evaluation.rectification.transitions import (
     SUGGEST,
     TAKE_BACK_APPROVAL,
     UNLIST,
-    reads_voters,
+    is_office_for,
     speaks_for_office,
 )
 from evaluation.roster.models import Membership
 from evaluation.roster.office import staff_office_of
+from evaluation.roster.states import Role
 
 PUBLIC_WORDS = {step.name for step in (PLAN, APPROVE, SUGGEST, REPORT, HAND_IN, FINISH, SIGN_OFF)}
 
@@ -194,7 +195,8 @@ class ItemPage:
     @cached_property
     def is_office(self) -> bool:
         """Whether the reader reads what voters wrote, and answers them."""
-        return reads_voters(self.reader) != NOBODY and self.decides
+        is_organiser = self.reader.role == Role.ORGANISER  # then the answer is known already
+        return self.decides if is_organiser else is_office_for(self.reader, self.item.assessment)
 
     @property
     def voters(self) -> list[Opinion]:

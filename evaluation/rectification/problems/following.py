@@ -13,6 +13,7 @@ from evaluation.core.recording import in_person
 from evaluation.core.todos import refresh
 from evaluation.core.transitions import allowed
 from evaluation.meeting.models import Remark
+from evaluation.meeting.transitions import CHANGE_REMARK
 from evaluation.opinion.models import Opinion, OpinionTopic
 from evaluation.plan.models import Assessment
 from evaluation.rectification.models import Decision, Item
@@ -78,9 +79,10 @@ def taken_from(origin: Origin | None, wording: str, *, by_office: bool = True) -
 
 def on_source_event(_by: object, action: str, targets: Sequence[Model]) -> None:
     """Audit listener."""
-    if action.startswith("opinion.") or action == SORT_REMARKS.name:
+    if action.startswith("opinion.") or action in {SORT_REMARKS.name, CHANGE_REMARK.name}:
         about = {row.pk for row in targets if isinstance(row, Assessment)}
         about |= {row.assessment_id for row in targets if isinstance(row, Opinion | OpinionTopic | Result)}
+        about |= {_subject_of(row).pk for row in targets if isinstance(row, Remark)}
         if about:
             follow_sources(about)
 

@@ -1,0 +1,178 @@
+"""Things are raised by every entrance, the office does something with each, and all counts agree with a plain one."""
+
+import os
+from collections import Counter
+from dataclasses import dataclass
+from datetime import timedelta
+from random import Random
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from evaluation.appraisal.presenters.term_change import TermChange
+from evaluation.archive.papers.year import presidium_report
+from evaluation.figures.county.account import account_of as year_of_office
+from evaluation.meeting.actions import add_remark
+from evaluation.opinion.actions import add_opinion, make_poster, post_opinion
+from evaluation.plan.models import Assessment
+from evaluation.rectification import actions
+from evaluation.rectification.overview import by_year
+from evaluation.rectification.problems.account import account_of
+from evaluation.result.models import Result, VoterRemark
+from evaluation.result.raised.comments import add_comments
+from evaluation.result.raised.gathering import RaisedState, everything_raised
+from evaluation.result.raised.settling import Settlement, settle, turns_in_the_hall
+from evaluation.result.telling.actions import hand_over_letter
+from evaluation.result.telling.letters import letters_of
+from evaluation.roster.queries import system_membership
+from tests.evaluation.result.raised.town import Town
+from tests.factories import make_assessment, make_plan
+
+pytestmark = [pytest.mark.slow, pytest.mark.pages]
+EARLY, LATE = ("visit", "poster"), ("hall", "ballot")
+STATES = (*[RaisedState.PASSED_ON] * 6, *RaisedState)
+ENDS = ("undecided", "declined", "listed", "measure", "measure", "late", "done", "dropped")
+STILL_OPEN = {"listed", "measure", "late"}
+
+
+@dataclass
+class Thing:
+    """What the test itself knows of one thing. No text is part of another."""
+
+    about: Assessment
+    entrance: str
+    text: str
+    state: str
+    nature: str
+    end: str
+    wording: str = ""
+
+    @property
+    def is_problem(self):
+        return self.state == RaisedState.PASSED_ON and self.nature == "problem"
+
+
+def draw(chance, deputies):
+    entrances = [*EARLY, *LATE] * 4
+    natures = ("problem", "problem", "problem", "praise", "other")
+    return [
+        Thing(chance.choice(deputies), way, f"原话{number}号", *map(chance.choice, (STATES, natures, ENDS)))
+        for number, way in enumerate(entrances, 10)
+    ]
+
+
+def comes_in(thing, by):
+    about, text = thing.about, thing.text
+    match thing.entrance:
+        case "visit":
+            add_opinion(assessment=about, channel="visit", heard_on=timezone.localdate(), text=text, by=by)
+        case "poster":
+            poster = make_poster(plan=about.plan, assessment=about, by=by)
+            post_opinion(poster=poster, assessment=about, text=text, by=system_membership(by.congress))
+        case "hall":
+            add_remark(agenda_item=turns_in_the_hall([about])[about.pk], kind="comment", text=text, by=by)
+        case _:
+            add_comments(result=Result.objects.get(assessment=about), comments=[VoterRemark(text=text)], by=by)
+
+
+def is_read(thing, deputies, chance, by):
+    """The office gives it a nature, words and a state. Now and then it was meant for the other deputy."""
+    entries = everything_raised([thing.about.pk])[thing.about.pk]
+    origin = next(entry.origin for entry in entries if entry.origin.text == thing.text)
+    meant = chance.choice([thing.about] * 4 + deputies)
+    thing.wording = thing.text.replace("原话", "转述")
+    settlement = Settlement(thing.state, thing.nature, thing.wording, "另行处理", meant)
+    settle(assessment=thing.about, origin=origin, settlement=settlement, by=by)
+    thing.about = meant
+
+
+def is_followed(thing, chance, by):
+    [origin] = [each.origin for each in account_of(thing.about).undecided if each.problem == thing.wording]
+    if thing.end == "undecided":
+        return
+    thing.wording = thing.wording.replace("转述", chance.choice(["转述", "问题"]))
+    raised = {"assessment": thing.about, "raised": origin, "problem": thing.wording, "by": by}
+    if thing.end == "declined":
+        actions.decide_problem(**raised, reason="查无此事")
+        return
+    item = actions.add_item(**raised)
+    if thing.end != "listed":
+        due_on = timezone.localdate() + timedelta(days=-5 if thing.end == "late" else 30)
+        measure = {"measure": "联系办理", "responsible": "本人", "due_on": due_on, "lock_version": item.lock_version}
+        item = actions.plan_item(item=item, by=by, **measure)
+    if thing.end == "dropped":
+        actions.end_item(item=item, reason="情况已有变化", by=by)
+    elif thing.end == "done" and item.needs_sign_off:
+        actions.sign_off_item(item=actions.hand_in_item(item=item, text="已办好", by=by), by=by)
+    elif thing.end == "done":
+        actions.finish_item(item=item, by=by)
+
+
+def check_states_and_letters(town, things):
+    for about in (town.tang, town.other):
+        own = [thing for thing in things if thing.about == about]
+        assert Counter(entry.state for entry in town.raised(about)) == Counter(thing.state for thing in own)
+        numbers = [letter.number for letter in letters_of(Result.objects.get(assessment=about))]
+        letters = "".join(town.letter(about, number) for number in numbers)
+        told = [thing.wording for thing in own if thing.state == RaisedState.PASSED_ON]
+        assert [letters.count(thing.wording) for thing in things] == [thing.wording in told for thing in things]
+        assert "原话" not in letters
+
+
+def check_what_is_open(clerk, by, problems):
+    """In all years together."""
+
+    def listed(show):
+        page = clerk.get(reverse("list_items", query={"show": show})).text
+        return sorted(thing.wording for thing in problems if thing.wording in page)
+
+    still_open = sorted(thing.wording for thing in problems if thing.end in STILL_OPEN)
+    assert listed("open") == still_open
+    assert listed("overdue") == sorted(thing.wording for thing in problems if thing.end == "late")
+    assert sum(year.counts.still_open for year in by_year(by)) == len(still_open)
+    assert sorted(row[2] for row in TermChange(by).sheet()[1]) == still_open
+
+
+@pytest.mark.parametrize("number", [1, 2])
+@pytest.mark.parametrize("sign_off", [True, False])
+def test_each_thing_is_in_one_state_and_everything_agrees_on_what_is_open(people, signed_in, sign_off, number):
+    chance = Random(f"{os.environ['TEST_SEED']} {sign_off} {number}")  # noqa: S311 - no secret
+    by = people.insider
+    town = Town(people, signed_in, sign_off=sign_off, ballot_remarks=True, channels=["visit", "web"])
+    deputies, plan = [town.tang, town.other], town.plan
+    things = draw(chance, deputies)
+    for thing in (thing for thing in things if thing.entrance in EARLY):
+        comes_in(thing, by)
+    town.meets()
+    for thing in (thing for thing in things if thing.entrance in LATE):
+        comes_in(thing, by)
+    chance.shuffle(things)
+    handed_over_after = chance.choice(things)
+    for thing in things:
+        is_read(thing, deputies, chance, by)
+        if thing is handed_over_after:
+            hand_over_letter(result=Result.objects.get(assessment=thing.about), by=by)
+    problems = [thing for thing in things if thing.is_problem]
+    for thing in problems:
+        is_followed(thing, chance, by)
+
+    check_states_and_letters(town, things)
+    check_what_is_open(signed_in(by), by, problems)
+    ends, report = Counter(thing.end for thing in problems), presidium_report(plan)
+    still_open = sum(ends[end] for end in STILL_OPEN)
+    assert (report.problems, report.closed, report.in_hand) == (len(problems), ends["done"], still_open)
+    assert (report.ended, report.not_taken_up, report.undecided) == (
+        ends["dropped"],
+        ends["declined"],
+        ends["undecided"],
+    )
+    returned = year_of_office(people.town, plan.year).as_return()
+    assert (returned.problems_raised, returned.problems_solved) == (len(problems), ends["done"])
+
+    # next year one of the two reports again
+    following = make_assessment(make_plan(people.town, year=plan.year + 1, sign_off=sign_off), people.deputy_mandate)
+    actions.carry_over_items(assessments=[following], by=by)
+    check_what_is_open(signed_in(by), by, problems)
+    earlier = presidium_report(following.plan).earlier
+    assert (earlier.counts.still_open if earlier else 0) == still_open

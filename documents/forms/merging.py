@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import re
 from base64 import urlsafe_b64encode
+from copy import copy
 from dataclasses import dataclass, field
+from functools import cached_property
 from hashlib import blake2b
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -27,7 +29,7 @@ _VERSIONS = ("lock_version",)
 _MOMENT = re.compile(r"^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(?::00)?$")
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Control:
     """A field of an unbound form, with its stored value as a browser would send it."""
 
@@ -60,7 +62,7 @@ class Control:
         """A hidden field may say what the person saw and agreed to, so it stays as sent unless its form says not."""
         return not self.bound_field.is_hidden or getattr(self.bound_field.form, "merges_hidden_fields", False)
 
-    @property
+    @cached_property
     def shown(self) -> str | list[str]:
         if not (self.is_merged or self.is_version):
             return ""
@@ -134,16 +136,18 @@ def without_proposals(shown: Shown) -> Shown:
 def merge(shown: Shown, sent: QueryDict, current: Mapping[str, Control]) -> Merge:
     """What was sent, with the stored value in every control that the person left alone or did not get."""
     shown, sent, conflicts = follow_moved_rows(shown, sent, current)
-    merged = Merge(sent.copy(), conflicts | unseen_changes(shown, sent, current))
+    merged = Merge(copy(sent), conflicts | unseen_changes(shown, sent, current))
     for name, control in current.items():
-        mine, before = control.sent_in(sent), shown.get(name)
-        if control.is_proposed or control.is_version or is_mark(name):
+        before = shown.get(name)
+        is_unchanged = before == control.shown and isinstance(before, str)
+        if is_unchanged or control.is_proposed or control.is_version or is_mark(name):
             continue
+        mine = control.sent_in(sent)
         if control.is_list and control.is_merged:
             _put(merged.data, name, _merged_ticks(set(before or ()), mine, control.stored))
         elif before is None:
             _put(merged.data, name, mine or control.stored)
-        elif before == control.shown or not control.is_merged:
+        elif not control.is_merged:
             continue
         elif _is_as_shown(mine, before) or not (control.is_box or name in sent):
             _put(merged.data, name, control.stored)

@@ -68,7 +68,8 @@ def unseen_changes(shown: Shown, sent: QueryDict, current: Mapping[str, Control]
         rows[control.bound_field.form][name] = control
     conflicts: dict[str, str] = {}
     for controls in rows.values():
-        if any(_DECIDED in name or control.is_version for name, control in controls.items()):
+        is_changed = any(shown.get(name) != control.shown for name, control in controls.items())
+        if is_changed and any(_DECIDED in name or control.is_version for name, control in controls.items()):
             conflicts |= _changes_of_row(shown, sent, controls)
     return conflicts
 

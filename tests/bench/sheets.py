@@ -18,6 +18,7 @@ from itertools import cycle
 from pathlib import Path
 
 from django.db import transaction
+from django.http import HttpResponse
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
@@ -64,9 +65,9 @@ def costs_with(rows: int) -> dict[str, Cost]:
     visits = {name: partial(browser.get, address) for name, address in addresses.items()}
     saves = partial(browser.post, opinions, pasted)
     assert all(visit().text.count("<tbody id=") >= rows for visit in (visits["measures"], saves))
+    visits[SAVED] = saving_one_row(browser, measures)  # in the same rounds as its showing
     costs = dict(zip(visits, measured(list(visits.values())), strict=True))
-    costs["opinions, pasted"] = measured([saves], HTTPStatus.UNPROCESSABLE_ENTITY)[0]
-    return costs | {SAVED: measured([saving_one_row(browser, measures)], HTTPStatus.FOUND)[0]}
+    return costs | {"opinions, pasted": measured([saves], HTTPStatus.UNPROCESSABLE_ENTITY)[0]}
 
 
 def saving_one_row(browser: Client, address: str) -> Callable[[], object]:
@@ -81,7 +82,8 @@ def saving_one_row(browser: Client, address: str) -> Callable[[], object]:
         with transaction.atomic():
             response = browser.post(address, data | {"packed_cells": json.dumps(cells)})
             transaction.set_rollback(True)
-        return response
+        assert response.status_code == HTTPStatus.FOUND
+        return HttpResponse()  # `measured` expects a page
 
     return save
 

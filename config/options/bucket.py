@@ -1,6 +1,6 @@
 """The S3-compatible file storage. It stands apart because only servers have its library."""
 
-from storages.backends.s3 import S3Storage
+from storages.backends.s3 import S3Storage  # type: ignore[import-untyped]
 
 from documents.rollback import NotesNewFiles
 

@@ -140,15 +140,13 @@ def merge(shown: Shown, sent: QueryDict, current: Mapping[str, Control]) -> Merg
     for name, control in current.items():
         before = shown.get(name)
         is_unchanged = before == control.shown and isinstance(before, str)
-        if is_unchanged or control.is_proposed or control.is_version or is_mark(name):
+        if is_unchanged or control.is_proposed or control.is_version or is_mark(name) or not control.is_merged:
             continue
         mine = control.sent_in(sent)
-        if control.is_list and control.is_merged:
+        if control.is_list:
             _put(merged.data, name, _merged_ticks(set(before or ()), mine, control.stored))
         elif before is None:
             _put(merged.data, name, mine or control.stored)
-        elif not control.is_merged:
-            continue
         elif _is_as_shown(mine, before) or not (control.is_box or name in sent):
             _put(merged.data, name, control.stored)
         elif not control.agrees_with(sent):

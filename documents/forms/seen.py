@@ -103,7 +103,7 @@ def follow_moved_rows(
         return shown, sent, {}
     places = {control.shown: name for name, control in current.items() if name.endswith(_KEY)}
     moves = {name: places.get(digest, f"gone-{name}") for name, digest in keys.items() if places.get(digest) != name}
-    new_names = {}
+    new_names: dict[str, str] = {}
     for mark, to in moves.items():
         place = re.compile(rf"{re.escape(mark.removesuffix(_KEY))}(?!\d)")
         ends = {name: name[start.end() :] for name in shown if (start := place.match(name))}

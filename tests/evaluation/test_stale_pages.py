@@ -226,3 +226,4 @@ def test_what_a_hidden_field_says_was_seen_stays_as_it_was_sent():
         seen = forms.CharField(widget=forms.HiddenInput)
 
     assert merged(Approval(initial={"seen": "1"}), "seen=1", Approval(initial={"seen": "2"})).data["seen"] == "1"
+    assert "seen" not in merged(Sheet(), "", Approval(initial={"seen": "2"})).data

@@ -143,6 +143,25 @@ def test_leave_is_not_granted_for_another_reason_than_the_one_shown(people, cler
     assert (refused.status, "不想去" in refused.refusal, tab.reopened().press().status) == (409, True, 302)
 
 
+def test_a_points_table_that_was_edited_is_not_adopted(people, clerk):
+    table = draw_up_table(congress=people.town, rules=next(iter(presets().values())), by=people.insider)
+    tab = Tab(clerk, reverse("adopt_points", args=[table.code]), "year")
+    assert Tab(clerk, reverse("edit_points", args=[table.code]), "note").enter("note", "另有规定").press().status == 302
+    refused = tab.press()
+    assert (refused.status, "已有变动" in refused.refusal, stored(table).state) == (409, True, "draft")
+
+
+def test_an_appraisal_whose_rules_changed_is_not_finalised(people, clerk, monkeypatch):
+    for check in ("check_finalising", "check_complete"):
+        monkeypatch.setattr(f"evaluation.appraisal.actions.{check}", lambda _appraisal: None)
+    appraisal = begin_appraisal(congress=people.town, year=2025, scheme="rongchang", by=people.insider)
+    tab = Tab(clerk, reverse("confirm_appraisal", args=[appraisal.code]), TOKEN)
+    rules = Tab(clerk, reverse("edit_appraisal_rules", args=[appraisal.code]), "poor_years")
+    assert rules.enter("poor_years", "5").press().status == 302
+    refused = tab.press()
+    assert (refused.status, "已有变动" in refused.refusal, stored(appraisal).finalised_at) == (409, True, None)
+
+
 def bands(tab):
     """Whether each band is ticked, by its name."""
     return {tab[f"band-{n}-title"][0]: bool(tab[f"band-{n}-talk"]) for n in range(9) if any(tab[f"band-{n}-title"])}

@@ -119,8 +119,8 @@ def confirm_appraisal(request: MemberRequest, code: str) -> HttpResponse:
     except Refusal as refusal:
         obstacle = str(refusal)
     context = {"page": AppraisalPage(appraisal), "obstacle": obstacle, "job": awaited_count(appraisal)}
-    context["results"] = list(appraisal.deputy_appraisals.order_by("mandate").values_list("mandate", "total", "band"))
-    return render(request, "appraisal/confirm.html", context)
+    results = list(appraisal.deputy_appraisals.order_by("mandate").values_list("mandate", "total", "band"))
+    return render(request, "appraisal/confirm.html", {**context, "results": results})
 
 
 @require_safe

@@ -93,7 +93,7 @@
 
   function draftOf(form) {
     if (!drafts.has(form)) {
-      drafts.set(form, { place: here, address, form: identityOf(form), inTab: form.dataset.draft === "tab", entries: {} });
+      drafts.set(form, { place: here, address, form: identityOf(form), inTab: form.dataset.draft === "tab", entries: {}, firstKeys: [] });
     }
     return drafts.get(form);
   }
@@ -110,6 +110,7 @@
       else if (entry || isChanged(control)) draft.entries[key] = entryOf(control);
       else if (/^date/.test(control.type)) draft.days[key] = control.value; // tomorrow the page proposes another
     }
+    if (says.posted === undefined) draft.firstKeys = Object.keys(draft.entries); // entered before any answer
     const isStored = Object.keys(draft.entries).length > 0 && store.write(draft);
     if (isStored && before && before !== id) store.remove({ id: before });
     if (isStored) form.dataset.kept = "yes"; // ui.js need not warn of it
@@ -257,11 +258,12 @@
       || (isRefused && postForms().find((each) => identityOf(each) === draft.form));
     if (!form) return false;
     const controls = controlsOf(form);
-    const emptied = entries.filter(([key, { isFile }]) => isRefused && !isFile && controls.has(key) && valueOf(controls.get(key)) === "");
+    // a refusal may have dropped entries; but what only a refusal asks, such as "I have checked", it may ask anew
+    const toPutBack = entries.filter(([key, { isFile }]) => isRefused && !isFile && controls.has(key) && draft.firstKeys.includes(key));
     for (const [key, entry] of entries) if (entry.isLost || entry.upload) delete draft.entries[key];
     looked.add(form);
     drafts.set(form, draft);
-    announce(form, putBack(form, emptied));
+    announce(form, putBack(form, toPutBack));
     return keep(form, draft.id);
   }
 

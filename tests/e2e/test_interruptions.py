@@ -1,14 +1,15 @@
 """Every sheet and long form that the clerk can reach is saved the same after five interruptions as without any."""
 
-from collections import Counter
 from contextlib import contextmanager
 from pathlib import Path
 from unittest.mock import patch
+from zlib import crc32
 
 import pytest
 from django import forms
 from django.db import connection
 
+from documents.forms.stale_pages import EditConflict
 from evaluation.roster.models import Congress
 from tests.architecture.conftest import no_own_address  # noqa: F401 - a fixture
 from tests.architecture.test_stale_pages import _target, forms_by_links
@@ -24,9 +25,7 @@ pytestmark = [
 SCRIPT = (Path(__file__).parent / "filling.js").read_text(encoding="utf-8")
 LONG = 5  # controls; a form with a text of several lines is long anyway
 TRACES = ("session", "axes", "auditlog", "event", "core_notice", "roster_user")  # signing in writes to these
-OWN_DRAFTS = {"write_report"}  # saved on the server while it is written: test_report_cut_off.py
-# At the first stop the sweep takes all forms, and at the later ones the sheets, whose rows come with the year.
-STOPS = ("cycle.meeting", "report.review", "outcome.feed_back", "rectification.sign_off")
+SHARES = 4  # so that no slice gets all the forms
 
 
 def long_forms(client):
@@ -35,7 +34,8 @@ def long_forms(client):
         names = {each.get("name") for each in tab.controls() if each.get("type") != "hidden"}
         is_sheet = "data-sheet" in tab.form.attrib
         is_exempt = tab.form.xpath("self::*[@data-no-draft] | .//input[@type='password']")
-        if not is_exempt and _target(tab) not in OWN_DRAFTS and (len(names) >= LONG or tab.form.xpath(".//textarea")):
+        is_long = is_sheet or len(names) >= LONG or tab.form.xpath(".//textarea")
+        if is_long and not is_exempt:
             yield tab.address, tab.form.xpath("//form[@method='post']").index(tab.form), _target(tab), is_sheet
 
 
@@ -87,7 +87,8 @@ class FormOnPage:
         self.page.go_back()
 
     def be_refused(self):
-        with patch.object(forms.BaseForm, "_clean_form", _refuse), database_kept():
+        as_stale = patch("documents.forms.stale_pages.conflict_in", return_value=EditConflict())
+        with patch.object(forms.BaseForm, "_clean_form", _refuse), as_stale, database_kept():
             self.save()
         self.open()
 
@@ -151,25 +152,34 @@ def outcome_of(form, put_back):
     return "", first != before
 
 
-@pytest.mark.parametrize("until", STOPS)
-def test_an_interrupted_form_saves_what_an_undisturbed_one_does(rehearsed, transactional_db, desk, until):
-    clerk = rehearsed(until).people["organiser"]
+def sweep(year, desk, is_wanted):
+    """Interrupt the forms that `is_wanted(route, is_sheet)` picks, and return the routes of those that saved."""
+    clerk = year.people["organiser"]
     Congress.objects.update(areas=None)  # the menu leads to every area, also to those without data
-    visitor, faults, saved, tried = desk(clerk, first_visit=True), [], Counter(), set()
+    visitor, faults, saving = desk(clerk, first_visit=True), [], []
     cookies = visitor.page.context.cookies()
-    for address, place, route, is_sheet in list(long_forms(sign_in(clerk))):
-        if route in tried or not (is_sheet or until == STOPS[0]):
-            continue
-        tried.add(route)
+    places = {route: place for *place, route, is_sheet in long_forms(sign_in(clerk)) if is_wanted(route, is_sheet)}
+    for route, (address, place) in places.items():
         with database_kept() as put_back:
             fault, has_saved = outcome_of(FormOnPage(visitor, clerk.user, address, place), put_back)
             visitor.page.goto(visitor.home + "/account/")
         visitor.page.evaluate("localStorage.clear(), sessionStorage.clear()")
         visitor.page.context.add_cookies(cookies)
         faults += [f"{address} ({route}): {fault}"] if fault else []
-        saved[is_sheet] += has_saved
-        print(route, is_sheet, has_saved, fault, flush=True)
+        saving += [route] if has_saved else []
     visitor.faults.clear()  # the console tells of the lost server
     assert not faults, "\n".join(faults)
-    assert saved[True] >= 1
-    assert until != STOPS[0] or saved[False] >= 10
+    return saving
+
+
+@pytest.mark.parametrize("share", range(SHARES))
+def test_an_interrupted_form_saves_what_an_undisturbed_one_does(rehearsed, desk, share):
+    def is_wanted(route, is_sheet):
+        return not is_sheet and crc32(route.encode()) % SHARES == share
+
+    assert len(sweep(rehearsed("cycle.meeting"), desk, is_wanted)) >= 3
+
+
+@pytest.mark.parametrize("until", ["report.review", "outcome.feed_back", "rectification.sign_off"])
+def test_and_so_does_an_interrupted_sheet(rehearsed, desk, until):
+    assert sweep(rehearsed(until), desk, lambda _route, is_sheet: is_sheet)

@@ -14,6 +14,7 @@
   const here = `${says.membership} ${address}`;
   const drafts = new Map(); // by form
   const due = new Set();
+  const asLoaded = new WeakMap(); // the values of a form of which htmx draws parts anew: these then look unchanged
   const looked = new WeakSet();
   const passwords = new WeakSet(document.querySelectorAll("input[type=password]")); // one may be shown as text later
   let timer = 0;
@@ -101,13 +102,14 @@
   function keep(form, id = newId()) {
     const draft = draftOf(form);
     const before = draft.id;
+    const isRedrawn = (key, control) => asLoaded.has(form) && (asLoaded.get(form).get(key) || "") !== (valueOf(control) || "");
     due.delete(form);
     Object.assign(draft, { id, tab: tabName(), hidden: {}, days: {} });
     for (const [key, control] of controlsOf(form)) {
       const entry = draft.entries[key];
       if (control.type === "hidden") draft.hidden[key] = control.value;
       else if (entry && entry.isLost && !isChanged(control)) continue;
-      else if (entry || isChanged(control)) draft.entries[key] = entryOf(control);
+      else if (entry || isChanged(control) || isRedrawn(key, control)) draft.entries[key] = entryOf(control);
       else if (/^date/.test(control.type)) draft.days[key] = control.value; // tomorrow the page proposes another
     }
     if (says.posted === undefined) draft.firstKeys = Object.keys(draft.entries); // entered before any answer
@@ -126,18 +128,13 @@
     }
   }
 
-  function note({ target, type }) {
+  function note({ target }) {
     const form = target.form || (target.closest && target.closest("form"));
     if (isRestoring || !form || form.getAttribute("method") !== "post") return;
-    // a script may have filled controls when a button was pressed or a row was dragged
-    if (/input|change/.test(type) || !target.matches("a, summary")) due.add(form);
-    // htmx may draw the control anew before it is stored, and then it looks unchanged
-    if (target.form && /input|change/.test(type) && isKept(target) && !isBox(target) && target.type !== "hidden") {
-      const { entries } = draftOf(form);
-      if (!entries[target.name] || entries[target.name].isLost) entries[target.name] = entryOf(target);
-    }
+    due.add(form);
     timer = timer || setTimeout(keepAll, PAUSE);
   }
+  // a script may fill controls when a button is pressed or a row is dragged
   for (const type of ["input", "change", "click", "dragend"]) document.addEventListener(type, note, true);
   addEventListener("pagehide", keepAll);
   document.addEventListener("visibilitychange", keepAll);
@@ -240,6 +237,8 @@
     const controls = controlsOf(form);
     for (const [key, value] of [...Object.entries(draft.hidden), ...Object.entries(draft.days)]) {
       const control = controls.get(key);
+      // such a field says which controls htmx has drawn, and here it has still to draw them
+      if (asLoaded.has(form) && /__shown$/.test(key)) continue;
       if (control && (control.type === "hidden" || key in draft.days)) control.value = value;
     }
     drafts.set(form, draft);
@@ -299,6 +298,9 @@
 
   // after the page's own scripts, which may add a field that is missing
   addEventListener("DOMContentLoaded", () => {
+    for (const form of postForms().filter((each) => each.querySelector("[hx-post]"))) {
+      asLoaded.set(form, new Map(Array.from(controlsOf(form), ([key, control]) => [key, valueOf(control)])));
+    }
     const saved = takeReceipts();
     const [sent] = says.posted ? store.read({ id: says.posted }) : [];
     const goesOn = sent && goOn(sent, !saved.includes(sent.id));

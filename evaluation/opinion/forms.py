@@ -29,9 +29,7 @@ from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from evaluation.table_reader.sheets import LARGEST_FILE
 
-READERS = _(
-    "Read by the office or a reader whom it names. Names and numbers are taken out before the deputy sees it."
-)
+READERS = _("Read by the office or a reader whom it names. Names and numbers are taken out before the deputy sees it.")
 NO_LONGER = _(
     "Opinion collection for this deputy has closed. Your text is still below. Choose another deputy or contact the "
     "congress office."

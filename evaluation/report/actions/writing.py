@@ -157,14 +157,17 @@ def submit_report(
     covered: Sequence[int] = (),
     on_paper: bool = False,
     as_received: bool = False,
+    unread_file: tuple[str, bytes] | None = None,
 ) -> Logged[DutyReport]:
     """Submit the current text as a version. `covered` holds the `order` of each content item it covers.
 
     Only for whoever records it: `on_paper` submits no text at all, and `as_received` takes a text of any length.
+    `unread_file`, the name and bytes of a Word file in which no text could be read, goes to the reviewer as on paper.
     Raises QuestionsLeft, OverLimit, UnderMinimum, NotRecordable, DayTooEarly.
     """
     if (on_paper or as_received) and recording_of(by) is None:
         raise NotRecordable
+    on_paper = on_paper or unread_file is not None
     if not on_paper and (unanswered := questions_left(report.text)):
         raise unanswered
     returned = ReportReview.objects.filter(version__report=report).last() if recording_of(by) else None
@@ -173,6 +176,8 @@ def submit_report(
     version.submitted, version.covered = True, sorted(covered)
     version.saved_at, version.saved_by, version.recording = happened_at(by), by, recording_of(by)
     version.save(update_fields=["submitted", "covered", "saved_at", "saved_by", "recording"])
+    if unread_file:
+        keep_original(version, name=unread_file[0], data=unread_file[1])
     if not (on_paper or as_received) and (refusal := length_refusal(report)):
         raise refusal
     if version.number > 1:  # if it was withdrawn during review, move the pending comments to the new version

@@ -299,14 +299,12 @@ class ReportPage:
             return []
         [reviewer], until = acting_reviewers([self.assessment]), last_day(self.assessment, Stage.REVIEW)
         who = reviewer.user if reviewer else self.plan.congress.staff_office or self.plan.congress.name
+        length = join_words(filter(None, [_("%(count)s words") % {"count": version.words_low}, self.speech_words]))
         return [
             (_("Deputy"), self.subject.name),
             (_("Report"), _("Duty report %(year)s") % {"year": self.plan.year}),
             (_("Submitted for review"), date_format(localtime(version.saved_at), "DATETIME_FORMAT")),
-            (
-                _("Length"),
-                join_words(filter(None, [_("%(count)s words") % {"count": version.words_low}, self.speech_words])),
-            ),
+            (_("File"), version.original.name) if version.on_paper and version.original else (_("Length"), length),
             (
                 _("Reviewed by"),
                 _("%(name)s, by %(date)s") % {"name": who, "date": date_format(until)} if until else who,

@@ -4,8 +4,11 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
+from documents.conversion import libreoffice
 from evaluation.report.actions import open_report, save_draft
+from tests.documents.compoundfiles import compound
 from tests.evaluation.report.test_batches import word
+from tests.evaluation.report.test_sheet import content
 from tests.factories import make_assessment, make_plan
 from tests.tabs import Tab
 
@@ -46,3 +49,16 @@ def test_a_file_that_meets_an_edit_conflict_is_named(report, tab, people):
     save_draft(report=report, text="另一稿", lock_version=0, by=people.deputy)
     answer = tab.press("保存并提交", chosen(word("走访选民。")))
     assert (answer.status, "述职.docx" in answer.text) == (409, True)
+
+
+def test_a_word_file_without_readable_text_goes_to_the_reviewer_as_it_is(report, tab, people, signed_in, monkeypatch):
+    monkeypatch.setattr(libreoffice, "find_libreoffice", lambda: None)
+    unread = compound("WordDocument")
+    answer = tab.press("从文件导入", {"file": SimpleUploadedFile("述职.doc", unread)})
+    assert "按原件提交" in answer.text
+    answer.press("保存并提交", {"file": SimpleUploadedFile("述职.doc", unread)})
+    report.refresh_from_db()
+    version = report.versions.last()
+    assert (report.state, version.on_paper, content(version.original)) == ("submitted", True, unread)
+    for who, page in ((people.deputy, "receipt"), (people.insider, "review_report"), (people.insider, "report")):
+        assert "述职.doc" in signed_in(who).get(reverse(page, args=[report.assessment.code])).text

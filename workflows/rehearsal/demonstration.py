@@ -45,6 +45,7 @@ DAYS = {
     FIRST_TOWN: {Stage.REVIEW: (-4, 0)},
     SECOND_TOWN: {Stage.RECTIFICATION: (-6, 0), Stage.ARCHIVE: (1, 20), Stage.REPORTING: (1, 20)},
 }
+_WITH_POSTER = {"channels": ["visit", "forum", "web"]}  # so that one opinion can be followed by its look-up code
 REVIEW_AGO, PROJECTS_AGO = 100, 12  # days since they were begun
 EVENING = time(20)  # every activity of the day has begun
 
@@ -77,7 +78,8 @@ def parts(today: date, password: str) -> list[Part]:
     for scheme, code, name, level, stage, ago, until, most in OFFICES:
         days = {key.value: (today + timedelta(a), today + timedelta(b)) for key, (a, b) in DAYS[code].items()}
         parent = "" if code == COUNTY else COUNTY
-        office = Office(scheme, code, name, level, _shift(scheme, stage, today, ago), parent=parent, days=days)
+        rules = _WITH_POSTER if code == SECOND_TOWN else {}
+        office = Office(scheme, code, name, level, _shift(scheme, stage, today, ago), rules, days, parent)
         begins = _morning(date(today.year, *BEGINS[scheme]) + office.shift)
         founding[code] = Part("office", office, begins, lambda _world, _on_progress: None)
         years[code] = Part("year", office, begins, partial(_year, until=until, most=most, password=password))

@@ -83,7 +83,7 @@ def plan_items(world: World, todo: OpenTodo) -> None:
         soon = world.clock.today + timedelta(days=world.chance.randint(5, 9))
         actions.plan_item(
             item=item,
-            measure=_LAMPS if _wording(world, item.opinion_id, item.problem) == MENDED else _USUAL_MEASURE,
+            measure=_LAMPS if _is_about_the_lamps(item) else _USUAL_MEASURE,
             responsible=about.subject.name,
             due_on=incidents.next_spring(world) if late else soon,
             lock_version=item.lock_version,
@@ -148,7 +148,7 @@ def spread_over_stages(world: World) -> None:
     items = [(about, item) for about in listed for item in about.items.filter(state="under_way").order_by("pk")]
     world.clock.go_to(world.clock.today + timedelta(days=2))
     for (about, item), stage in zip(items, cycle(("handed_in", "returned", "closed", "under_way"))):
-        if item.problem == MENDED:
+        if _is_about_the_lamps(item):
             _mend(world, item)
             continue
         deputy, reviewer = world.as_deputy(about), world.as_reviewer(about)
@@ -160,6 +160,11 @@ def spread_over_stages(world: World) -> None:
         if stage == "closed":
             actions.sign_off_item(item=item, by=reviewer)
     actions.add_item(assessment=items[0][0], problem="代表联系方式未在选区公布", by=world.organiser)
+
+
+def _is_about_the_lamps(item: "Item") -> bool:
+    """Tell it by the voter's words: a demonstration that was stopped and goes on has forgotten its voters."""
+    return item.opinion is not None and FIVE.get(item.opinion.own_words) == MENDED
 
 
 def _mend(world: World, item: "Item") -> None:

@@ -37,6 +37,7 @@ from workflows.overview.home import HomePage
 from workflows.overview.inbox import done_by
 from workflows.overview.newcomer import newcomer
 from workflows.overview.onboarding import OnboardingStep, has_begun, onboarding_steps
+from workflows.overview.port_change import port_change_facts
 from workflows.overview.reminding import awaited, dated_todos, next_day, to_chase
 from workflows.overview.reminding import remind_people as remind
 from workflows.overview.results_table import results_table
@@ -71,6 +72,7 @@ def my_todos(request: MemberRequest) -> HttpResponse:
         **_steps(onboarding),
         "has_begun": has_begun(onboarding),
         "done": done_by(who),
+        **port_change_facts(who),
         "signs": [*problems, *(overdue_backup() if backup_keeper_of(request, settled) else ())],
     }
     return render(request, "workflows/my_todos.html", facts)

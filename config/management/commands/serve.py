@@ -8,7 +8,6 @@ import json
 import os
 import socket
 import subprocess
-import sys
 import time
 import webbrowser
 from argparse import ArgumentParser
@@ -23,20 +22,21 @@ from django.conf import settings
 from django.core.management import BaseCommand, CommandError
 
 from config.options.environment import Environment, mistyped
-from config.places import ROOT, is_portable
+from config.places import ROOT
+from config.serving.markers import RUNS_AT, STOP, clear_markers, running_address
+from config.serving.port import USUAL, free_port, remember_port
 from config.serving.programs import PYTHON, Prepared, Web, beat, is_used, only_program, worker
 from config.serving.supervisor import CannotKeepAlive, Process, Supervisor, guarded
-from documents.portable import without_quick_edit
+from documents.portable import without_quick_edit, write_whole
 from evaluation.core.installation import demonstration
 from evaluation.core.installation.addresses import OPEN_TO_PHONES, PHONES_REFUSED
+from evaluation.core.installation.ports import PORTS
 
 ANY_ADDRESS = "0.0.0.0"  # noqa: S104 - for the phones of a hall
 ANYWHERE = {ANY_ADDRESS, "::"}
 RESTORE_WAITING = "restore-waiting"  # in the data folder: a backup that the set-up page has unpacked
 FILLER = "demonstration"  # the name of its process
-STARTS_WITHIN = 60  # seconds
 FREED_WITHIN = 3  # seconds until the system has taken the port from a web server that was ended
-PORTS = range(1, 65536)
 # Celery's warning of six lines; whoever only tries the product as root has no data to lose
 ROOT_WARNING = "ignore:You're running the worker with superuser privileges"
 
@@ -45,17 +45,13 @@ RUNS = (
     "这份数据已有程序在运行。请先停止，或用 DATA_DIR=文件夹 另选一个数据文件夹。"
 )
 TAKEN = (
-    "{host}:{port} cannot be used ({reason}). {english}\n无法使用 {host}:{port}，端口可能已被其他程序占用。{chinese}"
+    "{host}:{port} cannot be used ({reason}). Choose another port with PORT={other}.\n"
+    "无法使用 {host}:{port}，端口可能已被其他程序占用。请用 PORT={other} 换一个端口。"
 )
 FOREIGN = (
     "{host} is no address of this computer. Correct HOST or PHONE_HOST, or leave it out.\n"
     "{host} 不是本机的地址。请改正或去掉 HOST、PHONE_HOST 设置。"
 )
-OTHER_PORT = {"english": "Choose another port with PORT={port}.", "chinese": "请用 PORT={port} 换一个端口。"}
-OTHER_PORT_IN_FILE = {
-    "english": "Choose another port: open {file} in a text editor and write PORT={port}.",
-    "chinese": "请用记事本或文本编辑器打开“{file}”，把 PORT= 后面的数字改为 {port}，保存后重新启动。",
-}
 NOT_FOR_PHONES = "Only this computer can open the site. / 未能向手机开放，目前只有本机可以访问。"
 INTERRUPTED = "Stopped before it was ready. The next start goes on from there.\n启动已中止，下次启动时会接着准备。"
 NOT_STARTED = "The site was not started; the lines above say why.\n网站未能启动，原因见上方。"
@@ -72,7 +68,10 @@ class Command(BaseCommand):
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("--host", default=os.environ.get("HOST") or "127.0.0.1")
         env = Environment()
-        parser.add_argument("--port", type=int, default=env.int("PORT") if os.environ.get("PORT") else 8000)
+        parser.add_argument("--port", type=int, default=env.int("PORT") if os.environ.get("PORT") else USUAL)
+        parser.add_argument(
+            "--free-port", action="store_true", help="in place of --port: choose a free one, and keep to it from now on"
+        )
         parser.add_argument("--certificate", default=os.environ.get("CERTIFICATE", ""), help="PEM file, for https")
         parser.add_argument("--key", default=os.environ.get("CERTIFICATE_KEY", ""), help="PEM file, PKCS#8")
         parser.add_argument(
@@ -93,9 +92,14 @@ class Command(BaseCommand):
         _refuse_mistyped(asked)
         if options["browser"] and is_used(settings.DATA_DIR):
             web = listening(asked, OPEN_TO_PHONES.exists())
-            webbrowser.open(site_address(asked if web.host in ANYWHERE else web))
+            webbrowser.open(running_address(settings.DATA_DIR) or _local_address(asked, web))
             return
         with only_program(settings.DATA_DIR, otherwise=RUNS.format(folder=settings.DATA_DIR)), without_quick_edit():
+            clear_markers(settings.DATA_DIR)
+            was_used = (settings.DATA_DIR / "db.sqlite3").exists()
+            if options["free_port"]:
+                hosts = [asked.host, listening(asked, opened=True).host]
+                asked = replace(asked, port=free_port(settings.DATA_DIR, hosts))
             refuse_taken_port(asked)
             flags = [f"--{name.replace('_', '-')}" for name in ("skip_checks", "traceback") if options.get(name)]
             flags += ["--for-office" if options["without_demo"] else "--demo"]
@@ -103,6 +107,8 @@ class Command(BaseCommand):
             finish_restore(asked)
             self._try_phones(asked)
             prepared = prepare(listening(asked, OPEN_TO_PHONES.exists()), flags)
+            if options["free_port"]:
+                remember_port(settings.DATA_DIR, asked.port, was_used=was_used)
             if prepared.is_demo:
                 os.environ.setdefault("PYTHONWARNINGS", ROOT_WARNING)
             self._serve(asked, prepared, browser=options["browser"])
@@ -115,11 +121,14 @@ class Command(BaseCommand):
         supervisor.start()
         try:
             if wait_until_it_answers(web, supervisor):
+                _note_address(asked, web)
                 self._print(prepared.greeting)
                 if browser:
                     webbrowser.open(prepared.first_page)
             # by a button an organiser opens the site to the phones of a hall, closes it again, or restores a backup
             while supervisor.watch(until=partial(_has_changed, opened=opened, filling=filling)):
+                if _is_asked_to_stop():
+                    break
                 if filling and not demonstration.is_unfinished():
                     filling = False
                     supervisor.exchange(FILLER, processes_of(web)[1:])
@@ -133,9 +142,11 @@ class Command(BaseCommand):
                 opened = OPEN_TO_PHONES.exists()
                 web = listening(asked, opened)
                 supervisor.replace(processes_of(web, filling=filling), environment_of(web))
+                _note_address(asked, web)
         except CannotKeepAlive as error:
             raise CommandError(CRASHING.format(name=error)) from None
         finally:
+            clear_markers(settings.DATA_DIR)
             supervisor.stop()
             self._print(prepared.farewell)
 
@@ -178,8 +189,9 @@ def finish_restore(web: Web) -> None:
 
 def _run(web: Web, *arguments: str) -> None:
     """One of our commands, in a process of its own. Raises CommandError."""
-    command = guarded([sys.executable, "-m", "config", *arguments])
-    process = subprocess.Popen(command, cwd=ROOT, env=environment_of(web))  # noqa: S603 - our own command
+    command = guarded([*PYTHON, "-m", "config", *arguments])
+    # with one of the three streams named, Windows hands on the other two, which may be pipes
+    process = subprocess.Popen(command, cwd=ROOT, env=environment_of(web), stdin=subprocess.DEVNULL)  # noqa: S603
     try:
         process.wait()
     except KeyboardInterrupt:
@@ -195,7 +207,20 @@ def was_switched(opened: bool) -> bool:  # noqa: FBT001 - what it was before
 
 
 def _has_changed(*, opened: bool, filling: bool) -> bool:
-    return was_switched(opened) or (filling and not demonstration.is_unfinished())
+    return _is_asked_to_stop() or was_switched(opened) or (filling and not demonstration.is_unfinished())
+
+
+def _is_asked_to_stop() -> bool:
+    return (Path(settings.DATA_DIR) / STOP).exists()
+
+
+def _local_address(asked: Web, web: Web) -> str:
+    return site_address(asked if web.host in ANYWHERE else web)
+
+
+def _note_address(asked: Web, web: Web) -> None:
+    with suppress(OSError):  # the disk may be full
+        write_whole(settings.DATA_DIR / RUNS_AT, _local_address(asked, web).encode())
 
 
 def listening(asked: Web, opened: bool) -> Web:  # noqa: FBT001 - see `was_switched`
@@ -235,7 +260,7 @@ def refuse_taken_port(web: Web) -> None:
         reason = str(error.strerror).partition(" (while attempting")[0]
         is_foreign = error.errno == errno.EADDRNOTAVAIL or isinstance(error.__context__, socket.gaierror)
         sentence = FOREIGN if is_foreign else TAKEN
-        raise CommandError(sentence.format(host=web.host, port=web.port, reason=reason, **_other_port(web))) from None
+        raise CommandError(sentence.format(host=web.host, port=web.port, reason=reason, other=web.port + 1)) from None
 
 
 def _wait_for_port(web: Web) -> None:
@@ -256,12 +281,6 @@ def _refuse_mistyped(web: Web) -> None:
                 raise mistyped(name, ("a file that exists", "一个已有的文件"))
 
 
-def _other_port(web: Web) -> dict[str, str]:
-    file = "开始使用.bat" if (ROOT.parent / "开始使用.bat").exists() else "start.sh"
-    advice = OTHER_PORT_IN_FILE if is_portable(ROOT) else OTHER_PORT
-    return {language: words.format(file=file, port=web.port + 1) for language, words in advice.items()}
-
-
 def lan_address() -> str:
     """The address of the machine in its network, or 127.0.0.1 without one. Nothing is sent."""
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
@@ -278,13 +297,8 @@ def site_address(web: Web) -> str:
 
 
 def wait_until_it_answers(web: Web, supervisor: Supervisor) -> bool:
-    """True when the port answers; False when it was asked to stop before or a minute went by."""
-    deadline = time.monotonic() + STARTS_WITHIN
-    while time.monotonic() < deadline and not supervisor.stopping:
-        if answers(web):
-            return True
-        time.sleep(0.1)
-    return False
+    """True when the port answers; False when it was asked to stop before. Raises CannotKeepAlive."""
+    return supervisor.watch(until=lambda: answers(web) or _is_asked_to_stop()) and not _is_asked_to_stop()
 
 
 def answers(web: Web) -> bool:

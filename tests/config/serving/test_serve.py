@@ -210,15 +210,6 @@ def test_a_taken_port_is_refused_before_anything_happens(settings: Settings, tmp
         call_command("serve", host="127.0.0.1", port=taken.getsockname()[1])
 
 
-def test_in_a_portable_folder_a_taken_port_names_the_file_to_edit(tmp_path, monkeypatch):
-    (tmp_path / "开始使用.bat").touch()
-    monkeypatch.setattr(serve, "ROOT", tmp_path / "app")
-    with socket.create_server(("127.0.0.1", 0)) as taken:
-        port = taken.getsockname()[1]
-        with pytest.raises(CommandError, match=f"开始使用.bat”，把 PORT= 后面的数字改为 {port + 1}"):
-            serve.refuse_taken_port(Web(port=port))
-
-
 def test_phones_are_served_on_every_address_unless_one_is_named(monkeypatch):
     monkeypatch.delenv("PHONE_HOST", raising=False)
     assert serve.listening(Web(), opened=True).host in serve.ANYWHERE

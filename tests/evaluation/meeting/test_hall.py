@@ -1,6 +1,8 @@
 """The computer in the hall: its addresses, its certificate, and the page that prepares it."""
 
 import ipaddress
+import os
+import time
 from collections.abc import Callable
 from contextlib import AbstractContextManager
 from io import StringIO
@@ -95,3 +97,22 @@ def test_the_site_opens_to_phones_by_a_button(
     with django_capture_on_commit_callbacks(execute=True):
         browser.post(reverse("open_to_phones"), {"opened": "no"})
     assert not addresses.OPEN_TO_PHONES.exists()
+
+
+@pytest.mark.slow
+def test_after_a_change_of_port_the_home_page_says_what_to_print_again(hall, people, signed_in, tmp_path):
+    page = reverse("set_hall_address", args=[hall().prepare().meeting.code])
+    clerk = signed_in(people.insider)
+    clerk.post(page, {"address": "http://192.168.1.5:8000"})
+    (tmp_path / "port").write_text("8001")
+    (tmp_path / "former-port").write_text("8000")
+
+    def home(browser, days_ago=0):
+        os.utime(tmp_path / "former-port", (0, time.time() - days_ago * 86400))
+        return browser.get("/").content.decode()
+
+    assert all(words in home(clerk) for words in ("改用8001端口", "海报", "登录卡片", "投票码", f'href="{page}"'))
+    assert "8001端口" not in home(signed_in(people.deputy))
+    assert "8001端口" not in home(clerk, days_ago=15)
+    clerk.post(page, {"address": "http://192.168.1.5:8001"})
+    assert f'href="{page}"' not in home(clerk)

@@ -1,4 +1,4 @@
-"""Where the program's files and its data are: in the source folder, in a portable folder, or installed with pip."""
+"""Where the program's files and its data are: in the source folder, a portable folder, a package, or pip's."""
 
 from pathlib import Path
 from typing import Final
@@ -7,6 +7,7 @@ from platformdirs import user_data_path
 
 NAME: Final = "duty-evaluation"
 ROOT: Final = Path(__file__).resolve().parent.parent
+PACKAGED: Final = "packaged"  # an empty file beside manage.py, in what `config.installers` builds
 
 
 def is_installed(root: Path = ROOT) -> bool:
@@ -21,7 +22,7 @@ def program(root: Path = ROOT) -> str:
 
 def is_portable(root: Path = ROOT) -> bool:
     """Whether this is the folder of `config.portable_folder`, which is started by a double-click."""
-    return root.name == "app" and any(root.parent.glob("开始使用.*"))
+    return root.name == "app" and any(any(root.parent.glob(name)) for name in ("开始使用.*", "start.sh"))
 
 
 def guides_folder(root: Path = ROOT) -> Path:
@@ -30,6 +31,7 @@ def guides_folder(root: Path = ROOT) -> Path:
 
 def default_data_folder(root: Path = ROOT) -> Path:
     """Never among installed packages, which an upgrade replaces."""
-    if is_installed(root):
+    beside = root.parent / "data"  # also when the zip was unpacked over a portable folder
+    if is_installed(root) or ((root / PACKAGED).exists() and not beside.is_dir()):
         return user_data_path(NAME, appauthor=False)
-    return root.parent / "data" if is_portable(root) else root / "var"
+    return beside if is_portable(root) else root / "var"

@@ -18,6 +18,7 @@ from pathlib import Path
 from typing import Final
 
 from config.catalogues import compile_all
+from config.desktop.entries import ENTRIES, Entry
 from config.places import ROOT
 
 START: Final = ROOT / "deploy"
@@ -71,6 +72,10 @@ def build(python: Path, target: Path, *, wheels: Path | None = None) -> None:
     version = version_of(python)
     target.mkdir(parents=True)
     (_for_windows if python.suffix == ".zip" else _for_linux)(python, target, wheels, version)
+    add_product(target)
+
+
+def add_product(target: Path) -> None:
     compile_all()
     for name in PRODUCT:
         _copy(ROOT / name, target / "app" / name)
@@ -83,22 +88,39 @@ def _for_windows(python: Path, target: Path, wheels: Path | None, version: str) 
     name = f"python{version.replace('.', '')}"
     (target / "python" / f"{name}._pth").write_text(WINDOWS_PATHS.replace("python311", name), encoding="ascii")
     install(target / "python" / "Lib" / "site-packages", wheels, ["win_amd64"], ["runtime", "windows"], version=version)
-    for source, shown in (("start.bat", "开始使用.bat"), ("reset_password.bat", "重设密码.bat")):
-        script = (START / "windows" / source).read_text(encoding="utf-8")
-        (target / shown).write_text(script, encoding="utf-8", newline="\r\n")  # no other line ends are read in a .bat
+    add_batch_files(target)
+
+
+def add_batch_files(target: Path) -> None:
+    shutil.copy(START / "windows" / "start.py", target)
+    script = (START / "windows" / "start.bat").read_text(encoding="utf-8")
+    for entry in ENTRIES:
+        text = script.replace("@PYTHON@", "python" if entry.asks else "pythonw").replace("@ACTION@", entry.action)
+        (target / f"{entry.name}.bat").write_text(text, encoding="utf-8", newline="\r\n")  # a .bat takes no others
 
 
 def _for_linux(python: Path, target: Path, wheels: Path | None, version: str) -> None:
     subprocess.run(["tar", "--extract", "--file", python, "--directory", target], check=True)  # noqa: S603, S607
-    machine = processor_of(python)
-    # as old as the systems of offices: glibc 2.28 is UOS 20's, 2.31 Kylin V10's
-    systems = [f"manylinux_2_{glibc}_{machine}" for glibc in (28, 17)] + [f"manylinux2014_{machine}"]
+    systems = linux_systems(processor_of(python))
     install(
         target / "python" / "lib" / f"python{version}" / "site-packages", wheels, systems, ["runtime"], version=version
     )
     shutil.copy(START / "linux" / "start.sh", target / "start.sh")
-    shutil.copy(START / "linux" / "start.desktop", target / "开始使用.desktop")
-    (target / "开始使用.desktop").chmod(0o755)  # desktops start nothing else
+    for entry in ENTRIES:
+        command = f"""sh -c 'file="$1"; exec sh "$(dirname "${{file#file://}}")/start.sh" {entry.action}' start %k"""
+        file = target / f"{entry.name}.desktop"
+        file.write_text(desktop_entry(entry, command=command, icon="x-office-document"), encoding="utf-8")
+        file.chmod(0o755)  # desktops start nothing else
+
+
+def linux_systems(processor: str) -> list[str]:
+    """Return the kinds of wheels that run on glibc 2.28, which UOS 20 has. Some packages have none for older ones."""
+    return [f"manylinux_2_{glibc}_{processor}" for glibc in (28, 17)] + [f"manylinux2014_{processor}"]
+
+
+def desktop_entry(entry: Entry, *, command: str, icon: str) -> str:
+    text = (START / "linux" / "start.desktop").read_text(encoding="utf-8")
+    return text.format(name=entry.in_menu, command=command, icon=icon, terminal=str(entry.asks).lower())
 
 
 def install(

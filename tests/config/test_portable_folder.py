@@ -34,9 +34,10 @@ def test_a_folder_for_windows_starts_by_a_batch_file(tmp_path: Path, wanted: lis
     assert "..\\app" in (folder / "python" / "python311._pth").read_text()
     start = (folder / "开始使用.bat").read_bytes()
     assert start.count(b"\r\n") == start.count(b"\n")
-    assert b"python\\python.exe app\\manage.py serve" in start
-    assert b'set "DATA_DIR=%~dp0data"' in start, "without quotes an & in the path would end it"
-    assert b"manage.py reset_password\r\npause" in (folder / "重设密码.bat").read_bytes()
+    assert start.endswith(b"python\\pythonw.exe -X utf8 start.py start\r\n")
+    assert b'cd /d "%~dp0"' in start, "without quotes an & in the path would end it"
+    assert b"python\\python.exe -X utf8 start.py reset-password" in (folder / "重设密码.bat").read_bytes()
+    assert (folder / "start.py").exists()
     assert (folder / "app" / "manage.py").exists()
     assert default_data_folder(folder / "app") == folder / "data"
     assert "x265" in (folder / "LICENSES.txt").read_text(encoding="utf-8")
@@ -54,7 +55,7 @@ def test_a_folder_for_linux_starts_by_a_double_click(tmp_path: Path, wanted: lis
     ((systems, lists),) = wanted
     assert systems[0] == "manylinux_2_28_aarch64"
     assert lists == ["runtime"]
-    for name in ("start.sh", "开始使用.desktop"):
+    for name in ("start.sh", "开始使用.desktop", "停止运行.desktop", "重设密码.desktop"):
         assert (tmp_path / "folder" / name).stat().st_mode & 0o111, "it can be started"
 
 

@@ -6,8 +6,9 @@
 #   make part PART=evaluation/report                         all tests of one part, on both databases
 #   make gate, make slice SLICE=3                            what .ci/run adds to make test
 #   make setup [WHEELS=folder]                               environment and assets only (offline: from wheels)
-#   make folder PYTHON=python-3.11.9-embed-amd64.zip         a folder for an office's Windows laptop, to start there
-#   make windows                                             builds that folder and uses it under Wine
+#   make packages                                            the installer and zip for Windows and two .deb, in dist/
+#   make try-packages, make windows                          installs and uses them all, or only that for Windows
+#   make folder PYTHON=python-3.11.9-embed-amd64.zip         a portable folder with a Python of your own
 #   make bench, make screenshots                             figures, pictures
 SHELL := /bin/bash
 PY := .venv/bin/python
@@ -25,7 +26,7 @@ PIP_EXACTLY := --disable-pip-version-check --require-hashes --no-deps
 PARTS ?= runtime servers develop
 REQUIREMENTS := $(PARTS:%=requirements/%.txt)
 
-.PHONY: webkit setup assets run wheelhouse folder windows test tools lint types contracts migrations test-quick gate slice part test-sqlite test-sweeps test-covered test-services e2e journeys quick faults server bench screenshots
+.PHONY: webkit setup assets run wheelhouse packages try-packages folder windows test tools lint types contracts migrations test-quick gate slice part test-sqlite test-sweeps test-covered test-services e2e journeys quick faults server bench screenshots
 
 setup: .venv/.ready assets
 .venv/.ready: $(REQUIREMENTS)
@@ -46,6 +47,9 @@ wheelhouse:  # on a machine with internet: a folder to carry to one without
 	.venv/bin/pip download -q $(PIP_EXACTLY) -d wheelhouse $(patsubst %,-r %,$(sort $(REQUIREMENTS) requirements/servers.txt))
 	@echo "Carry the folder wheelhouse/ beside the source; there: make run WHEELS=wheelhouse"
 
+packages: setup  # wants micromamba and nsis; build/ keeps what the next build can use again
+	@$(PY) -m config.installers $(if $(WHEELS),--wheels $(WHEELS))
+
 # PYTHON: python.org's embeddable package for Windows, or an archive of a Python for Linux that runs from any folder
 FOLDER ?= dist/$(if $(filter %.zip,$(PYTHON)),windows,linux)
 folder: setup  # everything in one folder to carry to an office's computer
@@ -58,7 +62,7 @@ ifeq ($(ALL),yes)
 test: tools lint contracts
 	@$(MAKE) --no-print-directory -o setup -j2 --output-sync TOGETHER=yes test-sqlite types migrations e2e test-services
 	@$(PY) -m tests.coverage_floor .coverage.json
-	@$(PY) -m tests.tools report "make test" "Left out: 'make faults', 'make windows' and 'make bench'."
+	@$(PY) -m tests.tools report "make test" "Left out: 'make faults', 'make try-packages' and 'make bench'."
 else
 test: setup
 	@$(MAKE) --no-print-directory -o setup -j2 --output-sync lint contracts
@@ -153,8 +157,10 @@ faults: setup  # servers of a city fail while people vote and work; wants Postgr
 	$(PY) -m pytest -m faults
 server: setup  # as root: the script for servers on a bare Debian 12 in a folder; wants debootstrap and systemd-container
 	tests/servers/drill
-windows: setup  # the folder for Windows, used under Wine; wants wine, gcc-mingw-w64-x86-64-win32 and micromamba
-	$(PY) -m tests.windows.run
+try-packages: setup  # as root: what `make packages` left in dist/; it names the programs that it wants
+	$(PY) -m tests.packages.run
+windows: packages  # the same, for the installer and the zip under Wine alone
+	$(PY) -m tests.packages.run windows
 
 BENCHES ?= casting hall scores evening slips papers pack deployment buttons idle first_start tables suggestion_import archive mishaps \
   collation sheets returns year_size duty points suggestions stations pages

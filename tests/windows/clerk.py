@@ -12,6 +12,7 @@ from lxml import html
 
 PASSWORD = "Qinghe-River-2026"
 VOTERS = 6
+PATIENCE = 900  # seconds; under qemu the first page takes minutes
 STEP_FORMS = ("run/short/", "run/names/", "run/officers/", "run/step/", "results/announce/")
 ANSWERS = {
     "count": VOTERS, "officer0": "简票", "no_relative": "on", "pin1": "482917", "pin2": "739154", "destroyed": "on",
@@ -26,7 +27,7 @@ class Visitor:
         self.page = None
 
     def opens(self, path):
-        return self._takes(self.session.get(urljoin(self.site, path), timeout=120))
+        return self._takes(self.session.get(urljoin(self.site, path), timeout=PATIENCE))
 
     def form(self, ending):
         """The first form of the page whose address ends so; None without one."""
@@ -39,11 +40,11 @@ class Visitor:
         form = self.form(ending)
         assert form is not None, f"no form {ending}: {self.words}"
         address = urljoin(self.page.base_url, form.action or "")
-        return self._takes(self.session.post(address, dict(form.form_values()) | typed, timeout=120))
+        return self._takes(self.session.post(address, dict(form.form_values()) | typed, timeout=PATIENCE))
 
     def posts(self, path, files=None, **typed):
         token = {"csrfmiddlewaretoken": self.session.cookies["csrftoken"]}
-        return self._takes(self.session.post(urljoin(self.site, path), token | typed, files=files, timeout=120))
+        return self._takes(self.session.post(urljoin(self.site, path), token | typed, files=files, timeout=PATIENCE))
 
     @property
     def words(self):
@@ -61,17 +62,22 @@ def set_up(clerk):
     clerk.sends("set-up/", name="青禾镇人民代表大会", user_name="何清", username="heqing", password=PASSWORD)
 
 
-def sign_in(clerk):
+def sign_in(clerk, username="heqing", password=PASSWORD):
     clerk.opens("/")
-    clerk.sends("", username="heqing", password=PASSWORD)
+    clerk.sends("", username=username, password=password)
+
+
+def plan_a_meeting(clerk):
+    """Returns its code."""
+    clerk.opens("/hold/")
+    today = datetime.now(ZoneInfo("Asia/Shanghai")).date()
+    clerk.sends("hold/", day=today, place="三楼会议室", reporting="柳承安、石晚晴", voters=VOTERS, voting_by="phone")
+    return re.search(r"/hold/(\w+)/", clerk.page.base_url)[1]
 
 
 def hold_a_vote(clerk):
     """From the meeting's one page to its close. Returns the meeting's path, what was read out, and the ballot book."""
-    clerk.opens("/hold/")
-    today = datetime.now(ZoneInfo("Asia/Shanghai")).date()
-    clerk.sends("hold/", day=today, place="三楼会议室", reporting="柳承安、石晚晴", voters=VOTERS, voting_by="phone")
-    meeting = re.search(r"/hold/(\w+)/", clerk.page.base_url)[1]
+    meeting = plan_a_meeting(clerk)
     clerk.sends("phones/")
     printing = clerk.page.base_url
     vote = re.search(r"/votes/(\w+)/", printing)[1]

@@ -123,6 +123,11 @@ def _not_given(withheld: int, unread: int) -> str:
     )
 
 
+def referred_opinions(count: int) -> str:
+    """Return the sentence that follows the number of opinions that were collected."""
+    return f"另有{count}条意见转交有关机关处理。" if count else ""
+
+
 def comments_listed(summary: "CommentSummary") -> str:
     """Above the table. A reader must know where the words are not the voter's own."""
     raised = f"{day_words(summary.on)}会上提出和{summary.round.words.ballot}上写明的意见建议"

@@ -38,9 +38,9 @@ def released() -> QuerySet[Opinion]:
     return Opinion.objects.filter(state=OpinionState.KEPT)
 
 
-def collected() -> QuerySet[Opinion]:
-    """Return what a paper counts as collected: what was released or referred. Only the number may be told."""
-    return Opinion.objects.filter(state__in=(OpinionState.KEPT, OpinionState.REFERRED))
+def referred() -> QuerySet[Opinion]:
+    """Return those that went to another body. A paper about several deputies may tell their number, and no more."""
+    return Opinion.objects.filter(state=OpinionState.REFERRED)
 
 
 def waiting() -> QuerySet[Opinion]:

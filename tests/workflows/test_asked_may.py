@@ -89,12 +89,13 @@ def bring_to(about: Assessment, deed: Deed, by: Membership) -> Item | None:
 
 def test_every_to_do_about_a_deputy_is_tried() -> None:
     asked = {kind.name for node in CycleFlow.instance.nodes() if isinstance(node, Step) for kind in node.asks}
-    # in test_outliving.py, test_remarks.py, test_account.py and test_following.py
+    # in test_outliving.py, test_remarks.py, test_letters.py, test_account.py and test_following.py
     of_account = {"rectification.decide_problems", "rectification.approve_items", "rectification.rule_on_disputes"}
     assert asked - of_account - {"rectification.word_items"} == DEEDS.keys() | {
         "rectification.list_problems",
         "rectification.end_items",
         "outcome.read_remarks",
+        "outcome.hand_over",
     }
 
 

@@ -26,7 +26,7 @@ from evaluation.meeting.models import Remark
 from evaluation.meeting.recorded import AS_RECORDED
 from evaluation.meeting.states import MeetingState, RemarkKind
 from evaluation.opinion.papers import channels_of
-from evaluation.opinion.queries import collected, released
+from evaluation.opinion.queries import referred, released
 from evaluation.plan.ballots.poor_results import poor_grades
 from evaluation.plan.models import Plan
 from evaluation.plan.on_paper import stages_on_paper
@@ -262,8 +262,7 @@ def _opinions(plan: Plan) -> dict[str, Any]:
         praise=Count("pk", filter=Q(is_praise=True, is_problem=False)),
         complaints=Count("pk", filter=Q(is_problem=True)),
     )
-    referred = collected().filter(assessment__plan=plan).count() - counts["opinions"]
-    return counts | {"channels_used": channels_of(kept), "referred": referred}
+    return counts | {"channels_used": channels_of(kept), "referred": referred().filter(assessment__plan=plan).count()}
 
 
 def _objections(results: QuerySet[Result]) -> tuple[ObjectionRow, ...]:

@@ -14,7 +14,7 @@ from evaluation.meeting.papers import where
 from evaluation.meeting.papers.minutes import meeting_summary
 from evaluation.meeting.queries import agenda_of, rules_of
 from evaluation.opinion.papers import channels_of, usual_topics_of
-from evaluation.opinion.queries import collected, released
+from evaluation.opinion.queries import referred, released
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.papers.facts import about, mandate_words, round_of
 from evaluation.plan.parties import covering_body, holding_group
@@ -90,10 +90,10 @@ def news_brief(meeting: Meeting) -> NewsBrief:
 def _asked_beforehand(meetings: Sequence[Meeting]) -> dict[str, Any]:
     listed = [item.assessment_id for meeting in meetings for item in agenda_of(meeting)]
     heard = released().filter(assessment__in=listed)
-    came_in = collected().filter(assessment__in=listed)
     return {
-        "opinions": came_in.count(),
-        "channels": channels_of(came_in),
+        "opinions": heard.count(),
+        "referred": referred().filter(assessment__in=listed).count(),
+        "channels": channels_of(heard),
         "topics": usual_topics_of(heard)[:NAMED_TOPICS],
     }
 

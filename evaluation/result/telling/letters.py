@@ -9,6 +9,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Process, Stage
 from evaluation.plan.steps import has_step
+from evaluation.result.grading.from_count import corrections_for
 from evaluation.result.grading.poor_results import is_poor_result
 from evaluation.result.models import Handover, Result
 from evaluation.result.raised.gathering import Raised, passed_on
@@ -81,8 +82,12 @@ def letters_to_hand_over(results: Iterable[Result]) -> dict[int, int]:
 
 
 def asks_for_plan(result: Result, letter: Letter, day: date | None) -> bool:
-    """Return whether the letter of this day asks for a rectification plan. A review always does."""
-    if letter.handover:
+    """Return whether the letter of this day asks for a rectification plan. A review always does.
+
+    One that was handed over keeps what it asked, unless a correction of the count replaces it.
+    """
+    is_corrected = letter.number == 1 and bool(letter.handover and corrections_for(result))
+    if letter.handover and (letter.handover.asks_for_plan or not is_corrected):
         return letter.handover.asks_for_plan
     about = result.assessment
     if about.plan.is_review:

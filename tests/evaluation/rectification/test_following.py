@@ -123,7 +123,7 @@ def test_a_ballot_comment_is_masked_worded_and_withheld_again(assessment, five, 
     by, result = people.insider, Result.objects.get()
     written = assessment.voter_remarks.create(text=SIGNED, state="quarantined")
     office, save = sign_in(by), reverse("sort_remarks", args=[assessment.code])
-    page = office.get(reverse("result", args=[assessment.code])).text
+    page = office.get(reverse("opinion_sheet", args=[assessment.plan.code])).text
     assert ">他从不接电话</textarea>" in page
     sort_remarks(result=result, passed_on=[written.pk], problems=[], by=by)
     assert "他从不接电话" in outside(assessment, people)

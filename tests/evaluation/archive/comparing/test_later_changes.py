@@ -69,7 +69,9 @@ def test_a_correction_after_sealing_leaves_the_deadline_for_measures(about, peop
 
     if also_before:
         correct(3)
+    about.voter_remarks.create(text="多到村里走走", state="passed_on", is_problem=True)
     due = feedback_letter(Result.objects.get()).measures_due
+    assert due
     sealed(people.insider)
     with time_machine.travel(timezone.now() + timedelta(days=20)):
         correct(4)

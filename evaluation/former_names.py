@@ -361,6 +361,8 @@ keep_names(
             "evaluation.former.functions", "remarks_at_meetings", "settled_after_sealing"
         ),
         "evaluation.result.joint_results": now_in("evaluation.result.grading.from_count", "SUMMED"),
+        "evaluation.result.queries": now_in("evaluation.result.raised.gathering", "problems_raised")
+        | now_in("evaluation.former.results", "general_opinions", "praise_given"),
         "evaluation.result.making": now_in("evaluation.former.results", "from_poll", "from_tally"),
         "evaluation.result.permissions": now_in("evaluation.former.functions", "permit_informer"),
         "evaluation.result.presenters.result": now_in("evaluation.result.presenters.one_result", "ResultPage"),

@@ -6,10 +6,12 @@ from evaluation.meeting.count.joint import JointCount
 from evaluation.meeting.count.standings import standing_of
 from evaluation.meeting.models import RecordedTally
 from evaluation.meeting.recorded import graded, rows_of
+from evaluation.opinion.states import Nature
 from evaluation.plan.models import Assessment
 from evaluation.plan.parameters import Rules
 from evaluation.result.grading.from_count import make_result
 from evaluation.result.models import Result
+from evaluation.result.raised.gathering import passed_on
 from evaluation.roster.models import Membership
 from voting.specs import CertifiedTally, QuestionTally
 
@@ -29,3 +31,18 @@ def from_tally(tally: RecordedTally, rules: Rules, by: Membership) -> list[tuple
 def _alone(count: CertifiedTally, rules: Rules, source: str) -> JointCount:
     standings = {subject.ref: standing_of(subject.outcome, rules) for subject in count.subjects}
     return JointCount(standings, [count], source, {subject.ref: subject.outcome.count for subject in count.subjects})
+
+
+def praise_given(assessment: Assessment) -> tuple[str, ...]:
+    """What voters praised, each once and in the words that were passed on."""
+    return _wordings(assessment, Nature.PRAISE)
+
+
+def general_opinions(assessment: Assessment) -> tuple[str, ...]:
+    """The same for what was passed on as neither praise nor a problem or suggestion."""
+    return _wordings(assessment, Nature.OTHER)
+
+
+def _wordings(assessment: Assessment, nature: Nature) -> tuple[str, ...]:
+    entries = passed_on([assessment.pk])[assessment.pk]
+    return tuple(dict.fromkeys(raised.wording for raised in entries if raised.nature == nature))

@@ -34,11 +34,11 @@ from evaluation.result.errors import (
     PracticeHasNoResult,
 )
 from evaluation.result.grading.joint import from_joint_count
+from evaluation.result.letters import record_handover
 from evaluation.result.models import Objection, RemarkState, Result, VoterRemark
 from evaluation.result.queries import last_day_to_object, meeting_of, results_of
 from evaluation.result.remark_wording import marker_of, proposed_wording, reword
 from evaluation.result.states import ResultState
-from evaluation.result.telling.letters import record_handover
 from evaluation.result.transitions import (
     ACKNOWLEDGE,
     ANNOUNCE,

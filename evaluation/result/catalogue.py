@@ -14,6 +14,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.facts import vocabulary_of
 from evaluation.plan.papers.registry import Entry, Offer, deputy_papers, meeting_papers, plan_papers
 from evaluation.plan.states import Stage
+from evaluation.result.letters import letters_of
 from evaluation.result.models import Result, VoterRemark
 from evaluation.result.papers.outgoing import (
     chosen_projects,
@@ -30,7 +31,6 @@ from evaluation.result.papers.results import (
     tally_sheet,
 )
 from evaluation.result.queries import has_letter, results_of
-from evaluation.result.telling.letters import letters_of
 
 
 @meeting_papers.register(order=30)

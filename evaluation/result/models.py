@@ -124,7 +124,7 @@ class Handover(models.Model):
 
     result = models.ForeignKey(Result, models.CASCADE, related_name="handovers")
     day = models.DateField()
-    told = models.JSONField(default=list)  # each a `telling.letters.Told`, as it read on that day
+    told = models.JSONField(default=list)  # each a `letters.Told`, as it read on that day
     asks_for_plan = models.BooleanField(default=False)
 
     class Meta:

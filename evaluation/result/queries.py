@@ -1,6 +1,6 @@
 """Queries about results; every list goes through `visible_to`."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Sequence
 from datetime import date, timedelta
 
 from django.db.models import Exists, Q, QuerySet
@@ -12,14 +12,12 @@ from evaluation.core.transitions import NOBODY
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.tellers import open_to_teller
 from evaluation.opinion.queries import read_by
-from evaluation.opinion.states import Nature
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import due_on, rules_of
 from evaluation.plan.relations import of, oneself, reviewer
 from evaluation.plan.states import Stage
 from evaluation.plan.subjects import of_units_of
 from evaluation.result.models import RemarkState, Result, VoterRemark
-from evaluation.result.raised.gathering import passed_on
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.relations import while_in_office
@@ -149,29 +147,6 @@ def seen_at(member: Membership, meeting: Meeting) -> QuerySet[Result]:
     """Those of them that this membership may see."""
     seen = noting_own(visible_to(member).filter(_counted_at(meeting)), member, _counted_at(meeting))
     return seen.order_by("assessment__agenda_items__order").prefetch_related("grades")
-
-
-def problems_raised(assessments: Iterable[Assessment]) -> dict[int, list[str]]:
-    """Assessment → the problems that voters named: before the meeting, at it and on the ballot, each once."""
-    numbers = [assessment.pk for assessment in assessments]
-    gathered = passed_on(numbers)
-    problems = ((about, [raised for raised in gathered[about] if raised.is_problem]) for about in numbers)
-    return {about: list(dict.fromkeys(raised.title or raised.wording for raised in named)) for about, named in problems}
-
-
-def praise_given(assessment: Assessment) -> tuple[str, ...]:
-    """What voters praised, each once and in the words that were passed on."""
-    return _wordings(assessment, Nature.PRAISE)
-
-
-def general_opinions(assessment: Assessment) -> tuple[str, ...]:
-    """The same for what was passed on as neither praise nor a problem or suggestion."""
-    return _wordings(assessment, Nature.OTHER)
-
-
-def _wordings(assessment: Assessment, nature: Nature) -> tuple[str, ...]:
-    entries = passed_on([assessment.pk])[assessment.pk]
-    return tuple(dict.fromkeys(raised.wording for raised in entries if raised.nature == nature))
 
 
 def has_letter(result: Result) -> bool:

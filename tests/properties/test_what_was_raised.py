@@ -19,12 +19,12 @@ from evaluation.plan.models import Assessment
 from evaluation.rectification import actions
 from evaluation.rectification.overview import by_year
 from evaluation.rectification.problems.account import account_of
+from evaluation.result.letters import letters_of
 from evaluation.result.models import Result, VoterRemark
 from evaluation.result.raised.comments import add_comments
 from evaluation.result.raised.gathering import RaisedState, everything_raised
 from evaluation.result.raised.settling import Settlement, settle, turns_in_the_hall
 from evaluation.result.telling.actions import hand_over_letter
-from evaluation.result.telling.letters import letters_of
 from evaluation.roster.queries import system_membership
 from tests.evaluation.result.raised.town import Town
 from tests.factories import make_assessment, make_plan

@@ -20,10 +20,9 @@ from evaluation.rectification.models import Decision, Item
 from evaluation.rectification.problems.raised import Origin, keys_of
 from evaluation.rectification.states import Outcome
 from evaluation.result.models import Result
-from evaluation.result.papers.office_wording import bare
 from evaluation.result.raised.actions import reword_raised
 from evaluation.result.raised.gathering import Origin as Source
-from evaluation.result.raised.gathering import passed_on
+from evaluation.result.raised.gathering import bare, passed_on
 from evaluation.result.raised.transitions import REWORD_RAISED
 from evaluation.result.transitions import SORT_REMARKS
 from evaluation.roster.models import Membership

@@ -27,10 +27,9 @@ from evaluation.rectification.problems.points import Point, points_in
 from evaluation.rectification.queries import DONE, FOLLOWED, items
 from evaluation.rectification.states import ItemSource
 from evaluation.rectification.transitions import PLAN
+from evaluation.result.letters import OWES_PLAN
 from evaluation.result.models import Result, VoterRemark
-from evaluation.result.papers.office_wording import bare
-from evaluation.result.raised.gathering import passed_on
-from evaluation.result.telling.letters import OWES_PLAN
+from evaluation.result.raised.gathering import bare, passed_on
 
 Origin = Opinion | Remark | VoterRemark | Point
 # origin model → (field of Item and Decision, source)

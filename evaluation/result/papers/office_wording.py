@@ -3,6 +3,7 @@
 from collections.abc import Callable, Mapping
 
 from evaluation.plan.models import Assessment
+from evaluation.result.raised.gathering import bare
 
 Provider = Callable[[Assessment], Mapping[str, str]]  # the words that were raised → the office's
 _providers: list[Provider] = []
@@ -18,7 +19,3 @@ def in_office_words(assessment: Assessment) -> Callable[[str], str]:
     """Turns words that were raised into the office's; others stay as they are."""
     known = {bare(said): words for provider in _providers for said, words in provider(assessment).items()}
     return lambda said: known.get(bare(said), said)
-
-
-def bare(text: str) -> str:
-    return text.strip().rstrip("。")

@@ -62,6 +62,7 @@ from evaluation.plan.states import Delivery, Stage
 from evaluation.result.grading.from_count import corrections_for, time_to_plan_from
 from evaluation.result.grading.joint import own_figures
 from evaluation.result.grading.poor_results import is_poor_result
+from evaluation.result.letters import Letter, Told, asks_for_plan, awaits_first_letter, letters_of
 from evaluation.result.models import Objection, Result
 from evaluation.result.papers.office_wording import in_office_words
 from evaluation.result.presenters.result import base_of
@@ -77,7 +78,6 @@ from evaluation.result.queries import (
 )
 from evaluation.result.raised.gathering import BALLOT, Raised, RaisedState, everything_raised
 from evaluation.result.states import ResultState
-from evaluation.result.telling.letters import Letter, Told, asks_for_plan, awaits_first_letter, letters_of
 from evaluation.result.transitions import ANSWER
 from voting.models import Poll
 from voting.queries.results import certified_tally

@@ -23,6 +23,7 @@ from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
 from evaluation.result.follow_up.presenters import FollowUp, follow_up_of
 from evaluation.result.grading.poor_results import is_poor_result
+from evaluation.result.letters import letters_of
 from evaluation.result.models import TO_BE_READ, Handover, Objection, RemarkState, Result, VoterRemark
 from evaluation.result.presenters.remarks import RemarkRow, remark_rows
 from evaluation.result.presenters.result import Row, base_of, chart_of, rule_of, totals_of
@@ -31,13 +32,12 @@ from evaluation.result.presenters.tally import TallyNote, note_for
 from evaluation.result.queries import (
     has_letter,
     last_day_to_object,
-    problems_raised,
     remarks_visible_to,
     results,
     with_readable_words,
 )
+from evaluation.result.raised.gathering import problems_raised
 from evaluation.result.raised.transitions import REWORD_RAISED
-from evaluation.result.telling.letters import letters_of
 from evaluation.result.transitions import (
     ACKNOWLEDGE,
     ANSWER,

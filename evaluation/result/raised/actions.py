@@ -9,8 +9,7 @@ from evaluation.opinion.errors import NotStanding
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.rules import LONGEST_CELL, LONGEST_TITLE
 from evaluation.plan.models import Assessment
-from evaluation.result.papers.office_wording import bare
-from evaluation.result.raised.gathering import Origin, Raised, passed_on
+from evaluation.result.raised.gathering import Origin, Raised, bare, passed_on
 from evaluation.result.raised.transitions import REWORD_RAISED
 from evaluation.result.remark_wording import reword
 from evaluation.roster.models import Membership

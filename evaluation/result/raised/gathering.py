@@ -1,9 +1,10 @@
 """The one query over opinions, remarks in the hall and comments on ballots. Letters, lists and counts read it."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
+from typing import Any
 
 from django.db.models import F, Q, QuerySet, TextChoices
 from django.utils.translation import gettext_lazy as _
@@ -20,7 +21,7 @@ from evaluation.result.models import RemarkState, VoterRemark
 Origin = Opinion | Remark | VoterRemark
 Assessments = Sequence[int] | QuerySet[Assessment]
 BALLOT = "ballot"
-SOURCES: dict[str, object] = {
+SOURCES: dict[str, Any] = {
     **dict(Channel.choices),
     RemarkKind.COMMENT: _("Comment in the hall"),
     RemarkKind.QUESTION: _("Question in the hall"),
@@ -165,3 +166,16 @@ def _comments(assessments: Assessments) -> Iterator[Raised]:
         )
         entries.append(raised)
     yield from sorted(entries, key=lambda raised: raised.origin.text)
+
+
+def problems_raised(assessments: Iterable[Assessment]) -> dict[int, list[str]]:
+    """Assessment → the problems that voters named: before the meeting, at it and on the ballot, each once."""
+    numbers = [assessment.pk for assessment in assessments]
+    gathered = passed_on(numbers)
+    problems = ((about, [raised for raised in gathered[about] if raised.is_problem]) for about in numbers)
+    return {about: list(dict.fromkeys(raised.title or raised.wording for raised in named)) for about, named in problems}
+
+
+def bare(text: str) -> str:
+    """Return the text as it is compared: without outer space and the closing full stop."""
+    return text.strip().rstrip("。")

@@ -130,7 +130,7 @@ class OpinionSheetRow(SheetRow):
         stored = {"raw_words": raw_words if raw_words != text else "", "title": raised.wording != text and raised.title}
         if raised.state == WAITING or self._marking:
             marking = self._marking or Marking((), (), text)
-            stored["state"] = raised.state.label
+            stored["state"] = str(raised.state.label)
             self.below = _note(self, text, marking, _as_shown(about, text), wording=marking.wording, **stored)
         elif any(stored.values()):
             self.below = render_to_string("result/raised_note.html", stored)

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from copy import copy
 from dataclasses import dataclass
+from typing import Any
 
 from django.db.models import Q, QuerySet
 
@@ -131,7 +132,7 @@ def settle_raised(
     return Logged(None)
 
 
-def _handled(origin: Origin, about: Assessment, by: Membership) -> QuerySet[Origin]:
+def _handled(origin: Origin, about: Assessment, by: Membership) -> QuerySet[Any]:
     """Return it as it is stored now. Raises NotAllowed unless this person reads raw words, or typed these."""
     reads_all = stands_to(about, raw_reader(by))
     match origin:
@@ -141,7 +142,7 @@ def _handled(origin: Origin, about: Assessment, by: Membership) -> QuerySet[Orig
             allowed = Q(agenda_item__assessment=about) & (Q() if reads_all else Q(by=by))
         case _:
             allowed = Q(assessment=about) if reads_all else Q(pk__in=[])
-    rows: QuerySet[Origin] = QuerySet(type(origin)).filter(allowed, pk=origin.pk)
+    rows: QuerySet[Any] = QuerySet(type(origin)).filter(allowed, pk=origin.pk)
     if not rows.exists():
         raise NotAllowed(role=by.get_role_display())
     return rows

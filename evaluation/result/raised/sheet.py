@@ -96,7 +96,7 @@ class OpinionSheet(Sheet):
         self.channels = [(value, label) for value, label in Channel.choices if value in named and value != Channel.WEB]
         self.takes_comments = any(about.pk in self.read and takes_comments(about) for about in self.deputies)
         # on a page that was left open, a closed collection refuses its rows and says why
-        sources = self.channels * bool(self.collecting or self.is_bound)
+        sources: list[tuple[str, Any]] = self.channels * bool(self.collecting or self.is_bound)
         sources += [(source, SOURCES[source]) for source in IN_THE_HALL if self.turns]
         sources += [(BALLOT, SOURCES[BALLOT])] * self.takes_comments
         self.blank_rows = 5 if sources else 0

@@ -7,8 +7,8 @@ from django.utils.translation import gettext as _
 
 from evaluation.core.recording import check_event_day
 from evaluation.core.transitions import Logged, action
+from evaluation.result.letters import record_handover
 from evaluation.result.models import Result
-from evaluation.result.telling.letters import record_handover
 from evaluation.result.transitions import HAND_OVER, TAKE_BACK_HANDOVER
 from evaluation.roster.models import Membership
 

@@ -24,12 +24,12 @@ from evaluation.plan.sheets.forms import Sheet, SheetRow
 from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
 from evaluation.result import actions
+from evaluation.result.letters import letters_to_hand_over
 from evaluation.result.models import Result
 from evaluation.result.queries import results
 from evaluation.result.raised.gathering import RaisedState, everything_raised
 from evaluation.result.telling.actions import hand_over_letter
 from evaluation.result.telling.deliveries import BY_PROCESS
-from evaluation.result.telling.letters import letters_to_hand_over
 from evaluation.result.todos import is_final
 from evaluation.result.transitions import ACKNOWLEDGE, FEED_BACK, HAND_OVER
 from evaluation.roster.models import Membership

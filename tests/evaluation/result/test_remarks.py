@@ -14,7 +14,7 @@ from evaluation.rectification.models import Item
 from evaluation.result.actions import acknowledge_result, announce_results, sort_remarks
 from evaluation.result.models import Result, VoterRemark
 from evaluation.result.papers.results import feedback_letter
-from evaluation.result.queries import problems_raised
+from evaluation.result.raised.gathering import problems_raised
 from evaluation.roster.models import Membership
 from tests.evaluation.meeting.hall import Hall
 from tests.golden.reading_back import lines_of

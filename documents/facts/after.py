@@ -1,6 +1,5 @@
 """Facts of the papers after the vote: 反馈意见书, 异议答复书, 整改通知, 整改方案, 整改情况报告, 整改台账."""
 
-from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import Annotated, Any, Literal
@@ -51,12 +50,12 @@ class FeedbackLetter(OfDeputy, Deadlines):
     general: tuple[str, ...] = ()  # released opinions that are neither praise nor among `problems`
     corrections: str = ""  # the part of `recorded` that is about them
     number: int = 1  # a further letter gives only what was passed on after the earlier ones
-    as_handed_over: Mapping[str, Any] | None = None  # the fields for what was said, as they read on its day
+    as_handed_over: tuple[tuple[str, tuple[str, ...]], ...] = ()  # the fields for what was said, as on its day
 
     def without_progress(self) -> "FeedbackLetter":
         """The office may read, word or withdraw an opinion after the letter went out."""
         problems, remarks = self.as_raised or (self.problems, self.remarks)
-        said = {"problems": problems, "remarks": remarks, **(self.as_handed_over or {})}
+        said: dict[str, Any] = {"problems": problems, "remarks": remarks, **dict(self.as_handed_over)}
         return replace(self, withheld=0, unread=0, **said)
 
     def without_result(self) -> "FeedbackLetter":

@@ -358,7 +358,7 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
         comments=result.feedback_text,
         **_not_given(entries),
         **_said(sent.told, in_office_words(assessment)),
-        as_handed_over=_said(sent.as_handed_over, str),
+        as_handed_over=tuple(_said(sent.as_handed_over, str).items()),
         measures_due=measures_due(assessment.plan, time_to_plan_from(result)) if owes_plan else None,
         stage_ends=due_on(assessment.plan, Stage.RECTIFICATION) if rules.sign_off else None,  # else measures suffice
         objection_due=objection_due,

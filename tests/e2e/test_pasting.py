@@ -5,8 +5,12 @@ from html import escape
 from random import Random
 
 import pytest
+from django.urls import reverse
+from django.utils import timezone
 
+from evaluation.rectification.actions import add_item, plan_item
 from tests.e2e.pasting import paste
+from tests.factories import make_assessment, make_plan, make_result
 from tests.sample_sheet import NoteRow, make_sheet
 
 pytestmark = pytest.mark.urls("tests.sample_sheet")
@@ -119,3 +123,34 @@ def test_a_further_key_finds_its_row_without_headings_or_punctuation(people, des
     paste(cell(clerk, 0, 2), [("闻书远", "河道没有清理", "问题"), ("闻书远", "", "表扬")])
     assert [row[1:3] for row in grid_of(clerk)] == [["校车没有答复。", ""], ["河道没有清理。", "问题"], ["路灯", ""]]
     clerk.sees("闻书远 表扬（对得上不止一行")
+
+
+def test_an_office_s_own_tables_go_into_the_sheets_of_opinions_and_of_progress(people, desk):
+    plan = make_plan(people.town, stages=["opinions", "rectification"], sign_off=False)
+    about = make_assessment(plan, people.deputy_mandate)
+    clerk = desk(people.insider).opens(reverse("opinion_sheet", args=[plan.code]))
+    rows = [("序号", "代表姓名", "走访地点", "意见内容", "类别"), ("1", "唐小溪", "东村", "路灯不亮", "问题")]
+    paste(cell(clerk, 0, 0), rows)
+    typed = {name: clerk.page.locator(f"[name=new0-{name}]").input_value() for name in ("text", "nature", "place")}
+    assert typed == {"text": "路灯不亮", "nature": "问题", "place": "东村"}
+
+    make_result(about, ("优秀", 28), grade="优秀", state="acknowledged", notified_at=timezone.now())
+    for problem in ("校车问题未及时答复。", "河道没有清理。", "接待日不合作息。"):
+        item = add_item(assessment=about, problem=problem, by=people.insider)
+        plan_item(
+            item=item,
+            measure="限期解决",
+            responsible="唐小溪",
+            due_on=None,
+            lock_version=item.lock_version,
+            by=people.insider,
+        )
+    clerk.opens(reverse("progress_sheet", args=[plan.code]))
+    rows = [("姓名", "存在的问题", "整改落实情况", "状态"), ("唐小溪", "河道没有清理", "已清理", "已完成")]
+    paste(
+        cell(clerk, 0, 2),
+        [*rows, ("唐小溪", "接待日不合作息", "正在商量", "已延期"), ("唐小溪", "", "修好了", "已完成")],
+    )
+    assert [box.is_checked() for box in clerk.page.locator(".grid [type=checkbox]").all()] == [False, True, False]
+    assert [row[2] for row in grid_of(clerk)] == ["", "已清理", "正在商量"]
+    clerk.sees("已延期").sees("唐小溪 修好了 已完成（对得上不止一行")

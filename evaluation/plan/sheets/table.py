@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.plan.sheets.cells import ChoiceCell, DayCell, SubjectCell, TextCell
 from evaluation.table_reader.common_columns import DAY, DEPUTY
-from evaluation.table_reader.layouts import NUMBERING
+from evaluation.table_reader.layouts import NO, NUMBERING, YES
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -23,6 +23,7 @@ if TYPE_CHECKING:
 
 _NUMBER = "__number__"  # sheet.js puts the number of a row that it adds here
 _USUAL_HEADINGS = {"about": DEPUTY, "day": DAY}
+_KNOWN_WORDS = {"numbering": NUMBERING, "yes": sorted(YES), "no": sorted(NO)}
 _KINDS = ((TextCell, "text"), (DayCell, "day"), (SubjectCell, "name"), (ChoiceCell, "choice"))
 
 
@@ -46,7 +47,7 @@ def table_of(sheet: Sheet) -> SafeString:
     rows = [_row(row, columns, new_row % place, is_faulty=row in faulty) for place, row in enumerate(sheet.rows, 1)]
     blank = _row(sheet.row_class(sheet, f"new{_NUMBER}"), columns, new_row % _NUMBER) if sheet.blank_rows else ""
     facts = {"columns": columns, "rows": SafeString("\n".join(rows)), "blank": SafeString(blank)}
-    return SafeString(render_to_string("plan/sheet_table.html", {**facts, "numbering": NUMBERING}))
+    return SafeString(render_to_string("plan/sheet_table.html", {**facts, **_KNOWN_WORDS}))
 
 
 def _column(sheet: Sheet, name: str, place: int) -> _Column:

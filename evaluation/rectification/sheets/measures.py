@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
-from typing import Any, cast
+from typing import Any, ClassVar, cast
 
 from django import forms
 from django.template.loader import render_to_string
@@ -38,6 +38,7 @@ from evaluation.rectification.problems.following import is_wording
 from evaluation.rectification.problems.raised import Candidate
 from evaluation.rectification.queries import FOLLOWED
 from evaluation.rectification.sheets.closing import ClosingSheet
+from evaluation.rectification.sheets.headings import DEADLINE, MEASURE, PROBLEM, RESPONSIBLE
 from evaluation.rectification.signers import OFFICE
 from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.transitions import ADD
@@ -82,6 +83,7 @@ class _Row(SheetRow):
     item: _Problem | None
     sheet: "MeasuresSheet"
     identified_by = ("problem",)
+    headings: ClassVar = {column.field: column for column in (PROBLEM, MEASURE, DEADLINE, RESPONSIBLE)}
     about = SubjectCell()
     problem = TextCell(label=_("Problem"), longest=LONGEST_PROBLEM)
     measure = TextCell(label=_("Measure"), required=False)

@@ -2,7 +2,7 @@
 
 from datetime import date
 from functools import cached_property
-from typing import Any
+from typing import Any, ClassVar
 
 from django import forms
 from django.db.models import Prefetch, Q, TextChoices
@@ -28,6 +28,7 @@ from evaluation.rectification.models import Dispute
 from evaluation.rectification.papers.items import DEEDS
 from evaluation.rectification.queries import FOLLOWED, items, of_earlier_years, with_disputes
 from evaluation.rectification.sheets.closing import ClosingSheet
+from evaluation.rectification.sheets.headings import PROBLEM, PROGRESS, STATUS
 from evaluation.rectification.signers import OFFICE
 from evaluation.rectification.states import DisputeState, ItemState
 from evaluation.roster.models import Membership
@@ -76,6 +77,7 @@ class _Row(SheetRow):
     item: Any  # an Item of `_open_items`
     sheet: "ProgressSheet"
     identified_by = ("problem",)
+    headings: ClassVar = {"problem": PROBLEM, "text": PROGRESS, "done": STATUS, "verdict": STATUS}
     about = KnownCell(label=_("Deputy"))
     problem = TextCell(label=_("Problem"))
     text = TextCell(label=_("What was done"), required=False)

@@ -2,7 +2,7 @@
 
 import re
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, ClassVar
 
 from django import forms
 from django.template.loader import render_to_string
@@ -20,7 +20,7 @@ from evaluation.opinion.collation.page import WHY_MARKED
 from evaluation.opinion.marking import Marking
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.rules import LONGEST, LONGEST_CELL
-from evaluation.opinion.sheets.columns import CHANNELS
+from evaluation.opinion.sheets.columns import CHANNELS, NATURE, OPINIONS
 from evaluation.opinion.states import DECIDED, NATURE_WORDS, Channel, Nature
 from evaluation.plan.models import Assessment
 from evaluation.plan.queries import rules_of
@@ -97,6 +97,7 @@ class OpinionSheetRow(SheetRow):
     item: Raised | None
     sheet: "OpinionSheet"
     identified_by = ("text",)
+    headings: ClassVar = {**OPINIONS.by_key, "nature": NATURE}
     about = SubjectCell()
     text = TextCell(label=_("Opinion"), longest=LONGEST_CELL)
     nature = ChoiceCell(

@@ -176,11 +176,6 @@ class OpinionSheet(Sheet):
         return super().is_filled or bool(self.cleaned_data.get("closes"))
 
     @property
-    def has_ballots(self) -> bool:
-        """Whether comments on ballots are on it or can be typed, so that its draft must not outlast the tab."""
-        return self.takes_comments or any(raised.source == BALLOT for raised in self.shown)
-
-    @property
     def is_partial(self) -> bool:
         return len(self.shown) < len(self.stored)
 

@@ -6,7 +6,6 @@
   const { form, table, CONTROL, cellOf, controlOf, isBlank, addRow } = window.sheet;
   const headings = [...table.tHead.rows[0].cells];
   const notice = form.querySelector("[data-not-pasted]");
-  const YES = /^(?:[是√✓✔1yx]|yes|true|已.*)$/i;
   const NUMBERING = -2; // a column of running numbers, which nobody misses
   const LONGEST_HEADING = 16;
   const bare = (text) => text.normalize("NFKC").replace(/\s/g, "");
@@ -39,7 +38,7 @@
   function isHeader(line, start, isName) {
     if (line.some(isName)) return false;
     const isChoice = (text) => headings.some((_heading, column) => choicesOf(column).some((choice) => bare(choice).startsWith(bare(text))));
-    const called = line.filter((text) => columnCalled(text) >= 0 && !isChoice(text));
+    const called = line.filter((text) => columnCalled(text) >= 0 && !isChoice(text) && !text.startsWith("已"));
     if (line.length === 1) return called.length === 1 && columnCalled(line[0]) === start;
     return called.length > 0 && columnsHeaded(line).filter((column) => column !== -1).length > 1;
   }
@@ -107,19 +106,33 @@
 
   // -- cells ---------------------------------------------------------------------------------
 
+  // 是 or 否 as the importers know them, or the word of the column: 已完成, 未完成
+  function tickFor(control, text) {
+    const said = bare(text).toLowerCase();
+    const label = bare(headings[control.closest("td").cellIndex].textContent).replace(/^已/, "");
+    if ([...table.dataset.yes.split(" "), label, `已${label}`].includes(said)) return true;
+    return ["", ...table.dataset.no.split(" "), `未${label}`, `不${label}`].includes(said) ? false : undefined;
+  }
+
   // what the control is to hold; undefined if it cannot hold this text
   function valueFor(control, text) {
-    if (control.type === "checkbox") return YES.test(bare(text));
+    if (control.type === "checkbox") return tickFor(control, text);
     if (control.tagName === "INPUT") return text.replace(/\n/g, " ");
     if (control.tagName === "TEXTAREA") return text;
     const option = [...control.options].find((each) => (text ? bare(each.text) === bare(text) : !each.value));
     return option && option.value;
   }
 
+  // a column with the same headings, which some rows have in place of this one: a tick, or a status
+  function twinOf(column) {
+    const words = headings[column] && headings[column].dataset.words;
+    return headings.findIndex((heading, other) => words && other !== column && heading.dataset.words === words);
+  }
+
   // fill a row, and return the texts that it has no place for
   function fill(row, cells, set) {
     return cells.filter(([column, text]) => {
-      const control = controlOf(row, column);
+      const control = controlOf(row, column) || controlOf(row, twinOf(column));
       const value = control ? valueFor(control, text) : undefined;
       if (value !== undefined) set(control, value);
       return value === undefined && text && !(cellOf(row, column) && plain(textOf(row, column)) === plain(text));

@@ -40,7 +40,6 @@ def test_one_save_takes_all_three_ways_and_the_minutes_have_the_remark(town):
         (TANG, "热心", "表扬", "票面"),
         source="comment",
     )
-    assert tab.form.get("data-draft") == "tab"
     assert tab.enter("new1-speaker", "石磊").enter("new1-answer", "下月去查").press().status == 302
     assert here.states() == [
         ("visit", "problem", "passed_on", "路灯不亮"),

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from hashlib import sha256
-from typing import Any, cast
+from typing import Any
 
 from django.db.models import Model, Q
 from django.utils.text import Truncator
@@ -37,7 +37,7 @@ def source_of(row: Item | Decision) -> Source | None:
 
 
 def _subject_of(source: Source) -> Assessment:
-    return cast("Assessment", source.agenda_item.assessment) if isinstance(source, Remark) else source.assessment
+    return source.agenda_item.assessment if isinstance(source, Remark) else source.assessment
 
 
 def standing_words(source: Source) -> str:

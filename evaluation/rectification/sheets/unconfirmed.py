@@ -51,7 +51,7 @@ class _Row(SheetRow):
         self.show(problem=item.problem, measure=item.measure, due_on=item.due_on or "")
 
     @property
-    def is_filled(self) -> bool:  # type: ignore[override]  # never cached
+    def is_filled(self) -> bool:  # never cached
         """A row that the page showed is answered, ticked or not."""
         return self.add_prefix("seen") in self.data
 

@@ -136,6 +136,11 @@ class OpinionSheetRow(SheetRow):
         elif any(stored.values()):
             self.below = render_to_string("result/raised_note.html", stored)
 
+    @cached_property
+    def name(self) -> str:
+        """Return the deputy of a stored row, by which a refusal and a screen reader name it."""
+        return self.sheet.subjects[self.item.assessment_id].subject.name if self.item else ""
+
     def _prepare_source(self, origin: Origin) -> None:
         """Leave the cells that this source has. What a voter sent keeps its source and its day."""
         own: dict[str, object] = {}

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of
@@ -16,6 +16,8 @@ from evaluation.result.raised.gathering import Raised, passed_on
 
 OWES_PLAN: list[Callable[[Assessment, date | None, bool], bool]] = []
 """Rectification comes later, and registers here: (subject, day, whether the result is poor) → a plan is owed."""
+FACTS_TO_KEEP: list[Callable[[Result, int], dict[str, Any]]] = []
+"""So do the papers: (result, number of the letter) → what `Handover.facts` stores."""
 
 
 class Told(NamedTuple):
@@ -35,6 +37,7 @@ class Letter:
     number: int
     told: list[Told]
     handover: Handover | None = None
+    evaluation: str = ""  # the evaluation in words, unless an earlier letter gave these very words
 
     @property
     def as_handed_over(self) -> list[Told]:
@@ -50,12 +53,14 @@ def letters_of(result: Result, entries: Sequence[Raised] | None = None) -> list[
     left = {
         raised.key: Told(raised.key, raised.source, raised.nature, raised.title, raised.wording) for raised in entries
     }
-    letters = []
+    letters, evaluation = [], result.feedback_text
     for number, handover in enumerate(result.handovers.all(), 1):
         keys = (Told(*stored).key for stored in handover.told)
-        letters.append(Letter(number, [left.pop(key) for key in keys if key in left], handover))
-    if left or not letters:
-        letters.append(Letter(len(letters) + 1, list(left.values())))
+        letters.append(Letter(number, [left.pop(key) for key in keys if key in left], handover, evaluation))
+        if handover.facts.get("comments", evaluation) == evaluation:
+            evaluation = ""
+    if left or evaluation or not letters:
+        letters.append(Letter(len(letters) + 1, list(left.values()), evaluation=evaluation))
     return letters
 
 
@@ -101,5 +106,10 @@ def record_handover(result: Result, day: date) -> bool:
     plan, letter = result.assessment.plan, letters_of(result)[-1]
     if letter.handover or plan.is_review or not has_step(plan, Stage.FEEDBACK):
         return False
-    Handover.objects.create(result=result, day=day, told=letter.told, asks_for_plan=asks_for_plan(result, letter, day))
+    is_asked = asks_for_plan(result, letter, day)
+    handover = Handover.objects.create(result=result, day=day, told=letter.told, asks_for_plan=is_asked)
+    stored = Result.objects.get(pk=result.pk)  # without handovers that were prefetched
+    for facts_to_keep in FACTS_TO_KEEP:
+        handover.facts |= facts_to_keep(stored, letter.number)
+    handover.save(update_fields=["facts"])
     return True

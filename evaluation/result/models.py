@@ -126,6 +126,7 @@ class Handover(models.Model):
     day = models.DateField()
     told = models.JSONField(default=list)  # each a `letters.Told`, as it read on that day
     asks_for_plan = models.BooleanField(default=False)
+    facts = models.JSONField(default=dict, db_default={})  # see `papers.handed_over`
 
     class Meta:
         ordering = ["pk"]

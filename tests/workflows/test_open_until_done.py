@@ -226,9 +226,9 @@ def test_a_remark_in_the_hall_has_one_wording_and_its_letter_stays_right(people,
     town = Town(people, signed_in).meets()
     town.sheet((TANG, "路不平", "问题", "会上")).press()
     town.telling().press()
-    sent = text_of(town.facts().without_progress())
+    sent = text_of(town.facts())
     fill(sheet(signed_in(town.by), "measures", town.plan), "路不平", problem="村道破损").press()
     assert [entry.wording for entry in town.raised()] == ["村道破损"]
     reword_raised(assessment=town.tang, origin=town.raised()[0].origin, text="村道失修", by=town.by)
     assert Item.objects.get().problem == "村道失修"
-    assert text_of(town.facts().without_progress()) == sent
+    assert text_of(town.facts()) == sent

@@ -62,8 +62,9 @@ from evaluation.plan.states import Delivery, Stage
 from evaluation.result.grading.from_count import corrections_for, time_to_plan_from
 from evaluation.result.grading.joint import own_figures
 from evaluation.result.grading.poor_results import is_poor_result
-from evaluation.result.letters import Letter, Told, asks_for_plan, awaits_first_letter, letters_of
+from evaluation.result.letters import FACTS_TO_KEEP, Letter, Told, asks_for_plan, awaits_first_letter, letters_of
 from evaluation.result.models import Objection, Result
+from evaluation.result.papers.handed_over import facts_to_keep, with_kept_facts
 from evaluation.result.papers.office_wording import in_office_words
 from evaluation.result.presenters.result import base_of
 from evaluation.result.presenters.standings import named_standings
@@ -368,8 +369,14 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
         objection_later=_why_later(result, meeting),
     )
     letter = with_aftermath(letter, meeting, [assessment.code], named=corrections) if meeting else letter
-    letter = letter.without_result() if number > 1 else letter
+    letter = replace(letter.without_result(), comments=sent.evaluation) if number > 1 else letter
+    letter = with_kept_facts(letter, sent.handover.facts, len(corrections)) if sent.handover else letter
     return letter.as_signed_on(letter.made_on) if letter.made_on else replace(letter, **letter.deadlines_on(None))
+
+
+@FACTS_TO_KEEP.append
+def _facts_to_keep(result: Result, number: int) -> dict[str, Any]:
+    return facts_to_keep(feedback_letter(result, number=number), len(corrections_for(result)))
 
 
 def _why_later(result: Result, meeting: Meeting | None) -> Literal["", "entered", "corrected"]:

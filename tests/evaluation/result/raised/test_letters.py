@@ -13,11 +13,16 @@ from evaluation.plan.actions import copy_plan
 from evaluation.plan.models import Assessment
 from evaluation.plan.queries import rules_of
 from evaluation.rectification.actions import add_item, plan_item
+from evaluation.rectification.adding import add_stage
+from evaluation.result.actions import write_letter
 from evaluation.result.models import Result
 from evaluation.result.raised.actions import reword_raised
+from evaluation.result.raised.gathering import RaisedState
+from evaluation.result.raised.settling import Settlement, settle
 from evaluation.result.telling.actions import hand_over_letter, take_back_handover
 from tests.evaluation.result.raised.town import MET, TANG
 from tests.evaluation.result.sheets import days_ago
+from tests.golden.reading_back import lines_of
 
 pytestmark = [pytest.mark.pages, pytest.mark.slow]
 
@@ -98,3 +103,33 @@ def test_a_plan_is_asked_for_only_where_one_is_owed_on_the_day_of_the_letter(tow
     plan_item(item=item, measure="修路", responsible=TANG, due_on=None, lock_version=item.lock_version, by=clerk)
     hand_over_letter(result=Result.objects.get(assessment=here.tang), day=days_ago(letter_ago), by=here.by)
     assert ("制定整改方案" in here.letter()) == is_owed
+
+
+def test_a_reprint_is_the_letter_that_was_handed_over(town):
+    here = town(stages=["opinions", "feedback"]).meets()
+    here.sheet((TANG, "路不平", "问题", "会上"), (TANG, "热心", "表扬", "票面")).press()
+    here.telling().enter("day", str(days_ago(5))).press()
+    address = reverse("paper", args=[here.plan.code, f"feedback_letter-{here.tang.code}"])
+    handed_over = lines_of(here.signed_in(here.by).get(address).getvalue())
+    road, praise = (raised.origin for raised in here.raised())
+    reword_raised(assessment=here.tang, origin=road, text="村道失修", by=here.by)
+    settle(assessment=here.tang, origin=praise, settlement=Settlement(RaisedState.SET_ASIDE, reason="重复"), by=here.by)
+    here.plan.refresh_from_db()
+    add_stage(plan=here.plan, last_day=days_ago(-90), by=here.by)
+    assert lines_of(here.signed_in(here.by).get(address).getvalue()) == handed_over
+    take_back_handover(result=Result.objects.get(assessment=here.tang), by=here.by)
+    assert [words in here.letter() for words in ("村道失修", "制定整改方案", "热心")] == [True, True, False]
+
+
+def test_a_letter_that_was_handed_over_keeps_its_day_for_plans_and_its_words(town):
+    here = town(measures_days=0)
+    last_day = here.plan.schedule.filter(stage="rectification")
+    last_day.update(due_on=days_ago(-90))
+    here.meets().sheet((TANG, "路不平", "问题", "会上")).press()
+    result = hand_over_letter(result=Result.objects.get(assessment=here.tang), by=here.by)
+    last_day.update(due_on=days_ago(-120))
+    assert here.facts().measures_due == days_ago(-90)
+    write_letter(result=result, text="另写的评语", by=here.by)
+    assert asked(here) == ["outcome.hand_over_further"]
+    here.telling().press()
+    assert (["另写的评语" in here.letter(number=number) for number in (1, 2)], asked(here)) == ([False, True], [])

@@ -11,9 +11,9 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import get_resolver, reverse
 
 from config.catalogues import ROOT
-from config.web import uploads
+from config.web import drafts, uploads
 from documents.finals import reading as finals
-from documents.forms import limits
+from documents.forms import limits, paging
 from documents.photographs import LONGEST_SIDE
 from documents.sandbox import limits as sandbox
 from documents.sandbox.tables import grid
@@ -40,6 +40,7 @@ def test_the_manual_states_the_limits_of_the_code(page):
     cells = [line.split("|")[2] for line in text.splitlines() if line.startswith("| ")]
     rows = [[int(figure) for figure in re.findall(r"\d+", cell.replace(",", ""))] for cell in cells]
     assert [row for row in rows if row] == [
+        [drafts._LIFE.days],
         [sandbox.MAX_FILE / MB],
         [MOST_FILES, limits.MAX_REQUEST / MB],
         [finals.MAX_FILES, finals.MAX_TOTAL / MB],
@@ -63,6 +64,7 @@ def test_the_manual_states_the_limits_of_the_code(page):
         [settings.DATA_UPLOAD_MAX_NUMBER_FILES, limits.MAX_REQUEST / MB],
         [settings.DATA_UPLOAD_MAX_MEMORY_SIZE / MB],
         [settings.DATA_UPLOAD_MAX_NUMBER_FIELDS],
+        [paging.MOST_CELLS, paging.MOST_MEGABYTES],
         [sandbox.PARSER_SECONDS, sandbox.PARSER_MEMORY / MB],
         [sandbox.PARSER_SECONDS, sandbox.PICTURE_MEMORY / MB],
         [sandbox.OFFICE_SECONDS, sandbox.OFFICE_MEMORY / MB],

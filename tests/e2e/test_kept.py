@@ -7,8 +7,11 @@ from django.utils import timezone
 from playwright.sync_api import Route
 
 from evaluation.duty.models import Record
+from evaluation.report.actions import open_report
+from evaluation.report.models import ReportBatch
 from tests.e2e.conftest import Opens
 from tests.e2e.test_nothing_vanishes import picture
+from tests.evaluation.report.test_batches import word
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 from tests.sample_sheet import make_sheet, saved
@@ -152,3 +155,16 @@ def test_a_password_has_no_draft(people, desk):
     clerk = desk(people.insider).opens(reverse("change_password"))
     clerk.page.locator("[type=password]").first.fill("Fictitious-9")
     assert clerk.opens("/").page.evaluate("draftStore.read({})") == []
+
+
+def test_saving_the_sheet_of_reports_first_reads_a_file_that_was_chosen(people, desk):
+    plan = make_plan(people.town)
+    report = open_report(assessment=make_assessment(plan, people.deputy_mandate), by=people.insider)
+    clerk = desk(people.insider).opens(reverse("report_sheet", args=[plan.code])).writes("唐小溪 实际日期", "3月4日")
+    file = {"name": "唐小溪.docx", "mimeType": "application/octet-stream", "buffer": word("走访选民。")}
+    clerk.page.locator("[name=documents]").set_input_files(file)
+    with clerk.page.expect_navigation():
+        clerk.page.locator("[data-sheet] .primary").click()
+    assert [each.name for each in ReportBatch.objects.get().files.all()] == ["唐小溪.docx"]
+    assert not report.versions.exists()
+    assert clerk.looks().page.get_by_label("唐小溪 实际日期").input_value() == "3月4日"

@@ -3,7 +3,7 @@
 //   data-no-draft     on a control or anything around it: nothing is kept
 //   data-draft="tab"  on a form: the draft ends with the tab
 //   data-keep="key"   on a form: tells it from another that the same page may show later
-// A form gets the event "field-missing" for a control that a script could add, and "draft-restored" at the end.
+// A form gets the event "fields-missing" for controls that a script could add, and "draft-restored" at the end.
 (() => {
   "use strict";
   const store = window.draftStore;
@@ -18,6 +18,7 @@
   const looked = new WeakSet();
   const passwords = new WeakSet(document.querySelectorAll("input[type=password]")); // one may be shown as text later
   let timer = 0;
+  let pause = PAUSE;
   let isRestoring = false;
 
   // -- controls ------------------------------------------------------------------------------
@@ -123,16 +124,21 @@
   function keepAll() {
     clearTimeout(timer);
     timer = 0;
-    for (const form of Array.from(due)) {
+    const began = performance.now();
+    const forms = Array.from(due).filter((form) => form.getAttribute("method") === "post");
+    due.clear();
+    for (const form of forms) {
       if (!keep(form) && Object.keys(draftOf(form).entries).length) tell(form, "notKept", [says.notKept]);
     }
+    pause = Math.max(PAUSE, 10 * (performance.now() - began)); // a very long sheet must not hold up typing
   }
 
   function note({ target }) {
+    // nothing is asked of the form here: after each added row the browser would list all its controls anew
     const form = target.form || (target.closest && target.closest("form"));
-    if (isRestoring || !form || form.getAttribute("method") !== "post") return;
+    if (isRestoring || !form) return;
     due.add(form);
-    timer = timer || setTimeout(keepAll, PAUSE);
+    timer = timer || setTimeout(keepAll, pause);
   }
   // a script may fill controls when a button is pressed or a row is dragged
   for (const type of ["input", "change", "click", "dragend"]) document.addEventListener(type, note, true);
@@ -199,10 +205,9 @@
   // put the entries into their controls, and return the controls that this changed
   function putBack(form, entries) {
     let controls = controlsOf(form);
-    for (const [key, entry] of entries.filter(([key]) => !controls.has(key))) {
-      if (entry.upload) addUploadBox(form, entry);
-      else if (entry.value) form.dispatchEvent(new CustomEvent("field-missing", { detail: key }));
-    }
+    const missing = entries.filter(([key, { value }]) => value && !controls.has(key));
+    for (const [, entry] of missing.filter(([, { upload }]) => upload)) addUploadBox(form, entry);
+    form.dispatchEvent(new CustomEvent("fields-missing", { detail: missing.map(([key]) => key) }));
     controls = controlsOf(form);
     const changed = [];
     for (const [key, entry] of entries) {
@@ -218,7 +223,7 @@
   function announce(form, controls) {
     isRestoring = true;
     for (const control of controls) {
-      for (let part = control; part; part = part.parentElement) if (part.tagName === "DETAILS") part.open = true;
+      for (let fold = control.closest("details"); fold; fold = fold.parentElement.closest("details")) fold.open = true;
       if (control.type === "radio" && !control.checked) continue;
       for (const type of ["input", "change"]) control.dispatchEvent(new CustomEvent(type, { bubbles: true, detail: "draft" }));
     }

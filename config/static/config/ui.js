@@ -72,7 +72,11 @@
       const kept = field.type !== "file" && field.closest("[data-kept], [data-autosave]");
       return other && field.name && !kept && field.value.trim() && field.value !== field.defaultValue;
     });
-    if (unsaved && !window.confirm(warning.dataset.unsaved)) {
+    const files = unsaved && unsaved.files ? Array.from(unsaved.files, (file) => `\n${file.name}`).join("") : "";
+    if (files && "sentFirst" in unsaved.form.dataset) { // the page comes back with the files, and the rest as a draft
+      event.preventDefault();
+      setTimeout(() => unsaved.form.querySelector("button").click());
+    } else if (unsaved && !window.confirm(warning.dataset.unsaved + files)) {
       event.preventDefault();
       unfold(unsaved);
       unsaved.focus();

@@ -18,12 +18,17 @@
   }
   const fitAll = () => fit([...table.querySelectorAll("textarea")]);
 
+  const firstAdded = table.tBodies.length + 1;
+  const blankMarkup = blank && blank.innerHTML;
+  const blankRow = (number) => blankMarkup.replace(/__number__/g, number);
+
   // null if this sheet takes no new rows
   function addRow() {
     if (!blank) return null;
     const last = table.lastElementChild;
-    const number = Math.max(Number(last.id.replace("new", "")) + 1 || 0, table.tBodies.length + 1);
-    table.insertAdjacentHTML("beforeend", blank.innerHTML.replace(/__number__/g, number));
+    let number = Math.max(Number(last.id.replace("new", "")) + 1 || 0, firstAdded);
+    while (document.getElementById(`new${number}`)) number += 1;
+    table.insertAdjacentHTML("beforeend", blankRow(number));
     return table.lastElementChild;
   }
 
@@ -40,13 +45,14 @@
     unfitted.add(target);
   });
   // keep.js brings back what was typed in rows that had been added, and the empty rows between them
-  form.addEventListener("field-missing", ({ detail }) => {
-    const [, number] = /^new(\d+)-/.exec(detail) || [];
-    if (!blank || !number || document.getElementById(`new${number}`)) return;
-    const numberOf = (row) => Number(row.id.replace("new", ""));
-    while (numberOf(table.lastElementChild) < number - 1 && table.tBodies.length < number - 1) addRow();
-    const later = [...table.querySelectorAll("tbody[data-new]")].find((row) => numberOf(row) > number);
-    (later || table).insertAdjacentHTML(later ? "beforebegin" : "beforeend", blank.innerHTML.replace(/__number__/g, number));
+  form.addEventListener("fields-missing", ({ detail }) => {
+    const numbers = detail.map((name) => /^new(\d+)-/.exec(name)).filter(Boolean).map(([, number]) => Number(number));
+    if (!blank || !numbers.length) return;
+    const last = numbers.reduce((most, number) => Math.max(most, number));
+    const first = numbers.reduce((least, number) => Math.min(least, number), firstAdded);
+    const rows = Array.from({ length: last - first + 1 }, (_none, step) => first + step)
+      .filter((number) => !document.getElementById(`new${number}`));
+    table.insertAdjacentHTML("beforeend", rows.map(blankRow).join(""));
   });
   addEventListener("load", () => {
     if (blank && !isBlank(table.lastElementChild)) addRow();

@@ -63,6 +63,7 @@ class EarlierMeasures:
 
     counts: ProblemCounts
     has_older: bool = False
+    still_open: tuple["OpenRow", ...] = ()
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -95,7 +95,9 @@ def earlier_measures(earlier: "EarlierMeasures | None") -> str:
         "终止整改": counts.ended,
         "尚未办结": counts.still_open,
     }
-    return "，".join([whole, *(f"{end}{count}项" for end, count in ends.items() if count)]) + "。"
+    counted = "，".join([whole, *(f"{end}{count}项" for end, count in ends.items() if count)])
+    names = "、".join(map(_open_with, earlier.still_open))
+    return f"{counted}。尚未办结的是：{names}。" if names else f"{counted}。"
 
 
 def _open_with(row: "OpenRow") -> str:

@@ -125,6 +125,11 @@ class Item(Case, Worded):
         return self.state not in DONE
 
     @property
+    def has_typed_source(self) -> bool:
+        """Whether `source` is only what somebody chose, and follows from no opinion, point or earlier item."""
+        return not (self.opinion_id or self.remark_id or self.written_id or self.point or self.came_from_id)
+
+    @property
     def holds_up_list(self) -> bool:
         """Whether the scheme still asks something of it, or a voter awaits an answer."""
         return (self.is_open and not self.is_measured) or self.awaits_ruling

@@ -46,7 +46,7 @@ def test_results_are_told_and_measures_entered_in_a_few_clicks(people, desk, pho
     paste(clerk.page.locator("tbody textarea").first, [*own, *((name, ROAD, "疏通边沟") for name in names)])
     clerk.looks().presses("保存").sees("问题和整改措施已保存")
     measures = Item.objects.filter(due_on=days_ago(-90)).values_list("source", "problem", "measure")
-    assert sorted(measures) == [("opinion", ROAD, "疏通边沟")] * deputies + [("self", *own[0][1:])] * len(own)
+    assert sorted(measures) == [("opinion", ROAD, "疏通边沟")] * deputies + [("unstated", *own[0][1:])] * len(own)
     assert [effort.stages[stage]["clicks"] for stage in ("telling", "measures")] == [2, 1], effort
 
 

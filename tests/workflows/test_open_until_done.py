@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from documents.statements.count import day_words
 from evaluation.archive.actions import report_upward, seal_bundle
 from evaluation.archive.papers.year import presidium_report
 from evaluation.opinion.models import Opinion
@@ -98,7 +99,8 @@ def test_open_measures_pass_into_the_next_year_without_being_typed_again(people,
     assert not {"rectification.plan_items", "rectification.approve_items"} & {*play.waiting(following)}
     assert fill(sheet(sign_in(clerk), "progress", following), "答复偏慢", done="on").press().status == 302
     assert [row.problem for row in open_items_before(following)] == ["走访偏少", "答复偏慢"], "the plan was issued"
-    assert "上年度列入整改的问题共3项，已办结2项，尚未办结1项。" in report_of(following)
+    still_open = f"尚未办结的是：{about.subject.name}1项（完成时限{day_words(late.due_on)}）。"
+    assert f"上年度列入整改的问题共3项，已办结2项，尚未办结1项。{still_open}" in report_of(following)
 
 
 def test_a_measure_is_dropped_only_with_a_reason_and_can_be_brought_back(people):
@@ -232,3 +234,40 @@ def test_a_remark_in_the_hall_has_one_wording_and_its_letter_stays_right(people,
     reword_raised(assessment=town.tang, origin=town.raised()[0].origin, text="村道失修", by=town.by)
     assert Item.objects.get().problem == "村道失修"
     assert text_of(town.facts()) == sent
+
+
+def test_a_general_remark_can_be_taken_up_on_the_measures_sheet_and_is_not_by_itself(people, signed_in):
+    town = Town(people, signed_in, sign_off=False).meets()
+    town.sheet((TANG, "灌渠没人管"), (TANG, "低保怎么办"), source="comment").press()
+    fill(sheet(signed_in(town.by), "measures", town.plan), "灌渠没人管", measure="清淤").press()
+    assert list(Item.objects.values_list("problem", "source", "measure")) == [("灌渠没人管", "question", "清淤")]
+    assert [raised.nature for raised in town.raised()] == ["problem", "other"]
+
+
+def test_what_was_listed_without_a_measure_can_still_be_declined_on_the_sheet(people, signed_in):
+    town = Town(people, signed_in, sign_off=False).meets()
+    town.sheet((TANG, "办一期培训", "建议"), source="comment").press()
+    tab = sheet(signed_in(town.by), "measures", town.plan)
+    tab.press()
+    assert Item.objects.count() == 1
+    fill(tab.reopened(), "办一期培训", reason="已转农技站").press()
+    assert (Item.objects.count(), presidium_report(town.plan).not_taken_up) == (0, 1)
+
+
+def test_a_typed_problem_has_no_source_until_the_office_states_or_corrects_it(people):
+    about, clerk = after_the_meeting(year_of(people)), sign_in(people.insider)
+    tab = sheet(clerk, "measures", about.plan).enter("new0-about", about.subject.name)
+    tab.enter("new0-problem", "灌渠没人管").enter("new0-measure", "清淤").press()
+    assert "自查" not in report_of(about.plan) + text_of(rectify_ledger(about.plan))
+    correction = Tab(clerk, reverse("correct_item", args=[Item.objects.get().code]), "problem")
+    correction.enter("source", "self").press()
+    assert "其中自查1项" in report_of(about.plan)
+
+
+def test_the_years_page_says_that_measures_are_open_although_the_stage_is_over(people):
+    plan, clerk = year_of(people), people.insider
+    item = measure(after_the_meeting(plan), "走访偏少", clerk)
+    pages = [(sign_in(reader), reverse("year_of", args=[plan.code])) for reader in (clerk, people.colleague)]
+    assert ["措施已制定，尚有1项未办结" in client.get(page).text for client, page in pages] == [True, True]
+    actions.finish_item(item=item, by=clerk)
+    assert ["项未办结" in client.get(page).text for client, page in pages] == [False, False]

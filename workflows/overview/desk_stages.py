@@ -21,20 +21,28 @@ Link = tuple[str, str]  # words, address
 
 @dataclass(frozen=True, slots=True)
 class StageRow:
-    """`state` and `when` are those of `Year.stages`."""
+    """`state`, `when` and `note` are those of `Year.stages`."""
 
     label: str
     state: str
     when: date | None
     pages: list[Link]
     papers: list[Link]
+    note: str = ""
 
 
 def stage_rows(year: Year, desk: Desk) -> list[StageRow]:
     """Only what can be opened now is linked. That is told from the year's counts, so no deputy costs a query."""
     stages: list[dict[str, Any]] = year.stages
     return [
-        StageRow(line["label"], line["state"], line["when"], _pages(stage, year, desk), _papers(stage, year, desk))
+        StageRow(
+            line["label"],
+            line["state"],
+            line["when"],
+            _pages(stage, year, desk),
+            _papers(stage, year, desk),
+            line["note"],
+        )
         for stage, line in zip(year.listed, stages, strict=True)
     ]
 

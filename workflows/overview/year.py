@@ -63,6 +63,7 @@ def _dated_steps() -> QuerySet[PlanStep]:
         done_on=done_on(),
         still_collects=still_collects(),
         next_measure_due=Subquery(rectifying.exclude(due_on=None).order_by("due_on").values("due_on")[:1]),
+        open_items=number_of(Item.objects.exclude(state__in=DONE), "assessment__plan", "plan"),
         has_undated_measure=Exists(rectifying.filter(due_on=None)),
     )
 
@@ -155,9 +156,16 @@ class Year:
                 "label": stage.label,
                 "state": state,
                 "when": self._done_on(stage) if state == "done" else self._last(stage),
+                "note": self._still_open() if (stage, state) == (Stage.RECTIFICATION, "done") else "",
             }
             for stage, state in states.items()
         ]
+
+    def _still_open(self) -> str:
+        """Return what stands in place of “done” while items outlast their stage."""
+        count = next((step.open_items for step in self._dated_steps), 0) if self.inside else 0
+        words = _("Stage over; items still open: %d") if self.rules.sign_off else _("Measures drawn up; still open: %d")
+        return words % count if count else ""
 
     def _done_on(self, stage: Stage) -> date | None:
         """Never the planned day: where nothing is on record, none."""

@@ -82,9 +82,11 @@ def correct_item(
     listed_on: date | None = None,
     responsible: str = "",
     steps: Mapping[int, StepEntry] | None = None,
+    source: str = "",
 ) -> Logged[Item]:
     """Correct the problem, and `correctable_steps` by their keys. No step is added, so no paper gets a new date.
 
+    `source` counts only for an item that `has_typed_source`.
     Raises ChangedMeanwhile, WordsNeeded, ListedTwice, DayInFuture, DayTooEarly.
     """
     problem, known, entries = problem.strip(), {step.pk: step for step in correctable_steps(item)}, steps or {}
@@ -95,6 +97,8 @@ def correct_item(
     if problem != item.problem and item.assessment.items.filter(problem=problem).exists():
         raise ListedTwice
     before = _entries_of(item)
+    if source and item.has_typed_source:
+        item.source = source
     word_anew(item, problem, by)
     if listed_on and listed_on != timezone.localdate(item.made_at):
         _check_day(item, listed_on, by)
@@ -120,6 +124,7 @@ def correct_item(
 
 def _entries_of(item: Item) -> dict[str, str]:
     entries = {"problem": item.problem, "responsible": item.responsible, "day": str(timezone.localdate(item.made_at))}
+    entries["source"] = item.source
     for step in item.steps.all():
         entries[f"step{step.pk}_day"], entries[f"step{step.pk}_words"] = str(timezone.localdate(step.at)), step.words
         entries[f"step{step.pk}_due_on"] = str(step.due_on or "")

@@ -1,11 +1,11 @@
 """The problems of a year as its report upward tells them: in the office's words, and all of them counted."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from django.db.models import Min, Q
+from django.db.models import Min, Q, prefetch_related_objects
 
 from documents.facts.upward import EarlierMeasures, MeasureRow, OpenRow
 from documents.statements.problems import problems_without_sign_off
@@ -114,7 +114,16 @@ def _earlier_measures(plan: Plan) -> EarlierMeasures | None:
         rows = with_disputes(Item.objects.filter(came_from__in=[item.pk for item in carried_on]))
     if not latest:
         return None
-    return EarlierMeasures(counts=Account(items=latest).counts, has_older=years != {plan.year - 1})
+    unresolved = [item for item in latest if item.is_open and not item.is_disputed]
+    prefetch_related_objects(unresolved, "assessment__mandate__deputy")
+    by_name: dict[str, list[Item]] = defaultdict(list)
+    for item in unresolved:
+        by_name[item.assessment.subject.name].append(item)
+    return EarlierMeasures(
+        counts=Account(items=latest).counts,
+        has_older=years != {plan.year - 1},
+        still_open=tuple(_open_row(name, items) for name, items in by_name.items()),
+    )
 
 
 def _planned_on(measured: Sequence[Item]) -> date | None:

@@ -19,8 +19,10 @@ from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.forms.doubts import question
 from evaluation.core.free_text.personal_details import without_details
 from evaluation.core.recording import recording
+from evaluation.meeting.models import Remark
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import wordings_beside
+from evaluation.opinion.states import Nature
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import assessments, due_on, rules_of
 from evaluation.plan.recording import recorder
@@ -42,6 +44,8 @@ from evaluation.rectification.sheets.headings import DEADLINE, MEASURE, PROBLEM,
 from evaluation.rectification.signers import OFFICE
 from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.transitions import ADD
+from evaluation.result.raised.gathering import RaisedState
+from evaluation.result.raised.settling import Settlement, settle
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 
@@ -50,6 +54,11 @@ from evaluation.roster.requests import MemberRequest
 class _Problem:
     about: Assessment
     raised: Candidate | Item
+
+    @property
+    def is_general(self) -> bool:
+        """Whether it is a remark in the hall that nobody has called a problem. It may be taken up all the same."""
+        return isinstance(self.raised, Candidate) and not self.raised.is_problem
 
     @property
     def opinion_id(self) -> int | None:
@@ -75,7 +84,8 @@ def _problems(plan: Plan, by: Membership, open_lists: list[Assessment]) -> list[
             if item.state == ItemState.OPEN or item.awaits_approval:
                 rows.append(_Problem(about, item))
         if about in takes_more and (hasattr(about, "result") or Stage.MEETING in plan.on_paper):
-            rows += [_Problem(about, candidate) for candidate in account.undecided]
+            general = [each for each in account.unanswered if not (each.is_problem or each.is_point)]
+            rows += [_Problem(about, candidate) for candidate in (*account.undecided, *general)]
     return rows
 
 
@@ -107,13 +117,16 @@ class _Row(SheetRow):
         about, raised = self.item.about, self.item.raised
         page = reverse("list_of_items", args=[about.code])
         self.show(about=format_html('<a href="{}">{}</a>', page, about.subject.name))
-        self.initial["listed"] = proposed(value=True)
+        self.initial["listed"] = proposed(value=not self.item.is_general)
         if isinstance(raised, Item):
             self._prepare_item(raised)
         else:
             self.initial["problem"] = without_details(raised.problem, spare=[about.subject.plain_name])
             self.show(lock_version="", **({} if raised.is_point else {"no_problem": ""}))
-        if "problem" in self.fields and not (self.is_filled or is_wording(self.initial["problem"])):
+        if self.item.is_general:
+            self.show(reason="", shares_reason="")
+            self.below = gettext("A general opinion. It is taken up only if you tick it or enter a measure.")
+        elif "problem" in self.fields and not (self.is_filled or is_wording(self.initial["problem"])):
             self.below = format_html('{}<p class="notice warning">{}</p>', self.below, MaskInWording.now)
         if wordings := self.sheet.wordings.get(self.item.opinion_id or 0):
             said = render_to_string("opinion/wordings.html", {"wordings": wordings})
@@ -126,7 +139,9 @@ class _Row(SheetRow):
         self.initial["due_on"] = item.proposed_due_on or item.due_on
         self.show(no_problem="")
         if not item.is_proposal:
-            self.show(problem=item.problem, reason="", shares_reason="")
+            self.show(problem=item.problem)
+            if item.state != ItemState.OPEN or item.came_from_id:
+                self.show(reason="", shares_reason="")
         if not item.awaits_approval:
             self.show(listed="")
             return
@@ -151,7 +166,9 @@ class _Row(SheetRow):
         if self.is_declined:
             if "measure" in self.changed_data and typed.get("measure"):
                 self.add_error("measure", gettext("A problem that is not taken up has no measure. Empty one of them."))
-        elif "listed" in self.fields and not typed["listed"]:
+        elif self.item and self.item.is_general and not (typed["listed"] or typed.get("measure")):
+            self.add_error("listed", gettext("You changed this row. Tick it, or enter a measure."))
+        elif self.item and not self.item.is_general and "listed" in self.fields and not typed["listed"]:
             self.add_error("listed", gettext("You changed this row. Tick it, or say why it is not taken up."))
         elif typed.get("measure") == "" and (item.state != ItemState.OPEN if item else has_own_deadline):
             self.add_error("measure", gettext("The rest of this line needs this too."))
@@ -169,7 +186,8 @@ class _Row(SheetRow):
             actions.decide_problem(
                 assessment=self.item.about,
                 raised=self.item.raised if isinstance(self.item.raised, Item) else self.item.raised.origin,
-                problem=typed["problem"],
+                problem=typed.get("problem") or self.item.raised.problem,
+                even_if_listed="problem" not in self.fields,
                 reason=typed["reason"],
                 shares_reason=typed["shares_reason"],
                 is_problem=not typed.get("no_problem"),
@@ -198,6 +216,9 @@ class _Row(SheetRow):
     def _add(self, by: Membership) -> Item:
         """The same words twice are one item, which has one measure."""
         typed, raised = self.cleaned_data, self.item.raised if self.item else None
+        if self.item and isinstance(raised, Candidate) and isinstance(raised.origin, Remark) and self.item.is_general:
+            as_problem = Settlement(RaisedState.PASSED_ON, Nature.PROBLEM)
+            settle(assessment=self.item.about, origin=raised.origin, settlement=as_problem, by=by)
         item = actions.add_item(
             assessment=self.item.about if self.item else typed["about"],
             problem=typed["problem"],
@@ -230,10 +251,7 @@ class MeasuresSheet(ClosingSheet):
     def prepare(self) -> None:
         cast("SubjectCell", self.columns["about"]).offer(self.open_lists)
         self.fields["day"].label = self.columns["day"].label
-        self.fields["source"].label, self.fields["source"].initial = (
-            _("Source of added rows"),
-            proposed(ItemSource.SELF),
-        )
+        self.fields["source"].label = _("Source of added rows")
         if self.needs_sign_off:
             self.fields["due_on"].initial = proposed(self._usual_deadline)
         del self.fields["close"]

@@ -20,10 +20,11 @@ from evaluation.plan.presenters.corrections import warn_of_what_stays
 from evaluation.rectification import actions
 from evaluation.rectification.actions.mistakes import StepEntry, correctable_steps
 from evaluation.rectification.days import early_deadline
-from evaluation.rectification.forms.steps import READERS
+from evaluation.rectification.forms.steps import NOT_CHOSEN, READERS, source_field
 from evaluation.rectification.models import Item
 from evaluation.rectification.presenters.item import history_of
 from evaluation.rectification.queries import visible_to
+from evaluation.rectification.states import ItemSource
 from evaluation.rectification.transitions import CORRECT, PLAN
 from evaluation.roster.requests import MemberRequest
 
@@ -40,6 +41,9 @@ class CorrectionForm(forms.Form):
     def __init__(self, data: Any, item: Item) -> None:
         super().__init__(data, initial={"lock_version": item.lock_version})
         self.fields["problem"] = _text(_("Problem"), item.problem)
+        if item.has_typed_source and item.source not in NOT_CHOSEN - {ItemSource.UNSTATED}:
+            self.fields["source"] = source_field()
+            self.initial["source"] = "" if item.source == ItemSource.UNSTATED else item.source
         self.fields["listed_on"] = DayField(label=_("Problems listed on"), initial=timezone.localdate(item.made_at))
         self.steps = [step for step in correctable_steps(item) if data is None or f"day{step.pk}" in data]
         headings = {step.pk: event["what"] for step, event in zip(item.steps.all(), history_of(item), strict=True)}
@@ -63,6 +67,8 @@ class CorrectionForm(forms.Form):
         typed = self.cleaned_data
         if self.errors:
             return typed
+        if "source" in self.data and "source" in typed:
+            typed["source"] = typed["source"] or ItemSource.UNSTATED
         typed["steps"] = steps = {
             step.pk: StepEntry(
                 typed.pop(f"day{step.pk}"), typed.pop(f"words{step.pk}"), typed.pop(f"due{step.pk}", None)

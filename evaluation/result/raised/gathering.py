@@ -140,7 +140,8 @@ def _remarks(assessments: Assessments) -> Iterator[Raised]:
 def _nature(row: Remark | VoterRemark, state: RaisedState) -> Nature:
     if row.is_problem:
         return Nature.PROBLEM
-    if row.is_praise is None and state == RaisedState.WAITING:
+    is_unstated = not row.is_praise if isinstance(row, Remark) else row.is_praise is None
+    if is_unstated and state == RaisedState.WAITING:
         return Nature.UNDECIDED
     return Nature.PRAISE if row.is_praise else Nature.OTHER
 

@@ -189,7 +189,7 @@ class OpinionSheetRow(SheetRow):
             return typed
         text, *typed["parts"] = [part.strip() for part in _SPLIT.split(text) if part.strip()] or [text]
         is_changed = bool({"about", "text"} & set(self.changed_data))
-        if typed["parts"] and not (self.item and "text" in self.changed_data):
+        if typed["parts"] and self.item and "text" not in self.changed_data:
             text, typed["parts"] = typed["text"], []
         typed["text"] = text
         is_known = not self.item and self.sheet.is_known(about, typed.get("channel"), typed.get("day"), text)
@@ -233,12 +233,12 @@ class OpinionSheetRow(SheetRow):
                 split_raised(assessment=about, origin=origin, parts=typed["parts"], by=by)
             self._correct(origin, by)
             settle(assessment=about, origin=origin, settlement=settlement, by=by)
-        elif typed["channel"] == BALLOT:
-            self._add_comment(settlement)
-        elif typed["channel"] in IN_THE_HALL:
-            settle(assessment=typed["about"], origin=self._add_remark(by), settlement=settlement, by=by)
         else:
-            self._add_opinion(settlement, by)
+            self._add(typed, settlement, by)
+            for part in typed["parts"]:
+                self._add(typed | {"text": part, "answer": ""}, Settlement(WAITING), by)
+        if settlement.state == PASSED_ON and not typed["nature"]:
+            self.sheet.taken_as_general.append(settlement.wording or typed["text"])
         self.sheet.released += settlement.state == PASSED_ON and not (self.item and self.item.is_passed_on)
         self.sheet.left_waiting += (settlement.state == WAITING) + len(typed["parts"])
 
@@ -261,9 +261,17 @@ class OpinionSheetRow(SheetRow):
         if typed.get("is_held") and "text" in changed and (not isinstance(origin, Remark) or origin.wording):
             raise forms.ValidationError(_("Change the wording under this row, or tick the box there."))
 
-    def _add_opinion(self, settlement: Settlement, by: Membership) -> None:
+    def _add(self, typed: dict[str, Any], settlement: Settlement, by: Membership) -> None:
+        if typed["channel"] == BALLOT:
+            self._add_comment(typed, settlement)
+        elif typed["channel"] in IN_THE_HALL:
+            settle(assessment=typed["about"], origin=self._add_remark(typed, by), settlement=settlement, by=by)
+        else:
+            self._add_opinion(typed, settlement, by)
+
+    def _add_opinion(self, typed: dict[str, Any], settlement: Settlement, by: Membership) -> None:
         """The sheet releases all of a deputy at once, which is much faster."""
-        typed, about = self.cleaned_data, self.cleaned_data["about"]
+        about = typed["about"]
         opinion = actions.add_opinion(
             assessment=about,
             channel=typed["channel"],
@@ -278,18 +286,18 @@ class OpinionSheetRow(SheetRow):
         else:
             self.sheet.decided[about].append(opinion)
 
-    def _add_remark(self, by: Membership) -> Remark:
-        typed, about = self.cleaned_data, self.cleaned_data["about"]
+    def _add_remark(self, typed: dict[str, Any], by: Membership) -> Remark:
+        about = typed["about"]
         if about.pk not in self.sheet.turns:
             raise NotHeard(name=about.subject.name)
         said = {"text": typed["text"], "raised_by": typed.get("speaker", ""), "answer": typed.get("answer", "")}
         return add_remark(agenda_item=self.sheet.turns[about.pk], kind=typed["channel"], by=by, **said)
 
-    def _add_comment(self, settlement: Settlement) -> None:
+    def _add_comment(self, typed: dict[str, Any], settlement: Settlement) -> None:
         """The sheet stores all of a deputy at once, so that the order of typing is kept nowhere."""
-        about = self.cleaned_data["about"]
+        about = typed["about"]
         if not takes_comments(about):
             raise NoBallotComments(least=rules_of(about.plan).smallest_group)
-        comment = VoterRemark(text=self.cleaned_data["text"])
+        comment = VoterRemark(text=typed["text"])
         apply_settlement(comment, settlement)
         self.sheet.comments[about].append(comment)

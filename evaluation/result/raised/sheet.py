@@ -39,7 +39,7 @@ class OpinionSheet(Sheet):
     """The office has a row for each thing that was raised; anybody else for each that they typed.
 
     `?about=` narrows it to one deputy, and `?source=` names the source of new rows.
-    `released` and `left_waiting` count what `save` did.
+    `released` and `left_waiting` count what `save` did; `taken_as_general` has what it passed on without a nature.
     """
 
     row_class = OpinionSheetRow
@@ -71,6 +71,7 @@ class OpinionSheet(Sheet):
         self.decided: dict[Assessment, list[Opinion]] = defaultdict(list)
         self.comments: dict[Assessment, list[VoterRemark]] = defaultdict(list)
         self.released = self.left_waiting = 0
+        self.taken_as_general: list[str] = []
         super().__init__(request, plan, self.shown)
 
     def _stored(self, by: Membership) -> Iterator[Raised]:

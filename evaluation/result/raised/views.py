@@ -3,14 +3,19 @@
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from evaluation.core.views import answer
+from evaluation.core.wording import join_words
 from evaluation.opinion.queries import waiting_for
 from evaluation.opinion.views.opinions import reviewed_plan
 from evaluation.result.raised.sheet import OpinionSheet
 from evaluation.roster.requests import MemberRequest
+
+_MOST_NAMED = 8
+_QUOTED = 20  # characters of each
 
 
 @require_http_methods(["GET", "POST"])
@@ -25,6 +30,12 @@ def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
         if saved:
             counts = {"saved": saved, "released": sheet.released}
             messages.success(request, _("Opinions saved: %(saved)s. Released: %(released)s.") % counts)
+        if general := sheet.taken_as_general:
+            named = join_words(f"“{Truncator(text).chars(_QUOTED)}”" for text in general[:_MOST_NAMED])
+            said = _("Without a kind, so released as general opinions and not as problems (%(count)s): %(named)s")
+            messages.warning(
+                request, said % {"count": len(general), "named": named + "…" * (len(general) > _MOST_NAMED)}
+            )
         if sheet.cleaned_data.get("closes"):
             messages.success(request, _("Collection closed."))
         if sheet.left_waiting:

@@ -87,7 +87,7 @@ def test_each_problem_goes_to_its_end_in_one_save(assessment, five, clerk):
         ("通村公路积水", "opinion", five[ROAD].pk, days_ago(-90), "唐小溪", False),
         (LAMPS, "opinion", five[LAMPS].pk, days_ago(-10), "唐小溪", False),
         (CLINIC, "opinion", five[CLINIC].pk, None, "", False),
-        ("学习不够", "self", None, days_ago(-90), "唐小溪", False),
+        ("学习不够", "unstated", None, days_ago(-90), "唐小溪", False),
     ]
     counts = account_of(assessment).counts
     assert (counts.merged, counts.not_taken_up, counts.undecided) == (1, 1, 0)

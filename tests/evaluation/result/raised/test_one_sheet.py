@@ -1,6 +1,7 @@
 """Opinions, remarks in the hall and comments on ballots are entered and read on one sheet."""
 
 import pytest
+from django.contrib.messages import get_messages
 from django.urls import reverse
 from django.utils import timezone
 
@@ -166,3 +167,21 @@ def test_a_reviewer_who_is_evaluated_is_no_reader_whatever_the_plan_says(town, p
     here.plan.assessments.create(mandate=people.leader_mandate, order=9)
     posted(here, "别说是我讲的")
     assert "我讲的" not in here.sheet(by=people.colleague).text
+
+
+@pytest.mark.parametrize("source", WAYS)
+def test_a_new_row_is_split_as_the_empty_sheet_says(town, source):
+    here = town().meets()
+    tab = here.sheet((TANG, "很热心|路坏了不修", "表扬", WAYS[source]))
+    assert "“|”" in tab.text
+    assert tab.press().response["Location"] == tab.address
+    assert here.states() == [(source, "praise", "passed_on", "很热心"), (source, "undecided", "waiting", "")]
+    here.sheet().enter(cell(here.raised()[1], "nature"), "问题").press()
+    assert here.states()[1] == (source, "problem", "passed_on", "路坏了不修")
+
+
+def test_the_office_is_told_which_remarks_went_as_general_without_its_saying_so(town):
+    here = town().meets()
+    saved = here.sheet((TANG, "灌渠没人管"), (TANG, "多关注校车", "一般"), source="comment").press()
+    (told,) = (str(line) for line in get_messages(saved.response.wsgi_request) if "一般意见" in str(line))
+    assert ("灌渠没人管" in told, "校车" in told) == (True, False)

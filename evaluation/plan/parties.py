@@ -201,6 +201,12 @@ def leader_stands_aside(rules: Rules, *, own_only: bool = False) -> Q:
     return Q((Exists(listed.filter(is_heard)) | Exists(accounts)) & ~is_free)
 
 
+def leader_is_barred(rules: Rules) -> Q:
+    """Over assessments: the leaders stand aside, and work with accounts, so their part went to somebody else."""
+    accounts = Membership.objects.filter(group=OuterRef("group"), role=Role.GROUP_LEADER, ended_at=None)
+    return Q(Exists(accounts)) & leader_stands_aside(rules)
+
+
 def announcing_body(congress: Congress) -> str:
     """Who announces that a mandate has ended (代表法 art. 63): a town's congress itself, else the committee."""
     if is_working_committee(congress.name):

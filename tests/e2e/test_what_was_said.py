@@ -26,7 +26,7 @@ def test_seven_remarks_reach_the_letters_in_five_clicks(people, desk, phone):
     town = Town(people, None, stages=["feedback", "rectification"]).meets()
     clerk = desk(people.insider, first_visit=True)
     effort, page = Effort(clerk), clerk.page
-    clerk.opens(reverse("telling_sheet", args=[town.plan.code])).presses("录入会上评议和票面意见")
+    clerk.opens(reverse("telling_sheet", args=[town.plan.code])).presses("录入会上评议")
     paste(page.locator("[name=new0-about]"), SAID)
     clerk.presses("保存并通过").sees("其中7条已审核通过")
     page.locator("[name=day]").fill(str(days_ago(5)))

@@ -20,13 +20,14 @@ from evaluation.rectification.models import Item
 from evaluation.rectification.papers.items import open_items_before, rectify_ledger
 from evaluation.rectification.queries import open_items, overdue
 from evaluation.result.models import Objection, Result
+from evaluation.result.papers.results import feedback_letter
 from evaluation.result.raised.actions import reword_raised
 from evaluation.roster.models import Deputy, Mandate, Term
 from tests.evaluation.rectification.five import CODES, EXIT, LAMPS, ROAD, WATER, listed, raise_five, solved
 from tests.evaluation.rectification.test_following import text_of
 from tests.evaluation.rectification.test_sheets import fill, sheet
 from tests.evaluation.result.raised.town import TANG, Town
-from tests.factories import publish
+from tests.factories import make_result, publish
 from tests.people import sign_in
 from tests.tabs import Tab
 from tests.workflows import play
@@ -271,3 +272,25 @@ def test_the_years_page_says_that_measures_are_open_although_the_stage_is_over(p
     assert ["措施已制定，尚有1项未办结" in client.get(page).text for client, page in pages] == [True, True]
     actions.finish_item(item=item, by=clerk)
     assert ["项未办结" in client.get(page).text for client, page in pages] == [False, False]
+
+
+@pytest.mark.parametrize("with_other_group", [False, True])
+def test_no_paper_says_that_a_leader_who_was_barred_told_the_results(people, with_other_group):
+    plan = year_of(
+        people, mandates=[people.deputy_mandate, people.leader_mandate, *[people.other_mandate] * with_other_group]
+    )
+    for each in plan.assessments.all():
+        make_result(each, ("优秀", 20), state="fed_back", notified_at=timezone.now(), notified_by=people.insider)
+    about = plan.assessments.get(mandate=people.deputy_mandate)
+    plan.assessments.update(reviewer=None)
+    assert feedback_letter(Result.objects.get(assessment=about)).round.received_by == "青禾镇人大主席团"
+    report = report_of(plan)
+    assert ("青禾镇人大主席团向代表本人反馈" in report, "代表小组组长" in report) == (True, with_other_group)
+
+
+def test_the_years_table_does_not_count_what_was_carried_over_as_mended(people):
+    about = after_the_meeting(year_of(people, sign_off=True))
+    for problem, state in (("路灯不亮", "carried_over"), ("走访偏少", "closed")):
+        about.items.create(problem=problem, source="self", state=state)
+    page = sign_in(people.insider).get(reverse("year_of", args=[about.plan.code])).text
+    assert ('done">2/2' in page, "1/2，1项转入以后年度" in page) == (False, True)

@@ -76,6 +76,9 @@ def items(assessment: Any, _year: Year) -> tuple[object, str]:
         return None, ""
     if assessment.is_escalated:
         return gettext("%(over)s/%(of)s, escalated") % {"over": closed, "of": raised}, "late"
+    if carried := assessment.items_carried:
+        words = gettext("%(over)s/%(of)s, carried over: %(carried)s")
+        return words % {"over": closed, "of": raised, "carried": carried}, "now"
     return f"{closed}/{raised}", "done" if closed == raised else "now"
 
 
@@ -139,8 +142,9 @@ class YearTable(Table):
         for row in rows:
             counts = accounts[row.pk].counts if row.pk in accounts else ProblemCounts()
             row.items_all, row.items_disputed = counts.raised, counts.disputed
-            row.items_declined = counts.not_taken_up
-            row.items_over = counts.raised - counts.still_open - counts.undecided - (counts.disputed - counts.upheld)
+            row.items_declined, row.items_carried = counts.not_taken_up, counts.carried
+            unmended = counts.still_open + counts.undecided + counts.carried + counts.disputed - counts.upheld
+            row.items_over = counts.raised - unmended
 
     def render_name(self, record: Any, value: str) -> SafeString:
         parts = [escape(value)]

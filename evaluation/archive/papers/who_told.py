@@ -4,6 +4,8 @@ from django.db.models import Exists, OuterRef, Q
 
 from evaluation.core.recording import recordings_of
 from evaluation.plan.models import Plan
+from evaluation.plan.parties import leader_is_barred
+from evaluation.plan.queries import rules_of
 from evaluation.result.models import Result
 from evaluation.result.transitions import FEED_BACK
 from evaluation.roster.models import Mandate
@@ -26,7 +28,8 @@ def who_told(plan: Plan, planned: str) -> str:
         group=OuterRef("assessment__group"), term=OuterRef("assessment__mandate__term"), group_role=GroupRole.LEADER
     )
     by_leader = Q(notified_by__role=Role.GROUP_LEADER) | Q(pk__in=recorded.values("target_id"))
-    by_leader |= Q(Exists(leaders), assessment__reviewer=None)
+    barred = plan.assessments.filter(leader_is_barred(rules_of(plan))).values("pk")
+    by_leader |= Q(Exists(leaders), ~Q(assessment__in=barred), assessment__reviewer=None)
     of_leaders = told.filter(by_leader).count()
     parties = [_LEADER] * bool(of_leaders) + [staff_office_of(plan.congress)] * (of_leaders < told.count())
     return "、".join(parties)

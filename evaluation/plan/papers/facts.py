@@ -198,6 +198,7 @@ def _stated_reviewers(plan: Plan, rules: Rules, about: Iterable[Assessment] | No
     leader, by_rule = "代表小组组长", Q(reviewer=None, group__isnull=False)
     who = Case(
         When(by_rule & parties.leader_stands_aside(rules, own_only=True), then=Value("")),
+        When(by_rule & parties.leader_is_barred(rules), then=Value(office)),
         When(by_rule | Q(reviewer__role=Role.GROUP_LEADER), then=Value(leader)),
         default=Value(office),
     )

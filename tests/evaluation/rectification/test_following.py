@@ -21,7 +21,7 @@ from evaluation.rectification.problems.account import account_of
 from evaluation.result.actions import sort_remarks
 from evaluation.result.models import Result, VoterRemark
 from evaluation.result.papers.results import feedback_letter
-from tests.evaluation.rectification.five import CODES, LAMPS, ROAD, WATER, listed, raise_five
+from tests.evaluation.rectification.five import CODES, LAMPS, ROAD, WATER, listed, raise_five, solved
 from tests.factories import make_result
 from tests.golden.reading_back import lines_of
 from tests.people import sign_in
@@ -175,3 +175,9 @@ def test_an_upgrade_finds_the_words_that_were_copied(assessment, five, people):
     assert [item.is_borrowed for item in Item.objects.all()] == [True, True, False]
     reword_opinion(opinion=Opinion.objects.get(text=ROAD), text="道路积水", by=people.insider)
     assert ROAD not in outside(assessment, people)
+
+
+def test_one_voters_word_is_not_given_to_the_deputy_as_that_of_all(five, people):
+    item = solved(five[ROAD], people.insider)
+    actions.confirm_resolved(code=CODES[ROAD], resolved=True, by=people.insider)
+    assert "一位反映问题的选民表示" in sign_in(people.deputy).get(reverse("item", args=[item.code])).text

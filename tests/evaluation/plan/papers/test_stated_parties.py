@@ -41,8 +41,10 @@ def test_a_leader_tells_the_result_with_or_without_an_account(people, known_by, 
         own = round_of(plan, [make_assessment(plan, people.leader_mandate)])
         assert will_be_told(own) == "测评结果不在现场公布，会后向代表本人反馈。"
         assert was_told_to_you(own) == ""
-    assert round_of(plan, [make_assessment(plan, people.deputy_mandate)]).notified_by == LEADER
-    assert round_of(plan).notified_by == LEADER
+    is_barred = known_by == "account" and leader_reports and not peers_review  # his account cannot tell anybody
+    teller = OFFICE if is_barred else LEADER
+    assert round_of(plan, [make_assessment(plan, people.deputy_mandate)]).notified_by == teller
+    assert round_of(plan).notified_by == teller
 
 
 @pytest.mark.slow

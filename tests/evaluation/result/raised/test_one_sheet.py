@@ -18,6 +18,7 @@ from evaluation.result.raised.gathering import RaisedState
 from evaluation.result.raised.settling import Settlement, settle
 from evaluation.roster.queries import system_membership
 from tests.evaluation.result.raised.town import OTHER, TANG
+from tests.tabs import Tab
 
 pytestmark = [pytest.mark.pages, pytest.mark.slow]
 WAYS = {"visit": "走访", "comment": "会上评议", "ballot": "票面意见"}
@@ -185,3 +186,12 @@ def test_the_office_is_told_which_remarks_went_as_general_without_its_saying_so(
     saved = here.sheet((TANG, "灌渠没人管"), (TANG, "多关注校车", "一般"), source="comment").press()
     (told,) = (str(line) for line in get_messages(saved.response.wsgi_request) if "一般意见" in str(line))
     assert ("灌渠没人管" in told, "校车" in told) == (True, False)
+
+
+@pytest.mark.parametrize(("link", "source"), [("录入会上评议", "comment"), ("录入票面意见", "ballot")])
+def test_each_link_of_the_telling_sheet_presets_the_source_that_it_names(town, link, source):
+    here = town().meets()
+    (address,) = here.telling().root.xpath("//a[text()=$link]/@href", link=link)
+    tab = Tab(here.signed_in(here.by), address, "page_token")
+    tab.enter("new0-about", TANG).enter("new0-text", "路不平").enter("new0-nature", "问题").press()
+    assert [raised.source for raised in here.raised()] == [source]

@@ -16,6 +16,7 @@ from evaluation.core.pages.site_map import Hit, SearchKind, search_kinds
 from evaluation.roster.models import Membership
 
 MOST = 6  # of each kind; the list of the kind has the rest
+MOST_UNLISTED = 50  # of a kind that no list has
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +46,9 @@ def find(request: HttpRequest, by: Membership | None, typed: str) -> Iterator[Gr
 
 
 def _search(kind: SearchKind, by: Membership, typed: str) -> Group:
+    if not kind.is_listed:
+        rows = list(kind.rows(by, typed)[: MOST_UNLISTED + 1])
+        return Group(kind.label, [kind.hit(row) for row in rows[:MOST_UNLISTED]], is_cut=len(rows) > MOST_UNLISTED)
     rows = list(kind.rows(by, typed)[: MOST + 1])
     more = reverse(kind.list_name, query={"q": typed}) if len(rows) > MOST else ""
     is_cut = kind.texts is not None and kind.texts(by, typed).is_cut()

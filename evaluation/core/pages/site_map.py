@@ -4,7 +4,7 @@ Within an area, the search page or a chapter of the help, entries are sorted by 
 """
 
 from bisect import insort
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from enum import Enum
@@ -64,7 +64,7 @@ class Hit:
     about: str | datetime = ""
 
 
-Rows = Callable[["Membership", str], QuerySet[Any]]
+Rows = Callable[["Membership", str], QuerySet[Any] | Sequence[Any]]
 Texts = Callable[["Membership", str], TextSearch]
 
 
@@ -76,6 +76,7 @@ class SearchKind:
     hit: Callable[[Any], Hit]
     order: int
     texts: Texts | None
+    is_listed: bool = True
 
 
 class Chapter(Enum):
@@ -131,13 +132,21 @@ def optional_areas() -> list[OptionalArea]:
 
 
 def add_search(
-    label: Promise, list_name: str, rows: Rows, hit: Callable[[Any], Hit], *, order: int, texts: Texts | None = None
+    label: Promise,
+    list_name: str,
+    rows: Rows,
+    hit: Callable[[Any], Hit],
+    *,
+    order: int,
+    texts: Texts | None = None,
+    is_listed: bool = True,
 ) -> None:
     """Search `rows(by, typed)` for everybody whose menu has the list `list_name`.
 
     `texts`: the full-text search that `rows` uses, if any, so that the page can say when it was cut short.
+    `is_listed`: that list has these rows too, so that the search shows only the first few.
     """
-    insort(search_kinds, SearchKind(label, list_name, rows, hit, order, texts), key=_ORDER)
+    insort(search_kinds, SearchKind(label, list_name, rows, hit, order, texts, is_listed), key=_ORDER)
 
 
 def add_guide(chapter: Chapter, name: str, *, order: int, paths: Iterable[str] = ()) -> None:

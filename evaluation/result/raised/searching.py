@@ -1,0 +1,58 @@
+"""Finds remarks in the hall and comments on ballots. Opinions are found with their own list."""
+
+from django.db.models import Q
+from django.urls import reverse
+
+from evaluation.core.pages.site_map import Hit
+from evaluation.core.tables import word_filter
+from evaluation.meeting.models import Remark
+from evaluation.opinion.models import Opinion
+from evaluation.opinion.queries import read_by, reviewed_by
+from evaluation.plan.models import Assessment
+from evaluation.plan.states import Participation, PlanState
+from evaluation.result.models import VoterRemark
+from evaluation.result.raised.gathering import SOURCES, Raised, everything_raised
+from evaluation.roster.models import Membership
+
+_MOST_SUBJECTS = 200  # well above what a page of results shows
+
+
+def search_raised(by: Membership, typed: str) -> list[Hit]:
+    """Return the hits, the latest year first. A reviewer finds what was passed on; the office, raw words too."""
+    in_text = word_filter("text__icontains", typed)
+    spoken = Remark.objects.filter(in_text | word_filter("wording__icontains", typed))
+    written = VoterRemark.objects.filter(in_text | word_filter("original__icontains", typed))
+    matching = Q(pk__in=spoken.values("agenda_item__assessment")) | Q(pk__in=written.values("assessment"))
+    reviewed = reviewed_by(by).filter(matching).select_related("plan", "mandate__deputy", "result")
+    subjects = list(reviewed.order_by("-plan__year", "order", "pk")[:_MOST_SUBJECTS])
+    if not subjects:
+        return []
+    numbers = [about.pk for about in subjects]
+    read, gathered = set(read_by(by).filter(pk__in=numbers).values_list("pk", flat=True)), everything_raised(numbers)
+    hits = []
+    for about in subjects:
+        reads_raw = about.pk in read
+        for raised in gathered[about.pk]:
+            texts = _readable(raised, reads_raw=reads_raw)
+            if text := next((text for text in texts if typed.casefold() in text.casefold()), ""):
+                facts = [about.subject.name, about.plan.year, *[SOURCES[raised.source]] * reads_raw]
+                hits.append(Hit(text, _page_of(about, reads_raw=reads_raw), " · ".join(map(str, facts))))
+    return hits
+
+
+def _readable(raised: Raised, *, reads_raw: bool) -> list[str]:
+    origin = raised.origin
+    if isinstance(origin, Opinion):
+        return []
+    if not reads_raw:
+        return [raised.wording]
+    return [raised.wording, origin.text, *([origin.original] if isinstance(origin, VoterRemark) else [])]
+
+
+def _page_of(about: Assessment, *, reads_raw: bool) -> str:
+    """The sheet has rows only while the year runs."""
+    if reads_raw and about.plan.state == PlanState.RUNNING and about.participation == Participation.ACTIVE:
+        return reverse("opinion_sheet", args=[about.plan.code], query={"about": about.code})
+    if hasattr(about, "result"):
+        return reverse("result", args=[about.code])
+    return reverse("year_of", args=[about.plan.code])

@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
 from functools import reduce
+from itertools import zip_longest
 from operator import or_
 from typing import Any
 
@@ -24,7 +25,7 @@ from evaluation.roster.models import Membership
 from evaluation.roster.queries import SEES_WHOLE_CONGRESS
 from evaluation.roster.states import Role
 from workflows.kinds import PRIVATE
-from workflows.overview.people import Person, addressee_of, people_behind
+from workflows.overview.people import Addressee, Person, addressee_of, people_behind
 
 REPORTS = ("report.draft", "report.revise")  # handed in or not: returned ones are missing again
 SHOWN = 5  # people of each sort; the page of the year has all
@@ -43,6 +44,12 @@ class Waiting:
     of: int = 0
     reminds: bool = False
     deputy_id: int | None = None  # whom the first to-do asks
+    days: tuple[date | None, ...] = ()  # of each person shown; empty if `due_on` holds for all
+
+    @property
+    def rows(self) -> list[tuple[Person, date | None]]:
+        """Each person shown, with a deadline only where it is not the same for all."""
+        return list(zip_longest(self.shown, self.days))
 
     @property
     def title(self) -> str:
@@ -101,20 +108,28 @@ def waiting_for(who: Membership, todos: Iterable[Todo], under_way: Iterable[Plan
     waiting = []
     for (period, kinds), found in sorts.items():
         plan, (named, others) = plans[period], samples[period, kinds]
-        awaited = list({person: None for todo in named for person in people[todo.pk] if person.user_id != who.user_id})
+        awaited: dict[Person, date | None] = {}
+        for todo in named:
+            for person in people[todo.pk]:
+                if person.user_id != who.user_id:
+                    awaited.setdefault(person, todo.due_on)
         of, count = plan.asked if kinds == REPORTS else 0, len(awaited) + others
         if awaited:
-            first, shown = found[0], awaited[:SHOWN]
+            first, shown = found[0], list(awaited)[:SHOWN]
+            days = tuple(awaited[person] for person in shown)
+            days = days if set(days) != {first.due_on} else ()
             waiting.append(
-                Waiting(plan, kinds, shown, count, len(found), first.due_on, of, plan.reminds, first.deputy_id)
+                Waiting(plan, kinds, shown, count, len(found), first.due_on, of, plan.reminds, first.deputy_id, days)
             )
     return waiting
 
 
 def _to_look_up(todos: list[Todo]) -> tuple[list[Todo], int]:
-    """One to-do for each addressee, but of deputies only the first few; and how many more deputies there are."""
-    each = list({addressee_of(todo): todo for todo in todos}.values())
-    named = [todo for number, todo in enumerate(each) if number < SHOWN or not todo.deputy_id]
+    """The earliest to-do of each addressee, but of deputies only the first few; and how many deputies are left."""
+    each: dict[Addressee, Todo] = {}
+    for todo in todos:
+        each.setdefault(addressee_of(todo), todo)
+    named = [todo for number, todo in enumerate(each.values()) if number < SHOWN or not todo.deputy_id]
     return named, len(each) - len(named)
 
 

@@ -26,9 +26,7 @@ def duty_year() -> tuple[Paper, ...]:
     )
     years = (
         FileYearRow(year=2025, invited=15, present=14, excused=1, points="82", band="优秀", evaluation="当年不述职"),
-        FileYearRow(
-            year=2026, invited=8, present=8, points="46", evaluation="当年述职", rectification="没有要改的问题"
-        ),
+        FileYearRow(year=2026, invited=8, present=8, points="46", evaluation="当年述职", rectification="—"),
     )
     return (
         *_appraisal(),

@@ -131,7 +131,7 @@ def check_what_is_open(clerk, by, problems):
     assert listed("open") == still_open
     assert listed("overdue") == sorted(thing.wording for thing in problems if thing.end == "late")
     assert sum(year.counts.still_open for year in by_year(by)) == len(still_open)
-    assert sorted(row[2] for row in TermChange(by).sheet()[1]) == still_open
+    assert sorted(row[2] for row in TermChange(by).sheet()[1] if row[1] == "整改") == still_open
 
 
 @pytest.mark.parametrize("number", [1, 2])

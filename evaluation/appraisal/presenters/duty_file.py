@@ -1,5 +1,6 @@
 """The duty file (履职档案): a deputy's whole term on one page, year by year."""
 
+from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from datetime import date
@@ -28,8 +29,9 @@ from evaluation.points.ledger.work import APART, WorkRow, repeated_in_ledger, ve
 from evaluation.points.queries import scores_of
 from evaluation.points.wording import number
 from evaluation.rectification.models import Item
-from evaluation.rectification.queries import DONE, with_disputes
 from evaluation.rectification.queries import visible_to as items_visible_to
+from evaluation.rectification.queries import with_disputes
+from evaluation.rectification.states import ItemState
 from evaluation.result.models import Result
 from evaluation.result.queries import visible_to as results_visible_to
 from evaluation.roster.models import Mandate, Membership, PriorReport
@@ -122,15 +124,23 @@ class FileYear:
 
     @property
     def rectification(self) -> Summary:
+        """Speaks of the listed items alone: more may have been raised, which is not for this file."""
         if not self.items:
-            return Summary(_("No problems to rectify") if self.rectifies else "—")
+            return Summary("—")
         open_items = [item for item in self.items if item.is_open]
         words = self.items[0].problem
         if open_items:
             return Summary(words, _("%(count)s still open") % {"count": len(open_items)}, "wait")
         if any(item.is_disputed for item in self.items):
             return Summary(words, _("Disputed"), "wait")
-        return Summary(words, _("All completed"), "ok")
+        ends = {
+            ItemState.CLOSED: _("Items completed: %(count)s"),
+            ItemState.CARRIED_OVER: _("Items carried over: %(count)s"),
+            ItemState.ENDED: _("Items discontinued: %(count)s"),
+        }
+        counts = Counter(item.state for item in self.items)
+        said = join_words(end % {"count": counts[state]} for state, end in ends.items() if counts[state])
+        return Summary(words, said, "ok" if counts.keys() == {ItemState.CLOSED} else "")
 
     @property
     def handling(self) -> Summary:
@@ -299,7 +309,9 @@ class DutyFile:
         years = self.years
         invited, came = sum(year.invited for year in years), sum(year.came for year in years)
         items = [item for year in years for item in year.items]
-        solved = sum(item.state in DONE for item in items)
+        carried_on = {item.came_from_id for item in items}
+        items = [item for item in items if item.pk not in carried_on]
+        solved = sum(item.state == ItemState.CLOSED and not item.is_disputed for item in items)
         yield _("Invitations this term: %(count)s") % {"count": invited}, _("attended"), came, _("of them")
         yield _("Problems to rectify: %(count)s") % {"count": len(items)}, _("completed"), solved, ""
         proposals = sum(len(year.proposals) for year in years)

@@ -1,20 +1,28 @@
 """What an outgoing term leaves behind: open cases with their deadlines, and roles to end."""
 
 from collections.abc import Iterator
+from datetime import date
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import F, Q, QuerySet
+from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from documents.tables import Value
 from evaluation.appraisal.queries import without_mandate
 from evaluation.cases.deadlines import earliest
+from evaluation.core.models import Todo
+from evaluation.plan.states import Participation, Stage
+from evaluation.plan.steps import with_step
 from evaluation.plan.subjects import subject_name, subject_order
 from evaluation.rectification.models import Item
-from evaluation.rectification.queries import OPEN
+from evaluation.rectification.problems.account import accounts_of
+from evaluation.rectification.queries import FOLLOWED, OPEN, lists_visible_to
 from evaluation.rectification.queries import visible_to as items_visible_to
-from evaluation.rectification.states import ItemState
+from evaluation.rectification.todos import DECIDE
+from evaluation.rectification.transitions import decidable
 from evaluation.roster.models import Membership, Term
 from evaluation.station import queries as station_queries
 from evaluation.station.models import Concern
@@ -37,6 +45,15 @@ class TermChange:
     def items(self) -> QuerySet[Item]:
         return items_visible_to(self.by).filter(OPEN).order_by(subject_order("assessment__"), "pk")
 
+    def _undecided(self) -> list[tuple[str, int, int]]:
+        """Return name, year and number wherever problems still await the office's decision."""
+        followed = Q(plan__state__in=FOLLOWED, participation=Participation.ACTIVE) & with_step(Stage.RECTIFICATION)
+        lists = lists_visible_to(self.by).filter(followed, decidable.holds)
+        lists = lists.exclude(plan__on_paper__has_key=Stage.RECTIFICATION.value)
+        accounts = accounts_of(lists)
+        named = lists.order_by(subject_order(), "pk").values_list("pk", subject_name(), "plan__year")
+        return [(name, year, count) for pk, name, year in named if (count := len(accounts[pk].undecided))]
+
     @cached_property
     def suggestions(self) -> QuerySet[Suggestion]:
         return suggestions_visible_to(self.by).filter(Q(state__in=UNDER_WAY) | PLANNED_WITHOUT_DAY).order_by("pk")
@@ -47,7 +64,12 @@ class TermChange:
 
     @cached_property
     def counts(self) -> dict[str, int]:
-        return {"items": self.items.count(), "suggestions": self.suggestions.count(), "concerns": self.concerns.count()}
+        return {
+            "items": self.items.count(),
+            "lists_undecided": Todo.objects.filter(kind=DECIDE.name, congress=self.by.congress_id).count(),
+            "suggestions": self.suggestions.count(),
+            "concerns": self.concerns.count(),
+        }
 
     @cached_property
     def running(self) -> Term | None:
@@ -60,13 +82,32 @@ class TermChange:
 
     def sheet(self) -> tuple[list[str], list[list[Value]]]:
         """The handover list of open items for the next term, to be signed."""
-        heading = [_("Deputy"), _("What"), _("Matter"), _("Status"), _("Due"), _("Handed over to")]
-        read = self.items.values_list(subject_name("assessment__"), "problem", "state", "due_on")
-        items: list[list[Value]] = [
-            [name, _("Rectification"), problem, str(ItemState(state).label), due_on, ""]
-            for name, problem, state, due_on in read
-        ]
-        return heading, [*items, *self._suggestion_rows(), *self._concern_rows()]
+        heading = [_("Deputy"), _("What"), _("Matter"), _("Status"), _("Due")]
+        heading += [_("Days overdue"), _("Measure"), _("Year"), _("Handed over to")]
+        return heading, [*self._item_rows(), *self._undecided_rows(), *self._suggestion_rows(), *self._concern_rows()]
+
+    def _item_rows(self) -> Iterator[list[Value]]:
+        named = self.items.select_related(None).annotate(
+            name=subject_name("assessment__"), year=F("assessment__plan__year")
+        )
+        for item in named:
+            deadline = [item.due_on, _days_overdue(item.due_on) if item.is_owed else None]
+            yield [
+                item.name,
+                _("Rectification"),
+                item.problem,
+                item.state_label,
+                *deadline,
+                item.measure,
+                item.year,
+                "",
+            ]
+
+    def _undecided_rows(self) -> Iterator[list[Value]]:
+        """By number: a charge that nobody has looked into does not go through many hands."""
+        for name, year, count in self._undecided():
+            matter = ngettext("%(count)s problem", "%(count)s problems", count) % {"count": count}
+            yield [name, _("Problems raised in the evaluation"), matter, _("Undecided"), None, None, "", year, ""]
 
     def _suggestion_rows(self) -> Iterator[list[Value]]:
         book = RuleBook(self.by.congress_id)
@@ -75,7 +116,17 @@ class TermChange:
         for case in under_way:
             due = earliest(case.promised_on, suggestion_due_on(case, book.on(case.clock_from)))
             state = planned if case.state == State.CLOSED else case.get_state_display()
-            yield [case.first_signer, str(Kind(case.kind).label), case.title, state, due, ""]
+            yield [
+                case.first_signer,
+                str(Kind(case.kind).label),
+                case.title,
+                state,
+                due,
+                _days_overdue(due),
+                "",
+                None,
+                "",
+            ]
 
     def _concern_rows(self) -> Iterator[list[Value]]:
         """By receipt number: the list goes through many hands, and a voter's words do not."""
@@ -84,4 +135,19 @@ class TermChange:
             name = concern.addressed_to.deputy.distinct_name if concern.addressed_to else ""
             matter = f"{concern.station.name} {_('Receipt number')} {concern.number}"
             due = station_queries.due_on(concern, book.on(concern.clock_from))
-            yield [name, _("Voter's concern"), matter, concern.get_state_display(), due, ""]
+            yield [
+                name,
+                _("Voter's concern"),
+                matter,
+                concern.get_state_display(),
+                due,
+                _days_overdue(due),
+                "",
+                None,
+                "",
+            ]
+
+
+def _days_overdue(due_on: date | None) -> int | None:
+    today = timezone.localdate()
+    return (today - due_on).days if due_on and due_on < today else None

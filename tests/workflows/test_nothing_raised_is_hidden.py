@@ -1,0 +1,94 @@
+"""The duty file, the handover list, the search and the home page say of a problem what its own list says."""
+
+import pytest
+from django.urls import reverse
+
+from config.ui import finding
+from evaluation.appraisal.presenters.duty_file import DutyFile
+from evaluation.appraisal.presenters.term_change import TermChange
+from evaluation.rectification import actions
+from evaluation.result.models import VoterRemark
+from evaluation.result.raised.actions import reword_raised
+from tests.evaluation.rectification.five import raise_five
+from tests.evaluation.result.raised.town import TANG, Town
+from tests.people import sign_in
+from tests.workflows.test_open_until_done import after_the_meeting, measure, year_of
+
+pytestmark = pytest.mark.slow
+
+
+def rectification_in_file(about, reader):
+    return next(year for year in DutyFile(about.mandate, reader).years if year.year == about.plan.year).rectification
+
+
+def test_the_duty_file_claims_nothing_about_problems_that_are_not_listed(people):
+    about = after_the_meeting(year_of(people))
+    raise_five(about)
+    assert rectification_in_file(about, people.insider).words == "—"
+    actions.finish_item(item=measure(about, "走访偏少", people.insider), by=people.insider)
+    assert rectification_in_file(about, people.insider).state == "已办结1项"
+
+
+def test_the_duty_file_does_not_call_a_dropped_measure_completed(people):
+    about = after_the_meeting(year_of(people))
+    actions.end_item(item=measure(about, "走访偏少", people.insider), reason="该村已搬迁", by=people.insider)
+    file = DutyFile(about.mandate, people.insider)
+    assert (rectification_in_file(about, people.insider).state, list(file.figures)[1][2]) == ("终止整改1项", 0)
+
+
+def test_the_handover_list_counts_problems_that_await_a_decision(people):
+    about = after_the_meeting(year_of(people))
+    opinion = next(iter(raise_five(about).values()))
+    actions.decide_problem(assessment=about, raised=opinion, problem="积水", reason="已转办", by=people.insider)
+    assert TermChange(people.insider).sheet()[1] == [
+        [TANG, "评议中提出的问题", "4项", "未定处理意见", None, None, "", 2026, ""]
+    ]
+    assert "另有1份整改清单还有问题未定处理意见" in sign_in(people.insider).get(reverse("term_change")).text
+    assert not any(TermChange(people.stranger).counts.values())
+
+
+def test_the_handover_list_gives_a_measure_with_its_year_and_lateness(people):
+    about = after_the_meeting(year_of(people))
+    measure(about, "走访偏少", people.insider, days=-3)
+    measure(about, "答复偏慢", people.insider, days=3)
+    heading, rows = TermChange(people.insider).sheet()
+    assert heading[5:8] == ["逾期天数", "整改措施", "年度"]
+    assert [row[5:8] for row in rows] == [[3, "逐月落实", 2026], [None, "逐月落实", 2026]]
+
+
+def hits(who, typed):
+    groups = sign_in(who).get(reverse("find"), {"q": typed}).context["groups"]
+    return [hit for group in groups for hit in group.hits if "/help/" not in hit.url]
+
+
+def test_the_search_finds_remarks_and_comments_and_raw_words_only_for_the_office(people, signed_in):
+    town = Town(people, signed_in).meets()
+    town.sheet((TANG, "我家灌渠堵了", "问题"), source="comment").press()
+    reword_raised(assessment=town.tang, origin=town.raised()[0].origin, text="灌渠失修", by=town.by)
+    VoterRemark.objects.create(assessment=town.tang, text="灌渠的钱呢", state="unread")
+    assert [hit.title for hit in hits(town.by, "灌渠")] == ["灌渠失修", "灌渠的钱呢"]
+    (raw,) = hits(town.by, "我家灌渠")
+    assert raw.title == "我家灌渠堵了"
+    assert raw.title in sign_in(town.by).get(raw.url).text
+    (passed_on,) = hits(people.colleague, "灌渠")
+    assert (passed_on.title, sign_in(people.colleague).get(passed_on.url).status_code) == ("灌渠失修", 200)
+    assert hits(people.colleague, "我家灌渠") == hits(people.deputy, "灌渠的钱") == hits(people.stranger, "灌渠") == []
+
+
+def test_the_search_shows_more_comments_than_of_a_kind_that_has_a_list(people, signed_in):
+    town = Town(people, signed_in).meets()
+    for number in range(finding.MOST + 2):
+        VoterRemark.objects.create(assessment=town.tang, text=f"灌渠{number}", state="unread")
+    assert len(hits(town.by, "灌渠")) == finding.MOST + 2
+
+
+def test_the_home_page_says_who_is_late_where_deadlines_differ(people):
+    plan = year_of(people)
+    late = after_the_meeting(plan)
+    other = plan.assessments.exclude(pk=late.pk).get()
+    measure(late, "走访偏少", people.insider, days=-3)
+    item = measure(other, "答复偏慢", people.insider, days=30)
+    card = sign_in(people.insider).get("/").text.split("<h2>待他人办理</h2>")[1].split("</section>")[0]
+    first, second = card.split(other.subject.name)
+    assert ("已逾期3天" in first, "已逾期" in second) == (True, False)
+    assert item.due_on.isoformat() in second

@@ -64,6 +64,7 @@ class EarlierMeasures:
     counts: ProblemCounts
     has_older: bool = False
     still_open: tuple["OpenRow", ...] = ()
+    measures: tuple[MeasureRow, ...] = ()  # the open ones, if they are few; empty for an outside body
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -9,7 +9,7 @@ from documents.statements.count import day_words
 
 if TYPE_CHECKING:
     from documents.facts import RectifyReport
-    from documents.facts.upward import EarlierMeasures, OpenRow
+    from documents.facts.upward import EarlierMeasures, MeasureRow, OpenRow
 
 ITEM_RETURNED = "申请销号后被退回"
 
@@ -96,8 +96,12 @@ def earlier_measures(earlier: "EarlierMeasures | None") -> str:
         "尚未办结": counts.still_open,
     }
     counted = "，".join([whole, *(f"{end}{count}项" for end, count in ends.items() if count)])
-    names = "、".join(map(_open_with, earlier.still_open))
+    names = "；".join(map(_open_measure, earlier.measures)) or "、".join(map(_open_with, earlier.still_open))
     return f"{counted}。尚未办结的是：{names}。" if names else f"{counted}。"
+
+
+def _open_measure(row: "MeasureRow") -> str:
+    return f"{row.name}“{_bare(row.problem)}”" + (f"（完成时限{day_words(row.due_on)}）" if row.due_on else "")
 
 
 def _open_with(row: "OpenRow") -> str:

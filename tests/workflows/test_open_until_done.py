@@ -100,7 +100,7 @@ def test_open_measures_pass_into_the_next_year_without_being_typed_again(people,
     assert not {"rectification.plan_items", "rectification.approve_items"} & {*play.waiting(following)}
     assert fill(sheet(sign_in(clerk), "progress", following), "答复偏慢", done="on").press().status == 302
     assert [row.problem for row in open_items_before(following)] == ["走访偏少", "答复偏慢"], "the plan was issued"
-    still_open = f"尚未办结的是：{about.subject.name}1项（完成时限{day_words(late.due_on)}）。"
+    still_open = f"尚未办结的是：{about.subject.name}“走访偏少”（完成时限{day_words(late.due_on)}）。"
     assert f"上年度列入整改的问题共3项，已办结2项，尚未办结1项。{still_open}" in report_of(following)
 
 

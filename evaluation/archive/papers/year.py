@@ -126,7 +126,8 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         return with_occasion(replace(report, poor=() if report.round.decides else _poor(plan, results)), results)
     chosen = named_by_choice(plan, parties.addressee)
     joined = joined_meetings(plan, with_private=False, also=chosen)
-    report = replace(_without_reasons(report), measures=(), joined=joined)
+    earlier = report.earlier and replace(report.earlier, measures=())
+    report = replace(_without_reasons(report), measures=(), earlier=earlier, joined=joined)
     if report.round.announced or not results.filter(publication=None).exists():
         return with_occasion(report, results)
     return _without_private_results(with_occasion(report, results, with_votes=False), plan, chosen)

@@ -119,10 +119,17 @@ def _earlier_measures(plan: Plan) -> EarlierMeasures | None:
     by_name: dict[str, list[Item]] = defaultdict(list)
     for item in unresolved:
         by_name[item.assessment.subject.name].append(item)
+    measures = tuple(
+        MeasureRow(name=name, problem=item.problem, due_on=item.approved_due_on)
+        for name, items in by_name.items()
+        for item in items
+    )
+    are_named = len(measures) <= MAIN_PROBLEMS and all(is_wording(row.problem) for row in measures)
     return EarlierMeasures(
         counts=Account(items=latest).counts,
         has_older=years != {plan.year - 1},
         still_open=tuple(_open_row(name, items) for name, items in by_name.items()),
+        measures=measures if are_named else (),
     )
 
 

@@ -4,15 +4,19 @@ import pytest
 from django.urls import reverse
 
 from config.ui import finding
+from documents.statements.count import day_words
 from evaluation.appraisal.presenters.duty_file import DutyFile
 from evaluation.appraisal.presenters.term_change import TermChange
+from evaluation.archive.actions import report_upward
 from evaluation.rectification import actions
+from evaluation.rectification.problems.account import account_of
 from evaluation.result.models import VoterRemark
 from evaluation.result.raised.actions import reword_raised
-from tests.evaluation.rectification.five import raise_five
+from tests.evaluation.rectification.five import EXIT, ROAD, raise_five
+from tests.evaluation.rectification.test_sheets import fill, sheet
 from tests.evaluation.result.raised.town import TANG, Town
 from tests.people import sign_in
-from tests.workflows.test_open_until_done import after_the_meeting, measure, year_of
+from tests.workflows.test_open_until_done import after_the_meeting, measure, report_of, year_of
 
 pytestmark = pytest.mark.slow
 
@@ -92,3 +96,32 @@ def test_the_home_page_says_who_is_late_where_deadlines_differ(people):
     first, second = card.split(other.subject.name)
     assert ("已逾期3天" in first, "已逾期" in second) == (True, False)
     assert item.due_on.isoformat() in second
+
+
+def test_an_item_without_a_measure_is_taken_off_on_the_sheet_and_awaits_a_decision_again(people):
+    about, clerk = after_the_meeting(year_of(people)), sign_in(people.insider)
+    raise_five(about)
+    fill(sheet(clerk, "measures", about.plan), ROAD, measure="疏通").press()
+    assert fill(sheet(clerk, "measures", about.plan), EXIT, listed=None, measure="协调").press().status == 422
+    assert fill(sheet(clerk, "measures", about.plan), EXIT, listed=None).press().status == 302
+    assert (about.items.count(), [raised.problem for raised in account_of(about).undecided]) == (4, [EXIT])
+
+
+def test_a_sheet_that_was_left_open_takes_off_no_item_that_it_did_not_show(people):
+    about = after_the_meeting(year_of(people))
+    actions.add_item(assessment=about, problem="走访偏少", by=people.insider)
+    tab = sheet(sign_in(people.insider), "measures", about.plan)
+    actions.add_item(assessment=about, problem="答复偏慢", by=people.insider)
+    assert fill(tab, "走访偏少", measure="逐月走访").press().status == 302
+    assert about.items.count() == 2
+
+
+def test_last_years_open_problems_are_named_only_to_those_who_read_this_years(people):
+    item = measure(after_the_meeting(year_of(people)), "走访偏少", people.insider, days=-3)
+    following = year_of(people, 2027, [people.other_mandate])
+    after_the_meeting(following)
+    deadline = f"（完成时限{day_words(item.due_on)}）"
+    assert f"尚未办结的是：{TANG}“走访偏少”{deadline}。" in report_of(following)
+    report_upward(plan=following, addressee="青禾县人大常委会", by=people.insider)
+    outside = report_of(following)
+    assert (f"尚未办结的是：{TANG}1项{deadline}。" in outside, "走访偏少" in outside) == (True, False)

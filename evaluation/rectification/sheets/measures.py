@@ -138,12 +138,16 @@ class _Row(SheetRow):
         )
         self.initial["due_on"] = item.proposed_due_on or item.due_on
         self.show(no_problem="")
+        can_leave = item.state == ItemState.OPEN and not item.came_from_id
         if not item.is_proposal:
             self.show(problem=item.problem)
-            if item.state != ItemState.OPEN or item.came_from_id:
+            if not can_leave:
                 self.show(reason="", shares_reason="")
         if not item.awaits_approval:
-            self.show(listed="")
+            self.initial["listed"] = True
+            # a page that was opened before the item was listed sends no tick for it either
+            if not can_leave or (self.is_bound and not self["lock_version"].data):
+                self.show(listed="")
             return
         what = gettext("Proposed by the deputy") if item.is_proposal else gettext("The deputy proposes a deadline")
         self.below = " · ".join(filter(None, [what, late_deadline(item.proposed_due_on, self.sheet.stage_ends)]))
@@ -151,6 +155,12 @@ class _Row(SheetRow):
     @property
     def is_declined(self) -> bool:
         return bool(self.cleaned_data.get("reason") or self.cleaned_data.get("no_problem"))
+
+    @property
+    def is_taken_off(self) -> bool:
+        """Whether the tick of a listed item was removed, and nothing else was entered."""
+        is_listed = self.stored is not None and not self.stored.awaits_approval
+        return is_listed and set(self.changed_data) == {"listed"}
 
     @property
     def sets_measure(self) -> bool:
@@ -163,6 +173,8 @@ class _Row(SheetRow):
     def clean(self) -> dict[str, Any]:
         has_own_deadline = bool(self.cleaned_data.get("due_on"))
         typed, item = super().clean(), self.stored
+        if self.is_taken_off:
+            return typed
         if self.is_declined:
             if "measure" in self.changed_data and typed.get("measure"):
                 self.add_error("measure", gettext("A problem that is not taken up has no measure. Empty one of them."))
@@ -182,6 +194,9 @@ class _Row(SheetRow):
         typed = self.cleaned_data
         if self.stored and typed["lock_version"] != self.stored.lock_version:
             raise ChangedMeanwhile
+        if self.stored and self.is_taken_off:
+            actions.unlist_item(item=self.stored, by=by)
+            return
         if self.item and self.is_declined:
             actions.decide_problem(
                 assessment=self.item.about,

@@ -109,10 +109,10 @@ def _open_with(row: "OpenRow") -> str:
     return f"{row.name}{row.items}项" + (f"（完成时限{'最迟为' * row.has_earlier}{day_words(day)}）" if day else "")
 
 
-def problems_not_taken_up(reasons: Iterable[tuple[str, str]]) -> str:
+def problems_not_taken_up(reasons: Iterable[tuple[str, str]], *, is_partial: bool = False) -> str:
     """Each problem in the office's words with its reason; nothing if there is none."""
     named = [f"{_bare(problem)}（{_bare(reason)}）" for problem, reason in dict.fromkeys(reasons)]
-    return f"未列入整改的问题及理由：{'；'.join(named)}。" if named else ""
+    return f"{'部分' * is_partial}未列入整改的问题及理由：{'；'.join(named)}。" if named else ""
 
 
 def problems_without_sign_off(

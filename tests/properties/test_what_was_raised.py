@@ -1,6 +1,7 @@
 """Things are raised by every entrance, the office does something with each, and all counts agree with a plain one."""
 
 import os
+import re
 from collections import Counter
 from dataclasses import dataclass
 from datetime import timedelta
@@ -47,6 +48,8 @@ class Thing:
     nature: str
     end: str
     wording: str = ""
+    handed_to: Assessment | None = None
+    as_handed_over: str = ""
 
     @property
     def is_problem(self):
@@ -109,15 +112,24 @@ def is_followed(thing, chance, by):
         actions.finish_item(item=item, by=by)
 
 
+def hands_over(about, things, by):
+    """The letter keeps the words of this moment. What was said in the hall needs no reading to be in it."""
+    hand_over_letter(result=Result.objects.get(assessment=about), by=by)
+    for thing in things:
+        is_passed_on = thing.state == RaisedState.PASSED_ON if thing.wording else thing.entrance == "hall"
+        if thing.about == about and is_passed_on:
+            thing.handed_to, thing.as_handed_over = about, thing.wording or thing.text
+
+
 def check_states_and_letters(town, things):
     for about in (town.tang, town.other):
         own = [thing for thing in things if thing.about == about]
         assert Counter(entry.state for entry in town.raised(about)) == Counter(thing.state for thing in own)
         numbers = [letter.number for letter in letters_of(Result.objects.get(assessment=about))]
         letters = "".join(town.letter(about, number) for number in numbers)
-        told = [thing.wording for thing in own if thing.state == RaisedState.PASSED_ON]
-        assert [letters.count(thing.wording) for thing in things] == [thing.wording in told for thing in things]
-        assert "原话" not in letters
+        told = [thing.as_handed_over for thing in things if thing.handed_to == about]
+        told += [thing.wording for thing in own if thing.state == RaisedState.PASSED_ON and thing.handed_to != about]
+        assert sorted(re.findall(r"(?:原话|转述|问题)\d+号", letters)) == sorted(told)
 
 
 def check_what_is_open(clerk, by, problems):
@@ -152,7 +164,7 @@ def test_each_thing_is_in_one_state_and_everything_agrees_on_what_is_open(people
     for thing in things:
         is_read(thing, deputies, chance, by)
         if thing is handed_over_after:
-            hand_over_letter(result=Result.objects.get(assessment=thing.about), by=by)
+            hands_over(thing.about, things, by)
     problems = [thing for thing in things if thing.is_problem]
     for thing in problems:
         is_followed(thing, chance, by)

@@ -10,6 +10,7 @@ from documents.finals import lines_of_draft
 from documents.papers import render
 from documents.speaking import in_chinese
 from documents.statements.speeches import comment_on, paragraphs_of
+from evaluation.core.free_text.personal_details import without_numbers
 from evaluation.meeting import steps
 from evaluation.meeting.count.boxes import joint_boxes
 from evaluation.meeting.count.corrections import with_meetings_aftermath
@@ -95,7 +96,11 @@ def _minutes(meeting: Meeting) -> dict[str, Any]:
             ),
             "leaders": (
                 *(
-                    comment_on(remark.agenda_item.subject.name, respell(remark.raised_by), respell(remark.text))
+                    comment_on(
+                        remark.agenda_item.subject.name,
+                        respell(remark.raised_by),
+                        respell(_for_the_record(remark)),
+                    )
                     for remark in remarks
                     if remark.kind == RemarkKind.LEADERSHIP
                 ),
@@ -152,8 +157,8 @@ def _spoken(remark: Remark, meeting: Meeting, respell: Callable[[str], str]) -> 
     return SpokenRow(
         name=remark.agenda_item.subject.name,
         speaker=respell(remark.raised_by) or somebody,
-        text=respell(remark.text),
-        answer=respell(remark.answer),
+        text=respell(_for_the_record(remark)),
+        answer=respell(without_numbers(remark.answer)),
         question=remark.kind == RemarkKind.QUESTION,
     )
 
@@ -183,3 +188,9 @@ def meeting_summary(meeting: Meeting) -> MeetingSummary:
     named = [each.now for each in corrections_of(meeting) if "".join(each.now.partition("（")[0].split()) in text]
     note = summary.correction.replace(minutes["correction"], correction_note(meeting, named))
     return replace(summary, correction=note)
+
+
+def _for_the_record(remark: Remark) -> str:
+    """Return its words. Those with somebody's number give way to the office's wording, or else are masked."""
+    masked = without_numbers(remark.text)
+    return remark.text if masked == remark.text else remark.wording or masked

@@ -85,8 +85,9 @@ def state_words(item: Item) -> str:
 
 def reasons_given(accounts: Iterable[Account]) -> str:
     """The sentence that names what was not taken up, as far as the office passed its reasons on."""
-    declined = (row for account in accounts for row in account.not_taken_up)
-    return problems_not_taken_up((row.problem, row.reason) for row in declined if row.shares_reason)
+    declined = [row for account in accounts for row in account.not_taken_up]
+    shared = [(row.problem, row.reason) for row in declined if row.shares_reason]
+    return problems_not_taken_up(shared, is_partial=len(shared) < len(declined))
 
 
 def _progress(item: Item) -> str:

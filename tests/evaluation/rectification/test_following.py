@@ -17,6 +17,7 @@ from evaluation.opinion.states import Nature
 from evaluation.rectification import actions
 from evaluation.rectification.errors import Undecided
 from evaluation.rectification.models import Decision, Item
+from evaluation.rectification.papers.items import reasons_given
 from evaluation.rectification.problems.account import account_of
 from evaluation.result.actions import sort_remarks
 from evaluation.result.models import Result, VoterRemark
@@ -181,3 +182,10 @@ def test_one_voters_word_is_not_given_to_the_deputy_as_that_of_all(five, people)
     item = solved(five[ROAD], people.insider)
     actions.confirm_resolved(code=CODES[ROAD], resolved=True, by=people.insider)
     assert "一位反映问题的选民表示" in sign_in(people.deputy).get(reverse("item", args=[item.code])).text
+
+
+def test_a_paper_says_so_where_it_gives_only_some_of_the_reasons(assessment, five, people):
+    declined(five[WATER], people.insider)
+    assert reasons_given([account_of(assessment)]).startswith("未列入整改的问题")
+    actions.decide_problem(assessment=assessment, raised=five[ROAD], problem=ROAD, reason="不属实", by=people.insider)
+    assert reasons_given([account_of(assessment)]).startswith("部分未列入整改的问题")

@@ -4,8 +4,11 @@ import pytest
 from django.urls import reverse
 
 from documents.statements.count import day_words
+from evaluation.archive.bundles.of_record import papers
 from evaluation.archive.catalogue import find
+from evaluation.archive.comparing.outdated import outdated_among
 from evaluation.archive.filing.finals import lines_of_facts
+from evaluation.archive.filing.register import handed_out
 from evaluation.core.models import Todo
 from evaluation.core.recording import recording
 from evaluation.core.todos import refresh
@@ -20,6 +23,7 @@ from evaluation.result.raised.actions import reword_raised
 from evaluation.result.raised.gathering import RaisedState
 from evaluation.result.raised.settling import Settlement, settle
 from evaluation.result.telling.actions import hand_over_letter, take_back_handover
+from tests.evaluation.archive.comparing.test_kept_copies import sealed
 from tests.evaluation.result.raised.town import MET, TANG
 from tests.evaluation.result.sheets import days_ago
 from tests.golden.reading_back import lines_of
@@ -133,3 +137,19 @@ def test_a_letter_that_was_handed_over_keeps_its_day_for_plans_and_its_words(tow
     assert asked(here) == ["outcome.hand_over_further"]
     here.telling().press()
     assert (["另写的评语" in here.letter(number=number) for number in (1, 2)], asked(here)) == ([False, True], [])
+
+
+def test_the_archive_holds_the_one_letter_that_was_handed_over(town):
+    here = town(stages=["opinions", "feedback"]).meets()
+    here.sheet((TANG, "路不平", "问题", "会上")).press()
+    clerk, letters = here.signed_in(here.by), reverse("papers_of_kind", args=[here.plan.code, "feedback_letter"])
+    handed_over = lines_of(clerk.get(letters, {"about": here.tang.code, "day": days_ago(5)}).getvalue())
+    here.telling().enter("day", str(days_ago(5))).press()
+    here.plan.refresh_from_db()
+    add_stage(plan=here.plan, last_day=days_ago(-90), by=here.by)
+    reword_raised(assessment=here.tang, origin=here.raised()[0].origin, text="村道失修", by=here.by)
+    assert outdated_among(here.plan, afresh=True) == []
+    clerk.get(letters)
+    sealed(here.by)
+    filed = [paper for paper in papers(here.plan) if (paper.kind, paper.assessment) == ("feedback_letter", here.tang)]
+    assert [lines_of(handed_out(paper)[1]) for paper in filed if paper.file_name.endswith(".docx")] == [handed_over]

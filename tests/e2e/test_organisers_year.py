@@ -258,7 +258,7 @@ def follows_up(clerk: Visitor, plan: Plan) -> None:
     hand_in_item(item=item, text="已走访八户。", by=by)
     clerk.opens("/").presses("登记整改进展").presses(ENOUGH)
     clerk.writes("说明", "走访记录齐全。").presses("同意销号").sees("已销号")
-    clerk.opens(reverse("list_of_items", args=[first.code])).presses("办结本年清单")
+    clerk.opens(reverse("list_of_items", args=[first.code])).sees_not("办结本年清单")  # the scheme asks for none
 
 
 def archives_and_reports(clerk: Visitor, plan: Plan) -> None:

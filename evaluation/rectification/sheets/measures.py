@@ -6,6 +6,7 @@ from functools import cached_property
 from typing import Any, ClassVar, cast
 
 from django import forms
+from django.contrib import messages
 from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils import timezone
@@ -19,6 +20,7 @@ from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.forms.doubts import question
 from evaluation.core.free_text.personal_details import without_details
 from evaluation.core.recording import recording
+from evaluation.core.wording import join_words
 from evaluation.meeting.models import Remark
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import wordings_beside
@@ -278,6 +280,19 @@ class MeasuresSheet(ClosingSheet):
     @cached_property
     def _usual_deadline(self) -> date | None:
         return self.stage_ends if self.stage_ends and self.stage_ends >= timezone.localdate() else None
+
+    def finish(self, by: Membership) -> None:
+        """Name the problems that were unticked without a reason: they are offered again."""
+        super().finish(by)
+        put_off = [
+            row.item.raised.problem
+            for row in self.rows
+            if row.item and not row.item.is_general and "listed" in row.fields and not row["listed"].data
+            if not (row.is_filled and (row.cleaned_data.get("reason") or row.cleaned_data.get("no_problem")))
+        ]
+        if put_off:
+            notice = gettext("Still undecided, and ticked again next time: %s. To leave one out, say why.")
+            messages.warning(self.request, notice % join_words(put_off))
 
     def key_of(self, item: _Problem) -> object:
         return item.raised.pk if isinstance(item.raised, Item) else f"{item.about.pk}-{item.raised.key}"

@@ -60,7 +60,8 @@ LONGEST_NUMBER = 10
 def page_of(request: MemberRequest, code: str) -> ItemPage:
     """The item as the current user may see it, or 404."""
     by = request.membership
-    return ItemPage(get_object_or_404(with_disputes(visible_to(by), by), code=code), by)
+    rows = with_disputes(visible_to(by), by).select_related("assessment__reviewer__user")
+    return ItemPage(get_object_or_404(rows, code=code), by)
 
 
 def assessment_of(by: Membership, code: str) -> Assessment:

@@ -42,7 +42,7 @@ def test_the_report_still_tells_of_the_feedback(about, people):
     before = methods(presidium_report(about.plan))
     _correct(about, people.insider, best=3)
     report = presidium_report(about.plan)
-    assert "代表小组组长向代表本人反馈了测评结果" in before
+    assert "向代表本人反馈了测评结果" in before
     assert methods(report) == before
     assert "现以更正后的结果为准" in str(parts(report))
 

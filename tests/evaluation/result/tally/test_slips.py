@@ -30,7 +30,9 @@ class Entered:
 
     def __init__(self, people, announce="on_the_spot", *, told=True, days=10):
         self.by = people.insider
-        self.plan = make_plan(people.town, year=days_ago(days).year, announce=announce, peers_review=True)
+        self.plan = make_plan(
+            people.town, year=days_ago(days).year, announce=announce, peers_review=True, hands_over_letters=False
+        )
         self.rated = [make_assessment(self.plan, each) for each in (people.deputy_mandate, people.other_mandate)]
         heard = {"announced_at_meeting": True, "notified_on": days_ago(days)} if told else {}
         self.sheet = signed_sheet(self.rated, held_on=days_ago(days), **heard)

@@ -17,7 +17,7 @@ from evaluation.plan.steps import has_step
 from evaluation.rectification import actions
 from evaluation.rectification.errors import SignOffNeeded
 from evaluation.rectification.models import Item
-from evaluation.rectification.papers.items import open_items_before, rectify_ledger
+from evaluation.rectification.papers.items import rectify_ledger
 from evaluation.rectification.queries import open_items, overdue
 from evaluation.result.models import Objection, Result
 from evaluation.result.papers.results import feedback_letter
@@ -28,6 +28,7 @@ from tests.evaluation.rectification.test_following import text_of
 from tests.evaluation.rectification.test_sheets import fill, sheet
 from tests.evaluation.result.raised.town import TANG, Town
 from tests.factories import make_result, publish
+from tests.golden.reading_back import lines_of
 from tests.people import sign_in
 from tests.tabs import Tab
 from tests.workflows import play
@@ -95,11 +96,11 @@ def test_open_measures_pass_into_the_next_year_without_being_typed_again(people,
     actions.finish_item(item=measure(about, "学习不够", clerk), by=clerk)
     late, _undated = measure(about, "走访偏少", clerk, days=-3), measure(about, "答复偏慢", clerk)
     following = year_of(people, 2027, [people.deputy_mandate if reports_again else people.other_mandate])
-    assert [row.problem for row in open_items_before(following)] == ["走访偏少", "答复偏慢"]
+    plan_paper = "".join(lines_of(sign_in(clerk).get(reverse("paper", args=[following.code, "plan"])).getvalue()))
+    assert ["尚未办结的事项" in plan_paper, "走访偏少" in plan_paper] == [reports_again, False]
     assert [item.due_on for item in overdue(timezone.localdate())] == [late.due_on]
     assert not {"rectification.plan_items", "rectification.approve_items"} & {*play.waiting(following)}
     assert fill(sheet(sign_in(clerk), "progress", following), "答复偏慢", done="on").press().status == 302
-    assert [row.problem for row in open_items_before(following)] == ["走访偏少", "答复偏慢"], "the plan was issued"
     still_open = f"尚未办结的是：{about.subject.name}“走访偏少”（完成时限{day_words(late.due_on)}）。"
     assert f"上年度列入整改的问题共3项，已办结2项，尚未办结1项。{still_open}" in report_of(following)
 

@@ -5,8 +5,7 @@ from dataclasses import replace
 from datetime import date, datetime
 from typing import Any
 
-from django.db.models import Exists, IntegerField, Max, OuterRef, Q, QuerySet
-from django.db.models.functions import Coalesce
+from django.db.models import Exists, Max, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from documents.facts import (
@@ -30,7 +29,7 @@ from evaluation.plan.queries import due_on
 from evaluation.plan.states import Stage
 from evaluation.rectification.models import Evidence, Item
 from evaluation.rectification.problems.account import Account, accounts_of, counts_of
-from evaluation.rectification.queries import OPEN, items, measures_due_on, of_earlier_years, with_disputes
+from evaluation.rectification.queries import OPEN, items, measures_due_on, with_disputes
 from evaluation.rectification.signers import name_of_actor
 from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.transitions import (
@@ -221,11 +220,6 @@ def left_open_for(plan: Plan) -> Q:
 
 
 def open_items_before(plan: Plan) -> tuple[OpenItem, ...]:
-    """What earlier years had left open when this year's plan (实施方案) was published, whoever reports again."""
-    stayed = of_earlier_years(plan) & left_open_for(plan) & ~Q(went_to__assessment__plan__year__lte=plan.year)
-    came = Q(assessment__plan=plan, source=ItemSource.LAST_YEAR)
-    left = items().filter(came | stayed, is_unconfirmed=False)
-    return tuple(
-        OpenItem(deputy=item.assessment.subject.name, problem=item.problem, state="")
-        for item in left.order_by(Coalesce("came_from", "pk", output_field=IntegerField()))
-    )
+    """Items carried over from earlier years. All deputies read the plan, so our wording names none of them."""
+    left = items().filter(assessment__plan=plan, source=ItemSource.LAST_YEAR, is_unconfirmed=False)
+    return tuple(OpenItem(deputy=item.assessment.subject.name, problem=item.problem, state="") for item in left)

@@ -42,7 +42,9 @@ def facts_in(data):
 
 def read(response):
     body = b"".join(response.streaming_content) if response.streaming else response.content
-    return body, facts_in(body) | facts_in(unquote(str(response.headers)).encode())
+    # the size of a page may happen to be one of the planted figures
+    headers = {name: value for name, value in response.headers.items() if name != "Content-Length"}
+    return body, facts_in(body) | facts_in(unquote(str(headers)).encode())
 
 
 def codes_of_marked_rows():

@@ -105,7 +105,12 @@ def test_an_item_without_a_measure_is_taken_off_on_the_sheet_and_awaits_a_decisi
     assert fill(sheet(clerk, "measures", about.plan), EXIT, listed=None, measure="协调").press().status == 422
     assert fill(sheet(clerk, "measures", about.plan), EXIT, listed=None).press().status == 302
     assert (about.items.count(), [raised.problem for raised in account_of(about).undecided]) == (4, [EXIT])
-    assert f"下次打开时仍会勾选：{EXIT}" in clerk.get("/").text
+    assert f"尚未决定是否列入：{EXIT}" in clerk.get("/").text
+    other = about.items.filter(measure="").first().problem
+    assert fill(sheet(clerk, "measures", about.plan), other, measure="走访").press().status == 302
+    assert about.items.count() == 4
+    fill(sheet(clerk, "measures", about.plan), EXIT, measure="协调").press()
+    assert about.items.get(problem=EXIT).measure == "协调"
 
 
 def test_a_sheet_that_was_left_open_takes_off_no_item_that_it_did_not_show(people):

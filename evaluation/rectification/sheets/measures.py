@@ -56,6 +56,13 @@ from evaluation.roster.requests import MemberRequest
 class _Problem:
     about: Assessment
     raised: Candidate | Item
+    is_left_over: bool = False
+    """Whether it is undecided although the office has listed others: it may have been unticked on purpose."""
+
+    @property
+    def is_proposed(self) -> bool:
+        """Whether it comes ticked. Any other is taken up by a tick or a measure."""
+        return not (self.is_general or self.is_left_over)
 
     @property
     def is_general(self) -> bool:
@@ -79,6 +86,8 @@ def _problems(plan: Plan, by: Membership, open_lists: list[Assessment]) -> list[
     """What was raised waits for the deputy's meeting: until then more may come, or an opinion be taken back."""
     lists = assessments().filter(recorder(by), plan=plan, plan__state__in=FOLLOWED)
     accounts, takes_more, rows = accounts_of(lists), set(open_lists), []
+    listed = (item for account in accounts.values() for item in account.approved)
+    has_begun = any(item.source not in {ItemSource.LAST_YEAR, ItemSource.SELF} for item in listed)
     for about in lists.select_related("result").order_by("order", "pk"):
         account = accounts[about.pk]
         for item in account.items:
@@ -87,7 +96,7 @@ def _problems(plan: Plan, by: Membership, open_lists: list[Assessment]) -> list[
                 rows.append(_Problem(about, item))
         if about in takes_more and (hasattr(about, "result") or Stage.MEETING in plan.on_paper):
             general = [each for each in account.unanswered if not (each.is_problem or each.is_point)]
-            rows += [_Problem(about, candidate) for candidate in (*account.undecided, *general)]
+            rows += [_Problem(about, candidate, has_begun) for candidate in (*account.undecided, *general)]
     return rows
 
 
@@ -119,7 +128,7 @@ class _Row(SheetRow):
         about, raised = self.item.about, self.item.raised
         page = reverse("list_of_items", args=[about.code])
         self.show(about=format_html('<a href="{}">{}</a>', page, about.subject.name))
-        self.initial["listed"] = proposed(value=not self.item.is_general)
+        self.initial["listed"] = proposed(value=self.item.is_proposed)
         if isinstance(raised, Item):
             self._prepare_item(raised)
         else:
@@ -180,9 +189,9 @@ class _Row(SheetRow):
         if self.is_declined:
             if "measure" in self.changed_data and typed.get("measure"):
                 self.add_error("measure", gettext("A problem that is not taken up has no measure. Empty one of them."))
-        elif self.item and self.item.is_general and not (typed["listed"] or typed.get("measure")):
+        elif self.item and not self.item.is_proposed and not (typed["listed"] or typed.get("measure")):
             self.add_error("listed", gettext("You changed this row. Tick it, or enter a measure."))
-        elif self.item and not self.item.is_general and "listed" in self.fields and not typed["listed"]:
+        elif self.item and self.item.is_proposed and "listed" in self.fields and not typed["listed"]:
             self.add_error("listed", gettext("You changed this row. Tick it, or say why it is not taken up."))
         elif typed.get("measure") == "" and (item.state != ItemState.OPEN if item else has_own_deadline):
             self.add_error("measure", gettext("The rest of this line needs this too."))
@@ -282,16 +291,17 @@ class MeasuresSheet(ClosingSheet):
         return self.stage_ends if self.stage_ends and self.stage_ends >= timezone.localdate() else None
 
     def finish(self, by: Membership) -> None:
-        """Name the problems that were unticked without a reason: they are offered again."""
+        """Name the problems that stay undecided."""
         super().finish(by)
         put_off = [
             row.item.raised.problem
             for row in self.rows
             if row.item and not row.item.is_general and "listed" in row.fields and not row["listed"].data
             if not (row.is_filled and (row.cleaned_data.get("reason") or row.cleaned_data.get("no_problem")))
+            if not (row.item.is_left_over and row.is_filled)
         ]
         if put_off:
-            notice = gettext("Still undecided, and ticked again next time: %s. To leave one out, say why.")
+            notice = gettext("Still undecided: %s. To leave one out, say why.")
             messages.warning(self.request, notice % join_words(put_off))
 
     def key_of(self, item: _Problem) -> object:

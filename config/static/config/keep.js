@@ -150,8 +150,10 @@
     if (form.getAttribute("method") !== "post") return;
     const isStored = keep(form);
     keepAll();
-    if (!isStored || (submitter && "download" in submitter.dataset)) return;
-    const { id, address: typedAt } = draftOf(form);
+    const { entries, address: typedAt } = draftOf(form);
+    const isUntouched = says.membership && !Object.keys(entries).length; // signing in still leads back here
+    if (!(isStored || isUntouched) || (submitter && "download" in submitter.dataset)) return;
+    const id = isStored ? draftOf(form).id : "";
     const field = Object.assign(document.createElement("input"), { type: "hidden", name: "draft", value: `${id} ${typedAt}` });
     form.appendChild(field);
     setTimeout(() => field.remove());

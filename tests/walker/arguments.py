@@ -131,7 +131,7 @@ def _sheet(row: Any) -> Any:
 
 def _something_raised(assessment):
     """Unsaved where nothing was said in the hall."""
-    return Remark.objects.filter(agenda_item__assessment=assessment).first() or Remark(pk=0)
+    return Remark.objects.filter(agenda_item__assessment=assessment).first() or Remark()
 
 
 def _a_deputy_of(congress):

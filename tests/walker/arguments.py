@@ -130,8 +130,12 @@ def _sheet(row: Any) -> Any:
 
 
 def _something_raised(assessment):
-    """Unsaved where nothing was said in the hall."""
-    return Remark.objects.filter(agenda_item__assessment=assessment).first() or Remark()
+    """A remark in the hall that the reviewer typed; unsaved where the deputy is on no agenda."""
+    turn = AgendaItem.objects.filter(assessment=assessment, meeting__practice_of=None).first()
+    if turn is None:
+        return Remark()
+    by = assessment.reviewer or assessment.plan.congress.memberships.filter(role="organiser").first()
+    return Remark.objects.create(agenda_item=turn, kind="comment", text="路灯不亮", by=by)
 
 
 def _a_deputy_of(congress):

@@ -82,6 +82,10 @@ class World(Cycle):
         return self._make_hall().call().arrive().enrol().fresh()
 
     @cached_property
+    def on_an_agenda(self) -> Assessment:
+        return Assessment.objects.filter(pk__in=self.meeting_with_officers.deputies.values("assessment")).earliest("pk")
+
+    @cached_property
     def sitting_with_namesakes(self) -> Meeting:
         hall = self._make_hall()
         hall.voters[0].others.add(hall.voters[1])

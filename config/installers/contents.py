@@ -11,7 +11,7 @@ from typing import Final
 from config import portable_folder
 from config.installers import pythons, trimming
 from config.installers.pythons import WINDOWS, CannotBuild
-from config.management.commands.check_packages import license_of
+from config.management.commands.check_packages import UNKNOWN, license_of
 from config.places import PACKAGED, ROOT
 from config.portable_folder import START
 
@@ -31,13 +31,18 @@ def fill(platform: str, target: Path, work: Path, wheels: Path | None = None) ->
 
 
 def licences(folders: dict[str, Path]) -> str:
-    """Return the note on licences, with all that the filled folders of these platforms hold."""
+    """Return the note on licences, with all that the filled folders of these platforms hold. Raises CannotBuild."""
     rows = set()
     for platform, folder in folders.items():
         for name in (folder / "python" / pythons.LICENCES).glob("*/SPDX"):
             rows.add(f"{name.parent.name}: {name.read_text(encoding='utf-8')}")
         for package in distributions(path=[str(pythons.site_packages(platform, folder / "python"))]):
             rows.add(f"{package.name}-{package.version}: {license_of(package)}")
+    if unknown := sorted(row.rpartition(": ")[0] for row in rows if row.endswith(f": {UNKNOWN}")):
+        raise CannotBuild(
+            f"No licence is known for {', '.join(unknown)}. Read its licence file, and add it to WITHOUT_METADATA in "
+            "config/management/commands/check_packages.py."
+        )
     return "\n".join([(START / "LICENSES.txt").read_text(encoding="utf-8"), *sorted(rows, key=str.lower), ""])
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from config import portable_folder
 from config.installers import __main__ as installers
-from config.installers import debian, pythons, trimming
+from config.installers import contents, debian, pythons, trimming
 from config.places import PACKAGED, default_data_folder
 
 
@@ -44,6 +44,19 @@ def test_trimming_keeps_the_two_languages_and_the_licences(tmp_path):
         (packages / name).touch()
     trimming.trim(tmp_path, packages)
     assert [name for name in (*kept, *gone) if (packages / name).exists()] == kept
+
+
+@pytest.mark.parametrize("stated", ["", "License: UNKNOWN\n"])
+def test_a_library_whose_licence_is_unknown_stops_the_build(tmp_path, stated):
+    def add(name):
+        (facts := pythons.site_packages("linux-64", tmp_path / "python") / f"{name}-1.dist-info").mkdir(parents=True)
+        (facts / "METADATA").write_text(f"Name: {name}\nVersion: 1\n{stated}")
+
+    add("pyrage")
+    assert "pyrage-1: MIT" in contents.licences({"linux-64": tmp_path})
+    add("silent")
+    with pytest.raises(pythons.CannotBuild, match=r"No licence is known for silent-1\."):
+        contents.licences({"linux-64": tmp_path})
 
 
 def test_a_package_keeps_its_data_with_the_user_unless_it_lies_over_a_portable_folder(tmp_path, monkeypatch):

@@ -11,6 +11,8 @@ from django.core.management.base import BaseCommand, CommandError
 OSV = "https://api.osv.dev/v1/querybatch"  # Open Source Vulnerabilities, where PyPI's advisories are collected
 # their own metadata names only the licence of the Python code
 WITH_BUNDLED = {"pillow_heif": "BSD-3-Clause AND LGPL-3.0-or-later AND GPL-2.0-or-later"}  # libheif, libde265; x265
+WITHOUT_METADATA = {"pyrage": "MIT"}  # as their licence files say
+UNKNOWN = "unknown"
 
 
 class Command(BaseCommand):
@@ -72,4 +74,6 @@ def license_of(package: Distribution) -> str:
         return bundled
     facts: Any = package.metadata
     sorts = [line.rpartition(" :: ")[2] for line in facts.get_all("Classifier") or [] if line.startswith("License ::")]
-    return str(facts.get("License-Expression") or ", ".join(sorts) or facts.get("License") or "unknown").split("\n")[0]
+    stated = facts.get("License-Expression") or ", ".join(sorts) or facts.get("License") or ""
+    name = stated.strip().split("\n")[0]
+    return WITHOUT_METADATA.get(package.name, UNKNOWN) if name.lower() in {"", UNKNOWN} else str(name)

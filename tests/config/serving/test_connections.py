@@ -14,6 +14,7 @@ from config.serving.programs import Web
 from documents.portable import allow_open_files
 from tests.once import ROOT
 from tests.throwaway import free_port, wait_until_answers
+from tests.tools import is_strict
 
 pytestmark = pytest.mark.slow
 HELD = 4000
@@ -53,7 +54,7 @@ def page(connection):
 
 def test_4000_connections_are_open_at_once(tmp_path):
     if (allowed := allow_open_files(2 * HELD)) < 2 * HELD:
-        pytest.skip(f"This system allows a program only {allowed} open files.")
+        (pytest.fail if is_strict() else pytest.skip)(f"This system allows only {allowed} open files (ulimit -Hn).")
     with serving(tmp_path, (1024, allowed)) as connect:
         phones = [connect() for _ in range(HELD)]
         assert {page(phone) for phone in phones} == {b"here"}

@@ -113,7 +113,7 @@ def compare_copy(copy: KeptCopy) -> Outdated | None:
 def outdated_among(plan: Plan, *, afresh: bool = False, **about: object) -> list[KeptCopy]:
     """For a page: what the job has found. While it is still to run, or `afresh`, a few copies are compared here."""
     doubted = perhaps_unused().filter(plan=plan, **about).select_related("plan__congress", "paper").defer("lines")
-    return [*_outdated_now(plan, afresh=afresh, **about), *doubted]
+    return [*_outdated_now(plan, afresh=afresh, **about), *(doubted if plan.state == PlanState.RUNNING else ())]
 
 
 def _outdated_now(plan: Plan, *, afresh: bool, **about: object) -> list[KeptCopy]:

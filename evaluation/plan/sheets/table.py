@@ -78,7 +78,7 @@ def _row(row: SheetRow, columns: list[_Column], numbered: str, *, is_faulty: boo
             inside = conditional_escape(row.known.get(column.name, ""))
         inside = f"{inside}{hidden if column is columns[0] else ''}"
         is_heading = heading and column is columns[0]
-        about = f'data-label="{label}" data-kind="{column.kind}"'
+        about = f'data-label="{label}"' + ' data-kind="text"' * (column.kind == "text")
         cells.append(f'<th scope="row">{inside}</th>' if is_heading else f"<td {about}>{inside}</td>")
     faults = "".join(f'<p class="errorlist">{escape(str(fault))}</p>' for fault in errors.get("__all__", ()))
     below = f"{faults}{conditional_escape(row.below)}"
@@ -89,10 +89,10 @@ def _row(row: SheetRow, columns: list[_Column], numbered: str, *, is_faulty: boo
 
 def _control(row: SheetRow, column: _Column, label: str, errors: Sequence[Any] | None) -> str:
     cell, field = row[column.name], row.fields[column.name]
-    attributes: dict[str, object] = {"id": cell.auto_id, "aria-label": label}
+    attributes: dict[str, object] = {"aria-label": label}
     faults = ""
     if errors:
-        attributes |= {"aria-invalid": "true", "aria-describedby": f"{cell.auto_id}_error"}
+        attributes |= {"id": cell.auto_id, "aria-invalid": "true", "aria-describedby": f"{cell.auto_id}_error"}
         faults = f'<span class="errorlist" id="{cell.auto_id}_error">{escape(" ".join(errors))}</span>'
     kind = type(field.widget)
     if kind not in (forms.TextInput, forms.Textarea, forms.CheckboxInput):
@@ -104,7 +104,7 @@ def _control(row: SheetRow, column: _Column, label: str, errors: Sequence[Any] |
     attributes = {"name": cell.html_name, **field.widget.attrs, **attributes}
     if "maxlength" in attributes:
         attributes["data-longest"] = attributes.pop("maxlength")
-    written = "".join(f' {name}="{escape(str(value))}"' for name, value in attributes.items())
+    written = "".join(f' {name}="{escape(str(value))}"' for name, value in attributes.items() if value != "")
     value = cell.value()
     if kind is forms.CheckboxInput:
         return f'<input type="checkbox"{written}{" checked" * bool(value)}>{faults}'

@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.core.models import Recording
 from evaluation.core.recording import recordings_of
-from evaluation.core.transitions import allowed, may_record
+from evaluation.core.transitions import Transition, allowed, allowed_among, may_record
 from evaluation.core.wording import labelled
 from evaluation.meeting.count.standing_words import StandingsTable, counts_table
 from evaluation.meeting.models import Meeting
@@ -53,6 +53,9 @@ from evaluation.roster.accounts.audiences import MAKE_PAPERS
 from evaluation.roster.models import Membership
 from evaluation.roster.states import SUBJECT_ROLES
 
+_TAKING_BACK = (TAKE_BACK_ACKNOWLEDGEMENT, TAKE_BACK_OBJECTION, TAKE_BACK_FEEDBACK)
+_BUTTONS = (SORT_REMARKS, FEED_BACK, WRITE_LETTER, ACKNOWLEDGE, OBJECT, ANSWER, *_TAKING_BACK)
+
 
 @dataclass(frozen=True)
 class ResultPage:
@@ -65,6 +68,10 @@ class ResultPage:
     @cached_property
     def row(self) -> Row:
         return Row(self.result)
+
+    @cached_property
+    def _allowed(self) -> list[Transition[Result]]:
+        return allowed_among(self.member, _BUTTONS, self.result)
 
     @cached_property
     def rules(self) -> Rules:
@@ -128,13 +135,13 @@ class ResultPage:
 
     @cached_property
     def sorts_remarks(self) -> bool:
-        return self.result.assessment.voter_remarks.exists() and allowed(self.member, SORT_REMARKS, self.result)
+        return SORT_REMARKS in self._allowed and self.result.assessment.voter_remarks.exists()
 
     @cached_property
     def takes_comments(self) -> bool:
         """Whether this reader may type what was written on paper ballots."""
         has_paper = self.rules.ballot_remarks and bool(self.result.by_paper or self.result.tally_id)
-        return has_paper and self.member.role not in SUBJECT_ROLES and allowed(self.member, SORT_REMARKS, self.result)
+        return has_paper and self.member.role not in SUBJECT_ROLES and SORT_REMARKS in self._allowed
 
     @property
     def passed_on(self) -> list[str]:
@@ -189,7 +196,7 @@ class ResultPage:
             (TAKE_BACK_OBJECTION, _("Take back the recorded objection, with its answer and scans")),
             (TAKE_BACK_FEEDBACK, _("Take back the recorded feedback")),
         )
-        offered = ((step, words) for step, words in buttons if allowed(self.member, step, self.result))
+        offered = ((step, words) for step, words in buttons if step in self._allowed)
         return next(({"url": step.name.partition(".")[2], "words": words} for step, words in offered), None)
 
     @property
@@ -214,8 +221,7 @@ class ResultPage:
 
     @cached_property
     def handovers(self) -> list[Handover]:
-        may_have = getattr(self.result, "has_handover", True)
-        return list(self.result.handovers.all()) if may_have and self.reads_words else []
+        return list(self.result.handovers.all()) if self.reads_words else []
 
     @cached_property
     def _recordings(self) -> dict[tuple[str, date], Recording]:
@@ -236,7 +242,7 @@ class ResultPage:
 
     @cached_property
     def may_feed_back(self) -> bool:
-        return allowed(self.member, FEED_BACK, self.result)
+        return FEED_BACK in self._allowed
 
     @property
     def next_to_tell(self) -> Assessment | None:
@@ -256,15 +262,15 @@ class ResultPage:
     @cached_property
     def may_write_letter(self) -> bool:
         """Until the result is told, the text goes with the feedback."""
-        return self.result.notified_at is not None and allowed(self.member, WRITE_LETTER, self.result)
+        return self.result.notified_at is not None and WRITE_LETTER in self._allowed
 
     @cached_property
     def may_acknowledge(self) -> bool:
-        return allowed(self.member, ACKNOWLEDGE, self.result)
+        return ACKNOWLEDGE in self._allowed
 
     @cached_property
     def may_object(self) -> bool:
-        return self.rules.objections and not self.late and allowed(self.member, OBJECT, self.result)
+        return self.rules.objections and not self.late and OBJECT in self._allowed
 
     @cached_property
     def last_day(self) -> date | None:
@@ -279,7 +285,7 @@ class ResultPage:
     @cached_property
     def to_answer(self) -> Objection | None:
         """The objection that waits for this reader's answer."""
-        waiting = allowed(self.member, ANSWER, self.result)
+        waiting = ANSWER in self._allowed
         return next((objection for objection in self.objections if not objection.answer), None) if waiting else None
 
     @property

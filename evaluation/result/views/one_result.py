@@ -10,7 +10,6 @@ from typing import Any
 from django import forms
 from django.contrib import messages
 from django.db import transaction
-from django.db.models import Exists, OuterRef
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -30,7 +29,7 @@ from evaluation.core.views import answer
 from evaluation.result import actions, taking_back
 from evaluation.result.errors import ObjectionTyped
 from evaluation.result.forms import AnswerForm, FeedbackForm, ObjectionForm, ReplyForm
-from evaluation.result.models import Handover, Result
+from evaluation.result.models import Result
 from evaluation.result.presenters.one_result import ResultPage
 from evaluation.result.queries import meeting_of, visible_to
 from evaluation.result.tables import figures_of
@@ -42,10 +41,8 @@ PAGE = "result/result.html"
 
 
 def _page_of(request: MemberRequest, code: str) -> ResultPage:
-    readable = visible_to(request.membership).annotate(
-        has_handover=Exists(Handover.objects.filter(result=OuterRef("pk")))
-    )
-    row = get_object_or_404(readable.prefetch_related("grades"), assessment__code=code)
+    readable = visible_to(request.membership).select_related("notified_by__user")
+    row = get_object_or_404(readable.prefetch_related("grades", "handovers"), assessment__code=code)
     return ResultPage(row, request.membership, meeting_of(row.assessment))
 
 

@@ -8,15 +8,17 @@ from django.utils import timezone
 
 from documents.forms.stale_pages import TOKEN
 from evaluation.appraisal.actions.appraising import begin_appraisal
-from evaluation.duty.models import Attendance, Record
+from evaluation.archive.models import LetterNumber
+from evaluation.duty.models import Attendance, Record, WorkPlan
+from evaluation.plan.models import Plan
 from evaluation.points.actions import draw_up_table
 from evaluation.points.schemes import presets
 from evaluation.rectification import actions as rectifying
 from evaluation.report import actions as reporting
 from evaluation.suggestion.actions import submit
 from evaluation.suggestion.models import Suggestion
-from tests.architecture.permissions import duty
-from tests.factories import make_assessment, make_plan, make_result, make_suggestion
+from tests.architecture.permissions import archive, duty
+from tests.factories import make_activity, make_assessment, make_plan, make_result, make_suggestion
 from tests.people import sign_in
 from tests.tabs import Tab
 
@@ -189,3 +191,22 @@ def test_a_tick_stays_with_its_band_when_another_is_added_above(people, clerk, p
     assert (refused.status, bands(tab.reopened())) == (409, {"特优": False, **before})
     assert refused.press().status == 302
     assert bands(tab.reopened()) == {"特优": False, **before, meant: True}
+
+
+def test_a_work_plan_is_not_published_with_an_activity_that_its_page_did_not_list(people, clerk):
+    year = timezone.localdate(make_activity(people.insider).begins_at).year
+    tab = Tab(clerk, reverse("work_plan", args=[year]))
+    make_activity(people.insider, "session")
+    assert (tab.press().status, WorkPlan.objects.count()) == (409, 0)
+    assert (tab.reopened().press().status, WorkPlan.objects.count()) == (302, 1)
+
+
+def test_a_letter_whose_words_have_changed_is_not_issued_from_the_old_page(people, clerk):
+    arguments = archive.arguments(people)["letter"]
+    tab = Tab(clerk, reverse("letter", kwargs=arguments), "signed_by")
+    for name, value in {"signed_by": "方远", "signed_on": str(timezone.localdate()), "code": "青人发"}.items():
+        tab.enter(name, value)
+    Plan.objects.filter(code=arguments["code"]).update(year=2027)
+    refused = tab.press()
+    assert (refused.status, refused["signed_by"], LetterNumber.objects.count()) == (409, ["方远"], 0)
+    assert (refused.press().status, LetterNumber.objects.count()) == (302, 1)

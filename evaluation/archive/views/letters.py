@@ -5,6 +5,7 @@ from datetime import date
 from typing import NamedTuple
 from urllib.parse import urlencode
 
+from django import forms
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -16,12 +17,13 @@ from documents.downloads import download
 from documents.facts import KINDS, Form
 from documents.finals import media_type
 from documents.forms import merging
+from documents.forms.seen import decides_on
 from documents.forms.stale_pages import remember
 from evaluation.archive import actions
 from evaluation.archive.comparing.outdated import outdated_among
 from evaluation.archive.comparing.uploads import warnings_of
 from evaluation.archive.filing.dating import meeting_told_of
-from evaluation.archive.filing.finals import current_final, file_of
+from evaluation.archive.filing.finals import current_final, file_of, lines_of_facts
 from evaluation.archive.filing.register import content_of
 from evaluation.archive.filing.use import holder_of_paper
 from evaluation.archive.forms.archive import NUMBER, IssueForm, LetterForm, UnsignedForm, WithdrawalForm
@@ -72,6 +74,11 @@ class Draft(NamedTuple):
         if self.plan is None or self.entry.kind not in UPWARD or upward_addressee(self.plan):
             return False
         return current_final(self.letter.congress, self.plan, self.entry.key) is None
+
+    def words(self) -> list[object]:
+        """What would be issued now: the final version, else the lines of the facts."""
+        final = current_final(self.letter.congress, self.plan, self.entry.key)
+        return [final.pk] if final else [*lines_of_facts(self.entry)]
 
     def page(self) -> dict[str, object]:
         final = current_final(self.letter.congress, self.plan, self.entry.key)
@@ -127,6 +134,7 @@ def letter(request: MemberRequest, code: str, key: str) -> HttpResponse:
             )
             initial = {name: merging.proposed(value) for name, value in (known | unsaved).items()}
             form = IssueForm(instance=draft.letter, initial=initial, asks=draft.lacks_addressee, form=draft.form)
+            vars(form)["_words"] = decides_on(forms.Form(), draft.entry.title, *draft.words())
             remember(request, form)
         sent = outdated_among(draft.plan, afresh=True, key=key, is_sent=True) if draft.plan else []
         outdated = readable_copies(request.membership, sent)

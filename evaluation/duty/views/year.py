@@ -7,6 +7,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
+from documents.forms.stale_pages import saving
 from evaluation.core.papers import send_office_paper
 from evaluation.core.tables import render_list
 from evaluation.core.views import FIRST_YEAR, only_for, year_asked
@@ -36,18 +37,20 @@ def work_plan(request: MemberRequest, year: int) -> HttpResponse:
     by = request.membership
     if not FIRST_YEAR <= year <= timezone.localdate().year + 1:
         raise Http404
-    known = published_for(by, year)
+    known, planned = published_for(by, year), planned_in(by.congress, year)
     facts = {
         "year": year, "published": known, "publishes": PUBLISH.role_may(by),
+        "listed": list(planned.values_list("title", "begins_at", "ends_at", "place")),
         "previous": year - 1 if PLAN.role_may(by) and planned_in(by.congress, year - 1).exists() else None,
         "next": year + 1 if year <= timezone.localdate().year and PLAN.role_may(by) else None,
     }  # fmt: skip
-    return render_list(request, WorkPlanTable(planned_in(by.congress, year)), "duty/work_plan.html", facts)
+    return render_list(request, WorkPlanTable(planned), "duty/work_plan.html", facts)
 
 
 @require_POST
 def publish_work_plan(request: MemberRequest, year: int) -> HttpResponse:
-    actions.publish_work_plan(congress=request.membership.congress, year=year, by=request.membership)
+    with saving(request):
+        actions.publish_work_plan(congress=request.membership.congress, year=year, by=request.membership)
     messages.success(request, _("The work plan is published as it stands now."))
     return redirect("work_plan", year)
 

@@ -49,6 +49,7 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
     return {
         **(_tally_facts(request.membership, meeting, found) if tally else {}),
         "meeting": meeting,
+        "count": tally.pk if tally else meeting.poll_code,
         "rows": list(map(Row, found)),
         "table": sheet_table(meeting, found),
         "chart": chart_of(found),

@@ -8,8 +8,10 @@ from django.urls import reverse
 from evaluation.meeting.actions import set_agenda
 from evaluation.meeting.models import RecordedTally
 from evaluation.result.models import Result
+from evaluation.single.counts import withdraw_tally
 from tests.evaluation.ballots.counted import add_vote, page_text
 from tests.evaluation.single.typed import day, hold, pack, paper, words_in
+from tests.tabs import Tab
 
 pytestmark = [pytest.mark.pages, pytest.mark.slow]
 PILES = "11*3\n２１×２\n30\n**2"
@@ -150,3 +152,14 @@ def test_announcing_the_whole_result_announces_its_run_off(clerk):
 def test_entries_that_differ_name_the_odd_ballot_of_each(clerk):
     said = opened(clerk, held(clerk))(ballots_again="11*3\n21*2\n33\n**2", check_only="yes").json()["wrong"]
     assert "第一遍多出：30 × 1；第二遍多出：33 × 1" in said["ballots_again"]
+
+
+@pytest.mark.parametrize("page", ["count_ballots", "results"])
+def test_a_count_that_was_entered_anew_is_not_announced_from_the_page_of_the_first(people, clerk, page):
+    meeting = held(clerk)
+    opened(clerk, meeting)()
+    tab = Tab(clerk, reverse(page, args=[meeting.code]))
+    withdraw_tally(meeting=meeting, reason="录成了另一场的票", by=people.insider)
+    opened(clerk, meeting)(ballots="31*8")
+    assert (tab.press().status, Result.objects.exclude(notified_at=None).count()) == (409, 0)
+    assert (tab.reopened().press().status, Result.objects.exclude(notified_at=None).count()) == (302, 2)

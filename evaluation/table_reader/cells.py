@@ -26,8 +26,10 @@ _ONCE_PRIVATE = {
     if not "\ue000" <= (sign := bytes([0xFE, low]).decode("gb18030")) < "\uf900"
 }
 
-# placeholders for an empty value
-NOTHING = frozenset(["-", "--", "—", "——", "–", "/", "\\", "无", "暂无", "没有", "不详", "未知", "n/a", "N/A"])
+# placeholders for an empty value. Where things are counted, a word for none is 0, and a dash is 0 or unknown
+DASHES = frozenset(["-", "--", "---", "—", "——", "–", "―", "─", "−", "/", "\\"])
+NONE_WORDS = frozenset(["无", "暂无", "没有"])
+NOTHING = DASHES | NONE_WORDS | {"不详", "未知", "n/a", "N/A"}
 DITTO = frozenset(["同上", "〃", "″", '"', "''", ",,", "↑"])
 MALE, FEMALE = ("男", "男性", "男士", "M", "m", "male", "♂"), ("女", "女性", "女士", "F", "f", "female", "♀")
 SEXES = dict.fromkeys(MALE, "male") | dict.fromkeys(FEMALE, "female")

@@ -141,7 +141,7 @@ def read_number(value: object, units: str = "") -> Decimal | None:
     if re.search(r"\d \d", text_of(value)) or may_be_thousands(value):  # two figures in one cell, or two readings
         return None
     text = f"{value:.10g}" if isinstance(value, float) else squeezed(value).rstrip(units).replace("−", "-")
-    if re.fullmatch(r"[一二两三四五六七八九]|[二三四五六七八九]?十[一二三四五六七八九]?", text):
+    if re.fullmatch(r"[零〇一二两三四五六七八九]|[二三四五六七八九]?十[一二三四五六七八九]?", text):
         return Decimal(number_of(text.replace("两", "二")))
     text = re.sub(r"^(-?\d+),(\d{1,2})$", r"\1.\2", text)
     try:

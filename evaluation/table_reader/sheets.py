@@ -29,7 +29,8 @@ class Sheet:
     """`cells[0]` is line 1 of the table, and a line ends with its last filled cell.
 
     `hidden` and `struck` are the numbers of lines that Excel does not show, or shows struck out; `strays` are the
-    addresses of cells far from the table, which are not among `cells`.
+    addresses of cells far from the table, which are not among `cells`. `merged` has the first line, the place in the
+    line and the last line of each cell that is merged downwards; `cells` repeat its value.
     """
 
     name: str
@@ -38,6 +39,7 @@ class Sheet:
     struck: frozenset[int] = frozenset()
     strays: tuple[str, ...] = ()
     visible: bool = True
+    merged: tuple[tuple[int, int, int], ...] = ()
 
 
 class UnreadableFile(Exception):  # noqa: N818 - the refusal is worded by the action
@@ -127,7 +129,8 @@ def _sheet(data: dict[str, Any]) -> Sheet:
     for row, values in data["rows"]:
         cells[row - 1] = [_value(value, in_text=not data["name"]) for value in values]
     hidden, struck = frozenset(data["hidden"]), frozenset(data["struck"])
-    return Sheet(data["name"], cells, hidden, struck, tuple(data["strays"]), data["visible"])
+    merged = tuple((top, place, bottom) for top, place, bottom in data.get("merged", ()))
+    return Sheet(data["name"], cells, hidden, struck, tuple(data["strays"]), data["visible"], merged)
 
 
 def _value(value: object, *, in_text: bool) -> object:

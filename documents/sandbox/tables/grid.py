@@ -90,6 +90,7 @@ class Grid:
             ],
             "hidden": [row + 1 for row in self.hidden & self.rows.keys()],
             "struck": [row + 1 for row in self.struck & self.rows.keys()],
+            "merged": [[top + 1, left, bottom + 1] for top, left, bottom in self.merged if bottom > top],
             "strays": [_address(*place) for place in sorted(self.strays)[:MOST_STRAYS]],
         }
 

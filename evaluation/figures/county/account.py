@@ -59,6 +59,11 @@ class Account:
         return [row.office for row in self.lower if row.contents is None]
 
     @property
+    def accepted(self) -> list[str]:
+        """The figures of lower offices that cannot be right as they stand, each with its office and its reason."""
+        return [f"{row.office.name}，{each}" for row in self.lower if row.received for each in row.received.accepted]
+
+    @property
     def days_late(self) -> int:
         """Of a return that is missing today."""
         return max((timezone.localdate() - self.due_on).days, 0) if self.due_on else 0

@@ -29,26 +29,34 @@ def store_return(
     by: Membership,
     file: ReturnFile | None = None,
     received_on: date | None = None,
+    filled_on: date | None = None,
+    reasons: Mapping[str, str] | None = None,
 ) -> Logged[OfficeReturn]:
-    """Store a lower office's return in place of its earlier one for that year. Without a file it was typed."""
-    return _store(sender, contents, by, ReturnWay.FILE if file else ReturnWay.TYPED, file, received_on)
+    """Store a lower office's return in place of its earlier one for that year. Without a file it was typed.
+
+    `reasons`: why each of `checks.conflicts_in(contents)` is accepted, by its key. The sum shows every conflict.
+    """
+    way = ReturnWay.FILE if file else ReturnWay.TYPED
+    return _store(sender, contents, by, way, received_on, file=file, filled_on=filled_on, reasons=dict(reasons or {}))
 
 
 @action(RELEASE_RETURN)
-def release_return(*, sender: Congress, contents: Contents, by: Membership) -> Logged[OfficeReturn]:
-    """Give one's own return to the congress above, on the same site."""
-    return _store(sender, contents, by, ReturnWay.RELEASED, None, None)
+def release_return(
+    *, sender: Congress, contents: Contents, by: Membership, reasons: Mapping[str, str] | None = None
+) -> Logged[OfficeReturn]:
+    """Give one's own return to the congress above, on the same site. `reasons` as for `store_return`."""
+    return _store(sender, contents, by, ReturnWay.RELEASED, None, reasons=dict(reasons or {}))
 
 
 def _store(
-    sender: Congress, contents: Contents, by: Membership, way: str, file: ReturnFile | None, received_on: date | None
+    sender: Congress, contents: Contents, by: Membership, way: str, received_on: date | None, **more: object
 ) -> Logged[OfficeReturn]:
     same = {"congress_id": sender.parent_id, "sender": sender, "year": contents.year}
     if replaced := OfficeReturn.objects.filter(**same, replaced_at=None).first():
         replaced.replaced_at = timezone.now()
         replaced.save(update_fields=["replaced_at"])
     stored = OfficeReturn.objects.create(
-        **same, contents_json=replace(contents, office=sender.name).as_json(), way=way, file=file,
+        **same, **more, contents_json=replace(contents, office=sender.name).as_json(), way=way,
         received_on=received_on or timezone.localdate(), by=by,
     )  # fmt: skip
     if replaced:
@@ -101,13 +109,15 @@ def confirm_deputies(
 
 @action(WITHDRAW_RETURN)
 def withdraw_return(*, office_return: OfficeReturn, by: Membership) -> Logged[None]:
-    """Delete a return. The one that it replaced counts again."""
+    """Delete a return. The one that it replaced counts again; the last one takes the files kept with it along."""
     sender, year, file_id = office_return.sender, office_return.year, office_return.file_id
     office_return.delete()
     ReturnFile.objects.filter(pk=file_id or 0, returns=None, waits_for=None).delete()
     if earlier := OfficeReturn.objects.filter(congress=office_return.congress_id, sender=sender, year=year).last():
         earlier.replaced_at = None
         earlier.save(update_fields=["replaced_at"])
+    else:
+        ReturnFile.objects.filter(congress=office_return.congress_id, kept_for=sender, year=year).only("pk").delete()
     return Logged(None, {"year": year}, sender)
 
 

@@ -1,14 +1,52 @@
-"""What cannot be true of a return, and what is unlikely: for a file and for figures that are typed."""
+"""What cannot be right in a return: the same for a file, for typed figures and for a release on this site."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
-from evaluation.figures.returns.contents import Contents
+from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal
+from evaluation.roster.states import Level
+
+LONGEST_REASON = 200
+_SENTENCES = {
+    "solved": gettext_lazy(
+        "More problems were solved (%(part)s) than raised (%(whole)s). Only those raised this year count."
+    ),
+    "reported": gettext_lazy("More deputies reported this year (%(part)s) than there are (%(whole)s)."),
+    "in_term": gettext_lazy("More deputies reported this term (%(part)s) than there are (%(whole)s)."),
+    "in_year": gettext_lazy("More deputies reported this year (%(part)s) than this term (%(whole)s)."),
+    "ways": gettext_lazy("The oral and written reports add up to %(part)s, but those who reported are %(whole)s."),
+    "rated": gettext_lazy("More deputies were rated (%(part)s) than reported this year (%(whole)s)."),
+    "named": gettext_lazy("More deputies are named (%(part)s) than reported this year (%(whole)s)."),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Conflict:
+    """Two figures that do not go together. `field` is the column at which it is reported; `level` may be empty."""
+
+    kind: str
+    level: str
+    field: str
+    part: int
+    whole: int
+
+    @property
+    def key(self) -> str:
+        """The name under which its reason is stored. A reason holds for these very figures only."""
+        return f"{self.kind}_{self.level}_{self.part}_{self.whole}"
+
+    @property
+    def sentence(self) -> str:
+        sentence = str(_SENTENCES[self.kind]) % {"part": self.part, "whole": self.whole}
+        deputies = _("Deputy (%(level)s)") % {"level": Level(self.level).label} if self.level else ""
+        return f"{deputies}：{sentence}" if deputies else sentence
 
 
 def too_many_votes(votes: int, voters: int | None) -> str:
-    """The reason, if there are."""
+    """The reason, if there are. This is arithmetic, so nobody can accept it."""
     if voters is None or votes <= voters:
         return ""
     return _("There are %(votes)s votes, but the voters can have cast only %(most)s.") % {
@@ -17,20 +55,67 @@ def too_many_votes(votes: int, voters: int | None) -> str:
     }
 
 
-def doubts_about(contents: Contents) -> Iterator[tuple[str, str, str]]:
-    """(level, field, reason). Each can be true: a deputy may have left, and a problem may be of last year."""
-    if _exceeds(contents.problems_solved, contents.problems_raised):
-        yield "", "problems_solved", _("More problems were solved than raised.")
+def conflicts_in(contents: Contents) -> list[Conflict]:
+    """Return what holds a return up until it is corrected, or accepted with a reason such as a resignation."""
+    conflicts = _excess("solved", "", "problems_solved", contents.problems_solved, contents.problems_raised)
     for row in contents.levels:
-        if _exceeds(row.reported, row.deputies) or _exceeds(row.reported_in_term, row.deputies):
-            yield row.level, "deputies", _("More deputies reported than there are.")
-        if _exceeds(row.reported, row.reported_in_term):
-            yield row.level, "reported_in_term", _("Fewer deputies reported this term than this year.")
-        if None not in {row.reported, row.orally, row.in_writing} and row.reported != (row.orally or 0) + (
-            row.in_writing or 0
-        ):
-            yield row.level, "reported", _("The oral and written reports do not add up to this figure.")
+        conflicts += _of_level(row)
+    return conflicts + _of_results(contents)
 
 
-def _exceeds(part: int | None, whole: int | None) -> bool:
-    return part is not None and whole is not None and part > whole
+def with_reasons(contents: Contents, reasons: Mapping[str, str]) -> list[str]:
+    """Return a sentence for each conflict, with the reason for which it was accepted."""
+    return [
+        _("%(conflict)s Reason: %(reason)s")
+        % {"conflict": conflict.sentence, "reason": reasons.get(conflict.key) or _("none was given")}
+        for conflict in conflicts_in(contents)
+    ]
+
+
+def doubts_about(contents: Contents) -> Iterator[tuple[str, str, str]]:
+    """Yield the conflicts as (level, field, sentence)."""
+    return ((conflict.level, conflict.field, conflict.sentence) for conflict in conflicts_in(contents))
+
+
+def _excess(kind: str, level: str, field: str, part: int | None, whole: int | None) -> list[Conflict]:
+    return [] if part is None or whole is None or part <= whole else [Conflict(kind, level, field, part, whole)]
+
+
+def _of_level(row: LevelFigures) -> list[Conflict]:
+    """Too many in the year are too many in the term as well, so only the first is reported."""
+    conflicts = _excess("reported", row.level, "reported", row.reported, row.deputies)
+    conflicts = conflicts or _excess("in_term", row.level, "reported_in_term", row.reported_in_term, row.deputies)
+    conflicts += _excess("in_year", row.level, "reported_in_term", row.reported, row.reported_in_term)
+    ways, are_both_stated = (row.orally or 0) + (row.in_writing or 0), None not in {row.orally, row.in_writing}
+    if row.reported is not None and (ways > row.reported or (are_both_stated and ways != row.reported)):
+        conflicts.append(Conflict("ways", row.level, "reported", ways, row.reported))
+    return conflicts
+
+
+def _of_results(contents: Contents) -> list[Conflict]:
+    """Level by level, and then all together: a result need not state its level."""
+    conflicts = []
+    if not any(row.reported for row in contents.levels if not row.level):
+        for row in contents.levels:
+            named = [result for result in contents.named if result.level == row.level != ""]
+            unnamed = [total for total in contents.unnamed if total.level == row.level != ""]
+            conflicts += _beyond_reported(row.level, named, unnamed, row.reported)
+    reported = [row.reported for row in contents.levels]
+    if conflicts or not reported or None in reported:
+        return conflicts
+    return _beyond_reported("", contents.named, contents.unnamed, sum(filter(None, reported)))
+
+
+def _beyond_reported(
+    level: str, named: Sequence[NamedResult], unnamed: Sequence[UnnamedTotal], reported: int | None
+) -> list[Conflict]:
+    """A name without a result may be among the unnamed. A total that does not say stands for one deputy at least."""
+    rated = _people([result for result in named if result.votes or result.grade])
+    rated += sum(max(total.deputies or 1, sum(count for _grade, count in total.grades)) for total in unnamed)
+    too_many_rated = _excess("rated", level, "reported", rated, reported)
+    return too_many_rated or _excess("named", level, "reported", _people(named), reported)
+
+
+def _people(named: Sequence[NamedResult]) -> int:
+    """Somebody who reported on two days is one person."""
+    return len({(result.office, result.level, result.name, result.constituency) for result in named})

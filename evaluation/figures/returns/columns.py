@@ -6,7 +6,7 @@ from dataclasses import replace
 from evaluation.figures.returns.contents import ORAL, WRITTEN, Counts
 from evaluation.result.sheets.columns import SUBJECT
 from evaluation.result.sheets.totals_header import BESIDE_GRADES, VERDICT, VOTED, count_column
-from evaluation.table_reader.cells import read_level, squeezed
+from evaluation.table_reader.cells import NONE_WORDS, read_level, squeezed
 from evaluation.table_reader.days import read_first_date, year_in
 from evaluation.table_reader.layouts import Column, Layout, read_number, read_yes
 
@@ -24,11 +24,14 @@ LEVEL_WORDS = {
 DELIVERY_WORDS = {ORAL: "口头", WRITTEN: "书面", "": ""}
 WITHHELD = "不予公开"
 LONGEST_TEXT = 100
+_UNITS = "人名场次条件个项"
 
 
 def read_figure(value: object) -> int | None:
-    """3, 3场 or 120人次."""
-    number = read_number(value, "人名场次条件个项")
+    """3, 3场, 120人次, or 无 for 0."""
+    if squeezed(value).rstrip(_UNITS) in NONE_WORDS:
+        return 0
+    number = read_number(value, _UNITS)
     return int(number) if number is not None and number >= 0 and number == int(number) else None
 
 
@@ -48,8 +51,9 @@ def _read_delivery(value: object) -> str | None:
 
 def _read_grades(value: object) -> Counts | None:
     """优秀：3人；称职：5人, or 优秀3人、称职5人."""
-    parts = [re.fullmatch(r"(.+?):?(\d{1,6})[人名]?", part) for part in re.split(r"[;,、。]", squeezed(value)) if part]
-    return tuple((part[1], int(part[2])) for part in parts if part) if all(parts) else None
+    texts = filter(None, re.split(r"[;,、。]", squeezed(value)))
+    parts = [re.fullmatch(r"(.+?):?(\d{1,6}|暂?无|没有|零)[人名]?", text) for text in texts]
+    return tuple((part[1], read_figure(part[2]) or 0) for part in parts if part) if all(parts) else None
 
 
 def _figure(field: str, word: str, like: str) -> Column:
@@ -141,7 +145,7 @@ NAMED_LIST = Layout(
     "returns",
     (
         NAME, OFFICE, YEAR, LEVEL, CONSTITUENCY, DELIVERY, *_TICKS, DAY, PRESENT, *BESIDE_GRADES, GRADE_GIVEN, RAISED,
-        SOLVED, _OTHER,
+        SOLVED, REMARK, _OTHER,
     ),
     people=False,
 )  # fmt: skip

@@ -72,7 +72,7 @@ class UnnamedTotal:
 
 @dataclass(frozen=True, slots=True)
 class Contents:
-    """One office's year. `named` and `unnamed` never overlap: together they are all its results."""
+    """One office's year. No result is both `named` and `unnamed`; a name without one may be among the unnamed."""
 
     office: str
     year: int

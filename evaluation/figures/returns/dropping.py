@@ -1,5 +1,6 @@
 """Files between being dropped and being saved, and their preview."""
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
@@ -8,25 +9,31 @@ from functools import cached_property
 from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.utils import timezone
+from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
-from documents.characters import one_line
+from documents.characters import one_line, printable
 from evaluation.figures.returns.actions import store_return
+from evaluation.figures.returns.checks import with_reasons
 from evaluation.figures.returns.contents import Contents
-from evaluation.figures.returns.models import ReturnFile
-from evaluation.figures.returns.queries import current_returns, lower_offices
-from evaluation.figures.returns.reading.files import CHOSEN, Batch, Candidate, Dropped, findings_of, unpacked
+from evaluation.figures.returns.models import OfficeReturn, ReturnFile
+from evaluation.figures.returns.presenters import ShownPart, shown_parts
+from evaluation.figures.returns.queries import lower_offices
+from evaluation.figures.returns.reading.assembling import ReadFile
+from evaluation.figures.returns.reading.files import CHOSEN, Batch, Candidate, Dropped, Stored, findings_of, unpacked
 from evaluation.figures.returns.reading.offices import Offices
+from evaluation.figures.returns.reading.parts import row_in_words
 from evaluation.figures.returns.reading.tables import VOTES
 from evaluation.roster.actions.tables import RETENTION
-from evaluation.roster.models import Membership
+from evaluation.roster.models import Congress, Membership
 from evaluation.roster.presenters.account import Question
 from evaluation.roster.wording import reason_of
 from evaluation.table_reader.findings import Finding, Severity
 from evaluation.table_reader.headers import plain_word
+from evaluation.table_reader.rows import SHEET
 
 _LONGEST_NAME = 120
-_MOST_SHOWN = 10  # findings of one kind about one file
+_MOST_SHOWN = 50  # findings of one kind about one file
 
 
 def keep_files(*, uploads: Sequence[tuple[str, bytes]], year: int, by: Membership) -> None:
@@ -44,8 +51,8 @@ def keep_files(*, uploads: Sequence[tuple[str, bytes]], year: int, by: Membershi
 
 
 def forget_files(files: QuerySet[ReturnFile]) -> None:
-    """A file from which a return was saved stays with that return."""
-    files.filter(returns=None).only("pk").delete()
+    """A file from which a return was saved stays with that return, and so does one that is kept with it."""
+    files.filter(returns=None, kept_for=None).only("pk").delete()
     files.exclude(waits_for=None).update(waits_for=None, answers={})
 
 
@@ -54,15 +61,29 @@ def _is_asked(finding: Finding) -> bool:
     return finding.code == "column_unclear" or "question" in finding.facts
 
 
+def _choices(finding: Finding) -> list[tuple[str, str]]:
+    if finding.code != "column_unclear":
+        return [(choice, choice) for choice in str(finding.facts.get("choices", "")).splitlines()]
+    meanings = [(VOTES, _("Votes for a grade")), ("abstained", "弃权"), ("present", "参评人数")]
+    return [("", _("Do not import this column")), *meanings]
+
+
 @dataclass(frozen=True, slots=True)
 class PreviewRow:
-    """A return that can be saved. `replaces`: the day on which the one that counts now was received."""
+    """A return as it was read. `replaces`: the day on which the one that counts now was received."""
 
     file: str
     contents: Contents
     replaces: date | None
     is_stored: bool
     received_on: date  # proposed: the day on the sheet, else today
+    is_good: bool = True
+    is_held: bool = False  # by an error or a question. One that is neither this nor good repeats another file
+    accepted: Sequence[str] = ()
+
+    @property
+    def parts(self) -> list[ShownPart]:
+        return shown_parts(self.contents)
 
     @property
     def reported(self) -> int | None:
@@ -82,31 +103,92 @@ class PreviewRow:
         ]
 
 
+@dataclass(frozen=True, slots=True)
+class FileQuestion(Question):
+    """Without `choices` it asks for a reason. `answer`: the one given for the same figures in the earlier return."""
+
+    answer: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class FilePreview:
+    """All that the preview says of one file. `errors` and `warnings` are (place, column, reason)."""
+
+    name: str
+    errors: list[tuple[str, str, str]]
+    warnings: list[tuple[str, str, str]]
+    questions: list[FileQuestion]
+    rows: list[PreviewRow]
+
+
 class Preview:
     """The files that wait for one person. There is at least one."""
 
     def __init__(self, files: Sequence[ReturnFile], by: Membership) -> None:
         self.files, self.by, self.year = files, by, files[0].year
         self._senders = {office.name: office for office in lower_offices(by.congress)}
+        every = OfficeReturn.objects.filter(congress=by.congress_id, year=self.year, sender__withdrawn_at=None)
+        self._counting: dict[str, OfficeReturn] = {}
+        replaced: dict[int, list[Contents]] = defaultdict(list)
+        for each in every.select_related("sender"):
+            if each.replaced_at:
+                replaced[each.sender_id].append(each.contents)
+            else:
+                self._counting[each.sender.name] = each
+        stored = {
+            office: Stored(each.contents, each.filled_on or each.received_on, replaced[each.sender_id])
+            for office, each in self._counting.items()
+        }
         dropped = [Dropped(file.name, bytes(file.data), file.refusal, file.answers) for file in files]
-        self._batch = Batch(dropped, Offices(self._senders), self.year)
+        self._batch = Batch(dropped, Offices(self._senders), self.year, stored)
 
     @cached_property
     def rows(self) -> list[PreviewRow]:
-        stored = {each.sender.name: each for each in current_returns(self.by.congress, self.year)}
-        rows, today = [], timezone.localdate()
-        for candidate in self._batch.good:
-            contents = candidate.read.contents
-            earlier = stored.get(contents.office)
-            is_stored = earlier is not None and earlier.contents == contents
-            replaces = earlier.received_on if earlier else None
-            received_on = min(candidate.read.filled_on or today, today)
-            rows.append(PreviewRow(self.files[candidate.file].name, contents, replaces, is_stored, received_on))
-        return rows
+        """The returns that can be saved."""
+        return [self._row(candidate, is_good=True) for candidate in self._batch.good]
+
+    def _row(self, candidate: Candidate, *, is_good: bool) -> PreviewRow:
+        read, today = candidate.read, timezone.localdate()
+        earlier = self._counting.get(read.contents.office)
+        is_held = not self._batch.readings[candidate.file].is_good(read)
+        is_same = earlier is not None and (earlier.contents, earlier.reasons) == (read.contents, read.reasons)
+        return PreviewRow(
+            self.files[candidate.file].name,
+            read.contents,
+            replaces=earlier.received_on if earlier else None,
+            is_stored=is_same and not is_held,
+            received_on=min(read.filled_on or today, today),
+            is_good=is_good,
+            is_held=is_held,
+            accepted=() if is_held else with_reasons(read.contents, read.reasons),
+        )
+
+    @cached_property
+    def by_file(self) -> list[FilePreview]:
+        """The files that need the clerk come first."""
+        good = {id(candidate.read): row for candidate, row in zip(self._batch.good, self.rows, strict=True)}
+        previews = [
+            FilePreview(
+                file.name,
+                errors=list(self._lines(number, Severity.ERROR)),
+                warnings=list(self._lines(number, Severity.WARNING)),
+                questions=self._questions_about(number),
+                rows=[
+                    good.get(id(read)) or self._row(Candidate(number, read), is_good=False) for read in reading.returns
+                ],
+            )
+            for number, (file, reading) in enumerate(zip(self.files, self._batch.readings, strict=True))
+        ]
+        return sorted(previews, key=lambda file: not (file.errors or file.questions))
 
     @property
     def to_save(self) -> int:
         return sum(not row.is_stored for row in self.rows)
+
+    @property
+    def to_keep(self) -> dict[int, str]:
+        """The files that are kept with a return: their places, each with its office."""
+        return {number: office for number, office in self._batch.enclosures.items() if office in self._senders}
 
     @transaction.atomic
     def save(self, days: Mapping[str, date] | None = None) -> int:
@@ -116,55 +198,91 @@ class Preview:
         """
         for candidate, row in zip(self._batch.good, self.rows, strict=True):
             if not row.is_stored:
-                sender, file = self._senders[row.contents.office], self.files[candidate.file]
-                day = (days or {}).get(sender.name, row.received_on)
-                store_return(sender=sender, contents=row.contents, file=file, received_on=day, by=self.by)
-        faulty = {self.files[number].pk for number, _finding in self._findings(Severity.ERROR)}
+                sender, read = self._senders[row.contents.office], candidate.read
+                store_return(
+                    sender=sender,
+                    contents=read.contents,
+                    file=self.files[candidate.file],
+                    received_on=(days or {}).get(sender.name, row.received_on),
+                    filled_on=read.filled_on,
+                    reasons=read.reasons,
+                    by=self.by,
+                )
+        for number, office in self.to_keep.items():
+            self._keep(self.files[number], self._senders[office])
+        faulty = [
+            file.pk
+            for file, reading in zip(self.files, self._batch.readings, strict=True)
+            if any(finding.severity is Severity.ERROR for finding in findings_of(reading))
+        ]
         forget_files(ReturnFile.objects.filter(waits_for=self.by).exclude(pk__in=faulty))
         return self.to_save
+
+    def _keep(self, file: ReturnFile, sender: Congress) -> None:
+        """The same file is kept once, however often it is sent."""
+        kept = ReturnFile.objects.filter(congress=file.congress_id, kept_for=sender, year=self.year)
+        if all(bytes(data) != bytes(file.data) for data in kept.values_list("data", flat=True)):
+            ReturnFile.objects.filter(pk=file.pk).update(kept_for=sender)
 
     @cached_property
     def errors(self) -> list[tuple[str, str, str]]:
         """(file, sheet and row; column; reason)."""
-        return list(self._lines(Severity.ERROR))
+        return [line for file in self.by_file for line in file.errors]
 
     @cached_property
     def warnings(self) -> list[tuple[str, str, str]]:
-        return list(self._lines(Severity.WARNING))
+        return [line for file in self.by_file for line in file.warnings]
 
-    def _findings(self, severity: Severity) -> Iterator[tuple[int, Finding]]:
-        for number, reading in enumerate(self._batch.readings):
-            yield from ((number, finding) for finding in findings_of(reading) if finding.severity is severity)
-
-    def _lines(self, severity: Severity) -> Iterator[tuple[str, str, str]]:
-        for number, reading in enumerate(self._batch.readings):
-            findings = [each for each in findings_of(reading) if each.severity is severity and not _is_asked(each)]
-            for finding in findings[:_MOST_SHOWN]:
-                yield self._batch.place(number, finding.row), finding.column, reason_of(finding)
-            if more := len(findings[_MOST_SHOWN:]):
-                yield self.files[number].name, "", _("Not shown here: %(number)s.") % {"number": more}
+    def _lines(self, number: int, severity: Severity) -> Iterator[tuple[str, str, str]]:
+        every = findings_of(self._batch.readings[number])
+        findings = [each for each in every if each.severity is severity and not _is_asked(each)]
+        for finding in findings[:_MOST_SHOWN]:
+            yield self._batch.place(number, finding.row), finding.column, reason_of(finding)
+        if more := len(findings[_MOST_SHOWN:]):
+            yield self.files[number].name, "", _("Not shown here: %(number)s.") % {"number": more}
 
     @cached_property
     def questions(self) -> list[Question]:
         """Each key begins with its file's; that of a choice between returns with `counts`."""
-        asked: dict[str, Question] = {}
-        for number, finding in self._findings(Severity.ERROR):
-            if finding.code == "column_unclear":
-                question = f"column:{plain_word(finding.column)}"
-                choices = [
-                    ("", _("Do not import this column")), (VOTES, _("Votes for a grade")), ("abstained", "弃权"),
-                    ("present", "参评人数"),
-                ]  # fmt: skip
-            else:
-                question = str(finding.facts.get("question", ""))
-                choices = [(choice, choice) for choice in str(finding.facts.get("choices", "")).splitlines()]
-            if question:
-                key, label = f"{self.files[number].pk}/{question}", self._batch.place(number, finding.row)
-                asked.setdefault(key, Question(key, f"{label}：{reason_of(finding)}", choices))
-        for office, rivals in self._batch.rivals.items():
-            choices = [(self._key(rival), self._batch.place(rival.file, rival.read.row)) for rival in rivals]
-            asked[office] = Question(f"counts/{office}", _("Which return of %s counts?") % office, choices)
-        return list(asked.values())
+        return [*(question for file in self.by_file for question in file.questions), *self.choices_between_returns]
+
+    def _questions_about(self, number: int) -> list[FileQuestion]:
+        """A question that several rows raise is asked once, with the words of each."""
+        reading = self._batch.readings[number]
+        raised: dict[str, list[Finding]] = defaultdict(list)
+        for finding in findings_of(reading):
+            if finding.severity is Severity.ERROR and _is_asked(finding):
+                raised[str(finding.facts.get("question") or f"column:{plain_word(finding.column)}")].append(finding)
+        questions = []
+        for question, findings in raised.items():
+            first, key = findings[0], f"{self.files[number].pk}/{question}"
+            label = (
+                f"{row_in_words(first.row, reading.findings)}：{reason_of(first)}" if first.row else reason_of(first)
+            )
+            if further := "、".join(dict.fromkeys(str(each.row % SHEET) for each in findings[1:])):
+                label = _("%(question)s The answer also holds for row %(rows)s.") % {"question": label, "rows": further}
+            questions.append(FileQuestion(key, label, _choices(first), self._earlier_reason(reading, first)))
+        return questions
+
+    def _earlier_reason(self, reading: ReadFile, finding: Finding) -> str:
+        office = next((read.contents.office for read in reading.returns if finding in read.findings), "")
+        reasons = self._counting[office].reasons if office in self._counting else {}
+        return str(reasons.get(finding.facts.get("conflict"), ""))
+
+    @cached_property
+    def choices_between_returns(self) -> list[FileQuestion]:
+        return [
+            FileQuestion(
+                f"counts/{office}",
+                _("Which return of %s counts?") % office,
+                [(self._key(rival), self._with_day(rival)) for rival in rivals],
+            )
+            for office, rivals in self._batch.rivals.items()
+        ]
+
+    def _with_day(self, candidate: Candidate) -> str:
+        place, day = self._batch.place(candidate.file, candidate.read.row), candidate.read.filled_on
+        return f"{place}（{date_format(day)}）" if day else place
 
     def _key(self, candidate: Candidate) -> str:
         return f"{self.files[candidate.file].pk}/{candidate.read.row}"
@@ -173,7 +291,8 @@ class Preview:
         """Whether any question was answered. The files must then be read again."""
         answers: dict[str, dict[str, str]] = {str(file.pk): {} for file in self.files}
         for question in self.questions:
-            if (answer := posted.get(question.key, "-")) not in dict(question.choices):
+            answer = posted.get(question.key, "-" if question.choices else "").strip()
+            if not (answer in dict(question.choices) if question.choices else answer):
                 continue
             owner, _slash, about = question.key.partition("/")
             if owner == "counts":
@@ -181,7 +300,7 @@ class Preview:
                 for key, own in answers.items():
                     own[CHOSEN + about] = row if key == chosen else ""
             else:
-                answers[owner][about] = answer
+                answers[owner][about] = printable(answer)
         changed = [file for file in self.files if answers[str(file.pk)]]
         for file in changed:
             file.answers |= answers[str(file.pk)]

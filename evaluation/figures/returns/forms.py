@@ -1,6 +1,6 @@
 """The forms by which returns come in."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from typing import Any
@@ -12,22 +12,24 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import DayField, NumberField
-from documents.forms.limits import MAX_REQUEST
+from documents.forms.limits import MAX_REQUEST, LongTextField
 from documents.forms.seen import key_row
 from evaluation.core.forms.doubts import question
 from evaluation.core.forms.fields import FilesField
 from evaluation.core.recording import event_day_error
 from evaluation.figures.returns import checks
-from evaluation.figures.returns.contents import Contents, LevelFigures, Scale, UnnamedTotal
+from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult, Scale, UnnamedTotal
 from evaluation.figures.returns.dropping import PreviewRow
 from evaluation.figures.returns.models import OfficeReturn, ReturnWay
 from evaluation.figures.returns.own_deputies import Match
 from evaluation.figures.returns.queries import current_returns, lower_offices
 from evaluation.roster.models import Congress, Mandate
 from evaluation.roster.states import Level
+from evaluation.table_reader.names import names_in, person_in
 
 _LARGEST_FIGURE = 9_999_999
 _NOT_OURS = "none"
+REASON_HELP = _("If this is right, give the reason, such as a resignation. The sum shows it.")
 _OF_OFFICE = {
     "meetings": _("Evaluation meetings held"),
     "voters": _("Voters who attended"),
@@ -41,6 +43,31 @@ _OF_LEVEL = {
     "in_writing": _("Of these, in writing"),
     "reported_in_term": _("Deputies who reported this term"),
 }
+
+
+def ask_for_reasons(form: forms.BaseForm, contents: Contents, earlier: Mapping[str, str]) -> list[str]:
+    """Give the form a field for each conflict in these contents, and return their names. Call it last in `clean`.
+
+    The form is invalid until each has a reason, which the cleaned data then hold under `reasons`.
+    `earlier`: the reasons of the return that is replaced. They still hold for the same figures.
+    """
+    names, reasons = [], {}
+    for conflict in checks.conflicts_in(contents):
+        name = f"reason_{conflict.key}"
+        field = form.fields[name] = forms.CharField(
+            label=conflict.sentence, help_text=REASON_HELP, max_length=checks.LONGEST_REASON, required=False
+        )
+        names.append(name)
+        try:
+            typed = field.clean(form.data.get(form.add_prefix(name)))
+        except forms.ValidationError as error:
+            form.add_error(name, error)
+            continue
+        reasons[conflict.key] = typed or earlier.get(conflict.key, "")
+        if not reasons[conflict.key]:
+            form.add_error(name, gettext("Correct the figures, or give the reason why they are right."))
+    form.cleaned_data["reasons"] = reasons
+    return names
 
 
 class DropForm(forms.Form):
@@ -75,7 +102,7 @@ def _check_day(day: date) -> None:
 
 
 class TypedForm(forms.Form):
-    """Totals without names. The votes are those of all who reported.
+    """Totals, and the names of those who reported. The votes are those of all who reported.
 
     `typed`: the return of `sender` that is being corrected. Its results stay unless they are one total of votes.
     """
@@ -94,10 +121,15 @@ class TypedForm(forms.Form):
         self._congress, self._year = congress, year
         offices = lower_offices(congress)
         self._before = before = typed.contents if typed else Contents("", year)
-        stated = [row.level for row in before.levels]
+        stated = [*(row.level for row in before.levels), *(row.level for row in _bare_names(before))]
         self._levels = list(dict.fromkeys([congress.level, *(office.level for office in offices), Level.TOWN, *stated]))
         self._is_open = typed is not None
-        self.keeps_results = bool(before.named or before.unnamed[1:] or any(not row.votes for row in before.unnamed))
+        self._reasons: Mapping[str, str] = typed.reasons if typed else {}
+        self._asked: list[str] = []
+        has_named_results = len(before.named) > len(_bare_names(before))
+        self.keeps_results = (
+            has_named_results or len(before.unnamed) > 1 or not all(row.votes for row in before.unnamed)
+        )
         self._scale = (typed and next(iter(typed.contents.scales), None)) or scale
         self.fields["sender"] = forms.ModelChoiceField(
             offices.filter(pk=sender.pk) if sender else offices, to_field_name="code", label=_("Office that reports"),
@@ -110,13 +142,21 @@ class TypedForm(forms.Form):
         votes: dict[str, Any] = {f"votes_{place}": grade for place, grade in enumerate(self._scale)}
         for name, label in (labels if self.keeps_results else labels | votes | {"abstained": "弃权"}).items():
             self.fields[name] = NumberField(label=label, required=False, min_value=0, max_value=_LARGEST_FIGURE)
+        for level in self._levels:
+            self.fields[f"{level}_names"] = LongTextField(
+                label=_("Names of those who reported"), required=False, widget=forms.Textarea(attrs={"rows": 2})
+            )
+
+    @property
+    def reason_fields(self) -> list[forms.BoundField]:
+        return [self[name] for name in self._asked]
 
     @property
     def groups(self) -> Iterator[tuple[object, list[forms.BoundField]]]:
         yield _("Meetings and problems"), [self[name] for name in _OF_OFFICE]
         for level in self._levels:
             legend = gettext("Deputy (%(level)s)") % {"level": Level(level).label} if level else _("Level not stated")
-            yield legend, [self[f"{level}_{key}"] for key in _OF_LEVEL]
+            yield legend, [self[f"{level}_{key}"] for key in (*_OF_LEVEL, "names")]
         if not self.keeps_results:
             yield (
                 _("Votes for all who reported"),
@@ -124,28 +164,54 @@ class TypedForm(forms.Form):
             )
 
     def clean(self) -> dict[str, Any]:
+        names = [result for level in self._levels for result in self._names_of(level)]
         if self.errors:
             return self.cleaned_data
-        sender, contents = self.cleaned_data["sender"], self._contents()
+        sender, contents = self.cleaned_data["sender"], self._contents(names)
         if contents == Contents(sender.name, self._year):
             raise forms.ValidationError(gettext("Enter at least one figure."))
         for total in () if self.keeps_results else contents.unnamed:
             most = contents.voters * total.deputies if contents.voters is not None and total.deputies else None
             if reason := checks.too_many_votes(sum(dict(total.votes).values()) + (total.abstained or 0), most):
                 raise forms.ValidationError(reason)
-        doubts = [reason for _level, _field, reason in checks.doubts_about(contents)]
         if not self._is_open and current_returns(self._congress, self._year).filter(sender=sender).exists():
-            doubts.append(gettext("These figures replace the whole return that %s has sent.") % sender)
-        cleaned = {"sender": sender, "contents": contents, "received_on": self.cleaned_data["received_on"]}
-        question(self, doubts)
-        return cleaned
+            question(self, [gettext("These figures replace the whole return that %s has sent.") % sender])
+        self._asked = ask_for_reasons(self, contents, self._reasons)
+        return {"contents": contents} | {key: self.cleaned_data[key] for key in ("sender", "received_on", "reasons")}
 
-    def _contents(self) -> Contents:
+    def _names_of(self, level: str) -> list[NamedResult]:
+        """A name that the return had keeps its row, with the constituency and the day."""
+        field, results = f"{level}_names", list[NamedResult]()
+        earlier = [result for result in _bare_names(self._before) if result.level == level]
+        rated = {result.name for result in self._before.named if result.level == level and result not in earlier}
+        for text in names_in(self.cleaned_data.get(field, "")):
+            if (person := person_in(text)) is None:
+                self.add_error(
+                    field, gettext("“%s” is not a name. Enter only names, with 、 between them.") % text[:40]
+                )
+            elif kept := next((result for result in earlier if result.name == person[0]), None):
+                earlier.remove(kept)
+                results.append(kept)
+            elif person[0] in {*rated, *(result.name for result in results)}:
+                words = gettext("%s is named twice. Tell namesakes apart in brackets: 王伟（石桥村）.")
+                self.add_error(field, words % person[0])
+            else:
+                results.append(NamedResult("", person[0], level))
+        return results
+
+    def _contents(self, names: Sequence[NamedResult]) -> Contents:
+        """Where the office gave names and no number, the names are counted."""
         typed, office = self.cleaned_data, self.cleaned_data["sender"].name
+        removed = {*_bare_names(self._before)} - {*names}
+        named = [result for result in self._before.named if result not in removed]
+        added = [replace(result, office=office) for result in names if not result.office]
         levels = [LevelFigures(level, *(typed[f"{level}_{key}"] for key in _OF_LEVEL)) for level in self._levels]
+        for place, row in enumerate(levels):
+            if row.reported is None and any(result.level == row.level for result in added):
+                levels[place] = replace(row, reported=sum(result.level == row.level for result in (*named, *added)))
         levels = [row for row in levels if row != LevelFigures(row.level)]
         figures = {key: typed[key] for key in _OF_OFFICE}
-        contents = replace(self._before, office=office, levels=tuple(levels), **figures)
+        contents = replace(self._before, office=office, levels=tuple(levels), named=(*named, *added), **figures)
         return contents if self.keeps_results else replace(contents, unnamed=self._totals(office, levels))
 
     def _totals(self, office: str, levels: Sequence[LevelFigures]) -> tuple[UnnamedTotal, ...]:
@@ -167,11 +233,19 @@ class TypedForm(forms.Form):
         return (total,) * any(count is not None for count in counts)
 
 
+def _bare_names(contents: Contents) -> list[NamedResult]:
+    """The named rows that have no result."""
+    return [result for result in contents.named if not (result.votes or result.grade)]
+
+
 def _initial(typed: OfficeReturn) -> dict[str, object]:
     contents = typed.contents
     initial: dict[str, object] = {"received_on": typed.received_on} if typed.way == ReturnWay.TYPED else {}
     initial |= {key: getattr(contents, key) for key in _OF_OFFICE}
     initial |= {f"{row.level}_{key}": getattr(row, key) for row in contents.levels for key in _OF_LEVEL}
+    bare = _bare_names(contents)
+    for level in {result.level for result in bare}:
+        initial[f"{level}_names"] = "、".join(result.name for result in bare if result.level == level)
     for total in contents.unnamed:
         initial |= {f"votes_{place}": count for place, (_grade, count) in enumerate(total.votes)}
         initial["abstained"] = total.abstained

@@ -4,6 +4,7 @@ from django.db import models
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.codes import CodeField
+from evaluation.figures.returns.checks import with_reasons
 from evaluation.figures.returns.contents import Contents
 from evaluation.roster.models import Congress, Mandate, Membership
 
@@ -15,13 +16,15 @@ class ReturnWay(models.TextChoices):
 
 
 class ReturnFile(models.Model):
-    """A file as it arrived. It may hold the returns of several offices."""
+    """A file as it arrived. It may hold the returns of several offices, or be kept with one, as a 活动总结 is."""
 
     congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
     name = models.CharField(max_length=120)
     data = models.BinaryField()
     year = models.PositiveSmallIntegerField()  # for which it was uploaded
     made_at = models.DateTimeField(auto_now_add=True)
+    # of a file that is no return: the office with whose returns of that year it is kept
+    kept_for = models.ForeignKey(Congress, models.CASCADE, null=True, blank=True, related_name="+")
     # while it is in a preview: whose, what they answered, and why a zip could not be opened
     waits_for = models.ForeignKey(Membership, models.CASCADE, null=True, blank=True, related_name="+")
     answers = models.JSONField(default=dict, blank=True)
@@ -45,6 +48,8 @@ class OfficeReturn(models.Model):
     way = models.CharField(max_length=10, choices=ReturnWay)
     file = models.ForeignKey(ReturnFile, models.SET_NULL, null=True, blank=True, related_name="returns")
     received_on = models.DateField()
+    filled_on = models.DateField(null=True, blank=True)  # 填报日期, where a file states it
+    reasons = models.JSONField(default=dict, blank=True)  # the key of a `checks.Conflict` → why it was accepted
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     made_at = models.DateTimeField(auto_now_add=True)
     replaced_at = models.DateTimeField(null=True, blank=True)  # empty: this one counts
@@ -63,6 +68,11 @@ class OfficeReturn(models.Model):
     @cached_property
     def contents(self) -> Contents:
         return Contents.from_json(self.contents_json)
+
+    @property
+    def accepted(self) -> list[str]:
+        """The figures that cannot be right as they stand, each with its reason."""
+        return with_reasons(self.contents, self.reasons)
 
 
 class ReturnedDeputy(models.Model):

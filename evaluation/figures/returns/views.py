@@ -1,5 +1,6 @@
 """The pages by which returns come in, and the page of one return."""
 
+from collections import Counter
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -13,18 +14,18 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.downloads import download
-from documents.form_sheets import RuledTable
 from documents.forms.answering import posted
 from evaluation.archive.errors import OwnCase
 from evaluation.core.views import answer, only_who_may, year_asked
 from evaluation.figures.returns import actions
-from evaluation.figures.returns.dropping import Preview, forget_files, keep_files
-from evaluation.figures.returns.forms import DropForm, MatchesForm, ReceivedForm, TypedForm
+from evaluation.figures.returns.checks import LONGEST_REASON
+from evaluation.figures.returns.dropping import FileQuestion, Preview, forget_files, keep_files
+from evaluation.figures.returns.forms import REASON_HELP, DropForm, MatchesForm, ReceivedForm, TypedForm
 from evaluation.figures.returns.models import ReturnFile
 from evaluation.figures.returns.own_deputies import matches_in, rows_about
+from evaluation.figures.returns.presenters import shown_parts
 from evaluation.figures.returns.queries import current_returns, lower_offices, scale_of_year, visible_to
 from evaluation.figures.returns.transitions import CONFIRM_DEPUTIES, STORE_RETURN
-from evaluation.figures.returns.workbook import workbook_parts
 from evaluation.roster.requests import MemberRequest
 
 _SUM = "subordinates"
@@ -73,15 +74,36 @@ def returns_preview(request: MemberRequest) -> HttpResponse:
     if request.method == "POST" and request.POST.get("save") != shown:
         messages.warning(request, _("Nothing was saved: other files were uploaded in the meantime. Check these."))
         return redirect("returns_preview")
-    days = ReceivedForm(posted(request), rows=preview.rows)
+    read = [row for file in preview.by_file for row in file.rows if row.contents.office]
+    count = Counter(row.contents.office for row in read)
+    days = ReceivedForm(posted(request), rows=[row for row in read if row.is_good or count[row.contents.office] == 1])
     if not days.is_valid():
-        facts = {"page": preview, "shown": shown, "rows": days.rows}
+        facts = {"page": preview, "shown": shown, "rows": days.rows, **_preview_fields(request, preview, days)}
         return render(request, "figures/returns/preview.html", facts, status=422 if days.is_bound else 200)
     if preview.keep_answers(request.POST.dict()):
         preview = Preview(files, by)
     if saved := preview.save(days.cleaned_data):
         messages.success(request, _("Returns saved: %s") % saved)
+    if preview.to_keep:
+        messages.success(request, _("Files kept with the returns: %s") % len(preview.to_keep))
     return redirect("returns_preview" if waiting.all().exists() else _after_saving(request, year))
+
+
+def _preview_fields(request: MemberRequest, preview: Preview, days: ReceivedForm) -> dict[str, object]:
+    """The questions with what was answered before a day was refused, and each return with the field for its day."""
+
+    def answered(questions: list[FileQuestion]) -> list[FileQuestion]:
+        return [
+            replace(each, answer=request.POST.get(each.key, each.answer or "-" * bool(each.choices)))
+            for each in questions
+        ]
+
+    day_of = {id(row): field for row, field in days.rows}
+    files = [
+        (file, answered(file.questions), [(row, day_of.get(id(row))) for row in file.rows]) for file in preview.by_file
+    ]
+    choices = answered(preview.choices_between_returns)
+    return {"files": files, "choices": choices, "reason_help": REASON_HELP, "longest_reason": LONGEST_REASON}
 
 
 def _after_saving(request: MemberRequest, year: int) -> str:
@@ -104,7 +126,8 @@ def return_typed(request: MemberRequest) -> HttpResponse:
     form = TypedForm(posted(request), congress=congress, year=year, scale=scale, typed=typed, sender=sender)
     return answer(
         request, actions.store_return, form, template="figures/returns/typed.html", facts={"year": year},
-        message=_("Returns saved: %s") % 1, then=redirect(_address(_SUM, year)), edits=typed is not None,
+        message=_("Returns saved: %s") % 1, then=lambda _stored: redirect(_after_saving(request, year)),
+        edits=typed is not None,
     )  # fmt: skip
 
 
@@ -127,23 +150,34 @@ def returned_deputies(request: MemberRequest) -> HttpResponse:
 @never_cache
 @require_safe
 def office_return(request: MemberRequest, code: str) -> HttpResponse:
-    """One return as it was read. `?as=file` gives the file as it came."""
+    """One return as it was read. `?as=file` gives the file as it came, and `?enclosure=1` the first kept with it."""
     by = request.membership
     stored = get_object_or_404(visible_to(by), code=code)
-    kept_back = rows_about(by, [stored, *visible_to(by).filter(file=stored.file_id or 0)])
-    own, has_file = kept_back[stored.pk], stored.file_id is not None and not any(kept_back.values())
+    others = list(visible_to(by).filter(sender=stored.sender_id, year=stored.year).exclude(pk=stored.pk))
+    same_file = [stored, *visible_to(by).filter(file=stored.file_id or 0)]
+    kept_back = rows_about(by, [*same_file, *others])
+    own, has_file = kept_back[stored.pk], stored.file_id and not any(kept_back[each.pk] for each in same_file)
+    kept = ReturnFile.objects.filter(congress=by.congress_id, kept_for=stored.sender_id, year=stored.year)
+    enclosures = [] if any(kept_back.values()) else list(kept.defer("data"))  # a summary may tell the reader's result
     if request.GET.get("as") == "file":
-        if not (has_file and stored.file):
-            raise Http404
-        return download(bytes(stored.file.data), stored.file.name.rpartition("/")[2], "application/octet-stream")
+        return _as_it_came(stored.file if has_file else None)
+    if "enclosure" in request.GET:
+        numbered = {str(number): file for number, file in enumerate(enclosures, 1)}
+        return _as_it_came(numbered.get(request.GET["enclosure"]))
     named = tuple(result for position, result in enumerate(stored.contents.named) if position not in own)
-    parts = workbook_parts(replace(stored.contents, named=named))
-    tables = [
-        (part, [zip(part.heading, row, strict=True) for row in part.rows])
-        for part in parts
-        if isinstance(part, RuledTable) and any(any(row) or 0 in row for row in part.rows)
-    ]
-    others = visible_to(by).filter(sender=stored.sender_id, year=stored.year).exclude(pk=stored.pk)
-    facts = {"stored": stored, "tables": tables, "lacks_own": bool(own), "has_file": has_file, "others": others}
+    facts = {
+        "stored": stored,
+        "parts": shown_parts(replace(stored.contents, named=named)),
+        "lacks_own": bool(own),
+        "has_file": has_file,
+        "enclosures": enclosures,
+        "others": others,
+    }
     may_retype = stored.congress_id == by.congress_id and not (stored.replaced_at or own) and STORE_RETURN.role_may(by)
     return render(request, "figures/returns/return.html", facts | {"may_retype": may_retype})
+
+
+def _as_it_came(file: ReturnFile | None) -> HttpResponse:
+    if file is None:
+        raise Http404
+    return download(bytes(file.data), file.name.rpartition("/")[2], "application/octet-stream")

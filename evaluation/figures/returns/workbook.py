@@ -124,7 +124,8 @@ def _named_table(caption: str, scale: Scale, rows: Sequence[NamedResult], *, has
     ]  # fmt: skip
     voted = [dict(row.votes) for row in rows if row.votes]
     sums = [sum(votes[grade] for votes in voted) if voted else None for grade in scale]
-    total: list[Value] = [None, "合计", *[None] * (len(before) - 1), *sums, None, None]
+    abstained = [row.abstained for row in rows if row.abstained is not None]
+    total: list[Value] = [None, "合计", *[None] * (len(before) - 1), *sums, sum(abstained) if abstained else None, None]
     return RuledTable(caption, heading, [*lines, total] if lines else [[None] * len(heading)])
 
 

@@ -2,20 +2,21 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from difflib import get_close_matches
 
 from django.utils.translation import gettext as _
 
-from documents.characters import printable
-from evaluation.figures.returns import columns
+from documents.characters import one_line, printable
+from evaluation.figures.returns import checks, columns
 from evaluation.figures.returns.contents import Contents
-from evaluation.figures.returns.reading.offices import Offices, is_town
+from evaluation.figures.returns.reading.offices import Offices, is_town, short_name
 from evaluation.figures.returns.reading.one_office import FIGURES, OfficeRows
 from evaluation.figures.returns.reading.parts import Part, Parts
 from evaluation.figures.returns.reading.tables import Row, Tables
 from evaluation.result.sheets.questions import LEFT_OUT, ask, faulty_rows
+from evaluation.table_reader.cells import DASHES, NOTHING, squeezed
 from evaluation.table_reader.days import year_in
 from evaluation.table_reader.findings import Finding, Findings, Severity
 from evaluation.table_reader.rows import SHEET
@@ -34,6 +35,7 @@ class ReadReturn:
     named_rows: tuple[int, ...]
     findings: list[Finding] = field(default_factory=list)  # about it alone
     filled_on: date | None = None  # 填报日期
+    reasons: dict[str, str] = field(default_factory=dict)  # for which its conflicts are accepted, by their keys
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,29 +70,58 @@ def read_returns(
     for key, own in grouped.items():
         before = len(findings.all)
         owners |= {row.row: key for row in own}
-        if office := _office(key[0], own[0], offices, findings):
+        others = _other_offices(key[0], own, offices, file_name if len(grouped) == 1 else "")
+        if office := _office(key[0], own[0], others, offices, findings):
             office = "" if office == _UNSTATED else office
-            contents, named_rows = OfficeRows(own, findings, faulty).contents(
-                office, _year(key[1], own[0], year, findings)
-            )
-            filled_on = next(filter(None, (row.part.filled_on for row in own)), None)
-            returns[key] = ReadReturn(contents, own[0].row, named_rows, filled_on=filled_on)
+            returns[key] = _read_return(own, office, _year(key[1], own[0], year, findings), findings, faulty)
         own_findings |= dict.fromkeys(range(before, len(findings.all)), key)
     for row_number, concerned in tables.about.items():
         if len(keys := {owners[row.row] for row in concerned}) == 1:
             owners[row_number] = keys.pop()
     if not grouped and not faulty:
-        reason = _(
-            "No figures were found. A return needs a column 姓名 and a column for each grade, or the blank's tables."
-        )
-        findings.error("refused", 0, reason=reason)
+        findings.error("refused", 0, reason=_no_figures())
     general = []
     for place, finding in enumerate(findings.all):
         if (owner := own_findings.get(place) or owners.get(finding.row)) is None:
             general.append(finding)
         elif owner in returns:
             returns[owner].findings.append(finding)
-    return ReadFile(findings, list(returns.values()), general)
+    return _without_empty(ReadFile(findings, list(returns.values()), general))
+
+
+def _no_figures() -> str:
+    return _("No figures were found. A return needs a column 姓名 and a column for each grade, or the blank's tables.")
+
+
+def _without_empty(reading: ReadFile) -> ReadFile:
+    """An office of which every figure is unknown has not reported. Beside others it is only named."""
+    for read in list(reading.returns):
+        if read.contents == Contents(read.contents.office, read.contents.year) and reading.is_good(read):
+            reading.returns.remove(read)
+            reason = _("No figure is stated for %s, so it is left out.") % read.contents.office
+            severity, reason = (Severity.WARNING, reason) if reading.returns else (Severity.ERROR, _no_figures())
+            reading.general.append(Finding(severity, "refused", read.row, facts={"reason": reason}))
+    return reading
+
+
+def _read_return(rows: Sequence[Row], office: str, year: int, findings: Findings, faulty: set[int]) -> ReadReturn:
+    """Each conflict is an error that asks for a reason, until the answers give one."""
+    before, reader = len(findings.all), OfficeRows(rows, findings, faulty)
+    contents, named_rows = reader.contents(office, year)
+    filled_on = next(filter(None, (row.part.filled_on for row in rows)), None)
+    read = ReadReturn(contents, rows[0].row, named_rows, filled_on=filled_on)
+    if any(each.severity is Severity.ERROR and "question" not in each.facts for each in findings.all[before:]):
+        return read  # its figures may be wrong only because of that
+    for conflict in checks.conflicts_in(contents):
+        question = f"value:reason:{read.row}_{conflict.key}:"
+        if reason := one_line(findings.answers.get(question, "")).strip()[: checks.LONGEST_REASON]:
+            read.reasons[conflict.key] = reason
+            continue
+        same_column = (row for (_level, key), row in reader.rows_of_figures.items() if key == conflict.field)
+        row = reader.rows_of_figures.get((conflict.level, conflict.field)) or next(same_column, read.row)
+        column = FIGURES[conflict.field].words[0]
+        findings.error("refused", row, column, reason=conflict.sentence, question=question, conflict=conflict.key)
+    return read
 
 
 def _read_sheets(sheets: Sequence[Sheet], parts: Parts, tables: Tables, findings: Findings) -> None:
@@ -107,10 +138,13 @@ def _read_sheets(sheets: Sequence[Sheet], parts: Parts, tables: Tables, findings
         blocks = parts.blocks_of(sheet.name, cells, first_row)
         if sheet.name and not blocks and len(sheets) > 1 and not parts.all[-1].labels:
             findings.warn("sheet_unread", 0, sheet=sheet.name)
+            parts.with_figures = {row: text for row, text in parts.with_figures.items() if row <= first_row}
         if blocks and sheet.strays:
             findings.warn("cells_stray", 0, cells="、".join(sheet.strays))
         first_row += SHEET * max([1, *(tables.read(block, sheet, first_row) for block in blocks)])
-    for row, text in parts.sentences:
+    lines_read = tables.lines_read | {finding.row for finding in findings.all}
+    unread = [line for line in parts.with_figures.items() if line[0] not in lines_read]
+    for row, text in [*parts.sentences, *unread] if tables.rows or any(part.labels for part in parts.all) else ():
         findings.warn("remark_unread", row, words=text[:120])
     for part in parts.all:
         if part.format > columns.FORMAT:
@@ -134,10 +168,13 @@ def _labelled(part: Part, findings: Findings) -> Iterator[Row]:
     """Figures such as 评议会场次：3, each as a table of one row."""
     for key, (row, text) in part.labels.items():
         figure = columns.read_figure(text)
-        if figure is None:
+        line = Row(row, row, is_named=False, part=part, office="", votes=(), values={})
+        if figure is None and text not in NOTHING:
             findings.warn("remark_unread", row, FIGURES[key].words[0], words=text[:40])
-        elif key != "present":
-            yield Row(row, row, is_named=False, part=part, office="", votes=(), values={key: figure})
+        elif key != "present" and figure is not None:
+            yield replace(line, values={key: figure})
+        elif key != "present" and text in DASHES:
+            yield replace(line, dashes=((key, FIGURES[key].words[0]),))
 
 
 def _sender(row: Row, offices: Offices) -> str:
@@ -147,12 +184,34 @@ def _sender(row: Row, offices: Offices) -> str:
     return whole if not row.office or (is_whole and whole and not is_town(whole)) else row.office
 
 
-def _office(stated: str, first: Row, offices: Offices, findings: Findings) -> str:
+def _other_offices(stated: str, rows: Sequence[Row], offices: Offices, file_name: str) -> dict[str, str]:
+    """Return the offices other than the stated one to which something points, each with what does."""
+    if not (stated in offices if offices.names else is_town(stated)):
+        return {}
+    stem, part = file_name.rpartition("/")[2].rpartition(".")[0], rows[0].part
+    clues = {_("the file's name"): next(filter(offices.could_send, map(offices.in_title, (stem, file_name))), "")}
+    if not rows[0].office:
+        clues[_("the title")] = part.titled
+        clues[_("the sheet's name")] = offices.in_title(part.sheet) if file_name else ""
+    if constituencies := [squeezed(row.text("constituency")) for row in rows if row.text("constituency")]:
+        in_all = [name for name in offices.names if all(short_name(name) in each for each in constituencies)]
+        clues[_("the constituencies")] = in_all[0] if in_all and stated not in in_all else ""
+
+    def is_other(office: str) -> bool:
+        return office in offices and office != stated if offices.names else is_town(office) and stated not in office
+
+    return {office: clue for clue, office in reversed(clues.items()) if is_other(office)}
+
+
+def _office(stated: str, first: Row, others: Mapping[str, str], offices: Offices, findings: Findings) -> str:
     """The office as the receiver calls it; empty for one that is to be left out."""
     at = (first.row if first.office else first.part.row, "")
-    if first.part.titled and not first.office:
-        reason = _("The title names %(titled)s. The return is read as that of %(office)s, which is stated below it.")
-        findings.warn("refused", *at, reason=reason % {"titled": first.part.titled, "office": stated})
+    if others:
+        other, clue = next(iter(others.items()))
+        reason = _("The return says that it is from %(stated)s, but by %(clue)s it is from %(other)s. Whose is it?")
+        reason %= {"stated": stated, "clue": clue, "other": other}
+        answer = ask(findings, "office", stated, [*others, stated, LEFT_OUT], at=at, reason=reason)
+        return "" if answer == LEFT_OUT else answer or _UNSTATED
     if stated in offices or (stated and not offices.names):
         return stated
     reason = _("“%s” is not among your lower-level offices.") % stated

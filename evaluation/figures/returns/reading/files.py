@@ -1,26 +1,33 @@
 """All the files that were dropped at once: for the preview and for `read_table returns` alike."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field
+from datetime import date
 from typing import Any
 
+from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from documents.errors import Refusal
 from documents.extraction import unpack
 from documents.forms.limits import MAX_REQUEST
+from evaluation.figures.returns.contents import Contents
 from evaluation.figures.returns.errors import TooManyReturns
 from evaluation.figures.returns.reading.assembling import ReadFile, ReadReturn, read_returns
+from evaluation.figures.returns.reading.enclosures import enclosed, may_be_enclosure
 from evaluation.figures.returns.reading.offices import Offices
 from evaluation.figures.returns.reading.parts import row_in_words
+from evaluation.result.sheets.questions import ask
 from evaluation.roster.errors import UnreadableTable
 from evaluation.roster.wording import reason_of
+from evaluation.table_reader.cells import text_of
 from evaluation.table_reader.findings import Finding, Findings, Severity
 from evaluation.table_reader.rows import SHEET
-from evaluation.table_reader.sheets import MOST_LINES, UnreadableFile, open_files
+from evaluation.table_reader.sheets import MOST_LINES, Sheet, UnreadableFile, open_files
 
 MOST_FILES = 500
+_KEEP, _REPLACE = "保留原来的", "以这一份替换"
 CHOSEN = "value:counts:"  # and an office: among a file's answers, the row of the return that counts, or nothing
 
 
@@ -42,8 +49,17 @@ class Candidate:
     read: ReadReturn
 
 
+@dataclass(frozen=True, slots=True)
+class Stored:
+    """The return of an office that counts now: the day of its figures, and the returns that it has replaced."""
+
+    contents: Contents
+    day: date
+    replaced: Sequence[Contents] = ()
+
+
 def unpacked(uploads: Sequence[tuple[str, bytes]]) -> list[Dropped]:
-    """With each zip replaced by its files. Raises TooManyReturns."""
+    """With each zip replaced by its files, in a folder of its name unless they have one. Raises TooManyReturns."""
     files: list[Dropped] = []
     for name, data in uploads:
         try:
@@ -51,17 +67,28 @@ def unpacked(uploads: Sequence[tuple[str, bytes]]) -> list[Dropped]:
         except Refusal as refusal:
             files.append(Dropped(name, b"", str(refusal)))
         else:
-            files += [Dropped(*each) for each in inside or [(name, data)]]
+            folder = name.rpartition(".")[0] or name
+            packed = [Dropped(inner if "/" in inner else f"{folder}/{inner}", part) for inner, part in inside or ()]
+            files += packed or [Dropped(name, data)]
         if len(files) > MOST_FILES or sum(len(file.data) for file in files) > MAX_REQUEST:
             raise TooManyReturns(files=MOST_FILES, megabytes=MAX_REQUEST >> 20)
     return files
 
 
 class Batch:
-    """`good` are the returns that can be saved. `rivals`: office → its differing returns, until one is chosen."""
+    """`good` are the returns that can be saved. `rivals`: office → its differing returns, until one is chosen.
 
-    def __init__(self, files: Sequence[Dropped], offices: Offices, year: int | None) -> None:
-        self.files, self.readings = files, list(_readings(files, offices, year))
+    `enclosures`: a file that is no return → the office with whose return it is kept. `stored`: by office.
+    """
+
+    def __init__(
+        self, files: Sequence[Dropped], offices: Offices, year: int | None, stored: Mapping[str, Stored] | None = None
+    ) -> None:
+        self.files, self._stored = files, stored or {}
+        opened = list(open_files([file.data for file in files], MOST_LINES))
+        self.readings = [_reading(file, sheets, offices, year) for file, sheets in zip(files, opened, strict=True)]
+        self.enclosures: dict[int, str] = {}
+        self._find_enclosures(opened, offices)
         self.good: list[Candidate] = []
         self.rivals: dict[str, list[Candidate]] = {}
         by_office: dict[tuple[str, int], list[Candidate]] = defaultdict(list)
@@ -76,10 +103,58 @@ class Batch:
                 self.rivals[office] = differing
                 self._name_rivals(office, differing)
             else:
-                self.good += [each for each in differing if self.readings[each.file].is_good(each.read)]
+                kept_out = [each for each in differing if self._is_kept_out(each)]
+                standing = [each for each in standing if each not in kept_out]
+                self.good += [
+                    each for each in differing if each in standing and self.readings[each.file].is_good(each.read)
+                ]
             for each in candidates:
                 if each not in standing:
                     self.readings[each.file].returns.remove(each.read)
+
+    def _find_enclosures(self, opened: Sequence[list[Sheet] | UnreadableFile], offices: Offices) -> None:
+        """A summary with figures is a return as long as no other file has one of its office."""
+        titles = {
+            number: _title(sheets)
+            for number, (file, sheets) in enumerate(zip(self.files, opened, strict=True))
+            if may_be_enclosure(file.name, file.data, self.readings[number])
+            and not (isinstance(sheets, UnreadableFile) and sheets.limit == "file")
+        }
+        dropped = [
+            (file.name, read.contents.office)
+            for number, file in enumerate(self.files)
+            if number not in titles
+            for read in self.readings[number].returns
+        ]
+        senders = {"", *(office for _file, office in dropped)}
+        for number in list(titles):
+            file, own = self.files[number], {read.contents.office for read in self.readings[number].returns}
+            if not own <= senders:
+                dropped += [(file.name, office) for office in own]
+                del titles[number]
+        returns = [*dropped, *(("", office) for office in self._stored)]
+        for number, title in titles.items():
+            if kept := enclosed(self.files[number].name, title, returns, offices, self.files[number].answers):
+                self.enclosures[number], self.readings[number] = kept
+
+    def _is_kept_out(self, candidate: Candidate) -> bool:
+        """Whether it is older than the return that counts, which is to stay. Until that is said it has an error."""
+        read, findings = candidate.read, self.readings[candidate.file].findings
+        stored = self._stored.get(read.contents.office)
+        if stored is None or stored.contents == read.contents:
+            return False
+        facts = {"office": read.contents.office, "stored": date_format(stored.day)}
+        if read.filled_on and read.filled_on < stored.day:
+            reason = _("This return is dated %(day)s, but the one of %(office)s that counts now is of %(stored)s.")
+            facts["day"] = date_format(read.filled_on)
+        elif read.contents in stored.replaced:
+            reason = _("%(office)s sent these very figures before, and its return of %(stored)s has replaced them.")
+        else:
+            return False
+        before, at = len(findings.all), (read.row, "")
+        answer = ask(findings, "older", read.contents.office, (_KEEP, _REPLACE), at=at, reason=reason % facts)
+        read.findings += findings.all[before:]
+        return answer == _KEEP
 
     def _answer(self, candidate: Candidate, office: str) -> str | None:
         return self.files[candidate.file].answers.get(CHOSEN + office)
@@ -136,11 +211,15 @@ def _plain(values: Mapping[str, Any]) -> dict[str, Any]:
     return {key: None if value == "" else value for key, value in values.items()}
 
 
-def _readings(files: Sequence[Dropped], offices: Offices, year: int | None) -> Iterator[ReadFile]:
-    for file, opened in zip(files, open_files([file.data for file in files], MOST_LINES), strict=True):
-        if isinstance(opened, UnreadableFile):
-            findings = Findings()
-            findings.error("refused", 0, reason=file.refusal or " ".join(UnreadableTable.of(opened).sentences()[1:]))
-            yield ReadFile(findings, [], findings.all)
-        else:
-            yield read_returns(opened, offices, year, file.answers, file.name)
+def _reading(file: Dropped, opened: list[Sheet] | UnreadableFile, offices: Offices, year: int | None) -> ReadFile:
+    if not isinstance(opened, UnreadableFile):
+        return read_returns(opened, offices, year, file.answers, file.name)
+    findings = Findings()
+    findings.error("refused", 0, reason=file.refusal or " ".join(UnreadableTable.of(opened).sentences()[1:]))
+    return ReadFile(findings, [], findings.all)
+
+
+def _title(opened: list[Sheet] | UnreadableFile) -> str:
+    """The first line of a document, or the next one below 附件1."""
+    lines = () if isinstance(opened, UnreadableFile) else ("".join(map(text_of, line)) for line in opened[0].cells)
+    return next((line[:60] for line in lines if len(line) > len("附件1：")), "")

@@ -14,10 +14,12 @@ from evaluation.figures.returns.reading.offices import is_town
 from evaluation.figures.returns.reading.parts import row_in_words
 from evaluation.figures.returns.reading.tables import Row
 from evaluation.result.sheets.questions import ask
+from evaluation.table_reader.cells import squeezed
 from evaluation.table_reader.findings import Findings
 from evaluation.table_reader.rows import SHEET
 
 _ONCE, _ADDED = "只算一次", "相加"
+_ZERO, _UNKNOWN = "没有，按0计", "不掌握，留空"
 FIGURES = {
     column.field: column
     for column in (*columns.OFFICE_FIGURES, *columns.LEVEL_FIGURES, *columns.OF_ONE_LEVEL, columns.PRESENT)
@@ -32,19 +34,23 @@ class OfficeRows:
 
     def __init__(self, rows: Sequence[Row], findings: Findings, faulty: set[int]) -> None:
         self._findings, self._faulty = findings, faulty
+        rows = _with_dashes_read(rows, findings)
+        self.rows_of_figures: dict[tuple[str, str], int] = {}  # (level, field) → its row
         self._named = [row for row in rows if row.is_named]
         self._others = [row for row in rows if not row.is_named]
         self._parts = list({id(row.part): row.part for row in rows}.values())
 
     def contents(self, office: str, year: int) -> tuple[Contents, tuple[int, ...]]:
         """With the row of each named result."""
-        figures, rows = self._figures()
+        figures, self.rows_of_figures = self._figures()
         voters = figures.get(("", "voters"))
         named = self._named_results(office, voters)
         for key in ("problems_raised", "problems_solved"):
             if stated := [figure for row in self._named if (figure := row.figure(key)) is not None]:
                 figures.setdefault(("", key), sum(stated))
         unnamed = tuple(self._unnamed_totals(office, voters, list(named.values())))
+        unnamed += self._withhold(named)
+        self._name_remarks()
         levels = [
             LevelFigures(level, **{key: figures.get((level, key)) for key in _OF_LEVEL})
             for level in dict.fromkeys(level for level, key in figures if key in _OF_LEVEL)
@@ -56,10 +62,27 @@ class OfficeRows:
             problems_solved=figures.get(("", "problems_solved")),
             missing=tuple(name for part in self._parts for name in part.missing),
         )  # fmt: skip
-        for level, key, reason in checks.doubts_about(contents):
-            row = rows.get((level, key), (self._others or self._named)[0].row)
-            self._findings.warn("refused", row, FIGURES[key].words[0], reason=reason)
         return contents, tuple(named)
+
+    def _withhold(self, named: dict[int, NamedResult]) -> tuple[UnnamedTotal, ...]:
+        """Take the result from each named row that says 不予公开, and return how many they are at each level."""
+        withheld: Counter[tuple[str, str]] = Counter()
+        for row in self._named:
+            if row.row in named and columns.WITHHELD in row.text("remark") + row.text("grade"):
+                result = named[row.row] = replace(named[row.row], votes=(), abstained=None, grade="")
+                withheld[result.office, result.level] += 1
+                self._name_withheld_votes(row)
+        return tuple(UnnamedTotal(*whose, count, is_withheld=True) for whose, count in withheld.items())
+
+    def _name_withheld_votes(self, row: Row) -> None:
+        if row.votes or row.values.get("grades"):
+            reason = _("This row is marked 不予公开, so its votes and grades are left out.")
+            self._findings.warn("refused", row.row, columns.REMARK.words[0], reason=reason)
+
+    def _name_remarks(self) -> None:
+        for row in (*self._named, *self._others):
+            if (remark := row.text("remark")) not in {"", columns.WITHHELD}:
+                self._findings.warn("remark_unread", row.row, columns.REMARK.words[0], words=remark[:120])
 
     def _figures(self) -> tuple[dict[tuple[str, str], int], dict[tuple[str, str], int]]:
         """(level, field) → the figure, and its row. The rows of a table are added up; two tables must agree."""
@@ -102,11 +125,12 @@ class OfficeRows:
         self._findings.error("refused", row, reason=reason % row_in_words(earlier, self._findings))
 
     def _added(self, rows: Sequence[Row], key: str) -> int:
-        """A cell that is merged over the rows of several levels arrives once for each."""
+        """A text file knows no merged cells, so a figure for all levels may stand in the row of each."""
         figures = [row.figure(key) or 0 for row in rows]
         if len(rows) > 1 and len({row.office for row in rows}) == len(set(figures)) == 1 and figures[0]:
             word = FIGURES[key].words[0]
-            reason = _("Several rows have the same figure. Is it one figure for all of them, or are they added up?")
+            reason = _("“%(column)s” is %(figure)s in several rows. Is it one figure for all, or are they added up?")
+            reason %= {"column": word, "figure": figures[0]}
             if ask(self._findings, "same", word, (_ONCE, _ADDED), at=(rows[0].row, word), reason=reason) != _ADDED:
                 return figures[0]
         return sum(figures)
@@ -159,29 +183,56 @@ class OfficeRows:
         first: dict[tuple[object, ...], Row] = {}
         for row in self._others:
             deputies, grades = row.figure("unnamed"), cast("Counts", row.values.get("grades", ()))
-            is_withheld = columns.WITHHELD in row.text("remark") and not row.votes and not grades
+            is_withheld = columns.WITHHELD in row.text("remark")
             if not (row.votes or grades or deputies or is_withheld) or deputies == 0 == sum(dict(row.votes).values()):
                 continue
-            total = UnnamedTotal(
-                _row_office(row, office), row.text("level"), deputies or _reported(row), row.votes,
-                None if is_withheld else row.figure("abstained"), grades, is_withheld,
-            )  # fmt: skip
-            if row.votes and not grades and sum(dict(row.votes).values()) == total.deputies:  # people, not votes
+            total = UnnamedTotal(_row_office(row, office), row.text("level"), deputies or _reported(row))
+            if is_withheld:
+                total = replace(total, is_withheld=True)
+                self._name_withheld_votes(row)
+            else:
+                total = replace(total, votes=row.votes, abstained=row.figure("abstained"), grades=grades)
+            if total.votes and not grades and sum(dict(row.votes).values()) == total.deputies:  # people, not votes
                 total = replace(total, votes=(), grades=row.votes)
             listed = [each for each in named if each.office == total.office and total.level in {"", each.level}]
-            if deputies is None and not row.part.format and listed:
-                self._compare(row, total, listed)
+            rated = [each for each in listed if each.votes]
+            if deputies is None and not row.part.format and rated:
+                self._compare(row, total, rated)
+                continue
+            if self._repeats(row, total, rated):
                 continue
             if (earlier := first.setdefault((total.office, total.level, total.scale), row)).table != row.table:
                 self._refuse_repeat(row.row, earlier.row)
             self._check_votes(row, voters * total.deputies if voters is not None and total.deputies else None)
             yield total
 
+    def _repeats(self, row: Row, total: UnnamedTotal, rated: Sequence[NamedResult]) -> bool:
+        """Whether somebody says that it is the sum of the named rows again. They are asked if it equals that."""
+        added = tuple((grade, sum(dict(each.votes).get(grade, 0) for each in rated)) for grade in total.scale)
+        if not total.votes or added != total.votes or total.deputies not in {None, len(rated)}:
+            return False
+        votes = "、".join(f"{grade} {count}" for grade, count in total.votes)
+        reason = _("The unnamed votes (%s) equal the sum of the named rows. Are they the same votes, or added to them?")
+        at = (row.row, total.scale[0])
+        return ask(self._findings, "repeat", votes, (_ONCE, _ADDED), at=at, reason=reason % votes) == _ONCE
+
     def _compare(self, row: Row, total: UnnamedTotal, listed: Sequence[NamedResult]) -> None:
         for grade, stated in total.votes:
             if (added := sum(dict(each.votes).get(grade, 0) for each in listed)) != stated:
                 reason = _("The figures add up to %(added)s, but the total says %(stated)s. Check them on the sheet.")
                 self._findings.error("refused", row.row, grade, reason=reason % {"added": added, "stated": stated})
+
+
+def _with_dashes_read(rows: Sequence[Row], findings: Findings) -> Sequence[Row]:
+    """A dash is 0 or unknown. One answer holds for the whole file."""
+    if not (dashed := [row for row in rows if row.dashes]):
+        return rows
+    words = list(dict.fromkeys(squeezed(word) for row in dashed for _field, word in row.dashes))
+    reason = _("There is a dash under %(columns)s, in row %(rows)s. Does a dash mean none, or unknown?")
+    reason %= {"columns": "、".join(words), "rows": "、".join(str(row.row % SHEET) for row in dashed[:20])}
+    if ask(findings, "dash", "", (_ZERO, _UNKNOWN), at=(dashed[0].row, words[0]), reason=reason) != _ZERO:
+        return rows
+    return [replace(row, values={**dict.fromkeys(dict(row.dashes), 0), **row.values}) for row in rows]
 
 
 def _reported(row: Row) -> int | None:
@@ -196,15 +247,25 @@ def _row_office(row: Row, sender: str) -> str:
 
 
 def _counted(named: Sequence[NamedResult], unnamed: Sequence[UnnamedTotal]) -> tuple[LevelFigures, ...]:
-    """Where an office only lists its results, those are the deputies who reported."""
+    """Where an office only lists its results, those are the deputies who reported.
+
+    A name without a result is taken to be among the unnamed, as far as there are any.
+    """
     if any(total.deputies is None for total in unnamed):
         return ()
     people = {(each.level, each.office, each.name, each.constituency): each.delivery for each in named}
     ways: dict[str, Counter[str]] = defaultdict(Counter)
     for (level, *_person), delivery in people.items():
         ways[level][delivery] += 1
-    for total in unnamed:
-        ways[total.level][""] += total.deputies or 0
+    rated = {(each.level, each.office, each.name, each.constituency) for each in named if each.votes or each.grade}
+    bare = Counter(level for level, *_person in people.keys() - rated)
+    for total in sorted(unnamed, key=lambda total: not total.level):
+        rest = total.deputies or 0
+        for level in [total.level] if total.level else sorted(bare):
+            among = min(rest, bare[level])
+            bare[level], rest = bare[level] - among, rest - among
+        if rest:
+            ways[total.level][""] += rest
     return tuple(
         LevelFigures(level, None, way.total(), *((None, None) if way[""] else (way[ORAL], way[WRITTEN])))
         for level, way in ways.items()

@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from evaluation.figures.returns import columns
 from evaluation.figures.returns.reading.offices import Offices
 from evaluation.result.sheets.grade_order import GRADE
-from evaluation.table_reader.cells import HAN, squeezed, text_of
+from evaluation.table_reader.cells import HAN, NONE_WORDS, read_level, squeezed, text_of
 from evaluation.table_reader.days import read_date, year_in
 from evaluation.table_reader.findings import Findings
 from evaluation.table_reader.headers import plain_word
@@ -24,7 +24,9 @@ from evaluation.table_reader.sheets import Cells
 _FIGURES = (*columns.OFFICE_FIGURES, *columns.LEVEL_FIGURES, *columns.OF_ONE_LEVEL, columns.UNNAMED)
 _TITLE = re.compile(r"(?<!代)表|名单|情况|结果|述职|评议|测评")
 _CAPTION = re.compile(r"(?:统计|汇总|情况|一览)表|^[一二三四]、.*(?:述职|评议|测评)")
-_FIGURE_IN_TEXT = re.compile(rf"[{HAN}]\d+(?:场|人次|条)")
+_FIGURE_IN_TEXT = re.compile(rf"[{HAN}]:?\d+[场人名条件个项票户]")
+_NUMBERED = re.compile(r"[一二三四五六七八九十]+、")
+_PAPERWORK = re.compile(r"电话|手机|联系|日期|时间|期限|附[件表]|编号")
 _OFFICE_LABEL = re.compile(rf"{columns.OFFICE.like}|^(?:填表)?单位(?:名称)?$")
 _BEFORE_LABEL = re.compile(
     r"(?=(?:(?:填[报表]|报送)(?:单位|日期|时间|期限|人)|联系(?:人|电话)|负责人|审核人)(?:\([^()]*\))?:)|[,;。]"
@@ -91,6 +93,7 @@ class Parts:
         self._offices = offices
         self.all: list[Part] = []
         self.sentences: list[tuple[int, str]] = []  # (row, text): figures in running text are not read
+        self.with_figures: dict[int, str] = {}  # row → text, of the lines that should be rows of a table
 
     def blocks_of(self, name: str, cells: Cells, first_row: int) -> list[Block]:
         """The tables of a Word file come as sheets without names, and go on under the same title."""
@@ -98,29 +101,51 @@ class Parts:
             self.all.append(Part(first_row + 1, sheet=name))
         blocks: list[Block] = []
         above: Cells = []
-        last_header = -1
+        last_header, is_closed = -1, False
         for number, line in enumerate(cells, 1):
             if layout := _layout_of(line):
                 if number != last_header + 1:
                     blocks.append(Block(layout, [[] for _line in range(number - 1)] if blocks else above, {}))
                 elif layout is columns.NAMED_LIST:
                     blocks[-1].layout = layout
-                last_header = number
+                last_header, is_closed = number, False
             is_said = bool(line) and not layout and self._take(line, first_row + number)
-            (blocks[-1].cells if blocks else above).append([] if is_said else line)
+            if not (layout or is_said):
+                self._note_figures(line, first_row + number)
+            if blocks and blocks[-1].layout is columns.FIGURES_LIST and self._begins_other_subject(line):
+                is_closed = self.all[-1].has_rows
+            (blocks[-1].cells if blocks else above).append([] if is_said or is_closed else line)
             if blocks:
                 blocks[-1].parts[number] = self.all[-1]
                 self.all[-1].has_rows |= bool(line) and not layout and not is_said and len(_texts(line)) > 1
         return blocks
 
+    def _begins_other_subject(self, line: Sequence[object]) -> bool:
+        """五、代表建议办理情况 does: what follows is no row of the table above it."""
+        texts = _texts(line)
+        if len(texts) != 1 or not _NUMBERED.match(texts[0]):
+            return False
+        return not (self._offices.in_title(texts[0]) or read_level(texts[0]))
+
+    def _note_figures(self, line: Sequence[object], row: int) -> None:
+        """A number at the start of a line may be a serial, as in the blank's empty rows."""
+        texts = _texts(line)
+        rest = texts[1:] if texts and texts[0].isdecimal() else texts
+        has_figure = any(columns.read_figure(text) is not None for text in rest if text not in NONE_WORDS)
+        if has_figure or (texts[1:] and any(map(_FIGURE_IN_TEXT.search, texts))):
+            self.with_figures[row] = " ".join(texts)
+
     def _take(self, line: Sequence[object], row: int) -> bool:
         """Whether the line is a title, a heading or labels, and so no row of a table."""
         texts = _texts(line)
-        if len(texts) == 1 and _FIGURE_IN_TEXT.search(texts[0]):
+        is_note = not texts or squeezed(texts[0]).startswith(NOTE_WORDS)
+        lead, labels = ("", []) if is_note else _labels_in(texts)
+        if len(texts) == 1 and _FIGURE_IN_TEXT.search(
+            re.sub(r":\d+", "", texts[0]) if labels and not lead else texts[0]
+        ):
             self.sentences.append((row, texts[0]))
-        if not texts or squeezed(texts[0]).startswith(NOTE_WORDS):
-            return False
-        lead, labels = _labels_in(texts)
+        if is_note or sum(columns.read_figure(text) is not None for text in texts) > len(labels) > 0:
+            return False  # a row may begin with a cell such as 满意：4人
         if texts[1:] and not labels and _CAPTION.search(squeezed(texts[0])):  # beside a title, a day or a remark
             return self._take_title(squeezed(texts[0]), row)
         is_alone = len(texts) == 1 or (not any(map(columns.read_figure, texts)) and texts[0].startswith("附"))
@@ -160,10 +185,22 @@ class Parts:
             part.format = int(number[1])
         elif re.fullmatch("(?:填[报表]|报送)(?:日期|时间)", word):
             part.filled_on = read_date(value)
+            if part.filled_on is None and re.search(r"\d(?!\d*年)", value):  # not the blank's 2026年　月　日
+                self.sentences.append((row, f"{word}：{value}"))
         elif word == columns.MISSING_LABEL:
             part.missing = tuple(value.split("、"))
-        elif column := _column_for(word, (columns.PRESENT,) * ("参评" in word) + _FIGURES[:-1] + (columns.PRESENT,)):
+        else:
+            self._take_figure(word, value, row)
+
+    def _take_figure(self, word: str, value: str, row: int) -> None:
+        """A figure with a label that is not known, or that comes again, is named as left out."""
+        part = self.all[-1]
+        if column := _column_for(word, (columns.PRESENT,) * ("参评" in word) + _FIGURES[:-1] + (columns.PRESENT,)):
+            if (earlier := part.labels.get(column.field)) and earlier[1] != value:
+                self.sentences.append((earlier[0], f"{column.words[0]}：{earlier[1]}"))
             part.labels[column.field] = row, value
+        elif re.match(r"\d", value) and not _PAPERWORK.search(word):
+            self.sentences.append((row, f"{word}：{value}"))
 
     def _date(self, year: str, row: int) -> None:
         if year:

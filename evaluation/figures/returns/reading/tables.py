@@ -1,20 +1,21 @@
 """Reads the rows of one table of a return, and checks each row and each 合计."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from django.utils.translation import gettext as _
 
 from evaluation.figures.returns import columns
 from evaluation.figures.returns.contents import Counts
+from evaluation.figures.returns.reading.merged import counted_once
 from evaluation.figures.returns.reading.offices import Offices
 from evaluation.figures.returns.reading.parts import Block, Part
 from evaluation.result.sheets.columns import PASSED, UNCLEAR, cells_below, counted_places, field_at, read_columns
 from evaluation.result.sheets.grade_order import GRADE, best_first, out_of_order
 from evaluation.result.sheets.questions import UNKNOWN
 from evaluation.result.sheets.totals_header import count_column, prepared, read_count, roles_in
-from evaluation.table_reader.cells import NOTHING, read_level, squeezed, text_of
+from evaluation.table_reader.cells import DASHES, NONE_WORDS, NOTHING, read_level, squeezed, text_of
 from evaluation.table_reader.findings import Finding, Findings, Severity
 from evaluation.table_reader.headers import plain_word
 from evaluation.table_reader.layouts import Layout
@@ -25,15 +26,20 @@ from evaluation.table_reader.rows import SHEET
 from evaluation.table_reader.sheets import Cells, Sheet
 
 VOTES = "votes"  # the answer that a column holds the votes for a grade
+_UNKNOWN_WORDS = NOTHING - DASHES - NONE_WORDS
 _DETAILS = ("level", "delivery", "day")  # a return is still good if one of these is not understood
 _ADDED_UP = {
     column.field for column in (*columns.OFFICE_FIGURES, *columns.LEVEL_FIGURES, *columns.OF_ONE_LEVEL, columns.UNNAMED)
 }
+_OF_NAMED_ROW = {columns.RAISED.field, columns.SOLVED.field}
 
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """`values` has the fields of the table's layout that are filled in. `office` is what its own column says."""
+    """`values` has the fields of the table's layout that are filled in. `office` is what its own column says.
+
+    `dashes`: the field and the heading of each figure that is a dash. Somebody must say whether that is 0.
+    """
 
     row: int
     table: int  # the row of its header
@@ -42,6 +48,7 @@ class Row:
     office: str
     votes: Counts
     values: Mapping[str, object]
+    dashes: tuple[tuple[str, str], ...] = ()
 
     def figure(self, field: str) -> int | None:
         value = self.values.get(field)
@@ -58,6 +65,7 @@ class Tables:
         self._offices, self._findings, self._year = offices, findings, year
         self.rows: list[Row] = []
         self.about: dict[int, Sequence[Row]] = {}
+        self.lines_read: set[int] = set()  # the rows and each 合计
 
     def read(self, block: Block, sheet: Sheet, first_row: int) -> int:
         """Returns how many lists stand side by side."""
@@ -72,10 +80,13 @@ class Tables:
             year = block.parts[min(block.parts)].year or self._year or ""
             header = replace(listed.header, first_row=first_row + listed.header.first_row, title=str(year))
             findings.sheet_names[header.first_row] = sheet.name
-            self._read_list(replace(listed, header=header), block)
+            self._read_list(
+                replace(listed, header=header), block, sheet if header.first_row == first_row else Sheet("", [])
+            )
         return len(lists)
 
-    def _read_list(self, listed: SheetList, block: Block) -> None:
+    def _read_list(self, listed: SheetList, block: Block, sheet: Sheet) -> None:
+        """`sheet` has the merged cells; it is empty for a list that stands beside another."""
         findings, layout, header = self._findings, block.layout, listed.header
         before, skipped = len(findings.all), len(findings.skipped)
         roles = self._roles(listed, layout, has_our_layout=any(part.format for part in block.parts.values()))
@@ -84,24 +95,39 @@ class Tables:
         findings.all[before:] = [_lenient(finding, details) for finding in findings.all[before:]]
         grades = {roles[place]: place for place in counted_places(roles, layout)}
         scale = (out_of_order(list(grades)) and best_first(list(grades))) or tuple(grades)
+        is_named = layout is columns.NAMED_LIST
+        added_up = _OF_NAMED_ROW if is_named else {*_ADDED_UP, *grades, "abstained"}
+        figures = {place: role for place, role in roles.items() if role in {*added_up, *grades, "abstained"}}
         rows: list[Row] = []
         for record in records:
             values = _by_role(record, roles)
+            dashes = _read_placeholders(values, listed.cells[record.row % SHEET - 1], figures, grades)
             if "level" not in values and (level := read_level(findings.lines[record.row].cells.get("level"))):
                 values["level"] = level  # from a heading
             part = block.parts[record.row % SHEET]
-            counts = [read_count(record.values[field_at(grades[grade])]) for grade in scale]
-            votes = tuple((grade, count or 0) for grade, count in zip(scale, counts, strict=True))
             above = rows[-1].office if rows and rows[-1].part is part else ""  # as of merged cells, in a text file
             office = self._offices.in_cell(str(values["office"])) if "office" in values else above
-            has_votes = any(count is not None for count in counts)
-            rows.append(
-                Row(record.row, header.row, layout is columns.NAMED_LIST, part, office, votes * has_votes, values)
-            )
+            dashed = tuple((roles[place], header.word_at(place)) for place in dashes)
+            rows.append(Row(record.row, header.row, is_named, part, office, (), values, dashed))
+        once = {place: role for place, role in figures.items() if role in added_up}
+        rows = [replace(row, votes=_votes(row, scale)) for row in counted_once(rows, once, header, sheet, findings)]
         self.about[header.row] = rows
         self.rows += rows
-        totals = (each for each in findings.skipped[skipped:] if each.why == "total")
-        self._check_totals(listed, roles, grades, [each.row for each in totals if re.search("[合总小共]计", each.text)])
+        sums = (each for each in findings.skipped[skipped:] if each.why == "total")
+        totals = [each.row for each in sums if re.search("[合总小共]计", each.text)]
+        self._check_totals(listed, roles, grades, totals)
+        self.lines_read |= {row.row for row in rows} | {*totals}
+        self._name_unread_columns(listed, roles, rows)
+
+    def _name_unread_columns(self, listed: SheetList, roles: Mapping[int, str], rows: Sequence[Row]) -> None:
+        """Other importers pass over shares and posts in silence. A return has no place for invalid votes either."""
+        header = listed.header
+        lines = [listed.cells[row.row % SHEET - 1] for row in rows]
+        for place, role in roles.items():
+            if role in {PASSED, "invalid"} and place != header.column_of("number"):
+                texts = {squeezed(line[place]) for line in lines if place < len(line)}
+                if texts - {"", "0", *NOTHING}:
+                    self._findings.warn("column_unread", header.row, header.word_at(place), word=header.word_at(place))
 
     def _roles(self, listed: SheetList, layout: Layout, *, has_our_layout: bool) -> dict[int, str]:
         """What each column holds, by its place."""
@@ -154,11 +180,7 @@ class Tables:
         added = {place: role for place, role in roles.items() if role in {*grades, *_ADDED_UP, "abstained", "invalid"}}
         for number, total in enumerate(totals):
             line = listed.cells[total - header.first_row - 1]
-            read = {
-                place: columns.read_figure(line[place]) or read_count(line[place])
-                for place in added
-                if place < len(line)
-            }
+            read = {place: _any_count(line[place]) for place in added if place < len(line)}
             stated = {place: figure for place, figure in read.items() if figure is not None}
             start, end = totals[number - 1] if number else 0, totals[number + 1] if total != totals[-1] else None
             since = [row for row in rows if start < row.row < total]
@@ -194,6 +216,36 @@ def _holds_levels(listed: SheetList, place: int) -> bool:
     """代表类别 may as well be a deputy's trade."""
     cells = cells_below(listed, place)
     return bool(cells) and all(map(read_level, cells))
+
+
+def _any_count(cell: object) -> int | None:
+    figure = columns.read_figure(cell)
+    return read_count(cell) if figure is None else figure
+
+
+def _read_placeholders(
+    values: dict[str, object], line: Sequence[object], figures: Mapping[int, str], grades: Collection[str]
+) -> list[int]:
+    """Put 0 for each word for none, which the reader of all tables takes for an empty cell, and return the dashes.
+
+    Among votes both are like an empty cell, and a row without votes has no abstentions to ask about.
+    """
+    has_votes = any(grade in values for grade in grades)
+    dashes = []
+    for place, role in figures.items():
+        if place >= len(line) or role in {*values, *grades} or (role in {"abstained", "unnamed"} and not has_votes):
+            continue
+        if (text := squeezed(line[place])) in NONE_WORDS:
+            values[role] = 0
+        elif text in DASHES:
+            dashes.append(place)
+    return dashes
+
+
+def _votes(row: Row, scale: Sequence[str]) -> Counts:
+    """A deputy with nothing but noughts was not voted on."""
+    counts = [row.figure(grade) or 0 for grade in scale]
+    return tuple(zip(scale, counts, strict=True)) if any(counts) or row.figure("abstained") else ()
 
 
 def _sum(rows: Sequence[Row], role: str) -> int:
@@ -232,8 +284,9 @@ def _with_names(block: Block) -> Cells:
         texts = [text for cell in line if (text := squeezed(cell))]
         has_grades = sum(bool(GRADE.fullmatch(plain_word(text))) for text in texts) > 1
         in_header = number == first or (in_header and (has_grades or _continues(line, lines[0])))
-        is_filled = any(squeezed(line[place]) not in {"", *NOTHING} for place in figures if place < len(line))
-        if in_header or (is_filled and not texts[0].startswith(NOTE_WORDS) and not _is_sentence(texts)):
+        is_filled = any(squeezed(line[place]) not in {"", *_UNKNOWN_WORDS} for place in figures if place < len(line))
+        is_note = is_filled and texts[0].startswith(NOTE_WORDS) and not any(map(columns.read_figure, texts))
+        if in_header or (is_filled and not is_note and not _is_sentence(texts)):
             named.append([*line, *[""] * (width - len(line)), columns.LINE.words[0] if in_header else f"第{number}行"])
         else:
             named.append([])

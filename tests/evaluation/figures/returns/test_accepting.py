@@ -1,0 +1,124 @@
+"""The preview's tables and questions, reasons in the sum, names by telephone, and files kept with a return."""
+
+import io
+import zipfile
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
+from django.utils import timezone
+
+from evaluation.figures.models import OfficeReturn, ReturnFile
+from evaluation.figures.returns.actions import store_return, withdraw_return
+from evaluation.figures.returns.contents import Contents, LevelFigures
+from evaluation.figures.returns.workbook import filled_workbook
+from evaluation.roster.states import Role
+from tests.evaluation.figures.returns.test_way_in import drop, meetings, naming, save, seat, year  # noqa: F401
+from tests.people import join, make_user, sign_in
+from tests.table_habits import word_file
+
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+# ruff: noqa: F811 - imported fixtures
+REASON = "=1名代表<b>辞职</b>"
+
+
+def upload(client, name, data):
+    return client.post(reverse("returns_in"), {"returns": [SimpleUploadedFile(name, data)]}, follow=True)
+
+
+def too_many(year, deputies=8):
+    return Contents("青禾镇", year, 2, levels=(LevelFigures("town", deputies, 9),))
+
+
+def test_the_preview_shows_each_figure_and_marks_the_unknown(people, year):
+    preview = drop(sign_in(people.superior), 青禾=Contents("青禾镇", year, 2, problems_raised=6, problems_solved=0))
+    assert '<td data-label="已解决问题数">0</td>' in preview.text
+    assert '<td data-label="参加选民人次"><mark>未填</mark></td>' in preview.text
+
+
+def test_an_impossible_figure_stops_its_return_until_it_has_a_reason_which_the_sum_shows(people, year):
+    client = sign_in(people.superior)
+    waiting = save(client, drop(client, 青禾=too_many(year), 白石=Contents("白石镇", year, 3)))
+    (question,) = waiting.context["page"].questions
+    assert "本年述职人数9多于代表总数8" in question.label
+    save(client, waiting, **{question.key: "  "})
+    assert meetings(people, year) == {people.neighbour: 3}
+    page = save(client, waiting, **{question.key: REASON})
+    assert "多于代表总数8。原因：=1名代表&lt;b&gt;辞职" in page.text
+    corrected = drop(client, 青禾=replace(too_many(year), meetings=3)), drop(client, 青禾=too_many(year, 7))
+    assert [preview.context["page"].questions[0].answer for preview in corrected] == [REASON, ""]
+
+
+def test_a_return_stored_without_a_reason_says_so_in_the_sum(people, year):
+    store_return(sender=people.town, contents=too_many(year), by=people.superior)
+    assert "多于代表总数8。原因：未说明" in sign_in(people.superior).get(reverse("subordinates")).text
+
+
+def test_typed_figures_have_the_same_checks(people, year):
+    client = sign_in(people.superior)
+    typed = {"sender": "qinghe", "received_on": timezone.localdate(), "town_deputies": 8, "town_reported": 9}
+    (field,) = client.post(reverse("return_typed"), typed).context["form"].reason_fields
+    assert client.post(reverse("return_typed"), typed | {field.name: "长" * 201}).status_code == 422
+    assert client.post(reverse("return_typed"), typed | {field.name: REASON}).status_code == 302
+    assert OfficeReturn.objects.get().accepted[0].endswith(REASON)
+
+
+@pytest.mark.parametrize(("days", "is_asked"), [(4, True), (3, False), (2, False)])
+def test_a_file_dated_before_the_one_that_counts_is_a_question(people, year, days, is_asked):
+    def dated(count, days_ago):
+        day = timezone.localdate() - timedelta(days=days_ago)
+        return upload(client, "青禾.xlsx", filled_workbook(Contents("青禾镇", year, count), filled_on=day))
+
+    client = sign_in(people.superior)
+    save(client, dated(3, 3))
+    save(client, dated(2, days))
+    assert meetings(people, year) == {people.town: 3 if is_asked else 2}
+
+
+@pytest.mark.parametrize(("choice", "counting"), [(0, 3), (1, 2)])
+def test_figures_that_were_replaced_come_back_only_if_the_clerk_says_so(people, year, choice, counting):
+    client = sign_in(people.superior)
+    for count in (2, 3, 2):
+        waiting = save(client, drop(client, 青禾=Contents("青禾镇", year, count)))
+    (question,) = waiting.context["page"].questions
+    save(client, waiting, **{question.key: question.choices[choice][0]})
+    assert meetings(people, year) == {people.town: counting}
+    assert not ReturnFile.objects.exclude(waits_for=None).exists()
+
+
+def test_names_given_by_telephone_are_counted_and_matched_to_the_roster(people, seat, year):
+    client, address = sign_in(people.superior), f"{reverse('return_typed')}?office=qinghe"
+    typed = {"sender": "qinghe", "received_on": timezone.localdate(), "votes_0": 50}
+    for names in ("石晚晴、石晚晴", "石晚晴、3人"):
+        assert client.post(address, typed | {"district_names": names}).status_code == 422
+    page = client.post(address, typed | {"district_names": "石晚晴，霍知远\n柳 承安"}, follow=True)
+    assert [field.value() for field in page.context["form"].open] == [str(seat.pk)]
+    contents = OfficeReturn.objects.get().contents
+    assert (contents.levels, contents.unnamed[0].deputies) == ((LevelFigures("district", reported=3),), 3)
+    shown = {field.name: field.value() for field in client.get(address).context["form"] if field.value() is not None}
+    assert (shown["district_names"], shown["votes_0"]) == ("石晚晴、霍知远、柳承安", 50)
+    client.post(address, shown | {"district_names": "石晚晴、邵文清、柳承安"})
+    assert [result.name for result in OfficeReturn.objects.last().contents.named] == ["石晚晴", "柳承安", "邵文清"]
+
+
+def test_a_summary_is_kept_with_the_offices_returns_until_the_last_is_withdrawn(people, seat, year):
+    client, packed, summary = sign_in(people.superior), io.BytesIO(), word_file([["活动总结"], ["共召开2场评议会。"]])
+    with zipfile.ZipFile(packed, "w") as bundle:
+        bundle.writestr("附件1.docx", summary)
+        bundle.writestr("附件2.xlsx", filled_workbook(naming(people.town, year, "石晚晴")))
+    for _again in range(2):
+        preview = upload(client, "材料.zip", packed.getvalue())
+        assert preview.context["page"].errors == []
+        save(client, preview)
+    ReturnFile.objects.update(made_at=timezone.now() - timedelta(days=9))
+    save(client, drop(client, 青禾=Contents("青禾镇", year, 5)))
+    address = reverse("office_return", args=[OfficeReturn.objects.last().code])
+    assert client.get(address, {"enclosure": 1}).content == summary
+    assert client.get(address, {"enclosure": 2}).status_code == 404
+    herself = join(make_user("shiwanqing", "石晚晴"), people.district, Role.ORGANISER)
+    assert sign_in(herself).get(address, {"enclosure": 1}).status_code == 404
+    for left in (2, 0):
+        withdraw_return(office_return=OfficeReturn.objects.last(), by=people.superior)
+        assert ReturnFile.objects.count() == left

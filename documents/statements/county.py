@@ -103,7 +103,7 @@ def _this_year(figures: YearSum) -> str:
         divisions.append(f"口头述职{figures.orally}名、书面述职{figures.in_writing}名")
     said = f"今年述职的代表中，{'；'.join(divisions)}。" if divisions else ""
     voters = figures.voters
-    return said + (f"参加评议的人员共{voters.value}人次{_basis(voters)}。" if voters.value else "")
+    return said + (f"参加评议的选民共{voters.value}人次{_basis(voters)}。" if voters.value else "")
 
 
 def _so_far(report: "CountyReport") -> str:
@@ -138,7 +138,7 @@ def _withheld(figures: YearSum) -> str:
     grades, results = figures.grades_left_out, figures.withheld
     said = f"另有{grades}名代表的等次因同类人数不足三名，未计入。" * bool(grades)
     also = "另有" * bool(figures.scales and not grades)
-    return said + f"{also}{results}名代表的测评结果因同类人数不足三名，不予公开。" * bool(results)
+    return said + f"{also}{results}名代表的测评结果不予公开，未计入。" * bool(results)
 
 
 def _problems(figures: YearSum) -> str:

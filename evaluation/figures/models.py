@@ -1,3 +1,21 @@
-from evaluation.figures.returns.models import OfficeReturn, ReturnedDeputy, ReturnFile, ReturnsDue, ReturnWay, SentTrace
+from django.db import models
 
-__all__ = ["OfficeReturn", "ReturnFile", "ReturnWay", "ReturnedDeputy", "ReturnsDue", "SentTrace"]
+from evaluation.figures.returns.models import OfficeReturn, ReturnedDeputy, ReturnFile, ReturnsDue, ReturnWay, SentTrace
+from evaluation.roster.models import Congress
+
+__all__ = ["OfficeReturn", "ReturnFile", "ReturnWay", "ReturnedDeputy", "ReturnsDue", "SentTrace", "StatedFigures"]
+
+
+class StatedFigures(models.Model):
+    """The figures that an office typed for its own return of a year. See `county.stated`."""
+
+    congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
+    year = models.PositiveSmallIntegerField()
+    figures = models.JSONField()
+
+    class Meta:
+        ordering = ["year"]
+        constraints = [models.UniqueConstraint(fields=["congress", "year"], name="stated_figures_once")]
+
+    def __str__(self) -> str:
+        return str(self.year)

@@ -15,7 +15,7 @@ from evaluation.appraisal import actions as appraisal
 from evaluation.archive import actions as archive
 from evaluation.archive.bundles.attachments import Attachment
 from evaluation.duty import actions as duty
-from evaluation.figures.county import offices
+from evaluation.figures.county import offices, stated
 from evaluation.figures.returns import actions as returns
 from evaluation.figures.returns.contents import Contents
 from evaluation.library import actions as library
@@ -181,6 +181,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         duty.reject_record: {"reason": "own_job"},
         duty.sign_in_at_desk: {"mandate": people.deputy_mandate.pk},
         returns.confirm_deputies: {"answers": {}},
+        stated.state_figures: {"figures": {"problems_raised": 7}},
         offices.list_offices: {"names": ["石桥乡"]},
         returns.release_return: {"contents": Contents("青禾镇人大", today.year, meetings=1)},
         returns.store_return: {"contents": Contents("误建镇人大", today.year, meetings=2)},

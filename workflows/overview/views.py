@@ -16,7 +16,7 @@ from evaluation.core.drawings.pictures import as_picture
 from evaluation.core.lists.long_exports import leave_to_worker
 from evaluation.core.tables import render_list, rows_as_excel
 from evaluation.core.views import only_for
-from evaluation.figures.county.presenters import READERS_OF_RETURNS, SumPage, years_of
+from evaluation.figures.county.presenters import READERS_OF_RETURNS, sum_asked, years_of
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import plans_seen_by, running_plan
 from evaluation.plan.states import NO_YEAR, PlanState
@@ -147,7 +147,7 @@ def subordinates(request: MemberRequest) -> HttpResponse:
     facts = {
         "year": year,
         "years": years,
-        "page": SumPage(who, year) if is_above and who.role in READERS_OF_RETURNS else None,
+        "page": sum_asked(request, year) if is_above and who.role in READERS_OF_RETURNS else None,
         "sends_down": is_above and who.role == Role.ORGANISER,
     }
     table = SubordinatesTable(progress_of_subordinates(who, year=year))

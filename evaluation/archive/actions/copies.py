@@ -35,6 +35,7 @@ from evaluation.archive.filing.use import (
 )
 from evaluation.archive.letters.issuing import Draft, make_draft
 from evaluation.archive.models import OF_A_FINAL, KeptCopy, Paper
+from evaluation.archive.papers import private_grades
 from evaluation.archive.queries import is_sealed
 from evaluation.archive.transitions import ACCEPT_OUTDATED, DISCARD_COPY, OUT, TAKE_BACK_ACCEPTANCE
 from evaluation.core import todos
@@ -56,6 +57,7 @@ def keep_printed(plan: Plan, handed: Sequence[Draft], by: Membership) -> None:
     """
     plan = lock_plan(holder_of(plan) if all(draft.entry.meeting_code for draft in handed) else plan)
     for draft in handed if plan.state in OUT else ():
+        private_grades.note_given_out(plan, draft.entry)
         if not is_sealed(plan) or draft.entry.kind in OF_RECTIFICATION or _is_reprint(plan, draft):
             _keep_printed(plan, draft, by)
 
@@ -180,6 +182,7 @@ def keep_sent(plan: Plan, entry: Entry, paper: Paper, by: Membership) -> KeptCop
     final = current_final(plan.congress, plan, entry.key)
     lines = final.draft_lines if final and final.edition == edition() else lines_of(entry.facts())
     copy = _add_copy(plan, entry, paper, lines, by, is_sent=True)
+    private_grades.note_given_out(plan, entry)
     if final:
         compare_copies(KeptCopy.objects.filter(pk=copy.pk))
     else:

@@ -14,7 +14,7 @@ from evaluation.plan.papers.days import day_of
 from evaluation.plan.papers.facts import level_word, mandate_words
 from evaluation.plan.queries import due_on, rules_of, taking_part
 from evaluation.plan.states import Stage
-from evaluation.roster.models import Mandate, PriorReport
+from evaluation.roster.models import Mandate, PriorReport, Term
 from evaluation.roster.queries import report_years
 from evaluation.roster.seats.reported import reported_years
 
@@ -57,13 +57,17 @@ def _coverage(plan: Plan, day: date, reporting: set[int | None]) -> Coverage | N
     years = reported_years(seats)
     first = {seat.deputy_id: min(years[seat.pk]) for seat in seats if years[seat.pk]}
     earlier = {deputy for deputy, year in first.items() if year <= plan.year}
-    from_the_start = min([plan.year, *first.values()]) <= report_years(plan.term)[0]
     deputies = "、".join(level_word(level, plan) for level in rules.reporting_level if level in levels)
     return Coverage(
         deputies=f"{deputies}人大代表",
         seated=len(seated),
         heard=len(earlier | reporting),
         has_years_left=plan.term.ended_on is None and plan.year < report_years(plan.term)[1],
-        knows_the_term=from_the_start
-        or PriorReport.objects.filter(mandate__term=plan.term, year__lt=plan.year).exists(),
+        knows_the_term=knows_the_term(plan.term, first.values(), plan.year),
     )
+
+
+def knows_the_term(term: Term, years_heard: Collection[int], year: int) -> bool:
+    """Tell whether the term's years before `year` are on record, so that the others are known not to have reported."""
+    from_the_start = min([year, *years_heard]) <= report_years(term)[0]
+    return from_the_start or PriorReport.objects.filter(mandate__term=term, year__lt=year).exists()

@@ -16,11 +16,12 @@ from documents.statements.unnamed import FEWEST_UNNAMED
 from documents.statements.upward import PoorResult
 from documents.vocabulary import word_for
 from evaluation.archive.models import Bundle, UpwardReport
+from evaluation.archive.papers import private_grades
 from evaluation.archive.papers.joined import joined_meetings, joined_plans
 from evaluation.archive.papers.names_upward import named_by_choice
 from evaluation.archive.papers.who_reported import all_on_time, who_reported
 from evaluation.archive.papers.who_told import who_told
-from evaluation.archive.papers.year_results import year_results
+from evaluation.archive.papers.year_results import grades_in_words, year_results
 from evaluation.archive.queries import without_result
 from evaluation.meeting.models import Remark
 from evaluation.meeting.recorded import AS_RECORDED
@@ -166,10 +167,12 @@ def _without_private_results(report: PresidiumReport, plan: Plan, chosen: Q) -> 
     published = set(published_results(plan).values_list(subject_name("assessment__"), flat=True))
     public = year_results(plan, results.filter(named))
     names = {row.name for row in public["results"]}
-    private = list(results.exclude(pk__in=results.filter(named)).values_list("assessment__mandate__level", "grade"))
-    # the number in each grade would give away those of a few, whom a return withholds, or of one named for an open item
-    is_telling = any(count < FEWEST_UNNAMED for count in Counter(level for level, _grade in private).values())
-    is_telling |= len({grade for _level, grade in private}) == 1 and bool(report.still_open)
+    counted = private_grades.leaving(plan, named)
+    # one grade for all would give away that of a deputy who is named for an open item
+    is_telling = len(counted.private) == 1 and bool(report.still_open)
+    grades = Counter(row.grade for row in public["results"]) + counted.private
+    summary = "" if is_telling else grades_in_words(plan, grades, report.round.words.counted)
+    is_too_few = 0 < len(report.results) - len(public["results"]) < FEWEST_UNNAMED
     return replace(
         report,
         round=replace(report.round, scores=tuple(row for row in report.round.scores if row.name in names)),
@@ -177,12 +180,14 @@ def _without_private_results(report: PresidiumReport, plan: Plan, chosen: Q) -> 
         grid=public["grid"],
         unnamed=len(report.results) - len(public["results"]),
         has_private_names=names != published,
-        grade_summary="" if is_telling else report.grade_summary,
+        grade_summary=summary,
+        withheld=counted.withheld if summary else 0,
+        talks=0 if is_too_few else report.talks,
         oral_names="",
         objections=tuple(
             row if row.name in published else replace(row, name="", text="", answer="") for row in report.objections
         ),
-        next_steps=("按照实施方案，安排有关代表于次年再次述职",) if report.next_steps else (),
+        next_steps=("按照实施方案，安排有关代表于次年再次述职",) if report.next_steps and not is_too_few else (),
         rated_again="",
         table_note="",
     )

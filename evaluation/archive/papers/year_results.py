@@ -56,15 +56,18 @@ def year_results(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
         **ballots_in_all(rated),
         **_deliveries(plan, meetings, rated),
         "results": _rows(plan, rated),
-        "grade_summary": "，".join(
-            f"“{grade}”的{graded[grade]}{shared.words.counted}" for grade in rules_of(plan).scale if graded[grade]
-        ),
+        "grade_summary": grades_in_words(plan, graded, shared.words.counted),
         "grid": results_grid(named_standings(rated), in_order=True),
         "counted_by_hand": len({result.tally_id for result in rated} - {None}),
         "way": _ways(plan, meetings, rated),
         "title": (meetings[0] if meetings else plan).title if plan.is_single_meeting else "",
         "correction": deputy_note(*(result.assessment for result in rated)),
     }
+
+
+def grades_in_words(plan: Plan, graded: Counter[str], unit: str) -> str:
+    """Say how many were given each grade: “优秀”的3名，“称职”的2名."""
+    return "，".join(f"“{grade}”的{graded[grade]}{unit}" for grade in rules_of(plan).scale if graded[grade])
 
 
 def meetings_with(results: QuerySet[Result]) -> list[Meeting]:

@@ -23,6 +23,7 @@ from evaluation.archive.filing.use import holder_of, holder_of_paper
 from evaluation.archive.letters.issuing import Draft, Record, draft_of, hand_out, original_report, scheme_of
 from evaluation.archive.letters.outgoing import INDEX, SHEET, WITHOUT_PLAN, find_paper
 from evaluation.archive.models import OF_A_FINAL, FinalVersion, KeptCopy, Kit, Letter, LetterNumber
+from evaluation.archive.papers import private_grades
 from evaluation.archive.queries import last_job
 from evaluation.archive.readers import check_reading, is_evaluated_in, may_read
 from evaluation.archive.style.templating import doubted_templates
@@ -151,6 +152,8 @@ def paper(request: MemberRequest, code: str, key: str) -> HttpResponse:
     is_printed = request.method == "GET" and by.role == Role.ORGANISER and not (key == INDEX or key.startswith(SHEET))
     if plan and drafts and is_printed:
         keep_printed(plan, drafts, by)
+    elif plan and wanted == "draft" and is_printed:
+        private_grades.note_given_out(plan, entry)
     return response
 
 

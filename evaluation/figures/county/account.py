@@ -8,12 +8,13 @@ from django.db.models import Min
 from django.utils import timezone
 
 from evaluation.archive.papers.names_upward import levels_above
-from evaluation.figures.county.adding import LevelRows, figures_added, levels_stated, rows_by_level
-from evaluation.figures.county.disclosure import Disclosure, Results, disclosure
+from evaluation.figures.county.adding import LevelRows, figures_added, levels_stated, rows_by_level, withheld_in
+from evaluation.figures.county.disclosure import Disclosure, Results, disclosure, without_result
 from evaluation.figures.county.own_year import OwnYear, own_year, plans_of_year
+from evaluation.figures.county.sent import keep_trace, traces_of
 from evaluation.figures.county.traces import Trace
-from evaluation.figures.models import OfficeReturn, ReturnedDeputy, SentTrace
-from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, LevelFigures
+from evaluation.figures.models import OfficeReturn, ReturnedDeputy
+from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, LevelFigures, NamedResult
 from evaluation.figures.returns.own_deputies import rows_about
 from evaluation.figures.returns.queries import current_returns, day_due, lower_offices
 from evaluation.plan.from_above import plans_to_hand_down
@@ -72,26 +73,50 @@ class Account:
     def results(self) -> Results:
         """A name that came from below was given to this congress alone, so it is private here."""
         own = self.own.results if self.own else Results()
-        received = [row.contents for row in self.lower if row.contents]
-        return Results(
-            public=own.public,
-            private=[*own.private, *(result for contents in received for result in contents.named)],
-            totals=[total for contents in received for total in contents.unnamed],
-        )
+        named = [row for row in self._named_below() if row.votes or row.grade]
+        received = [(row.office.name, row.contents) for row in self.lower if row.contents]
+        totals = [replace(total, office=office) for office, contents in received for total in contents.unnamed]
+        return Results(public=own.public, private=[*own.private, *named], totals=totals)
+
+    def _named_below(self) -> list[NamedResult]:
+        """Return the named rows of the returns, each under the office that sent it."""
+        received = [(row.office.name, row.contents) for row in self.lower if row.contents]
+        return [replace(row, office=office) for office, contents in received for row in contents.named]
 
     @property
     def by_level(self) -> dict[str, LevelRows]:
         lower = [row.contents for row in self.lower if row.contents]
         return rows_by_level(lower, self.own.figures if self.own else None, {self.congress.level: self.seats})
 
-    def leaving(self, *, with_names: bool = False) -> Disclosure:
-        """`with_names`: the private results of the receiving congress's own deputies go by name."""
+    def leaving(self, *, with_names: bool = False, with_list: bool = True) -> Disclosure:
+        """Return what may leave the office, in whichever paper.
+
+        `with_names`: the private results of the receiving congress's own deputies go by name.
+        `with_list`: it says who reported at the congress's own meetings, and which of those deputies did so below it.
+        """
+        above = levels_above(self.congress)
+        reported = [*self.own.figures.named] if self.own else []
+        reported += [without_result(row) for row in self._named_below() if row.level in above]
         figures = figures_added(self.congress.name, self.year, self.returns, self.by_level)
-        figures = replace(figures, missing=(*(office.name for office in self.missing), *figures.missing))
-        return disclosure(figures, self.results, levels_above(self.congress) if with_names else (), self.sent)
+        missing = (*(office.name for office in self.missing), *figures.missing)
+        figures = replace(figures, named=tuple(reported) if with_list else (), missing=missing)
+        return disclosure(figures, self.results, above if with_names else (), self.sent, above)
 
     def as_return(self, *, with_names: bool = False) -> Contents:
         return self.leaving(with_names=with_names).contents
+
+    def afresh(self) -> "Account":
+        """Return the account as if nothing had left yet, for a clerk who passed no earlier download on."""
+        return replace(self, sent=())
+
+    @property
+    def held_back(self) -> int:
+        """Of how many deputies the results or grades are withheld only because of what has left before."""
+        if not self.sent:
+            return 0
+        now, at_first = self.leaving(), self.afresh().leaving()
+        results = withheld_in([now.contents]) - withheld_in([at_first.contents])
+        return max(results + now.grades_left_out - at_first.grades_left_out, 0)
 
 
 def account_of(congress: Congress, year: int) -> Account:
@@ -108,14 +133,13 @@ def account_of(congress: Congress, year: int) -> Account:
     return Account(
         congress, year, lower, None if lower and own.is_empty else own, returns_due(congress, year),
         seats=Mandate.objects.filter(counted_in(congress.pk, year), level=congress.level).count() if lower else 0,
-        sent=tuple(SentTrace.objects.filter(congress=congress, year=year).values_list("trace", flat=True)),
+        sent=traces_of(congress, year),
     )  # fmt: skip
 
 
 def note_sent(account: Account, leaving: Disclosure) -> None:
-    """Call it whenever the congress's own return is downloaded or released."""
-    if any(leaving.trace.values()) and leaving.trace not in account.sent:
-        SentTrace.objects.create(congress=account.congress, year=account.year, trace=leaving.trace)
+    """Call it whenever the congress's own return or a paper of its sum is downloaded or released."""
+    keep_trace(account.congress, account.year, leaving.trace)
 
 
 def returns_due(congress: Congress, year: int) -> date | None:

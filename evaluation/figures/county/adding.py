@@ -71,6 +71,19 @@ def _row_for(contents: Contents, level: str) -> list[LevelFigures]:
     return [] if has_none else [LevelFigures(level, reported=0)]
 
 
+def _as_far_as_known(own: LevelFigures) -> LevelFigures:
+    """Fill in a row of the congress's own meetings, which must not blank what its lower offices stated."""
+    reported = own.reported or 0
+    in_term = reported if own.reported_in_term is None else own.reported_in_term
+    return replace(own, deputies=own.deputies or 0, reported=reported, reported_in_term=in_term)
+
+
+def office_figures(returns: Sequence[Contents], field: str, own: str = "") -> list[int | None]:
+    """Return each office's figure. `own`: the congress that adds them up, whose empty cell is no gap."""
+    figures = [(contents.office, getattr(contents, field)) for contents in returns]
+    return [figure for office, figure in figures if figure is not None or not own or office != own]
+
+
 def rows_by_level(
     lower: Sequence[Contents], own: Contents | None = None, roster: Mapping[str, int] | None = None
 ) -> dict[str, LevelRows]:
@@ -78,8 +91,9 @@ def rows_by_level(
     own_rows = own.levels if own else ()
     by_level = {}
     for level in dict.fromkeys(row.level for row in (*(row for each in lower for row in each.levels), *own_rows)):
-        rows = [row for contents in lower for row in _row_for(contents, level)]
-        rows += [row for row in own_rows if row.level == level]
+        rows = [row for row in own_rows if row.level == level]
+        if any(row.level == level for contents in lower for row in contents.levels):
+            rows = [*(row for contents in lower for row in _row_for(contents, level)), *map(_as_far_as_known, rows)]
         seats, heard = (roster or {}).get(level, 0), sum(row.reported_in_term or row.reported or 0 for row in rows)
         by_level[level] = LevelRows(tuple(rows), seats if seats >= heard else 0)
     if "" in by_level and any(level.seats for level in by_level.values()):  # some of these are on the roster too
@@ -99,11 +113,11 @@ def figures_added(
     return Contents(
         office,
         year,
-        meetings=_whole_sum(each.meetings for each in returns),
-        voters=_whole_sum(each.voters for each in returns),
+        meetings=_whole_sum(office_figures(returns, "meetings", office)),
+        voters=_whole_sum(office_figures(returns, "voters", office)),
         levels=tuple(_level_added(*level) for level in (by_level or rows_by_level(returns)).items()),
-        problems_raised=_whole_sum(each.problems_raised for each in returns),
-        problems_solved=_whole_sum(each.problems_solved for each in returns),
+        problems_raised=_whole_sum(office_figures(returns, "problems_raised", office)),
+        problems_solved=_whole_sum(office_figures(returns, "problems_solved", office)),
         missing=tuple(name for each in returns for name in each.missing),
     )
 
@@ -119,7 +133,7 @@ def scale_of(total: UnnamedTotal) -> Scale:
 
 
 def total_added(office: str, level: str, totals: Sequence[UnnamedTotal]) -> UnnamedTotal:
-    """Of totals on one scale, none of them withheld."""
+    """Add up totals on one scale."""
     scale, sizes = scale_of(totals[0]), [total.deputies for total in totals]
     return UnnamedTotal(
         office,

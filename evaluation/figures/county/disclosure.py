@@ -1,27 +1,43 @@
-"""Which results leave an office by name, which as a total, and which not at all. Pure: no Django.
+"""Decides which results leave an office by name, which in a total, and which not at all. Pure: no Django.
 
-A return has no figure over named and unnamed results together, so nothing can be subtracted within it. Each level has
-its own totals, so that a return with names and one without do not give a withheld total away either. Nor do two
-returns after one another: those who are new since an earlier one stay out until they are three.
+A return, the 汇总表, the county's report and a report to another office all take their results from `disclosure`.
+It puts private results into blocks of three deputies at least, all heard by one office. Every figure that leaves is a
+sum of whole blocks, so no subtraction gets inside one. A later paper of the year cuts no earlier block into a smaller
+piece than three either: whoever would stand out stays out.
 """
 
-from collections import defaultdict
-from collections.abc import Collection, Iterable, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from documents.statements.unnamed import FEWEST_UNNAMED
 from evaluation.figures.county.adding import scale_of, total_added
-from evaluation.figures.county.traces import GRADES, VOTES, Member, Trace, has_left, is_telling, members_of, trace_of
+from evaluation.figures.county.traces import (
+    GRADES,
+    VOTES,
+    Block,
+    History,
+    Member,
+    Trace,
+    is_telling,
+    members_of,
+    size_of,
+    trace_of,
+)
 from evaluation.figures.returns.contents import Contents, NamedResult, Scale, UnnamedTotal
 
 
 @dataclass(frozen=True, slots=True)
 class Results:
-    """What an office holds. `totals` came from the offices below it."""
+    """What an office holds. `totals` came from the offices below it.
+
+    `elsewhere`: its other results of the year, which this paper is not about. They never leave with it.
+    """
 
     public: Sequence[NamedResult] = ()
     private: Sequence[NamedResult] = ()
     totals: Sequence[UnnamedTotal] = ()
+    elsewhere: Sequence[NamedResult] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,7 +47,14 @@ class Disclosure:
     contents: Contents
     trace: Trace
     grades_left_out: int  # of deputies whose votes are in a total
-    is_telling: bool  # beside an earlier return it tells of fewer than three, as a correction must
+    is_telling: bool  # beside an earlier paper it tells of fewer than three, as a correction must
+    by_office: tuple[UnnamedTotal, ...] = ()  # `contents.unnamed`, before the offices were added up
+
+    def of_office(self, office: str) -> Contents:
+        """Return the results that leave of those whom this office heard."""
+        named = tuple(result for result in self.contents.named if result.office == office)
+        unnamed = tuple(total for total in self.by_office if total.office == office)
+        return Contents(office, self.contents.year, named=named, unnamed=unnamed)
 
 
 def disclosed(figures: Contents, results: Results, named_levels: Collection[str] = ()) -> Contents:
@@ -40,63 +63,132 @@ def disclosed(figures: Contents, results: Results, named_levels: Collection[str]
 
 
 def disclosure(
-    figures: Contents, results: Results, named_levels: Collection[str] = (), earlier: Sequence[Trace] = ()
+    figures: Contents,
+    results: Results,
+    named_levels: Collection[str] = (),
+    earlier: Sequence[Trace] = (),
+    nameable_levels: Collection[str] | None = None,
 ) -> Disclosure:
-    """`named_levels`: whose private results go by name. `earlier`: what has left the office for this year."""
+    """Add the results that may leave to `figures`, whose named rows say only who reported.
+
+    `named_levels`: whose private results go by name. `earlier`: what has left the office for this year.
+    `nameable_levels`: whose may go by name in another paper, so that they share no block with others; None: all.
+    """
     rows = (*results.public, *results.private)
-    by_name = [True] * len(results.public) + [result.level in named_levels for result in results.private]
-    members = members_of(rows, results.totals, earlier)
-    named = {member.who for member, is_named in zip(members, by_name, strict=False) if is_named}
-    pools, withheld = _pooled([member for member in members if member.who not in named], has_left(earlier, VOTES))
-    graded = has_left(earlier, GRADES)
-    shown = [_without_few_grades(pool, graded) for pool in pools]
-    totals = [total_added(figures.office, pool[0].total.level, [member.total for member in pool]) for pool in shown]
-    kept_back = (UnnamedTotal(figures.office, level, count, is_withheld=True) for level, count in withheld.items())
-    leaving = tuple(result for result, is_named in zip(rows, by_name, strict=True) if is_named)
-    trace = trace_of(named, shown)
-    return Disclosure(
-        replace(figures, named=leaving, unnamed=(*totals, *kept_back)),
-        trace,
-        grades_left_out=sum(_graded(member.total) for pool in pools for member in pool) - sum(map(_graded, totals)),
-        is_telling=is_telling(trace, earlier),
-    )
+    everybody = members_of((*rows, *results.elsewhere), results.totals, earlier)
+    by_name: list[NamedResult] = []
+    named: set[str] = set()
+    unnamed: list[Member] = []
+    for position, (result, member) in enumerate(zip(rows, everybody, strict=False)):
+        if position < len(results.public) or result.level in named_levels:
+            by_name.append(result)
+            named.add(member.who)
+        else:
+            unnamed.append(member)
+    unnamed += everybody[len(rows) + len(results.elsewhere) :]
+
+    of_votes, of_grades = (History(earlier, everybody, named, of) for of in (VOTES, GRADES))
+    blocks: list[Block] = []
+    grades_left_out = 0
+    for alike in _by_office_and_scale(unnamed):
+        with_votes = _leaving(_pools(alike, of_votes, nameable_levels), of_votes)
+        graded = {member for block in _leaving(with_votes, of_grades) for member in block}
+        blocks += [[_with_grades_if(member, graded) for member in block] for block in with_votes]
+        grades_left_out += sum(
+            size_of(member, GRADES) for block in with_votes for member in block if member not in graded
+        )
+
+    totals = [total_added(block[0].total.office, _level_of(block), [each.total for each in block]) for block in blocks]
+    by_office = (*totals, *_withheld(unnamed, blocks))
+    contents = replace(figures, named=with_results(figures.named, by_name), unnamed=_added(figures.office, by_office))
+    trace = trace_of(named, blocks)
+    return Disclosure(contents, trace, grades_left_out, is_telling(trace, earlier), by_office)
 
 
-def _pooled(members: Iterable[Member], left: Collection[str]) -> tuple[list[list[Member]], dict[str, int]]:
-    """A pool for each level and scale, and for each level how many are withheld."""
-    pools: dict[tuple[str, Scale, bool], list[Member]] = defaultdict(list)
-    withheld: dict[str, int] = defaultdict(int)
+def without_result(row: NamedResult) -> NamedResult:
+    """Return the row as it says only who reported, when and how."""
+    return replace(row, voters=None, votes=(), abstained=None, grade="")
+
+
+def with_results(reported: Sequence[NamedResult], results: Sequence[NamedResult]) -> tuple[NamedResult, ...]:
+    """Return the results, and after them the rows of those who reported and have none among them."""
+    return (*results, *(Counter(reported) - Counter(map(without_result, results))).elements())
+
+
+def _by_office_and_scale(members: Iterable[Member]) -> Iterable[list[Member]]:
+    """Group those who could be added up. What its office marked 不予公开 is in no group."""
+    alike: dict[tuple[str, Scale, bool], list[Member]] = defaultdict(list)
     for member in members:
-        if (total := member.total).is_withheld:
-            withheld[total.level] += total.deputies or 1
-        elif total.votes or total.grades:
-            pools[total.level, scale_of(total), bool(total.votes)].append(member)
-    shown = []
-    for (level, _scale, _has_votes), pool in pools.items():
-        leaving = _enough({member: _at_least(member.total) for member in pool}, left)
-        shown += [leaving] * bool(leaving)
-        if staying := {*pool} - {*leaving}:
-            withheld[level] += sum(_at_least(member.total) for member in staying)
-    return shown, withheld
+        if (total := member.total).votes or total.grades:
+            alike[total.office, scale_of(total), bool(total.votes)].append(member)
+    return alike.values()
 
 
-def _enough(sizes: dict[Member, int], left: Collection[str]) -> list[Member]:
-    """Those who may be added up: three at least, of whom none or three at least are new."""
-    new = sum(size for member, size in sizes.items() if member.who not in left)
-    leaving = [member for member in sizes if new >= FEWEST_UNNAMED or member.who in left]
-    return leaving if sum(sizes[member] for member in leaving) >= FEWEST_UNNAMED else []
+def _pools(members: Sequence[Member], history: History, nameable_levels: Collection[str] | None) -> list[Block]:
+    """Divide one office's members by level, unless more of them can leave where its levels are taken together."""
+    apart: dict[str, list[Member]] = defaultdict(list)
+    together: dict[str | None, list[Member]] = defaultdict(list)
+    for member in members:
+        level = member.total.level
+        apart[level].append(member)
+        together[level if nameable_levels is None or level in nameable_levels else None].append(member)
+    divisions: list[list[Block]] = [[*apart.values()], [*together.values()]]
+    return max(divisions, key=lambda pools: sum(map(len, _leaving(pools, history))))
 
 
-def _graded(total: UnnamedTotal) -> int:
-    return sum(count for _grade, count in total.grades)
+def _leaving(pools: Sequence[Block], history: History) -> list[Block]:
+    """Return the part of each pool that may be added up. The pools are of one office and scale."""
+    blocks: list[Block] = []
+    taken: set[str] = set()
+    for pool in pools:
+        counted = [member for member in pool if size_of(member, history.of)]
+        block = [member for group in history.groups_in(counted) if _is_safe(group, history, taken) for member in group]
+        if _size(block, history) >= FEWEST_UNNAMED:
+            blocks.append(block)
+            taken |= {member.who for member in block}
+    return [] if history.differs_by_few(blocks) else blocks
 
 
-def _at_least(total: UnnamedTotal) -> int:
-    """How many deputies stand behind it for certain."""
-    return total.deputies or _graded(total) or 1
+def _is_safe(group: Block, history: History, taken: Collection[str]) -> bool:
+    """Tell whether those who have so far always left together, or never, can be in a new total."""
+    companions = history.companions_of(group[0])
+    here = {member.who for member in group}
+    left_behind = sum(size for who, size in companions.items() if who not in here and who not in taken)
+    if companions and not left_behind:
+        return True
+    return _size(group, history) >= FEWEST_UNNAMED and not 0 < left_behind < FEWEST_UNNAMED
 
 
-def _without_few_grades(pool: Sequence[Member], left: Collection[str]) -> list[Member]:
-    """Some plans give a grade and others only votes, so fewer may have a grade than the total holds."""
-    graded = {*_enough({member: _graded(member.total) for member in pool}, left)}
-    return [member if member in graded else replace(member, total=replace(member.total, grades=())) for member in pool]
+def _size(members: Block, history: History) -> int:
+    return sum(size_of(member, history.of) for member in members)
+
+
+def _with_grades_if(member: Member, graded: Collection[Member]) -> Member:
+    """Some plans give a grade and others only votes, so fewer may have a grade than the block holds."""
+    return member if member in graded else replace(member, total=replace(member.total, grades=()))
+
+
+def _level_of(block: Block) -> str:
+    levels = {member.total.level for member in block}
+    return levels.pop() if len(levels) == 1 else ""
+
+
+def _withheld(members: Iterable[Member], blocks: Iterable[Block]) -> Iterator[UnnamedTotal]:
+    """Count, for each office and level, the deputies whose results are in no block."""
+    leaving = {member.who for block in blocks for member in block}
+    counts: Counter[tuple[str, str]] = Counter()
+    for member in members:
+        total = member.total
+        if member.who not in leaving and (total.votes or total.grades or total.is_withheld):
+            counts[total.office, total.level] += size_of(member, VOTES)
+    return (UnnamedTotal(office, level, count, is_withheld=True) for (office, level), count in counts.items())
+
+
+def _added(office: str, totals: Iterable[UnnamedTotal]) -> tuple[UnnamedTotal, ...]:
+    """Add the offices up, into one total for each level and scale."""
+    alike: dict[tuple[str, Scale, bool, bool], list[UnnamedTotal]] = defaultdict(list)
+    for total in totals:
+        alike[total.level, scale_of(total), bool(total.votes), total.is_withheld].append(total)
+    return tuple(
+        replace(total_added(office, same[0].level, same), is_withheld=same[0].is_withheld) for same in alike.values()
+    )

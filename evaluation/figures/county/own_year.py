@@ -1,15 +1,16 @@
 """What a congress did itself in a year, by its plans and its single meetings."""
 
-from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import date
 
 from django.db.models import Q, QuerySet
 
 from evaluation.archive.papers.year_results import ballots_in_all, meetings_with
 from evaluation.archive.queries import off_the_ballot
-from evaluation.figures.county.disclosure import Results
+from evaluation.figures.county.disclosure import Results, with_results
+from evaluation.figures.county.seats import Seat, level_figures
+from evaluation.figures.county.stated import as_stated, figures_stated
 from evaluation.figures.models import ReturnedDeputy
 from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, LevelFigures, NamedResult
 from evaluation.meeting.models import AgendaItem, Attendee, Meeting, StepDone
@@ -18,29 +19,30 @@ from evaluation.meeting.states import Presence
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.queries import rules_of
-from evaluation.plan.selection.proposal import heard_in_rounds
 from evaluation.plan.states import IN_FORCE, Delivery, Stage, SubjectKind
 from evaluation.rectification.problems.account import accounts_of, counts_of
 from evaluation.result.models import Result
 from evaluation.result.queries import public_results
-from evaluation.roster.models import Congress, Mandate, PriorReport
+from evaluation.roster.models import Congress
 from evaluation.roster.seats.terms import counted_in
-from evaluation.roster.states import Level
 
-_Seat = tuple[int, str]  # a deputy's key and a level: the same in both terms of a year in which they change
+_NO_VOTERS = {"committee", "deputies", "colleagues"}  # values of the rule `evaluators`
 
 
 @dataclass(frozen=True, slots=True)
 class OwnYear:
-    """`figures` hold no results. They leave the office only through `disclosure.disclosed`."""
+    """`figures` say who reported, and hold no results. Those leave the office only through `disclosure`."""
 
     figures: Contents
     results: Results
+    recorded: Contents | None = None  # `figures` without what the office has stated
+    stated: Mapping[str, int] = field(default_factory=dict)
 
     @property
     def in_full(self) -> Contents:
         """For the office itself."""
-        return replace(self.figures, named=(*self.results.public, *self.results.private))
+        results = (*self.results.public, *self.results.private)
+        return replace(self.figures, named=with_results(self.figures.named, results))
 
     @property
     def is_empty(self) -> bool:
@@ -53,41 +55,70 @@ def plans_of_year(congress: Congress, year: int) -> QuerySet[Plan]:
 
 
 def own_year(congress: Congress, year: int, below: Sequence[LevelFigures] = ()) -> OwnYear:
-    """`below`: the deputies that lower offices have stated, whom these figures then leave out."""
+    """Gather the year. `below`: the deputies that lower offices have stated, whom these figures then leave out."""
     plans = list(plans_of_year(congress, year))
     results = Result.objects.filter(assessment__plan__in=plans)
     rows = results.select_related("assessment__mandate__deputy", "assessment__mandate__constituency")
-    rated, meetings = list(rows.prefetch_related("grades").order_by("pk")), meetings_with(results)
-    unrated = off_the_ballot().filter(plan__in={result.assessment.plan_id for result in rated})
-    silent = _silent(meetings)
-    heard = [*unrated.select_related("mandate__deputy"), *(result.assessment for result in rated)]
-    reporting = {_person(about): about for about in heard if (about.plan_id, about.subject.name) not in silent}
-    returned = _returned(congress, year) if below else {}
-    here = [about for person, about in reporting.items() if returned.get(person) != year]
-    figures = Contents(
+    rated = list(rows.prefetch_related("grades").order_by("pk"))
+    meetings = meetings_with(results)
+    days = _days(meetings)
+    heard_below = _heard_below(congress, year) if below else {}
+    counted_below = {seat for seat, heard_in in heard_below.items() if heard_in == year}
+
+    reporting = [about for about in _who_reported(rated, meetings) if _person(about) not in counted_below]
+    recorded = Contents(
         congress.name,
         year,
         meetings=len(meetings),
-        voters=ballots_in_all(rated)["present"],
-        levels=_levels(congress, year, plans, here, {row.level: row for row in below}, returned),
+        voters=_voters(plans, rated),
+        levels=level_figures(congress, year, plans, reporting, {row.level: row for row in below}, heard_below),
+        named=tuple(_reporter_row(congress.name, about, days.get(about.pk)) for about in reporting),
     )
-    public = set(results.filter(public_results()).values_list("pk", flat=True))
-    latest, days = {_person(result.assessment): result for result in rated}, _days(meetings)
-    counting = [result for person, result in latest.items() if returned.get(person) != year]
-    named = {
-        is_public: [_named(congress, result, days) for result in counting if (result.pk in public) == is_public]
-        for is_public in (True, False)
-    }
-    return OwnYear(_with_problems(figures, plans), Results(public=named[True], private=named[False]))
+    recorded = _with_problems(recorded, plans)
+    if _met_off_the_record(plans, rated):
+        levels = tuple(LevelFigures(row.level, row.deputies) for row in recorded.levels)
+        recorded = replace(recorded, meetings=None, voters=None, levels=levels)
+
+    published = set(results.filter(public_results()).values_list("pk", flat=True))
+    public: list[NamedResult] = []
+    private: list[NamedResult] = []
+    for result in latest_results(rated):
+        if _person(result.assessment) not in counted_below:
+            row = result_row(congress.name, result, days.get(result.assessment_id))
+            (public if result.pk in published else private).append(row)
+    stated = figures_stated(congress, year)
+    return OwnYear(as_stated(recorded, stated), Results(public, private), recorded, stated)
 
 
-def _person(about: Assessment) -> _Seat | tuple[str, str]:
-    """Somebody who reported twice in the year counts once, with the later result."""
+def latest_results(rated: Iterable[Result]) -> list[Result]:
+    """Keep the last result of each person: somebody who reported twice in the year counts once."""
+    return list({_person(result.assessment): result for result in rated}.values())
+
+
+def _person(about: Assessment) -> Seat | tuple[str, str]:
     return (about.mandate.deputy_id, about.mandate.level) if about.mandate else (about.name, about.post)
 
 
-def _level(about: Assessment) -> str:
-    return about.mandate.level if about.mandate else ""
+def _who_reported(rated: Sequence[Result], meetings: Sequence[Meeting]) -> list[Assessment]:
+    """Return each person once: who was rated and did report, or reported in writing and was not on the ballot."""
+    unrated = off_the_ballot().filter(plan__in={result.assessment.plan_id for result in rated})
+    listed = list(unrated.select_related("mandate__deputy", "mandate__constituency").order_by("pk"))
+    listed += [result.assessment for result in rated]
+    silent = _silent(meetings)
+    reported = [about for about in listed if (about.plan_id, about.subject.name) not in silent]
+    return list({_person(about): about for about in reported}.values())
+
+
+def _voters(plans: Sequence[Plan], rated: Sequence[Result]) -> int:
+    """Count the attendances of voters. The members of a committee or a congress who evaluate are none."""
+    by_voters = {plan.pk for plan in plans if rules_of(plan).evaluators not in _NO_VOTERS}
+    return ballots_in_all([result for result in rated if result.assessment.plan_id in by_voters])["present"]
+
+
+def _met_off_the_record(plans: Sequence[Plan], rated: Sequence[Result]) -> bool:
+    """Tell whether the year may have had meetings of which nothing is on record."""
+    on_record = {result.assessment.plan_id for result in rated}
+    return not plans or any(Stage.MEETING in plan.on_paper and plan.pk not in on_record for plan in plans)
 
 
 def _silent(meetings: Sequence[Meeting]) -> set[tuple[int, str]]:
@@ -105,59 +136,28 @@ def _days(meetings: Sequence[Meeting]) -> dict[int, date | None]:
     return {about: day_of(starts_at) for about, starts_at in items.values_list("assessment", "meeting__starts_at")}
 
 
-def _named(congress: Congress, result: Result, days: Mapping[int, date | None]) -> NamedResult:
-    """Without a namesake's mark, which may be an employer."""
-    about, votes = result.assessment, tuple((cell.grade, cell.count) for cell in result.grades.all())
+def _reporter_row(office: str, about: Assessment, day: date | None) -> NamedResult:
+    """Say who reported. The name lacks the label that tells namesakes apart, which may be an employer."""
     constituency = about.mandate.constituency if about.mandate else None
     return NamedResult(
-        office=congress.name,
+        office=office,
         name=about.subject.plain_name,
-        level=_level(about),
+        level=about.mandate.level if about.mandate else "",
         constituency=constituency.name if constituency else "",
         delivery=WRITTEN if about.delivery == Delivery.WRITTEN else ORAL,
-        day=days.get(about.pk),
-        voters=result.present,
-        votes=votes,
-        abstained=result.abstained if votes else None,
-        grade=result.grade,
+        day=day,
     )
 
 
-def _levels(
-    congress: Congress,
-    year: int,
-    plans: Sequence[Plan],
-    reporting: Sequence[Assessment],
-    below: Mapping[str, LevelFigures],
-    returned: Collection[object],
-) -> tuple[LevelFigures, ...]:
-    """The levels that its plans cover or that reported. Whoever reported and has left since still counts as seated."""
-    mandates = Mandate.objects.filter(counted_in(congress.pk, year))
-    seat_of = {pk: (deputy, level) for pk, deputy, level in mandates.values_list("pk", "deputy", "level")}
-    now = {(about.mandate.deputy_id, about.mandate.level) for about in reporting if about.mandate}
-    earlier = {pk for pk, years in heard_in_rounds(mandates).items() if min(years) <= year}
-    prior = PriorReport.objects.filter(mandate__in=mandates, year__lte=year).exclude(mandate__level__in=below)
-    in_term = now | {seat_of[pk] for pk in (*earlier, *prior.values_list("mandate", flat=True))}
-    covered = {level for plan in plans if plan.is_year for level in rules_of(plan).reporting_level}
-    covered |= {level for _deputy, level in in_term}
-    # of two seats, that of this year's report counts, else that of an earlier one, else the higher
-    held = {seat for seat in (*seat_of.values(), *now) if seat[1] in covered}
-    level_of = dict(sorted(held, key=lambda seat: (seat in now, seat in in_term, -Level.values.index(seat[1]))))
-    seats = Counter(level_of.values())
-    so_far = Counter(seat[1] for seat in level_of.items() if seat in in_term and seat not in returned)
-    rows = []
-    for level in (*Level.values, ""):
-        ways = Counter(about.delivery for about in reporting if _level(about) == level)
-        row = LevelFigures(level, None, ways.total(), ways[Delivery.ORAL], ways[Delivery.WRITTEN])
-        if seats[level]:
-            listed_below = below[level].deputies or 0 if level in below else 0
-            rows.append(replace(row, deputies=max(seats[level] - listed_below, 0), reported_in_term=so_far[level]))
-        elif ways:
-            rows.append(row)
-    return tuple(rows) or (LevelFigures("", reported=0),)
+def result_row(office: str, result: Result, day: date | None = None) -> NamedResult:
+    """Return a stored result as a row of a return."""
+    votes = tuple((cell.grade, cell.count) for cell in result.grades.all())
+    abstained = result.abstained if votes else None
+    row = _reporter_row(office, result.assessment, day)
+    return replace(row, voters=result.present, votes=votes, abstained=abstained, grade=result.grade)
 
 
-def _returned(congress: Congress, year: int) -> dict[object, int]:
+def _heard_below(congress: Congress, year: int) -> dict[Seat, int]:
     """Seat → the last year, up to this one, in which a lower office reported that deputy by name."""
     rows = ReturnedDeputy.objects.filter(
         counted_in(congress.pk, year, "mandate"), office_return__replaced_at=None, office_return__year__lte=year

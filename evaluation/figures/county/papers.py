@@ -11,7 +11,7 @@ from documents.statements.county import Figure, ScaleSum, Share, YearSum
 from evaluation.core.rounding import percent_text
 from evaluation.figures.county.account import Account, account_of
 from evaluation.figures.county.adding import Rate, better_grades, better_share, results_by_scale, withheld_in
-from evaluation.figures.county.tables import Figures, figures_by_level, figures_of
+from evaluation.figures.county.tables import Figures, figures_by_level, figures_of, total_of
 from evaluation.figures.returns.contents import UnnamedTotal
 from evaluation.plan.parties import level_word
 from evaluation.roster.lower_offices import place_of
@@ -27,7 +27,7 @@ def county_report(congress: Congress, year: int) -> CountyReport:
 
 
 def report_of(account: Account) -> CountyReport:
-    """Its results are those of the congress's own return without names, so neither gives away what the other hides."""
+    """Its results are those of the 汇总表 and of the congress's own return, so none gives away what another hides."""
     congress = account.congress
     word = level_word(congress.level, congress)
     names = [place_of(row.office.name, congress) or f"{word}本级" for row in account.rows]
@@ -41,7 +41,7 @@ def report_of(account: Account) -> CountyReport:
         area=f"全{word}",
         units=_UNITS.get(congress.level) or _towns_called(names),
         figures=_year_sum(account, by_office),
-        offices=tuple(_row(*office) for office in (*by_office, ("合计", figures_of(account.returns)))),
+        offices=tuple(_row(*office) for office in (*by_office, ("合计", total_of(account)))),
     )
 
 
@@ -56,7 +56,7 @@ def _towns_called(names: Sequence[str]) -> str:
 
 def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]]) -> YearSum:
     stated = [figures for _name, figures in by_office if figures]
-    total, disclosure = figures_of(account.returns), account.leaving()
+    total, disclosure = total_of(account), account.leaving()
     leaving = [disclosure.contents]
 
     def stated_by(name: str) -> int:

@@ -22,6 +22,7 @@ from evaluation.figures.returns.contents import Scale, UnnamedTotal
 from evaluation.plan.models import Plan
 from evaluation.plan.states import IN_FORCE, SubjectKind
 from evaluation.roster.models import Congress, Membership
+from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 
 READERS_OF_RETURNS = (Role.ORGANISER, Role.PRESIDIUM)  # as of a private result
@@ -37,6 +38,11 @@ def years_of(request: HttpRequest, congress: Congress) -> tuple[int, list[int]]:
     latest = max((year for year in used if year <= this_year), default=this_year)
     year = year_asked(request) if "year" in request.GET else latest
     return year, sorted(used | {year, this_year, this_year - 1}, reverse=True)
+
+
+def sum_asked(request: MemberRequest, year: int) -> "SumPage":
+    """Return the sum as its reader sees it. `?afresh=yes`: no earlier download was passed on."""
+    return SumPage(request.membership, year, is_afresh=request.GET.get("afresh") == "yes")
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,14 +73,21 @@ def _shown(sheet: Sheet, offices: Sequence[OfficeRow] = ()) -> ShownTable:
 class SumPage:
     reader: Membership
     year: int
+    is_afresh: bool = False  # the clerk says that no earlier download was passed on
 
     @cached_property
     def _whole(self) -> Account:
-        return account_of(self.reader.congress, self.year)
+        account = account_of(self.reader.congress, self.year)
+        return account.afresh() if self.is_afresh else account
 
     @cached_property
     def account(self) -> Account:
         return as_read_by(self.reader, self._whole)
+
+    @property
+    def query(self) -> str:
+        """The query for its files, which then hold what the page shows."""
+        return f"?year={self.year}{'&afresh=yes' if self.is_afresh else ''}"
 
     @property
     def lacks_own(self) -> bool:
@@ -82,7 +95,7 @@ class SumPage:
 
     @property
     def headline(self) -> list[dict[str, object]]:
-        account, total = self.account, tables.figures_of(self.account.returns)
+        account, total = self.account, tables.total_of(self.account)
         coverage = percent_text(total.coverage.part, total.coverage.whole) if total.coverage else None
         received = f"{len(account.lower) - len(account.missing)}/{len(account.lower)}"
         stated: dict[str, object] = {
@@ -108,6 +121,10 @@ class SumPage:
     def withheld(self) -> ShownTable | None:
         sheet = tables.withheld_table(self.account)
         return _shown(sheet) if sheet else None
+
+    @cached_property
+    def withheld_note(self) -> str:
+        return tables.withheld_note(self.account)
 
     @cached_property
     def results(self) -> list[tuple[ShownTable, dict[str, Any] | None]]:

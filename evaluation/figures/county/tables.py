@@ -1,7 +1,7 @@
 """The tables of the sum, for its page and for the 汇总表 in Excel. An empty cell is a figure that nobody stated."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import chain
 
 from django.utils.formats import date_format
@@ -15,12 +15,11 @@ from evaluation.core.rounding import figure_text
 from evaluation.core.wording import join_words
 from evaluation.figures.county.account import Account, OfficeRow
 from evaluation.figures.county.adding import (
-    LevelRows,
-    Pair,
     Rate,
     better_grades,
     better_share,
     level_figure,
+    office_figures,
     rate_of,
     results_by_scale,
     stated_sum,
@@ -49,49 +48,46 @@ class Figures:
     partial: frozenset[str] = frozenset()  # those of the above to which not every office or level gave its figure
 
     def marked(self, name: str, shown: Value = None) -> Value:
-        """The figure, or `shown` for a rate; with * if it is partial."""
+        """The figure, or `shown` in its place, as a rate needs; with * if it is partial."""
         figure = getattr(self, name)
-        value = shown if isinstance(figure, Rate) else figure
+        value = shown if isinstance(figure, Rate) or shown is not None else figure
         return f"{value}*" if value is not None and name in self.partial else value
 
 
-def figures_of(returns: Sequence[Contents]) -> Figures:
-    return _figures(returns, [LevelRows(contents.levels or (LevelFigures(""),)) for contents in returns])
+def figures_of(returns: Sequence[Contents], own: str = "") -> Figures:
+    """Add the returns up. `own`: the congress whose own meetings are among them."""
+    return _figures(returns, [row for contents in returns for row in contents.levels or (LevelFigures(""),)], own)
 
 
-def _figures(returns: Sequence[Contents], levels: Sequence[LevelRows]) -> Figures:
-    rows = [row for level in levels for row in level.rows]
+def total_of(account: Account) -> Figures:
+    """Return the 合计, which is the same in every table and paper."""
+    return figures_of(account.returns, account.congress.name)
+
+
+def _figures(returns: Sequence[Contents], rows: Sequence[LevelFigures], own: str = "") -> Figures:
     counts: dict[str, list[int | None]] = {
-        "meetings": [contents.meetings for contents in returns],
-        "voters": [contents.voters for contents in returns],
-        "deputies": [each for level in levels for each in _seats(level)],
-        **{name: [level_figure(row, name) for row in rows] for name in ("reported", "orally", "in_writing")},
+        "meetings": office_figures(returns, "meetings", own),
+        "voters": office_figures(returns, "voters", own),
+        **{
+            name: [level_figure(row, name) for row in rows] for name in ("deputies", "reported", "orally", "in_writing")
+        },
         "in_term": [row.reported_in_term for row in rows],
-        "raised": [contents.problems_raised for contents in returns],
-        "solved": [contents.problems_solved for contents in returns],
+        "raised": office_figures(returns, "problems_raised", own),
+        "solved": office_figures(returns, "problems_solved", own),
     }
-    covered = [pair for level in levels for pair in _covered(level)]
-    solved = list(zip(counts["solved"], counts["raised"], strict=True))
+    covered = [(row.reported_in_term, row.deputies) for row in rows]
+    with_problems = [each for each in returns if office_figures([each], "problems_raised", own)]
+    solved = [(each.problems_solved, each.problems_raised) for each in with_problems]
     partial = {name for name, figures in counts.items() if None in figures}
     partial |= {name for name, pairs in (("coverage", covered), ("solved_rate", solved)) if None in chain(*pairs)}
     sums = {name: stated_sum(figures) for name, figures in counts.items()}
     return Figures(**sums, coverage=rate_of(covered), solved_rate=rate_of(solved), partial=frozenset(partial))
 
 
-def _seats(level: LevelRows) -> list[int | None]:
-    return [level.seats] if level.seats else [row.deputies for row in level.rows]
-
-
-def _covered(level: LevelRows) -> list[Pair]:
-    pairs = [(row.reported_in_term, row.deputies) for row in level.rows]
-    heard = [part for part, _whole in pairs]
-    return [(stated_sum(heard), level.seats)] if level.seats and None not in heard else pairs
-
-
 def figures_by_level(account: Account) -> dict[str, Figures]:
     """The highest level first, and those without a level last."""
-    by_level = account.by_level
-    return {level: _figures([], [by_level[level]]) for level in (*Level.values, "") if level in by_level}
+    by_level = replace(account, seats=0).by_level
+    return {level: _figures([], by_level[level].rows) for level in (*Level.values, "") if level in by_level}
 
 
 def office_name(account: Account, row: OfficeRow) -> str:
@@ -138,8 +134,7 @@ def _deputy_cells(figures: Figures) -> list[Value]:
 def offices_table(account: Account) -> Sheet:
     """A row for each of `account.rows`, then their sum."""
 
-    def cells(returns: Sequence[Contents]) -> list[Value]:
-        figures = figures_of(returns)
+    def cells(figures: Figures) -> list[Value]:
         before, after = map(figures.marked, ("meetings", "voters")), map(figures.marked, ("raised", "solved"))
         return [*before, *_deputy_cells(figures), *after, figures.marked("solved_rate", _percent(figures.solved_rate))]
 
@@ -152,36 +147,60 @@ def offices_table(account: Account) -> Sheet:
     ]
     heading += [_("Problems raised"), _("Of these, resolved"), _("Resolved (%)")]
     rows: list[list[Value]] = [
-        [office_name(account, row), status_of(account, row), *cells([row.contents] if row.contents else [])]
+        [office_name(account, row), status_of(account, row), *cells(figures_of([row.contents] if row.contents else []))]
         for row in account.rows
     ]
     counts = {"received": len(account.lower) - len(account.missing), "of": len(account.lower)}
-    total: list[Value] = [_("Total"), _("%(received)s of %(of)s received") % counts, *cells(account.returns)]
+    total: list[Value] = [_("Total"), _("%(received)s of %(of)s received") % counts, *cells(total_of(account))]
     return Sheet(_("By office"), heading, [*rows, total])
 
 
 def levels_table(account: Account) -> Sheet:
+    """Where the roster has other deputies than the offices stated, it has columns of its own."""
     by_level = figures_by_level(account)
-    named = {str(Level(level).label) if level else _("Level not stated"): row for level, row in by_level.items()}
+    names = [str(Level(level).label) if level else _("Level not stated") for level in by_level]
+    heading = [_("Level"), *_deputy_heading(), _("Reported orally"), _("Reported in writing")]
     rows: list[list[Value]] = [
         [name, *_deputy_cells(figures), figures.marked("orally"), figures.marked("in_writing")]
-        for name, figures in {**named, _("Total"): _figures([], list(account.by_level.values()))}.items()
+        for name, figures in zip([*names, _("Total")], [*by_level.values(), total_of(account)], strict=True)
     ]
-    return Sheet(
-        _("By level of deputies"),
-        [_("Level"), *_deputy_heading(), _("Reported orally"), _("Reported in writing")],
-        rows,
-    )
+    own = by_level.get(account.congress.level)
+    if own and account.by_level[account.congress.level].seats not in {0, own.deputies}:
+        heading += [_("Deputies on the roster"), _("Of the roster, reported (%)")]
+        share = _percent(rate_of([(own.in_term, account.seats)]))
+        of_roster: list[Value] = [account.seats, None if share is None else own.marked("in_term", share)]
+        for level, row in zip([*by_level, None], rows, strict=True):
+            row.extend(of_roster if level == account.congress.level else [None, None])
+    return Sheet(_("By level of deputies"), heading, rows)
+
+
+def _leaving_by_office(account: Account) -> list[tuple[str, Contents]]:
+    """Return the name of each office with those of its results that may leave."""
+    leaving = account.leaving()
+    return [(office_name(account, row), leaving.of_office(row.office.name)) for row in account.rows]
 
 
 def results_by_office(account: Account) -> dict[Scale, list[UnnamedTotal]]:
-    """For each scale the offices that used it, then their sum."""
+    """For each scale the offices that used it, then their sum. What is withheld is in none of them."""
     rows: dict[Scale, list[UnnamedTotal]] = {}
-    parts = [(office_name(account, row), [row.contents]) for row in account.rows if row.contents]
-    for name, returns in (*parts, (_("Total"), account.returns)):
+    offices = _leaving_by_office(account)
+    parts = [(name, [contents]) for name, contents in offices]
+    for name, returns in (*parts, (_("Total"), [contents for _name, contents in offices])):
         for scale, total in results_by_scale(name, returns).items():
             rows.setdefault(scale, []).append(total)
     return rows
+
+
+def withheld_note(account: Account) -> str:
+    """Say what the tables of results leave out, if anything."""
+    leaving = account.leaving()
+    counts = {
+        _("These figures and their totals leave out the deputies whose results are withheld: %s."): withheld_in(
+            [leaving.contents]
+        ),
+        _("Deputies whose votes are counted, but not their grades: %s."): leaving.grades_left_out,
+    }
+    return "".join(words % count for words, count in counts.items() if count)
 
 
 def share_heading(scale: Scale) -> str:
@@ -209,10 +228,11 @@ def results_table(scale: Scale, totals: Sequence[UnnamedTotal]) -> Sheet:
 
 
 def withheld_table(account: Account) -> Sheet | None:
-    counts = [(office_name(account, row), withheld_in([row.contents])) for row in account.rows if row.contents]
+    counts = [(name, withheld_in([contents])) for name, contents in _leaving_by_office(account)]
     rows: list[list[Value]] = [[name, count] for name, count in counts if count]
     heading = [_("Reporting office"), _("Deputies whose results are withheld")]
-    return Sheet(_("Withheld"), heading, [*rows, [_("Total"), withheld_in(account.returns)]]) if rows else None
+    total: list[Value] = [_("Total"), sum(count for _name, count in counts)]
+    return Sheet(_("Withheld"), heading, [*rows, total]) if rows else None
 
 
 def summary_name(account: Account) -> str:
@@ -224,9 +244,13 @@ def summary_workbook(account: Account) -> bytes:
     with in_chinese():
         results = [results_table(scale, totals) for scale, totals in results_by_office(account).items()]
         sums = [offices_table(account), levels_table(account)]
-        sheets, note = [*sums, *results, *filter(None, [withheld_table(account)])], partial_note(*sums)
-    parts: list[Part] = [RuledTable(sheet.name, sheet.heading, sheet.rows) for sheet in sheets]
-    if note:
-        parts.insert(len(sums), (f"注：{note}",))
+        withheld = [*filter(None, [withheld_table(account)])]
+        sections = [(sums, partial_note(*sums)), (results, withheld_note(account)), (withheld, "")]
+    parts: list[Part] = []
+    for tables, note in sections:
+        parts += [RuledTable(sheet.name, sheet.heading, sheet.rows) for sheet in tables]
+        if tables and note:
+            parts.append((f"注：{note}",))
+    sheets = [*sums, *results, *withheld]
     weights = [1.5, 1.5, *[1] * (max(len(sheet.heading) for sheet in sheets) - 2)]
     return form_as_xlsx("汇总表", summary_name(account), parts, weights, whole_tables=True)

@@ -1,4 +1,4 @@
-"""What an office remembers of a return that has left it, and what a further one would tell beside it. Pure.
+"""What an office remembers of a paper that has left it, and what a further one would tell beside it. Pure.
 
 People and their figures are kept as checksums: it matters only whether they are the same.
 """
@@ -7,7 +7,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
-from typing import TypedDict
+from typing import NotRequired, TypedDict
 
 from documents.statements.unnamed import FEWEST_UNNAMED
 from evaluation.figures.county.adding import as_total, scale_of
@@ -21,6 +21,8 @@ class _Sum(TypedDict):
     scale: str
     figures: dict[str, str]  # by member
     sizes: dict[str, int]  # deputies, by member
+    office: NotRequired[str]  # that heard them; 0.5.0 kept none
+    levels: NotRequired[str]
 
 
 class Trace(TypedDict):
@@ -36,6 +38,15 @@ class Member:
 
     who: str
     total: UnnamedTotal
+
+
+Block = Sequence[Member]  # of one office and scale, and added up
+
+
+def size_of(member: Member, of: str) -> int:
+    """Return how many deputies stand behind its votes, or its grades, for certain."""
+    graded = sum(count for _grade, count in member.total.grades)
+    return graded if of == GRADES else member.total.deputies or graded or 1
 
 
 def _checksum(*facts: object) -> str:
@@ -57,24 +68,89 @@ def members_of(
     for key in keys:
         namesakes[key] += 1
         people.append(_checksum(key, namesakes[key]))
-    before = {who: votes for one in _sums(earlier) if one["of"] == VOTES for who, votes in one["figures"].items()}
+    sums = [one for trace in earlier for one in trace["sums"] if one["of"] == VOTES]
+    before = {who: (votes, one.get("office")) for one in sums for who, votes in one["figures"].items()}
     gone = {who: before[who] for who in sorted(before.keys() - set(people))}
     members = []
     for who, total in zip(people, (*map(as_total, results), *totals), strict=True):
-        same = (other for other, votes in gone.items() if who not in before and votes == _figures(total, VOTES))
+        alike = [(_figures(total, VOTES), office) for office in (total.office, None)]
+        same = (other for other, was in gone.items() if who not in before and was in alike)
         members.append(Member(next(same, who), total))
         gone.pop(members[-1].who, None)
     return members
 
 
 def trace_of(named: Collection[str], pools: Sequence[Sequence[Member]]) -> Trace:
-    sums = []
-    for pool in pools:
-        for of, members in ((VOTES, pool), (GRADES, [member for member in pool if member.total.grades])):
-            figures = {member.who: _figures(member.total, of) for member in members}
-            sizes = {member.who: member.total.deputies or 1 for member in members}
-            sums.append(_Sum(of=of, scale="、".join(scale_of(pool[0].total)), figures=figures, sizes=sizes))
+    sums = [_sum_of(pool, of) for pool in pools for of in (VOTES, GRADES)]
     return Trace(named=sorted(named), sums=[one for one in sums if one["figures"]])
+
+
+def _sum_of(block: Block, of: str) -> _Sum:
+    counted = [member for member in block if size_of(member, of)]
+    return _Sum(
+        of=of,
+        scale="、".join(scale_of(block[0].total)),
+        figures={member.who: _figures(member.total, of) for member in counted},
+        sizes={member.who: size_of(member, of) for member in counted},
+        office=block[0].total.office,
+        levels="、".join(sorted({member.total.level for member in counted})),
+    )
+
+
+class History:
+    """How the votes, or the grades, of the year have left so far. `named`: who goes by name now."""
+
+    def __init__(self, earlier: Sequence[Trace], members: Sequence[Member], named: Collection[str], of: str) -> None:
+        self.of = of
+        self._papers = [[one for one in trace["sums"] if one["of"] == of] for trace in earlier]
+        self._sizes_now = {member.who: size_of(member, of) for member in members}
+        self._named = _named(earlier) | {*named}
+        self._totals_of: dict[str, list[int]] = defaultdict(list)
+        sizes: dict[str, int] = {}
+        for number, one in enumerate(one for paper in self._papers for one in paper):
+            sizes |= one["sizes"]
+            for who in one["sizes"]:
+                self._totals_of[who].append(number)
+        self._groups: dict[object, dict[str, int]] = defaultdict(dict)
+        for who, size in sizes.items():
+            self._groups[self._group_key(who)][who] = size
+
+    def _group_key(self, who: str) -> tuple[bool, tuple[int, ...]]:
+        return who in self._named, tuple(self._totals_of.get(who, ()))
+
+    def groups_in(self, members: Sequence[Member]) -> list[Block]:
+        """Divide the members into those whom no earlier paper tells apart."""
+        groups: dict[object, list[Member]] = defaultdict(list)
+        for member in members:
+            groups[self._group_key(member.who)].append(member)
+        return [*groups.values()]
+
+    def companions_of(self, member: Member) -> Mapping[str, int]:
+        """Return who was in just the same totals, the member included, with their sizes. Empty if it was in none."""
+        return self._groups.get(self._group_key(member.who), {})
+
+    def differs_by_few(self, blocks: Sequence[Block]) -> bool:
+        """Tell whether an office's blocks hold one or two deputies more or fewer than before it corrected its return.
+
+        Who is in its totals is not known here, so only their sizes can be compared.
+        """
+        sums = [_sum_of(block, self.of) for block in blocks]
+        sent = [one["sizes"] for paper in self._papers for one in paper]
+        new = [one for one in sums if one["sizes"] not in sent]
+        if not new:
+            return False
+        for paper in self._papers:
+            old = [one for one in paper if (one.get("office"), one["scale"]) == (new[0]["office"], new[0]["scale"])]
+            if all(self._sizes_now.get(who) == size for one in old for who, size in one["sizes"].items()):
+                continue
+            of_a_level = [([before], [now]) for before in old for now in new if before["levels"] == now["levels"]]
+            if any(0 < abs(_size(before) - _size(now)) < FEWEST_UNNAMED for before, now in [(old, sums), *of_a_level]):
+                return True
+        return False
+
+
+def _size(sums: Sequence[_Sum]) -> int:
+    return sum(size for one in sums for size in one["sizes"].values())
 
 
 def _sums(traces: Sequence[Trace]) -> Iterator[_Sum]:
@@ -103,10 +179,15 @@ def is_telling(trace: Trace, earlier: Sequence[Trace]) -> bool:
     """Whether an earlier total, less a new one or less the new names, is that of one or two unnamed deputies."""
     before, known, known_before = list(_sums(earlier)), _named([*earlier, trace]), _named(earlier)
     new = [one for one in _sums([trace]) if one not in before]
-    pairs = [(old, one) for old in before for one in new if (old["of"], old["scale"]) == (one["of"], one["scale"])]
+    pairs = [(old, one) for old in before for one in new if _overlap(old, one)]
     counts = [_differing(old, one, known) for old, one in pairs]
     counts += [_unnamed(old["sizes"], known) for old in before if old["sizes"].keys() & (known - known_before)]
     return any(0 < count < FEWEST_UNNAMED for count in counts)
+
+
+def _overlap(old: _Sum, new: _Sum) -> bool:
+    is_alike = (old["of"], old["scale"]) == (new["of"], new["scale"])
+    return is_alike and not old["sizes"].keys().isdisjoint(new["sizes"])
 
 
 def _unnamed(sizes: Mapping[str, int], known: Collection[str]) -> int:

@@ -9,4 +9,5 @@ urlpatterns = [
     path("subordinates/summary.xlsx", views.returns_summary, name="returns_summary"),
     path("subordinates/report.docx", views.county_report, name="county_report"),
     path("annual-return/own/", views.own_return, name="own_return"),
+    path("annual-return/own/figures/", views.own_figures, name="own_figures"),
 ]

@@ -1,8 +1,8 @@
 """What goes down, what goes up, and the files of the sum. Its page is that of the lower congresses."""
 
-import json
+from dataclasses import replace
 from datetime import date
-from hashlib import sha256
+from functools import partial
 
 from django.db import transaction
 from django.http import Http404, HttpResponse
@@ -13,8 +13,8 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.downloads import download
-from documents.form_sheets import RuledTable
 from documents.forms.answering import posted
+from documents.forms.stale_pages import remember
 from documents.tables import MEDIA_TYPE
 from evaluation.archive.errors import OwnCase
 from evaluation.core.errors import ChangedMeanwhile
@@ -24,23 +24,21 @@ from evaluation.core.views import answer, only_for, only_who_may
 from evaluation.figures.county.account import Account, note_sent, returns_due
 from evaluation.figures.county.forms import ReleaseForm, SendDownForm
 from evaluation.figures.county.offices import LIST_OFFICES, list_offices
-from evaluation.figures.county.own_year import plans_of_year
 from evaluation.figures.county.papers import report_of
-from evaluation.figures.county.presenters import READERS_OF_RETURNS, SumPage, years_of
+from evaluation.figures.county.presenters import READERS_OF_RETURNS, sum_asked, years_of
+from evaluation.figures.county.return_page import ReturnPage
+from evaluation.figures.county.stated import STATE_FIGURES, state_figures
 from evaluation.figures.county.tables import summary_name, summary_workbook
-from evaluation.figures.models import ReturnWay
 from evaluation.figures.returns.actions import release_return, set_returns_due
-from evaluation.figures.returns.contents import Contents
-from evaluation.figures.returns.queries import lower_offices, scale_of_year, visible_to
+from evaluation.figures.returns.queries import lower_offices, scale_of_year
 from evaluation.figures.returns.transitions import RELEASE_RETURN
-from evaluation.figures.returns.workbook import blank_workbook, filled_workbook, workbook_name, workbook_parts
+from evaluation.figures.returns.workbook import blank_workbook, filled_workbook, workbook_name
 from evaluation.plan.from_above import plans_to_hand_down
 from evaluation.plan.queries import rules_of
-from evaluation.plan.states import SubjectKind
 from evaluation.roster.lower_offices import level_below
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
-from evaluation.roster.states import Level, Role
+from evaluation.roster.states import Level
 
 
 def _year_above_towns(request: MemberRequest) -> tuple[int, list[int]]:
@@ -50,9 +48,9 @@ def _year_above_towns(request: MemberRequest) -> tuple[int, list[int]]:
     return years_of(request, request.membership.congress)
 
 
-def _account_for(reader: Membership, year: int) -> Account:
+def _account_for(request: MemberRequest, year: int) -> Account:
     """Raises OwnCase if it holds a result that is kept from the reader: a file's sums would give that away."""
-    page = SumPage(reader, year)
+    page = sum_asked(request, year)
     if page.lacks_own:
         raise OwnCase(now=_("Leave this to a colleague."))
     return page.account
@@ -109,67 +107,55 @@ def blank_return(request: MemberRequest) -> HttpResponse:
 @only_for(*READERS_OF_RETURNS)
 def returns_summary(request: MemberRequest) -> HttpResponse:
     year, _years = _year_above_towns(request)
-    account = _account_for(request.membership, year)
+    account = _account_for(request, year)
+    note_sent(account, account.leaving())
     return download(summary_workbook(account), f"{summary_name(account)}.xlsx", MEDIA_TYPE)
 
 
 @require_safe
 @only_for(*READERS_OF_RETURNS)
 def county_report(request: MemberRequest) -> HttpResponse:
+    """`?about=lower`: only the scheme that the lower offices carried out, without the congress's own meetings."""
     congress = request.membership.congress
     year, _years = _year_above_towns(request)
-    return send_office_paper(request, congress, report_of(_account_for(request.membership, year)), year)
+    account, reference = _account_for(request, year), str(year)
+    if request.GET.get("about") == "lower":
+        account, reference = replace(account, own=None), f"{year}-lower"
+    note_sent(account, account.leaving())
+    return send_office_paper(request, congress, report_of(account), reference)
 
 
-def _checksum(contents: Contents) -> str:
-    return sha256(json.dumps(contents.as_json(), sort_keys=True).encode()).hexdigest()
+def _return_page(request: MemberRequest) -> ReturnPage:
+    year, years = years_of(request, request.membership.congress)
+    return ReturnPage(request, _account_for(request, year), years)
 
 
 @require_http_methods(["GET", "POST"])
 @only_for(*READERS_OF_RETURNS)
 def own_return(request: MemberRequest) -> HttpResponse:
-    """The congress's year exactly as it leaves, with `?names=yes` or `no`: as a file, or released on this site."""
-    reader, congress = request.membership, request.membership.congress
+    """The congress's year exactly as it leaves: as a file, or released on this site. See `ReturnPage`."""
+    congress = request.membership.congress
     if request.method == "POST":
-        RELEASE_RETURN.permit(reader, congress)
-    year, years = years_of(request, congress)
-    account = _account_for(reader, year)
-    released = visible_to(reader).filter(sender=congress, year=year, way=ReturnWay.RELEASED, replaced_at=None).first()
-    unnamed, named = account.as_return(), account.as_return(with_names=True)
-    was_named = released is not None and released.contents == named
-    with_names = request.GET["names"] == "yes" if "names" in request.GET else was_named
-    leaving, plans = account.leaving(with_names=with_names), plans_of_year(congress, year)
-    contents, scale = leaving.contents, scale_of_year(congress, year)
+        RELEASE_RETURN.permit(request.membership, congress)
+    page = _return_page(request)
+    account, leaving = page.account, page.leaving
     if wants_excel(request) and (not leaving.is_telling or "warned" in request.GET):
         note_sent(account, leaving)
-        data = filled_workbook(contents, scale, filled_on=timezone.localdate())
-        return download(data, f"{workbook_name(year, congress.name)}.xlsx", MEDIA_TYPE)
+        data = filled_workbook(leaving.contents, page.scale, filled_on=timezone.localdate())
+        return download(data, f"{workbook_name(account.year, congress.name)}.xlsx", MEDIA_TYPE)
 
     @transaction.atomic
     def release(by: Membership, seen: str) -> None:
-        if seen != _checksum(contents):
+        if seen != page.checksum:
             raise ChangedMeanwhile
-        release_return(sender=congress, contents=contents, by=by)
+        release_return(sender=congress, contents=leaving.contents, by=by)
         note_sent(account, leaving)
 
-    untied = plans.filter(assessments__kind=SubjectKind.NAME, assessments__mandate=None).distinct()
-    facts = {
-        "year": year,
-        "years": years,
-        "tables": [part for part in workbook_parts(contents, scale) if isinstance(part, RuledTable)],
-        "missing": contents.missing,
-        "seen": _checksum(contents),
-        "with_names": with_names,
-        "nameable": len(named.named) - len(unnamed.named),
-        "withholds": any(total.is_withheld for total in contents.unnamed),
-        "has_sent": bool(account.sent),
-        "is_telling": leaving.is_telling,
-        "is_sum": bool(account.lower),
-        "may_release": congress.parent_id is not None and reader.role == Role.ORGANISER,
-        "released": released,
-        "is_outdated": released is not None and released.contents not in (unnamed, named),
-        "untied": untied if reader.role == Role.ORGANISER and congress.deputies.exists() else (),
-    }
+    def facts() -> dict[str, object]:
+        form = page.stated_form(None)
+        address = f"{reverse('own_figures')}?{page.query}"
+        return page.facts | {"stated": form and remember(request, form, "stated", address=address)}
+
     return answer(
         request,
         release,
@@ -177,6 +163,26 @@ def own_return(request: MemberRequest) -> HttpResponse:
         template="figures/own_return.html",
         facts=facts,
         message=_("Return released."),
-        then=redirect(f"{request.path}?year={year}&names={'yes' if with_names else 'no'}"),
+        then=redirect(page.address),
         edits=False,
+    )
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(STATE_FIGURES)
+def own_figures(request: MemberRequest) -> HttpResponse:
+    """Save what the office states on the page of its return."""
+    page = _return_page(request)
+    form = page.stated_form(posted(request))
+    if form is None:
+        return redirect(page.address)
+    return answer(
+        request,
+        partial(state_figures, congress=page.account.congress, year=page.account.year),
+        form,
+        name="stated",
+        template="figures/own_return.html",
+        facts=lambda: page.facts,
+        message=_("Saved."),
+        then=redirect(page.address),
     )

@@ -144,6 +144,8 @@ def rows_about(reader: Membership, returns: Sequence[OfficeReturn]) -> dict[int,
     for stored in received:
         for position, result in enumerate(stored.contents.named):
             row = stored.pk, position
+            if not (result.votes or result.grade):
+                continue
             if answers[row] in own if row in answers else _bare(result.name) == reader.user.name:
                 positions[stored.pk].add(position)
     return positions

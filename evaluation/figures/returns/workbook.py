@@ -12,8 +12,9 @@ from evaluation.figures.returns.contents import USUAL_SCALE, Contents, LevelFigu
 _Row = TypeVar("_Row", NamedResult, UnnamedTotal)
 _BLANK_ROWS = 14  # for names: the blank then fits one page
 _NOTE = (
-    "注：1.不掌握的数字留空，没有的填0。2.每名代表只列入第三、第四部分之一；行数不够可插入。"
-    f"3.未公布的测评结果可不具名，列入第四部分；不足三人的不填票数，在备注栏写“{columns.WITHHELD}”。"
+    "注：1.不掌握的数字留空，没有的填0。2.述职的代表列入第三部分，行数不够可插入。"
+    "3.未公布的测评结果不填入第三部分，合计后填入第四部分，两处不得重复；"
+    f"不足三人的不填票数，在备注栏写“{columns.WITHHELD}”。"
 )
 
 
@@ -69,7 +70,7 @@ def workbook_parts(
         ),
         *(
             _named_table(caption, own_scale, rows, has_offices=has_offices)
-            for caption, own_scale, rows in _by_scale("三、具名的测评结果（票）", contents.named, scales)
+            for caption, own_scale, rows in _by_scale("三、述职代表及具名的测评结果（票）", contents.named, scales)
         ),
         *(
             _unnamed_table(caption, own_scale, rows, has_offices=has_offices)

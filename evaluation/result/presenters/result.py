@@ -48,7 +48,9 @@ def votes_sentence(results: list[Result]) -> str:
         most = max(results[0].grades.all(), key=lambda count: count.count)
         words = _("%(count)s of %(of)s ballots marked “%(grade)s”")
         return words % {"count": most.count, "of": results[0].returned, "grade": glossed(most.grade)}
-    best, of = sum(count.count for count in given), sum(result.base or result.returned for result in results)
+    best = sum(count.count for count in given)
+    # as in the papers: among the valid votes, abstentions included
+    of = sum(result.abstained + sum(count.count for count in result.grades.all()) for result in results)
     words = _("%(share)s%% of votes are for “%(grade)s”")
     return words % {"share": percent(best, of or 1), "grade": glossed(given[0].grade)}
 

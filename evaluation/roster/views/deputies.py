@@ -5,7 +5,7 @@ from datetime import date
 from functools import partial
 
 from django.contrib import messages
-from django.db.models import F, Q
+from django.db.models import Count, F, Q
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -61,10 +61,13 @@ def deputies(request: MemberRequest) -> HttpResponse:
     if not queries.reads_personal_data(by):
         table.columns.hide("remark")  # the reasons for leave and for the end of a mandate
     left_early = Q(ended_on__lt=term.ended_on) if term and term.ended_on else ~not_ended()
+    is_own = Q(deputy__in=mandates.filter(level=deputies_level(by.congress)).values("deputy"))
+    counted = {"left": left_early, "own": is_own, "of_other_levels": ~is_own}
+    counts = {name: Count("pk", filter=which) for name, which in counted.items()}
     facts = {
         "term": term,
         "terms": terms,
-        "left": 0 if request.GET.get("q") else queries.by_person(mandates).filter(left_early).count(),
+        **({} if request.GET.get("q") else queries.by_person(mandates).aggregate(**counts)),
         "groups": queries.groups_visible_to(by),
         "group": group,
         "may_change": transitions.IMPORT.role_may(by),

@@ -22,6 +22,8 @@ returns_summary    GET    404     404    404    404    404   404     404    404 
 county_report      GET    404     404    404    404    404   404     404    404    404   | 404    404   200    | in
 own_return         GET    200     404    404    404    404   404     404    200    404   | 200    404   200    | in
 own_return         POST   422     404    404    404    404   404     404    403    404   | 422    404   422    | in
+own_figures        GET    200     404    404    404    404   404     404    404    404   | 200    404   set    | in
+own_figures        POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
 office_return      GET    200     404    404    404    404   404     404    200    404   | 404    404   200    | in
 """
 

@@ -106,13 +106,14 @@ def test_a_town_with_single_meetings_alone_has_a_year(people):
 def test_a_town_releases_what_it_saw_and_names_only_by_choice(private_year, people):
     town, address = sign_in(people.insider), reverse("own_return")
     page = town.get(address)
-    assert ("阿依古丽" in page.text, "不予公开" in page.text, "<td>17</td>" in page.text) == (False, True, False)
+    assert ("阿依古丽" in page.text, "不予公开" in page.text, "<td>17</td>" in page.text) == (True, True, False)
+    assert "阿依古丽" not in town.get(address, {"names": "none"}).text
     stale = town.post(f"{address}?names=yes", {"seen": page.context["seen"]})
     assert (stale.status_code, OfficeReturn.objects.count()) == (409, 0)
-    assert "阿依古丽" in stale.text
+    assert "<td>17</td>" in stale.text
     town.post(f"{address}?names=yes", {"seen": stale.context["seen"]})
     released = OfficeReturn.objects.get().contents
-    assert [(row.name, row.votes) for row in released.named] == [("阿依古丽·买买提", VOTES)]
+    assert [(row.name, row.votes) for row in released.named] == [("阿依古丽·买买提", VOTES), ("唐小溪", ())]
     assert released.unnamed == (UnnamedTotal("青禾镇人大", "town", 1, is_withheld=True),)
     again = town.get(address).context
     assert (again["with_names"], again["is_outdated"]) == (True, False)
@@ -172,7 +173,7 @@ def test_a_deputy_whom_the_county_and_two_towns_heard_counts_once(people):
 
 
 def test_a_deputy_on_the_presidium_does_not_read_her_own_result_in_the_sum(people):
-    named = (NamedResult("青禾镇", "祝溪", "district", votes=VOTES),)
+    named = tuple(NamedResult("青禾镇", name, "district", votes=VOTES) for name in ("祝溪", "闻书远", "温若兰"))
     store_return(sender=people.town, contents=a_return("青禾镇", named=named, unnamed=()), by=people.superior)
     herself = sign_in(join(people.presidium.user, people.district, Role.PRESIDIUM))
     assert "85.7" in sign_in(people.superior).get(reverse("subordinates")).text

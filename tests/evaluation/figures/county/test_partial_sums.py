@@ -69,7 +69,10 @@ def test_page_workbook_and_annex_mark_the_same_sums(county):
         21,
         "64.7*",
     ]
-    assert next(row for row in rows if row[0] == Level.DISTRICT.label)[1:3] == [9, 4]
+    of_district = next(row for row in rows if row[0] == Level.DISTRICT.label)
+    assert (of_district[1:5], of_district[-2:]) == (["4*", 4, "3*", "75*"], [9, "33.3*"])
+    by_office, by_level = [row for row in rows if row[0] == "合计"][:2]
+    assert by_office[4:8] == by_level[1:5]
     for words in (page, report):
         assert all(marked in words for marked in ("44*", "23*", "17*"))
     assert all("带*的" in words for words in (page, report, str(rows)))
@@ -80,7 +83,7 @@ def test_the_report_agrees_with_its_annex_and_says_what_it_leaves_out(county):
     assert "共提出问题17项（据1个单位统计），已解决21项。" in report
     assert "一是跟踪尚未解决的问题。二是安排其余代表述职。" in report
     assert "“优秀”的3名。" in report
-    assert "另有2名代表的等次因同类人数不足三名，未计入。" in report
+    assert "另有2名代表的测评结果不予公开，未计入。" in report
 
 
 def test_the_summary_prints_as_ruled_tables_on_the_width_of_one_page(county):

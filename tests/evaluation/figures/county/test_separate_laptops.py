@@ -40,7 +40,7 @@ def by_files(tmp_path_factory):
 
 
 def released_votes():
-    """Counted from the story alone: a private result leaves if it is named, or one of three of its level."""
+    """Counted from the story alone: a private result is in the sum if its town sent two more with it."""
     votes, withheld = Counter({grade: story.HAND_VOTES[grade] for grade in story.SCALE}), 0
     for town in story.TOWNS.values():
         of_level = Counter(level for level, _row in town.private.values())
@@ -58,15 +58,15 @@ def test_the_countys_figures_equal_an_independent_count(by_files):
     reported = sum(len(town.private) + len(town.public) for town in towns)
     seats = sum(sum(town.seats.values()) for town in towns) + story.HAND_DEPUTIES["代表总数"]
     total = sheets["分单位"]["合计"]
-    assert (total["会议场次"], total["参评人次"]) == (meetings + 2, meetings * story.PRESENT + 55)
+    assert (total["会议场次"], total["参加选民人次"]) == (meetings + 2, meetings * story.PRESENT + 55)
     assert (total["代表总数"], total["本年述职"], total["本届已述职"]) == (seats, reported + 5, reported + 15)
     assert total["覆盖率（%）"] == pytest.approx(100 * (reported + 15) / seats, abs=0.05)
     assert set(sheets["分单位"][story.LATE].values()) == {None}
     votes, withheld = released_votes()
     added = sheets["、".join(story.SCALE)]["合计"]
     assert {grade: added[f"{grade}票"] for grade in story.SCALE} | {"弃权": added["弃权"]} == votes
-    assert sheets["、".join(story.OTHER_SCALE)]["合计"]["满意票"] == 20
-    assert (sheets["不予公开"]["合计"]["结果不予公开人数"], withheld) == (1, 1)
+    assert "、".join(story.OTHER_SCALE) not in sheets  # the county cannot tell that this one result is public
+    assert (sheets["不予公开"]["合计"]["结果不予公开人数"], withheld) == (2, 1)
     report = by_files["report"]
     assert f"全县3个乡镇（街道）共召开代表述职会议{meetings + 2}场，组织{reported + 5}名人大代表述职。" in report
     assert f"{story.LATE}尚未报送，未计入本报告。" in report

@@ -80,18 +80,21 @@ def test_the_one_grade_among_three_newcomers_stays_out(town):
     assert (deputies, best, grades) == (6, 72, "优秀：3人；称职：0人")
 
 
-@pytest.mark.parametrize(
-    "change",
-    [
-        lambda: GradeCount.objects.filter(count=20).update(count=19),
-        lambda: Mandate.objects.filter(deputy__name="代表20").update(level="town"),
-    ],
-    ids=["votes", "level"],
-)
-def test_a_correction_of_one_leaves_only_after_a_warning(town, change):
+def test_a_total_that_has_lost_one_deputy_is_withheld_unless_the_earlier_one_was_not_sent(town):
     town.hears(20, 21, 22, 23)
     town.downloads()
-    change()
+    Mandate.objects.filter(deputy__name="代表20").update(level="town")
+    assert town.downloads() == [[3, "不予公开"]]
+    assert "afresh=yes" in town.page().text
+    (total,) = town.downloads(afresh="yes")
+    assert total[:2] == [3, 66]
+    assert town.downloads() == [total]
+
+
+def test_a_correction_of_one_leaves_only_after_a_warning(town):
+    town.hears(20, 21, 22, 23)
+    town.downloads()
+    GradeCount.objects.filter(count=20).update(count=19)
     page = town.page()
     assert WARNING in page.text
     assert "warned=yes" in page.text

@@ -1,0 +1,134 @@
+"""What the page of an office's own return shows."""
+
+import json
+from dataclasses import astuple, dataclass
+from functools import cached_property
+from hashlib import sha256
+
+from django.http import QueryDict
+from django.urls import reverse
+
+from documents.form_sheets import RuledTable
+from evaluation.archive.papers.names_upward import levels_above
+from evaluation.figures.county.account import Account
+from evaluation.figures.county.disclosure import Disclosure, without_result
+from evaluation.figures.county.forms import StatedForm
+from evaluation.figures.county.own_year import plans_of_year
+from evaluation.figures.county.stated import OF_OFFICE, STATE_FIGURES
+from evaluation.figures.models import OfficeReturn, ReturnWay
+from evaluation.figures.returns.contents import Contents, Scale
+from evaluation.figures.returns.queries import scale_of_year, visible_to
+from evaluation.figures.returns.workbook import workbook_parts
+from evaluation.plan.states import SubjectKind
+from evaluation.roster.office import deputies_level
+from evaluation.roster.requests import MemberRequest
+from evaluation.roster.states import Role
+
+# values of `?names=`: who reported; that, with the private results of the receiver's deputies; neither
+_LIST, _RESULTS, _NONE = "no", "yes", "none"
+
+
+@dataclass(frozen=True)
+class ReturnPage:
+    request: MemberRequest
+    account: Account
+    years: list[int]
+
+    @cached_property
+    def _choices(self) -> dict[str, Disclosure]:
+        leaving = self.account.leaving
+        return {_LIST: leaving(), _RESULTS: leaving(with_names=True), _NONE: leaving(with_list=False)}
+
+    @cached_property
+    def _released(self) -> OfficeReturn | None:
+        released = visible_to(self.request.membership).filter(sender=self.account.congress, way=ReturnWay.RELEASED)
+        return released.filter(year=self.account.year, replaced_at=None).first()
+
+    @cached_property
+    def _released_as(self) -> str:
+        """The choice that gives the released return again; empty if there is none, or the records have changed."""
+        contents = self._released.contents if self._released else None
+        return next((names for names, leaving in self._choices.items() if leaving.contents == contents), "")
+
+    @property
+    def names(self) -> str:
+        asked = self.request.GET.get("names", "")
+        return asked if asked in self._choices else self._released_as or _LIST
+
+    @property
+    def leaving(self) -> Disclosure:
+        return self._choices[self.names]
+
+    @property
+    def checksum(self) -> str:
+        return sha256(json.dumps(self.leaving.contents.as_json(), sort_keys=True).encode()).hexdigest()
+
+    @cached_property
+    def scale(self) -> Scale:
+        return scale_of_year(self.account.congress, self.account.year)
+
+    def _query(self, names: str) -> str:
+        afresh = "&afresh=yes" if self.request.GET.get("afresh") == "yes" else ""
+        return f"year={self.account.year}&names={names}{afresh}"
+
+    @property
+    def query(self) -> str:
+        return self._query(self.names)
+
+    @property
+    def address(self) -> str:
+        return f"{reverse('own_return')}?{self.query}"
+
+    @property
+    def links(self) -> dict[str, str]:
+        """The page's address for each value of `?names=`."""
+        return {names: f"{reverse('own_return')}?{self._query(names)}" for names in self._choices}
+
+    @property
+    def lists_reporters(self) -> bool:
+        return self._choices[_LIST].contents != self._choices[_NONE].contents
+
+    @property
+    def has_unknown(self) -> bool:
+        """Whether the office's own figures have a gap that it could fill."""
+        figures = self.account.own.figures if self.account.own and not self.account.lower else None
+        if figures is None:
+            return False
+        of_levels = [figure for row in figures.levels for figure in astuple(row)]
+        return None in (*(getattr(figures, field) for field in OF_OFFICE), *of_levels)
+
+    def stated_form(self, data: QueryDict | None) -> StatedForm | None:
+        """Return the form, unless the reader may not use it or the congress only adds up its lower offices."""
+        own, congress = self.account.own, self.account.congress
+        if not (own and own.recorded and STATE_FIGURES.role_may(self.request.membership)):
+            return None
+        usual = dict.fromkeys([*levels_above(congress)[:1], deputies_level(congress).value])
+        return StatedForm(data, recorded=own.recorded, stated=own.stated, usual_levels=list(usual))
+
+    @property
+    def facts(self) -> dict[str, object]:
+        account, congress, contents = self.account, self.account.congress, self.leaving.contents
+        is_clerk = self.request.membership.role == Role.ORGANISER
+        plans = plans_of_year(congress, account.year)
+        untied = plans.filter(assessments__kind=SubjectKind.NAME, assessments__mandate=None).distinct()
+        return {
+            "page": self,
+            "year": account.year,
+            "years": self.years,
+            "tables": [part for part in workbook_parts(contents, self.scale) if isinstance(part, RuledTable)],
+            "missing": contents.missing,
+            "seen": self.checksum,
+            "with_names": self.names == _RESULTS,
+            "nameable": _results_in(self._choices[_RESULTS].contents) - _results_in(self._choices[_LIST].contents),
+            "withholds": any(total.is_withheld for total in contents.unnamed),
+            "is_telling": self.leaving.is_telling,
+            "is_sum": bool(account.lower),
+            "may_release": congress.parent_id is not None and is_clerk,
+            "released": self._released,
+            "is_outdated": self._released is not None and not self._released_as,
+            "untied": untied if is_clerk and congress.deputies.exists() else (),
+        }
+
+
+def _results_in(contents: Contents) -> int:
+    return sum(row != without_result(row) for row in contents.named)

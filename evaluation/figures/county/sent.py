@@ -1,0 +1,14 @@
+"""Stores the traces of the papers with results that have left an office."""
+
+from evaluation.figures.county.traces import Trace
+from evaluation.figures.models import SentTrace
+from evaluation.roster.models import Congress
+
+
+def traces_of(congress: Congress, year: int) -> tuple[Trace, ...]:
+    return tuple(SentTrace.objects.filter(congress=congress, year=year).values_list("trace", flat=True))
+
+
+def keep_trace(congress: Congress, year: int, trace: Trace) -> None:
+    if any(trace.values()) and trace not in traces_of(congress, year):
+        SentTrace.objects.create(congress=congress, year=year, trace=trace)

@@ -1,0 +1,153 @@
+"""However the figures that leave a county in a year are added and subtracted, they give no private result away.
+
+Each deputy's votes are a power of two of their own, so a figure's bits say who is in it. Linear algebra then tries
+every combination of figures at once.
+"""
+
+import io
+from dataclasses import replace
+from fractions import Fraction
+from itertools import combinations
+
+from hypothesis import given, settings
+from hypothesis import strategies as st
+from openpyxl import load_workbook
+
+from evaluation.figures.county.account import Account, OfficeRow
+from evaluation.figures.county.disclosure import Results, disclosure
+from evaluation.figures.county.own_year import OwnYear
+from evaluation.figures.county.papers import _year_sum
+from evaluation.figures.county.tables import summary_workbook
+from evaluation.figures.returns.contents import Contents, NamedResult, UnnamedTotal
+from evaluation.roster.models import Congress
+
+COUNTY = Congress(pk=1, name="云岚县人大", level="county")
+TOWNS = [Congress(pk=pk, name=name, level="town") for pk, name in ((2, "青禾镇人大"), (3, "白石镇人大"))]
+OFFICES, LEVELS = [*TOWNS, COUNTY], ("town", "county", "city")
+PAPERS = ("summary", "report", "report on the towns", "return", "return with names", "report upward")
+# so many deputies report at an office, one of its deputies is struck off, or a town changes how it lists them
+CHANGE = st.tuples(
+    st.sampled_from(["hears", "hears", "hears", "strikes off", "lists otherwise"]),
+    st.sampled_from(OFFICES),
+    st.sampled_from(LEVELS),
+    st.integers(1, 4),
+)
+YEAR = st.lists(st.tuples(st.lists(CHANGE, min_size=1, max_size=3), st.sampled_from(PAPERS)), min_size=2, max_size=5)
+MOST = 48  # deputies: Excel holds their bits exactly
+
+
+class County:
+    def __init__(self):
+        self.heard = {office.name: [] for office in OFFICES}
+        self.in_totals, self.sent, self.count = {TOWNS[1].name}, [], 0
+
+    def change(self, what, office, level, count):
+        if what == "strikes off":
+            del self.heard[office.name][count - 1 : count]
+        elif what == "lists otherwise":
+            self.in_totals ^= {office.name}
+        for _ in range(min(count, MOST - self.count) * (what == "hears")):
+            votes = (("满意", 1 << self.count), ("不满意", 0))
+            self.heard[office.name].append(NamedResult(office.name, f"代表{self.count}", level, votes=votes))
+            self.count += 1
+
+    def return_of(self, town):
+        """An office that fills in the blank by hand also gives the total of one deputy."""
+        rows = self.heard[town.name]
+        if town.name not in self.in_totals:
+            return Contents(town.name, 2026, named=tuple(rows))
+        by_level = {level: [row for row in rows if row.level == level] for level in LEVELS}
+        totals = [
+            UnnamedTotal(town.name, level, len(same), (("满意", bits_of(same)), ("不满意", 0)))
+            for level, same in by_level.items()
+            if same
+        ]
+        return Contents(town.name, 2026, unnamed=tuple(totals))
+
+    def sends(self, paper):
+        """Return the figures in the paper, and those of them that are named."""
+        own = self.heard[COUNTY.name]
+        lower = tuple(OfficeRow(town, self.return_of(town)) for town in TOWNS)
+        year = OwnYear(Contents(COUNTY.name, 2026), Results(private=own))
+        account = Account(COUNTY, 2026, lower, year, None, sent=tuple(self.sent))
+        account = replace(account, own=None) if paper == "report on the towns" else account
+        leaving = account.leaving(with_names=paper == "return with names")
+        if paper == "report upward":  # of one plan among the county's own
+            results = Results(private=own[1:], elsewhere=own[:1])
+            leaving = disclosure(Contents(COUNTY.name, 2026), results, (), self.sent, ("city",))
+        self.sent.append(leaving.trace)
+        if paper == "summary":
+            return in_workbook(summary_workbook(account)), 0
+        if paper in {"report", "report on the towns"}:
+            return [scale.votes[0][1] for scale in _year_sum(account, [("", None)]).scales], 0
+        return [bits_of([total]) for total in leaving.contents.unnamed], bits_of(leaving.contents.named)
+
+
+def bits_of(rows):
+    return sum(row.votes[0][1] for row in rows if row.votes)
+
+
+def in_workbook(data):
+    figures, column = [], None
+    for row in load_workbook(io.BytesIO(data)).active.iter_rows(values_only=True):
+        if "满意票" in row:
+            column = row.index("满意票")
+        elif column is not None and isinstance(row[column], int):
+            figures.append(row[column])
+        else:
+            column = None
+    return figures
+
+
+def found_by_subtraction(figures, known, count):
+    """Return the deputies, alone or in twos, whose votes are some combination of the figures and the known results."""
+    basis = {}
+
+    def rest_of(bits):
+        vector = [Fraction((bits & ~known) >> place & 1) for place in range(count)]
+        for pivot, row in basis.items():
+            vector = [mine - vector[pivot] * theirs for mine, theirs in zip(vector, row, strict=True)]
+        return vector
+
+    def scaled(vector):
+        return tuple(entry / next(filter(None, vector)) for entry in vector) if any(vector) else ()
+
+    for figure in figures:
+        if row := scaled(rest_of(figure)):
+            basis[row.index(1)] = row
+    rests = {deputy: rest_of(1 << deputy) for deputy in range(count) if not known >> deputy & 1}
+    alone = [(deputy,) for deputy, rest in rests.items() if not any(rest)]
+    opposite = {deputy: [-entry for entry in rest] for deputy, rest in rests.items()}
+    return alone + [(first, second) for first, second in combinations(rests, 2) if rests[first] == opposite[second]]
+
+
+def test_the_search_finds_what_two_and_three_totals_give_away():
+    assert found_by_subtraction([0b0111, 0b1111], 0, 4) == [(3,)]
+    assert found_by_subtraction([0b000_111_00, 0b111_000_00, 0b111_111_11], 0, 8) == [(0, 1)]
+    assert found_by_subtraction([0b1111], 0b0011, 4) == [(2, 3)]
+    assert found_by_subtraction([0b000_111, 0b111_111], 0, 6) == []
+
+
+@settings(max_examples=120, deadline=None)
+@given(YEAR)
+def test_no_subtraction_between_the_papers_of_a_year_finds_one_or_two_deputies(year):
+    county, figures, named = County(), [], 0
+    for changes, paper in year:
+        for change in changes:
+            county.change(*change)
+        in_totals, by_name = county.sends(paper)
+        figures, named = [*figures, *in_totals], named | by_name
+    for known in (0, named):
+        assert found_by_subtraction(figures, known, county.count) == []
+
+
+@settings(max_examples=40, deadline=None)
+@given(st.lists(CHANGE, max_size=8))
+def test_a_first_summary_holds_every_town_that_heard_three_of_the_countys_and_its_own_deputies(changes):
+    county = County()
+    for change in changes:
+        county.change(*change)
+    shown = max(county.sends("summary")[0], default=0)
+    for rows in county.heard.values():
+        together = [row for row in rows if row.level != "city"]
+        assert shown & bits_of(together) == (bits_of(together) if len(together) >= 3 else 0)

@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from evaluation.figures.returns import columns
 from evaluation.figures.returns.reading.offices import Offices
 from evaluation.result.sheets.grade_order import GRADE
-from evaluation.table_reader.cells import HAN, NONE_WORDS, read_level, squeezed, text_of
+from evaluation.table_reader.cells import HAN, NONE_WORDS, NOTHING, squeezed, text_of
 from evaluation.table_reader.days import read_date, year_in
 from evaluation.table_reader.findings import Findings
 from evaluation.table_reader.headers import plain_word
@@ -112,20 +112,13 @@ class Parts:
             is_said = bool(line) and not layout and self._take(line, first_row + number)
             if not (layout or is_said):
                 self._note_figures(line, first_row + number)
-            if blocks and blocks[-1].layout is columns.FIGURES_LIST and self._begins_other_subject(line):
-                is_closed = self.all[-1].has_rows
+            if blocks and blocks[-1].layout is columns.FIGURES_LIST:
+                is_closed |= _begins_other_table(line, cells[number : number + 2])
             (blocks[-1].cells if blocks else above).append([] if is_said or is_closed else line)
             if blocks:
                 blocks[-1].parts[number] = self.all[-1]
                 self.all[-1].has_rows |= bool(line) and not layout and not is_said and len(_texts(line)) > 1
         return blocks
-
-    def _begins_other_subject(self, line: Sequence[object]) -> bool:
-        """五、代表建议办理情况 does: what follows is no row of the table above it."""
-        texts = _texts(line)
-        if len(texts) != 1 or not _NUMBERED.match(texts[0]):
-            return False
-        return not (self._offices.in_title(texts[0]) or read_level(texts[0]))
 
     def _note_figures(self, line: Sequence[object], row: int) -> None:
         """A number at the start of a line may be a serial, as in the blank's empty rows."""
@@ -144,8 +137,8 @@ class Parts:
             re.sub(r":\d+", "", texts[0]) if labels and not lead else texts[0]
         ):
             self.sentences.append((row, texts[0]))
-        if is_note or sum(columns.read_figure(text) is not None for text in texts) > len(labels) > 0:
-            return False  # a row may begin with a cell such as 满意：4人
+        if is_note or _is_row(texts, [word for word, _value in labels]):
+            return False
         if texts[1:] and not labels and _CAPTION.search(squeezed(texts[0])):  # beside a title, a day or a remark
             return self._take_title(squeezed(texts[0]), row)
         is_alone = len(texts) == 1 or (not any(map(columns.read_figure, texts)) and texts[0].startswith("附"))
@@ -220,6 +213,22 @@ class Parts:
         elif is_label and could_send(part.office):
             part.titled = part.office
         self.all[-1].office, self.all[-1].row = office, row
+
+
+def _begins_other_table(line: Sequence[object], below: Cells) -> bool:
+    """五、建议办理情况 above a line of words does. What follows is no row of the table above, whatever its header."""
+    if len(texts := _texts(line)) != 1 or not _NUMBERED.match(texts[0]):
+        return False
+    words = [text for text in next(filter(None, map(_texts, below)), ()) if text not in NOTHING]
+    return len(words) > 1 and all(columns.read_figure(word) is None for word in words)
+
+
+def _is_row(texts: Sequence[str], labels: Sequence[str]) -> bool:
+    """Whether a line with labels is a row of figures all the same: one may begin with 满意：4人."""
+    if not labels or any(_OFFICE_LABEL.search(word) or _PAPERWORK.search(word) for word in labels):
+        return False
+    figures = sum(columns.read_figure(text) is not None for text in texts)
+    return figures > (0 if all(map(GRADE.fullmatch, labels)) and ":" in texts[0][:-1] else len(labels))
 
 
 def _texts(line: Sequence[object]) -> list[str]:

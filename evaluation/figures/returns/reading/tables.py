@@ -101,7 +101,10 @@ class Tables:
         rows: list[Row] = []
         for record in records:
             values = _by_role(record, roles)
-            dashes = _read_placeholders(values, listed.cells[record.row % SHEET - 1], figures, grades)
+            line = listed.cells[record.row % SHEET - 1]
+            dashes = _read_placeholders(values, line, figures, grades)
+            if any(grade in values for grade in grades):
+                self._refuse_unknown_votes(record.row, line, grades)
             if "level" not in values and (level := read_level(findings.lines[record.row].cells.get("level"))):
                 values["level"] = level  # from a heading
             part = block.parts[record.row % SHEET]
@@ -118,6 +121,12 @@ class Tables:
         self._check_totals(listed, roles, grades, totals)
         self.lines_read |= {row.row for row in rows} | {*totals}
         self._name_unread_columns(listed, roles, rows)
+
+    def _refuse_unknown_votes(self, row: int, line: Sequence[object], grades: Mapping[str, int]) -> None:
+        """Beside other votes, 不详 would count as 0 and change the shares."""
+        for grade, place in grades.items():
+            if place < len(line) and (text := squeezed(line[place])) in _UNKNOWN_WORDS:
+                self._findings.error("count_unreadable", row, grade, value=text)
 
     def _name_unread_columns(self, listed: SheetList, roles: Mapping[int, str], rows: Sequence[Row]) -> None:
         """Other importers pass over shares and posts in silence. A return has no place for invalid votes either."""

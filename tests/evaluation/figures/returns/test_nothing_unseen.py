@@ -105,6 +105,20 @@ def test_what_is_not_read_is_named(words):
     assert (list(good(batch)), words in texts(batch)) == ([QINGHE], True)
 
 
+def test_numbered_headings_between_offices_end_no_table():
+    rows = [["乡镇", *PROBLEMS], ["一、平原片"], ["青禾镇", 2, 4, 1], ["二、山区片"], ["白石镇", 1, 3, 1]]
+    assert list(good(batch_of(xlsx([["2026年统计表"], *rows])))) == [QINGHE, BAISHI]
+
+
+def test_a_day_written_over_several_cells_stays_a_label():
+    label = ["填报单位：青禾镇", "填报日期：", 2026, "年", 12, "月", 18, "日"]
+    assert batch_of(xlsx([["2026年统计表"], label, HEADER, *ROWS])).good[0].read.filled_on.day == 18
+
+
+def test_unknown_votes_beside_others_are_not_nought():
+    assert "不详" in errors(batch_of(xlsx([TITLE, HEADER, [1, "唐小溪", 18, 2, "不详"]])))[0]
+
+
 def test_votes_beside_the_word_withheld_are_not_taken():
     rows = [[*HEADER, "备注"], [*ROWS[0], "不予公开"], [*UNNAMED, "备注"], ["乡镇级", 1, 14, 11, 5, "不予公开"]]
     contents = good(batch_of(xlsx([TITLE, *rows])))[QINGHE]

@@ -6,7 +6,9 @@ rehearsal all drive it the same way.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from contextvars import ContextVar
 from typing import TYPE_CHECKING
 
 from evaluation.core.models import AuditEvent
@@ -19,12 +21,31 @@ if TYPE_CHECKING:
 
 Listener = Callable[["Membership", str, "Sequence[Model]"], None]
 _listeners: list[Listener] = []
+_Held = dict[str, list[tuple["Membership", "Model"]]]  # action → who did it to what
+_held: ContextVar[_Held | None] = ContextVar("held_events", default=None)
 
 
 def on_event(listener: Listener) -> None:
     """Register `listener(by, action, targets)`: it is called after each event, inside the transaction."""
     if listener not in _listeners:
         _listeners.append(listener)
+
+
+@contextmanager
+def told_together(*actions: str) -> Iterator[None]:
+    """Tell the listeners of these actions once, at the end, with all their targets. Each is logged at once as ever.
+
+    For a block in one transaction that is undone as a whole if any part fails, and that reads no to-dos.
+    """
+    held: _Held = {action: [] for action in actions}
+    token = _held.set(held)
+    try:
+        yield
+    finally:
+        _held.reset(token)
+    for action, events in held.items():
+        if events:
+            _tell(events[-1][0], action, [target for _by, target in events])
 
 
 def log_event(by: Membership, action: str, target: Model, **facts: str | int | bool | None) -> None:
@@ -46,5 +67,12 @@ def log_events(by: Membership, action: str, targets: Sequence[Model], **facts: s
         )
         for target in targets
     )
+    if (held := _held.get()) and action in held:
+        held[action] += [(by, target) for target in targets]
+    else:
+        _tell(by, action, targets)
+
+
+def _tell(by: Membership, action: str, targets: Sequence[Model]) -> None:
     for listener in _listeners:
         listener(by, action, targets)

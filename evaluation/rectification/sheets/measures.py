@@ -16,6 +16,8 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import DayField, ReasonField
 from documents.forms.merging import proposed
+from documents.rollback import atomic_with_files
+from evaluation.core.audit import told_together
 from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.forms.doubts import question
 from evaluation.core.free_text.personal_details import without_details
@@ -45,7 +47,7 @@ from evaluation.rectification.sheets.closing import ClosingSheet
 from evaluation.rectification.sheets.headings import DEADLINE, MEASURE, PROBLEM, RESPONSIBLE
 from evaluation.rectification.signers import OFFICE
 from evaluation.rectification.states import ItemSource, ItemState
-from evaluation.rectification.transitions import ADD
+from evaluation.rectification.transitions import ADD, PLAN
 from evaluation.result.raised.gathering import RaisedState
 from evaluation.result.raised.settling import Settlement, settle
 from evaluation.roster.models import Membership
@@ -289,6 +291,12 @@ class MeasuresSheet(ClosingSheet):
     @cached_property
     def _usual_deadline(self) -> date | None:
         return self.stage_ends if self.stage_ends and self.stage_ends >= timezone.localdate() else None
+
+    @atomic_with_files()
+    def save(self, by: Membership, **for_all: Any) -> int:
+        """To-dos and the process follow once: after each row they would take half of the time."""
+        with told_together(ADD.name, PLAN.name):
+            return super().save(by, **for_all)
 
     def finish(self, by: Membership) -> None:
         """Name the problems that stay undecided."""

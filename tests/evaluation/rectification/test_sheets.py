@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.formats import date_format
 
+from evaluation.core.models import Todo
 from evaluation.core.todos import refresh
 from evaluation.opinion.models import Opinion
 from evaluation.plan.models import Assessment
@@ -238,3 +239,18 @@ def test_the_released_wordings_stand_under_the_title_of_their_group(assessment, 
     tab = sheet(clerk, "measures", assessment.plan)
     for shown in (tab, tab.press().reopened()):  # as it was raised, and as an item
         assert shown.root.xpath("//table/tbody[contains(., '出行不便')]//li/text()") == [ROAD, LAMPS]
+
+
+def test_to_dos_are_written_once_for_all_new_measures(assessment, clerk):
+    tab = sheet(clerk, "measures", told(assessment).plan).enter("due_on", str(days_ago(-90)))
+    for number, problem in enumerate((ROAD, WATER)):
+        for column, typed in {"about": assessment.subject.name, "problem": problem, "measure": "逐月落实"}.items():
+            tab.enter(f"new{number}-{column}", typed)
+    with CaptureQueriesContext(connection) as queries:
+        assert tab.press().status == 302
+    sql = [query["sql"] for query in queries]
+    last_row = max(place for place, query in enumerate(sql) if query.startswith('INSERT INTO "cases_step"'))
+    assert not [query for query in sql[:last_row] if query.startswith('INSERT INTO "core_todo"')]
+    assert list(Todo.objects.filter(kind__startswith="rectification.").values_list("kind", flat=True)) == [
+        "rectification.carry_out"
+    ]

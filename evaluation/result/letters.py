@@ -101,13 +101,17 @@ def asks_for_plan(result: Result, letter: Letter, day: date | None) -> bool:
     return any(owes_plan(about, day, is_poor) for owes_plan in OWES_PLAN)
 
 
-def record_handover(result: Result, day: date) -> bool:
-    """Note that the next letter went out; return whether there was one. A review records its own deliveries."""
+def record_handover(result: Result, day: date, gave: Callable[[Told], bool] = lambda _told: True) -> bool:
+    """Note that the next letter went out; return whether there was one. A review records its own deliveries.
+
+    `gave`: which of today's entries it held, if it went out earlier.
+    """
     plan, letter = result.assessment.plan, letters_of(result)[-1]
     if letter.handover or plan.is_review or not has_step(plan, Stage.FEEDBACK):
         return False
     is_asked = asks_for_plan(result, letter, day)
-    handover = Handover.objects.create(result=result, day=day, told=letter.told, asks_for_plan=is_asked)
+    told = list(filter(gave, letter.told))
+    handover = Handover.objects.create(result=result, day=day, told=told, asks_for_plan=is_asked)
     stored = Result.objects.get(pk=result.pk)  # without handovers that were prefetched
     for facts_to_keep in FACTS_TO_KEEP:
         handover.facts |= facts_to_keep(stored, letter.number)

@@ -58,12 +58,15 @@ def losses(before, after, changed=CHANGED):
 
 
 def _by_meaning(copies):
-    """Their digests are of the lines, which are worded anew. What was outdated or accepted must still be."""
+    """Their digests are of the lines, which are worded anew. What was outdated or accepted must still be.
+
+    A feedback letter whose handover is noted may become right again: `work.py` says which.
+    """
     return [
         copy
         | {
-            "outdated_digest": bool(copy["outdated_digest"]),
-            "accepted_digest": (bool(copy["accepted_digest"]), copy["accepted_digest"] == copy["outdated_digest"]),
+            "outdated_digest": bool(copy["outdated_digest"]) and copy["kind"] != "feedback_letter",
+            "accepted_digest": copy["accepted_digest"] and (True, copy["accepted_digest"] == copy["outdated_digest"]),
         }
         for copy in copies
     ]

@@ -18,6 +18,7 @@ from openpyxl import load_workbook
 from documents.bundle.verify import verify as verify_bundle
 from documents.samples import sample
 from evaluation.archive.actions import file_papers, report_upward, seal_bundle
+from evaluation.archive.comparing.outdated import compare_copy
 from evaluation.archive.filing.finals import current_final
 from evaluation.archive.models import KeptCopy, OwnTemplate
 from evaluation.archive.style.templating import render_own
@@ -41,8 +42,11 @@ from evaluation.rectification.models import Item
 from evaluation.rectification.queries import open_items, overdue
 from evaluation.report.models import ReportOriginal, ReportVersion
 from evaluation.result.actions import announce_results, keep_results_private
+from evaluation.result.letters import letters_of
 from evaluation.result.models import Result, VoterRemark
 from evaluation.result.queries import results_of
+from evaluation.result.raised.gathering import RaisedState
+from evaluation.result.raised.settling import Settlement, settle
 from evaluation.roster.actions.table_imports import undo_table_import
 from evaluation.roster.models import Membership, TableImport
 from evaluation.roster.states import Role
@@ -178,9 +182,21 @@ def running_measures(known, clock, out):
     _check_what_was_raised(known)
     assert sorted(waiting().values_list("pk", flat=True)) == sorted(known["waiting"]) != []
 
+    _check_letters_stay_right(world, known)
     _answer_for_earlier_measures(world, known, all_done=False)
     play(world, until="cycle.report_upward")
     assert not (errors := verify_bundle(Path(world.plan.bundles.get().file.path))), errors
+
+
+def _check_letters_stay_right(world, known):
+    """What is passed on after the upgrade outdates no letter that a deputy has. It goes into a further one."""
+    letters, late = KeptCopy.objects.filter(pk__in=known["letters"]), waiting().earliest("pk")
+    settlement = Settlement(RaisedState.PASSED_ON, "problem", "村口的路灯又坏了")
+    settle(assessment=late.assessment, origin=late, settlement=settlement, by=world.organiser)
+    assert [copy.title for copy in letters if compare_copy(copy)] == []
+    first, further = letters_of(Result.objects.get(assessment=late.assessment))
+    assert first.told
+    assert [told.key for told in further.told if told.key.startswith("opinion")] == [f"opinion-{late.pk}"]
 
 
 def sealed_measures(known, clock, out):

@@ -53,7 +53,7 @@ def may_have_been_used(entry: Entry) -> bool:
         case "duty_report":  # its original is filed instead
             return not (entry.assessment and original_of_record(entry.assessment))
         case "feedback_letter":
-            return bool(entry.assessment and _had_feedback(entry.assessment))
+            return bool(entry.assessment and had_feedback(entry.assessment))
         case "sign_in_sheet":
             return Attendee.objects.filter(meeting__code=entry.meeting_code, sign_in_method=SignInMethod.PAPER).exists()
         case "ballot":
@@ -63,7 +63,7 @@ def may_have_been_used(entry: Entry) -> bool:
     return entry.kind == "objection_answer" or (KINDS[entry.kind].filed and not KINDS[entry.kind].letter)
 
 
-def _had_feedback(about: Assessment) -> bool:
+def had_feedback(about: Assessment) -> bool:
     """More than hearing the result in the hall."""
     if about.result.notified_at is None:
         return False

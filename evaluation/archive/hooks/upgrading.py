@@ -7,8 +7,10 @@ from typing import Any
 
 from django.db import DEFAULT_DB_ALIAS, connection, transaction
 from django.db.models import Q
+from django.utils import timezone
 
 from documents.finals import check, lines_of_draft
+from documents.finals.changes import plain
 from evaluation.archive.actions.copies import compare_copies, follow_final, keep_sent
 from evaluation.archive.actions.seal_bundle import seal_further_ratings
 from evaluation.archive.comparing.editions import edition
@@ -17,13 +19,18 @@ from evaluation.archive.comparing.uploads import CERTIFIED
 from evaluation.archive.errors import NotALetter
 from evaluation.archive.filing.finals import lines_of_facts
 from evaluation.archive.filing.register import content_of
+from evaluation.archive.filing.use import had_feedback
 from evaluation.archive.letters.outgoing import find_paper
 from evaluation.archive.models import Bundle, FinalVersion, KeptCopy, Letter, Paper, UpwardReport
 from evaluation.core.installation.schema import lacks_migrations
+from evaluation.core.todos import refresh
 from evaluation.meeting.models import RecordedTally
-from evaluation.plan.models import Plan
+from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.registry import Entry
 from evaluation.plan.states import PlanState
+from evaluation.result.letters import record_handover
+from evaluation.result.queries import notified_on
+from evaluation.result.raised.gathering import bare
 from evaluation.roster.queries import system_membership
 
 logger = logging.getLogger("evaluation.archive.upgrading")  # its released name: operators filter by it
@@ -42,6 +49,11 @@ def after_upgrade(*, using: str, **_signal: Any) -> None:
 
 
 def follow_release() -> None:
+    # releases that recorded no handover did not know this rule either
+    earlier = watched().filter(kind="feedback_letter", plan__state=PlanState.RUNNING).exclude(edition=edition())
+    earlier = earlier.exclude(plan__parameters__has_key="hands_over_letters")
+    for copy in earlier.filter(assessment__result__notified_at__isnull=False, assessment__result__handovers=None):
+        _note_handover(copy)
     finals = FinalVersion.objects.filter(Q(plan=None) | Q(plan__state__in=OPEN), withdrawn_because="")
     for final in finals.exclude(edition=edition()).select_related("congress", "plan"):
         _follow_final(final)
@@ -61,6 +73,27 @@ def follow_release() -> None:
     for bundle in Bundle.objects.filter(plan__in=left_open, corrects=None).select_related("plan__congress"):
         with transaction.atomic():
             seal_further_ratings(bundle, system_membership(bundle.plan.congress))
+
+
+@transaction.atomic
+def _note_handover(copy: KeptCopy) -> None:
+    """A letter that the deputy got before handovers were recorded. What it left out is for a further letter.
+
+    Only other figures, another name or another written evaluation still make it outdated.
+    """
+    about, text = copy.assessment, plain("".join(copy.lines))
+    if not (about and (copy.is_sent or had_feedback(about))):
+        return
+    result = about.result
+    day = notified_on(result) or timezone.localdate(copy.at)
+    if result.handovers.exists() or not record_handover(result, day, lambda told: plain(bare(told.wording)) in text):
+        return
+    refresh(Assessment, [about.pk])
+    has_figures = result.made_at <= copy.at and not _tally_corrected(copy.plan, copy.at)
+    has_words = all(plain(words) in text for words in (about.subject.plain_name, *result.feedback_text.split()))
+    if copy.outdated_digest and not copy.accepted_digest and has_figures and has_words:
+        KeptCopy.objects.filter(pk=copy.pk).update(outdated_digest="")
+        refresh(KeptCopy, [copy.pk])
 
 
 def _follow_final(final: FinalVersion) -> None:

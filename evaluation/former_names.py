@@ -323,6 +323,7 @@ keep_names(
         "evaluation.meeting.quorum": now_in("evaluation.plan.parties", "OF_A_DECISION"),
         "evaluation.meeting.recorded_words": now_in("evaluation.former.functions", "system_way"),
         "evaluation.opinion.forms": now_in("evaluation.former.fields", "WordsField"),
+        "evaluation.opinion.papers": now_in("evaluation.result.papers.raised", "opinion_summary"),
         "evaluation.opinion.sheet": now_in("evaluation.former.readers", "read_rows"),
         "evaluation.opinion.sheets.correction": {"CorrectionSheet": "evaluation.result.raised.sheet.OpinionSheet"},
         "evaluation.opinion.sheets.entry": now_in("evaluation.result.raised.sheet", "OpinionSheet")

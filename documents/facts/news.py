@@ -23,7 +23,7 @@ class NewsBrief(OfMeeting):
     present: Annotated[int, P("实到人数", "voters present")]
     heard: int = 0  # subjects whose report was heard
     rated: int = 0
-    remarks: int = 0  # questions and comments
+    remarks: int = 0  # questions and comments, in the hall and on ballots
     answered: bool = False
     grades: tuple[tuple[str, int], ...] = ()  # how many got each; only if all results are public and none is poor
     chosen: tuple[str, ...] = ()  # projects, once that is public

@@ -63,6 +63,7 @@ class EarlierMeasures:
 
     counts: ProblemCounts
     has_older: bool = False
+    reopened: int = 0
     still_open: tuple["OpenRow", ...] = ()
     measures: tuple[MeasureRow, ...] = ()  # the open ones, if they are few; empty for an outside body
 
@@ -88,7 +89,7 @@ class ObjectionRow:
 
     name: Annotated[str, P("姓名", "deputy")]
     raised_on: Annotated[date, P("异议日期", "day of the objection")]
-    text: Annotated[str, P("异议内容", "the objection; empty if it is long")] = ""
+    text: Annotated[str, P("异议内容", "always empty: a report quotes no objection")] = ""
     answered_on: Annotated[date | None, P("答复日期", "day of the answer; empty until it is given")] = None
     answer: Annotated[str, P("答复内容", "the answer; empty if it is long")] = ""
 
@@ -231,12 +232,14 @@ class PresidiumReport(OfYear):
     planned_on: date | None = None  # if all measures were drawn up on one day
     praise: int = 0  # of the opinions
     complaints: int = 0
+    voiced: int = 0  # in the hall and on ballots
     referred: int = 0  # opinions besides these, which went to another body
     told_on: date | None = None  # if everybody was told on one day
     chosen: tuple[str, ...] = ()  # projects, once that is public
     planned: int = 0  # subjects with a measure for each of their problems
     self_found: int = 0
     brought: int = 0  # problems that were carried over into this year
+    reopened: int = 0  # problems on which work was resumed, as a voter said that they were not solved
     earlier: EarlierMeasures | None = None
     measures_due: date | None = None  # the last deadline, if every item has one
     measures: Annotated[tuple[MeasureRow, ...], P("整改清单", "problems and measures; empty for an outside body")] = ()
@@ -289,7 +292,7 @@ class PresidiumReport(OfYear):
             self, problems=0, closed=0, kinds=0, carried=0, ended=0, disputed=0, upheld=0, merged=0, not_taken_up=0,
             undecided=0, still_open=(), reasons="", none_raised=False, talks=0, archived=False,
             table_note="", opinions_apart=0, opinions_waiting=0, measured=0, planned=0, self_found=0,
-            measures_due=None, measures=(), coverage=None, planned_on=None, brought=0, earlier=None,
+            measures_due=None, measures=(), coverage=None, planned_on=None, brought=0, earlier=None, reopened=0,
         )  # fmt: skip
 
     @property
@@ -336,7 +339,7 @@ class PresidiumReport(OfYear):
             counts = ProblemCounts(measured=self.measured)
         return problems_accounted(
             counts, kinds=self.kinds, still_open=self.still_open, has_list=self.has_list, self_found=self.self_found,
-            measures_due=self.measures_due, brought=self.brought,
+            measures_due=self.measures_due, brought=self.brought, reopened=self.reopened,
         )  # fmt: skip
 
     @property

@@ -48,13 +48,14 @@ def problems_accounted(
     self_found: int = 0,
     measures_due: date | None = None,
     brought: int = 0,
+    reopened: int = 0,
 ) -> str:
     """One sentence whose figures add up; none if nothing was raised.
 
     `kinds`: how many lines above stand for all problems. `still_open`: who has the open ones.
     `has_list`: the plan keeps rectification lists here, so that a decision is expected.
     `self_found`: those that nobody else raised. `measures_due`: the last deadline of those that only need a measure.
-    `brought`: those that an earlier year left open.
+    `brought`: those that an earlier year left open. `reopened`: those that were resumed on a voter's word.
     """
     if not counts.raised:
         return ""
@@ -65,7 +66,7 @@ def problems_accounted(
     if counts.measured == counts.raised:
         own = f"，其中自查{self_found}项" if self_found else ""
         due = f"，计划于{day_words(measures_due)}前完成" if measures_due else "，正在落实"
-        return f"{whole}{own}，{'均' * (counts.raised > 1)}已制定整改措施{due}。"
+        return f"{whole}{own}，{'均' * (counts.raised > 1)}已制定整改措施{due}。{_resumed(reopened)}"
     upheld = f"（其中经核实维持销号{counts.upheld}项）" if counts.upheld else ""
     names = "、".join(map(_open_with, still_open))
     others = (
@@ -78,7 +79,12 @@ def problems_accounted(
         ("尚未明确处理意见", counts.undecided, ""),
         ("尚未办结", counts.still_open, names and f"：{names}"),
     )
-    return "，".join([whole, *(f"{words}{count}项{detail}" for words, count, detail in others if count)]) + "。"
+    account = "，".join([whole, *(f"{words}{count}项{detail}" for words, count, detail in others if count)])
+    return f"{account}。{_resumed(reopened)}"
+
+
+def _resumed(count: int) -> str:
+    return f"有{count}项曾在办结后因群众反映未解决，经核实恢复整改。" if count else ""
 
 
 def earlier_measures(earlier: "EarlierMeasures | None") -> str:
@@ -88,7 +94,7 @@ def earlier_measures(earlier: "EarlierMeasures | None") -> str:
     counts = earlier.counts
     whole = f"{'上年度及以前' if earlier.has_older else '上年度'}列入整改的问题共{counts.raised}项"
     if counts.solved == counts.raised:
-        return f"{whole}，{'均' * (counts.raised > 1)}已办结。"
+        return f"{whole}，{'均' * (counts.raised > 1)}已办结。{_resumed(earlier.reopened)}"
     ends = {
         "已办结": counts.solved,
         "办结后群众有异议": counts.disputed,
@@ -97,7 +103,7 @@ def earlier_measures(earlier: "EarlierMeasures | None") -> str:
     }
     counted = "，".join([whole, *(f"{end}{count}项" for end, count in ends.items() if count)])
     names = "；".join(map(_open_measure, earlier.measures)) or "、".join(map(_open_with, earlier.still_open))
-    return f"{counted}。尚未办结的是：{names}。" if names else f"{counted}。"
+    return f"{counted}。{f'尚未办结的是：{names}。' * bool(names)}{_resumed(earlier.reopened)}"
 
 
 def _open_measure(row: "MeasureRow") -> str:

@@ -98,7 +98,7 @@ def methods(report: "PresidiumReport") -> str:
         (f"会后反馈结果{'、制定措施' * bool(report.planned)}", _followed_up(report)),
     )
     done = [(lead, said) for lead, said in steps if said]
-    if len(done) == 1 and not shared.has_plan and done[0][0] == at_meeting and not report.answered:
+    if len(done) == 1 and not shared.has_plan and done[0][0] == at_meeting and not (report.answered or report.voiced):
         return ""  # the opening has said as much
     leads = (f"（{numeral}）{lead}。" * (len(done) > 1) for numeral, (lead, _said) in zip(NUMERALS, done, strict=False))
     return paragraphs(*(lead + said for lead, (_lead, said) in zip(leads, done, strict=True)))
@@ -131,7 +131,9 @@ def _at_the_meeting(report: "PresidiumReport") -> str:
     spoke = f"{_speakers(report)}{'并'.join(deeds)}，" if deeds else ""
     scale = "" if shared.other_ballot else f"按{shared.grades_text}{NUMERALS[len(shared.grades) - 1]}个等次"
     secret = "无记名" * (shared.has_plan or not report.counted_by_hand)
-    return f"{spoke}{shared.counted_voters.called}{scale.replace('二个', '两个')}进行{secret}{words.vote}。"
+    voted = f"{spoke}{shared.counted_voters.called}{scale.replace('二个', '两个')}进行{secret}{words.vote}。"
+    voiced = f"到会人员提出问题和意见{report.voiced}条。" * bool(report.voiced)
+    return voted + voiced + referred_opinions(report.referred) * bool(report.voiced or not report.opinions)
 
 
 def _is_fed_back(report: "PresidiumReport") -> bool:
@@ -278,7 +280,7 @@ def _prepared(report: "PresidiumReport") -> str:
         among = "、".join(f"{kind}{count}条" for kind, count in kinds.items() if count)
         collected = f"收集{'选民' * (shared.by_voters and shared.about_deputies)}意见{report.opinions}条"
         said += f"通过{report.channels_used or shared.channels}{collected}{among and '，其中'}{among}。"
-        said += referred_opinions(report.referred)
+        said += referred_opinions(report.referred) * (not report.voiced)
     return said
 
 
@@ -404,7 +406,7 @@ def _objection(report: "PresidiumReport", row: "ObjectionRow") -> str:
     words = report.round.words
     named = row.name + ("的责任单位" if report.subjects == MATTER else words.title)
     who = named if row.name else f"一{words.measure}{words.party}"
-    raised = f"{who}于{day_words(row.raised_on)}对{words.vote}结果提出异议{f'：{row.text}' if row.text else ''}。"
+    raised = f"{who}于{day_words(row.raised_on)}对{words.vote}结果提出异议。"
     if row.answered_on is None:
         return f"{raised}该异议尚未答复。"
     return f"{raised}已于{day_words(row.answered_on)}答复{f'：{row.answer}' if row.answer else ''}。"

@@ -18,7 +18,7 @@ from evaluation.meeting.states import BEFORE, HELD, NOT_OVER, MeetingState
 from evaluation.meeting.tellers import open_to_teller
 from evaluation.plan.errors import NotItsTurn, NotUnderWay
 from evaluation.plan.models import Plan
-from evaluation.plan.relations import of, office, oneself
+from evaluation.plan.relations import cases_of, of, office, oneself
 from evaluation.plan.states import IN_FORCE, PlanState, Stage
 from evaluation.plan.steps import in_turn
 from evaluation.roster.models import Congress, Membership
@@ -48,6 +48,11 @@ def helper(by: Membership) -> Q:
 def evaluated(by: Membership) -> Q:
     """The meetings on whose agenda this person stands, in whatever role they are here now."""
     return Q(pk__in=AgendaItem.objects.filter(of(oneself)(by)).values("meeting"))
+
+
+def records_held_meetings(by: Membership) -> bool:
+    """Return whether to offer it. A group's leader who is evaluated is on the sheet of the group's meeting."""
+    return leader(by) != NOBODY and not (by.role == Role.GROUP_LEADER and cases_of(by))
 
 
 class AtMeeting(Transition[Meeting]):

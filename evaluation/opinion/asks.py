@@ -25,13 +25,12 @@ def about_waiting_opinions(who: Membership) -> Iterator[Ask]:
     running = [(code, part == Participation.ACTIVE, count) for code, _state, part, count in rows if code not in sealed]
     counts = {code: count for code, takes_part, count in running if takes_part}
     left = {code: count for code, takes_part, count in running if not takes_part}
-    # the list of opinions shows who takes part in a running plan, so these come one after another
+    # the sheet shows who takes part in a running plan, so these come one after another
     for title, late in ((_("Answer opinions of a sealed year"), sealed), (_("Refer or set aside opinions"), left)):
         if late:
             yield Ask(title, reverse("collate_opinions", args=[min(late)]), _waiting(sum(late.values())))
     if counts:
-        together = reverse("collate_plan_opinions", args=[plans[min(counts)]])
-        url = reverse("collate_opinions", args=[*counts]) if len(counts) == 1 else together
+        url = reverse("opinion_sheet", args=[plans[min(counts)]])
         yield Ask(_("Read and release opinions"), url, _waiting(sum(counts.values())))
 
 

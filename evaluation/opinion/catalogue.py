@@ -3,8 +3,7 @@
 from collections.abc import Iterator
 from functools import partial
 
-from evaluation.opinion.papers import forum_records, opinion_form, opinion_summary, visit_records
-from evaluation.opinion.queries import counted_opinions
+from evaluation.opinion.papers import forum_records, opinion_form, visit_records
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.registry import Entry, Offer, departed_papers, deputy_papers, plan_papers, ready_made
 from evaluation.plan.states import Stage
@@ -19,13 +18,11 @@ def forums(plan: Plan) -> Iterator[Entry]:
 @deputy_papers.register(order=20, stage=Stage.OPINIONS)
 def opinions(assessment: Assessment) -> Iterator[Offer]:
     yield Offer("opinion_form", partial(opinion_form, assessment))
-    yield from collected(assessment)
 
 
-@departed_papers.register(order=20, stage=Stage.OPINIONS)
+@deputy_papers.register(order=22, stage=Stage.OPINIONS)
+@departed_papers.register(order=22, stage=Stage.OPINIONS)
 def collected(assessment: Assessment) -> Iterator[Offer]:
     """What was released counts in the year's report, also once the deputy has left the list."""
-    if counted_opinions(assessment).exists():
-        yield Offer("opinion_summary", partial(opinion_summary, assessment))
     for number, visit in enumerate(visit_records(assessment), 1):
         yield Offer("visit_record", ready_made(visit), f"-{number}")

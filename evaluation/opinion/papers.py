@@ -1,22 +1,20 @@
 """The papers about opinions. None names whoever said something."""
 
 from collections import Counter
+from collections.abc import Iterable
 from datetime import date
 from typing import TYPE_CHECKING
 
-from django.db.models import QuerySet
-
-from documents.facts import ChannelRow, ForumRecord, OpinionForm, OpinionSummary, SpeechRow, TopicRow, VisitRecord
+from documents.facts import ForumRecord, OpinionForm, SpeechRow, VisitRecord
 from documents.speaking import in_chinese
 from evaluation.core.free_text.personal_details import MASK, marks_in, masked
-from evaluation.opinion.models import CollectionClosing, Opinion
-from evaluation.opinion.queries import counted_opinions, released, topics
+from evaluation.opinion.models import Opinion
+from evaluation.opinion.queries import counted_opinions, released
 from evaluation.opinion.states import Channel
 from evaluation.opinion.topics.proposing import topic_list
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.papers.days import day_of, span_words
 from evaluation.plan.papers.facts import CHANNEL_WORDS, about, reviewer_words, round_of
-from evaluation.plan.queries import current_closing, due_on, rules_of, schedule_of
+from evaluation.plan.queries import due_on, rules_of
 from evaluation.plan.states import Stage
 from evaluation.roster.states import Role
 
@@ -26,24 +24,25 @@ if TYPE_CHECKING:
 PLACE_NAME = 3  # characters in a row that can name a place
 
 
-def _channel_words(channel: str) -> str:
+def channel_words(channel: str) -> str:
     with in_chinese():
         return str(Channel(channel).label)
 
 
-def channels_of(opinions: QuerySet[Opinion]) -> str:
+def channels_of(opinions: Iterable[Opinion]) -> str:
     """The ways in which they came in: 走访、座谈."""
-    used = set(opinions.order_by().values_list("channel", flat=True).distinct())
-    return "、".join(CHANNEL_WORDS.get(channel) or _channel_words(channel) for channel in Channel if channel in used)
+    used = {opinion.channel for opinion in opinions}
+    return "、".join(CHANNEL_WORDS.get(channel) or channel_words(channel) for channel in Channel if channel in used)
 
 
-def usual_topics_of(opinions: QuerySet[Opinion]) -> tuple[str, ...]:
+def usual_topics_of(opinions: Iterable[Opinion]) -> tuple[str, ...]:
     """The matters under which the office has grouped problems, the commonest first.
 
     Only those of the usual list that are no reproach, because they are for the public.
     """
     matters = {topic.title for topic in topic_list().topics if topic.title.endswith("问题")}
-    grouped = Counter(opinions.filter(is_problem=True, topic__title__in=matters).values_list("topic__title", flat=True))
+    titles = (opinion.topic.title for opinion in opinions if opinion.is_problem and opinion.topic)
+    grouped = Counter(title for title in titles if title in matters)
     return tuple(title.removesuffix("问题") for title, _times in grouped.most_common())
 
 
@@ -57,34 +56,6 @@ def opinion_form(assessment: Assessment) -> OpinionForm:
         items=tuple(plan.content_items.values_list("text", flat=True)),
         return_by=due_on(plan, Stage.OPINIONS),
         return_to=reviewer_words(plan, rules_of(plan)),
-    )
-
-
-def _line(title: str, opinions: list[Opinion]) -> TopicRow:
-    counted = Counter(_channel_words(opinion.channel) for opinion in opinions)
-    return TopicRow(
-        title=title,
-        count=len(opinions),
-        channels="、".join(f"{channel}{count}" for channel, count in counted.items()),
-        problem=any(opinion.is_problem for opinion in opinions),
-    )
-
-
-def opinion_summary(assessment: Assessment) -> OpinionSummary:
-    """征求意见汇总表: topics first, then what was said once."""
-    span = schedule_of(assessment.plan).get(Stage.OPINIONS)
-    closing = current_closing(CollectionClosing, assessment)
-    everything = list(counted_opinions(assessment))
-    lines = [_line(topic.title, [o for o in everything if o.topic_id == topic.pk]) for topic in topics(assessment)]
-    lines += [_line(opinion.text, [opinion]) for opinion in everything if opinion.topic_id is None]
-    counted = Counter(_channel_words(opinion.channel) for opinion in everything)
-    return OpinionSummary(
-        round=round_of(assessment.plan),
-        made_on=day_of(closing.closed_at) if closing else None,
-        **about(assessment),
-        period=span_words(*span) if span else "",
-        channels=tuple(ChannelRow(channel=channel, count=count) for channel, count in counted.items()),
-        topics=tuple(lines),
     )
 
 

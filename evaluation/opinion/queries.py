@@ -38,11 +38,6 @@ def released() -> QuerySet[Opinion]:
     return Opinion.objects.filter(state=OpinionState.KEPT)
 
 
-def referred() -> QuerySet[Opinion]:
-    """Return those that went to another body. A paper about several deputies may tell their number, and no more."""
-    return Opinion.objects.filter(state=OpinionState.REFERRED)
-
-
 def waiting() -> QuerySet[Opinion]:
     """What the office has still to read."""
     return Opinion.objects.filter(state__in=TO_BE_READ)

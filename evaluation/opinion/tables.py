@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from itertools import chain
 from typing import Any
 
+from django.urls import reverse
 from django.utils.html import format_html, format_html_join
 from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
@@ -13,6 +14,11 @@ from evaluation.core.wording import join_words
 from evaluation.opinion.models import Opinion
 from evaluation.plan.presenters.subject_column import SubjectColumn
 from evaluation.plan.subjects import subject_columns, subject_search
+
+
+def _page_of_subject(record: Opinion) -> str | None:
+    """It says what became of the opinion. The view notes whether the reader may open it."""
+    return reverse("moderate_opinions", args=[record.assessment.code]) if getattr(record, "is_reviewed", None) else None
 
 
 class OpinionsTable(Table):
@@ -26,11 +32,12 @@ class OpinionsTable(Table):
         "text",
         "tags",
         "state",
+        "assessment__code",
         *subject_columns("assessment__"),
     )
     title = _("Opinions collected")
     search = "text__icontains", *subject_search("assessment__", spelt=False)
-    name = SubjectColumn(_("About"), "assessment__")
+    name = SubjectColumn(_("About"), "assessment__", linkify=_page_of_subject)
     channel = Column(_("Collection channel"), order_by="channel")
     heard_on = Column(_("Date"), order_by="heard_on")
     place = Column(_("Place"), visible=False)

@@ -203,16 +203,13 @@ def _complete(meeting: Meeting, kind: str, by: Membership) -> None:
 
 @action(FEED_BACK)
 def feed_back(*, result: Result, text: str, by: Membership) -> Logged[Result]:
-    """Tell the deputy the result in private, with the evaluation in words (评议意见). Raises NoText, DayTooEarly.
-
-    Whoever records it may leave the words out: none may have been written.
-    """
+    """Tell the deputy the result in private, with any evaluation in words (评议意见). Raises DayTooEarly."""
     meeting = meeting_of(result.assessment)
     counted = min(meeting.starts_at, result.made_at) if meeting else None
     check_not_before(by, counted, _("That is the day of the meeting."))
     result.notified_at, result.notified_entered_at, result.notified_by = happened_at(by), timezone.now(), by
     result.save(update_fields=["notified_at", "notified_entered_at", "notified_by"])
-    if text.strip() or entry_of(by) is None:
+    if text.strip():
         _worded(result, text)
     record_handover(result, happened_on(by))
     return Logged(result)

@@ -10,9 +10,10 @@ from evaluation.meeting.papers import blank_result_sheet, blank_tally_sheet
 from evaluation.meeting.queries import remarks_at, rules_of
 from evaluation.meeting.recorded import tally_of
 from evaluation.meeting.states import MeetingState
+from evaluation.opinion.queries import counted_opinions
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.facts import vocabulary_of
-from evaluation.plan.papers.registry import Entry, Offer, deputy_papers, meeting_papers, plan_papers
+from evaluation.plan.papers.registry import Entry, Offer, departed_papers, deputy_papers, meeting_papers, plan_papers
 from evaluation.plan.states import Stage
 from evaluation.result.letters import letters_of
 from evaluation.result.models import Result, VoterRemark
@@ -23,6 +24,7 @@ from evaluation.result.papers.outgoing import (
     joint_brief,
     news_brief,
 )
+from evaluation.result.papers.raised import opinion_summary
 from evaluation.result.papers.results import (
     comment_summary,
     feedback_letter,
@@ -70,6 +72,13 @@ def brief_of_all_meetings(plan: Plan) -> Iterator[Entry]:
         held = list(plan.meetings.filter(state=MeetingState.CLOSED, adds_to=None).order_by("starts_at", "pk"))
         if len(held) > 1:
             yield Entry("news_brief", "news_brief", "", partial(joint_brief, held))
+
+
+@deputy_papers.register(order=21, stage=Stage.OPINIONS)
+@departed_papers.register(order=21, stage=Stage.OPINIONS)
+def summary_of_opinions(assessment: Assessment) -> Iterator[Offer]:
+    if counted_opinions(assessment).exists():
+        yield Offer("opinion_summary", partial(opinion_summary, assessment))
 
 
 @deputy_papers.register(order=30, stage=Stage.FEEDBACK)

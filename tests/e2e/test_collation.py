@@ -64,7 +64,7 @@ def test_forty_untidy_opinions_are_collated_in_twenty_clicks(people: People, des
         expect(page.get_by_role("status").filter(has_text=then)).to_be_visible()
         clerk.looks()
 
-    clerk.presses("审核整理群众意见")
+    clerk.presses("审核整理群众意见").presses("归并同类意见")
     page.evaluate(COUNT_CLICKS)  # the page is not loaded again, or no further click would be counted
 
     # the marked ones, one by one
@@ -121,7 +121,7 @@ def test_the_keyboard_alone_collates_and_keeps_its_place(people: People, desk: O
 def test_the_tools_and_the_list_of_topics_fit_a_phone(people: People, desk: Opens, phone: Opens) -> None:
     about = arrive(people, ["路灯不亮", "夜里摸黑", "渔港太挤"])
     for opens in (desk, phone):
-        clerk = opens(people.insider).opens("/opinions/").presses("待审核3条")
+        clerk = opens(people.insider).opens("/opinions/").presses("待审核3条").presses("归并同类意见")
         clerk.page.get_by_text("处理勾选项").click()
         clerk.presses("标为问题")
         expect(clerk.page.get_by_role("alert")).to_contain_text("还没有勾选")

@@ -68,7 +68,7 @@ def test_forty_untidy_opinions_about_five_deputies_are_collated_in_fifteen_click
     phone(people.insider).opens(address).sees("待核对8条")
     clerk = desk(people.insider, first_visit=True)
     effort, page = Effort(clerk), clerk.page
-    clerk.opens("/").presses("审核整理群众意见").sees("系统可能漏标姓名")
+    clerk.opens("/").presses("审核整理群众意见").presses("归并同类意见").sees("系统可能漏标姓名")
 
     def line(words):
         return page.get_by_role("listitem").filter(has_text=words)

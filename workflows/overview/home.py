@@ -18,7 +18,7 @@ from documents.vocabulary import DEPUTY, reword
 from evaluation.core.models import Todo
 from evaluation.core.pages.asks import Reply, asked_of
 from evaluation.core.tables import number_of
-from evaluation.meeting.transitions import CREATE as CREATE_MEETING
+from evaluation.meeting.transitions import records_held_meetings
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import NO_YEAR, PlanState, Stage
 from evaluation.plan.subjects import subject_name
@@ -218,7 +218,7 @@ class HomePage:
     @property
     def meeting_to_record(self) -> Plan | None:
         """The plan for which a meeting may have been held on paper: the reader leads meetings, and some are missing."""
-        if not CREATE_MEETING.role_may(self.who):
+        if not records_held_meetings(self.who):
             return None
         running = (year for year in self.years if year.plan.state == PlanState.RUNNING)
         states = ((year.plan, stage["label"], stage["state"]) for year in running for stage in year.stages)

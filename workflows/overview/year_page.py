@@ -1,6 +1,6 @@
 """A year on one page to hand upward: four figures and what the pictures of the year say, drawn on A4."""
 
-from django.db.models import Max
+from django.db.models import Max, Sum
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
@@ -11,6 +11,7 @@ from documents.pictures.chart import ROW, TEXT, TITLE, draw_chart, height_of
 from documents.pictures.drawing import GOLD, LINE, PAGE, RED, SOFT, Drawing, width_of
 from documents.pictures.patterns import defs
 from documents.pictures.tally import MOST, draw_tally
+from evaluation.result.raised.gathering import number_passed_on
 from evaluation.roster.office import organiser_of, staff_office_of
 from workflows.overview.year_charts import YearCharts
 
@@ -46,8 +47,9 @@ class YearPage:
     def figures(self) -> list[Figure]:
         """The four that say most, of those that the plan has."""
         counts = self.year.counts
-        opinions = self.charts.opinions.count() if self.year.inside else 0
-        voted = self.year.assessments.aggregate(most=Max("result__returned"))["most"] or 0
+        counted = self.year.assessments.annotate(passed_on=number_passed_on())
+        sums = counted.aggregate(most=Max("result__returned"), opinions=Sum("passed_on"))
+        opinions, voted = (sums["opinions"] or 0) * self.year.inside, sums["most"] or 0
         deputies, reports = pgettext("counted", "deputies"), pgettext("counted", "reports")
         found = [
             (_("Deputies reporting"), counts["deputies"], deputies),

@@ -313,7 +313,7 @@ class DutyFile:
         items = [item for item in items if item.pk not in carried_on]
         solved = sum(item.state == ItemState.CLOSED and not item.is_disputed for item in items)
         yield _("Invitations this term: %(count)s") % {"count": invited}, _("attended"), came, _("of them")
-        yield _("Problems to rectify: %(count)s") % {"count": len(items)}, _("completed"), solved, ""
+        yield _("Problems listed for rectification: %(count)s") % {"count": len(items)}, _("completed"), solved, ""
         proposals = sum(len(year.proposals) for year in years)
         if any(year.followed for year in years):
             solved = sum(year.solved for year in years)

@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from dataclasses import replace
 from typing import Any
 
-from django.db.models import Count, Q, QuerySet
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from documents.facts import PresidiumReport, ResultBulletin
@@ -27,7 +27,7 @@ from evaluation.meeting.models import Remark
 from evaluation.meeting.recorded import AS_RECORDED
 from evaluation.meeting.states import MeetingState, RemarkKind
 from evaluation.opinion.papers import channels_of
-from evaluation.opinion.queries import referred, released
+from evaluation.opinion.states import Nature
 from evaluation.plan.ballots.poor_results import poor_grades
 from evaluation.plan.models import Plan
 from evaluation.plan.on_paper import stages_on_paper
@@ -45,10 +45,11 @@ from evaluation.result.grading.poor_results import is_poor_result
 from evaluation.result.models import Objection, Result, Talk
 from evaluation.result.papers.meetings import with_occasion
 from evaluation.result.papers.outgoing import chosen_projects
+from evaluation.result.papers.raised import count_raised
 from evaluation.result.queries import meeting_of, public_results
 from evaluation.roster.seats.holding import not_ended
 
-QUOTED = 120  # characters of an objection or answer; a longer one stands in its own letter only
+QUOTED = 120  # characters of the answer to an objection; a longer one stands in its own letter only
 RAISING = (Stage.OPINIONS, Stage.MEETING, Stage.RECTIFICATION)  # the stages in which problems are written down
 
 
@@ -185,7 +186,7 @@ def _without_private_results(report: PresidiumReport, plan: Plan, chosen: Q) -> 
         talks=0 if is_too_few else report.talks,
         oral_names="",
         objections=tuple(
-            row if row.name in published else replace(row, name="", text="", answer="") for row in report.objections
+            row if row.name in published else replace(row, name="", answer="") for row in report.objections
         ),
         next_steps=("按照实施方案，安排有关代表于次年再次述职",) if report.next_steps and not is_too_few else (),
         rated_again="",
@@ -262,13 +263,15 @@ def _missing(plan: Plan) -> dict[str, Any]:
 
 
 def _opinions(plan: Plan) -> dict[str, Any]:
-    kept = released().filter(assessment__plan=plan)
-    counts = kept.aggregate(
-        opinions=Count("pk"),
-        praise=Count("pk", filter=Q(is_praise=True, is_problem=False)),
-        complaints=Count("pk", filter=Q(is_problem=True)),
-    )
-    return counts | {"channels_used": channels_of(kept), "referred": referred().filter(assessment__plan=plan).count()}
+    counts = count_raised(plan.assessments.all())
+    return {
+        "opinions": len(counts.collected),
+        "praise": counts.natures[Nature.PRAISE],
+        "complaints": counts.natures[Nature.PROBLEM],
+        "channels_used": channels_of(counts.collected),
+        "voiced": counts.voiced,
+        "referred": counts.referred,
+    }
 
 
 def _objections(results: QuerySet[Result]) -> tuple[ObjectionRow, ...]:
@@ -277,7 +280,6 @@ def _objections(results: QuerySet[Result]) -> tuple[ObjectionRow, ...]:
         ObjectionRow(
             name=objection.result.assessment.subject.name,
             raised_on=timezone.localdate(objection.raised_at),
-            text=_quoted(objection.text),
             answered_on=day_of(objection.answered_at),
             answer=_quoted(objection.answer),
         )

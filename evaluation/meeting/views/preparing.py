@@ -48,6 +48,7 @@ from evaluation.meeting.transitions import (
     WORD_HOST,
     being_evaluated,
     is_evaluated,
+    records_held_meetings,
 )
 from evaluation.meeting.views.common import Page, meeting_of
 from evaluation.meeting.views.sheet import SHEET, pressed_there
@@ -65,6 +66,7 @@ def meetings(request: MemberRequest) -> HttpResponse:
     member = request.membership
     table = MeetingsTable(visible_to(member).order_by("-starts_at", "-pk"))
     facts = {"may_create": CREATE.role_may(member), "may_word": WORD_HOST.may(member, member.congress)}
+    facts["may_record"] = records_held_meetings(member)
     return render_list(request, table, "meeting/meetings.html", facts)
 
 

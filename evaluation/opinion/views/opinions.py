@@ -34,6 +34,7 @@ from evaluation.opinion.queries import (
     collectable,
     collecting,
     next_after,
+    read_by,
     reviewed_by,
     summaries_with_wordings,
     visible_to,
@@ -61,13 +62,14 @@ def list_opinions(request: MemberRequest) -> HttpResponse:
     about = with_heard(within_reach(by))
     if typed := looked_for(request):
         about = about.filter(name_contains(typed))
-    read = "pk", "plan", "code", "heard", "unread", "is_closed", "mandate__deputy", "reviewer__user__name"
+    read = "pk", "plan", "plan__code", "code", "heard", "unread", "is_closed", "mandate__deputy", "reviewer__user__name"
     named = list(about.values(*read, label=subject_name())[:NAMED])
     for one in named:
         one["name"] = one.pop("label")
     running = collecting(by)
     reviewed = set(reviewed_by(by).filter(pk__in=[one["pk"] for one in named]).order_by().values_list("pk", flat=True))
     found = visible_to(by).order_by("-assessment__plan__year", "-pk")  # by number alone, a whole city's would be read
+    found = found.annotate(is_reviewed=Exists(reviewed_by(by).filter(pk=OuterRef("assessment"))))
     is_narrowed = bool(running) and not typed and request.GET.get("show") != "all"
     table = OpinionsTable(found.filter(assessment__plan__in=running) if is_narrowed else found)
     to_close = closable(by).count() if reviewed else 0
@@ -76,9 +78,8 @@ def list_opinions(request: MemberRequest) -> HttpResponse:
         own_unread = Counter(waiting_for(by).values_list("assessment", flat=True))
         for one in named:
             one["unread"] = own_unread[one["pk"]]
-    unread_in = {one["plan"] for one in named if one["pk"] in reviewed and one["unread"]}
     facts = {
-        "sheets": [plan for plan in running if plan.pk in own_plans], "unread_in": unread_in,
+        "sheets": [plan for plan in running if plan.pk in own_plans],
         "about": named, "named": NAMED, "reviewed": reviewed, "is_narrowed": is_narrowed,
         "is_open": bool(to_close) or collectable(by).exists(), "to_close": to_close,
         "own": [one for one in named if by.deputy_id and one["mandate__deputy"] == by.deputy_id],
@@ -138,9 +139,10 @@ def _import_file(request: MemberRequest, *, plan: Plan | None, file: UploadedFil
 
 
 def reviewed_assessment(request: MemberRequest, code: str) -> Assessment:
-    """A deputy whom the current user reviews, or 404."""
-    found = reviewed_by(request.membership)
-    return get_object_or_404(found.select_related("plan", "mandate__deputy"), code=code)
+    """A deputy whom the current user reviews, or 404. `is_read`: the user reads voters' own words about them."""
+    by = request.membership
+    found = reviewed_by(by).annotate(is_read=Exists(read_by(by).filter(pk=OuterRef("pk"))))
+    return get_object_or_404(found.select_related("plan", "mandate__deputy", "result"), code=code)
 
 
 def reviewed_plan(request: MemberRequest, code: str) -> Plan:

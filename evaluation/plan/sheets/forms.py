@@ -207,7 +207,7 @@ class Sheet(forms.Form):
             if row.is_valid():
                 _try_to_save(row, by)
         if faulty := self.faulty_rows:
-            raise forms.ValidationError(_("Nothing was saved. Rows to correct, marked below: %d") % len(faulty))
+            raise forms.ValidationError(_("Nothing was saved. Rows to check, marked below: %d") % len(faulty))
         self.finish(by)
         return len(self.filled_rows)
 

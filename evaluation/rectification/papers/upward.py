@@ -1,7 +1,7 @@
 """The problems of a year as its report upward tells them: in the office's words, and all of them counted."""
 
 from collections import Counter, defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import Any
 
@@ -13,13 +13,13 @@ from evaluation.plan.models import Plan
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
-from evaluation.rectification.models import Item
+from evaluation.rectification.models import Dispute, Item
 from evaluation.rectification.papers.items import left_open_for, reasons_given
 from evaluation.rectification.problems.account import Account, accounts_of, counts_of
 from evaluation.rectification.problems.following import is_wording
 from evaluation.rectification.queries import of_earlier_years, with_disputes
 from evaluation.rectification.states import ItemSource, ItemState
-from evaluation.rectification.transitions import PLAN
+from evaluation.rectification.transitions import PLAN, REOPEN
 
 MAIN_PROBLEMS = 8  # default: a report names the main problems, not all
 _OUTCOMES: dict[str, str] = {
@@ -79,6 +79,7 @@ def problems_of_year(plan: Plan) -> dict[str, Any]:
         "closed": counts.solved,
         "measured": measured,
         "brought": sum(item.source == ItemSource.LAST_YEAR for account in accounts for item in account.items),
+        "reopened": _reopened(listed),
         "earlier": _earlier_measures(plan),
         "disputed": counts.disputed,
         "upheld": counts.upheld,
@@ -95,6 +96,12 @@ def problems_of_year(plan: Plan) -> dict[str, Any]:
     }
 
 
+def _reopened(items: Iterable[Item]) -> int:
+    """Count those that were done, and on which work was resumed because a voter said otherwise."""
+    accepted = Dispute.objects.filter(item__in=[item.pk for item in items], reopening__action=REOPEN.name)
+    return accepted.values("item").distinct().count()
+
+
 def _outcome(item: Item) -> str:
     """In the words of the account."""
     if item.is_disputed:
@@ -109,7 +116,9 @@ def _earlier_measures(plan: Plan) -> EarlierMeasures | None:
     rows = with_disputes(rows.exclude(went_to__assessment__plan__year__lt=plan.year))
     years = set(rows.values_list("assessment__plan__year", flat=True))
     latest: list[Item] = []
+    followed: list[Item] = []
     while carried_on := list(rows):
+        followed += carried_on
         latest += [item for item in carried_on if item.state != ItemState.CARRIED_OVER]
         rows = with_disputes(Item.objects.filter(came_from__in=[item.pk for item in carried_on]))
     if not latest:
@@ -127,6 +136,7 @@ def _earlier_measures(plan: Plan) -> EarlierMeasures | None:
     are_named = len(measures) <= MAIN_PROBLEMS and all(is_wording(row.problem) for row in measures)
     return EarlierMeasures(
         counts=Account(items=latest).counts,
+        reopened=_reopened(followed),
         has_older=years != {plan.year - 1},
         still_open=tuple(_open_row(name, items) for name, items in by_name.items()),
         measures=measures if are_named else (),

@@ -5,7 +5,7 @@ those with the same words.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from hashlib import sha256
@@ -29,7 +29,7 @@ from evaluation.rectification.states import ItemSource
 from evaluation.rectification.transitions import PLAN
 from evaluation.result.letters import OWES_PLAN
 from evaluation.result.models import Result, VoterRemark
-from evaluation.result.raised.gathering import bare, passed_on
+from evaluation.result.raised.gathering import Raised, bare, passed_on
 
 Origin = Opinion | Remark | VoterRemark | Point
 # origin model → (field of Item and Decision, source)
@@ -94,9 +94,18 @@ def with_topic(rows: QuerySet[Any]) -> QuerySet[Any]:
 
 def raised_about(assessments: Sequence[int] | QuerySet[Assessment]) -> dict[int, list[Candidate]]:
     """Assessment → all that was raised, whether or not it is decided. Four queries, however many there are."""
+    return _joined([*_entries(passed_on(assessments)), *_points(assessments)])
+
+
+def candidates_among(gathered: Mapping[int, Sequence[Raised]]) -> dict[int, list[Candidate]]:
+    """The same for entries that were read already, without a review's points."""
+    return _joined(_entries(gathered))
+
+
+def _joined(entries: Iterable[tuple[int, Candidate]]) -> dict[int, list[Candidate]]:
     raised: dict[int, list[Candidate]] = defaultdict(list)
     places: dict[tuple[int, str], int] = {}
-    for about, entry in _entries(assessments):
+    for about, entry in entries:
         known = raised[about]
         place = min((places[about, key] for key in entry.keys if (about, key) in places), default=len(known))
         if place == len(known):
@@ -109,13 +118,16 @@ def raised_about(assessments: Sequence[int] | QuerySet[Assessment]) -> dict[int,
     return raised
 
 
-def _entries(assessments: Sequence[int] | QuerySet[Assessment]) -> Iterator[tuple[int, Candidate]]:
-    for about, entries in passed_on(assessments).items():
+def _entries(gathered: Mapping[int, Sequence[Raised]]) -> Iterator[tuple[int, Candidate]]:
+    for about, entries in gathered.items():
         for raised in entries:
             origin = raised.origin
             if raised.is_problem or (isinstance(origin, Remark) and raised.nature == Nature.OTHER):
                 topic = [f"topic-{origin.topic_id}"] if isinstance(origin, Opinion) and origin.topic_id else []
                 yield about, _candidate(origin, raised.title or raised.wording, *topic, is_problem=raised.is_problem)
+
+
+def _points(assessments: Sequence[int] | QuerySet[Assessment]) -> Iterator[tuple[int, Candidate]]:
     letters = Result.objects.filter(assessment__in=assessments, assessment__plan__process=Process.REVIEW)
     for about, text in letters.values_list("assessment", "feedback_text"):
         for point in points_in(text):

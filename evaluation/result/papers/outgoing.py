@@ -14,12 +14,12 @@ from evaluation.meeting.papers import where
 from evaluation.meeting.papers.minutes import meeting_summary
 from evaluation.meeting.queries import agenda_of, rules_of
 from evaluation.opinion.papers import channels_of, usual_topics_of
-from evaluation.opinion.queries import referred, released
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.papers.facts import about, mandate_words, round_of
 from evaluation.plan.parties import covering_body, holding_group
 from evaluation.result.grading.poor_results import is_poor_result
 from evaluation.result.models import Result
+from evaluation.result.papers.raised import count_raised
 from evaluation.result.papers.results import feedback_letter
 from evaluation.result.queries import public_results, results_of
 
@@ -66,13 +66,12 @@ def news_brief(meeting: Meeting) -> NewsBrief:
     levels = Counter(map(mandate_words, heard)) if all(each.subject.level for each in heard) else {}
     return NewsBrief(
         **shared,
-        **_asked_beforehand([meeting]),
+        **_raised([meeting]),
         levels=tuple(levels.items()),
         host=summary.host,
         present=0 if rules.voter_groups else summary.present_count,  # it would be that of one hall
         heard=len(summary.reporting),
         rated=len(results),
-        remarks=len(summary.spoken),
         answered=any(row.question and row.answer for row in summary.spoken),
         grades=tuple((grade, given[grade]) for grade in grades if given[grade]),
         chosen=chosen_projects(meeting) if summary.round.decides else (),
@@ -87,14 +86,14 @@ def news_brief(meeting: Meeting) -> NewsBrief:
     )
 
 
-def _asked_beforehand(meetings: Sequence[Meeting]) -> dict[str, Any]:
-    listed = [item.assessment_id for meeting in meetings for item in agenda_of(meeting)]
-    heard = released().filter(assessment__in=listed)
+def _raised(meetings: Sequence[Meeting]) -> dict[str, Any]:
+    counts = count_raised([item.assessment_id for meeting in meetings for item in agenda_of(meeting)])
     return {
-        "opinions": heard.count(),
-        "referred": referred().filter(assessment__in=listed).count(),
-        "channels": channels_of(heard),
-        "topics": usual_topics_of(heard)[:NAMED_TOPICS],
+        "opinions": len(counts.collected),
+        "remarks": counts.voiced,
+        "referred": counts.referred,
+        "channels": channels_of(counts.collected),
+        "topics": usual_topics_of(counts.collected)[:NAMED_TOPICS],
     }
 
 
@@ -104,7 +103,7 @@ def joint_brief(meetings: Sequence[Meeting]) -> NewsBrief:
     holders = {holding_group(plan, rules_of(meeting), meeting.group) for meeting in meetings}
     shared = replace(round_of(plan), holding_group=next(iter(holders)) if len(holders) == 1 else "")
     sums: dict[str, Any] = {
-        name: sum(getattr(brief, name) for brief in briefs) for name in ("present", "heard", "rated", "remarks")
+        name: sum(getattr(brief, name) for brief in briefs) for name in ("present", "heard", "rated")
     }
     for name in ("speeches", "names", "poor", "private"):
         sums[name] = tuple(row for brief in briefs for row in getattr(brief, name))
@@ -112,7 +111,7 @@ def joint_brief(meetings: Sequence[Meeting]) -> NewsBrief:
         parts = [Counter(dict(getattr(brief, name))) for brief in briefs]
         sums[name] = tuple(sum(parts, Counter[str]()).items()) if all(parts) else ()
     return replace(
-        briefs[-1], **sums, **_asked_beforehand(meetings), round=shared, title=shared.meeting_name, place="", host="",
+        briefs[-1], **sums, **_raised(meetings), round=shared, title=shared.meeting_name, place="", host="",
         on=briefs[0].on, last_on=briefs[-1].on, groups=len(holders) if all(holders) else 0,
         answered=any(brief.answered for brief in briefs), all_told=all(brief.all_told for brief in briefs),
     )  # fmt: skip

@@ -6,10 +6,11 @@ from dataclasses import dataclass
 from hashlib import sha256
 from typing import Any
 
-from django.db.models import F, Q, QuerySet, TextChoices
+from django.db.models import Expression, F, Q, QuerySet, TextChoices
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from evaluation.core.tables import number_of
 from evaluation.meeting.models import Remark
 from evaluation.meeting.states import RemarkKind
 from evaluation.opinion.collation.decisions import nature_of
@@ -68,6 +69,11 @@ class Raised:
     def is_problem(self) -> bool:
         return self.nature == Nature.PROBLEM
 
+    @property
+    def is_collected(self) -> bool:
+        """Whether it came in by the collection before the meeting, and not in the hall or on a ballot."""
+        return isinstance(self.origin, Opinion)
+
 
 def everything_raised(assessments: Assessments) -> dict[int, list[Raised]]:
     """Return, by the ID of each assessment, each thing that was raised about it, in any state. Three queries.
@@ -100,6 +106,16 @@ def passed_on(assessments: Assessments) -> dict[int, list[Raised]]:
     return gathered
 
 
+def number_passed_on() -> Expression:
+    """Return, for `annotate` on assessments, how many entries `passed_on` has about each. It costs no query."""
+    passed = Q(state__in=[state for state, meaning in _STATES.items() if meaning == RaisedState.PASSED_ON])
+    return (
+        number_of(Opinion.objects.filter(passed), "assessment")
+        + number_of(_spoken().filter(passed), "agenda_item__assessment")
+        + number_of(VoterRemark.objects.filter(passed), "assessment")
+    )
+
+
 def _opinions(assessments: Assessments) -> Iterator[Raised]:
     for opinion in Opinion.objects.filter(assessment__in=assessments).select_related("topic").order_by("pk"):
         state = _STATES.get(opinion.state, RaisedState.WAITING)
@@ -119,10 +135,14 @@ def _opinions(assessments: Assessments) -> Iterator[Raised]:
         )
 
 
-def _remarks(assessments: Assessments) -> Iterator[Raised]:
+def _spoken() -> QuerySet[Remark]:
     """A leader's closing words are no voter's. They count only where they name a problem."""
-    spoken = Remark.objects.filter(agenda_item__assessment__in=assessments, agenda_item__meeting__practice_of=None)
-    spoken = spoken.filter(Q(is_problem=True) | ~Q(kind=RemarkKind.LEADERSHIP))
+    counts = Q(is_problem=True) | ~Q(kind=RemarkKind.LEADERSHIP)
+    return Remark.objects.filter(counts, agenda_item__meeting__practice_of=None)
+
+
+def _remarks(assessments: Assessments) -> Iterator[Raised]:
+    spoken = _spoken().filter(agenda_item__assessment__in=assessments)
     for remark in spoken.annotate(about=F("agenda_item__assessment")).order_by("pk"):
         state = _STATES.get(remark.state, RaisedState.WAITING)
         yield Raised(

@@ -127,11 +127,12 @@ class OpinionSheetRow(SheetRow):
         self._prepare_source(origin)
         for field in self.fields.values():
             field.widget.attrs["placeholder"] = ""
+        if raised.state == WAITING:
+            self.fields["outcome"].widget.attrs["placeholder"] = WAITING.label
         raw_words = origin.text if isinstance(origin, Remark) else origin.own_words
         stored = {"raw_words": raw_words if raw_words != text else "", "title": raised.wording != text and raised.title}
         if raised.state == WAITING or self._marking:
             marking = self._marking or Marking((), (), text)
-            stored["state"] = str(raised.state.label)
             self.below = _note(self, text, marking, _as_shown(about, text), wording=marking.wording, **stored)
         elif any(stored.values()):
             self.below = render_to_string("result/raised_note.html", stored)
@@ -236,7 +237,7 @@ class OpinionSheetRow(SheetRow):
         else:
             self._add(typed, settlement, by)
             for part in typed["parts"]:
-                self._add(typed | {"text": part, "answer": ""}, Settlement(WAITING), by)
+                self._add(typed | {"text": part}, Settlement(WAITING), by)
         if settlement.state == PASSED_ON and not typed["nature"]:
             self.sheet.taken_as_general.append(settlement.wording or typed["text"])
         self.sheet.released += settlement.state == PASSED_ON and not (self.item and self.item.is_passed_on)

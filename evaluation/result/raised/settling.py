@@ -181,7 +181,7 @@ def _word(row: Origin, text: str) -> None:
 
 @action(SPLIT_RAISED)
 def split_raised(*, assessment: Assessment, origin: Origin, parts: Sequence[str], by: Membership) -> Logged[None]:
-    """Make a thing of its own of each of these parts of `origin`. They wait, with its source and its raw words.
+    """Make a thing of its own of each part of `origin`. They wait, with its source, raw words and answer.
 
     `origin` stays as it is: whoever splits it words it anew. Raises NotAllowed, EmptyText, TooLong, TextTooLong.
     """
@@ -191,7 +191,7 @@ def split_raised(*, assessment: Assessment, origin: Origin, parts: Sequence[str]
         part.pk, part.is_problem, part.state_reason = None, False, ""
         part.state = OpinionState.UNREAD  # the value of all three tables
         if isinstance(part, Remark):
-            part.text, part.wording, part.answer, part.is_praise = checks.clean_text(text, LONGEST_CELL), "", "", False
+            part.text, part.wording, part.is_praise = checks.clean_text(text, LONGEST_CELL), "", False
         else:
             part.is_praise = None
             _word(part, text)

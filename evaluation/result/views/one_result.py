@@ -21,7 +21,7 @@ from documents.forms.answering import posted
 from documents.forms.kept_uploads import untaken_files
 from documents.forms.seen import decides_on
 from documents.forms.stale_pages import remember
-from evaluation.core.forms.recording import DAY, FIELDS, offer_recording
+from evaluation.core.forms.recording import FIELDS, offer_recording
 from evaluation.core.recording import in_person, recording
 from evaluation.core.tables import as_excel, wants_excel
 from evaluation.core.transitions import Transition, may_record
@@ -61,7 +61,7 @@ def _forms(request: MemberRequest, page: ResultPage, bound: str = "") -> dict[st
         )
     if page.may_feed_back:
         offer_recording(feedback, request, FEED_BACK, page.result, day=_("Feedback given on"))
-        feedback.fields["text"].required = DAY not in feedback.fields
+        feedback.fields["text"].required = False
     reply = offer_recording(AnswerForm(**data("answer_form")), request, ANSWER, page.result, day=_("Answered on"))
     return {"feedback_form": feedback, "answer_form": reply, "objection_form": ObjectionForm(**data("objection_form"))}
 

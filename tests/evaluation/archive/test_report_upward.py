@@ -73,7 +73,7 @@ def test_everybody_is_named_for_what_happened_to_them(finished, people):
     Result.objects.get().objections.create(text="票数有误。", raised_by=people.deputy)
     text = said()
     assert f"在会上口头述职的1人：唐小溪。书面述职的有：{name}（住院），按实施方案不参加测评。" in text
-    assert ("2名区、镇人大代表向选民述职" in text, "提出异议：票数有误。该异议尚未答复。" in text) == (True, True)
+    assert ("2名区、镇人大代表向选民述职" in text, "提出异议。该异议尚未答复。" in text) == (True, True)
     assert not [line for line in unfinished(plan).first if "没有测评结果" in line]
     assert report_upward(plan=plan, by=people.insider)
 

@@ -10,9 +10,10 @@ from django.urls import reverse
 from evaluation.opinion import actions
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.navigation import search
-from evaluation.opinion.papers import forum_records, opinion_summary, visit_records
+from evaluation.opinion.papers import forum_records, visit_records
 from evaluation.opinion.queries import counted_opinions, summary
 from evaluation.plan.models import Assessment
+from evaluation.result.papers.raised import opinion_summary
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import system_membership
 from evaluation.roster.states import Role
@@ -87,7 +88,7 @@ def test_a_subject_who_is_an_organiser_too_finds_nothing_about_themselves(about,
 @pytest.mark.slow
 def test_the_office_is_told_for_as_long_as_opinions_wait(about, people, signed_in: SignIn) -> None:
     def is_asked(who: Membership) -> bool:
-        return reverse("collate_opinions", args=[about.code]) in signed_in(who).get("/").text
+        return "审核整理群众意见" in signed_in(who).get("/").text
 
     opinion = heard(about, people.collector, "路灯坏了")
     actions.close_collection(assessment=about, by=people.insider)

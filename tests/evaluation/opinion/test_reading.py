@@ -4,6 +4,7 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
+from lxml import html
 
 from evaluation.opinion import actions
 from evaluation.opinion.models import Opinion
@@ -38,7 +39,9 @@ def clerk(people, signed_in):
 def test_one_press_releases_all_deputies_opinions_and_returns_to_the_year(about, other, clerk):
     arrive(about, "路灯不亮", "夜里摸黑")
     arrive(other, "路灯坏了", "晚上出门要打手电", "多办讲座")
-    assert reverse("collate_plan_opinions", args=[about.plan.code]) in clerk.get("/").text
+    (address,) = html.fromstring(clerk.get("/").text).xpath("//a[contains(., '审核整理群众意见')]/@href")
+    assert address == reverse("opinion_sheet", args=[about.plan.code])
+    assert reverse("collate_plan_opinions", args=[about.plan.code]) in clerk.get(address).text
     screen = Screen(clerk, about.plan)
     assert "系统可能漏标姓名" in screen.answer.text, "also where nothing is marked"
     screen.press("release_all")

@@ -168,9 +168,9 @@ def test_the_leader_of_another_group_does_not_tell(town: Hall) -> None:
         feed_back(result=of_deputy(town), text="很好", by=town.people.other_leader)
 
 
-def test_feedback_has_words(town: Hall) -> None:
-    with pytest.raises(NoText):
-        feed_back(result=of_deputy(town), text=" ", by=town.people.colleague)
+def test_a_leader_tells_without_writing_an_evaluation(town: Hall) -> None:
+    told = feed_back(result=of_deputy(town), text=" ", by=town.people.colleague)
+    assert (told.state, told.feedback_text) == ("fed_back", "")
 
 
 @pytest.mark.slow

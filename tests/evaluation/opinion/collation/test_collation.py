@@ -8,10 +8,10 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from evaluation.opinion.models import Opinion, OpinionTopic
-from evaluation.opinion.papers import opinion_summary
 from evaluation.opinion.queries import summary
 from evaluation.plan.models import Assessment, Plan
 from evaluation.rectification.models import Item
+from evaluation.result.papers.raised import opinion_summary
 from evaluation.roster.models import Membership
 from tests.evaluation.opinion.screen import Screen
 from tests.factories import make_assessment, make_plan

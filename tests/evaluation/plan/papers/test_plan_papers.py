@@ -7,7 +7,7 @@ from documents.papers import render
 from documents.statements.result import votes_words
 from evaluation.archive.catalogue import entries
 from evaluation.opinion.actions import OpinionRow, add_opinion, gather_topic, import_opinions
-from evaluation.opinion.papers import forum_records, opinion_form, opinion_summary, visit_records
+from evaluation.opinion.papers import forum_records, opinion_form, visit_records
 from evaluation.plan.models import Assessment
 from evaluation.plan.papers.days import span_words
 from evaluation.plan.papers.facts import round_of
@@ -16,6 +16,7 @@ from evaluation.rectification.actions import add_item
 from evaluation.rectification.papers.items import open_items_before, rectify_notice, rectify_plan, rectify_report
 from evaluation.report.actions import open_report, save_draft
 from evaluation.report.papers import duty_report
+from evaluation.result.papers.raised import opinion_summary
 from tests.factories import make_assessment, make_plan, released
 from tests.golden.reading_back import lines_of
 from tests.people import People

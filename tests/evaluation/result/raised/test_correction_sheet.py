@@ -11,9 +11,9 @@ from evaluation.opinion import actions
 from evaluation.opinion.closing import close_all
 from evaluation.opinion.errors import BuiltOn
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.papers import opinion_summary
 from evaluation.opinion.queries import summary
 from evaluation.rectification.models import Item
+from evaluation.result.papers.raised import opinion_summary
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from tests.factories import make_assessment, make_plan

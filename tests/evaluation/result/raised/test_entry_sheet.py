@@ -8,8 +8,8 @@ from django.utils import timezone
 
 from evaluation.opinion import actions
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.papers import opinion_summary
 from evaluation.opinion.queries import closing_of, summary, waiting
+from evaluation.result.papers.raised import opinion_summary
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from tests.factories import make_assessment, make_plan

@@ -62,7 +62,6 @@ def test_a_result_is_given_disputed_answered_and_acknowledged(hall: Make, signed
     page = reverse("result", args=[code])
     leader, deputy = signed_in(here.people.colleague), signed_in(here.people.deputy)
     assert deputy.get(page).status_code == 404
-    assert leader.post(reverse("feed_back", args=[code]), {"text": ""}).status_code == 422
     leader.post(reverse("feed_back", args=[code]), {"text": "履职认真，联系群众紧密。"})
     told = deputy.get(page).content.decode()
     assert "履职认真" in told

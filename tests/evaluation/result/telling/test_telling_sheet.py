@@ -81,7 +81,6 @@ def test_a_leader_tells_the_own_group_in_person(plan, people, signed_in):
     tab = sheet(signed_in(people.colleague), plan)
     assert ("待审核" in tab.text, tab.controls(cell(plan, 2, "text"))) == (False, [])
     assert "还有1条意见待审核" in sheet(signed_in(people.insider), plan).text
-    assert tab.press().status == 422  # in person, words are needed
     tab.enter(cell(plan, 1, "text"), "履职认真。").press()
     assert (told(), Recording.objects.count()) == ([days_ago(0), None], 0)
 

@@ -15,6 +15,7 @@ from evaluation.figures.county.offices import names_in
 from evaluation.figures.county.stated import NOBODY_REPORTED, OF_LEVEL, OF_OFFICE, as_stated
 from evaluation.figures.returns.checks import doubts_about
 from evaluation.figures.returns.contents import Contents, LevelFigures
+from evaluation.figures.returns.forms import ask_for_reasons
 from evaluation.roster.states import Level
 
 _MOST_OFFICES, _LONGEST_NAME = 300, 40
@@ -92,6 +93,21 @@ class StatedForm(forms.Form):
 
 
 class ReleaseForm(forms.Form):
-    """`seen`: the checksum of the return that the page showed."""
+    """`seen`: the checksum of the return that the page showed.
+
+    Each conflict in `contents` needs a reason, unless `earlier` has it from the return that was released before.
+    """
 
     seen = forms.CharField(widget=forms.HiddenInput, max_length=64)
+
+    def __init__(
+        self, *args: Any, contents: Contents | None = None, earlier: Mapping[str, str] | None = None, **options: Any
+    ) -> None:
+        super().__init__(*args, **options)
+        self._contents, self._earlier = contents, earlier or {}
+        self.reason_fields: list[forms.BoundField] = []
+
+    def clean(self) -> dict[str, Any]:
+        if self._contents:
+            self.reason_fields = ask_for_reasons(self, self._contents, self._earlier)
+        return self.cleaned_data

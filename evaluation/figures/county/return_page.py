@@ -51,6 +51,11 @@ class ReturnPage:
         return next((names for names, leaving in self._choices.items() if leaving.contents == contents), "")
 
     @property
+    def reasons_given(self) -> dict[str, str]:
+        """For the conflicts in the return that was released."""
+        return self._released.reasons if self._released else {}
+
+    @property
     def names(self) -> str:
         asked = self.request.GET.get("names", "")
         return asked if asked in self._choices else self._released_as or _LIST

@@ -245,12 +245,12 @@ def summary_workbook(account: Account) -> bytes:
         results = [results_table(scale, totals) for scale, totals in results_by_office(account).items()]
         sums = [offices_table(account), levels_table(account)]
         withheld = [*filter(None, [withheld_table(account)])]
-        sections = [(sums, partial_note(*sums)), (results, withheld_note(account)), (withheld, "")]
+        notes = [partial_note(*sums), *account.accepted]
+        sections = [(sums, notes), (results, [withheld_note(account)]), (withheld, [])]
     parts: list[Part] = []
-    for tables, note in sections:
+    for tables, notes in sections:
         parts += [RuledTable(sheet.name, sheet.heading, sheet.rows) for sheet in tables]
-        if tables and note:
-            parts.append((f"注：{note}",))
+        parts += [(f"注：{note}",) for note in notes if tables and note]
     sheets = [*sums, *results, *withheld]
     weights = [1.5, 1.5, *[1] * (max(len(sheet.heading) for sheet in sheets) - 2)]
     return form_as_xlsx("汇总表", summary_name(account), parts, weights, whole_tables=True)

@@ -145,10 +145,10 @@ def own_return(request: MemberRequest) -> HttpResponse:
         return download(data, f"{workbook_name(account.year, congress.name)}.xlsx", MEDIA_TYPE)
 
     @transaction.atomic
-    def release(by: Membership, seen: str) -> None:
+    def release(by: Membership, seen: str, reasons: dict[str, str]) -> None:
         if seen != page.checksum:
             raise ChangedMeanwhile
-        release_return(sender=congress, contents=leaving.contents, by=by)
+        release_return(sender=congress, contents=leaving.contents, reasons=reasons, by=by)
         note_sent(account, leaving)
 
     def facts() -> dict[str, object]:
@@ -159,7 +159,7 @@ def own_return(request: MemberRequest) -> HttpResponse:
     return answer(
         request,
         release,
-        ReleaseForm(posted(request)),
+        ReleaseForm(posted(request), contents=leaving.contents, earlier=page.reasons_given),
         template="figures/own_return.html",
         facts=facts,
         message=_("Return released."),

@@ -45,8 +45,8 @@ _OF_LEVEL = {
 }
 
 
-def ask_for_reasons(form: forms.BaseForm, contents: Contents, earlier: Mapping[str, str]) -> list[str]:
-    """Give the form a field for each conflict in these contents, and return their names. Call it last in `clean`.
+def ask_for_reasons(form: forms.BaseForm, contents: Contents, earlier: Mapping[str, str]) -> list[forms.BoundField]:
+    """Give the form a field for each conflict in these contents, and return them. Call it last in `clean`.
 
     The form is invalid until each has a reason, which the cleaned data then hold under `reasons`.
     `earlier`: the reasons of the return that is replaced. They still hold for the same figures.
@@ -67,7 +67,7 @@ def ask_for_reasons(form: forms.BaseForm, contents: Contents, earlier: Mapping[s
         if not reasons[conflict.key]:
             form.add_error(name, gettext("Correct the figures, or give the reason why they are right."))
     form.cleaned_data["reasons"] = reasons
-    return names
+    return [form[name] for name in names]
 
 
 class DropForm(forms.Form):
@@ -125,7 +125,7 @@ class TypedForm(forms.Form):
         self._levels = list(dict.fromkeys([congress.level, *(office.level for office in offices), Level.TOWN, *stated]))
         self._is_open = typed is not None
         self._reasons: Mapping[str, str] = typed.reasons if typed else {}
-        self._asked: list[str] = []
+        self.reason_fields: list[forms.BoundField] = []
         has_named_results = len(before.named) > len(_bare_names(before))
         self.keeps_results = (
             has_named_results or len(before.unnamed) > 1 or not all(row.votes for row in before.unnamed)
@@ -146,10 +146,6 @@ class TypedForm(forms.Form):
             self.fields[f"{level}_names"] = LongTextField(
                 label=_("Names of those who reported"), required=False, widget=forms.Textarea(attrs={"rows": 2})
             )
-
-    @property
-    def reason_fields(self) -> list[forms.BoundField]:
-        return [self[name] for name in self._asked]
 
     @property
     def groups(self) -> Iterator[tuple[object, list[forms.BoundField]]]:
@@ -176,7 +172,7 @@ class TypedForm(forms.Form):
                 raise forms.ValidationError(reason)
         if not self._is_open and current_returns(self._congress, self._year).filter(sender=sender).exists():
             question(self, [gettext("These figures replace the whole return that %s has sent.") % sender])
-        self._asked = ask_for_reasons(self, contents, self._reasons)
+        self.reason_fields = ask_for_reasons(self, contents, self._reasons)
         return {"contents": contents} | {key: self.cleaned_data[key] for key in ("sender", "received_on", "reasons")}
 
     def _names_of(self, level: str) -> list[NamedResult]:

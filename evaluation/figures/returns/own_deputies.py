@@ -131,10 +131,11 @@ def reports_returned(mandate: Mandate, reader: Membership) -> Iterator[ReportEls
         yield ReportElsewhere(contents.year, contents.office, *shown)
 
 
-def rows_about(reader: Membership, returns: Sequence[OfficeReturn]) -> dict[int, set[int]]:
+def rows_about(reader: Membership, returns: Sequence[OfficeReturn], *, bare_too: bool = False) -> dict[int, set[int]]:
     """Return → the positions that are kept from a reader as their own. Until a row is confirmed, its name is enough.
 
     Nothing is kept from the office that sent a return, nor from the clerk who took it in and so has seen it.
+    `bare_too`: also a name without a result, for the files that came, which may say more than was read from them.
     """
     received = [each for each in returns if each.congress_id == reader.congress_id and each.by_id != reader.pk]
     confirmed = ReturnedDeputy.objects.filter(office_return__in=received)
@@ -144,7 +145,7 @@ def rows_about(reader: Membership, returns: Sequence[OfficeReturn]) -> dict[int,
     for stored in received:
         for position, result in enumerate(stored.contents.named):
             row = stored.pk, position
-            if not (result.votes or result.grade):
+            if not (bare_too or result.votes or result.grade):
                 continue
             if answers[row] in own if row in answers else _bare(result.name) == reader.user.name:
                 positions[stored.pk].add(position)

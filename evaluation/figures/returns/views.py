@@ -155,10 +155,10 @@ def office_return(request: MemberRequest, code: str) -> HttpResponse:
     stored = get_object_or_404(visible_to(by), code=code)
     others = list(visible_to(by).filter(sender=stored.sender_id, year=stored.year).exclude(pk=stored.pk))
     same_file = [stored, *visible_to(by).filter(file=stored.file_id or 0)]
-    kept_back = rows_about(by, [*same_file, *others])
-    own, has_file = kept_back[stored.pk], stored.file_id and not any(kept_back[each.pk] for each in same_file)
+    own, named_in = rows_about(by, [stored])[stored.pk], rows_about(by, [*same_file, *others], bare_too=True)
+    has_file = stored.file_id and not any(named_in[each.pk] for each in same_file)
     kept = ReturnFile.objects.filter(congress=by.congress_id, kept_for=stored.sender_id, year=stored.year)
-    enclosures = [] if any(kept_back.values()) else list(kept.defer("data"))  # a summary may tell the reader's result
+    enclosures = [] if any(named_in.values()) else list(kept.defer("data"))  # a summary may tell the reader's result
     if request.GET.get("as") == "file":
         return _as_it_came(stored.file if has_file else None)
     if "enclosure" in request.GET:

@@ -5,11 +5,13 @@ import zipfile
 from dataclasses import replace
 from datetime import timedelta
 
+import openpyxl
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
+from evaluation.figures.county.stated import state_figures
 from evaluation.figures.models import OfficeReturn, ReturnFile
 from evaluation.figures.returns.actions import store_return, withdraw_return
 from evaluation.figures.returns.contents import Contents, LevelFigures
@@ -17,7 +19,7 @@ from evaluation.figures.returns.workbook import filled_workbook
 from evaluation.roster.states import Role
 from tests.evaluation.figures.returns.test_way_in import drop, meetings, naming, save, seat, year  # noqa: F401
 from tests.people import join, make_user, sign_in
-from tests.table_habits import word_file
+from tests.table_habits import word_file, xlsx
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 # ruff: noqa: F811 - imported fixtures
@@ -47,6 +49,8 @@ def test_an_impossible_figure_stops_its_return_until_it_has_a_reason_which_the_s
     assert meetings(people, year) == {people.neighbour: 3}
     page = save(client, waiting, **{question.key: REASON})
     assert "多于代表总数8。原因：=1名代表&lt;b&gt;辞职" in page.text
+    summary = openpyxl.load_workbook(io.BytesIO(client.get(reverse("returns_summary")).content))
+    assert any(REASON in str(cell) for line in summary.active.values for cell in line)
     corrected = drop(client, 青禾=replace(too_many(year), meetings=3)), drop(client, 青禾=too_many(year, 7))
     assert [preview.context["page"].questions[0].answer for preview in corrected] == [REASON, ""]
 
@@ -63,6 +67,29 @@ def test_typed_figures_have_the_same_checks(people, year):
     assert client.post(reverse("return_typed"), typed | {field.name: "长" * 201}).status_code == 422
     assert client.post(reverse("return_typed"), typed | {field.name: REASON}).status_code == 302
     assert OfficeReturn.objects.get().accepted[0].endswith(REASON)
+
+
+def test_a_town_on_the_same_site_has_the_same_checks_and_gives_its_reason_once(people, year):
+    client, address = sign_in(people.insider), f"{reverse('own_return')}?year={year}"
+    state_figures(
+        congress=people.town, year=year, figures={"problems_raised": 3, "problems_solved": 4}, by=people.insider
+    )
+    seen = {"seen": client.get(address).context["seen"]}
+    refused = client.post(address, seen)
+    (field,) = refused.context["form"].reason_fields
+    assert (f'name="{field.name}"' in refused.text, OfficeReturn.objects.count()) == (True, 0)
+    client.post(address, seen | {field.name: REASON})
+    client.post(address, seen)
+    assert [stored.accepted[0].endswith(REASON) for stored in OfficeReturn.objects.all()] == [True, True]
+
+
+def test_a_file_is_kept_from_a_reader_whom_it_names_even_if_no_result_was_read(people, seat, year):
+    client = sign_in(people.superior)
+    rows = [[f"青禾镇{year}年统计表"], ["姓名", "满意", "不满意", "备注"], ["石晚晴", 9, 8, "不予公开"]]
+    save(client, upload(client, "青禾.xlsx", xlsx(rows)))
+    address = reverse("office_return", args=[OfficeReturn.objects.get().code])
+    herself = sign_in(join(make_user("shiwanqing", "石晚晴"), people.district, Role.ORGANISER))
+    assert [reader.get(address, {"as": "file"}).status_code for reader in (client, herself)] == [200, 404]
 
 
 @pytest.mark.parametrize(("days", "is_asked"), [(4, True), (3, False), (2, False)])

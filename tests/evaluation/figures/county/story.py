@@ -155,7 +155,7 @@ def on_its_laptop(code: str, mail: Path):
 
     def send(which):
         link = re.search(r'href="([^"]*format=xlsx[^"]*)"', browser.get(return_address(town)).text)[1]
-        (mail / f"{which}-{code}.xlsx").write_bytes(browser.get(reverse("own_return") + html.unescape(link)).content)
+        (mail / f"{which}-{code}.xlsx").write_bytes(browser.get(html.unescape(link)).content)
 
     play_year(clerk, browser, town, send)
 

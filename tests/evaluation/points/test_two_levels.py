@@ -48,7 +48,7 @@ def test_lists_and_figures_count_people(people, county):
     count_year(people.town, 2025)
     clerk = sign_in(people.insider)
     roster = clerk.get(reverse("deputies")).text
-    assert "共4名代表" in roster
+    assert "本级代表3名、其他层级代表1名" in roster
     assert "乡镇、县" in roster
     assert len(clerk.get(reverse("points"), {"year": 2025}).context["table"].rows) == 4
     assert composition_of(people.term).group[people.deputy_mandate.group.name] == 2

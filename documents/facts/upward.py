@@ -218,7 +218,6 @@ class PresidiumReport(OfYear):
     archived: Annotated[bool, P("已归档", "the year's archive is sealed")] = False
     has_letterhead: bool = True  # who reports has one
     has_private_names: bool = False  # the office chose to name the addressee's own deputies
-    withheld: int = 0  # private results that `grade_summary` leaves out
     due: int = 0  # voters expected across all meetings; 0: not known
     all_told_in_hall: bool = False  # every recorded tally says that its results were announced at the meeting
     rule: str = ""  # how projects were chosen, in words

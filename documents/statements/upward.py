@@ -313,7 +313,6 @@ def _results(report: "PresidiumReport", ballots: str = "") -> str:
         return ""
     words, annex = report.round.words, f"附件{'1' * bool(report.measures)}"
     said = f"{words.vote}结果为{report.grade_summary}。" if report.grade_summary else ""
-    said += f"另有{report.withheld}{words.counted}的结果不予公开，未计入。" if report.withheld else ""
     said += f"确定的项目是：{'；'.join(report.chosen)}。" if report.chosen else ""
     said += _poor(report) + ballots + _votes_in_all(report) + the_rule(report.round, report.rule) + _told(report)
     if not report.unnamed:

@@ -12,7 +12,7 @@ from documents.facts.base import BLANK_NAME
 from documents.facts.upward import DeferredRow, ObjectionRow, ReplacedRow
 from documents.speaking import in_chinese
 from documents.statements.count import day_words
-from documents.statements.unnamed import FEWEST_UNNAMED
+from documents.statements.unnamed import FEWEST_UNNAMED, leaving_out
 from documents.statements.upward import PoorResult
 from documents.vocabulary import word_for
 from evaluation.archive.models import Bundle, UpwardReport
@@ -181,8 +181,7 @@ def _without_private_results(report: PresidiumReport, plan: Plan, chosen: Q) -> 
         grid=public["grid"],
         unnamed=len(report.results) - len(public["results"]),
         has_private_names=names != published,
-        grade_summary=summary,
-        withheld=counted.withheld if summary else 0,
+        grade_summary=leaving_out(summary, counted.withheld, report.round.words.counted),
         talks=0 if is_too_few else report.talks,
         oral_names="",
         objections=tuple(

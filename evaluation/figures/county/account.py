@@ -131,7 +131,7 @@ def account_of(congress: Congress, year: int) -> Account:
     )
     own = own_year(congress, year, levels_stated(list(counted.values())))
     return Account(
-        congress, year, lower, None if lower and own.is_empty else own, returns_due(congress, year),
+        congress, year, lower, None if lower and own.is_empty else own, returns_due(congress, year) if lower else None,
         seats=Mandate.objects.filter(counted_in(congress.pk, year), level=congress.level).count() if lower else 0,
         sent=traces_of(congress, year),
     )  # fmt: skip

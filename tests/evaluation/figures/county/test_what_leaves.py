@@ -96,7 +96,7 @@ def test_a_report_adds_nobody_to_the_grades_of_an_earlier_return(people, year):
     hears(plan, people.term, "town", 2, grade="不称职")
     report = words_in(town.get(reverse("paper", args=[plan.code, "upward"])))
     assert ("“优秀”的3" in report, "“不称职”的" in report) == (True, False)
-    assert "的结果不予公开，未计入。" in report
+    assert "（另有1人的结果不予公开，未计入）" in report
 
 
 def test_a_report_on_one_plan_is_not_subtracted_from_the_return_on_two(people, year):

@@ -80,7 +80,7 @@ def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
         if todos.has_todos(model) and not isinstance(target, Plan | Assessment):  # theirs follow below
             todos.refresh(model, [target.pk])
     for plan, subjects in _subjects(action, targets).items():
-        if plan.state != PlanState.DRAFT:
+        if plan.state not in {PlanState.DRAFT, PlanState.SENT_DOWN}:
             _follow(plan, subjects, by, action, targets[0])
             if plan.rates_again and action in OF_A_FURTHER_RATING:
                 _follow_review(plan, by, action)

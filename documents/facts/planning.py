@@ -81,6 +81,7 @@ class ImplementationPlan(OfPlan, ReportingDeputies):
     after_poor: Annotated[str, P("较差结果处理", "what follows a poor result; may be empty")] = ""
     gives_feedback: bool = False  # also where the result is announced
     measures_days: int = 0
+    measures_from_meeting: bool = False
     objections: bool = False  # also where no days are set for them
     objection_days: Annotated[int, P("异议天数", "days allowed to object to a result; 0 = no deadline")] = 0
     reported_to: Annotated[str, P("上报安排", "to whom the results are reported; may be empty")] = ""

@@ -114,7 +114,8 @@ def use_of_results(plan: "ImplementationPlan") -> str:
     heed = f"{words.party}应当虚心听取意见，自觉接受监督，不断改进{work}。"
     if not shared.rectifies:
         return heed
-    when = f"在得知结果之日起{plan.measures_days}日内" if plan.measures_days else ""
+    since = "会后" if plan.measures_from_meeting else "得知结果之日起"
+    when = f"在{since}{plan.measures_days}日内" if plan.measures_days else ""
     follows = f"，整改情况{by_whom(shared)}跟踪了解" if shared.notified_by else ""
     followed = f"，明确责任和时限{follows}，逐项销号" if shared.signs_off else ""
     return f"{words.party}应当{when}对照评议意见和自查问题制定整改措施{followed}。\n{heed}"

@@ -27,7 +27,7 @@ from evaluation.plan.papers.registry import (
     meeting_papers,
     plan_papers,
 )
-from evaluation.plan.states import Participation, Stage
+from evaluation.plan.states import Participation, PlanState, Stage
 
 
 @plan_papers.register(order=40)
@@ -38,7 +38,8 @@ def bulletin(plan: Plan) -> Iterator[Entry]:
 
 @plan_papers.register(order=90, stage=Stage.REPORTING)
 def upward_report(plan: Plan) -> Iterator[Entry]:
-    yield Entry("upward", "presidium_report", "", partial(presidium_report, plan))
+    if plan.state != PlanState.SENT_DOWN:  # its report is the sum of the returns
+        yield Entry("upward", "presidium_report", "", partial(presidium_report, plan))
 
 
 def entries(plan: Plan) -> Iterator[Entry]:

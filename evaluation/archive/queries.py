@@ -32,7 +32,7 @@ OF_WORDS = OF_A_MEETING | frozenset(
 
 def plans_visible_to(by: Membership) -> QuerySet[Plan]:
     """Years whose archive a person may look into: the office and the presidium of the congress."""
-    return plans().filter(reader(by)).exclude(state=PlanState.DRAFT)
+    return plans().filter(reader(by)).exclude(state__in=(PlanState.DRAFT, PlanState.SENT_DOWN))
 
 
 def bundles() -> QuerySet[Bundle]:

@@ -121,7 +121,7 @@ MAKE_KIT = Transition(
     back=NO_CHANGE,
 )
 # letters of a published year (rectification goes on after it is finished), and those about suggestions
-OUT = {PlanState.RUNNING, *SEALED}
+OUT = {PlanState.RUNNING, PlanState.SENT_DOWN, *SEALED}
 PREPARE = of_congress("archive.prepare_letter", back=REPEAT)
 ISSUE = of_congress("archive.issue_letter", back=Correction("archive.withdraw_letter"))
 WITHDRAW = of_congress("archive.withdraw_letter", back=Correction("archive.issue_letter"))

@@ -6,12 +6,12 @@ from functools import partial
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.registry import Entry, Offer, deferred_papers, plan_papers
 from evaluation.plan.papers.scheme import deferral, mobilisation_notice
-from evaluation.plan.states import Stage
+from evaluation.plan.states import PlanState, Stage
 
 
 @plan_papers.register(order=20, stage=Stage.DEPLOYMENT)
 def mobilisation(plan: Plan) -> Iterator[Entry]:
-    if Stage.DEPLOYMENT not in plan.on_paper:  # else this notice never went out
+    if Stage.DEPLOYMENT not in plan.on_paper and plan.state != PlanState.SENT_DOWN:  # else this notice never went out
         yield Entry("mobilisation", "mobilisation_notice", "", partial(mobilisation_notice, plan))
 
 

@@ -71,6 +71,13 @@ class NobodyReports(Refusal):
     now = _("Choose the deputies first.")
 
 
+class NotForTowns(Refusal):
+    code = "plan.not_for_towns"
+    what = _("The plan was not sent down.")
+    why = _("Towns carry out only a county's yearly plan in which voters evaluate or town deputies report.")
+    now = _("Choose the deputies, and publish the plan instead.")
+
+
 class NoScheme(Refusal):
     code = "plan.no_scheme"
     status = 422

@@ -30,7 +30,7 @@ def plans_from_above(congress: Congress) -> list[Plan]:
         return []
     own = plans_to_hand_down().filter(congress=congress, year=OuterRef("year"))
     above = plans_to_hand_down().filter(congress=congress.parent_id, year__gte=timezone.localdate().year)
-    offered = above.filter(state__in=(PlanState.DRAFT, PlanState.RUNNING)).exclude(Exists(own))
+    offered = above.filter(state__in=(PlanState.DRAFT, PlanState.SENT_DOWN, PlanState.RUNNING)).exclude(Exists(own))
     return [plan for plan in offered if plan.state != PlanState.DRAFT or approval_of(plan)]
 
 
@@ -40,10 +40,20 @@ def plans_to_hand_down() -> QuerySet[Plan]:
     return years.filter(subjects=SubjectKind.DEPUTY).exclude(state=PlanState.CANCELLED)
 
 
+def can_go_down(plan: Plan) -> bool:
+    """Whether towns could carry it out: a county's or district's year in which voters or the towns' deputies act."""
+    is_above = plan.congress.level in _ABOVE_TOWNS and plan.is_year and plan.is_about_deputies
+    return is_above and (rules_of(plan).evaluators == "voters" or Level.TOWN in rules_of(plan).reporting_level)
+
+
 def is_for_towns(plan: Plan) -> bool:
     """Whether it is a county's or district's year in which the deputies of its towns report too."""
-    is_above = plan.congress.level in _ABOVE_TOWNS and plan.is_year and plan.is_about_deputies
-    return is_above and Level.TOWN in rules_of(plan).reporting_level
+    return can_go_down(plan) and Level.TOWN in rules_of(plan).reporting_level
+
+
+def is_left_to_towns(plan: Plan) -> bool:
+    """Whether the towns choose who reports: it was sent down, or it could be and lists nobody."""
+    return can_go_down(plan) and plan.state in {PlanState.DRAFT, PlanState.SENT_DOWN} and not plan.assessments.exists()
 
 
 def fitted_to(congress: Congress, parameters: Parameters) -> dict[str, Mapping[str, Any]]:

@@ -97,11 +97,12 @@ class Coverage:
     every_years: int
     once_a_term: bool
     share_a_year: Fraction | None
+    at_least: bool = False  # that share is a minimum; stored only where it is
 
     @classmethod
     def of(cls, facts: Mapping[str, Any]) -> "Coverage":
-        share = facts["share_a_year"]
-        return cls(int(facts["every_years"]), bool(facts["once_a_term"]), Fraction(share) if share else None)
+        share = Fraction(facts["share_a_year"]) if facts["share_a_year"] else None
+        return cls(int(facts["every_years"]), bool(facts["once_a_term"]), share, bool(facts.get("at_least")))
 
 
 @dataclass(frozen=True, slots=True)

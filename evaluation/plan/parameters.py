@@ -422,6 +422,9 @@ class Rules:
         _("Counted from when the deputy is notified, up to the end of the stage. 0 means until the stage ends."),
         default=0,
     )
+    measures_from_meeting: bool = rule(
+        Kind.SWITCH, Section.AFTER, _("The days to plan measures count from the meeting"), default=False, optional=True
+    )
     sign_off: bool = rule(
         Kind.SWITCH,
         Section.AFTER,

@@ -73,7 +73,7 @@ def running_plans(*mine: Membership) -> QuerySet[Plan]:
 def open_plans(congress_ids: Collection[int]) -> QuerySet[Plan]:
     """Like `running_plans`, but including drafts. Earliest year first."""
     own = Plan.objects.years().select_related("congress").filter(congress__in=congress_ids)
-    return own.exclude(state__in=(PlanState.FINISHED, PlanState.CANCELLED)).order_by("year", "pk")
+    return own.exclude(state__in=(PlanState.SENT_DOWN, PlanState.FINISHED, PlanState.CANCELLED)).order_by("year", "pk")
 
 
 @once_per_page
@@ -140,6 +140,11 @@ def approval_of(plan: Plan) -> Approval | None:
     if plan.state == PlanState.DRAFT:
         approvals = approvals.filter(draft=draft_fingerprint(plan))
     return approvals.last()
+
+
+def lacks_approval(plan: Plan) -> bool:
+    """Whether its rules ask for an approval that this version does not have."""
+    return rules_of(plan).approved_by != "nobody" and approval_of(plan) is None
 
 
 def assessments() -> QuerySet[Assessment]:

@@ -10,6 +10,7 @@ from django.utils.translation import pgettext_lazy
 class PlanState(TextChoices):
     DRAFT = "draft", _("Being drafted")
     RUNNING = "running", pgettext_lazy("a plan", "Under way")
+    SENT_DOWN = "sent_down", _("Under way in the towns")  # they choose the deputies: it has no list and no process
     SEALED = "sealed", pgettext_lazy("a plan", "Sealed, to be reported to higher level")  # changes no more
     FINISHED = "finished", _("Archived and reported")
     CANCELLED = "cancelled", pgettext_lazy("a plan", "Cancelled")

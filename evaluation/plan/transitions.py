@@ -34,7 +34,7 @@ from evaluation.roster.relations import ender, staff
 from evaluation.roster.seats.holding import not_ended
 from evaluation.roster.states import HANDED_OVER, Role
 
-DRAFT, RUNNING, SEALED, FINISHED, CANCELLED = PlanState
+DRAFT, RUNNING, SENT_DOWN, SEALED, FINISHED, CANCELLED = PlanState
 
 
 def in_open_year(assessment: str = "assessment__") -> list[Condition]:
@@ -83,9 +83,12 @@ RECORD_APPROVAL = planning("plan.record_approval", within={DRAFT}, not_now=NotAD
 PUBLISH = planning(
     "plan.publish_plan", within={DRAFT}, not_now=NotADraft, to=RUNNING, back=Correction("plan.unpublish_plan")
 )
+SEND_DOWN = planning(
+    "plan.send_plan_down", within={DRAFT}, not_now=NotADraft, to=SENT_DOWN, back=Correction("plan.unpublish_plan")
+)
 UNPUBLISH = planning(
     "plan.unpublish_plan",
-    within={RUNNING},
+    within={RUNNING, SENT_DOWN},
     not_now=NotUnderWay,
     to=DRAFT,
     needs=[*OF_A_YEAR, Condition(Q(pk__in=Plan.objects.filter(meetings=None, amendments=None)), InUse)],
@@ -97,7 +100,7 @@ RECORD_PAPER_STAGES = planning(
 )
 COPY = planning(
     "plan.copy_plan",
-    within={RUNNING, SEALED, FINISHED, CANCELLED},
+    within={RUNNING, SENT_DOWN, SEALED, FINISHED, CANCELLED},
     not_now=NotUnderWay,
     needs=OF_A_YEAR,
     back=Undo("plan.delete_plan"),

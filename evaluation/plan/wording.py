@@ -197,9 +197,10 @@ def _retention(value: dict[str, int]) -> str:
 
 
 def _coverage(coverage: Coverage) -> str:
-    years = {"years": coverage.every_years}
+    years, share = {"years": coverage.every_years}, share_words(coverage.share_a_year or Fraction(0))
+    share = _("at least %s") % share if coverage.at_least else share
     if not (coverage.every_years or coverage.once_a_term) and coverage.share_a_year:
-        return _("%(share)s of the deputies per year") % {"share": share_words(coverage.share_a_year)}
+        return _("%(share)s of the deputies per year") % {"share": share}
     if not coverage.every_years:
         words = _("every deputy once a term") if coverage.once_a_term else _("not stated")
     elif coverage.once_a_term:
@@ -207,7 +208,7 @@ def _coverage(coverage: Coverage) -> str:
     else:
         words = _("every deputy once within %(years)s years") % years
     if coverage.share_a_year:
-        words += _(", %(share)s of each group per year") % {"share": share_words(coverage.share_a_year)}
+        words += _(", %(share)s of each group per year") % {"share": share}
     return words
 
 

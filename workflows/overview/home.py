@@ -352,7 +352,7 @@ def _plans(*, congresses: frozenset[int], reminds: Expression, awaited: Q) -> Qu
     """
     items = Item.objects.filter(assessment__plan=OuterRef("pk"), escalated_at__isnull=False)
     outlived = Todo.objects.filter(period=Concat(Value("plan:"), Cast(OuterRef("pk"), CharField())))
-    own = Plan.objects.filter(congress__in=congresses).exclude(state=PlanState.CANCELLED)
+    own = Plan.objects.filter(congress__in=congresses).exclude(state__in=(PlanState.SENT_DOWN, PlanState.CANCELLED))
     own = own.annotate(to_publish=Exists(publishable().filter(assessment__plan=OuterRef("pk"))))
     is_open_year = ~Q(state=PlanState.FINISHED) & ~Q(process__in=NO_YEAR)
     plans = own.filter(is_open_year | Exists(outlived) | Q(to_publish=True)).order_by("year", "pk")

@@ -3,11 +3,11 @@
 from dataclasses import dataclass
 
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from evaluation.plan.from_above import is_for_towns
+from evaluation.plan.from_above import is_left_to_towns
 from evaluation.plan.models import Plan
-from evaluation.plan.queries import approval_of
 from evaluation.plan.states import PlanState
 from evaluation.roster.models import Membership, VoterRep
 from evaluation.roster.queries import deputies_visible_to
@@ -30,8 +30,11 @@ def onboarding_steps(who: Membership, draft: Plan | None) -> list[OnboardingStep
     """For an office without a running year, in the order of the work; empty for everybody but the organiser."""
     if who.role != Role.ORGANISER:
         return []
-    deputies = deputies_visible_to(who)
-    if (next_year := _from_last_year(who)) and deputies.exists():  # whoever has finished a year is no beginner
+    over = Plan.objects.years().filter(congress=who.congress_id, state__in=(PlanState.SENT_DOWN, PlanState.FINISHED))
+    last, deputies = over.order_by("year", "pk").last(), deputies_visible_to(who)
+    if last and last.state == PlanState.SENT_DOWN and not draft and last.year >= timezone.localdate().year:
+        return [_from_towns(last)]
+    if (next_year := _from_last_year(last)) and deputies.exists():  # whoever has finished a year is no beginner
         return [_from_draft(draft) if draft else next_year]
     roles = Membership.objects.filter(congress=who.congress_id, ended_at=None, deputy__isnull=False)
     term = OnboardingStep(
@@ -82,9 +85,18 @@ def _from_scheme() -> OnboardingStep:
     )
 
 
-def _from_last_year(who: Membership) -> OnboardingStep | None:
+def _from_towns(plan: Plan) -> OnboardingStep:
+    return OnboardingStep(
+        _("Take in and sum up the towns' returns"),
+        _("%(plan)s is under way in the towns.") % {"plan": plan.title},
+        reverse("subordinates", query={"year": plan.year}),
+        done=False,
+        continues=True,
+    )
+
+
+def _from_last_year(last: Plan | None) -> OnboardingStep | None:
     """A year has been reported: the next begins with the same rules."""
-    last = Plan.objects.years().filter(congress=who.congress_id, state=PlanState.FINISHED).order_by("year", "pk").last()
     if last is None:
         return None
     return OnboardingStep(
@@ -98,16 +110,8 @@ def _from_last_year(who: Membership) -> OnboardingStep | None:
 
 def _from_draft(draft: Plan) -> OnboardingStep:
     """Its scheme is chosen: made anew or copied from another year."""
-    if is_for_towns(draft) and approval_of(draft):
-        return OnboardingStep(
-            _("Hand the plan down to the towns"),
-            _("If only your towns carry this plan out, you need not publish it."),
-            reverse("send_down", query={"year": draft.year}),
-            done=False,
-            continues=True,
-        )
     return OnboardingStep(
-        _("Finish and publish the plan"),
+        _("Finish the plan and send it down") if is_left_to_towns(draft) else _("Finish and publish the plan"),
         _("%(plan)s is still a draft. Check its rules and dates, then choose the deputies.") % {"plan": draft.title},
         reverse("plan", args=[draft.code]),
         done=False,

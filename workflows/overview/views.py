@@ -5,6 +5,7 @@ from django.contrib import messages
 from django.db.models import prefetch_related_objects
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
@@ -157,7 +158,10 @@ def subordinates(request: MemberRequest) -> HttpResponse:
 @require_safe
 def year_of(request: MemberRequest, code: str) -> HttpResponse:
     plan = plan_of(request, code)
-    if not plan.is_year:
+    if plan.state == PlanState.SENT_DOWN and plan.congress_id == request.membership.congress_id:
+        is_read = request.membership.role in ABOVE
+        return redirect(reverse("subordinates", query={"year": plan.year})) if is_read else redirect("plan", code)
+    if not plan.is_year or plan.state == PlanState.SENT_DOWN:
         return redirect("plan", code)
     deploying = unfinished_deployment(plan) if vars(plan)["is_deploying"] else None
     if request.htmx and "progress" in request.GET:

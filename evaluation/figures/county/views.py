@@ -14,6 +14,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.downloads import download
 from documents.forms.answering import posted
+from documents.forms.seen import decides_on
 from documents.forms.stale_pages import remember
 from documents.tables import MEDIA_TYPE
 from evaluation.archive.errors import OwnCase
@@ -33,8 +34,10 @@ from evaluation.figures.returns.actions import release_return, set_returns_due
 from evaluation.figures.returns.queries import lower_offices, scale_of_year
 from evaluation.figures.returns.transitions import RELEASE_RETURN
 from evaluation.figures.returns.workbook import blank_workbook, filled_workbook, workbook_name
-from evaluation.plan.from_above import plans_to_hand_down
-from evaluation.plan.queries import rules_of
+from evaluation.plan.actions import send_plan_down
+from evaluation.plan.from_above import can_go_down, plans_to_hand_down
+from evaluation.plan.queries import draft_fingerprint, lacks_approval, rules_of
+from evaluation.plan.states import PlanState
 from evaluation.roster.lower_offices import level_below
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
@@ -71,20 +74,29 @@ def send_down(request: MemberRequest) -> HttpResponse:
     year, years = _year_above_towns(request)
     due = returns_due(congress, year)
 
+    @transaction.atomic
     def save(by: Membership, names: list[str], due_on: date | None) -> None:
         if names:
             list_offices(congress=congress, names=names, by=by)
         if due_on != due:
             set_returns_due(congress=congress, year=year, due_on=due_on, by=by)
+        if draft and "send" in request.POST:
+            send_plan_down(plan=draft, by=by)
 
-    plans = plans_to_hand_down().filter(congress=congress, year=year)
+    plans = list(plans_to_hand_down().filter(congress=congress, year=year))
+    draft = next((plan for plan in reversed(plans) if plan.state == PlanState.DRAFT and can_go_down(plan)), None)
+    if draft and not any(plan.state == PlanState.SENT_DOWN for plan in plans):
+        form = decides_on(SendDownForm(posted(request), initial={"due_on": due}), draft.title, draft_fingerprint(draft))
+    else:
+        form, draft = SendDownForm(posted(request), initial={"due_on": due}), None
+    facts = {"year": year, "years": years, "offices": lower_offices(congress), "plans": plans, "draft": draft}
     return answer(
         request,
         save,
-        SendDownForm(posted(request), initial={"due_on": due}),
+        form,
         template="figures/send_down.html",
-        facts={"year": year, "years": years, "offices": lower_offices(congress), "plans": plans},
-        message=_("Saved."),
+        facts=facts | {"lacks_approval": draft and lacks_approval(draft)},
+        message=_("The plan is under way. Send the towns its files.") if "send" in request.POST else _("Saved."),
         then=redirect(f"{reverse('send_down')}?year={year}"),
     )
 

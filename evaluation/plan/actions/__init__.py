@@ -15,7 +15,7 @@ from evaluation.plan.actions.leave_round import (
 )
 from evaluation.plan.actions.meeting_plan import create_meeting_plan, revise_meeting_plan
 from evaluation.plan.actions.name_reviewer import name_reviewer
-from evaluation.plan.actions.publish_plan import publish_plan
+from evaluation.plan.actions.publish_plan import publish_plan, send_plan_down
 from evaluation.plan.actions.read_plan import confirm_scheme, read_plan
 from evaluation.plan.actions.record_approval import record_approval
 from evaluation.plan.actions.record_paper_stages import record_paper_stages
@@ -51,6 +51,7 @@ __all__ = [
     "remove_assessment",
     "replace_assessment",
     "revise_meeting_plan",
+    "send_plan_down",
     "set_delivery",
     "tie_names",
     "unpublish_plan",

@@ -16,13 +16,14 @@ from evaluation.plan.actions.edit_plan import with_holder
 from evaluation.plan.actions.name_reviewer import assign_reviewers
 from evaluation.plan.actions.record_approval import check_approved
 from evaluation.plan.actions.record_paper_stages import as_logged, checked_stages
-from evaluation.plan.errors import InvalidPlan, LeftOffWithoutReason, NobodyReports, NotConfirmed
+from evaluation.plan.errors import InvalidPlan, LeftOffWithoutReason, NobodyReports, NotConfirmed, NotForTowns
+from evaluation.plan.from_above import can_go_down
 from evaluation.plan.models import Plan, SchemeText
 from evaluation.plan.parties import holder_is_open
 from evaluation.plan.queries import draft_fingerprint, frozen_facts, schedule_of, taking_part
 from evaluation.plan.selection.proposal import left_off
 from evaluation.plan.steps import write_steps
-from evaluation.plan.transitions import PUBLISH
+from evaluation.plan.transitions import PUBLISH, SEND_DOWN
 from evaluation.plan.validation import find_errors
 from evaluation.roster.models import Membership
 
@@ -72,10 +73,33 @@ def publish_plan(
     return Logged(plan, {"digest": plan.frozen_digest, **missing, **done})
 
 
+@action(SEND_DOWN)
+def send_plan_down(*, plan: Plan, by: Membership) -> Logged[Plan]:
+    """Put the plan under way in the towns. They choose the deputies, so a list that the draft has is dropped.
+
+    Raises NotForTowns, NotConfirmed, InvalidPlan, NotApproved.
+    """
+    if not can_go_down(plan):
+        raise NotForTowns
+    check_rules(plan)
+    check_approved(plan)
+    plan.assessments.all().delete()
+    plan.published_at, plan.published_by = timezone.now(), by
+    plan.frozen_digest = digest(plan)
+    plan.lock_version += 1
+    plan.save()
+    return Logged(plan, {"digest": plan.frozen_digest})
+
+
 def check_complete(plan: Plan) -> None:
     """Raise NobodyReports, NotConfirmed or InvalidPlan while the draft lacks something that publishing needs."""
     if not plan.assessments.exists():
         raise NobodyReports
+    check_rules(plan)
+
+
+def check_rules(plan: Plan) -> None:
+    """Raise NotConfirmed or InvalidPlan."""
     if SchemeText.objects.filter(plan=plan, confirmed_at=None).exists():
         raise NotConfirmed
     items = [item.text for item in plan.content_items.all()]

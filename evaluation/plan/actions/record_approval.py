@@ -8,7 +8,7 @@ from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.plan.errors import NotApproved, NotDecidedYet
 from evaluation.plan.models import Approval, Plan
-from evaluation.plan.queries import approval_of, draft_fingerprint, rules_of
+from evaluation.plan.queries import draft_fingerprint, lacks_approval
 from evaluation.plan.transitions import RECORD_APPROVAL
 from evaluation.roster.models import Membership
 
@@ -33,5 +33,5 @@ def record_approval(
 
 def check_approved(plan: Plan) -> None:
     """Raise NotApproved while the draft lacks an approval that its rules ask for."""
-    if rules_of(plan).approved_by != "nobody" and approval_of(plan) is None:
+    if lacks_approval(plan):
         raise NotApproved

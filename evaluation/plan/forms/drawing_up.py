@@ -54,7 +54,7 @@ class CreateForm(YearForm):
 
 
 class ScheduleForm(VersionForm):
-    """First and last day of every stage; both empty: the stage has no dates of its own."""
+    """First and last day of every stage, or the last alone; both empty: the stage has no dates of its own."""
 
     def __init__(
         self, data: Any = None, *, schedule: Mapping[str, tuple[date, date]], stages: Sequence[Stage], **kwargs: Any
@@ -70,8 +70,10 @@ class ScheduleForm(VersionForm):
         cleaned: dict[str, Any] = super().clean() or {}
         for stage in self.stages:
             first, last = cleaned.get(f"{stage}__first"), cleaned.get(f"{stage}__last")
-            if (first is None) != (last is None):
-                self.add_error(f"{stage}__last", _("Enter both dates or neither."))
+            if first is None and f"{stage}__first" in cleaned:
+                cleaned[f"{stage}__first"] = last  # a deadline alone
+            elif first and last is None and f"{stage}__last" in cleaned:
+                self.add_error(f"{stage}__last", _("Enter the deadline too, or neither date."))
             elif first and last and last < first:
                 self.add_error(f"{stage}__last", _("The end date cannot be before the start date."))
         return cleaned

@@ -102,7 +102,8 @@ def value_from(key: str, cleaned: Mapping[str, Any]) -> Any:
     """The value as the plan keeps it, of what was typed into the fields of `fields_for`."""
     if PARAMETERS[key].kind not in _COMPOSED:
         return cleaned[key]
-    return {name.partition("__")[2]: value for name, value in cleaned.items() if _is_part(name, key)}
+    parts = {name.partition("__")[2]: value for name, value in cleaned.items() if _is_part(name, key)}
+    return {part: value for part, value in parts.items() if value or part != "at_least"}
 
 
 def _is_part(name: str, key: str) -> bool:
@@ -150,6 +151,7 @@ def _coverage(value: Any) -> Fields:
         ("every_years", NumberField(label=_("Within years (0: not stated)"), min_value=0, initial=years)),
         ("once_a_term", forms.BooleanField(label=_("Once a term"), required=False, initial=once)),
         ("share_a_year", a_year),
+        ("at_least", forms.BooleanField(label=_("As a minimum"), required=False, initial=value.get("at_least"))),
     ]
 
 

@@ -25,17 +25,18 @@ AFTER_POOR = {"talk": "予以约谈", "report_again": "次年再次述职"}
 
 def selection(rules: Rules, *, has_groups: bool) -> str:
     """How deputies are chosen."""
-    coverage = rules.coverage
+    coverage, share = rules.coverage, _share(rules.coverage.share_a_year or Fraction(0))
+    a_year = f"每年安排不少于{share}的代表述职。" if coverage.at_least else f"每年安排{share}左右的代表述职。"
     if not coverage.every_years:
         once = "每位代表届内述职一次。" if coverage.once_a_term else ""
-        return once + (f"每年安排{_share(coverage.share_a_year)}左右的代表述职。" if coverage.share_a_year else "")
+        return once + (a_year if coverage.share_a_year else "")
     if coverage.every_years == 1 and not coverage.once_a_term:
         return "每位代表每年述职一次。"
     once = "每位代表届内述职一次" if coverage.once_a_term else "代表轮流述职"
     words = f"按照{once}、{coverage.every_years}年内全部完成的要求"
     if not coverage.share_a_year:
         return f"{words}，安排代表述职。"
-    return f"{words}，{'每个代表小组' if has_groups else ''}每年安排{_share(coverage.share_a_year)}左右的代表述职。"
+    return f"{words}，{'每个代表小组' if has_groups else ''}{a_year}"
 
 
 def procedure(rules: Rules, words: Words = USUAL) -> str:

@@ -24,7 +24,7 @@ from documents.speaking import in_chinese, speaking_of
 from documents.statements.count import day_words
 from documents.statements.plan import concerned
 from evaluation.plan import parties
-from evaluation.plan.from_above import is_for_towns
+from evaluation.plan.from_above import is_for_towns, is_left_to_towns
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.papers import rule_sentences
@@ -98,10 +98,11 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         items=tuple(plan.content_items.values_list("text", flat=True)),
         reporting=reporting,
         schedule=tuple(
-            schedule_row(Stage(stage), span_words(*span, year=plan.year), shared) for stage, span in dates.items()
+            schedule_row(Stage(stage), _period(stage, *span, year=plan.year), shared) for stage, span in dates.items()
         ),
         composition=_composition(reporting),
-        selection=rule_sentences.selection(rules, has_groups=of_plan["by_groups"]),
+        selection=rule_sentences.selection(rules, has_groups=of_plan["by_groups"])
+        + "述职代表由各乡镇（街道）确定。" * (not listed and is_left_to_towns(plan)),
         voters_about=rules.voters_about if rules.voters_about > rules.voters_minimum else 0,
         invited=rules.invited,
         quorum=rule_sentences.attendance(rules, shared.words, with_quorum=_has_quorum(plan, rules)),
@@ -119,6 +120,7 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         objections=rules.objections and with_defaults(plan.parameters)["objections"]["source"] != Source.DEFAULT,
         gives_feedback=Stage.FEEDBACK in rules.stages and Stage.FEEDBACK not in dates,
         measures_days=rules.measures_days if _is_stated(plan, "measures_days") else 0,
+        measures_from_meeting=rules.measures_from_meeting,
         says_what_is_void=_is_stated(plan, "blank_is") or _is_stated(plan, "void_scope"),
         reported_to=rule_sentences.reported_to(parties.addressee_in_plan(plan), shared.words) * reports_upward
         + _for_towns(plan, rules),
@@ -127,9 +129,14 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
     )
 
 
+def _period(stage: str, first: date, last: date, year: int) -> str:
+    """One day is a deadline, except for the meeting."""
+    return span_words(first, last, year) + "前" * (first == last and stage != Stage.MEETING)
+
+
 def _for_towns(plan: Plan, rules: Rules) -> str:
     """A retold scheme gets no sentence of ours."""
-    if not is_for_towns(plan) or own_scheme(plan):
+    if not (is_for_towns(plan) or plan.state == PlanState.SENT_DOWN) or own_scheme(plan):
         return ""
     return rule_sentences.for_towns(
         ["乡镇" if level == Level.TOWN else level_word(level, plan) for level in rules.reporting_level]
@@ -207,10 +214,11 @@ def issuing_notice(plan: Plan, open_items: tuple[OpenItem, ...] = (), *, attache
     approval = approval_of(plan)
     shared = attached.round
     voters = f"{shared.organiser}各组成人员" if shared.voters_called == "组成人员" else f"各位{shared.voters_called}"
+    addressee = f"{voters}，{_readers(attached)}" if shared.voters.hold_office else _readers(attached)
     return IssuingNotice(
         round=shared,
         made_on=attached.made_on,
-        addressee=f"{voters}，{_readers(attached)}" if shared.voters.hold_office else _readers(attached),
+        addressee="各乡镇人大、街道工委" if plan.state == PlanState.SENT_DOWN else addressee,
         approved=approval.meeting if approval else "",
         plan=attached,
         attached_apart=attached_apart or own_scheme(plan) is not None,
@@ -252,7 +260,7 @@ def mobilisation_notice(plan: Plan) -> MobilisationNotice:
         report_due=due_on(plan, Stage.DRAFTING),
         report_to=reviewer_words(plan, rules),
         meeting_when=span_words(*meeting, year=plan.year) if meeting else "",
-        collecting=span_words(*collecting, year=plan.year) if collecting else "",
+        collecting=_period(Stage.OPINIONS, *collecting, year=plan.year) if collecting else "",
     )
 
 

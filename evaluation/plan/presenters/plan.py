@@ -19,6 +19,7 @@ from evaluation.core.transitions import allowed_among
 from evaluation.core.wording import join_clauses, join_words, labelled
 from evaluation.plan.ballots.share_words import share_words
 from evaluation.plan.ballots.words import how_to_mark
+from evaluation.plan.from_above import is_for_towns, is_left_to_towns
 from evaluation.plan.kinds import SECTIONS
 from evaluation.plan.models import Amendment, Approval, Assessment, Closing, Plan, SchemeText
 from evaluation.plan.on_paper import stages_on_paper
@@ -179,6 +180,14 @@ class PlanPage:
     def approver(self) -> str:
         """Who has to approve it, by its rules."""
         return words_for("approved_by", self.rules.approved_by)
+
+    @cached_property
+    def goes_down(self) -> bool:
+        """Whether sending the draft down is proposed: it lists nobody, and its rules or its text turn to the towns."""
+        if not (self.can["edit_plan"] and is_left_to_towns(self.plan)):
+            return False
+        text = self.plan.scheme_text.text if hasattr(self.plan, "scheme_text") else ""
+        return is_for_towns(self.plan) or bool(re.search("各(?:乡|镇|街道)", text))
 
     @cached_property
     def own_scheme(self) -> SchemeText | None:

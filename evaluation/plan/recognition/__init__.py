@@ -72,6 +72,7 @@ RECOGNISERS: Mapping[str, Recogniser] = {
     "sign_off": afterwards.sign_off,
     "objection_days": afterwards.objection_days,
     "measures_days": afterwards.measures_days,
+    "measures_from_meeting": afterwards.measures_from_meeting,
 }
 _ANY_YEAR, _MANY_RULES = 2025, 4
 # their recognisers settle for the best sign that they are offered

@@ -96,3 +96,9 @@ def objection_days(text: SchemeText) -> Iterator[Finding]:
 
 PLANS_MEASURES = r"(?:制定|提出|提交|上报|报送|形成)[^。；]{0,8}整改(?:方案|措施|计划)"
 measures_days = _days(PLANS_MEASURES)
+
+
+def measures_from_meeting(text: SchemeText) -> Iterator[Finding]:
+    """会后15日内提出整改措施."""
+    for found in _days(PLANS_MEASURES, r"会议?(?:结束|召开)?[之以]?后的?")(text):
+        yield Finding(True, found.sentences)  # noqa: FBT003 - the rule's value

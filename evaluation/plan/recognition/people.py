@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator
 from typing import Any
 
 from evaluation.plan.recognition.findings import Finding
-from evaluation.plan.recognition.quantities import Amount, amounts, bounds, number, share
+from evaluation.plan.recognition.quantities import SHARE, Amount, amounts, bounds, number, share
 from evaluation.plan.recognition.text import Line, SchemeText, Sentence
 from evaluation.plan.recognition.vocabulary import clauses, plain
 
@@ -147,6 +147,8 @@ def _coverage_in(words: str) -> Iterator[tuple[str, Any]]:
         others = re.search(rf"{_ORAL}|{_WRITTEN}|{ELECTORATE}(?!\w{{0,4}}述职)|选民代表|优秀|满意|称职|表彰", clause)
         if part and part <= 1 and not others and _A_YEAR.search(words) and re.search(r"代表|述职|每年安排", clause):
             yield "share_a_year", str(part)
+            if re.search(rf"(?:不[得能应]?[少低]于|至少)[^，。；%\d]{{0,20}}?(?:{SHARE})|(?:{SHARE})及?以上", clause):
+                yield "at_least", True
 
 
 _LISTS = re.compile(

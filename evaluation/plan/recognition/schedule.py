@@ -21,7 +21,7 @@ _HAND_IN = r"发至|发送|上交|报送|提交|上报|交|报|送"
 _BODY = r"(?:主席团|常委会|主任会议)"
 # in the order of the year
 STAGES: Mapping[str, str] = {
-    "deployment": r"动员|部署|启动|宣传发动|准备阶段|(?:制定|印发|下发)[^，。；]{0,14}(?:方案|通知)"
+    "deployment": r"动员|部署|启动|发动|(?:准备|筹备)阶段|(?:制定|印发|下发)[^，。；]{0,14}(?:方案|通知)"
     r"|确定[^，。；]{0,12}(?:述职(?:代表|对象|人员)|代表名单)",
     "drafting": rf"(?:撰写|起草|形成|准备|完成|{_HAND_IN})[^，。；]{{0,14}}{_REPORT}"
     rf"|{_REPORT}[^，。；]{{0,12}}(?:{_HAND_IN})"
@@ -36,7 +36,8 @@ STAGES: Mapping[str, str] = {
     "rectification": r"整改",
     "archive": r"归档|存档|立卷|装订|整理[^，。；]{0,10}(?:材料|资料|档案)",
     "reporting": rf"{REPORTED}{_BODY}(?!\w{{0,3}}{OFFICES})|向[^，。；]{{0,12}}{_BODY}(?:报告|汇报)"
-    r"|总结(?:阶段|上报|报告|材料|工作)|(?:形成|撰写)[^，。；]{0,8}总结|总结(?:报送?|上报)",
+    r"|总结(?:阶段|上报|报告|材料|工作)|(?:形成|撰写)[^，。；]{0,8}总结|总结(?:报送?|上报)"
+    r"|(?:总结|统计表|汇总表)[^，。；]{0,12}(?:报送?|上报)|(?:报送|上报)[^，。；]{0,12}(?:总结|统计表|汇总表)",
 }
 # a meeting about the work to be done, and what deputies report to their voters
 _OTHERS = re.compile(r"(?:召开|举行|组织)?[^，。；]{0,20}(?:动员|部署|培训|座谈|工作)(?:大?会|部署会)议?|" + TO_VOTERS)
@@ -71,8 +72,9 @@ def schedule(text: SchemeText, year: int) -> dict[str, StageDays]:
     read: dict[str, StageDays] = {}
     for stage in STAGES:
         if stage in found:
+            before = read if stage == "meeting" else {}  # only meetings need a period; otherwise a deadline stays one
             ends = [days for days in found[stage] if not days.for_measures]
-            read[stage] = _together(ends, read) if ends else replace(_together(found[stage], read), sure=False)
+            read[stage] = _together(ends, before) if ends else replace(_together(found[stage], before), sure=False)
     return {stage: _moved(days, year - own_year) for stage, days in _with_relative(text, read).items()}
 
 

@@ -71,11 +71,10 @@ def title_for(scheme: Recognised, year: int) -> str:
 
 def _schedule(stated: Mapping[str, StageDays]) -> dict[str, Days]:
     """整改 in 12月下旬 does not begin before the meeting of 30 December. One that ends earlier stays as stated."""
-    ordered = in_order({stage: (days.first, days.last) for stage, days in stated.items()})
-    return {
-        stage: _days(replace(days, first=ordered[stage][0]) if ordered[stage][0] <= days.last else days)
-        for stage, days in stated.items()
-    }
+    periods = {stage: days for stage, days in stated.items() if days.first < days.last or stage == Stage.MEETING}
+    ordered = in_order({stage: (days.first, days.last) for stage, days in periods.items()})  # a deadline begins nothing
+    begins = {stage: first for stage, (first, _last) in ordered.items() if first <= stated[stage].last}
+    return {stage: _days(replace(days, first=begins.get(stage, days.first))) for stage, days in stated.items()}
 
 
 def _days(days: StageDays) -> Days:
@@ -100,7 +99,7 @@ def _parameters(found: Recognised, usual: Preset) -> dict[str, Mapping[str, Any]
         if fact and fact.is_certain and not (key == "published_later" and fact.value):
             parameters[key] = {"value": fact.value, "source": Source.SCHEME, "basis": fact.basis}
         else:
-            silent = rule.kind in _MAY_BE_SILENT and rule.default is not None
+            silent = (rule.kind in _MAY_BE_SILENT and rule.default is not None) or (key == "approved_by" and not fact)
             value = rule.at_first if silent else usual.parameters[key]["value"]
             parameters[key] = {"value": value, "source": Source.DEFAULT, "basis": ""}
     announce, stages = parameters["announce"], parameters["stages"]

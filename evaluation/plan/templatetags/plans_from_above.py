@@ -2,13 +2,15 @@ from typing import Any
 
 from django import template
 
-from evaluation.plan.from_above import is_for_towns
+from evaluation.plan.from_above import can_go_down, is_for_towns, is_left_to_towns
 from evaluation.plan.from_above import plans_from_above as offered_to
 from evaluation.plan.transitions import CREATE
 from evaluation.roster.models import Membership
 
 register = template.Library()
 register.filter(is_for_towns)
+register.filter(can_go_down)
+register.filter(is_left_to_towns)
 
 
 @register.inclusion_tag("plan/from_above.html")

@@ -5,12 +5,14 @@ from typing import Any
 
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
 from evaluation.core.views import answer
 from evaluation.plan import actions
 from evaluation.plan.forms.deputies import ApprovalForm
+from evaluation.plan.from_above import is_left_to_towns
 from evaluation.plan.papers.scheme import approving_body
 from evaluation.plan.presenters.plan import PlanPage
 from evaluation.plan.queries import draft_fingerprint
@@ -39,5 +41,5 @@ def record_approval(request: MemberRequest, code: str) -> HttpResponse:
         template="plan/publish_plan.html",
         facts={"page": page, "approval": form},
         message=_("Approval recorded."),
-        then=redirect("publish_plan", code),
+        then=redirect(reverse("publish_plan", args=[code], query={"down": 1} if is_left_to_towns(page.plan) else None)),
     )

@@ -5,6 +5,7 @@ from functools import partial
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
@@ -16,7 +17,7 @@ from documents.forms.stale_pages import is_merged
 from evaluation.core.transitions import allowed
 from evaluation.core.views import answer
 from evaluation.plan import actions
-from evaluation.plan.actions.publish_plan import check_complete
+from evaluation.plan.actions.publish_plan import check_complete, check_rules
 from evaluation.plan.forms.deputies import ChoosingForm, PublishForm
 from evaluation.plan.forms.drawing_up import AmendForm, CreateForm, DetailsForm, ReasonForm, YearForm
 from evaluation.plan.forms.rules import RulesForm
@@ -167,12 +168,14 @@ def publish_plan(request: MemberRequest, code: str) -> HttpResponse:
     """The last look at the draft. While something is missing the page says what, and offers nothing."""
     page = page_for(request, code, PUBLISH)
     try:
-        check_complete(page.plan)
+        (check_rules if "down" in request.GET or page.goes_down else check_complete)(page.plan)
     except Refusal as refusal:
         status = refusal.status if request.method == "POST" else 200
         return render(request, "plan/publish_plan.html", {"page": page, "refusal": refusal}, status=status)
     if page.lacks_approval and request.method == "GET":
         return render(request, "plan/publish_plan.html", {"page": page, "approval": approval_form(page)})
+    if "down" in request.GET or page.goes_down:
+        return redirect(reverse("send_down", query={"year": page.plan.year}))
     fit = page.reviewing.fit_for(page.reviewing.lacking)
     form = PublishForm(
         posted(request),

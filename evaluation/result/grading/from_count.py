@@ -16,11 +16,12 @@ from evaluation.meeting.count.standings import Standing
 from evaluation.meeting.models import RecordedTally
 from evaluation.plan.models import Assessment
 from evaluation.plan.parameters import Rules
+from evaluation.plan.queries import rules_of
 from evaluation.plan.states import PlanState
 from evaluation.plan.wording import how_decided, warnings_words
 from evaluation.result.errors import AlreadyNotified
 from evaluation.result.models import GradeCount, Result
-from evaluation.result.queries import IN_PUBLIC, notified_on
+from evaluation.result.queries import IN_PUBLIC, meeting_of, notified_on
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Membership
 from voting.count.outcomes import SubjectCount
@@ -108,7 +109,15 @@ def time_to_plan_from(result: Result) -> date | None:
     if moments and result.assessment.plan.state != PlanState.RUNNING:
         first = result.assessment.plan.bundles.first()
         moments = [moment for moment in moments if first is None or moment <= first.sealed_at]
-    return timezone.localdate(moments[-1]) if moments else notified_on(result)
+    return timezone.localdate(moments[-1]) if moments else _first_day_to_plan(result)
+
+
+def _first_day_to_plan(result: Result) -> date | None:
+    """That of the meeting where the scheme counts from it, unless its days were over before the deputy was told."""
+    told, rules = notified_on(result), rules_of(result.assessment.plan)
+    meeting = meeting_of(result.assessment) if told and rules.measures_from_meeting else None
+    held = timezone.localdate(meeting.starts_at) if meeting else None
+    return held if told and held and (told - held).days < rules.measures_days else told
 
 
 def notify_deputy(assessment: Assessment, key: str, text: str, link: str = "") -> None:

@@ -9,12 +9,21 @@ from evaluation.core.models import Todo
 from evaluation.figures.county.offices import list_offices
 from evaluation.figures.returns.actions import confirm_deputies, store_return, withdraw_return
 from evaluation.figures.returns.contents import Contents, NamedResult
-from evaluation.plan.actions import choose_deputies, create_plan, publish_plan, record_approval
+from evaluation.plan.actions import (
+    choose_deputies,
+    create_plan,
+    publish_plan,
+    record_approval,
+    send_plan_down,
+    unpublish_plan,
+)
+from evaluation.plan.errors import NotForTowns
 from evaluation.plan.queries import rules_of, taking_part
 from evaluation.plan.selection.proposal import eligible
 from tests.evaluation.figures.county import story
 from tests.evaluation.single.typed import words_in
 from tests.people import make_deputy
+from tests.tabs import Tab
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -68,11 +77,37 @@ def test_the_plan_names_the_meeting_that_approved_it(county):
     assert "本方案经常委会会议通过后施行。" in words_in(county.approves("云岚县人大常委会"))
 
 
-def test_a_plan_is_handed_down_without_being_published(county):
+def test_a_plan_is_under_way_once_it_is_sent_down_and_lists_nobody(county):
+    browser, code, address = county.browser, county.plan.code, f"{reverse('send_down')}?year={county.plan.year}"
+    assert f'class="button primary" href="{address}"' in browser.get(reverse("choose_deputies", args=[code])).text
+    assert "才能下发" in browser.get(address).text
+    approval = Tab(browser, reverse("publish_plan", args=[code]), "decided_on")
+    recorded = approval.enter("decided_on", str(timezone.localdate())).press().response
+    assert browser.get(recorded.url).url == address
+    tab = Tab(browser, address, "names")
+    assert tab["due_on"] != [""]
+    assert tab.enter("names", "青禾镇").press().status == 302
+    county.plan.refresh_from_db()
+    assert (county.plan.get_state_display(), Todo.objects.count()) == ("已下发，进行中", 0)
+    home = browser.get("/").text
+    assert ("接收、汇总各乡镇的统计表" in home, "发布方案" in home) == (True, False)
+    assert browser.get(f"/year/{code}/").url == f"{reverse('subordinates')}?year={county.plan.year}"
+    text = words_in(browser.get(reverse("paper", args=[code, "plan"])))
+    assert ("述职代表由各乡镇（街道）确定。" in text, "名单" in text, "送审稿" in text) == (True, False, False)
+    assert "各乡镇人大、街道工委" in words_in(browser.get(reverse("paper", args=[code, "issuing"])))
+
+
+def test_sending_down_drops_a_list_and_can_be_taken_back(county):
     county.approves()
-    for address in (reverse("publish_plan", args=[county.plan.code]), "/"):
-        assert reverse("send_down") in county.browser.get(address).text
-    assert county.browser.get(reverse("send_down"), {"year": county.plan.year}).context["form"]["due_on"].value()
+    assert not send_plan_down(plan=county.plan, by=county.clerk).assessments.exists()
+    assert unpublish_plan(plan=county.plan, reason="本级自己组织", by=county.clerk).state == "draft"
+
+
+def test_a_towns_own_plan_goes_down_to_nobody(people):
+    with pytest.raises(NotForTowns):
+        send_plan_down(
+            plan=create_plan(congress=people.town, scheme="town", year=2026, by=people.insider), by=people.insider
+        )
 
 
 @pytest.mark.parametrize("returned", [1, 2])

@@ -57,7 +57,7 @@ READINGS = [
     ("代表应当每年向原选区选民报告一次履职情况。", covers(1)),
     ("代表每两年述职一次，并接受测评。", covers(2)),
     ("主席团每年组织一次述职活动。", {"coverage": SILENT}),
-    ("每年述职的人数不少于代表总数的20%。", covers(share="1/5")),
+    ("每年述职的人数不少于代表总数的20%。", {"coverage": covers(share="1/5")["coverage"] | {"at_least": True}}),
     ("每年安排25%的代表口头述职，其余代表书面述职。", {"oral_share": "1/4", "coverage": SILENT}),
     ("七成代表书面述职，书面述职的不参加测评。", {"oral_share": "3/10", "written_on_ballot": False}),
     ("书面述职的代表一并接受测评。", {"written_on_ballot": True}),

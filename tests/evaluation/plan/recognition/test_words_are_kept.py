@@ -1,0 +1,56 @@
+"""What a scheme says comes back in the plan's paper, and nothing that it does not say."""
+
+from datetime import date
+
+import pytest
+
+from documents.statements.plan import use_of_results
+from evaluation.plan.actions import read_plan
+from evaluation.plan.forms.drawing_up import ScheduleForm
+from evaluation.plan.papers.scheme import implementation_plan
+from evaluation.plan.queries import lacks_approval
+from evaluation.plan.states import Stage
+
+SCHEME = """青禾镇人大代表向选民述职活动的实施意见
+一、述职对象
+{who}
+二、方法步骤
+（一）宣传发动阶段（9月1日至20日）。
+（二）11月10日至30日召开述职评议会，由选民代表测评。
+（三）代表应当在{since}15日内提出整改措施。
+（四）各选区于12月20日前将活动总结和统计表报镇人大办公室。
+"""
+
+
+def drawn_up(people, who="每年安排三分之一左右的代表述职。", since="会后"):
+    return read_plan(congress=people.town, text=SCHEME.format(who=who, since=since), year=2026, by=people.insider)
+
+
+@pytest.mark.parametrize(
+    ("who", "share"),
+    [
+        ("每年述职的代表不少于三分之一。", "不少于三分之一"),
+        ("每年安排三分之一以上的代表述职。", "不少于三分之一"),
+        ("每年述职的代表不得低于代表总数的20%。", "不少于20%"),
+        ("每年安排三分之一左右的代表述职。", "三分之一左右"),
+    ],
+)
+def test_a_least_share_stays_one(people, who, share):
+    assert implementation_plan(drawn_up(people, who)).selection == f"每年安排{share}的代表述职。"
+
+
+@pytest.mark.parametrize(("since", "printed"), [("会后", "在会后15日内"), ("收到反馈后", "在得知结果之日起15日内")])
+def test_the_days_for_measures_count_from_where_the_scheme_says(people, since, printed):
+    assert printed in use_of_results(implementation_plan(drawn_up(people, since=since)))
+
+
+def test_a_deadline_gets_no_first_day_and_the_scheme_no_approval(people):
+    plan = drawn_up(people)
+    periods = {row.stage: row.period for row in implementation_plan(plan).schedule}
+    assert (periods["动员部署"], periods["总结上报"], lacks_approval(plan)) == ("9月上旬至中旬", "12月20日前", False)
+
+
+def test_a_deadline_is_typed_without_a_first_day():
+    form = ScheduleForm({"lock_version": 0, "reporting__last": "2026-12-20"}, schedule={}, stages=[Stage.REPORTING])
+    assert form.is_valid()
+    assert form.changes()["schedule"] == {"reporting": (date(2026, 12, 20), date(2026, 12, 20))}

@@ -18,6 +18,7 @@ from evaluation.plan.queries import rules_of
 from evaluation.rectification.actions import add_item, plan_item
 from evaluation.rectification.adding import add_stage
 from evaluation.result.actions import write_letter
+from evaluation.result.grading.from_count import time_to_plan_from
 from evaluation.result.models import Result
 from evaluation.result.raised.actions import reword_raised
 from evaluation.result.raised.gathering import RaisedState
@@ -153,3 +154,10 @@ def test_the_archive_holds_the_one_letter_that_was_handed_over(town):
     sealed(here.by)
     filed = [paper for paper in papers(here.plan) if (paper.kind, paper.assessment) == ("feedback_letter", here.tang)]
     assert [lines_of(handed_out(paper)[1]) for paper in filed if paper.file_name.endswith(".docx")] == [handed_over]
+
+
+@pytest.mark.parametrize(("from_meeting", "since"), [(True, MET), (False, 5)])
+def test_the_day_for_plans_counts_from_the_meeting_where_the_scheme_says_so(town, from_meeting, since):
+    here = town(measures_days=MET + 30, measures_from_meeting=from_meeting, announce="private").meets()
+    here.telling().enter("day", str(days_ago(5))).press()
+    assert time_to_plan_from(Result.objects.get(assessment=here.tang)) == days_ago(since)

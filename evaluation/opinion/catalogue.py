@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from functools import partial
 
-from evaluation.opinion.papers import forum_records, opinion_form, visit_records
+from evaluation.opinion.papers import forum_records, opinion_form, visit_record, visits_of
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.registry import Entry, Offer, departed_papers, deputy_papers, plan_papers, ready_made
 from evaluation.plan.states import Stage
@@ -24,5 +24,5 @@ def opinions(assessment: Assessment) -> Iterator[Offer]:
 @departed_papers.register(order=22, stage=Stage.OPINIONS)
 def collected(assessment: Assessment) -> Iterator[Offer]:
     """What was released counts in the year's report, also once the deputy has left the list."""
-    for number, visit in enumerate(visit_records(assessment), 1):
-        yield Offer("visit_record", ready_made(visit), f"-{number}")
+    for number, visit in enumerate(visits_of(assessment), 1):
+        yield Offer("visit_record", partial(visit_record, assessment, visit), f"-{number}")

@@ -82,28 +82,32 @@ def _place_words(place: str, opinions: list[Opinion]) -> str:
     return masked(place, [*hidden, *marked])
 
 
-def visit_records(assessment: Assessment) -> list[VisitRecord]:
-    """走访记录: one for each day, place and collector. What nobody entered is left open for the pen."""
+def visits_of(assessment: Assessment) -> list[list[Opinion]]:
+    """What was heard at each visit: one for each day, place and collector."""
     visits: dict[tuple[object, str, Membership], list[Opinion]] = {}
     for opinion in counted_opinions(assessment).filter(channel=Channel.VISIT).select_related("collector__user"):
         if opinion.collector is not None:
             visits.setdefault((opinion.heard_on, opinion.place, opinion.collector), []).append(opinion)
-    if not visits:
-        return []
-    shared = round_of(assessment.plan)
-    return [
-        VisitRecord(
-            round=shared,
-            made_on=statements[0].heard_on,
-            **about(assessment),
-            on=statements[0].heard_on,
-            place=MASK if place and any(map(_hides_home, statements)) else _place_words(place, statements),
-            collector=_who_heard(statements),
-            visited="选民",
-            opinions=tuple(opinion.text for opinion in statements),
-        )
-        for (_day, place, _collector), statements in visits.items()
-    ]
+    return list(visits.values())
+
+
+def visit_record(assessment: Assessment, statements: list[Opinion]) -> VisitRecord:
+    """走访记录. What nobody entered is left open for the pen."""
+    place = statements[0].place
+    return VisitRecord(
+        round=round_of(assessment.plan),
+        made_on=statements[0].heard_on,
+        **about(assessment),
+        on=statements[0].heard_on,
+        place=MASK if place and any(map(_hides_home, statements)) else _place_words(place, statements),
+        collector=_who_heard(statements),
+        visited="选民",
+        opinions=tuple(opinion.text for opinion in statements),
+    )
+
+
+def visit_records(assessment: Assessment) -> list[VisitRecord]:
+    return [visit_record(assessment, statements) for statements in visits_of(assessment)]
 
 
 def forum_records(plan: Plan) -> list[ForumRecord]:

@@ -3,6 +3,8 @@
 from collections.abc import Iterator
 from functools import partial
 
+from django.db.models import Count, Q, prefetch_related_objects
+
 from documents.vocabulary import DECISION, DEPUTY
 from evaluation.meeting.count.joint import signed_count, undecided
 from evaluation.meeting.models import Meeting
@@ -83,16 +85,18 @@ def summary_of_opinions(assessment: Assessment) -> Iterator[Offer]:
 
 @deputy_papers.register(order=30, stage=Stage.FEEDBACK)
 def feedback(assessment: Assessment) -> Iterator[Offer]:
-    result = Result.objects.filter(assessment=assessment).first()
+    answered = Count("objections", filter=Q(objections__answered_at__isnull=False))
+    result = Result.objects.filter(assessment=assessment).annotate(answered=answered).order_by("pk").first()
     if result is None:
         return
     result.assessment = assessment  # with its plan, which is read already
     if not has_letter(result):
         return
     yield Offer("feedback_letter", partial(feedback_letter, result))
-    for further in letters_of(result)[1:] if result.handovers.exists() else ():
+    prefetch_related_objects([result], "handovers")
+    for further in letters_of(result)[1:] if result.handovers.all() else ():
         yield Offer("feedback_letter", partial(feedback_letter, result, number=further.number), f"-{further.number}")
     if vocabulary_of(assessment.plan) not in {DEPUTY, DECISION}:
         yield Offer("cover_letter", partial(cover_letter, result))
-    for number, objection in enumerate(result.objections.exclude(answered_at=None), 1):
+    for number, objection in enumerate(result.objections.exclude(answered_at=None) if result.answered else (), 1):
         yield Offer("objection_answer", partial(objection_answer, objection), f"-{number}" if number > 1 else "")

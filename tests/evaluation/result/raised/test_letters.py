@@ -1,7 +1,10 @@
 """All that was passed on is in one letter, and a letter that was handed over stays right."""
 
+from datetime import timedelta
+
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from documents.statements.count import day_words
 from evaluation.archive.bundles.of_record import papers
@@ -158,6 +161,6 @@ def test_the_archive_holds_the_one_letter_that_was_handed_over(town):
 
 @pytest.mark.parametrize(("from_meeting", "since"), [(True, MET), (False, 5)])
 def test_the_day_for_plans_counts_from_the_meeting_where_the_scheme_says_so(town, from_meeting, since):
-    here = town(measures_days=MET + 30, measures_from_meeting=from_meeting, announce="private").meets()
-    here.telling().enter("day", str(days_ago(5))).press()
+    here = town(measures_days=MET + 30, measures_from_meeting=from_meeting).meets()
+    Result.objects.update(notified_at=timezone.now() - timedelta(days=5), notified_entered_at=None)
     assert time_to_plan_from(Result.objects.get(assessment=here.tang)) == days_ago(since)

@@ -78,7 +78,7 @@ def test_the_office_reads_who_was_told_what_was_done_and_whether_it_is_mended(he
         [" ".join(cell.text_content().split()) for cell in row] for row in page.xpath("//*[@id='courses']//tbody/*")
     ]
     told = f"第1份意见书，{day_words(days_ago(5))}送达"
-    assert [[words.split()[0], *cells] for words, *cells in rows] == [
+    assert [[words, *cells] for words, _source, *cells in rows] == [
         ["路灯不亮", told, "换灯泡", "已完成"],
         ["路不平", told, "填坑", "已完成"],
         ["热心", told, "", "表扬"],

@@ -16,7 +16,7 @@ from evaluation.opinion.states import TO_BE_READ, OpinionState
 from evaluation.opinion.topics.proposing import TopicList, topic_list
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import Rules
-from evaluation.plan.queries import current_closing
+from evaluation.plan.queries import current_closing, rules_of
 from evaluation.plan.relations import cases_of, interested, is_no_subject, of, office, oneself, reviewer
 from evaluation.plan.states import PlanState, Stage
 from evaluation.plan.steps import with_step
@@ -75,7 +75,8 @@ def visible_to(by: Membership, plan: Plan | None = None) -> QuerySet[Opinion]:
         case Role.ORGANISER:
             return inside
         case Role.GROUP_LEADER:
-            read = list(read_by(by).order_by().values_list("pk", flat=True))  # else no index is used
+            may_read = plan is None or rules_of(plan).reviewer_reads
+            read = list(read_by(by).order_by().values_list("pk", flat=True)) if may_read else []  # a list has an index
             return inside.filter(Q(assessment__in=read) | Q(collector_id=by.pk))
         case Role.COLLECTOR:
             return inside.filter(collector_id=by.pk)

@@ -15,7 +15,6 @@ _SERIAL, _TOTAL = "序号", "合计"
 
 
 class ShownCell(NamedTuple):
-    heading: str
     value: Value
     is_unknown: bool
 
@@ -46,8 +45,6 @@ def _cells(heading: Sequence[str], row: Sequence[Value]) -> list[ShownCell]:
     has_figures = any(isinstance(value, int) for word, value in cells if word != _SERIAL)
     is_result = has_figures and _TOTAL not in row and columns.WITHHELD not in row
     return [
-        ShownCell(
-            word, value, value is None and (word in _ALWAYS_ASKED or (is_result and word != columns.DAY.words[0]))
-        )
+        ShownCell(value, value is None and (word in _ALWAYS_ASKED or (is_result and word != columns.DAY.words[0])))
         for word, value in cells
     ]

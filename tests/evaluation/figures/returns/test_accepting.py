@@ -36,8 +36,7 @@ def too_many(year, deputies=8):
 
 def test_the_preview_shows_each_figure_and_marks_the_unknown(people, year):
     preview = drop(sign_in(people.superior), 青禾=Contents("青禾镇", year, 2, problems_raised=6, problems_solved=0))
-    assert '<td data-label="已解决问题数">0</td>' in preview.text
-    assert '<td data-label="参加选民人次"><mark>未填</mark></td>' in preview.text
+    assert "<tr><td>2</td><td><mark>未填</mark></td><td>6</td><td>0</td></tr>" in preview.text
 
 
 def test_an_impossible_figure_stops_its_return_until_it_has_a_reason_which_the_sum_shows(people, year):

@@ -261,7 +261,10 @@ class Preview:
             )
             if further := "、".join(dict.fromkeys(str(each.row % SHEET) for each in findings[1:])):
                 label = _("%(question)s The answer also holds for row %(rows)s.") % {"question": label, "rows": further}
-            questions.append(FileQuestion(key, label, _choices(first), self._earlier_reason(reading, first)))
+            too_long = self.files[number].answers.get(question) if "conflict" in first.facts else ""
+            questions.append(
+                FileQuestion(key, label, _choices(first), too_long or self._earlier_reason(reading, first))
+            )
         return questions
 
     def _earlier_reason(self, reading: ReadFile, finding: Finding) -> str:

@@ -54,8 +54,8 @@ def ask_for_reasons(form: forms.BaseForm, contents: Contents, earlier: Mapping[s
     names, reasons = [], {}
     for conflict in checks.conflicts_in(contents):
         name = f"reason_{conflict.key}"
-        field = form.fields[name] = forms.CharField(
-            label=conflict.sentence, help_text=REASON_HELP, max_length=checks.LONGEST_REASON, required=False
+        field = form.fields[name] = LongTextField(
+            label=conflict.sentence, help_text=REASON_HELP, longest=checks.LONGEST_REASON, required=False
         )
         names.append(name)
         try:

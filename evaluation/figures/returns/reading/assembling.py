@@ -114,13 +114,16 @@ def _read_return(rows: Sequence[Row], office: str, year: int, findings: Findings
         return read  # its figures may be wrong only because of that
     for conflict in checks.conflicts_in(contents):
         question = f"value:reason:{read.row}_{conflict.key}:"
-        if reason := one_line(findings.answers.get(question, "")).strip()[: checks.LONGEST_REASON]:
+        reason, sentence = one_line(findings.answers.get(question, "")).strip(), conflict.sentence
+        if len(reason) > checks.LONGEST_REASON:
+            sentence += _("Shorten the reason to %s characters.") % checks.LONGEST_REASON
+        elif reason:
             read.reasons[conflict.key] = reason
             continue
         same_column = (row for (_level, key), row in reader.rows_of_figures.items() if key == conflict.field)
         row = reader.rows_of_figures.get((conflict.level, conflict.field)) or next(same_column, read.row)
         column = FIGURES[conflict.field].words[0]
-        findings.error("refused", row, column, reason=conflict.sentence, question=question, conflict=conflict.key)
+        findings.error("refused", row, column, reason=sentence, question=question, conflict=conflict.key)
     return read
 
 

@@ -45,6 +45,7 @@ def test_an_impossible_figure_stops_its_return_until_it_has_a_reason_which_the_s
     (question,) = waiting.context["page"].questions
     assert "本年述职人数9多于代表总数8" in question.label
     save(client, waiting, **{question.key: "  "})
+    assert f'value="{"长" * 201}"' in save(client, waiting, **{question.key: "长" * 201}).text
     assert meetings(people, year) == {people.neighbour: 3}
     page = save(client, waiting, **{question.key: REASON})
     assert "多于代表总数8。原因：=1名代表&lt;b&gt;辞职" in page.text

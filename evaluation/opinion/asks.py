@@ -30,7 +30,8 @@ def about_waiting_opinions(who: Membership) -> Iterator[Ask]:
         if late:
             yield Ask(title, reverse("collate_opinions", args=[min(late)]), _waiting(sum(late.values())))
     if counts:
-        url = reverse("opinion_sheet", args=[plans[min(counts)]])
+        only = {"about": min(counts)} if len(counts) == 1 else None
+        url = reverse("opinion_sheet", args=[plans[min(counts)]], query=only)
         yield Ask(_("Read and release opinions"), url, _waiting(sum(counts.values())))
 
 

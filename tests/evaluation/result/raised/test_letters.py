@@ -12,6 +12,7 @@ from evaluation.archive.catalogue import find
 from evaluation.archive.comparing.outdated import outdated_among
 from evaluation.archive.filing.finals import lines_of_facts
 from evaluation.archive.filing.register import handed_out
+from evaluation.archive.hooks.upgrading import follow_release
 from evaluation.core.models import Todo
 from evaluation.core.recording import recording
 from evaluation.core.todos import refresh
@@ -164,3 +165,22 @@ def test_the_day_for_plans_counts_from_the_meeting_where_the_scheme_says_so(town
     here = town(measures_days=MET + 30, measures_from_meeting=from_meeting).meets()
     Result.objects.update(notified_at=timezone.now() - timedelta(days=5), notified_entered_at=None)
     assert time_to_plan_from(Result.objects.get(assessment=here.tang)) == days_ago(since)
+
+
+@pytest.mark.parametrize("since", ["a remark", "another evaluation", "another count"])
+def test_a_letter_of_an_earlier_release_stays_outdated_only_by_its_figures_or_its_evaluation(town, signed_in, since):
+    here = town()
+    del here.plan.parameters["hands_over_letters"]
+    here.plan.save()
+    here.meets().sheet((TANG, "路不平", "问题", "会上")).press()
+    result = write_letter(result=Result.objects.get(assessment=here.tang), text="履职认真。", by=here.by)
+    signed_in(here.by).get(reverse("paper", args=[here.plan.code, f"feedback_letter-{here.tang.code}"]))
+    here.sheet((TANG, "常停水", "问题", "会上")).press()
+    if since == "another evaluation":
+        write_letter(result=result, text="走访偏少。", by=here.by)
+    copies = here.plan.copies_kept.filter(kind="feedback_letter")
+    printed_at = result.made_at + timedelta(minutes=-1 if since == "another count" else 1)
+    copies.update(edition="earlier", outdated_digest="earlier", at=printed_at)
+    follow_release()
+    assert bool(copies.get().outdated_digest) == (since != "a remark")
+    assert (here.facts().problems, here.facts(number=2).problems) == (("路不平",), ("常停水",))

@@ -139,7 +139,7 @@ def account_of(congress: Congress, year: int) -> Account:
 
 def note_sent(account: Account, leaving: Disclosure) -> None:
     """Call it whenever the congress's own return or a paper of its sum is downloaded or released."""
-    keep_trace(account.congress, account.year, leaving.trace)
+    keep_trace(account.congress, account.year, leaving.trace, account.sent)
 
 
 def returns_due(congress: Congress, year: int) -> date | None:

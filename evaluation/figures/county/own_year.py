@@ -60,7 +60,7 @@ def own_year(congress: Congress, year: int, below: Sequence[LevelFigures] = ()) 
     results = Result.objects.filter(assessment__plan__in=plans)
     rows = results.select_related("assessment__mandate__deputy", "assessment__mandate__constituency")
     rated = list(rows.prefetch_related("grades").order_by("pk"))
-    meetings = meetings_with(results)
+    meetings = meetings_with(results) if rated else []
     days = _days(meetings)
     heard_below = _heard_below(congress, year) if below else {}
     counted_below = {seat for seat, heard_in in heard_below.items() if heard_in == year}
@@ -79,7 +79,7 @@ def own_year(congress: Congress, year: int, below: Sequence[LevelFigures] = ()) 
         levels = tuple(LevelFigures(row.level, row.deputies) for row in recorded.levels)
         recorded = replace(recorded, meetings=None, voters=None, levels=levels)
 
-    published = set(results.filter(public_results()).values_list("pk", flat=True))
+    published = set(results.filter(public_results()).values_list("pk", flat=True)) if rated else set()
     public: list[NamedResult] = []
     private: list[NamedResult] = []
     for result in latest_results(rated):

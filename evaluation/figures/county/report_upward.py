@@ -25,7 +25,7 @@ def grades_leaving(plan: Plan, named: Q) -> CountedGrades:
     for total in leaving.contents.unnamed:
         grades += Counter(dict(total.grades))
     withheld = sum(bool(result.grade) for result in results.private) - grades.total()
-    return CountedGrades(grades, withheld, partial(keep_trace, congress, plan.year, leaving.trace))
+    return CountedGrades(grades, withheld, partial(keep_trace, congress, plan.year, leaving.trace, earlier))
 
 
 def _results(plan: Plan, named: Q) -> Results:

@@ -1,5 +1,7 @@
 """Stores the traces of the papers with results that have left an office."""
 
+from collections.abc import Sequence
+
 from evaluation.figures.county.traces import Trace
 from evaluation.figures.models import SentTrace
 from evaluation.roster.models import Congress
@@ -9,6 +11,6 @@ def traces_of(congress: Congress, year: int) -> tuple[Trace, ...]:
     return tuple(SentTrace.objects.filter(congress=congress, year=year).values_list("trace", flat=True))
 
 
-def keep_trace(congress: Congress, year: int, trace: Trace) -> None:
-    if any(trace.values()) and trace not in traces_of(congress, year):
+def keep_trace(congress: Congress, year: int, trace: Trace, earlier: Sequence[Trace]) -> None:
+    if any(trace.values()) and trace not in earlier:
         SentTrace.objects.create(congress=congress, year=year, trace=trace)

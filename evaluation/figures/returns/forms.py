@@ -11,7 +11,7 @@ from django.utils import timezone
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from documents.forms.fields import DayField, NumberField
+from documents.forms.fields import DayField, NumberField, ReasonField
 from documents.forms.limits import MAX_REQUEST, LongTextField
 from documents.forms.seen import key_row
 from evaluation.core.forms.doubts import question
@@ -54,7 +54,7 @@ def ask_for_reasons(form: forms.BaseForm, contents: Contents, earlier: Mapping[s
     names, reasons = [], {}
     for conflict in checks.conflicts_in(contents):
         name = f"reason_{conflict.key}"
-        field = form.fields[name] = LongTextField(
+        field = form.fields[name] = ReasonField(
             label=conflict.sentence, help_text=REASON_HELP, longest=checks.LONGEST_REASON, required=False
         )
         names.append(name)

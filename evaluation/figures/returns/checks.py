@@ -9,7 +9,6 @@ from django.utils.translation import gettext_lazy
 from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal
 from evaluation.roster.states import Level
 
-LONGEST_REASON = 200
 _SENTENCES = {
     "solved": gettext_lazy(
         "More problems were solved (%(part)s) than raised (%(whole)s). Only those raised this year count."

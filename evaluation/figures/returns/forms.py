@@ -54,9 +54,7 @@ def ask_for_reasons(form: forms.BaseForm, contents: Contents, earlier: Mapping[s
     names, reasons = [], {}
     for conflict in checks.conflicts_in(contents):
         name = f"reason_{conflict.key}"
-        field = form.fields[name] = ReasonField(
-            label=conflict.sentence, help_text=REASON_HELP, longest=checks.LONGEST_REASON, required=False
-        )
+        field = form.fields[name] = ReasonField(label=conflict.sentence, help_text=REASON_HELP, required=False)
         names.append(name)
         try:
             typed = field.clean(form.data.get(form.add_prefix(name)))

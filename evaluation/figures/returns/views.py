@@ -15,10 +15,10 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.downloads import download
 from documents.forms.answering import posted
+from documents.forms.fields import LONGEST_REASON
 from evaluation.archive.errors import OwnCase
 from evaluation.core.views import answer, only_who_may, year_asked
 from evaluation.figures.returns import actions
-from evaluation.figures.returns.checks import LONGEST_REASON
 from evaluation.figures.returns.dropping import FileQuestion, Preview, forget_files, keep_files
 from evaluation.figures.returns.forms import REASON_HELP, DropForm, MatchesForm, ReceivedForm, TypedForm
 from evaluation.figures.returns.models import ReturnFile

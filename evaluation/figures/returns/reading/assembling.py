@@ -9,6 +9,7 @@ from difflib import get_close_matches
 from django.utils.translation import gettext as _
 
 from documents.characters import one_line, printable
+from documents.forms.fields import LONGEST_REASON
 from evaluation.figures.returns import checks, columns
 from evaluation.figures.returns.contents import Contents
 from evaluation.figures.returns.reading.offices import Offices, is_town, short_name
@@ -115,8 +116,8 @@ def _read_return(rows: Sequence[Row], office: str, year: int, findings: Findings
     for conflict in checks.conflicts_in(contents):
         question = f"value:reason:{read.row}_{conflict.key}:"
         reason, sentence = one_line(findings.answers.get(question, "")).strip(), conflict.sentence
-        if len(reason) > checks.LONGEST_REASON:
-            sentence += _("Shorten the reason to %s characters.") % checks.LONGEST_REASON
+        if len(reason) > LONGEST_REASON:
+            sentence += _("Shorten the reason to %s characters.") % LONGEST_REASON
         elif reason:
             read.reasons[conflict.key] = reason
             continue

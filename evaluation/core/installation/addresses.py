@@ -34,8 +34,12 @@ def by_name() -> Iterator[str]:
 
 def by_interface() -> Iterator[str]:
     """The address of each network interface, where the system can be asked for it."""
+    try:
+        interfaces = socket.if_nameindex()
+    except OSError:  # a service may be denied the list
+        return
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as asked:
-        for _number, name in socket.if_nameindex():
+        for _number, name in interfaces:
             try:
                 answer = interface_address(asked.fileno(), ASK_FOR_ADDRESS, struct.pack("256s", name.encode()[:15]))
             except OSError:  # an interface without an address

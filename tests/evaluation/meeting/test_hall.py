@@ -7,6 +7,7 @@ from collections.abc import Callable
 from contextlib import AbstractContextManager
 from io import StringIO
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from cryptography import x509
@@ -33,6 +34,12 @@ def test_without_a_network_there_are_none(monkeypatch: pytest.MonkeyPatch) -> No
     monkeypatch.setattr(addresses, "by_name", list)
     monkeypatch.setattr(addresses, "by_interface", list)
     assert own_addresses() == []
+
+
+def test_a_system_that_lists_no_interfaces_still_has_the_addresses_of_its_name(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(addresses, "by_name", lambda: ["192.168.1.5"])
+    monkeypatch.setattr("socket.if_nameindex", Mock(side_effect=OSError))
+    assert own_addresses() == ["192.168.1.5"]
 
 
 def test_the_system_knows_its_loopback_at_least() -> None:

@@ -5,12 +5,14 @@ import re
 import shutil
 import socket
 import sqlite3
+import subprocess
 import tarfile
 from contextlib import closing
+from functools import cache
 
 import docx
 
-from tests.packages.computer import outcome, wait_until
+from tests.packages.computer import WORK, outcome, wait_until
 from tests.upgrade.stored import RELEASES
 from tests.windows import clerk
 from voting.verify import verify
@@ -62,11 +64,9 @@ def daily_use(computer, office):
     assert computer.pythons("config serve") == programs
     computer.done("a second start opens the running site")
 
-    report, file = docx.Document(), io.BytesIO()
-    report.add_paragraph("走访选民十二次")
-    report.save(file)
-    assert ": 7" in computer.python("-m", "documents.wordcount", "-", given=file.getvalue())
-    computer.done("a Word file is read in a process of its own")
+    for report in _reports():
+        assert ": 7" in computer.python("-m", "documents.wordcount", "-", given=report)
+    computer.done("a .docx and a .doc are read in a process of their own, without LibreOffice")
 
     computer.stop()
     assert computer.start().site == office.site
@@ -143,6 +143,16 @@ def removal(computer):
     computer.remove()
     assert _contents(computer.data) == before
     computer.done("removing the program leaves the data, and nothing else")
+
+
+@cache
+def _reports():
+    report, file = docx.Document(), WORK / "report.docx"
+    report.add_paragraph("走访选民十二次")
+    report.save(file)
+    command = ["soffice", f"-env:UserInstallation={(WORK / 'libreoffice').as_uri()}", "--convert-to", "doc", file]
+    subprocess.run(command, cwd=WORK, check=True, capture_output=True)
+    return file.read_bytes(), file.with_suffix(".doc").read_bytes()
 
 
 def _unpack(release, name, folder):

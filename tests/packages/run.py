@@ -14,9 +14,10 @@ from tests.packages import computer, linux, windows
 
 APT = "apt install --no-install-recommends"
 MAMBA = {"micromamba": "install micromamba", "busybox": f"{APT} busybox-static"}
+WRITER = {"soffice": f"{APT} libreoffice-writer"}  # to make a .doc
 NEEDS = {
-    "debian": {"debootstrap": f"{APT} debootstrap", "desktop-file-validate": f"{APT} desktop-file-utils"},
-    "windows": {"wine": f"{APT} wine wine64", "x86_64-w64-mingw32-gcc": f"{APT} gcc-mingw-w64-x86-64-win32"},
+    "windows": WRITER | {"wine": f"{APT} wine wine64", "x86_64-w64-mingw32-gcc": f"{APT} gcc-mingw-w64-x86-64-win32"},
+    "debian": WRITER | {"debootstrap": f"{APT} debootstrap", "desktop-file-validate": f"{APT} desktop-file-utils"},
     "amd64": MAMBA,
     "arm64": MAMBA | {"qemu-aarch64-static": f"{APT} qemu-user-static"},
 }

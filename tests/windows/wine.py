@@ -8,6 +8,8 @@ RANDOM_NUMBERS = """
 char SystemFunction036(void *, unsigned);
 int ProcessPrng(void *buffer, unsigned long long length) { return SystemFunction036(buffer, length); }
 """
+# mountmgr.sys would be asked about the disk for each file that Python imports
+LEFT_OUT = "mscoree,mshtml,winebrowser.exe,winemenubuilder.exe,mountmgr.sys"
 
 
 class Wine:
@@ -16,12 +18,13 @@ class Wine:
         self.drive = self.prefix / "drive_c"
         self.environment = {
             "PATH": os.environ["PATH"], "HOME": str(work), "LANG": "C.UTF-8", "WINEPREFIX": str(self.prefix),
-            "WINEDEBUG": "-all", "WINEDLLOVERRIDES": "mscoree,mshtml,winebrowser.exe,winemenubuilder.exe=",
+            "WINEDEBUG": "-all", "WINEDLLOVERRIDES": f"{LEFT_OUT}=",
         }  # fmt: skip
 
     def install(self):
         library = self.drive / "windows" / "system32" / "bcryptprimitives.dll"
-        self.work.mkdir(parents=True, exist_ok=True)
+        self.prefix.mkdir(parents=True, exist_ok=True)
+        subprocess.run(["wineserver", "--persistent"], env=self.environment, check=True)  # or each command boots anew
         subprocess.run(["wine", "wineboot", "--init"], env=self.environment, check=True, stderr=subprocess.DEVNULL)
         compiler = ["x86_64-w64-mingw32-gcc", "-shared", "-x", "c", "-", "-ladvapi32", "-o", library]
         subprocess.run(compiler, input=RANDOM_NUMBERS, text=True, check=True)

@@ -12,7 +12,7 @@ from evaluation.roster.comparing.steps import Answers, Change, Step, differences
 from evaluation.roster.models import Congress, Deputy, Mandate, Term
 from evaluation.roster.parsing import DeputyRow, Finding, Severity
 from evaluation.roster.parsing.identity import Marks, marks_of
-from evaluation.roster.seats.holding import start_of
+from evaluation.roster.seats.holding import end_of, start_of
 from evaluation.roster.seats.re_election import with_re_election
 from evaluation.table_reader.remarks import first_day, last_day
 from evaluation.table_reader.rows import DETAIL_NAMES
@@ -28,8 +28,10 @@ def compare(
         mandates.setdefault(mandate.deputy_id, []).append(mandate)
     steps: list[Step[DeputyRow, Deputy]] = []
     findings: list[Finding] = []
+    earlier = _earlier_seats(congress, term)
     known = [
-        (deputy, _marks(deputy, mandates.get(deputy.pk, []))) for deputy in Deputy.objects.filter(congress=congress)
+        (deputy, _marks(deputy, mandates.get(deputy.pk, []), earlier.get(deputy.pk, {})))
+        for deputy in Deputy.objects.filter(congress=congress)
     ]
     identified = Identifier(known, answers, decided).identify(rows)
     left = _left_early(congress, term)
@@ -37,6 +39,10 @@ def compare(
         held = mandates.get(entry.person.pk, []) if entry.person else []
         step = _step(entry.row, entry.person, held)
         step.first = entry.first
+        if step.new_mandate and entry.person and (seats := earlier.get(entry.person.pk)):
+            last = seats.get(entry.row.level)
+            step.is_returning = last is not None or not held
+            step.is_re_elected = last is not None and _sat_until(last, term) and entry.row.re_elected is not False
         steps.append(step)
         findings.extend(_odd(step, held))
         findings.extend(_impossible_start(step, term))
@@ -66,8 +72,33 @@ def _left_early(congress: Congress, term: Term) -> dict[int, date]:
     return {deputy: day for deputy, day in left.values_list("deputy", "ended_on") if day}
 
 
-def _marks(deputy: Deputy, held: list[Mandate]) -> Marks:
-    return replace(marks_of(deputy), group=next((mandate.group.name for mandate in held if mandate.group), ""))
+def _earlier_seats(congress: Congress, term: Term) -> dict[int, dict[str, Mandate]]:
+    """Return each deputy's last mandate before this term, by level."""
+    seats: dict[int, dict[str, Mandate]] = {}
+    before = Mandate.objects.filter(term__congress=congress, term__number__lt=term.number)
+    for mandate in before.select_related("group", "constituency", "term").order_by("term__number", "pk"):
+        seats.setdefault(mandate.deputy_id, {})[mandate.level] = mandate
+    return seats
+
+
+def _sat_until(mandate: Mandate, term: Term) -> bool:
+    return mandate.term.number == term.number - 1 and end_of(mandate) == mandate.term.ended_on
+
+
+def _marks(deputy: Deputy, held: list[Mandate], earlier: dict[str, Mandate]) -> Marks:
+    latest = earlier | {mandate.level: mandate for mandate in held}
+    shown = held or sorted(earlier.values(), key=lambda mandate: -mandate.term.number)
+    return replace(
+        marks_of(deputy),
+        group=next((mandate.group.name for mandate in shown if mandate.group), ""),
+        constituency=next((mandate.constituency.name for mandate in shown if mandate.constituency), ""),
+        seats=tuple(_seat(mandate) for mandate in latest.values()),
+        former_term=shown[0].term.number if shown and not held else 0,
+    )
+
+
+def _seat(mandate: Mandate) -> tuple[str, str]:
+    return mandate.group.name if mandate.group else "", mandate.constituency.name if mandate.constituency else ""
 
 
 def _step(row: DeputyRow, deputy: Deputy | None, held: list[Mandate]) -> Step[DeputyRow, Deputy]:
@@ -107,5 +138,5 @@ def _odd(step: Step[DeputyRow, Deputy], held: list[Mandate]) -> Iterable[Finding
     row = step.row
     if step.mandate is not None and step.mandate.ended_on is not None and not row.ended_on:
         yield Finding(Severity.WARNING, "mandate_ended", row.row, facts={"name": row.name})
-    elif step.new_mandate and held:
+    elif step.new_mandate and held and not step.is_returning:
         yield Finding(Severity.WARNING, "second_mandate", row.row, facts={"name": row.name})

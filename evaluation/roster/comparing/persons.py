@@ -7,19 +7,31 @@ from dataclasses import dataclass, field, replace
 from typing import Generic
 
 from evaluation.roster.comparing.steps import Answers, P, R
-from evaluation.roster.parsing.identity import Marks, likeness, marks_of, one_mark_changed, two_mandates, two_people
+from evaluation.roster.parsing.identity import (
+    Marks,
+    likeness,
+    marks_of,
+    resembles,
+    same_seat,
+    two_mandates,
+    two_people,
+)
 from evaluation.table_reader.rows import AnyRow
 
 
 @dataclass(frozen=True, slots=True)
 class Question:
-    """Is the person of this line one of `candidates`? `answer` is 1 for the first of them, 0 for somebody else."""
+    """Is the person of this line one of `candidates`? `answer` is 1 for the first of them, 0 for somebody else.
+
+    `candidate_rows`: for each candidate its row in the same table, or 0 for a stored person.
+    """
 
     row: int
     name: str
     marks: Marks
     candidates: Sequence[Marks]
     answer: int | None = None
+    candidate_rows: Sequence[int] = ()
 
     @property
     def key(self) -> str:
@@ -73,20 +85,30 @@ class Identifier(Generic[R, P]):
 
     def _certain(self, entries: list[Entry[R, P]], people: list[tuple[P, Marks]]) -> list[Entry[R, P]]:
         """The lines whose person is beyond doubt."""
-        done: list[Entry[R, P]] = []
         alone = len(entries) == len(people) == 1
+        claims = []
         for entry in entries:
             marks = marks_of(entry.row)
-            sure = [
-                person
-                for person, known in people
-                if likeness(marks, known) in ("same", "alike") or (alone and one_mark_changed(marks, known))
-            ]
-            others = [earlier for earlier in done if earlier.person in sure]
-            if len(sure) == 1 and all(two_mandates(entry.row, earlier.row) for earlier in others):
-                entry.person = sure[0]
+            grounds = [(_grounds(marks, known, alone=alone), person, known) for person, known in people]
+            best = max((ground for ground, _person, _known in grounds), default=())
+            fitting = [(person, known) for ground, person, known in grounds if ground == best]
+            if any(best) and len(fitting) == 1:
+                claims.append((best, entry, *fitting[0]))
+        done: list[Entry[R, P]] = []
+        for best, entry, person, known in sorted(claims, key=lambda claim: claim[0], reverse=True):
+            equals = [other for ground, other, claimed, _known in claims if (ground, claimed) == (best, person)]
+            if known.former_term and any(self._are_rivals(entry, other) for other in equals):
+                continue
+            if all(two_mandates(entry.row, earlier.row) for earlier in done if earlier.person == person):
+                entry.person = person
                 done.append(entry)
-        return done
+        return sorted(done, key=entries.index)
+
+    def _are_rivals(self, entry: Entry[R, P], other: Entry[R, P]) -> bool:
+        """Return whether two rows may be two people, so that their order must not decide who was re-elected."""
+        if entry is other or two_mandates(entry.row, other.row) or _digest(entry.row, other.row) in self.decided:
+            return False
+        return likeness(marks_of(entry.row), marks_of(other.row)) != "same"
 
     def _decide(self, entry: Entry[R, P], done: list[Entry[R, P]], found: Identified[R, P]) -> None:
         marks = marks_of(entry.row)
@@ -108,7 +130,8 @@ class Identifier(Generic[R, P]):
             return
         question = Question(entry.row.row, entry.row.name, marks, [known for known, _who in options])
         chosen = int(answer) if answer.isdecimal() and int(answer) <= len(options) else None
-        found.questions.append(replace(question, answer=chosen))
+        rows = [who.row.row if isinstance(who, Entry) else 0 for _known, who in options]
+        found.questions.append(replace(question, answer=chosen, candidate_rows=rows))
         if chosen:
             _marks, who = options[chosen - 1]
             if isinstance(who, Entry):
@@ -120,6 +143,11 @@ class Identifier(Generic[R, P]):
     def _join(self, entry: Entry[R, P], earlier: Entry[R, P]) -> None:
         entry.person, entry.first = earlier.person, earlier.first
         entry.repeats = not two_mandates(entry.row, earlier.row)
+
+
+def _grounds(row: Marks, known: Marks, *, alone: bool) -> tuple[bool, ...]:
+    """Return what speaks for a match, the strongest ground first."""
+    return likeness(row, known) == "same", same_seat(row, known), resembles(row, known, alone=alone)
 
 
 def _digest(one: AnyRow, other: AnyRow) -> str:

@@ -41,6 +41,8 @@ class Step(Generic[R, P]):
     new_mandate: bool = False
     new_years: tuple[int, ...] = ()
     first: int = 0  # the row that began this person: somebody new with two mandates has two lines
+    is_returning: bool = False  # the new mandate follows one of an earlier term
+    is_re_elected: bool = False  # and that one ran to the end of the previous term
 
     @property
     def outcome(self) -> str:

@@ -1,6 +1,6 @@
 """Whether two entries of one name are one person. A name alone never decides."""
 
-from dataclasses import astuple, dataclass
+from dataclasses import dataclass, field, replace
 from typing import Literal
 
 from evaluation.table_reader.rows import AnyRow, DeputyRow
@@ -8,7 +8,11 @@ from evaluation.table_reader.rows import AnyRow, DeputyRow
 
 @dataclass(frozen=True, slots=True)
 class Marks:
-    """Attributes that distinguish people. An empty value means unknown."""
+    """Attributes that distinguish people. An empty value means unknown.
+
+    seats        a stored deputy's group and constituency, the latest at each level
+    former_term  the last term of a deputy who has no mandate in the running one
+    """
 
     phone: str = ""
     birth_month: str = ""
@@ -16,18 +20,24 @@ class Marks:
     unit: str = ""
     trade: str = ""
     group: str = ""
+    # not in the repr, from which the stored digests of confirmed repeats are made
+    constituency: str = field(default="", repr=False)
+    seats: tuple[tuple[str, str], ...] = field(default=(), repr=False)
+    former_term: int = field(default=0, repr=False)
 
     def __str__(self) -> str:
-        return "，".join(filter(None, (self.unit, self.trade, self.group, self.birth_month, self.phone)))
+        details = (self.unit, self.trade, self.group, self.constituency, self.birth_month, self.phone)
+        return "，".join(filter(None, details))
 
     def compared(self, other: "Marks") -> tuple[set[str], set[str]]:
         """The marks that both have and that agree, and those that differ."""
-        both = [(name, *pair) for name, *pair in zip(self.__slots__, astuple(self), astuple(other), strict=True)]
+        both = [(name, getattr(self, name), getattr(other, name)) for name in _COMPARED]
         agree = {name for name, one, two in both if one and one == two}
         return agree, {name for name, one, two in both if one and two and one != two}
 
 
 SURE = {"phone", "birth_month"}
+_COMPARED = ("phone", "birth_month", "sex", "unit", "trade", "group")
 
 
 def marks_of(one: object) -> Marks:
@@ -43,6 +53,7 @@ def marks_of(one: object) -> Marks:
         unit=first("employer_title", "village", "title", "township"),
         trade=first("category", "trade"),
         group=first("group"),
+        constituency=first("constituency"),
     )
 
 
@@ -69,8 +80,33 @@ def one_mark_changed(one: Marks, other: Marks) -> bool:
     """A looser match for a name unique in both list and table: allows a new phone, post or group."""
     agree, differ = one.compared(other)
     if not agree - {"sex"}:  # a name alone decides only where one side says nothing else
-        return not (differ or (str(one) and str(other)))
+        return not (differ or all(str(replace(marks, constituency="")) for marks in (one, other)))
     return len(differ) <= 1 and not differ & {"birth_month", "sex"}
+
+
+def same_seat(row: Marks, known: Marks) -> bool:
+    """Return whether a row has a deputy's group and constituency, and differs in neither sex nor birth.
+
+    Where an office keeps only one of the two, nothing at all may differ.
+    """
+    seat, (_agree, differ) = (row.group, row.constituency), row.compared(known)
+    if not any(seat) or seat not in known.seats:
+        return False
+    return not differ & {"birth_month", "sex"} if all(seat) else not differ
+
+
+def resembles(row: Marks, known: Marks, *, alone: bool) -> bool:
+    """Return whether the lesser marks are enough for a match. `alone`: the name is unique in both list and table.
+
+    After an election, a namesake in another seat needs the same work unit, and the old group alone proves nothing.
+    """
+    if known.former_term:
+        pairs = ((row.group, known.group), (row.constituency, known.constituency))
+        has_moved = any(new and old and new != old for new, old in pairs)
+        if has_moved and not (row.unit and row.unit == known.unit):
+            return False
+        known = replace(known, group="")
+    return likeness(row, known) == "alike" or (alone and one_mark_changed(row, known))
 
 
 def two_mandates(one: AnyRow, other: AnyRow) -> bool:

@@ -13,6 +13,7 @@ from evaluation.roster.models import Deputy, Mandate, StandingMember, VoterRep
 from evaluation.roster.parsing import Finding
 from evaluation.roster.parsing.reader import CHOICES, value_question
 from evaluation.roster.presenters.account import FileAccount, Question
+from evaluation.roster.presenters.namesakes import Comparison, comparison_of
 from evaluation.roster.presenters.voting import VotingGroup, voting_groups
 from evaluation.roster.states import GroupRole, Level, Sex
 from evaluation.roster.wording import reason_of, row_label
@@ -172,6 +173,12 @@ class PreviewPage:
                     yield CellLine(row.row, self._row_label(row.row), "", fact, key, words, name=row.name)
 
     @property
+    def comparisons(self) -> list[Comparison]:
+        """Each doubtful row beside its candidates; those without an answer come first."""
+        questions = sorted(self.preview.questions, key=lambda question: question.answer is not None)
+        return [comparison_of(question, self._row_label) for question in questions]
+
+    @property
     def open_questions(self) -> str:
         """The keys of the questions about namesakes that nobody has answered, for one answer to all."""
         return " ".join(question.key for question in self.preview.questions if question.answer is None)
@@ -222,7 +229,9 @@ class PreviewPage:
 
     def _changes(self, step: Any) -> list[str]:
         words = [self._change(change) for change in step.changes]
-        if step.new_mandate:
+        if step.is_returning:
+            words.insert(0, _("Re-elected to this term") if step.is_re_elected else _("Elected again"))
+        elif step.new_mandate:
             words.append(_("Additional mandate"))
         return words + _reported(step.new_years)
 

@@ -1,0 +1,78 @@
+"""A short roster of a new term finds the re-elected by their seats, and keeps namesakes apart."""
+
+from datetime import date
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
+
+from evaluation.roster.comparing import preview_of
+from evaluation.roster.importing.read_for import read_for
+from evaluation.roster.models import Mandate
+from evaluation.roster.parsing.identity import Marks
+from evaluation.roster.presenters.preview import PreviewPage
+from evaluation.succession.actions.seats import change_term
+from tests.evaluation.roster.taking import take
+from tests.people import sign_in
+from tests.tables import workbook
+
+HEADER = ("姓名", "性别", "代表小组", "选区", "出生年月", "工作单位及职务")
+EAST, WEST = ("甄同名", "女", "东片组", "东1选区"), ("甄同名", "女", "西片组", "西1选区")
+SINGLE, BARE = ("贾独名", "男", "东片组", "东2选区"), ("贾无详", "男", "东片组", "东3选区")
+
+
+@pytest.fixture
+def elected(people):
+    old = [(*EAST, "1965.01", "东村小学"), (*WEST, "1985.09", "西村卫生室"), (*SINGLE, "1970.02", "农机站"), BARE]
+    take(people, workbook(HEADER, *old))
+    change_term(congress=people.town, number=16, started_on=date(2026, 11, 26), by=people.insider)
+    return people
+
+
+def preview(people, *rows):
+    return preview_of(people.town, read_for(people.town, workbook(HEADER, *rows)))
+
+
+def test_the_namesake_of_the_same_seat_is_re_elected_without_a_question(elected):
+    rows = [WEST, (*SINGLE, None, "新单位"), BARE]
+    assert [line.what[0] for line in PreviewPage(preview(elected, *rows)).changed] == ["连任"] * 3
+    take(elected, workbook(HEADER, *rows))
+    assert Mandate.objects.get(term__number=16, deputy__name="甄同名").deputy.employer_title == "西村卫生室"
+    assert len(preview(elected, *rows).left_alone) == 3
+
+
+@pytest.mark.parametrize(
+    "row",
+    [
+        ("贾独名", "男", "西片组", "西2选区"),
+        ("贾独名", "男", "东片组", "东9选区"),
+        ("贾独名", "女", "东片组", "东2选区"),
+        (*SINGLE, "1990.03"),
+        ("贾无详", "男", "西片组", "西2选区"),
+    ],
+)
+def test_another_seat_sex_or_birth_is_a_question(elected, row):
+    shown = preview(elected, row)
+    assert (shown.unanswered, shown.steps[0].person) == (1, None)
+
+
+def test_the_order_of_two_rows_does_not_decide_who_was_re_elected(elected):
+    assert preview(elected, (*BARE, None, "甲厂"), (*BARE, None, "乙厂")).unanswered == 2
+    newcomer, former = preview(elected, SINGLE, (*SINGLE, "1970.02")).steps
+    assert (newcomer.person, former.person.name) == (None, "贾独名")
+
+
+def test_a_doubtful_row_stands_beside_its_candidates_and_no_button_answers_several(elected):
+    data = workbook(HEADER, ("甄同名", "女", "西片组", "西5选区"), ("贾独名", "男", "西片组", "西2选区"))
+    upload = {"table": SimpleUploadedFile("名册.xlsx", data)}
+    page = sign_in(elected.insider).post(reverse("import_roster"), upload, follow=True)
+    _row, east, west = page.context["page"].comparisons[0].people
+    assert [text for _heading, text, differs in east.cells if differs] == ["东片组", "东1选区"]
+    assert (west.label, [text for _heading, text, differs in west.cells if differs]) == ("第15届代表", ["西1选区"])
+    assert 'value="person:2=2"' in page.text
+    assert "person:2 person:3" not in page.text
+
+
+def test_the_digests_of_repeats_that_a_release_stored_still_match():
+    before = "Marks(phone='', birth_month='', sex='', unit='', trade='', group='一组')"
+    assert repr(Marks(group="一组", constituency="第1选区")) == before

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from typing import Annotated
 
 from documents.facts.base import P, Paper
-from documents.statements.appraisal import how_scored, overview
+from documents.statements.appraisal import commended_for, how_scored, overview
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -51,10 +51,15 @@ class AppraisalSheet(OfAppraisal):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class AppraisalBulletin(OfAppraisal):
-    """履职考核结果通报. It names those of the highest band, and gives nobody's score."""
+    """履职考核结果通报. It names those of the quota or of the highest band, and gives nobody's score."""
 
     commended: tuple[str, ...]
     some_left: Annotated[bool, P("有人离任", "some of the highest band have left, and are not named")] = False
+    ranked_by: str = ""  # under a quota: “total” or “points”
+
+    @property
+    def ground(self) -> Annotated[str, P("表扬范围", "what the commended have in common (考核得分居前)")]:
+        return commended_for(self.best_band, self.ranked_by)
 
     @property
     def best_band(self) -> Annotated[str, P("最高等次", "the highest band")]:

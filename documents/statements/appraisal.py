@@ -17,10 +17,18 @@ def scaled(source: str, full_points: str) -> str:
     return f"{source}按{full_points}分折合100分，最高计100分。"
 
 
-def without_result(source: str, *, averaged: int, by_the_rest: int) -> str:
+def without_result(source: str, *, averaged: int, by_the_rest: int, as_zero: int = 0) -> str:
     """How those were scored who had no result of their own from `source`."""
     average = f"{averaged}名代表当年没有{source}结果，该项按其他代表的平均分计。" if averaged else ""
-    return average + (f"{by_the_rest}名代表当年没有{source}结果，按其余项目计算得分。" if by_the_rest else "")
+    zero = f"{as_zero}名代表应述职而未述职，该项不得分。" if as_zero else ""
+    return average + zero + (f"{by_the_rest}名代表当年没有{source}结果，按其余项目计算得分。" if by_the_rest else "")
+
+
+def commended_for(best_band: str, ranked_by: str) -> str:
+    """Return what the commended have in common. `ranked_by` is “total” or “points” under a quota, else empty."""
+    if not ranked_by:
+        return f"考核等次为“{best_band}”"
+    return "履职积分居前" if ranked_by == "points" else "考核得分居前"
 
 
 def not_held(source: str) -> str:

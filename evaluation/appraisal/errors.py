@@ -31,6 +31,12 @@ class IncompleteAfterLeaving(Incomplete):
     now = _("These are deputies no more: %(left)s. Exempt them from the appraisal, or import the missing scores.")
 
 
+class Undecided(Incomplete):
+    code = "appraisal.undecided"
+    why = _("These deputies were due to report and did not, or tie for the last place of the quota: %(names)s.")
+    now = _("Select “Decide these cases”, then finalise it.")
+
+
 class BadTable(Refusal):
     code = "appraisal.bad_table"
     status = 422

@@ -5,7 +5,7 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.appraisal.rules import Scheme
 from evaluation.appraisal.schemes import scheme_from
-from evaluation.appraisal.states import AppraisalState
+from evaluation.appraisal.states import AppraisalState, Honour, Unreported
 from evaluation.core.codes import CodeField
 from evaluation.roster.models import Congress, Mandate, Membership, Term
 
@@ -22,6 +22,8 @@ class Appraisal(models.Model):
     check_ended_on = models.DateField(null=True, blank=True)  # before `check_until`, because all had answered
     check_answers = models.CharField(max_length=300, blank=True, default="", db_default="")  # how they did
     data = models.JSONField()  # parsed by `schemes.scheme_from`
+    # "unreported" and "tie": mandate ID → the office's choice; "line": who ties, and for how many places
+    decisions = models.JSONField(default=dict, db_default={}, blank=True)
     state = models.CharField(max_length=10, choices=AppraisalState, default=AppraisalState.OPEN)
     worked_out_at = models.DateTimeField(null=True)  # when the rows were last calculated
     finalised_at = models.DateTimeField(null=True, blank=True)
@@ -80,6 +82,8 @@ class DeputyAppraisal(models.Model):
     exempt = models.CharField(max_length=200, blank=True, default="", db_default="")  # why there is no band
     averaged = models.BooleanField(default=False, db_default=False)  # no turn to report: the others' average is used
     rank = models.PositiveIntegerField(null=True, blank=True)  # only if the scheme has ranks
+    unreported = models.CharField(max_length=10, choices=Unreported, blank=True, default="", db_default="")
+    honour = models.CharField(max_length=10, choices=Honour, blank=True, default="", db_default="")  # under a quota
     # as deputies were last asked to check them; the band is null for a row that came later
     checked_total = models.DecimalField(max_digits=6, decimal_places=2, null=True, blank=True)
     checked_band = models.CharField(max_length=20, null=True, blank=True)  # noqa: DJ001 - empty is a band that is missing

@@ -6,7 +6,7 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.db.models.functions import Coalesce
 
 from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, FileKit, YearOutcome
-from evaluation.appraisal.states import AppraisalState
+from evaluation.appraisal.states import COMMENDED, AppraisalState, Honour, Unreported
 from evaluation.core.lists.name_order import name_key
 from evaluation.core.models import Job
 from evaluation.points import queries as points
@@ -76,6 +76,11 @@ def without_score(appraisal: Appraisal) -> QuerySet[DeputyAppraisal]:
     return deputy_appraisals(appraisal).filter(total=None, exempt="", veto="")
 
 
+def awaiting_decision(appraisal: Appraisal) -> QuerySet[DeputyAppraisal]:
+    """Return the rows of those who owe a report or tie for an honour, as long as the office has not decided."""
+    return deputy_appraisals(appraisal).filter(Q(unreported=Unreported.OPEN) | Q(honour=Honour.TIED))
+
+
 def has_left(mandate: Mandate, day: date | None = None) -> bool:
     """Before the end of the term."""
     return mandate.ended_on != mandate.term.ended_on and has_ended(mandate, day)
@@ -88,11 +93,13 @@ def left_without_score(appraisal: Appraisal) -> list[DeputyAppraisal]:
 
 
 def deputy_appraisals(appraisal: Appraisal, show: str = "") -> QuerySet[DeputyAppraisal]:
-    """In the order of the roster. `show`: “best” for the highest band (先进推荐), “talk” where a talk is due,
-    “exempt” for those who are not appraised.
+    """In the order of the roster. `show`: “best” for the quota or else the highest band (先进推荐), “talk” where a
+    talk is due, “exempt” for those who are not appraised.
     """
     found = appraisal.deputy_appraisals.select_related("mandate__deputy", "mandate__group")
-    if show == "best":
+    if show == "best" and appraisal.scheme.quota:
+        found = found.filter(honour__in=COMMENDED)
+    elif show == "best":
         found = found.filter(band=appraisal.scheme.bands[0].title, talk=False)
     if show == "talk":
         found = found.filter(talk=True)

@@ -35,6 +35,8 @@ class Scheme:
     least_months  of service in the year; with fewer a deputy is not appraised (不参加考核)
     by_service    the points of part of a year are converted to a whole year
     is_own_note   the office typed the note, even if it reads like a preset's
+    asks_if_due   whoever was due to report and did not has no total until the office decides how that counts
+    quota         how many are commended, as `quota_unit` says and ranked by `quota_by`; without it, the highest band
     """
 
     key: str
@@ -52,6 +54,15 @@ class Scheme:
     by_service: bool = False
     ranks: bool = False
     is_own_note: bool = False
+    asks_if_due: bool = False
+    quota: int | None = None
+    quota_unit: Literal["people", "percent"] = "people"
+    quota_by: Literal["total", "points"] = "total"
+
+    def places(self, appraised: int) -> int:
+        """Return how many the quota commends. A share is rounded half up, and is at least one."""
+        quota = self.quota or 0
+        return max((appraised * quota + 50) // 100, 1) if quota and self.quota_unit == "percent" else quota
 
     def weighs(self, key: str) -> bool:
         return any(source.key == key for source in self.sources)
@@ -114,6 +125,17 @@ def worth_of(counts: Sequence[int]) -> Decimal | None:
     if not ballots:
         return None
     return sum((count * points for count, points in zip(counts, worth, strict=True)), Decimal(0)) / ballots
+
+
+def best_of(scores: Mapping[int, Decimal], places: int) -> tuple[set[int], set[int]]:
+    """Return the keys that are within `places` for certain, and those that tie for the places that are left."""
+    ranked = sorted(scores.values(), reverse=True)
+    if len(ranked) <= places:
+        return set(scores), set()
+    first_out = ranked[places]
+    certain = {key for key, score in scores.items() if score > first_out}
+    tied = {key for key, score in scores.items() if score == first_out}
+    return certain, tied if len(certain) < places else set()
 
 
 def is_reason_to_talk(poor: Sequence[bool], years: int) -> bool:

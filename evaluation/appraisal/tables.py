@@ -99,7 +99,8 @@ class DeputyAppraisalsTable(Table):
         return self._why(record)
 
     def _why(self, record: DeputyAppraisal) -> str:
-        remarks = self._reason(record), conversion_in_words(record.scores), *self._cut_off(record)
+        cases = record.get_honour_display(), record.get_unreported_display()
+        remarks = *cases, self._reason(record), conversion_in_words(record.scores), *self._cut_off(record)
         return join_clauses([remark for remark in remarks if remark])
 
     def _cut_off(self, record: DeputyAppraisal) -> Iterator[str]:
@@ -121,7 +122,7 @@ class DeputyAppraisalsTable(Table):
     def _without_result(self, record: DeputyAppraisal) -> str:
         """A total that rests on the other sources alone says so."""
         source = next((source for source in self.scheme.sources if source.key == RESULT), None)
-        if source is None or record.total is None or RESULT in record.scores:
+        if source is None or record.total is None or RESULT in record.scores or record.unreported:
             return ""
         share = percent_text(source.weight, sum(each.weight for each in self.scheme.sources))
         words = gettext("No %(source)s (%(share)s): the total is from the other scores alone")

@@ -47,6 +47,7 @@ FINALISE = of_appraisal(
     back=Correction("appraisal.reopen"),
 )
 EDIT_SCHEME = of_appraisal("appraisal.edit_scheme", back=REPEAT)
+DECIDE = of_appraisal("appraisal.decide_cases", back=REPEAT)
 ASK_TO_CHECK = of_appraisal("appraisal.ask_to_check", back=Undo("appraisal.call_off_check"))
 END_CHECK = of_appraisal("appraisal.end_check", back=Correction("appraisal.ask_to_check"))
 WITHDRAW_CHECK = of_appraisal("appraisal.withdraw_check", back=Correction("appraisal.ask_to_check"))

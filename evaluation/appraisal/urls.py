@@ -20,6 +20,7 @@ urlpatterns = [
     path("appraisals/<slug:code>/work-out/", views.work_out_anew, name="work_out_appraisal"),
     path("appraisals/<slug:code>/finalise/", views.finalise_appraisal, name="finalise_appraisal"),
     path("appraisals/<slug:code>/rules/", fixing_views.edit_scheme, name="edit_appraisal_rules"),
+    path("appraisals/<slug:code>/cases/", fixing_views.decide_cases, name="decide_appraisal_cases"),
     path("appraisals/<slug:code>/check/", fixing_views.ask_to_check, name="ask_to_check_appraisal"),
     path("appraisals/<slug:code>/check/end/", fixing_views.end_check, name="end_appraisal_check"),
     path("appraisals/<slug:code>/confirm/", fixing_views.confirm_appraisal, name="confirm_appraisal"),

@@ -10,8 +10,10 @@ from django.db import transaction
 from django.db.models import F, QuerySet
 from django.utils import timezone
 
+from evaluation.appraisal.honours import award
 from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, Exemption, YearOutcome
-from evaluation.appraisal.queries import free_term
+from evaluation.appraisal.owed_reports import owing_a_report
+from evaluation.appraisal.queries import free_term, has_left
 from evaluation.appraisal.rules import (
     CONVERTED,
     NOT_APPRAISED,
@@ -22,7 +24,7 @@ from evaluation.appraisal.rules import (
     is_reason_to_talk,
     worth_of,
 )
-from evaluation.appraisal.states import AppraisalState
+from evaluation.appraisal.states import AppraisalState, Unreported
 from evaluation.core import todos
 from evaluation.core.models import AuditEvent
 from evaluation.core.rounding import half_up
@@ -41,7 +43,19 @@ from evaluation.roster.seats.levels import precedence
 
 Scores = dict[str, Decimal]
 NOT_IN_IT = "该代表已不在本次考核范围内。"
-CALCULATED = ("scores", "total", "band", "is_poor", "talk", "veto", "exempt", "averaged", "rank")
+CALCULATED = (
+    "scores",
+    "total",
+    "band",
+    "is_poor",
+    "talk",
+    "veto",
+    "exempt",
+    "averaged",
+    "rank",
+    "unreported",
+    "honour",
+)
 
 
 def work_out_open(congress: Congress) -> None:
@@ -84,7 +98,7 @@ def follow_records(appraisal: Appraisal) -> Counted:
         with transaction.atomic():
             if locked := _open_ones(appraisal.congress).filter(pk=appraisal.pk).first():
                 work_out(locked)
-        appraisal.refresh_from_db(fields=["worked_out_at", "term"])
+        appraisal.refresh_from_db(fields=["worked_out_at", "term", "decisions"])
     return counted
 
 
@@ -110,6 +124,7 @@ def work_out(appraisal: Appraisal) -> None:
         _average([of[RESULT] for of in scores.values() if RESULT in of]) if scheme.without_turn == "average" else None
     )
     decided = {exemption.mandate_id: exemption for exemption in appraisal.exemptions.all()}
+    owing = owing_a_report(appraisal, mandates) if scheme.asks_if_due and scheme.weighs(RESULT) else set()
     rows, given = [], _given_points(appraisal)
     for own in seats.values():
         mandate = max(own, key=lambda each: (months_served(each, year), precedence(each.level, each.pk, level)))
@@ -122,19 +137,31 @@ def work_out(appraisal: Appraisal) -> None:
             appraisal=appraisal, mandate_id=mandate.pk, veto=max((score.veto for score in counted), default=""),
             exempt=_why_exempt(scheme, months_served(mandate, year), decided.get(mandate.pk)),
         )  # fmt: skip
-        if average is not None and RESULT not in of and not row.exempt:
-            of[RESULT], row.averaged = average, True
+        if RESULT not in of and not row.exempt:
+            of |= _in_place_of_result(row, average, was_due=any(each.pk in owing for each in own))
         rows.append(_appraised(row, scheme, of, earlier.get(mandate.pk, [])))
         if of.get(RECORDS, earned) != earned:
             row.scores[CONVERTED] = _conversion(earned, mandate, year)
         row.talk |= not row.exempt and any(score.talk for score in counted)  # the points table asks for one
+    award(appraisal, rows, {each.pk for each in mandates if scheme.quota and each.ended_on and has_left(each)})
     _save(appraisal, scheme, rows)
+
+
+def _in_place_of_result(row: DeputyAppraisal, average: Decimal | None, *, was_due: bool) -> Scores:
+    """Return what counts for a deputy without a result, and note on the row why. A veto needs no decision."""
+    if was_due:
+        undecided = "" if row.veto else Unreported.OPEN
+        row.unreported = row.appraisal.decisions.get("unreported", {}).get(str(row.mandate_id), undecided)
+        return {RESULT: Decimal(0)} if row.unreported == Unreported.ZERO else {}
+    row.averaged = average is not None
+    return {} if average is None else {RESULT: average}
 
 
 def _appraised(row: DeputyAppraisal, scheme: Scheme, scores: Scores, earlier: list[bool]) -> DeputyAppraisal:
     """A veto stands above any score, and above an exemption."""
     row.scores = {source: str(points) for source, points in scores.items()}
-    row.total = scheme.total(scores) if scores and not scheme.missing(scores) and not row.exempt else None
+    is_complete = scores and not scheme.missing(scores) and row.unreported != Unreported.OPEN
+    row.total = scheme.total(scores) if is_complete and not row.exempt else None
     band = band_of(scheme.bands, row.total) if row.total is not None else None
     row.band = VETOED if row.veto else NOT_APPRAISED if row.exempt else band.title if band else ""
     row.is_poor = bool(row.veto) or (band is not None and band.talk)
@@ -159,7 +186,7 @@ def _save(appraisal: Appraisal, scheme: Scheme, rows: list[DeputyAppraisal]) -> 
         rows, 1000, update_conflicts=True, unique_fields=["appraisal", "mandate"], update_fields=CALCULATED
     )
     appraisal.worked_out_at = timezone.now()
-    appraisal.save(update_fields=["worked_out_at", "term"])
+    appraisal.save(update_fields=["worked_out_at", "term", "decisions"])
 
 
 def _why_exempt(scheme: Scheme, months: int, decided: Exemption | None) -> str:

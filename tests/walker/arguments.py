@@ -160,6 +160,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         plan.choose_subjects: {"names": [TypedName("镇农技站", "田守望")]},
         review.record_step: {"step": "investigation", "day": today, "text": "调查情况。"},
         appraisal.begin_appraisal: {"scheme": "rongchang"},
+        appraisal.decide_cases: {"unreported": {}, "tie": {}},
         appraisal.delete_appraisal: {"reason": "年度有误"},
         appraisal.edit_scheme: {"rules": lambda row: row.scheme},
         appraisal.set_exemption: {"is_exempt": True},

@@ -12,6 +12,7 @@ from evaluation.appraisal.actions.appraising import (
 )
 from evaluation.appraisal.actions.checking import (
     ask_to_check,
+    decide_cases,
     end_check,
     object_to_appraisal,
     reply_to_objection,
@@ -35,6 +36,7 @@ __all__ = [
     "call_off_check",
     "check_complete",
     "check_finalising",
+    "decide_cases",
     "delete_appraisal",
     "edit_scheme",
     "end_check",

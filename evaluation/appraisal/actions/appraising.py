@@ -1,5 +1,7 @@
 """Beginning, finalising and reopening an annual appraisal."""
 
+from dataclasses import replace
+
 from django.db.models import Q
 from django.utils import timezone
 from django.utils.formats import date_format
@@ -12,11 +14,13 @@ from evaluation.appraisal.errors import (
     IncompleteAfterLeaving,
     NoSuchTerm,
     ObjectionsOpen,
+    Undecided,
 )
 from evaluation.appraisal.models import Appraisal, Reopening, YearOutcome
-from evaluation.appraisal.queries import left_without_score, without_score
+from evaluation.appraisal.queries import awaiting_decision, left_without_score, without_score
 from evaluation.appraisal.rules import Scheme, with_bands_of
 from evaluation.appraisal.schemes import AS_BEFORE, presets, scheme_data
+from evaluation.appraisal.states import Unreported
 from evaluation.appraisal.telling import FINAL, REOPENED, tell_deputies
 from evaluation.appraisal.transitions import (
     BEGIN,
@@ -58,12 +62,18 @@ def begin_appraisal(
         raise AppraisalExists(year=year)
     last, table = congress.appraisals.first(), table_of(congress, year)
     if scheme == AS_BEFORE and last:
-        rules = last.scheme
+        rules = _carried_over(last.scheme)
     else:
         rules = with_bands_of(presets()[scheme], table.rules) if table and not keeps_bands else presets()[scheme]
     appraisal = Appraisal.objects.create(congress=congress, year=year, term=term, data=scheme_data(rules))
     count_afresh(appraisal)
     return Logged(appraisal, {"year": year, "scheme": scheme}, appraisal)
+
+
+def _carried_over(rules: Scheme) -> Scheme:
+    """Return the last rules for a new year. An average that came with an unedited preset was never the office's."""
+    without_turn = rules.without_turn if rules.completeness == "local" else "others"
+    return replace(rules, without_turn=without_turn, asks_if_due=True)
 
 
 def count_afresh(appraisal: Appraisal) -> None:
@@ -102,11 +112,14 @@ def check_finalising(appraisal: Appraisal) -> None:
 
 
 def check_complete(appraisal: Appraisal) -> None:
-    """Raise Incomplete."""
-    if missing := [row.mandate.deputy.distinct_name for row in without_score(appraisal)[: MOST_NAMED + 1]]:
+    """Raise Incomplete. Missing scores come first, because they may undo a tie."""
+    unscored = without_score(appraisal).exclude(unreported=Unreported.OPEN)
+    if missing := [row.mandate.deputy.distinct_name for row in unscored[: MOST_NAMED + 1]]:
         if left := [row.mandate.deputy.distinct_name for row in left_without_score(appraisal)]:
             raise IncompleteAfterLeaving(names=_some(missing), left=_some(left))
         raise Incomplete(names=_some(missing))
+    if undecided := [row.mandate.deputy.distinct_name for row in awaiting_decision(appraisal)[: MOST_NAMED + 1]]:
+        raise Undecided(names=_some(undecided))
 
 
 def _some(names: list[str]) -> str:

@@ -1,5 +1,6 @@
 """Actions on one deputy's appraisal: exemption, checking, objection and reply."""
 
+from collections.abc import Mapping
 from datetime import date, timedelta
 
 from django.db.models import F
@@ -9,8 +10,10 @@ from django.utils.formats import date_format
 from evaluation.appraisal.actions.appraising import count_afresh
 from evaluation.appraisal.errors import CheckKnown, CheckTooShort
 from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal
+from evaluation.appraisal.states import AT_THE_LINE, Honour, Unreported
 from evaluation.appraisal.telling import CHECK, CHECK_ENDED, REPLIED, tell_deputies
-from evaluation.appraisal.transitions import ASK_TO_CHECK, END_CHECK, EXEMPT, OBJECT, REPLY, WITHDRAW_CHECK
+from evaluation.appraisal.transitions import ASK_TO_CHECK, DECIDE, END_CHECK, EXEMPT, OBJECT, REPLY, WITHDRAW_CHECK
+from evaluation.appraisal.working_out import work_out
 from evaluation.core.errors import ReasonMissing
 from evaluation.core.models import Notice
 from evaluation.core.recording import backdate
@@ -30,6 +33,28 @@ def set_exemption(*, row: DeputyAppraisal, is_exempt: bool, reason: str, by: Mem
     row.appraisal.exemptions.update_or_create(mandate=row.mandate, defaults=values)
     count_afresh(row.appraisal)
     return Logged(row, {"mandate": row.mandate_id, "is_exempt": is_exempt}, row.appraisal)
+
+
+@action(DECIDE)
+def decide_cases(
+    *, appraisal: Appraisal, unreported: Mapping[int, str], tie: Mapping[int, str], by: Membership
+) -> Logged[Appraisal]:
+    """Record, by mandate ID, how a missed report counts and who of those tied is commended.
+
+    As with an exemption, nobody decides their own case.
+    """
+    changes = {}
+    for row in appraisal.deputy_appraisals.filter(mandate__in=[*unreported, *tie]):
+        mandate, chosen = row.mandate_id, dict[str, str]()
+        if row.unreported and unreported.get(mandate, row.unreported) != row.unreported:
+            chosen["unreported"] = Unreported(unreported[mandate]).value
+        if row.honour in AT_THE_LINE and tie.get(mandate, row.honour) != row.honour:
+            chosen["tie"] = (Honour.CHOSEN if tie[mandate] == Honour.CHOSEN else Honour.PASSED).value
+        for kind, choice in chosen.items():
+            EXEMPT.permit(by, row)
+            appraisal.decisions.setdefault(kind, {})[str(mandate)] = changes[kind, mandate] = choice
+    work_out(appraisal)
+    return Logged(appraisal, {"deputies": len(changes)})
 
 
 @action(ASK_TO_CHECK)

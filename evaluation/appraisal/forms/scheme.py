@@ -17,7 +17,8 @@ MORE_SOURCES = 2  # empty rows
 BUILT_IN = (Source(RESULT, "述职测评", 0), Source(RECORDS, "履职积分", 0))
 COMES_FROM = {RESULT: _("From the evaluation meeting"), RECORDS: _("From the points")}
 LETTERS = str.maketrans("0123456789", "ghijklmnop")  # a key is also a column's field, which has no digits
-SETTINGS = ("full_points", "without_turn", "least_months", "by_service", "poor_years", "ranks", "note")
+SETTINGS = ("full_points", "without_turn", "asks_if_due", "least_months", "by_service", "poor_years", "ranks", "note")
+_QUOTA = ("quota", "quota_unit", "quota_by")
 
 
 class SchemeForm(forms.Form):
@@ -32,6 +33,19 @@ class SchemeForm(forms.Form):
             ("others", _("Are appraised by the other sources alone")),
         ],
     )  # fmt: skip
+    asks_if_due = tick(_("If a deputy was due to report and did not, the office decides how it counts"))
+    quota = NumberField(
+        label=_("How many are commended"), min_value=1, max_value=9999, required=False,
+        help_text=_("If blank, everybody in the highest band."),
+    )  # fmt: skip
+    quota_unit = forms.ChoiceField(
+        label=_("That number is"), widget=forms.RadioSelect, required=False,
+        choices=[("people", _("A number of deputies")), ("percent", _("A percentage of those appraised, rounded"))],
+    )  # fmt: skip
+    quota_by = forms.ChoiceField(
+        label=_("The best are found by"), widget=forms.RadioSelect, required=False,
+        choices=[("total", _("Total score")), ("points", _("Points alone"))],
+    )  # fmt: skip
     least_months = NumberField(
         label=_("Months of service needed to be appraised"), min_value=0, max_value=12,
         help_text=_("Six is the system's suggestion. You can decide otherwise for any deputy."),
@@ -42,7 +56,8 @@ class SchemeForm(forms.Form):
     note = forms.CharField(label=_("Note printed below the table"), max_length=300, required=False)
 
     def __init__(self, data: Any = None, *, scheme: Scheme) -> None:
-        super().__init__(data, initial={name: getattr(scheme, name) for name in SETTINGS} | {"note": own_note(scheme)})
+        initial = {name: getattr(scheme, name) for name in (*SETTINGS, *_QUOTA)}
+        super().__init__(data, initial=initial | {"note": own_note(scheme)})
         self.scheme = scheme
         unused = [source for source in BUILT_IN if not scheme.weighs(source.key)]
         self.sources = [*scheme.sources, *unused, *[Source("", "", 0)] * MORE_SOURCES]
@@ -65,6 +80,10 @@ class SchemeForm(forms.Form):
     def settings(self) -> list[forms.BoundField]:
         return [self[name] for name in SETTINGS]
 
+    @property
+    def quota_fields(self) -> list[forms.BoundField]:
+        return [self[name] for name in _QUOTA]
+
     def clean(self) -> dict[str, Any]:
         """Return the edited scheme as `rules`."""
         typed = self.cleaned_data
@@ -72,6 +91,7 @@ class SchemeForm(forms.Form):
         if self.errors:
             return {}
         rules = replace(self.scheme, sources=sources, bands=bands, **{name: typed[name] for name in SETTINGS})
+        rules = self._with_quota(rules, typed)
         is_typed = typed["note"] != own_note(self.scheme)  # a preset's note is not in the field
         rules = replace(rules, is_own_note=bool(rules.note)) if is_typed else replace(rules, note=self.scheme.note)
         if all(source.key == RESULT for source in sources):
@@ -85,6 +105,14 @@ class SchemeForm(forms.Form):
         elif {VETOED, NOT_APPRAISED} & {band.title for band in bands}:
             self.add_error(None, _("“一票否决” and “不参加考核” do not depend on a score. Give the band another name."))
         return {} if self.errors else {"rules": rules if rules == self.scheme else replace(rules, completeness="local")}
+
+    def _with_quota(self, rules: Scheme, typed: dict[str, Any]) -> Scheme:
+        quota, unit, by = typed["quota"], typed["quota_unit"] or rules.quota_unit, typed["quota_by"] or rules.quota_by
+        if quota and unit == "percent" and quota > HUNDRED:
+            self.add_error("quota", _("A percentage cannot be above 100."))
+        if quota and by == "points" and not rules.weighs(RECORDS):
+            self.add_error("quota_by", _("The points have no weight in these rules. Give them one, or use the total."))
+        return replace(rules, quota=quota, quota_unit=unit, quota_by=by)
 
     def _sources(self, typed: dict[str, Any]) -> tuple[Source, ...]:
         """A source without a weight is left out. A new one is known by its title, so its scores come back with it."""

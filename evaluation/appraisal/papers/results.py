@@ -17,6 +17,7 @@ from evaluation.appraisal.presenters.appraisal import AppraisalPage
 from evaluation.appraisal.queries import deputy_appraisals, has_left
 from evaluation.appraisal.rules import NOT_APPRAISED, RECORDS, RESULT, VETOED, shares_of
 from evaluation.appraisal.schemes import own_note
+from evaluation.appraisal.states import Unreported
 from evaluation.appraisal.tables import DeputyAppraisalsTable
 from evaluation.appraisal.working_out import follow_records
 from evaluation.core.lists.name_order import as_listed
@@ -55,7 +56,8 @@ def appraisal_bulletin(appraisal: Appraisal) -> AppraisalBulletin:
     serving = [row.mandate.deputy for row in best if not has_left(row.mandate, shared["made_on"])]
     listed = as_listed(appraisal.congress, serving, lambda deputy: deputy.name)
     commended = tuple(deputy.distinct_name for deputy in listed)
-    return AppraisalBulletin(**shared, commended=commended, some_left=len(serving) < len(best))
+    ranked_by = appraisal.scheme.quota_by if appraisal.scheme.quota else ""
+    return AppraisalBulletin(**shared, commended=commended, some_left=len(serving) < len(best), ranked_by=ranked_by)
 
 
 MAKERS: dict[str, Callable[[Appraisal], Paper]] = {
@@ -99,5 +101,6 @@ def _scoring(appraisal: Appraisal) -> dict[str, Any]:
         others = [source for source in scheme.sources if source != rated]
         return {"sources": tuple(shares_of(others)), "exceptions": not_held(rated.title) + converted}
     averaged, by_the_rest = scored.filter(averaged=True).count(), scored.exclude(scores__has_key=RESULT).count()
-    exceptions = without_result(rated.title, averaged=averaged, by_the_rest=by_the_rest)
+    as_zero = scored.filter(unreported=Unreported.ZERO).count()
+    exceptions = without_result(rated.title, averaged=averaged, by_the_rest=by_the_rest, as_zero=as_zero)
     return {"sources": tuple(shares_of(scheme.sources)), "exceptions": exceptions + converted}

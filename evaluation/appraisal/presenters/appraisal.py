@@ -9,8 +9,9 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
+from documents.names import marked
 from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, Reopening
-from evaluation.appraisal.queries import has_left, left_without_score
+from evaluation.appraisal.queries import awaiting_decision, has_left, left_without_score
 from evaluation.appraisal.rules import CONVERTED, HUNDRED, NOT_APPRAISED, RECORDS, RESULT, VETOED, shares_of
 from evaluation.appraisal.schemes import true_note
 from evaluation.appraisal.wording import conversion_in_words
@@ -78,6 +79,23 @@ class AppraisalPage:
         return rule % {"years": self.scheme.poor_years, "bands": poor} if poor else ""
 
     @property
+    def who_is_commended(self) -> str:
+        scheme = self.scheme
+        if not scheme.quota:
+            return _("Everybody in the highest band. For a fixed number or share, set a quota in the appraisal rules.")
+        places = scheme.places(self.appraisal.deputy_appraisals.exclude(band=NOT_APPRAISED).count())
+        rule = (
+            _("The best %(places)s by points.") if scheme.quota_by == "points" else _("The best %(places)s by total.")
+        )
+        return rule % {"places": places} + _(" Those who have left, had a poor year or need a talk take no place.")
+
+    @cached_property
+    def undecided(self) -> str:
+        """The names of those whose case awaits the office's decision."""
+        names = [row.mandate.deputy.distinct_name for row in awaiting_decision(self.appraisal)[: MOST_NAMED + 1]]
+        return join_words(names[:MOST_NAMED]) + "…" * (len(names) > MOST_NAMED)
+
+    @property
     def note(self) -> str:
         return true_note(self.scheme)
 
@@ -99,8 +117,9 @@ class AppraisalPage:
             return ""
         mandates = appraisal.deputy_appraisals.values("mandate")
         later = Entry.objects.filter(mandate__in=mandates, year=appraisal.year, posted_at__gt=appraisal.finalised_at)
-        sums = later.values("mandate", "mandate__deputy__name").annotate(change=Sum("points")).order_by("mandate")
-        names = [row["mandate__deputy__name"] for row in sums.exclude(change=0)[: MOST_NAMED + 1]]
+        sums = later.values("mandate").annotate(change=Sum("points")).exclude(change=0).order_by("mandate")
+        changed = sums.values_list("mandate__deputy__name", "mandate__deputy__mark", "change")[: MOST_NAMED + 1]
+        names = [marked(name, mark) for name, mark, _change in changed]
         return join_words(names[:MOST_NAMED]) + "…" * (len(names) > MOST_NAMED)
 
     @cached_property
@@ -131,7 +150,7 @@ class AppraisalPage:
     def average_tells(self) -> bool:
         """Whether so few have reported that their average says how one of them did."""
         rows = self.appraisal.deputy_appraisals
-        reported = rows.filter(averaged=False, scores__has_key=RESULT)
+        reported = rows.filter(averaged=False, unreported="", scores__has_key=RESULT)
         return rows.filter(averaged=True).exists() and reported.count() < FEWEST_AVERAGED
 
     @property

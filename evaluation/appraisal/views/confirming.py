@@ -25,12 +25,14 @@ from evaluation.appraisal.forms.appraisals import (
     ReopenForm,
     ReplyForm,
 )
+from evaluation.appraisal.forms.cases import CasesForm
 from evaluation.appraisal.forms.scheme import SchemeForm
 from evaluation.appraisal.models import Appraisal, DeputyAppraisal
 from evaluation.appraisal.presenters.appraisal import AppraisalPage, RowPage
 from evaluation.appraisal.queries import appraisals_of, awaited_count, objections_visible_to, rows_visible_to
 from evaluation.appraisal.transitions import (
     ASK_TO_CHECK,
+    DECIDE,
     EDIT_SCHEME,
     END_CHECK,
     EXEMPT,
@@ -70,6 +72,15 @@ def edit_scheme(request: MemberRequest, code: str) -> HttpResponse:
     return _step(
         request, appraisal, actions.edit_scheme, form, "edit_scheme", _("Rules saved and scores recalculated.")
     )
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(DECIDE)
+def decide_cases(request: MemberRequest, code: str) -> HttpResponse:
+    appraisal = _appraisal(request, code, DECIDE)
+    follow_records(appraisal)
+    form = CasesForm(posted(request), appraisal=appraisal)
+    return _step(request, appraisal, actions.decide_cases, form, "decide_cases", _("Decision saved."))
 
 
 @require_http_methods(["GET", "POST"])
@@ -119,7 +130,7 @@ def confirm_appraisal(request: MemberRequest, code: str) -> HttpResponse:
     except Refusal as refusal:
         obstacle = str(refusal)
     context = {"page": AppraisalPage(appraisal), "obstacle": obstacle, "job": awaited_count(appraisal)}
-    results = list(appraisal.deputy_appraisals.order_by("mandate").values_list("mandate", "total", "band"))
+    results = list(appraisal.deputy_appraisals.order_by("mandate").values_list("mandate", "total", "band", "honour"))
     return render(request, "appraisal/confirm.html", {**context, "results": results})
 
 

@@ -28,14 +28,17 @@ def coverage_candidates(
     group_id: int | None = None,
     reported: Mapping[int, Collection[int]] | None = None,
     among: QuerySet[Mandate] | None = None,
+    running_on: date | None = None,
 ) -> list[Candidate]:
     """The running mandates of a term for `coverage.propose(..., year=on.year)`; keys are those of mandates.
 
     `on` is a day on which the year's reports are heard: who is on leave then is deferred. `levels` are those that
     report by the plan (all when empty). `reported` adds, for a mandate, the years that stages after this one know
-    of; what offices recorded before (已述职年度) is counted anyway. `among` narrows the mandates. One query.
+    of; what offices recorded before (已述职年度) is counted anyway. `among` narrows the mandates, which
+    are those that run on `running_on`, today by default. One query.
     """
-    mandates = Mandate.objects.filter(not_ended(), term=term).select_related("group").order_by("group__order", "pk")
+    mandates = Mandate.objects.filter(not_ended(running_on), term=term).select_related("group")
+    mandates = mandates.order_by("group__order", "pk")
     if levels:
         mandates = mandates.filter(level__in=levels)
     if group_id is not None:

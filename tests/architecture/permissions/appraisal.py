@@ -24,6 +24,8 @@ take_ratings        POST   422     404    404    404    404   404     404    404
 work_out_appraisal  POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 edit_appraisal_rules GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 edit_appraisal_rules POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
+decide_appraisal_cases GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
+decide_appraisal_cases POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 ask_to_check_appraisal GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 ask_to_check_appraisal POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 end_appraisal_check    GET    set     404    404    404    404   404     404    404    404   | 404    404   404    | in
@@ -45,6 +47,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     appraisal = begin_appraisal(congress=people.town, year=2025, scheme="rongchang", by=people.insider)
     names = ("appraisal", "take_ratings", "work_out_appraisal", "finalise_appraisal", "edit_appraisal_rules")
     names += ("ask_to_check_appraisal", "end_appraisal_check", "confirm_appraisal", "reopen_appraisal", "own_appraisal")
+    names += ("decide_appraisal_cases",)
     code, deputy = {"code": appraisal.code}, {"number": people.deputy_mandate.pk}
     objection = appraisal.objections.create(mandate=people.deputy_mandate, words="漏记一次视察")
     return {

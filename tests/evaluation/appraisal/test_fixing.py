@@ -158,10 +158,10 @@ def test_rules_that_cannot_work_are_refused(typed):
     assert not SchemeForm(as_shown(SchemeForm(scheme=scheme), **typed), scheme=scheme).is_valid()
 
 
-def test_having_had_no_turn_to_report_costs_nothing(office):
+def test_an_office_may_give_the_average_to_those_who_had_no_turn(office):
     assessment = make_assessment(make_plan(office.town, year=2025), office.leader_mandate)
     make_result(assessment, ("优秀", 28), ("称职", 0), ("不称职", 0), notified_at=timezone.now())
-    appraisal = begin(office, "halves")
+    appraisal = change(office, begin(office, "halves"), without_turn="average")
     reported, other = row_of(office, appraisal, office.leader_mandate), row_of(office, appraisal)
     assert (reported.total, reported.averaged, other.total, other.averaged) == (75.5, False, 75.5, True)
     assert row_of(office, change(office, appraisal, without_turn="others")).total == 51
@@ -175,7 +175,8 @@ def test_the_average_of_very_few_results_is_not_shown_and_the_office_is_warned(o
         make_result(
             make_assessment(plan, mandate), ("优秀", 7), ("称职", 21), ("不称职", 0), notified_at=timezone.now()
         )
-    appraisal = ask_to_check(appraisal=begin(office, "halves"), check_until=timezone.localdate(), by=office.insider)
+    begun = change(office, begin(office, "halves"), without_turn="average")
+    appraisal = ask_to_check(appraisal=begun, check_until=timezone.localdate(), by=office.insider)
     own = sign_in(office.deputy).get(reverse("own_appraisal", args=[appraisal.code]), follow=True)
     asking = sign_in(office.insider).get(reverse("ask_to_check_appraisal", args=[appraisal.code]))
     assert ("70（" in own.text, "不足3人" in asking.text) == (reported == 3, reported < 3)

@@ -1,0 +1,138 @@
+"""Honours go by quota, and no default scores a report that was never made."""
+
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from evaluation.appraisal.actions import decide_cases, take_ratings
+from evaluation.appraisal.errors import Undecided
+from evaluation.appraisal.forms.scheme import SchemeForm
+from evaluation.appraisal.models import Appraisal
+from evaluation.appraisal.queries import awaiting_decision, deputy_appraisals
+from evaluation.appraisal.rules import RECORDS, Source, best_of
+from evaluation.appraisal.schemes import AS_BEFORE, presets
+from evaluation.appraisal.working_out import work_out
+from evaluation.plan.models import Plan
+from evaluation.points.schemes import presets as tables
+from evaluation.roster.models import Mandate, PriorReport, Term
+from evaluation.succession.actions.seats import change_term
+from tests.evaluation.appraisal.test_fixing import begin, change, finalise, row_of
+from tests.evaluation.appraisal.test_result_papers import paper
+from tests.evaluation.points.office import adopt, as_shown
+from tests.factories import make_assessment, make_plan, make_result
+from tests.people import sign_in
+from tests.tables import workbook
+
+
+@pytest.fixture
+def office(people):
+    adopt(people, replace(tables()["shigu"], base=Decimal(70)))
+    return people
+
+
+@pytest.fixture
+def missed(office):
+    """The leader reported, and the deputy was on the list and did not."""
+    plan = make_plan(office.town, year=2025)
+    heard = make_assessment(plan, office.leader_mandate)
+    make_result(heard, ("优秀", 28), ("称职", 0), ("不称职", 0), notified_at=timezone.now())
+    make_assessment(plan, office.deputy_mandate)
+    return begin(office, "halves")
+
+
+def mandates(rows):
+    return {row.mandate_id for row in rows}
+
+
+def rate(office, appraisal, *scores):
+    ranked = list(deputy_appraisals(appraisal))
+    rows = [(row.mandate.deputy.name, score) for row, score in zip(ranked, scores, strict=True)]
+    take_ratings(appraisal=appraisal, data=workbook(("姓名", "主席团评分"), *rows), by=office.insider)
+    return [row.mandate_id for row in ranked]
+
+
+def with_quota(office, **quota):
+    sources = (Source(RECORDS, "履职积分", 50), Source("presidium", "主席团评分", 50))
+    return change(office, begin(office, "halves"), sources=sources, **quota)
+
+
+@pytest.mark.parametrize(
+    ("places", "certain", "tied"), [(1, {0}, set()), (2, {0}, {1, 2}), (3, {0, 1, 2}, set()), (9, {0, 1, 2, 3}, set())]
+)
+def test_only_a_tie_across_the_line_is_left_open(places, certain, tied):
+    assert best_of(dict(enumerate(map(Decimal, (90, 88, 88, 70)))), places) == (certain, tied)
+
+
+def test_a_share_is_rounded_and_is_at_least_one():
+    assert [presets()["top_tenth"].places(count) for count in (3, 34, 35, 40)] == [1, 3, 4, 4]
+
+
+def test_the_office_decides_a_tie_and_the_bulletin_names_whom_it_chose(office):
+    appraisal = with_quota(office, quota=50, quota_unit="percent")
+    first, second, third, _last = rate(office, appraisal, 99, 95, 95, 92)
+    with pytest.raises(Undecided):
+        finalise(office, appraisal)
+    choices = {f"tie-{second}": "passed", f"tie-{third}": "chosen"}
+    sign_in(office.insider).post(reverse("decide_appraisal_cases", args=[appraisal.code]), choices)
+    finalise(office, appraisal)
+    assert mandates(deputy_appraisals(appraisal, "best")) == {first, third}
+    bulletin = paper(office, appraisal, "appraisal_bulletin")
+    assert "对考核得分居前的2名代表予以通报表扬" in bulletin
+    assert Mandate.objects.get(pk=second).deputy.name not in bulletin
+
+
+def test_a_choice_lapses_when_others_tie(office):
+    appraisal = with_quota(office, quota=2)
+    _first, second, third, last = rate(office, appraisal, 99, 95, 95, 92)
+    decide_cases(appraisal=appraisal, unreported={}, tie={second: "chosen", third: "passed"}, by=office.insider)
+    rate(office, appraisal, 99, 95, 95, 95)
+    assert mandates(awaiting_decision(appraisal)) == {second, third, last}
+
+
+def test_points_alone_can_rank_and_whoever_left_takes_no_place(office):
+    appraisal = with_quota(office, quota=1)
+    first, second, *others = rate(office, appraisal, 99, 95, 93, 92)
+    Mandate.objects.filter(pk=first).update(ended_on=date(2026, 1, 5))
+    work_out(appraisal)
+    assert mandates(deputy_appraisals(appraisal, "best")) == {second}
+    assert mandates(awaiting_decision(change(office, appraisal, quota_by="points"))) == {second, *others}
+
+
+def test_a_share_above_a_hundred_is_refused():
+    scheme = presets()["top_tenth"]
+    assert list(SchemeForm(as_shown(SchemeForm(scheme=scheme), quota="101"), scheme=scheme).errors) == ["quota"]
+
+
+@pytest.mark.parametrize(("choice", "total", "said"), [("zero", 35, "该项不得分"), ("left_out", 70, "按其余项目")])
+def test_a_missed_report_has_no_score_until_the_office_decides(office, missed, choice, total, said):
+    not_due = row_of(office, missed, office.other_mandate)
+    assert (not_due.total, not_due.averaged, row_of(office, missed).total) == (70, False, None)
+    with pytest.raises(Undecided):
+        finalise(office, missed)
+    decide_cases(appraisal=missed, unreported={office.deputy_mandate.pk: choice}, tie={}, by=office.insider)
+    finalise(office, missed)
+    assert row_of(office, missed).total == total
+    assert said in paper(office, missed, "appraisal_bulletin")
+
+
+def test_whoever_never_reported_is_due_in_the_last_year_also_after_the_election(office):
+    Term.objects.update(started_on=date(2021, 12, 20))
+    Plan.objects.filter(pk=make_plan(office.town, year=2025).pk).update(term=office.term)
+    PriorReport.objects.create(mandate=office.leader_mandate, year=2023)
+    change_term(congress=office.town, number=16, started_on=date(2026, 11, 26), by=office.insider)
+    due = mandates(awaiting_decision(begin(office, "halves", year=2026)))
+    assert (office.deputy_mandate.pk in due, office.leader_mandate.pk in due) == (True, False)
+
+
+def test_a_stored_appraisal_keeps_its_average_and_the_next_does_not_inherit_it(office, missed):
+    released = {key: value for key, value in missed.data.items() if not key.startswith(("quota", "asks_if_due"))}
+    Appraisal.objects.update(data=released | {"without_turn": "average"})
+    stored = Appraisal.objects.get()
+    finalise(office, stored)
+    assert (row_of(office, stored).total, row_of(office, stored).averaged) == (85, True)
+    following = begin(office, AS_BEFORE, year=2026).scheme
+    assert (following.without_turn, following.asks_if_due) == ("others", True)

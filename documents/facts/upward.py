@@ -55,6 +55,8 @@ class Coverage:
     heard: int
     knows_the_term: bool = True
     has_years_left: bool = True  # in the term, for the others to report
+    since: int = 0  # the first year on record
+    made_up: int = 0  # of this year's, those who were deferred last year
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

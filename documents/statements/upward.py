@@ -83,9 +83,16 @@ def _who_reported(report: "PresidiumReport") -> str:
 
 def _so_far(report: "PresidiumReport") -> str:
     coverage = report.coverage
-    if not (coverage and coverage.knows_the_term) or coverage.heard <= report.deputy_count:
+    if not coverage:
         return ""
-    return f"本届以来累计已有{coverage.heard}名代表述职，占{_percent(coverage.heard, coverage.seated)}。"
+    said = f"上年缓期述职的代表已有{coverage.made_up}名完成述职。" * bool(coverage.made_up)
+    has_earlier = coverage.heard > report.deputy_count
+    if has_earlier and (coverage.knows_the_term or coverage.since):
+        since = "本届" if coverage.knows_the_term else f"{coverage.since}年"
+        said += f"{since}以来累计已有{coverage.heard}名代表述职，占{_percent(coverage.heard, coverage.seated)}。"
+    if coverage.knows_the_term and coverage.seated > coverage.heard and (has_earlier or not coverage.has_years_left):
+        said += f"本届未述职的代表有{coverage.seated - coverage.heard}名。"
+    return said
 
 
 def methods(report: "PresidiumReport") -> str:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict
+from itertools import chain, count
 from typing import Any
 
 from django.utils import timezone
@@ -43,6 +44,19 @@ def gives_way(poll: Poll | None) -> bool:
 def proposed_title(plan: Plan, group: DeputyGroup | None = None) -> str:
     """In the scheme's own word, whatever the reader's language: it is the title on all papers."""
     return f"{plan.year}年{group.name if group else ''}{Rules.of(plan.parameters).meeting_name}"
+
+
+def title_for(plan: Plan, group: DeputyGroup | None, heard: Sequence[Assessment]) -> str:
+    """Return the title of a new meeting that hears these: with their constituency or group, and unlike any other."""
+    rules, title = Rules.of(plan.parameters), proposed_title(plan, group)
+    if rules.meets_by_constituency or (rules.evaluators == "voters" and group is None):
+        seats = Assessment.objects.filter(pk__in=[about.pk for about in heard])
+        areas = set(seats.values_list("mandate__constituency__name", flat=True))
+        if len(areas) == 1 and (area := areas.pop()):
+            title = f"{plan.year}年{area}{'选区' * ('选区' not in area)}{rules.meeting_name}"
+    taken = set(plan.meetings.exclude(state=MeetingState.CANCELLED).values_list("title", flat=True))
+    numbered = (f"{title}（第{number}场）" for number in count(2))
+    return next(each for each in chain([title], numbered) if each not in taken)
 
 
 def hour_is_known(meeting: Meeting) -> bool:

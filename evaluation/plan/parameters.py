@@ -184,6 +184,14 @@ class Rules:
         _("Of all registered voters of the constituency. Leave blank if no share is set."),
         default="",
     )
+    by_constituency: bool = rule(
+        Kind.SWITCH,
+        Section.MEETING,
+        _("Each constituency has its own meeting"),
+        _("The deputies are proposed by constituency, and each meeting bears its name."),
+        default=False,
+        optional=True,
+    )
     own_constituency_only: bool = rule(
         Kind.SWITCH,
         Section.MEETING,
@@ -352,6 +360,7 @@ class Rules:
         Kind.SOME_OF,
         Section.REPORT,
         _("Opinion channels"),
+        _("With the anonymous web form you get a poster that voters scan."),
         choices={
             "visit": pgettext_lazy("a channel", "Visits"),
             "forum": pgettext_lazy("a channel", "Forums"),
@@ -470,6 +479,10 @@ class Rules:
         return self.ballot.is_plain and not self.voter_groups
 
     @property
+    def meets_by_constituency(self) -> bool:
+        return self.by_constituency or self.own_constituency_only
+
+    @property
     def has_grades(self) -> bool:
         """Whether voters give grades, so that a grading rule can apply."""
         return not (self.ballot.is_scored or self.ballot.is_election)
@@ -492,7 +505,9 @@ class Rules:
 PARAMETERS: dict[str, Parameter] = {each.name: each.metadata["parameter"] for each in fields(Rules)}
 EDITED = tuple(key for key, parameter in PARAMETERS.items() if parameter.edited)
 FROZEN = frozenset(key for key, parameter in PARAMETERS.items() if parameter.frozen)
-# of those, what an amendment can change until ballots are printed
+# they add or remove work for somebody, so they are asked even where the scheme is silent
+OF_THE_ROAD = ("channels", "reviewed_by", "peers_review", "objections", "sign_off")
+# of the frozen ones, what an amendment can change until ballots are printed
 OF_THE_BALLOT = frozenset(key for key in FROZEN if PARAMETERS[key].section == Section.GRADES)
 
 

@@ -8,13 +8,13 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.meeting.models import Meeting
-from evaluation.meeting.queries import deputies_without_meeting
-from evaluation.meeting.recorded import proposed_title
+from evaluation.meeting.queries import deputies_without_meeting, group_holding
+from evaluation.meeting.recorded import title_for
 from evaluation.meeting.states import MeetingState, VotingBy
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parties import groups_hold_meetings
 from evaluation.plan.queries import rules_of
-from evaluation.roster.models import DeputyGroup
+from evaluation.roster.models import Constituency, DeputyGroup
 from evaluation.single.answers import USUAL_HOUR
 
 _TOGETHER = "all"
@@ -42,7 +42,7 @@ class ComingMeeting:
         last = self.plan.meetings.exclude(state=MeetingState.CANCELLED).order_by("pk").last()
         hour = timezone.localtime(last.starts_at).time() if last else time.min
         return {
-            "title": proposed_title(self.plan, self.group),
+            "title": title_for(self.plan, self.group, self.assessments),
             "hour": USUAL_HOUR if hour == time.min else hour,
             "reporting": "\n".join(about.subject.name for about in self.assessments),
             "voting_by": (last and last.voting_by) or VotingBy.PAPER,
@@ -57,14 +57,15 @@ def coming_meetings(plan: Plan) -> list[ComingMeeting]:
     rules = rules_of(plan)
     waiting = deputies_without_meeting(Meeting(pk=0, plan=plan), timezone.localdate())
     assessments = list(waiting.select_related("group", "mandate__constituency").order_by("order", "pk"))
-    parts: dict[tuple[Any, Any], list[Assessment]] = {}
+    by_groups = groups_hold_meetings(plan, rules)
+    parts: dict[Constituency | DeputyGroup | None, list[Assessment]] = {}
     for about in assessments:
-        group = about.group if groups_hold_meetings(plan, rules) else None
-        constituency = about.mandate.constituency if about.mandate and rules.own_constituency_only else None
-        parts.setdefault((group, constituency), []).append(about)
+        group = about.group if by_groups else None
+        constituency = about.mandate.constituency if about.mandate and rules.meets_by_constituency else None
+        parts.setdefault(constituency or group, []).append(about)
     apart = [
-        ComingMeeting(plan, heard, group, " ".join(owner.name for owner in (group, constituency) if owner))
-        for (group, constituency), heard in parts.items()
+        ComingMeeting(plan, heard, group_holding(plan, heard) if by_groups else None, owner.name if owner else "")
+        for owner, heard in parts.items()
     ]
     if len(apart) < 2 or rules.own_constituency_only:  # noqa: PLR2004 - one meeting or none
         return apart

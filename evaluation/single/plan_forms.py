@@ -18,7 +18,7 @@ from evaluation.meeting.attendees.departures import meetings_to_come
 from evaluation.meeting.attendees.invitees import on_the_roster
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import group_holding, slips_printed
-from evaluation.meeting.recorded import proposed_title
+from evaluation.meeting.recorded import title_for
 from evaluation.plan.actions.bare_names import LONGEST_POST
 from evaluation.plan.actions.choose_subjects import LONGEST_NAME
 from evaluation.plan.models import Plan
@@ -89,8 +89,8 @@ class UnderPlanForm(DetailsForm):
             known = tuple(speaker.typed for speaker in speakers)
             outline = replace(outline, reporting=known, voters=as_known(outline.voters, (each.name for each in known)))
         if not self.meeting and outline.title == self.initial.get("title"):  # left as proposed, it follows the names
-            group = group_holding(self.plan, (each.assessment for each in speakers if each.assessment))
-            outline = replace(outline, title=proposed_title(self.plan, group))
+            heard = [each.assessment for each in speakers if each.assessment]
+            outline = replace(outline, title=title_for(self.plan, group_holding(self.plan, heard), heard))
         first, last = schedule_of(self.plan).get(Stage.MEETING, (date.max, date.min))
         is_planned = not self.plan.is_single_meeting and first <= data["day"] <= last
         printed = bool(self.meeting and slips_printed(self.meeting))

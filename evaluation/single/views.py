@@ -23,6 +23,7 @@ from evaluation.core.forms.fields import ReasonForm
 from evaluation.core.papers import send_word
 from evaluation.core.views import answer, check_form, only_who_may
 from evaluation.meeting.models import Meeting
+from evaluation.meeting.precedent import propose_again
 from evaluation.meeting.presenters.chair import rated_chair
 from evaluation.meeting.presenters.changes import changes_of, printed_ballots
 from evaluation.meeting.queries import poll_of, slips_printed
@@ -111,6 +112,7 @@ def _hold_under(request: MemberRequest, plan: Plan) -> HttpResponse:
     first = parts[0] if parts else ComingMeeting(plan, [])
     part = next((part for part in parts if part.key == request.GET.get("part")), first)
     form = UnderPlanForm(posted(request), initial=part.answers(), plan=plan, group=part.group)
+    propose_again(form, plan, part.assessments)
     hold, facts = partial(actions.hold_in_year, year=plan), {"plan": plan, "parts": parts, "part": part}
     return answer(request, hold, form, template=FORM, facts=facts, then=partial(_made, request), edits=False)
 

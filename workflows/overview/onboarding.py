@@ -1,6 +1,6 @@
 """What an office has still to do before a year runs: the organiser's first page while nothing else is asked."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from django.urls import reverse
 from django.utils import timezone
@@ -8,7 +8,11 @@ from django.utils.translation import gettext as _
 
 from evaluation.plan.from_above import is_left_to_towns
 from evaluation.plan.models import Plan
+from evaluation.plan.presenters.choosing import first_names
+from evaluation.plan.selection.proposal import deferred_in, still_due
 from evaluation.plan.states import PlanState
+from evaluation.rectification.queries import FOLLOWED, OPEN
+from evaluation.rectification.queries import visible_to as items_visible_to
 from evaluation.roster.models import Membership, VoterRep
 from evaluation.roster.queries import deputies_visible_to
 from evaluation.roster.states import Level, Role
@@ -24,6 +28,8 @@ class OnboardingStep:
     done: bool
     continues: bool = False  # from a draft, or from the year before
     is_optional: bool = False
+    is_due: bool = False  # its year has begun, so it comes before what is left of earlier ones
+    notes: tuple[str, ...] = ()  # what the last year leaves to it
 
 
 def onboarding_steps(who: Membership, draft: Plan | None) -> list[OnboardingStep]:
@@ -34,8 +40,9 @@ def onboarding_steps(who: Membership, draft: Plan | None) -> list[OnboardingStep
     last, deputies = over.order_by("year", "pk").last(), deputies_visible_to(who)
     if last and last.state == PlanState.SENT_DOWN and not draft and last.year >= timezone.localdate().year:
         return [_from_towns(last)]
-    if (next_year := _from_last_year(last)) and deputies.exists():  # whoever has finished a year is no beginner
-        return [_from_draft(draft) if draft else next_year]
+    next_year = _from_last_year(last)
+    if last and next_year and deputies.exists():  # whoever has finished a year is no beginner
+        return [_from_draft(draft) if draft else replace(next_year, notes=_left_by(last, who))]
     roles = Membership.objects.filter(congress=who.congress_id, ended_at=None, deputy__isnull=False)
     term = OnboardingStep(
         _("Enter the current term"), _("Deputies on the roster belong to a term."), reverse("open_term"), done=False
@@ -105,7 +112,25 @@ def _from_last_year(last: Plan | None) -> OnboardingStep | None:
         reverse("copy_plan", args=[last.code]),
         done=False,
         continues=True,
+        is_due=last.year < timezone.localdate().year,
     )
+
+
+def _left_by(last: Plan, who: Membership) -> tuple[str, ...]:
+    """Say who is still due, who was deferred and what is open. Who reports in the towns is theirs to say."""
+    notes = []
+    due = still_due(last) if last.state == PlanState.FINISHED else []
+    if due:
+        notes.append(
+            _("Still due to report: %(names)s") % {"names": first_names([m.deputy.distinct_name for m in due])}
+        )
+        deferred = deferred_in(last.congress_id, last.year)
+        if names := [mandate.deputy.distinct_name for mandate in due if mandate.deputy_id in deferred]:
+            notes.append(_("Deferred in %(year)s: %(names)s") % {"year": last.year, "names": first_names(names)})
+    followed = items_visible_to(who).filter(assessment__plan__state__in=FOLLOWED)
+    if count := followed.filter(OPEN, assessment__plan__congress=last.congress_id).count():
+        notes.append(_("Rectification items still open: %(count)s") % {"count": count})
+    return tuple(notes)
 
 
 def _from_draft(draft: Plan) -> OnboardingStep:
@@ -116,4 +141,5 @@ def _from_draft(draft: Plan) -> OnboardingStep:
         reverse("plan", args=[draft.code]),
         done=False,
         continues=True,
+        is_due=draft.year <= timezone.localdate().year,
     )

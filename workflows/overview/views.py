@@ -62,8 +62,11 @@ def my_todos(request: MemberRequest) -> HttpResponse:
     problems = [sign for sign in health_checks() if not sign.well] if CREATE_CONGRESS.role_may(who) else []
     a_day_ago = timezone.now() - timedelta(days=1)  # nobody is asked for a backup on their first day
     settled = [by for by in request.memberships if by.role == Role.ADMINISTRATOR and by.user.date_joined < a_day_ago]
+    next_year = onboarding[0] if len(onboarding) == 1 else None  # the one step of an office that has had a year
     facts = {
         "home": home,
+        "next_year": next_year,
+        "year_leads": next_year and (next_year.is_due or not home.next),
         "single": home_card(who),
         "newcomer": newcomer(who, home.years),
         "today": today,

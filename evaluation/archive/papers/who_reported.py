@@ -13,6 +13,7 @@ from evaluation.plan.models import Plan
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.papers.facts import level_word, mandate_words
 from evaluation.plan.queries import due_on, rules_of, taking_part
+from evaluation.plan.selection.proposal import deferred_in
 from evaluation.plan.states import Stage
 from evaluation.roster.models import Mandate, PriorReport, Term
 from evaluation.roster.queries import report_years
@@ -46,7 +47,8 @@ def all_on_time(plan: Plan) -> bool:
 def _coverage(plan: Plan, day: date, reporting: set[int | None]) -> Coverage | None:
     """Of people, whatever their seats. A roster that holds nobody else may be only the list of those who report."""
     rules = rules_of(plan)
-    if plan.term is None or plan.is_single_meeting or not rules.coverage.every_years:
+    has_rule = rules.coverage.every_years or rules.coverage.once_a_term or rules.coverage.share_a_year
+    if plan.term is None or plan.is_single_meeting or not has_rule:
         return None
     of_term = Mandate.objects.filter(term=plan.term_id, level__in=rules.reporting_level)
     mandates = of_term.exclude(started_on__gt=day).exclude(ended_on__lt=day)
@@ -64,6 +66,8 @@ def _coverage(plan: Plan, day: date, reporting: set[int | None]) -> Coverage | N
         heard=len(earlier | reporting),
         has_years_left=plan.term.ended_on is None and plan.year < report_years(plan.term)[1],
         knows_the_term=knows_the_term(plan.term, first.values(), plan.year),
+        since=min(first.values(), default=plan.year),
+        made_up=len(reporting & deferred_in(plan.congress_id, plan.year - 1)),
     )
 
 

@@ -13,6 +13,7 @@ from documents.forms.fields import DayAndTimeField, NumberField, ReasonField
 from documents.forms.limits import LONG_TEXT, LongTextField
 from evaluation.meeting.attendees.invitees import Invitee
 from evaluation.meeting.models import DETAIL_NAMES, Attendee, Meeting, on_agenda
+from evaluation.meeting.precedent import propose_again
 from evaluation.meeting.recorded import proposed_title
 from evaluation.meeting.states import Capacity, Presence, RemarkKind
 from evaluation.plan.models import Assessment, Plan
@@ -100,6 +101,7 @@ class MeetingForm(DetailFields):
         group = groups[0] if len(groups) == 1 and member.role == Role.GROUP_LEADER else None
         if len(plans) == 1:
             self.initial = {**self.initial, "group": group, **_proposed(plans[0], group)}
+            propose_again(self, plans[0], list(plans[0].assessments.filter(group=group)) if group else [])
 
     def clean(self) -> dict[str, Any]:
         """A proposed title that was left as it is gets the name of the group: each group holds its own meeting."""

@@ -14,6 +14,7 @@ from evaluation.plan.errors import RoundVoted
 from evaluation.plan.on_paper import on_paper
 from evaluation.plan.states import Stage
 from evaluation.plan.steps import waits_for
+from evaluation.roster.seats.holding import TERM_ENDED
 from voting.models import Poll, Question
 from voting.states import BEFORE_OPENING, State
 
@@ -44,4 +45,5 @@ def _round_voted() -> Q:
 
 def add_conditions() -> None:
     opinion.REOPEN.also_needs(Condition(~has_met() | waits_for(Stage.OPINIONS, Stage.MEETING), CollectionPast))
-    plan.REJOIN.also_needs(Condition(_keeps_place() | ~_round_voted(), RoundVoted))
+    left_with_term = Q(participation_reason__in=TERM_ENDED)  # that end was taken back: the deputy never left
+    plan.REJOIN.also_needs(Condition(left_with_term | _keeps_place() | ~_round_voted(), RoundVoted))

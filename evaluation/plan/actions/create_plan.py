@@ -1,7 +1,6 @@
 """A new plan: from a scheme, or from another year's."""
 
 from collections.abc import Mapping
-from datetime import date
 from typing import Any
 
 from evaluation.core.transitions import Logged, action
@@ -9,8 +8,12 @@ from evaluation.plan.actions.common import replace_items, replace_schedule
 from evaluation.plan.errors import UnknownScheme
 from evaluation.plan.from_above import fitted_to
 from evaluation.plan.models import Plan
-from evaluation.plan.parameters import PARAMETERS
+from evaluation.plan.parameters import PARAMETERS, with_defaults
+from evaluation.plan.parties import upward_addressee
 from evaluation.plan.queries import open_term, schedule_of
+from evaluation.plan.schemes.from_text import read
+from evaluation.plan.schemes.of_record import citing, is_standing_rule
+from evaluation.plan.schemes.rescheduling import years_later
 from evaluation.plan.schemes.shipped import preset_named
 from evaluation.plan.states import Source
 from evaluation.plan.transitions import COPY, CREATE
@@ -44,11 +47,19 @@ def copy_plan(*, plan: Plan, year: int, by: Membership) -> Logged[Plan]:
     """A draft for `year` with the rules as last amended, the items, and the dates moved by whole years.
 
     Deputies are not copied. What last year left open follows when the new plan is published.
+    A standing rule is cited, and the report goes to whom the last one went.
     """
     preset = preset_named(plan.scheme, plan.congress.level)
     usual = preset.parameters if preset else {}
     switched_on = {"value": True, "source": Source.DEFAULT.value, "basis": ""}
     newer = {key: switched_on for key, rule in PARAMETERS.items() if rule.on_at_first}
+    # the scheme's values for parameters that were added to the product after `plan` was drawn up
+    parameters = {**newer, **usual, **plan.parameters, **_cited_anew(plan, usual), **_reported_to(plan)}
+    uploaded = read(plan.scheme_text.text).text.title if hasattr(plan, "scheme_text") else ""
+    source = uploaded if is_standing_rule(uploaded) else plan.title
+    if is_standing_rule(source):
+        parameters["legal_basis"] = citing(with_defaults(parameters)["legal_basis"], source)
+    title = plan.title.replace(str(plan.year), str(year))
     copy = Plan.objects.create(
         congress=plan.congress,
         term=open_term(plan.congress, year),
@@ -56,16 +67,13 @@ def copy_plan(*, plan: Plan, year: int, by: Membership) -> Logged[Plan]:
         scheme=plan.scheme,
         process=plan.process,
         subjects=plan.subjects,
-        title=plan.title.replace(str(plan.year), str(year)),
-        # the scheme's values for parameters that were added to the product after `plan` was drawn up
-        parameters={**newer, **usual, **plan.parameters, **_cited_anew(plan, usual)},
+        title=default_title(year, plan.subjects) if is_standing_rule(title) else title,
+        parameters=parameters,
         steps_done=["edit_grading", "edit_plan", "edit_schedule"],
         copied_from=plan,
     )
     replace_items(copy, [item.text for item in plan.content_items.all()])
-    later = year - plan.year
-    days = schedule_of(plan).items()
-    replace_schedule(copy, {stage: (_moved(first, later), _moved(last, later)) for stage, (first, last) in days})
+    replace_schedule(copy, years_later(schedule_of(plan), year - plan.year))
     return Logged(copy, {"copied_from": plan.pk, "year": year}, about=copy)
 
 
@@ -79,9 +87,9 @@ def _cited_anew(plan: Plan, usual: Mapping[str, Mapping[str, Any]]) -> dict[str,
     }
 
 
-def _moved(day: date, years: int) -> date:
-    """The same month and day in another year; 29 February becomes the 28th where there is none."""
-    try:
-        return day.replace(year=day.year + years)
-    except ValueError:
-        return day.replace(year=day.year + years, day=28)
+def _reported_to(plan: Plan) -> dict[str, Mapping[str, Any]]:
+    """Return the body to which the office reported as a rule, where the plan named another or none."""
+    sent = Plan.objects.filter(pk=plan.pk).values_list("upward_report__addressee", flat=True).first()
+    if not sent or sent == upward_addressee(plan):
+        return {}
+    return {"report_to_name": {"value": sent, "source": Source.LOCAL.value, "basis": ""}}

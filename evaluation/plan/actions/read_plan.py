@@ -16,6 +16,7 @@ from evaluation.plan.models import Plan, SchemeText
 from evaluation.plan.queries import open_term
 from evaluation.plan.recognition import clean
 from evaluation.plan.schemes.from_text import in_year, read, scheme_in, title_for
+from evaluation.plan.schemes.of_record import citing, is_standing_rule
 from evaluation.plan.transitions import CONFIRM, READ
 from evaluation.plan.validation import Schedule
 from evaluation.plan.wording import default_title
@@ -34,6 +35,7 @@ def read_plan(
     What can mean several things has the default until `confirm_scheme` answers it; before that nothing is published.
     `data`: the file that the text was read from. It is kept as it is, or else the text.
     The plan of a higher congress is only a model: the draft gets this office's own title and parties.
+    A standing rule is cited by a plan with the year's title.
     """
     pasted, text = "" if data else text.replace("\0", ""), clean(text)
     found = read(text)
@@ -43,8 +45,10 @@ def read_plan(
         raise NoScheme
     scheme = scheme_in(text, congress.level)
     basis = scheme.parameters["legal_basis"]
-    moved = {"legal_basis": {**basis, "value": in_year(basis["value"], found.year, year)}}
-    title, parameters = title_for(found, year), for_a_street({**scheme.parameters, **moved}, congress)
+    moved = {"legal_basis": citing({**basis, "value": in_year(basis["value"], found.year, year)}, found.text.title)}
+    is_standing = is_standing_rule(found.text.title)
+    title = "" if is_standing else title_for(found, year)
+    parameters = for_a_street({**scheme.parameters, **moved}, congress)
     if issuer := issuer_above(text, congress):
         title, parameters = "", with_own_parties(parameters, congress, issuer)
     plan = Plan.objects.create(
@@ -58,7 +62,8 @@ def read_plan(
         parameters=parameters,
     )
     replace_items(plan, list(scheme.content_items))
-    replace_schedule(plan, {stage: days.in_year(year) for stage, days in scheme.schedule.items()})
+    is_ahead = found.year == year + 1 and not found.text.title_year  # this year's work, done after New Year
+    replace_schedule(plan, {stage: days.in_year(year + is_ahead) for stage, days in scheme.schedule.items()})
     file = ContentFile(data, name=f"{plan.code}.bin") if data else ""
     SchemeText.objects.create(
         plan=plan,
@@ -66,7 +71,7 @@ def read_plan(
         file_name=file_name[-120:],
         file=file,
         pasted=pasted,
-        is_of_record=False if issuer else None,
+        is_of_record=False if issuer or is_standing else is_ahead or None,
     )
     return Logged(plan, {"file": file_name[:120], "rules": len(found.rules), "year": year}, about=plan)
 

@@ -6,24 +6,29 @@ from datetime import date
 from typing import Any
 
 from django import forms
+from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from documents.forms.fields import NumberField
 from documents.forms.limits import WHOLE_TEXT, LongTextField, UploadField
+from documents.forms.merging import proposed
 from evaluation.core.wording import join_clauses
 from evaluation.plan.forms.drawing_up import DetailsForm, YearForm
 from evaluation.plan.forms.writing import WithoutBasis
 from evaluation.plan.kinds import Kind
 from evaluation.plan.models import Plan
-from evaluation.plan.parameters import EDITED, PARAMETERS, with_defaults
+from evaluation.plan.parameters import EDITED, OF_THE_ROAD, PARAMETERS, with_defaults
 from evaluation.plan.queries import rules_of, schedule_of
 from evaluation.plan.recognition import Fact, Finding, Sentence, basis_of
 from evaluation.plan.schemes.from_text import PUBLIC, read
-from evaluation.plan.schemes.of_record import is_of_record
+from evaluation.plan.schemes.of_record import citing, is_of_record
+from evaluation.plan.schemes.rescheduling import around
+from evaluation.plan.schemes.shipped import preset_named
 from evaluation.plan.states import Source, Stage
-from evaluation.plan.validation import DATED, stages_of
+from evaluation.plan.subjects import applying
+from evaluation.plan.validation import DATED, stages_of, undated
 from evaluation.plan.wording import words_for
 
 DEFAULT = "default"
@@ -84,7 +89,10 @@ class ConfirmForm(DetailsForm, WithoutBasis):
         label=gettext_lazy("This document is"),
         choices=[
             (OF_RECORD, gettext_lazy("This year's plan: issue and archive it as it is")),
-            ("model", gettext_lazy("An earlier plan or a model: take its rules and generate a new text")),
+            (
+                "model",
+                gettext_lazy("A standing rule, an earlier plan or a model: take its rules and generate a new text"),
+            ),
         ],
         required=False,
         widget=forms.RadioSelect,
@@ -96,14 +104,20 @@ class ConfirmForm(DetailsForm, WithoutBasis):
             rules = replace(rules, stages=tuple(data.getlist("stages")))
         self.questions = {key: fact for key, fact in self.found.rules.items() if not fact.is_certain and fact.options}
         self.questions |= self._of_publicity(plan)
-        shown = {*SHOWN, *self.found.rules} - self.questions.keys()
+        self.of_the_road = [key for key in applying(OF_THE_ROAD, plan.subjects) if key not in self.found.rules]
+        stated, usual = schedule_of(plan), preset_named(plan.scheme, plan.congress.level)
+        days = {stage: days.in_year(plan.year) for stage, days in usual.schedule.items()} if usual else {}
+        offered = around(days, stated, timezone.localdate())
+        self.offered = {stage: offered[stage] for stage in undated(rules, stated, plan.process) if stage in offered}
+        shown = {*SHOWN, *self.of_the_road, *self.found.rules} - self.questions.keys()
         keys = [key for key in dict.fromkeys(SHOWN + EDITED) if key in shown]
         super().__init__(
             data,
-            schedule=schedule_of(plan),
+            schedule=stated,
             stages=stages_of(rules, plan.process),
             parameters=plan.parameters,
             keys=tuple(key for key in keys if PARAMETERS[key].kind not in _ELSEWHERE),
+            has_groups=plan.is_about_deputies,
             initial={
                 "lock_version": plan.lock_version,
                 "title": plan.title,
@@ -111,6 +125,8 @@ class ConfirmForm(DetailsForm, WithoutBasis):
                 "items": "\n".join(item.text for item in plan.content_items.all()),
             },
         )
+        for stage, (first, last) in self.offered.items():
+            self.initial = {**self.initial, f"{stage}__first": proposed(first), f"{stage}__last": proposed(last)}
         for key, fact in self.questions.items():
             self.fields[f"ask__{key}"] = forms.ChoiceField(
                 label=str(PARAMETERS[key].label), choices=self._answers(key, fact), widget=forms.RadioSelect
@@ -141,6 +157,8 @@ class ConfirmForm(DetailsForm, WithoutBasis):
                 option = fact.options[int(answer)]
                 stated = {"value": option.value, "basis": basis_of(option.sentences), "source": Source.SCHEME}
                 changes["parameters"][key] = stated if option.sentences else {"value": option.value, "basis": ""}
+        if "legal_basis" in self.questions.keys() & changes["parameters"]:
+            changes["parameters"]["legal_basis"] = citing(changes["parameters"]["legal_basis"], self.found.text.title)
         values = {key: entry["value"] for key, entry in (self.parameters | changes["parameters"]).items()}
         if "announce" in self.questions and values["announce"] == "private" and Stage.FEEDBACK not in values["stages"]:
             changes["parameters"]["stages"] = {"value": [*values["stages"], Stage.FEEDBACK.value], "basis": ""}
@@ -150,6 +168,10 @@ class ConfirmForm(DetailsForm, WithoutBasis):
         """What people have to answer."""
         for key, fact in self.questions.items():
             yield Line("", "", [self[f"ask__{key}"]], _sentences(fact))
+
+    def road(self) -> list[Any]:
+        """Return the fields of the rules that change the work, where the text is silent."""
+        return [self[name] for key in self.of_the_road for name in self.names(key)]
 
     def stated(self) -> Iterator[Line]:
         """The rules stated in the text, including those whose wording could not be parsed."""
@@ -175,7 +197,7 @@ class ConfirmForm(DetailsForm, WithoutBasis):
     def unsaid(self) -> Iterator[tuple[str, str]]:
         """The rules that the text does not mention, with their defaults."""
         for key, parameter in PARAMETERS.items():
-            if key not in {*SHOWN, *self.found.rules, *self.questions}:
+            if key not in {*SHOWN, *self.of_the_road, *self.found.rules, *self.questions}:
                 yield str(parameter.label), words_for(key, self.parameters[key]["value"])
 
     def days(self) -> Iterator[Line]:
@@ -184,7 +206,7 @@ class ConfirmForm(DetailsForm, WithoutBasis):
             found = self.found.schedule.get(stage)
             fields = [self[f"{stage}__first"], self[f"{stage}__last"]]
             first, last = (field.initial for field in fields)
-            words = _span(first, last)
+            words = _("Not in the original. Check these dates.") if stage in self.offered else _span(first, last)
             lacking = not first and stage in DATED
             yield Line(str(stage.label), words, fields, found.sentences if found else (), lacking=lacking)
 

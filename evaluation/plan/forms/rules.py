@@ -25,7 +25,7 @@ from evaluation.plan.forms.grading_fields import (
 from evaluation.plan.forms.parameter_fields import fields_for, value_from
 from evaluation.plan.forms.refilling import card_typed, refilled, shows_rule
 from evaluation.plan.kinds import SECTIONS
-from evaluation.plan.parameters import PARAMETERS, Rules, with_defaults
+from evaluation.plan.parameters import OF_THE_ROAD, PARAMETERS, Rules, with_defaults
 from evaluation.plan.states import Source
 from evaluation.plan.wording import words_for
 
@@ -188,19 +188,17 @@ class RulesForm(VersionForm):
         return [self.line(key) for key in self.keys]
 
     def sections(self) -> list[tuple[object, list[Line]]]:
-        """What the scheme or the office says, section by section."""
-        found = [
-            (
-                title,
-                [line for line in self.rule_lines if PARAMETERS[line.name].section == section and not line.is_silent],
-            )
-            for section, title in SECTIONS.items()
-        ]
+        """The rules that change the work, then what the scheme or the office says, section by section."""
+        road = [line for line in self.rule_lines if line.name in OF_THE_ROAD]
+        stated = [line for line in self.rule_lines if not line.is_silent and line.name not in OF_THE_ROAD]
+        found: list[tuple[object, list[Line]]] = [(_("How the work is done"), road)]
+        for section, title in SECTIONS.items():
+            found.append((title, [line for line in stated if PARAMETERS[line.name].section == section]))
         return [(title, lines) for title, lines in found if lines]
 
     def usual(self) -> list[Line]:
         """The rules on which the scheme is silent: they are as usual."""
-        return [line for line in self.rule_lines if line.is_silent]
+        return [line for line in self.rule_lines if line.is_silent and line.name not in OF_THE_ROAD]
 
     def line(self, key: str) -> Line:
         parameter = PARAMETERS[key]

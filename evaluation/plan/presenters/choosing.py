@@ -16,7 +16,7 @@ from evaluation.plan.recognition.people import named_as_reporting
 from evaluation.plan.recognition.text import SchemeText
 from evaluation.plan.schemes.of_record import own_scheme
 from evaluation.plan.selection.matching import untied_meetings
-from evaluation.plan.selection.proposal import LeftOff, eligible, proposal, proposed_mandates
+from evaluation.plan.selection.proposal import LeftOff, deferred_in, eligible, proposal, proposed_mandates
 from evaluation.plan.selection.reporting_again import reporting_again
 from evaluation.roster.coverage import Caution, GroupProposal
 from evaluation.roster.models import Mandate, Membership
@@ -24,6 +24,7 @@ from evaluation.roster.seats.reported import reported_years
 from evaluation.roster.states import Role
 
 A_PAGE = 100  # deputies: three screens
+_IN_A_ROW = 10
 NAMED = 30  # of those who are left off; a county may have hundreds
 
 
@@ -37,6 +38,7 @@ class Choice:
     leave: str
     reported: str  # since when a deputy, and when last heard
     again: bool = False  # after a poor result
+    was_deferred: bool = False  # last year
 
 
 class Choosing:
@@ -59,7 +61,7 @@ class Choosing:
 
     @cached_property
     def mandates(self) -> list[Mandate]:
-        return list(eligible(self.plan, self.group_id))
+        return list(eligible(self.plan, self.group_id).select_related("constituency"))
 
     @cached_property
     def page(self) -> Page[Mandate]:
@@ -130,6 +132,7 @@ class Choosing:
                 leave.get(m.pk, ""),
                 _history(m, self.reported[m.pk]),
                 m.deputy_id in self.again,
+                m.deputy_id in self.deferred,
             )
             for m in mandates
         ]
@@ -137,6 +140,10 @@ class Choosing:
     @cached_property
     def again(self) -> set[int]:
         return reporting_again(self.plan)
+
+    @cached_property
+    def deferred(self) -> set[int]:
+        return deferred_in(self.plan.congress_id, self.plan.year - 1)
 
     @cached_property
     def reported(self) -> dict[int, set[int]]:
@@ -180,6 +187,13 @@ class Choosing:
         """The mandates of any page with these keys, in the order of the roster."""
         chosen = set(keys)
         return [mandate for mandate in self.mandates if str(mandate.pk) in chosen]
+
+
+def first_names(names: Sequence[str]) -> str:
+    """Return the names in a row; of many, the first few and their number."""
+    if len(names) <= _IN_A_ROW:
+        return join_words(names)
+    return _("%(names)s and others, %(count)s in all") % {"names": join_words(names[:_IN_A_ROW]), "count": len(names)}
 
 
 def _history(mandate: Mandate, years: set[int]) -> str:

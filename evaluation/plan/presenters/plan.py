@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from math import ceil
@@ -24,7 +24,7 @@ from evaluation.plan.kinds import SECTIONS
 from evaluation.plan.models import Amendment, Approval, Assessment, Closing, Plan, SchemeText
 from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.parameters import PARAMETERS, Rules, with_defaults
-from evaluation.plan.presenters.choosing import LeftOffList
+from evaluation.plan.presenters.choosing import LeftOffList, first_names
 from evaluation.plan.presenters.sources import Item, StageDays, days_with_source, items_with_source
 from evaluation.plan.queries import (
     acting_reviewers,
@@ -82,6 +82,7 @@ class RuleLine:
 
 
 ON_A_PAGE = 50
+_APART = ("grading", "reviewed_by", "objections", "sign_off")  # they have other lines in the summary
 
 
 # the drafting pages, by URL name
@@ -270,7 +271,7 @@ class PlanPage:
     @property
     def in_short(self) -> list[dict[str, str]]:
         """The summary to review before publishing: one line per drafting page."""
-        local = [line for line in self.stated if line.key != "grading" and line.source == Source.LOCAL]
+        local = [line for line in self.stated if line.key not in _APART and line.source == Source.LOCAL]
         chosen, year = self.reporting.paginator.count, self.plan.year
         unchanged = _("As read from your document") if hasattr(self.plan, "scheme_text") else _("As in the scheme")
         lines = {
@@ -281,7 +282,31 @@ class PlanPage:
             % {"count": chosen},
         }
         summary = [{"address": name, "title": str(STEPS[name]), "words": words} for name, words in lines.items()]
-        return [*summary, {"address": "choose_delivery", "title": _("Form of report"), "words": self.delivery_words}]
+        return [
+            *summary,
+            {"address": "choose_delivery", "title": _("Form of report"), "words": self.delivery_words},
+            {"address": "edit_plan", "title": _("How the work is done"), "words": "\n".join(self._road_words())},
+        ]
+
+    def _road_words(self) -> Iterator[str]:
+        """Yield what the rules that change the work come to for this list."""
+        rules = self.rules
+        if Stage.OPINIONS in rules.stages:
+            has_poster = "web" in rules.channels
+            yield _("Voters can write through a poster.") if has_poster else _("There is no poster for opinions.")
+        stages = {"objections": Stage.FEEDBACK, "sign_off": Stage.RECTIFICATION}
+        asked = {"reviewed_by", *(key for key, stage in stages.items() if stage in rules.stages)}
+        yield from (labelled(line.label, line.words) for line in self.lines if line.key in asked)
+        if self.stand_in_words:
+            yield self.stand_in_words
+
+    @cached_property
+    def stand_in_words(self) -> str:
+        """For whom the office acts although the draft gives that to the leaders of groups."""
+        left = set(self.reviewing.left_to_office) if self.rules.reviewed_by == "group_leader" else set()
+        names = [about.subject.name for about in self.reviewing.deputies if about.pk in left] if left else []
+        words = _("The office acts for the group leader, who is evaluated too or has no account, for: %(names)s")
+        return words % {"names": first_names(names)} if names else ""
 
     @cached_property
     def reporting(self) -> Page[Assessment]:

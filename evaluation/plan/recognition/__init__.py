@@ -67,6 +67,7 @@ RECOGNISERS: Mapping[str, Recogniser] = {
     "voters_about": people.voters_about,
     "voters_minimum": people.voters_minimum,
     "voters_share": people.voters_share,
+    "by_constituency": vocabulary.by_constituency,
     "own_constituency_only": vocabulary.own_constituency_only,
     "objections": afterwards.objections,
     "sign_off": afterwards.sign_off,

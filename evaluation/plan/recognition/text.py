@@ -23,6 +23,7 @@ _NUMBERS = (
 _COUNTS = r"\d|[一二三四五六七八九十两百千](?:字|分钟|分之|人|名)"  # then it states something
 _YEAR = r"(20\d\d)年"
 TITLE = r"[^。]*(?:方案|计划|意见|安排|办法|通知|制度)(?:（[^）]*）)?$"
+_SPRING = 6  # the last month in which the work of the year before may still go on
 _PART = 1  # the place of 一、 in it
 _LONGEST_TITLE = 40
 _LONGEST_HEADING, _LONGEST_RUN_IN = 12, 6  # signs; a longer one is a sentence without its full stop
@@ -110,11 +111,29 @@ class SchemeText:
         return next((name for name in names if re.match(TITLE, name) and len(name) <= 2 * _LONGEST_TITLE), "")
 
     @cached_property
-    def year(self) -> int | None:
-        """The year that the scheme is for: that of its title, else the earliest of the days that it names."""
+    def title_year(self) -> int | None:
         title = next((line for line in self.text.split("\n")[:6] if re.search(_YEAR + TITLE, line)), "")
-        years = re.findall(_YEAR, title or re.sub(r"《[^》]*》|（[^）]*(?:通过|修订|修正|印发)[^）]*）", "", self.text))
-        return min((int(year) for year in years if int(year) >= int(max(years)) - 1), default=None)
+        return _earliest(re.findall(_YEAR, title))
+
+    @cached_property
+    def year(self) -> int | None:
+        """The year that the scheme is for: that of its title, else the earliest of the days that it names.
+
+        In "11月…, 2027年1月" the year is named because it is the next one.
+        """
+        if self.title_year:
+            return self.title_year
+        text = re.sub(r"《[^》]*》|（[^）]*(?:通过|修订|修正|印发)[^）]*）", "", self.text)
+        year = _earliest(re.findall(_YEAR, text))
+        first = re.search(rf"{year}年(?:(\d{{1,2}})月)?", text)
+        if year is None or first is None or first[1] is None or int(first[1]) > _SPRING:
+            return year
+        months_before = re.findall(r"(?<![\d年])(\d{1,2})月", text[: first.start()])
+        return year - any(int(month) > _SPRING for month in months_before)
+
+
+def _earliest(years: list[str]) -> int | None:
+    return min((int(year) for year in years if int(year) >= int(max(years)) - 1), default=None)
 
 
 def names_scheme(line: str) -> bool:

@@ -110,6 +110,11 @@ written_on_ballot = choice(
     (False, _IN_WRITING + NOT + r"\w{0,6}(?:测评|投票)|[只仅]对口头述职\w{0,10}测评"),
     (True, _IN_WRITING + r"(?:一并|一同|同时|同样|也|均|都)\w{0,8}(?:测评|投票)"),
 )
+by_constituency = choice(
+    (True, r"(?<!不)(?:按照?|分)原?选区\w{0,4}(?:进行|组织|召开|开展|举行|述职)"),
+    (True, r"以原?选区为单位|各选区(?:分别)?(?:组织|召开|举行)"),
+    needs=r"述职|评议会|测评",
+)
 own_constituency_only = choice(
     (True, rf"(?:只|仅|分别|各自)\w{{0,6}}(?:本|所在|各自)选区的?\w{{0,4}}代表|{NOT}\w{{0,4}}(?:跨|其他|外)选区"),
     needs=r"测评|评测|投票|打分",

@@ -21,6 +21,7 @@ A_YEAR = 2025  # in which days are read that any year can take over
 _MAY_BE_SILENT = {
     Kind.TEXT, Kind.NUMBER, Kind.SHARE, Kind.SWITCH, Kind.SOME_OF, Kind.COVERAGE, Kind.GRADING, Kind.WARNINGS,
 }  # fmt: skip
+_NEVER_ASSUMED = ("approved_by", "report_to")  # bodies that the shipped schemes name
 
 # rule → its value that makes results known to others, and the one that does not. People always say which applies
 PUBLIC: dict[str, tuple[object, object]] = {"announce": ("on_the_spot", "private"), "published_later": (True, False)}
@@ -99,7 +100,7 @@ def _parameters(found: Recognised, usual: Preset) -> dict[str, Mapping[str, Any]
         if fact and fact.is_certain and not (key == "published_later" and fact.value):
             parameters[key] = {"value": fact.value, "source": Source.SCHEME, "basis": fact.basis}
         else:
-            silent = (rule.kind in _MAY_BE_SILENT and rule.default is not None) or (key == "approved_by" and not fact)
+            silent = (rule.kind in _MAY_BE_SILENT and rule.default is not None) or (key in _NEVER_ASSUMED and not fact)
             value = rule.at_first if silent else usual.parameters[key]["value"]
             parameters[key] = {"value": value, "source": Source.DEFAULT, "basis": ""}
     announce, stages = parameters["announce"], parameters["stages"]

@@ -1,10 +1,17 @@
-"""The scheme that an office uploaded or pasted is the plan's 实施方案, unless it is that of another year."""
+"""The scheme that an office uploaded or pasted is the plan's 实施方案, unless it is that of another year.
 
+A standing rule (制度, 办法) is no year's scheme: each year's own cites it.
+"""
+
+import re
+from collections.abc import Mapping
 from dataclasses import dataclass
+from typing import Any
 
 from documents.layout.plain_text import text_as_word
 from evaluation.plan.models import Plan, SchemeText
 from evaluation.plan.recognition import text as recognition
+from evaluation.plan.states import Source
 
 FILE_NAME = "实施方案.docx"
 
@@ -20,6 +27,20 @@ def is_of_record(scheme: SchemeText) -> bool:
     if scheme.is_of_record is not None:
         return scheme.is_of_record
     return recognition.SchemeText(scheme.text).year in (None, scheme.plan.year)
+
+
+def is_standing_rule(title: str) -> bool:
+    return re.fullmatch(r"(?!.*20\d\d年[^）]*(?:制度|办法)).*(?:制度|办法)(?:（[^）]*）)?", title) is not None
+
+
+def citing(basis: Mapping[str, Any], title: str) -> Mapping[str, Any]:
+    """Return the parameter `legal_basis` so that it names the document of this title, if that is a standing rule."""
+    cited = f"《{title.replace('《', '〈').replace('》', '〉')}》"
+    if not is_standing_rule(title) or cited in basis["value"]:
+        return basis
+    if basis.get("source") == Source.DEFAULT or not basis["value"]:
+        return {"value": f"有关法律法规和{cited}", "source": Source.SCHEME.value, "basis": ""}
+    return {**basis, "value": f"{basis['value']}，按照{cited}"}
 
 
 def own_scheme(plan: Plan) -> SchemeText | None:

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from datetime import date, timedelta
 
 from evaluation.core.calendar import working_days_from
+from evaluation.plan.recognition.dates import same_day
 from evaluation.plan.states import Stage
 
 Days = tuple[date, date]
@@ -26,6 +27,28 @@ def in_order(schedule: Mapping[str, Days]) -> dict[str, Days]:
             spans = [schedule[stage], *(ordered[earlier] for earlier in FOLLOWS.get(stage, ()) if earlier in ordered)]
             ordered[stage] = max(first for first, _last in spans), max(last for _first, last in spans)
     return ordered
+
+
+def years_later(schedule: Mapping[str, Days], years: int) -> dict[str, Days]:
+    """Return the same days in another year. A day off gives way to the next working day, or to the year's last."""
+
+    def moved(day: date) -> date:
+        same = same_day(day, years)
+        following = working_days_from(same, 0)
+        return following if following.year == same.year else working_days_from(same, -1)
+
+    return {stage: (moved(first), moved(last)) for stage, (first, last) in schedule.items()}
+
+
+def around(usual: Mapping[str, Days], stated: Mapping[str, Days], today: date) -> dict[str, Days]:
+    """Return the usual days of the stages that a text leaves undated: around its meeting, else not before today."""
+    if Stage.MEETING in stated and Stage.MEETING in usual:
+        (first, last), (usual_first, usual_last) = stated[Stage.MEETING], usual[Stage.MEETING]
+        shifts = {stage: first - usual_first if stage in _PREPARING else last - usual_last for stage in usual}
+        usual = {stage: (days[0] + shifts[stage], days[1] + shifts[stage]) for stage, days in usual.items()}
+    elif not stated and all(first.year >= today.year for first, _last in usual.values()):
+        usual = {**usual, **reschedule(usual, today)}
+    return {stage: days for stage, days in years_later(in_order({**usual, **stated}), 0).items() if stage not in stated}
 
 
 def reschedule(schedule: Mapping[str, Days], today: date) -> dict[str, Days]:

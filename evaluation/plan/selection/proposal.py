@@ -94,6 +94,21 @@ def proposed_mandates(plan: Plan, group_id: int | None = None) -> list[Mandate]:
     return [mandate for mandate in mandates if mandate.pk in chosen or mandate.deputy_id in again]
 
 
+def still_due(plan: Plan) -> list[Mandate]:
+    """Return who has still to report after the plan's year: for the first time in the term, or again by its rule."""
+    mandates, rule = list(eligible(plan)), rules_of(plan).coverage
+    reported = reported_years(mandates)
+    counts_from = plan.year + 2 - rule.every_years if rule.every_years and not rule.once_a_term else 0
+    return [mandate for mandate in mandates if not any(year >= counts_from for year in reported[mandate.pk])]
+
+
+def deferred_in(congress_id: int, year: int) -> set[int]:
+    """Return the IDs of the deputies whose report of that year was deferred."""
+    listed = Assessment.objects.filter(plan__congress=congress_id, plan__year=year, mandate__isnull=False)
+    deferred = listed.filter(participation=Participation.DEFERRED).exclude(plan__state=PlanState.CANCELLED)
+    return set(deferred.values_list("mandate__deputy", flat=True))
+
+
 def eligible(plan: Plan, group_id: int | None = None) -> QuerySet[Mandate]:
     """A running mandate for everybody who may report by this plan."""
     mandates = Mandate.objects.filter(

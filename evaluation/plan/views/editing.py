@@ -260,7 +260,7 @@ def copy_plan(request: MemberRequest, code: str) -> HttpResponse:
     return answer(
         request,
         partial(actions.copy_plan, plan=page.plan),
-        YearForm(posted(request), initial={"year": page.plan.year + 1}, alike=alike),
+        YearForm(posted(request), initial={"year": max(page.plan.year + 1, timezone.localdate().year)}, alike=alike),
         template="plan/copy_plan.html",
         facts={"page": page},
         message=_("The new plan has last year's rules and updated dates. Now choose the deputies."),

@@ -17,6 +17,8 @@ from evaluation.plan import actions
 from evaluation.plan.forms.confirming import ConfirmForm, TextForm
 from evaluation.plan.models import Plan, SchemeText
 from evaluation.plan.presenters.plan import PlanPage
+from evaluation.plan.recognition import clean
+from evaluation.plan.schemes.from_text import read
 from evaluation.plan.transitions import CONFIRM, READ
 from evaluation.plan.views.common import page_for
 from evaluation.roster.models import Membership
@@ -45,6 +47,8 @@ def _read(by: Membership, year: int, file: UploadedFile | None, text: str) -> Pl
     data = file.read() if file else b""
     if file:
         text = extract_text(data, name).text_with_rows
+    if year == timezone.localdate().year and read(clean(text)).text.title_year == year + 1:
+        year += 1  # the form proposed this year, and the scheme is next year's
     return actions.read_plan(congress=by.congress, text=text, file_name=name, data=data, year=year, by=by)
 
 

@@ -30,6 +30,7 @@ from evaluation.meeting.recorded import (
     rows_of,
     sheet_totals,
     tally_of,
+    title_for,
 )
 from evaluation.meeting.requirements.own_rules import rules_at
 from evaluation.meeting.states import MeetingState
@@ -66,9 +67,10 @@ _MISTYPED = "录入有误"
 @atomic_action
 def record_held_meeting(*, plan: Plan, sheet: SignedSheet, by: Membership) -> RecordedTally:
     """Enter a meeting of which the product knew nothing. Raises what `create_meeting` and `record_tally` raise."""
-    group = group_holding(plan, (deputy.assessment for deputy in sheet.deputies))
+    heard = [deputy.assessment for deputy in sheet.deputies]
+    group = group_holding(plan, heard)
     if sheet.title == proposed_title(plan):  # left as it was proposed: each group holds its own meeting
-        sheet = replace(sheet, title=proposed_title(plan, group))
+        sheet = replace(sheet, title=title_for(plan, group, heard))
     meeting = create_meeting(
         plan=plan, title=sheet.title, place=sheet.place, starts_at=sheet.starts_at, group=group, by=by
     )

@@ -203,7 +203,8 @@ class TallyForm(DetailFields):
     def is_meeting_known(self) -> bool:
         """Whether its details are filled in and right, so that the page can fold them away."""
         details = [self[name] for name in ("title", "held_on", "place", "held_at")] + self.details
-        return all(field.value() for field in details[:3]) and not any(field.errors for field in details)
+        is_stated = self.is_bound or self.meeting is not None  # a proposal has to be seen
+        return is_stated and all(field.value() for field in details[:3]) and not any(field.errors for field in details)
 
     def clean(self) -> dict[str, Any]:
         """Returns the action's argument `sheet`. What does not add up is said in its own cell."""

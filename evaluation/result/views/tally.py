@@ -18,6 +18,7 @@ from documents.speaking import speak_of
 from evaluation.core.views import answer, check_form
 from evaluation.core.wording import join_words
 from evaluation.meeting.models import DETAIL_NAMES, Meeting, RecordedTally, line_of
+from evaluation.meeting.precedent import propose_again
 from evaluation.meeting.queries import agenda_of, attendance_of
 from evaluation.meeting.recorded import proposed_title, tally_of
 from evaluation.meeting.requirements.own_rules import rules_at
@@ -87,6 +88,7 @@ def record_held_meeting(request: MemberRequest) -> HttpResponse:
         deputies=deputies,
         voters=voters_among_rated(unsaved),
     )
+    propose_again(form, plan, deputies)
     if CHECK_ONLY in request.POST:
         return JsonResponse(check_so_far(form))
 
@@ -117,6 +119,7 @@ def record_tally(request: MemberRequest, code: str) -> HttpResponse:
     )  # fmt: skip
     if CHECK_ONLY in request.POST:
         return JsonResponse(check_so_far(form))
+    propose_again(form, meeting.plan, expected, only_officers=True)
     record = partial(tally_actions.record_tally, meeting=meeting)
     return answer(
         request,

@@ -24,7 +24,7 @@ def test_next_year_starts_from_this_years_rules_as_amended(plan: Plan, people: P
     assert (copy.state, copy.copied_from, copy.year) == (PlanState.DRAFT, plan, 2027)
     assert "2027" in copy.title
     assert copy.parameters["word_limit"]["value"] == 3000
-    assert schedule_of(copy)["drafting"] == (date(2027, 11, 1), date(2027, 11, 20))
+    assert schedule_of(copy)["drafting"] == (date(2027, 11, 1), date(2027, 11, 22)), "the 20th is a Saturday"
     assert copy.content_items.count() == 8
     assert not copy.assessments.exists()
 

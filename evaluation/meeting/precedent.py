@@ -29,7 +29,7 @@ def propose_again(form: forms.Form, plan: Plan, heard: Sequence[Assessment], *, 
         has_roster = "placeholder" in field.widget.attrs and name == "voters"  # left empty, its voters are invited
         if value and not has_roster and not form.initial.get(name):
             form.initial = {**form.initial, name: proposed(value)}
-            field.help_text = f"{_('As in an earlier year. Check it.')} {field.help_text}".strip()
+            field.help_text = " ".join([_("As in an earlier year. Check it."), str(field.help_text)]).strip()
 
 
 def _precedent(plan: Plan, heard: Sequence[Assessment]) -> dict[str, Any]:

@@ -10,6 +10,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from documents.forms.fields import ReasonField
 from evaluation.core.templatetags.marks import highlighted
 from evaluation.meeting.actions import add_remark, change_remark
 from evaluation.meeting.models import Remark
@@ -114,7 +115,7 @@ class OpinionSheetRow(SheetRow):
     outcome = ChoiceCell(
         label=pgettext_lazy("outcome", "Handling"), choices=_OUTCOMES, synonyms=_OUTCOME_WORDS, required=False
     )
-    reason = forms.CharField(label=_("Reason, or receiving body"), required=False, max_length=200)
+    reason = ReasonField(label=_("Reason, or receiving body"), required=False)
 
     def prepare(self) -> None:
         if self.item is None:

@@ -78,6 +78,7 @@ def listed(found: QuerySet[Suggestion]) -> QuerySet[Suggestion]:
     promises = Promise.objects.filter(case=of, outcome=Outcome.OPEN, case__suggestion__state__in=FOLLOWING_PROMISE)
     return found.defer("situation", "proposal").annotate(
         first_signer=Subquery(Signer.objects.filter(suggestion=of, leads=True).values("mandate__deputy__name")[:1]),
+        signer_mark=Subquery(Signer.objects.filter(suggestion=of, leads=True).values("mandate__deputy__mark")[:1]),
         lead=Subquery(Handling.objects.filter(suggestion=of, leads=True).values("department__name")[:1]),
         replied_in=Subquery(Reply.objects.filter(suggestion=of).order_by("-turn").values("turn")[:1]),
         promised_on=Subquery(promises.values("due_on")[:1]),

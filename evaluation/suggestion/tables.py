@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
 from documents.moved import former_call
+from documents.names import marked
 from evaluation.cases.deadlines import earliest
 from evaluation.cases.models import CaseText, Promise
 from evaluation.cases.promises import standing_badge
@@ -56,6 +57,11 @@ class SuggestionsTable(Table):
 
     def text_search(self, typed: str) -> TextSearch:
         return TextSearch(CaseText, typed, [word_of(self.book.congress_id)])
+
+    def render_first_signer(self, record: Suggestion, value: str) -> str:
+        return marked(value, vars(record)["signer_mark"]) if value else ""
+
+    value_first_signer = render_first_signer
 
     def render_due(self, record: Suggestion) -> date | None:
         promised: date | None = record.promised_on  # type: ignore[attr-defined]  # annotated by `listed`

@@ -45,7 +45,7 @@ def test_the_handover_list_counts_problems_that_await_a_decision(people):
     opinion = next(iter(raise_five(about).values()))
     actions.decide_problem(assessment=about, raised=opinion, problem="积水", reason="已转办", by=people.insider)
     assert TermChange(people.insider).sheet()[1] == [
-        [TANG, "评议中提出的问题", "4项", "未定处理意见", None, None, "", 2026, ""]
+        [TANG, "评议中提出的问题", "4项", "未定处理意见", None, None, "", 2026, "", "", "在任", ""]
     ]
     assert "另有1份整改清单还有问题未定处理意见" in sign_in(people.insider).get(reverse("term_change")).text
     assert not any(TermChange(people.stranger).counts.values())

@@ -4,15 +4,15 @@ from collections.abc import Iterator
 from datetime import date
 from typing import Any
 
-from django.db.models import F, Q, QuerySet
+from django.db.models import Count, F, Q, QuerySet
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from documents.names import marked
 from documents.tables import Value
 from evaluation.appraisal.queries import without_mandate
-from evaluation.cases.deadlines import earliest
 from evaluation.core.models import Todo
 from evaluation.plan.states import Participation, Stage
 from evaluation.plan.steps import with_step
@@ -23,16 +23,17 @@ from evaluation.rectification.queries import FOLLOWED, OPEN, lists_visible_to
 from evaluation.rectification.queries import visible_to as items_visible_to
 from evaluation.rectification.todos import DECIDE
 from evaluation.rectification.transitions import decidable
-from evaluation.roster.models import Membership, Term
+from evaluation.roster.models import Deputy, Mandate, Membership, Term
+from evaluation.roster.seats.holding import KEPT, not_ended
 from evaluation.station import queries as station_queries
 from evaluation.station.models import Concern
 from evaluation.station.states import WAITING
-from evaluation.suggestion.deadlines import due_on as suggestion_due_on
 from evaluation.suggestion.figures.yearly import PLANNED_WITHOUT_DAY
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.queries import RuleBook, listed
 from evaluation.suggestion.queries import visible_to as suggestions_visible_to
 from evaluation.suggestion.states import OVER, Kind, State
+from evaluation.suggestion.tables import SuggestionsTable
 
 UNDER_WAY = tuple(state for state in State if state not in {State.DRAFT, *OVER})
 
@@ -64,10 +65,11 @@ class TermChange:
 
     @cached_property
     def counts(self) -> dict[str, int]:
+        closed = Q(state=State.CLOSED)
         return {
             "items": self.items.count(),
             "lists_undecided": Todo.objects.filter(kind=DECIDE.name, congress=self.by.congress_id).count(),
-            "suggestions": self.suggestions.count(),
+            **self.suggestions.aggregate(suggestions=Count("pk", filter=~closed), planned=Count("pk", filter=closed)),
             "concerns": self.concerns.count(),
         }
 
@@ -83,8 +85,22 @@ class TermChange:
     def sheet(self) -> tuple[list[str], list[list[Value]]]:
         """The handover list of open items for the next term, to be signed."""
         heading = [_("Deputy"), _("What"), _("Matter"), _("Status"), _("Due")]
-        heading += [_("Days overdue"), _("Measure"), _("Year"), _("Handed over to")]
-        return heading, [*self._item_rows(), *self._undecided_rows(), *self._suggestion_rows(), *self._concern_rows()]
+        heading += [_("Days overdue"), _("Measure"), _("Year"), _("Suggestion number"), _("Handling unit")]
+        rows = [*self._item_rows(), *self._undecided_rows(), *self._suggestion_rows(), *self._concern_rows()]
+        standing = self._standing()
+        filled = [[*row, *[""] * (len(heading) - len(row)), standing.get(str(row[0]), ""), ""] for row in rows]
+        return [*heading, _("Still a deputy?"), _("Handed over to")], filled
+
+    def _standing(self) -> dict[str, str]:
+        """Return by distinct name who serves and who has left. Between two rosters that is not known."""
+        serving = Mandate.objects.filter(not_ended(), term=self.running)
+        if not serving.exclude(deputy__mandates__end_reason__in=KEPT).exists():
+            return {}
+        seated = set(serving.values_list("deputy", flat=True))
+        return {
+            deputy.distinct_name: _("In office") if deputy.pk in seated else _("No longer a deputy")
+            for deputy in Deputy.objects.filter(congress=self.by.congress_id).only("name", "mark")
+        }
 
     def _item_rows(self) -> Iterator[list[Value]]:
         named = self.items.select_related(None).annotate(
@@ -113,19 +129,20 @@ class TermChange:
         book = RuleBook(self.by.congress_id)
         planned = _("Being solved or planned, with no deadline recorded")
         under_way: Any = listed(self.suggestions)  # `listed` adds annotations
+        table = SuggestionsTable(under_way, book)  # the cells are those of the list of suggestions
         for case in under_way:
-            due = earliest(case.promised_on, suggestion_due_on(case, book.on(case.clock_from)))
-            state = planned if case.state == State.CLOSED else case.get_state_display()
+            due, state = table.render_due(case), table.value_state(case, case.get_state_display())
             yield [
-                case.first_signer,
+                table.render_first_signer(case, case.first_signer),
                 str(Kind(case.kind).label),
                 case.title,
-                state,
+                marked(state, planned) if case.state == State.CLOSED else state,
                 due,
                 _days_overdue(due),
                 "",
-                None,
-                "",
+                case.accepted_on and case.accepted_on.year,
+                f"{case.series} {case.number}".strip() if case.number else "",
+                case.lead or "",
             ]
 
     def _concern_rows(self) -> Iterator[list[Value]]:

@@ -23,8 +23,10 @@ from evaluation.succession.actions.seats import change_term, record_by_election,
 from evaluation.succession.presenters.checklist import Checklist
 from evaluation.succession.queries import vacancies
 from evaluation.suggestion.actions import submit
+from tests.evaluation.roster.taking import take
 from tests.factories import hand_over, make_activity, make_department, make_station, make_suggestion
 from tests.people import make_deputy
+from tests.tables import workbook
 from workflows.jobs.run import run_due
 
 
@@ -138,6 +140,20 @@ def test_the_handover_list_has_concerns_and_reply_deadlines(people, station):
     hear(station=station, text="路灯坏了", by=by)
     _heading, rows = Checklist(by).sheet()
     assert [(row[1], row[4].strftime("%Y-%m")) for row in rows] == [("建议", "2027-03"), ("群众意见", "2026-12")]
+
+
+def test_the_handover_list_tells_namesakes_apart_and_says_who_has_left(people, signed_in):
+    by, unit = people.insider, make_department(people.insider)
+    hand_over(submit(suggestion=make_suggestion(people.deputy), by=people.deputy), by, unit)
+    header, namesake = ("姓名", "性别", "代表小组", "选区"), ("唐小溪", "男", "西片组", "西1选区")
+    change_term(congress=people.town, number=16, started_on=date(2026, 12, 26), by=by)
+    assert Checklist(by).sheet()[1][0][-2] == ""
+    take(people, workbook(header, namesake), person_2="0")
+    heading, (cells,) = Checklist(by).sheet()
+    row, name = dict(zip(heading, cells, strict=True)), Mandate.objects.get(pk=people.deputy_mandate.pk).deputy
+    assert row["代表"] == name.distinct_name != "唐小溪"
+    assert (row["是否在任"], row["承办单位"], row["编号"][-1]) == ("已离任", "交通运输局", "1")
+    assert name.distinct_name in signed_in(by).get(reverse("suggestions")).text
 
 
 @pytest.mark.slow

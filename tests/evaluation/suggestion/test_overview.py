@@ -201,5 +201,7 @@ def test_a_reply_that_plans_without_a_day_is_not_reported_as_unsolved_and_is_han
     assert "已经解决1件，答复正在解决或者列入计划但未登记完成时限1件，已办结但问题未解决1件。" in report.handled[-1]
     counts = {row.words: row.count for row in report.figures}
     assert (counts["已办结但未解决"], counts["正在解决或列入计划，未登记完成时限"]) == (1, 1)
-    _heading, rows = TermChange(people.insider).sheet()
-    assert [row[2:5] for row in rows] == [["关于校车的建议", "正在解决或列入计划，未登记完成时限", None]]
+    handover = TermChange(people.insider)
+    assert (handover.counts["suggestions"], handover.counts["planned"]) == (0, 1)
+    state = "已办结（正在解决或列入计划，未登记完成时限）"
+    assert [row[2:5] for row in handover.sheet()[1]] == [["关于校车的建议", state, None]]

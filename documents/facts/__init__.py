@@ -46,7 +46,16 @@ from documents.facts.count import (
 from documents.facts.county import CountyReport
 from documents.facts.cover_letter import CoverLetter
 from documents.facts.decisions import DecisionNotice, DecisionRules
-from documents.facts.duty import ActivityRow, DutyFile, FileYearRow, PointsRow, PointsSheet, WorkPlan
+from documents.facts.duty import (
+    ActivityRow,
+    DutyFile,
+    FileYearRow,
+    PointsRow,
+    PointsSheet,
+    TermRow,
+    TermSheet,
+    WorkPlan,
+)
 from documents.facts.exits import (
     AcceptanceDecision,
     AcceptanceNotice,
@@ -168,6 +177,7 @@ KINDS: dict[str, Kind] = {
     "rating_rounds": Kind("历次测评结果对照表", RatingRounds, Folder.VOTE, "result"),
     "work_plan": Kind("年度代表工作计划", WorkPlan, Folder.PLAN, "plan"),
     "points_sheet": Kind("履职积分公布表", PointsSheet, Folder.PLAN, "notice"),
+    "term_sheet": Kind("届内履职一览表", TermSheet, Folder.REPORT, "report"),
     "duty_file": Kind("履职档案", DutyFile, Folder.REPORT, "report"),
     "appraisal_sheet": Kind("履职考核结果表", AppraisalSheet, Folder.VOTE, "result"),
     "appraisal_bulletin": Kind("履职考核结果通报", AppraisalBulletin, Folder.VOTE, "result", letter=True),
@@ -300,6 +310,8 @@ __all__ = [
     "SuggestionSheet",
     "TallyRow",
     "TallySheet",
+    "TermRow",
+    "TermSheet",
     "TopicRow",
     "Totals",
     "VisitRecord",

@@ -94,7 +94,47 @@ class DutyFile(Paper):
     work: Annotated[tuple[str, ...], P("其他履职记录", "other duty records of each year, counted by kind")] = ()
     honours: Annotated[tuple[str, ...], P("表彰", "honours with their year")] = ()
     done: Annotated[tuple[DoneRow, ...], P("履职活动", "activities and other work, by day")] = ()
+    has_not_reported: Annotated[bool, P("本届未述职", "the deputy has made no report in this term")] = False
 
     @property
     def about(self) -> str:
         return self.deputy
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class TermRow:
+    """One deputy in the table of a term."""
+
+    name: Annotated[str, P("姓名", "name")]
+    group: Annotated[str, P("代表小组", "group or constituency; may be empty")] = ""
+    cells: Annotated[tuple[str, ...], P("各格", "this row's other cells")] = ()
+    problems: Annotated[str, P("未完成整改问题", "open problems with their year; may be empty")] = ""
+    standing: Annotated[str, P("本届述职情况", "how often the deputy reported, and a shorter time in office")] = ""
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class TermSheet(Paper):
+    """届内履职一览表: every deputy of a term by year. It recommends nobody."""
+
+    term: Annotated[str, P("本表届次", "the term (第五届)")]
+    years: Annotated[tuple[str, ...], P("年度栏", "a heading for each year")]
+    rows: Annotated[tuple[TermRow, ...], P("届内代表", "the deputies in that order")]
+    serving: Annotated[int, P("在任代表数", "number of deputies who have not left during the term")]
+    covered: Annotated[int, P("本届已述职人数", "how many of them have reported")]
+    share: Annotated[str, P("本届述职覆盖率", "their share")]
+    left: Annotated[int, P("届内离任人数", "number of deputies who left during the term")] = 0
+    left_covered: Annotated[int, P("离任已述职人数", "how many of those had reported")] = 0
+    by_year: tuple[str, ...] = ()
+    selection: Annotated[str, P("所列范围", "which deputies are listed; empty for all")] = ""
+
+    @property
+    def not_covered(self) -> Annotated[int, P("本届未述职人数", "how many serving deputies have not reported")]:
+        return self.serving - self.covered
+
+    @property
+    def progress(self) -> Annotated[str, P("历年累计述职", "how many had reported by the end of each year")]:
+        return "，".join(self.by_year)
+
+    @property
+    def about(self) -> str:
+        return self.term

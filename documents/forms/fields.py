@@ -6,6 +6,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from documents.forms.limits import LongTextField
+from documents.templates.nodes import chinese_number
 
 LONGEST_REASON: Final = 200
 # What a Chinese input method types for these signs. `int` and `Decimal` read its full-width digits themselves.
@@ -51,6 +52,19 @@ class NumberField(forms.IntegerField):
 
     def to_python(self, value: Any) -> Any:
         return super().to_python(value.translate(_SIGNS).strip() if isinstance(value, str) else value)
+
+
+class TermNumberField(NumberField):
+    """The number of a term, also as offices write it: 五, 第十五届."""
+
+    def widget_attrs(self, widget: forms.Widget) -> dict[str, Any]:  # noqa: ARG002 - as inherited
+        return {}
+
+    def to_python(self, value: Any) -> Any:
+        if isinstance(value, str):
+            value = value.strip().removeprefix("第").removesuffix("届")
+            value = next((str(number) for number in range(1, 100) if chinese_number(number) == value), value)
+        return super().to_python(value)
 
 
 class DecimalNumberField(NumberField, forms.DecimalField):

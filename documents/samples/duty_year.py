@@ -5,7 +5,7 @@ from typing import Any
 
 from documents.facts import ActivityRow, DutyFile, FileYearRow, Paper, PointsRow, PointsSheet, WorkPlan
 from documents.facts.appraisal import AppraisalBulletin, AppraisalSheet, AppraisedRow
-from documents.facts.duty import DoneRow
+from documents.facts.duty import DoneRow, TermRow, TermSheet
 from documents.samples.county_facts import ROUND
 
 EVERYBODY = "全体代表"
@@ -34,6 +34,17 @@ def duty_year() -> tuple[Paper, ...]:
         PointsSheet(
             round=ROUND, made_on=date(2026, 7, 10), quarter="第二季度", until=date(2026, 6, 30), rows=points,
             digest=" ".join(["9f2c9f2c"] * 8),
+        ),
+        TermSheet(
+            round=ROUND, made_on=date(2026, 12, 18), term="第五届", years=("2025年", "2026年"), serving=2, covered=1,
+            share="50%", by_year=("2025年1人（50%）", "2026年1人（50%）"),
+            rows=(
+                TermRow(
+                    name="沈望舒", group="第一小组", cells=("已述职（导入）", "—"), standing="已述职1次",
+                    problems="联系选民不够经常（2025年）",
+                ),
+                TermRow(name="江听澜", group="第二小组", cells=("—", "延期述职"), standing="本届未述职"),
+            ),
         ),
         DutyFile(
             round=ROUND, made_on=date(2026, 12, 18), deputy="沈望舒", sex="女", born="1979年3月", party="中共党员",

@@ -268,7 +268,7 @@ def _planned(column: GridActivity) -> tuple[str, datetime, datetime]:
 def _heading(activity: Activity, title: str, begins_at: datetime, ends_at: datetime) -> Row:
     length = half_days(begins_at, ends_at)
     cells = timezone.localdate(begins_at), title, labelled(_("Half days"), str(length))
-    return Row(activity.pk, cells, _("Activity"), cells, StoredEntry(activity, 0))
+    return Row(activity.pk, cells, _("Activity"), cells, StoredEntry(activity, 0), is_heading=True)
 
 
 def _occasion(column: GridActivity, redated: Collection[int] = ()) -> Occasion:

@@ -3,5 +3,12 @@ from django.urls import path
 from evaluation.figures import views
 from evaluation.figures.county import urls as county
 from evaluation.figures.returns import urls as returns
+from evaluation.figures.term import views as term
 
-urlpatterns = [path("figures/", views.figures, name="figures"), *returns.urlpatterns, *county.urlpatterns]
+urlpatterns = [
+    path("figures/", views.figures, name="figures"),
+    path("term-table/", term.term_table, name="term_table"),
+    path("term-table/import/", term.import_reports, name="import_reports"),
+    *returns.urlpatterns,
+    *county.urlpatterns,
+]

@@ -306,7 +306,10 @@ class BalancesImporter(LedgerImporter):
         return ScoredRow(record.row, str(record.values["name"]), row, Decimal(row.quantity))
 
     def _compare(self, reading: Reading, rows: list[ScoredRow]) -> None:
-        """A balance counts as it is written, so there is nothing to ask."""
+        """A balance counts as it is written, so there is nothing to ask. A deputy has only one."""
+        records, first_rows = {record.row: record for record in reading.records}, dict[object, int]()
+        for each in rows:
+            reading.refuse_repeat(records[each.place], each.row.mandate, first_rows)
         reading.totals[:] = OwnTotals(self.by.congress, self.rules, rows, reading.findings).totals
 
     @staticmethod

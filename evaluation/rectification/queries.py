@@ -16,8 +16,9 @@ from evaluation.rectification.states import MAINTAINED, WITH_THE_DEPUTY, Dispute
 from evaluation.result.grading.from_count import time_to_plan_from
 from evaluation.result.models import Result
 from evaluation.result.queries import measures_due
-from evaluation.roster.models import Mandate, Membership
+from evaluation.roster.models import Mandate, Membership, PriorReport
 from evaluation.roster.seats.holding import not_ended
+from evaluation.roster.seats.reported import result_is_readable
 from evaluation.roster.states import SUBJECT_ROLES, Role
 
 FOLLOWED = IN_FORCE  # the years whose open items are worked on
@@ -80,6 +81,15 @@ def visible_to(by: Membership) -> QuerySet[Item]:
     if by.role == Role.PRESIDIUM:
         return items().filter(assessment__plan__congress=by.congress_id)
     return items().filter(of(reader)(by))
+
+
+def earlier_problems(by: Membership) -> QuerySet[PriorReport]:
+    """Return the reports of the office's list of earlier years whose problem was open when it was imported.
+
+    They have no plan, so no `Item` and no to-do. Each stays open until the office says that it `is_settled`.
+    """
+    reports = PriorReport.objects.filter(result_is_readable(by), is_rectified=False).exclude(problem="")
+    return reports.select_related("mandate__deputy").order_by("year", "pk")
 
 
 def lists_visible_to(by: Membership) -> QuerySet[Assessment]:

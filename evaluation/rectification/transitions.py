@@ -45,7 +45,9 @@ from evaluation.rectification.queries import (
 )
 from evaluation.rectification.signers import OFFICE, signers_of
 from evaluation.rectification.states import WITH_THE_DEPUTY, DisputeState, ItemState
-from evaluation.roster.models import Membership
+from evaluation.roster.models import Membership, PriorReport
+from evaluation.roster.queries.people import deputies_behind
+from evaluation.roster.relations import staff
 from evaluation.roster.seats.holding import not_ended
 from evaluation.roster.states import SUBJECT_ROLES, Role
 
@@ -298,3 +300,12 @@ def is_office_for(by: Membership, about: Assessment) -> bool:
     """Return whether this person reads what stays with the office in this subject's case."""
     rows = raw_reader(by)
     return rows != NOBODY and relations.stands_to(about, rows & ~relations.interested(by))
+
+
+SETTLE_EARLIER = Transition(
+    "rectification.settle_earlier_problem",
+    rows=PriorReport.objects.filter(is_rectified=False).exclude(problem="").all,
+    who=staff(Role.ORGANISER, congress="mandate__deputy__congress"),
+    never=lambda by: Q(mandate__deputy__in=deputies_behind(by.user)),
+    back=REPEAT,
+)

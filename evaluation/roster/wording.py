@@ -95,6 +95,14 @@ REASONS: dict[str, Promise] = {
     ),
     "points_implausible": _("%(value)s is not a likely score in this list. Check it, or it will be saved as it is."),
     "day_early": _("%(value)s is long before the collection began. Check the year, or it will be saved as it is."),
+    "votes_exceed": _("The votes add up to %(votes)s, but only %(voters)s people voted. Check the row's figures."),
+    "report_denied": _("The row says that there was no report, yet gives a result. Correct it, or skip the row."),
+    "problem_stays_open": _("The list does not say that this problem was rectified, so it stays open."),
+    "year_outside": _(
+        "%(value)s is outside the time in office of %(name)s (%(span)s). Correct the row, or the dates on the roster."
+    ),
+    "report_kept": _("The system has its own record of %(name)s for %(year)s, which stays. This row is not imported."),
+    "day_ahead": _("%(value)s is still to come. Enter the day of the report."),
     "year_ahead": _("The year %(value)s has not begun. Enter the year of the result."),
     "source_unused": _("This appraisal's rules take no “%(word)s” scores from a spreadsheet. They take: %(sources)s."),
     "content_none": _("This cell says “%(value)s”, so the row was skipped."),
@@ -104,6 +112,9 @@ REASONS: dict[str, Promise] = {
     "phone_odd": _("“%(value)s” does not look like a phone number. It will be kept as it is."),
     "repeat_identical": _(
         "%(name)s is listed twice with the same details (first in row %(first)s). The duplicate will be skipped."
+    ),
+    "repeat_joined": _(
+        "This is the same %(name)s as in row %(first)s. That row's details are imported, with both rows' years."
     ),
     "repeat_conflicting": _(
         "%(name)s is listed twice (first in row %(first)s) with the same phone number or birth date, but these "
@@ -126,6 +137,7 @@ SKIPPED: dict[str, Promise] = {
     "signature": _("Signature or date line"),
     "closing": _("Closing line"),
     "no_name": _("Nothing to import"),
+    "no_report": _("No report"),
     "no_content": _("Nothing to import"),
     "waiting": _("Not read until the missing column is settled"),
     "repeat": _("Repeats an earlier row"),

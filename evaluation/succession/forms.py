@@ -10,7 +10,7 @@ from django.utils.html import format_html
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from documents.forms.fields import DayField, NumberField
+from documents.forms.fields import DayField, NumberField, TermNumberField
 from documents.forms.limits import LongTextField
 from evaluation.core.forms.scans import ScansField
 from evaluation.core.wording import join_words
@@ -151,7 +151,7 @@ class ByElectionForm(forms.Form):
 
 
 class ChangeTermForm(EndsTermForm):
-    number = NumberField(label=_("Number of the new term"), min_value=1, max_value=99)
+    number = TermNumberField(label=_("Number of the new term"), min_value=1, max_value=99)
     started_on = DayField(
         label=_("First day of the new term"),
         help_text=_("The day on which its first session opens. The old term is closed on the day before."),

@@ -101,6 +101,21 @@ class Reading:
             **self.whom_to_ask(name, record.row),
         )
 
+    def refuse_repeat(self, record: Record, key: object, first_rows: dict[object, int]) -> bool:
+        """Return whether an earlier row has this key, which is an error: two spellings can lead to one person.
+
+        `first_rows` is the caller's, and empty at first.
+        """
+        first = first_rows.setdefault(key, record.row)
+        if first != record.row and not any(
+            finding.code == "repeat_differing" and finding.row == record.row for finding in self.findings.all
+        ):
+            name = str(record.values["name"])
+            self.findings.error(
+                "repeat_differing", record.row, self.word("name"), field="name", name=name, first=first % SHEET
+            )
+        return first != record.row
+
     def whom_to_ask(self, name: str, row: int) -> dict[str, str]:
         """The facts that make an error about a namesake a question, with one answer for all such rows of the file."""
         people, question = self.layout.namesakes.get(name, ()), question_about(name, row, self.findings)

@@ -21,6 +21,7 @@ from tests.walker.world import World
 # The undo needs the uploaded table, which these actions know nothing of. The named tests undo them.
 UNDONE_BY_IMPORTER = {
     "appraisal.take_earlier_years": "tests/evaluation/roster/importing/test_table_imports.py",
+    "figures.import_reports": "tests/evaluation/figures/term/test_earlier_reports.py",
     "suggestion.import_list": "tests/evaluation/suggestion/test_intake.py",
 }
 MODELS = [

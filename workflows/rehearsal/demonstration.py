@@ -20,6 +20,7 @@ from evaluation.roster.states import Level, Role
 from workflows.rehearsal import departments
 from workflows.rehearsal.clock import SHANGHAI, made_up_time
 from workflows.rehearsal.duty_year import bring_in_ledger, live_a_year
+from workflows.rehearsal.earlier_reports import bring_in_earlier_reports
 from workflows.rehearsal.play import OnProgress, play
 from workflows.rehearsal.problems import spread_over_stages
 from workflows.rehearsal.projects import choose_projects
@@ -152,6 +153,7 @@ ALL_YEAR: dict[str, Callable[[World], None]] = {
     "suggestions": partial(raise_suggestions, with_late=False),
     "ledger": bring_in_ledger,
     "stations": _stations,
+    "earlier reports": bring_in_earlier_reports,
 }
 
 

@@ -86,6 +86,7 @@ def outcomes_in(reading: Reading, congress: Congress, *, ask: bool = False) -> l
     known = _poor_by_title(bands)
     appraised = set(YearOutcome.objects.filter(appraisal__congress=congress).values_list("mandate", "year"))
     outcomes = []
+    first_rows: dict[object, int] = {}
     for record, line in zip(reading.records, earlier_in(reading), strict=True):
         if line.year > timezone.localdate().year:
             reading.findings.error("year_ahead", record.row, reading.word("year"), value=line.year, field="year")
@@ -93,6 +94,8 @@ def outcomes_in(reading: Reading, congress: Congress, *, ask: bool = False) -> l
         if (mandate := _mandate_of(people, line.name, line.year or None)) is None:
             if line.name:
                 reading.refuse_name(record, people.names)
+            continue
+        if line.year and reading.refuse_repeat(record, (mandate.pk, line.year), first_rows):
             continue
         if (mandate.pk, line.year) in appraised:
             reading.findings.warn("outcome_kept", line.row, reading.word("year"), name=line.name, year=line.year)
@@ -149,9 +152,12 @@ def mandates_in(reading: Reading, congress: Congress, term: Term | None = None) 
     plain = Counter(deputy.name for deputy, _pk in names)
     known = {deputy.distinct_name: pk for deputy, pk in names}
     known |= {deputy.name: pk for deputy, pk in names if plain[deputy.name] == 1}
+    first_rows: dict[object, int] = {}
     for record in reading.records:
         if (name := record.values["name"]) and name not in known:
             reading.refuse_name(record, {*known, *plain})
+        elif name:
+            reading.refuse_repeat(record, known[str(name)], first_rows)
     return known
 
 

@@ -9,6 +9,7 @@ from documents import zipping
 from documents.bundle import safe_name
 from documents.facts import DutyFile, FileYearRow
 from documents.speaking import in_chinese
+from documents.templates.nodes import chinese_number
 from evaluation.appraisal.presenters.duty_file import DutyFile as Page
 from evaluation.appraisal.presenters.duty_file import FileYear, Summary
 from evaluation.core import papers
@@ -26,7 +27,7 @@ def duty_file(page: Page) -> DutyFile:
     deputy, mandate, today = page.deputy, page.mandate, timezone.localdate()
     with in_chinese():
         service = f"（{page.service}）" if page.service else ""
-        term = f"第{mandate.term_number}届" if mandate.term_number else ""
+        term = f"第{chinese_number(mandate.term_number)}届" if mandate.term_number else ""
         return DutyFile(
             round=facts_of_office(deputy.congress, today.year),
             made_on=today,
@@ -39,10 +40,11 @@ def duty_file(page: Page) -> DutyFile:
             constituency=mandate.constituency.name if mandate.constituency else "",
             group=mandate.group.name if mandate.group else "",
             years=tuple(map(_row, page.years)),
-            proposals=tuple(f"{one.year}年：{title}" for one in page.years for title in one.proposals),
+            proposals=tuple(f"{one.year}年：{title}" for one in page.years for title in one.proposals_in_words),
             work=tuple(f"{each.year}年：{'；'.join(each.work)}。" for each in page.years if each.work),
             honours=tuple(f"{one.year}年：{title}" for one in page.years for title in one.honours),
             done=tuple(page.done),
+            has_not_reported=page.has_not_reported,
         )
 
 

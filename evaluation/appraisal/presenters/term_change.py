@@ -19,11 +19,11 @@ from evaluation.plan.steps import with_step
 from evaluation.plan.subjects import subject_name, subject_order
 from evaluation.rectification.models import Item
 from evaluation.rectification.problems.account import accounts_of
-from evaluation.rectification.queries import FOLLOWED, OPEN, lists_visible_to
+from evaluation.rectification.queries import FOLLOWED, OPEN, earlier_problems, lists_visible_to
 from evaluation.rectification.queries import visible_to as items_visible_to
 from evaluation.rectification.todos import DECIDE
 from evaluation.rectification.transitions import decidable
-from evaluation.roster.models import Deputy, Mandate, Membership, Term
+from evaluation.roster.models import Deputy, Mandate, Membership, PriorReport, Term
 from evaluation.roster.seats.holding import KEPT, not_ended
 from evaluation.station import queries as station_queries
 from evaluation.station.models import Concern
@@ -46,6 +46,10 @@ class TermChange:
     def items(self) -> QuerySet[Item]:
         return items_visible_to(self.by).filter(OPEN).order_by(subject_order("assessment__"), "pk")
 
+    @cached_property
+    def _earlier(self) -> QuerySet[PriorReport]:
+        return earlier_problems(self.by).filter(is_settled=False)
+
     def _undecided(self) -> list[tuple[str, int, int]]:
         """Return name, year and number wherever problems still await the office's decision."""
         followed = Q(plan__state__in=FOLLOWED, participation=Participation.ACTIVE) & with_step(Stage.RECTIFICATION)
@@ -67,7 +71,7 @@ class TermChange:
     def counts(self) -> dict[str, int]:
         closed = Q(state=State.CLOSED)
         return {
-            "items": self.items.count(),
+            "items": self.items.count() + self._earlier.count(),
             "lists_undecided": Todo.objects.filter(kind=DECIDE.name, congress=self.by.congress_id).count(),
             **self.suggestions.aggregate(suggestions=Count("pk", filter=~closed), planned=Count("pk", filter=closed)),
             "concerns": self.concerns.count(),
@@ -118,6 +122,9 @@ class TermChange:
                 item.year,
                 "",
             ]
+        for report in self._earlier:
+            name, state = report.mandate.deputy.distinct_name, _("Open, imported with an earlier report")
+            yield [name, _("Rectification"), report.problem, state, None, None, "", report.year, ""]
 
     def _undecided_rows(self) -> Iterator[list[Value]]:
         """By number: a charge that nobody has looked into does not go through many hands."""

@@ -13,8 +13,11 @@ _NAME = re.compile(r"(?:.*代表)?姓名|代表")
 Years = dict[str, dict[int, str]]  # year → place of a column → its word
 
 
-def years_side_by_side(cells: Cells) -> Cells:
-    """A list of 姓名, 年度 and results for each year, side by side. Any other sheet is returned as it is."""
+def years_side_by_side(cells: Cells, *, no_year: str = "") -> Cells:
+    """A list of 姓名, 年度 and results for each year, side by side. Any other sheet is returned as it is.
+
+    `no_year` stands as the year of somebody who has no result in any.
+    """
     for line, values in enumerate(cells[:SEARCHED_LINES]):
         upper = list(map(word_of, values))
         lower = list(map(word_of, cells[line + 1])) if line + 1 < len(cells) else []
@@ -34,7 +37,7 @@ def years_side_by_side(cells: Cells) -> Cells:
         header: list[object] = [pairs[at][1] or pairs[at][0] if at < len(pairs) else "" for at in shared]
         header += [word for columns in years.values() for word in ("姓名", "年度", *columns.values())]
         above: Cells = [*cells[:line], []] if has_two_lines else cells[:line]
-        return [*above, header, *(_row(row, name_at, shared, years) for row in rows)]
+        return [*above, header, *(_row(row, name_at, shared, years, no_year) for row in rows)]
     return cells
 
 
@@ -51,7 +54,7 @@ def _years(pairs: list[tuple[str, str]], rows: Cells) -> Years:
     return years
 
 
-def _row(values: list[object], name_at: int, shared: list[int], years: Years) -> list[object]:
+def _row(values: list[object], name_at: int, shared: list[int], years: Years, no_year: str) -> list[object]:
     """A year without a result is left empty. With none at all the first remains, so that the row is reported."""
     cell = dict(enumerate(values))
     filled = [
@@ -61,6 +64,6 @@ def _row(values: list[object], name_at: int, shared: list[int], years: Years) ->
         return [value for value in values if squeezed(value)][:1]
     row = [cell.get(at, "") for at in shared]
     for year, columns in years.items():
-        own = [cell.get(name_at, ""), year, *(cell.get(at, "") for at in columns)]
+        own = [cell.get(name_at, ""), year if filled else no_year or year, *(cell.get(at, "") for at in columns)]
         row += own if year in (filled or [next(iter(years))]) else [""] * len(own)
     return row

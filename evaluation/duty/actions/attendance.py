@@ -97,10 +97,12 @@ def marks_in(reading: Reading, activity: Activity) -> dict[int, Mark]:
     """Mandate ID → mark. Guests who are no deputies are skipped; any other unknown name is added to the errors."""
     people, marks = _people(activity), {}
     recorded = {attendance.mandate_id: attendance for attendance in activity.attendances.exclude(presence="")}
+    first_rows: dict[object, int] = {}
     for record in list(reading.records):
         name = str(record.values["name"] or "")
         known = people.get(name, [])
         if len(known) == 1:
+            reading.refuse_repeat(record, known[0], first_rows)
             earlier = recorded.get(known[0])
             marks[known[0]] = _mark_over(earlier, record, reading) if earlier else mark_of(record)
         elif not known and record.values["guest"]:

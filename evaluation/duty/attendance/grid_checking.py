@@ -52,6 +52,7 @@ class GridCheck:
         self.known = {activity: timezone.localdate(activity.begins_at) for activity in activities}
         with override("zh-hans"):  # answers are kept, and read in either language
             self.kinds = {str(kind.label): kind.value for kind in ACTIVITIES}
+        self._first_rows: dict[object, int] = {}
 
     def run(self) -> list[GridActivity]:
         cells = [(record, cell) for record in self.reading.records for cell in _cells(record)]
@@ -137,7 +138,8 @@ class GridCheck:
             each.deputy_id for each in self.people.serving(name, first, last) or self.people.names.get(name, [])
         }
         if len(deputies) == 1:
-            return deputies.pop()
+            deputy = deputies.pop()
+            return None if self.reading.refuse_repeat(record, deputy, self._first_rows) else deputy
         self.reading.refuse_name(record, self.people.names)
         return None
 

@@ -11,13 +11,11 @@ from evaluation.figures.returns.contents import NamedResult
 from evaluation.figures.returns.models import OfficeReturn, ReturnedDeputy
 from evaluation.figures.returns.queries import current_returns
 from evaluation.figures.returns.reading.offices import short_name
-from evaluation.result.queries import RECEIVING
 from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.queries.people import deputies_behind
 from evaluation.roster.seats.holding import holds_seat
-from evaluation.roster.seats.levels import held_with
-from evaluation.roster.seats.reported import Mandates, ReportElsewhere
-from evaluation.roster.states import Level, Role
+from evaluation.roster.seats.reported import Mandates, ReportElsewhere, result_is_readable
+from evaluation.roster.states import Level
 
 _TIERS: dict[str, int] = {Level.TOWN: 0, Level.COUNTY: 1, Level.DISTRICT: 1, Level.CITY: 2, Level.PROVINCE: 3}
 
@@ -118,17 +116,14 @@ def years_returned(mandates: Mandates) -> dict[int, set[int]]:
     return years
 
 
-def reports_returned(mandate: Mandate, reader: Membership) -> Iterator[ReportElsewhere]:
-    """For the duty file. A return does not say whether the deputy was told, so its result is not shown to them."""
-    rows = list(_confirmed().filter(held_with(mandate)).select_related("office_return"))
-    leads = reader.role == Role.GROUP_LEADER and mandate.group_id is not None and reader.group_id == mandate.group_id
-    may_read = reader.congress_id == mandate.deputy.congress_id and (reader.role in RECEIVING or leads)
-    is_shown = bool(rows) and may_read and mandate.deputy_id not in deputies_behind(reader.user)
-    for row in rows:
+def reports_returned(mandates: Mandates, reader: Membership) -> Iterator[tuple[int, ReportElsewhere]]:
+    """Yield the reports that lower offices returned about these mandates, for the duty file and the term's table."""
+    rows = _confirmed().filter(mandate__in=mandates).annotate(is_readable=result_is_readable(reader))
+    for row in rows.prefetch_related("office_return"):
         contents = row.office_return.contents
         result = contents.named[row.position]
-        shown = (result.grade, result.votes) if is_shown else ("", ())
-        yield ReportElsewhere(contents.year, contents.office, *shown)
+        shown = (result.grade, result.votes) if row.is_readable else ("", ())
+        yield row.mandate_id or 0, ReportElsewhere(contents.year, contents.office, *shown)
 
 
 def rows_about(reader: Membership, returns: Sequence[OfficeReturn], *, bare_too: bool = False) -> dict[int, set[int]]:

@@ -15,7 +15,7 @@ from django.utils.translation import pgettext
 
 from evaluation.core.wording import labelled
 from evaluation.duty.kinds import Kind
-from evaluation.duty.models import DutyYear
+from evaluation.duty.models import DutyYear, Record
 from evaluation.duty.records.adding import automatic_titles
 from evaluation.points.ledger.facts import done_in
 from evaluation.points.models import Entry, YearScore
@@ -163,13 +163,27 @@ class DeputyPage:
             entry.title = titles.get(":".join(entry.key.split(":")[:2]), entry.title)
             entries.setdefault(entry.line, []).append(entry)
         links = self.links
+        as_checked = Record.objects.filter(mandate=self.mandate, day__year=self.year, checked_points__isnull=False)
+        checked = {f"record:{pk}" for pk in as_checked.values_list("pk", flat=True)} if entries else set()
+        rules = (
+            {line.code: words_of(line) for heading in self.rules.headings for line in heading.lines}
+            if self.rules
+            else {}
+        )
+        for code, own in entries.items():
+            if code in rules and any(":".join(entry.key.split(":")[:2]) in checked for entry in own):
+                rules[code] = _("Counted as the office's ledger has it. The table says: %(rule)s") % {
+                    "rule": rules[code]
+                }
         brought = (line for line in (BASE, OPENING) if line.code in entries)
         if start := [LineOfYear(line.code, line.title, "", entries.pop(line.code), links) for line in brought]:
             yield _("To begin with"), _sum(start), start
         for heading in self.rules.headings if self.rules else ():
             done = (line for line in heading.lines if line.code in entries)
             lines = [
-                LineOfYear(line.code, line.title, words_of(line), entries.pop(line.code), links, line.code == self.line)
+                LineOfYear(
+                    line.code, line.title, rules[line.code], entries.pop(line.code), links, line.code == self.line
+                )
                 for line in done
             ]
             if lines:

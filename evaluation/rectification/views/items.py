@@ -15,7 +15,7 @@ from documents.forms.answering import answer_form
 from documents.forms.stale_pages import remember
 from evaluation.core.forms.fields import ReasonForm
 from evaluation.core.recording import recording
-from evaluation.core.tables import render_list
+from evaluation.core.tables import looked_for, render_list
 from evaluation.core.transitions import Transition
 from evaluation.core.views import actor, answer
 from evaluation.opinion.outstanding import outstanding
@@ -29,7 +29,7 @@ from evaluation.rectification.models import Item
 from evaluation.rectification.overview import READERS
 from evaluation.rectification.presenters.item import ItemPage
 from evaluation.rectification.presenters.lists import MOST_TO_CHOOSE, ListPage, lists_to_choose, plans_with_sheets
-from evaluation.rectification.queries import lists_visible_to, standings, visible_to, with_disputes
+from evaluation.rectification.queries import earlier_problems, lists_visible_to, standings, visible_to, with_disputes
 from evaluation.rectification.sheets.closing import lists_to_close
 from evaluation.rectification.signers import OFFICE
 from evaluation.rectification.tables import ItemsTable
@@ -50,7 +50,7 @@ from evaluation.rectification.transitions import (
 )
 from evaluation.rectification.views.list_form import ListForm
 from evaluation.result.queries import own_told
-from evaluation.roster.models import Membership
+from evaluation.roster.models import Membership, PriorReport
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import SUBJECT_ROLES, Role
 
@@ -83,6 +83,7 @@ def list_items(request: MemberRequest) -> HttpResponse:
     if group is not None:
         shown = shown.filter(assessment__group=group or None)
     context = {
+        "earlier": _earlier_shown(request, show, year, group),
         "show": show,
         "year": year,
         "is_of_group": group is not None,
@@ -95,6 +96,20 @@ def list_items(request: MemberRequest) -> HttpResponse:
         "most": MOST_TO_CHOOSE,
     }
     return render_list(request, ItemsTable(with_disputes(shown, by)), "rectification/list_items.html", context)
+
+
+def _earlier_shown(request: MemberRequest, show: str, year: int | None, group: int | None) -> list[PriorReport]:
+    """Return the imported problems that belong under the same tab, filters and search as the items."""
+    if show not in {"open", "all"} or request.membership.role not in READERS:
+        return []
+    wanted = Q(is_settled=False) if show == "open" else Q()
+    if year:
+        wanted &= Q(year=year)
+    if group is not None:
+        wanted &= Q(mandate__group=group or None)
+    if typed := looked_for(request):
+        wanted &= Q(problem__contains=typed) | Q(mandate__deputy__name__contains=typed)
+    return list(earlier_problems(request.membership).filter(wanted))
 
 
 def _number(typed: str) -> int | None:

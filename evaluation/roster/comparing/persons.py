@@ -16,7 +16,8 @@ from evaluation.roster.parsing.identity import (
     two_mandates,
     two_people,
 )
-from evaluation.table_reader.rows import AnyRow
+from evaluation.table_reader.findings import Finding, Severity
+from evaluation.table_reader.rows import SHEET, AnyRow, DeputyRow
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,6 +56,7 @@ class Identified(Generic[R, P]):
     entries: list[Entry[R, P]]
     questions: list[Question] = field(default_factory=list)
     one_person: list[str] = field(default_factory=list)
+    findings: list[Finding] = field(default_factory=list)  # a warning for each row that was joined to another
 
 
 class Identifier(Generic[R, P]):
@@ -80,6 +82,9 @@ class Identifier(Generic[R, P]):
                 if entry not in done:
                     self._decide(entry, done, found)
                     done.append(entry)
+        for entry in found.entries:
+            if entry.repeats:
+                found.findings.append(_take_into_first(entry, lines[entry.row.name]))
         found.entries = [entry for entry in found.entries if not entry.repeats]
         return found
 
@@ -148,6 +153,16 @@ class Identifier(Generic[R, P]):
 def _grounds(row: Marks, known: Marks, *, alone: bool) -> tuple[bool, ...]:
     """Return what speaks for a match, the strongest ground first."""
     return likeness(row, known) == "same", same_seat(row, known), resembles(row, known, alone=alone)
+
+
+def _take_into_first(repeat: Entry[R, P], namesakes: list[Entry[R, P]]) -> Finding:
+    """Give the person's first row the years of a repeated one, and return the warning that says so."""
+    kept = [entry for entry in namesakes if entry.first == repeat.first and not entry.repeats]
+    first = next((entry for entry in kept if not two_mandates(entry.row, repeat.row)), kept[0])
+    if isinstance(first.row, DeputyRow) and isinstance(repeat.row, DeputyRow):
+        first.row = replace(first.row, reported=tuple(sorted({*first.row.reported, *repeat.row.reported})))
+    facts: dict[str, str | int] = {"name": repeat.row.name, "first": first.row.row % SHEET}
+    return Finding(Severity.WARNING, "repeat_joined", repeat.row.row, facts=facts)
 
 
 def _digest(one: AnyRow, other: AnyRow) -> str:

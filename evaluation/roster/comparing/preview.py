@@ -110,7 +110,7 @@ def preview_of(congress: Congress, parsed: ParsedTable, answers: Answers | None 
             odd.append(
                 Finding(Severity.WARNING, "term_elsewhere", 0, facts={"term": parsed.term, "running": term.number})
             )
-        findings = sorted([*parsed.findings, *odd], key=lambda finding: finding.row)
+        findings = sorted([*parsed.findings, *odd, *who.findings], key=lambda finding: finding.row)
         there = Deputy.objects.filter(mandates__term=term, mandates__ended_on=None).distinct()
         seen = {step.person.pk for step in steps if step.person}
         names = [marked(name, mark) for pk, name, mark in there.values_list("pk", "name", "mark") if pk not in seen]
@@ -119,6 +119,7 @@ def preview_of(congress: Congress, parsed: ParsedTable, answers: Answers | None 
     model = LISTED[kind]
     rows: list[VoterRow | AttendanceRow] = [*parsed.voters(), *parsed.attendance()]
     listed, people = compare_listed(model, congress, rows, answers, decided)
+    parsed = replace(parsed, findings=(*parsed.findings, *people.findings))
     seen = {step.person.pk for step in listed if step.person is not None}
     active: QuerySet[ListedPerson] = QuerySet(model).filter(congress=congress, is_active=True)
     gone = [person for person in active if person.pk not in seen]

@@ -7,7 +7,7 @@ from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext_lazy as _
 
-from documents.forms.fields import DayField, NumberField
+from documents.forms.fields import DayField, TermNumberField
 from evaluation.core.forms.doubts import question
 from evaluation.roster.models import Deputy, DeputyGroup, Membership, Term
 from evaluation.roster.queries import deputies_visible_to, groups_visible_to
@@ -75,7 +75,7 @@ class UserAndRoleForm(RoleForm, UserForm):
 
 
 class OpenTermForm(forms.Form):
-    number = NumberField(label=_("Term number"), min_value=1, max_value=99)
+    number = TermNumberField(label=_("Term number"), min_value=1, max_value=99)
     started_on = DayField(label=_("Start date"))
 
 
@@ -175,7 +175,7 @@ class CongressForm(forms.Form):
     )
     name = forms.CharField(label=_("Full name"), max_length=80)
     level = forms.TypedChoiceField(label=_("Level"), choices=EXPLAINED_LEVELS, coerce=Level, initial=Level.COUNTY)
-    term = NumberField(label=_("Current term number"), min_value=1, max_value=99)
+    term = TermNumberField(label=_("Current term number"), min_value=1, max_value=99)
     since = DayField(label=_("Term start date"))
     username = forms.CharField(
         label=_("Administrator's username"), max_length=150, validators=[UnicodeUsernameValidator()]

@@ -19,6 +19,7 @@ class Row:
     counts_for  the names to whose totals it adds one
     imported    of a stored row: the import that it belongs to, if any
     stays       of a stored row: why no file may change or remove it
+    is_heading  it heads other rows, and is not counted among those that are unchanged
     """
 
     key: Hashable
@@ -30,6 +31,7 @@ class Row:
     counts_for: tuple[str, ...] = ()
     imported: int = 0
     stays: str = ""
+    is_heading: bool = False
 
 
 class ChangedTotal(NamedTuple):
@@ -82,7 +84,7 @@ def compare(replaced: Sequence[Row], others: Sequence[Row], listed: Sequence[Row
         alike, stored, unmatched = _pair(stored, unmatched, partial(_likeness, level))
         pairs += alike
     return Differences(
-        unchanged=len(same),
+        unchanged=sum(not row.is_heading for row, _listed in same),
         new=unmatched,
         changed=[(before, after) for before, after in pairs if not before.stays],
         gone=[row for row in stored if not row.stays],

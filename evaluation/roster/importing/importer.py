@@ -65,6 +65,11 @@ class Importer(ABC):
     def back(self) -> str:
         """The address of the page that shows what was imported."""
 
+    @classmethod
+    def recognises(cls, data: bytes) -> bool:  # noqa: ARG003 - for subclasses
+        """Return whether a file that was sent as a roster is plainly of this kind, and so is previewed as one."""
+        return False
+
     @property
     def memory(self) -> str:
         """Tables with the same memory share the answers about columns and values."""
@@ -133,6 +138,11 @@ class Importer(ABC):
 def importer_of(table: TableImport, by: Membership) -> Importer:
     autodiscover_modules("importers")
     return _IMPORTERS[table.kind](by, table.target)
+
+
+def importer_recognising(data: bytes, by: Membership) -> Importer | None:
+    autodiscover_modules("importers")
+    return next((importer(by) for importer in _IMPORTERS.values() if importer.recognises(data)), None)
 
 
 def check_not_built_on(done: TableImport, *years: int, now: str = "") -> None:

@@ -111,10 +111,21 @@ class Mandate(models.Model):
 
 
 class PriorReport(models.Model):
-    """A year in which a deputy reported before this product kept the record (已述职年度)."""
+    """A year in which a deputy reported before this product kept the record (已述职年度).
+
+    A roster gives the year alone. The office's list of earlier reports may give the rest.
+    """
 
     mandate = models.ForeignKey(Mandate, models.CASCADE, related_name="prior_reports")
     year = models.PositiveSmallIntegerField(_("year"))
+    is_listed = models.BooleanField(default=False, db_default=False)  # in that list
+    day = models.DateField(null=True, blank=True)
+    voters = models.PositiveIntegerField(null=True, blank=True)
+    votes = models.JSONField(default=list, db_default=[])  # pairs of grade and count
+    grade = models.CharField(max_length=20, blank=True, default="", db_default="")
+    problem = models.TextField(blank=True, default="", db_default="")
+    is_rectified = models.BooleanField(default=False, db_default=False)  # the list says so
+    is_settled = models.BooleanField(default=False, db_default=False)  # the office has said so since
 
     class Meta:
         ordering = ["year"]
@@ -122,3 +133,7 @@ class PriorReport(models.Model):
 
     def __str__(self) -> str:
         return str(self.year)
+
+    @property
+    def has_open_problem(self) -> bool:
+        return bool(self.problem) and not (self.is_rectified or self.is_settled)

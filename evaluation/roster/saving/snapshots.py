@@ -1,6 +1,7 @@
 """What an import changed in some rows, kept as JSON so that it can be undone."""
 
 from collections.abc import Iterable, Sequence
+from datetime import date
 from decimal import Decimal
 from typing import Any, NamedTuple
 
@@ -22,7 +23,7 @@ class LeftRow(NamedTuple):
 
 def snapshot(rows: QuerySet[Any], fields: Sequence[str]) -> Snapshot:
     return {
-        str(pk): [str(value) if isinstance(value, Decimal) else value for value in values]
+        str(pk): [str(value) if isinstance(value, Decimal | date) else value for value in values]
         for pk, *values in rows.values_list("pk", *fields)
     }
 

@@ -69,6 +69,8 @@ def _fields(before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, li
 def revert(done: RosterImport) -> None:
     """Delete what the import created and restore what it changed. Raises ImportInUse if either is not as it left it."""
     now = rows_of(done.congress)
+    if PriorReport.objects.filter(pk__in=done.created["PriorReport"], is_listed=True).exists():
+        raise ImportInUse
     for name, rows in done.changed.items():
         for number, fields in rows.items():
             row = now[name].get(number, {})

@@ -17,12 +17,13 @@ from evaluation.core.tables import as_excel, wants_excel
 from evaluation.core.views import answer, only_who_may
 from evaluation.core.wording import join_clauses
 from evaluation.roster import actions, transitions
-from evaluation.roster.actions.table_imports import remember
+from evaluation.roster.actions.table_imports import keep_upload, remember
 from evaluation.roster.comparing import Preview, preview_of
 from evaluation.roster.errors import NoTerm, PreviewGone, PreviewStale, UnreadableTable
 from evaluation.roster.forms.tables import KINDS, TableForm, answers_in, columns_in, values_in
+from evaluation.roster.importing.importer import importer_recognising
 from evaluation.roster.importing.read_for import MEMORY, read_for, read_uploaded
-from evaluation.roster.models import Membership, RosterImport, UploadedTable
+from evaluation.roster.models import Mandate, Membership, RosterImport, UploadedTable
 from evaluation.roster.presenters.preview import PreviewPage
 from evaluation.roster.requests import MemberRequest
 
@@ -37,15 +38,17 @@ LIST_OF = {"deputies": "deputies", "voters": "voter_reps", "attendance": "standi
 @require_http_methods(["GET", "POST"])
 @only_who_may(transitions.IMPORT)
 def import_roster(request: MemberRequest) -> HttpResponse:
-    def store(*, file_name: str, data: bytes, by: Membership, **_typed: object) -> UploadedTable:
+    def store(*, file_name: str, data: bytes, by: Membership, **_typed: object) -> HttpResponse:
         try:
             read_for(by.congress, data)
         except UnreadableTable as refusal:
             raise ValidationError({"table": str(refusal)}) from refusal
+        if Mandate.objects.filter(term__congress=by.congress_id).exists() and (other := importer_recognising(data, by)):
+            return redirect("table_import", keep_upload(other, file_name, data).pk)
         table = actions.store_table(congress=by.congress, file_name=file_name, data=data, by=by)
         if request.GET.get("for") == "year":
             request.session[_FOR_THE_YEAR] = table.pk
-        return table
+        return redirect("preview_table", number=table.pk)
 
     return answer(
         request,
@@ -53,7 +56,7 @@ def import_roster(request: MemberRequest) -> HttpResponse:
         TableForm(posted(request), request.FILES or None),
         template="roster/import_roster.html",
         facts={"imports": RosterImport.objects.filter(congress=request.membership.congress).select_related("by__user")},
-        then=lambda table: redirect("preview_table", number=table.pk),
+        then=lambda preview: preview,
     )
 
 

@@ -6,6 +6,9 @@ from evaluation.figures.returns.contents import Contents
 TABLE = """
 # name             method insider leader o_lead deputy o_dep collect teller presid admin | strang s_dep superi | nobody
 figures            GET    200     404    404    404    404   404     404    200    404   | 200    404   200    | in
+term_table         GET    200     404    404    404    404   404     404    200    404   | 200    404   200    | in
+import_reports     GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
+import_reports     POST   422     404    404    404    404   404     404    404    404   | 422    404   422    | in
 returns_in         GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
 returns_in         POST   422     404    404    404    404   404     404    404    404   | 422    404   422    | in
 returns_preview    GET    set     404    404    404    404   404     404    404    404   | set    404   set    | in

@@ -55,6 +55,7 @@ take_back_ruling   POST   set     403    404    403    404   404     404    403 
 look_up            GET    200
 look_up            POST   404
 confirm_resolved        POST   404
+settle_earlier_problem POST set   404    404    404    404   404     404    404    404   | 404    404   404    | in
 """
 
 
@@ -82,6 +83,8 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         "unconfirmed_sheet",
     ):
         del found[name]
+    earlier = people.deputy_mandate.prior_reports.create(year=2025, is_listed=True, problem="走访偏少")
+    found["settle_earlier_problem"] = {"number": earlier.pk}
     found["take_back_decision"] = {"code": assessment.code, "number": 1}
     return found | {"evidence": {"code": item.code, "number": item.evidence.get().pk}}
 

@@ -15,6 +15,7 @@ from evaluation.duty.attendance.grid import grid_layout
 from evaluation.duty.attendance.sheet import ATTENDANCE
 from evaluation.figures.returns.reading.files import Batch, unpacked
 from evaluation.figures.returns.reading.offices import Offices
+from evaluation.figures.term.columns import REPORTS
 from evaluation.opinion.sheets.columns import OPINIONS, read_with_topics
 from evaluation.points.schemes import presets
 from evaluation.points.trial.ledger_file import ledger_layout
@@ -28,7 +29,17 @@ from evaluation.table_reader.layouts import Layout
 from evaluation.table_reader.records import read_records
 from evaluation.table_reader.sheets import UnreadableFile
 
-KINDS = ("attendance", "ledger", "opinions", "replies", "earlier-results", "ratings", "suggestions", "attendance-grid")
+KINDS = (
+    "attendance",
+    "ledger",
+    "opinions",
+    "replies",
+    "earlier-results",
+    "ratings",
+    "suggestions",
+    "attendance-grid",
+    "reported",
+)
 _RETURNS = "returns"  # has tables of several layouts
 
 
@@ -37,7 +48,7 @@ def layout_of(kind: str, rules: str | None = None) -> Layout:
     sources = {source.key: source for scheme in schemes.presets().values() for source in scheme.handed_in}
     layouts = (
         ATTENDANCE, ledger_layout(presets()[rules] if rules else None), OPINIONS, replies_layout(None),
-        EARLIER_RESULTS, ratings_layout(sources.values()), SUGGESTIONS, grid_layout(timezone.localdate().year),
+        EARLIER_RESULTS, ratings_layout(sources.values()), SUGGESTIONS, grid_layout(timezone.localdate().year), REPORTS,
     )  # fmt: skip
     return next(layout for layout in layouts if layout.kind == kind)
 

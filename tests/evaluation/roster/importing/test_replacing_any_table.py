@@ -22,6 +22,7 @@ from evaluation.points.ledger.posting import count_year
 from evaluation.points.models import YearScore
 from evaluation.roster.importing.importer import _IMPORTERS
 from evaluation.roster.importing.replacing import ReplacingImporter
+from evaluation.roster.models import PriorReport
 from evaluation.suggestion.models import Handling, Reply, Signer, Suggestion
 from tests.evaluation.points.office import adopt
 from tests.factories import make_activity, make_assessment, make_plan
@@ -82,6 +83,9 @@ def kind_of(name, people):  # noqa: PLR0911 - one for each importer
     if name == "earlier-results":
         cells = NAMES, (2024, 2025), (40, 88), ("优秀", "不称职")
         return Kind(reverse("take_earlier_years"), ("姓名", "年度", "总分", "考核等次"), cells, 2, "earlier-table")
+    if name == "reported":
+        cells = NAMES, (2024, 2025), ("满意", "基本满意"), (20, 28)
+        return Kind(reverse("import_reports"), ("姓名", "年度", "评议结果", "满意"), cells, 2)
     if name == "opinions":
         plan = make_plan(people.town)
         for mandate in people.term.mandates.filter(deputy__name__in=NAMES[:2]):
@@ -105,6 +109,7 @@ def stored(people):
         DutyYear.objects.exclude(invited=0).values_list("mandate", "invited", "came", "excused", "half_days"),
         Rating.objects.values_list("mandate", "source", "points"),
         YearOutcome.objects.values_list("mandate", "year", "points", "band", "is_poor"),
+        PriorReport.objects.values_list("mandate", "year", "grade", "votes"),
         Opinion.objects.values_list("assessment", "heard_on", "text", "channel"),
         Suggestion.objects.values_list("number", "title", "state", "accepted_on", "supervision"),
         Signer.objects.values_list("suggestion__number", "mandate"),

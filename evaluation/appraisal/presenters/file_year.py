@@ -1,0 +1,186 @@
+"""One year of a deputy's term, and the words in which the duty file and the term's table tell it."""
+
+from collections import Counter
+from collections.abc import Iterable
+from dataclasses import dataclass, field, replace
+
+from django.utils.formats import date_format
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext, pgettext
+
+from documents.moved import former_call
+from evaluation.core.wording import join_clauses, join_words
+from evaluation.plan.states import Participation
+from evaluation.rectification.models import Item
+from evaluation.rectification.states import ItemState
+from evaluation.result.models import Result
+from evaluation.roster.models import PriorReport
+from evaluation.roster.seats.reported import ReportElsewhere
+from evaluation.suggestion.states import OVER
+from evaluation.suggestion.states import State as SuggestionState
+
+_BEFORE_THE_CONGRESS = {SuggestionState.REGISTERED, SuggestionState.ON_AGENDA, SuggestionState.STUDIED}  # a motion's
+TITLES_SHOWN = 3
+
+
+@dataclass(frozen=True, slots=True)
+class Summary:
+    """A summary of one aspect of a year. `mark` is a CSS class for `span.state`."""
+
+    words: str
+    state: str = ""
+    mark: str = ""
+
+
+@former_call("evaluation.former.calls.file_year", if_given=(10, list))
+@dataclass(slots=True)
+class FileYear:
+    year: int
+    is_now: bool
+    invited: int = 0
+    came: int = 0
+    excused: int = 0
+    points: str = ""
+    band: str = ""
+    result: Result | None = None
+    reports: bool | None = None  # None: nothing is known of the year
+    rectifies: bool = False  # the plan under which the deputy reported follows up problems
+    items: list[Item] = field(default_factory=list)
+    proposals: list[str] = field(default_factory=list)
+    honours: list[str] = field(default_factory=list)
+    work: list[str] = field(default_factory=list)  # other duty records, counted by kind
+    submitted: list[tuple[str, str]] = field(default_factory=list)  # title and state of those not accepted yet
+    followed: int = 0  # suggestions whose handling is on record
+    solved: int = 0
+    other_term: int = 0  # the number of the term in which the deputy reported that year, if not this one
+    unsolved: set[str] = field(default_factory=set)  # the states of the followed suggestions that are not solved
+    elsewhere: list[ReportElsewhere] = field(default_factory=list)
+    imported: PriorReport | None = None  # from the office's list; with its year alone for who may not read the rest
+    participation: str = ""  # in the year's plan, of somebody who has not reported
+    assessment_code: str = ""  # of the result
+    appraisal_code: str = ""  # of the band
+    handled: dict[str, str] = field(default_factory=dict)  # title of a suggestion → what became of it
+    is_over: bool = False  # the year or the mandate
+
+    @property
+    def attended(self) -> str:
+        if not self.invited:
+            return _("No invitations") if self.work else _("No activities recorded")
+        words = _("Invitations: %(invited)s, attended: %(present)s")
+        return words % {"invited": self.invited, "present": self.came}
+
+    @property
+    def evaluation(self) -> Summary:
+        summary = self._with_elsewhere if self.elsewhere else self._evaluation
+        if not self.other_term:
+            return summary
+        term = _("In term %(number)s") % {"number": self.other_term}
+        return replace(summary, words=f"{summary.words} · {term}")
+
+    @property
+    def _with_elsewhere(self) -> Summary:
+        words, grade = [], ""
+        for report in self.elsewhere:
+            votes = _votes_in_words(report.votes)
+            words += [_("Reported by %(office)s") % {"office": report.office}, *([votes] if votes else [])]
+            grade = report.grade or grade
+        if self.result is None:
+            return Summary(" · ".join(words), grade or _("Reported that year"), "ok")
+        return replace(self._evaluation, words=" · ".join([self._evaluation.words, *words]))
+
+    @property
+    def _evaluation(self) -> Summary:
+        if self.result is not None:
+            valid = ngettext("%(count)s valid ballot", "%(count)s valid ballots", self.result.valid)
+            votes = _votes_in_words((count.grade, count.count) for count in self.result.grades.all())
+            return Summary(" · ".join(filter(None, [valid % {"count": self.result.valid}, votes])), self.outcome, "ok")
+        if report := self.imported:
+            voters = _("Voters: %(count)s") % {"count": report.voters} if report.voters else ""
+            facts = [date_format(report.day) if report.day else "", voters, _votes_in_words(report.votes)]
+            return Summary(" · ".join(filter(None, [*facts, _("Imported from the office's list")])), self.outcome, "ok")
+        if self.participation == Participation.ACTIVE and not (self.reports or self.is_over):
+            return Summary(_("Reporting this year"), pgettext("duty file", "In progress"), "wait")
+        return Summary(
+            self.outcome or (_("Nothing on record") if self.reports is None else _("Not reporting this year"))
+        )
+
+    @property
+    def outcome(self) -> str:
+        """Return the year's report in a word: its grade, or what became of it. Empty if none was made or planned."""
+        if self.result is not None:
+            return self.result.summary or _("Counted")
+        grades = [report.grade for report in [*filter(None, [self.imported]), *self.elsewhere] if report.grade]
+        if self.reports:
+            return grades[-1] if grades else _("Reported that year")
+        if self.participation == Participation.DEFERRED:
+            return pgettext("duty file", "Deferred")
+        if self.participation not in {Participation.ACTIVE, Participation.WITHDRAWN}:
+            return ""
+        is_awaited = self.participation == Participation.ACTIVE and not self.is_over
+        return _("Scheduled, not reported yet") if is_awaited else _("Scheduled, with no report on record")
+
+    @property
+    def band_in_words(self) -> str:
+        """Return the band so that it is not taken for the report's grade beside it."""
+        is_bare = self.band and not any(character.isdecimal() for character in self.band)
+        return _("Appraisal: %(band)s") % {"band": self.band} if is_bare else self.band
+
+    @property
+    def open_problems(self) -> list[tuple[str, str]]:
+        """Return each problem that is still open, with the code of its item; an imported one has none."""
+        earlier = [(self.imported.problem, "")] if self.imported and self.imported.has_open_problem else []
+        return [*earlier, *((item.problem, item.code) for item in self.items if item.is_open)]
+
+    @property
+    def rectification(self) -> Summary:
+        """Speaks of the listed items alone: more may have been raised, which is not for this file."""
+        if still_open := self.open_problems:
+            words = join_clauses(problem.rstrip("。") for problem, _code in still_open)
+            return Summary(words, _("%(count)s still open") % {"count": len(still_open)}, "wait")
+        if self.imported and self.imported.problem and not self.items:
+            return Summary(self.imported.problem, _("Items completed: %(count)s") % {"count": 1}, "ok")
+        if not self.items:
+            return Summary("—")
+        words = self.items[0].problem
+        if any(item.is_disputed for item in self.items):
+            return Summary(words, _("Disputed"), "wait")
+        ends = {
+            ItemState.CLOSED: _("Items completed: %(count)s"),
+            ItemState.CARRIED_OVER: _("Items carried over: %(count)s"),
+            ItemState.ENDED: _("Items discontinued: %(count)s"),
+        }
+        counts = Counter(item.state for item in self.items)
+        said = join_words(end % {"count": counts[state]} for state, end in ends.items() if counts[state])
+        return Summary(words, said, "ok" if counts.keys() == {ItemState.CLOSED} else "")
+
+    @property
+    def handling(self) -> Summary:
+        """Progress on the year's suggestions."""
+        if not self.followed:
+            return Summary("")
+        if self.solved == self.followed:
+            return Summary("", _("All achieved"), "ok")
+        words = ngettext("%(count)s achieved", "%(count)s achieved", self.solved) % {"count": self.solved}
+        if not self.solved and len(self.unsolved) == 1 and self.unsolved <= _BEFORE_THE_CONGRESS:
+            return Summary("", str(SuggestionState(min(self.unsolved)).label), "wait")
+        if not self.unsolved or not self.unsolved <= {*OVER}:
+            return Summary("", words if self.solved else str(SuggestionState.HANDLING.label), "wait")
+        ended = SuggestionState(min(self.unsolved)) if len(self.unsolved) == 1 else SuggestionState.CLOSED
+        return Summary("", words if self.solved else str(ended.label))
+
+    @property
+    def proposals_shown(self) -> list[str]:
+        return self.proposals_in_words[:TITLES_SHOWN]
+
+    @property
+    def proposals_in_words(self) -> list[str]:
+        """Return the titles, each with what became of it where that is on record."""
+        words = _("%(title)s (%(state)s)")
+        return [
+            words % {"title": title, "state": self.handled[title]} if title in self.handled else title
+            for title in self.proposals
+        ]
+
+
+def _votes_in_words(votes: Iterable[tuple[str, int]]) -> str:
+    return join_words(_("%(grade)s: votes %(count)s") % {"grade": grade, "count": count} for grade, count in votes)

@@ -1,0 +1,181 @@
+"""Deputies' years, for the duty file and the term's table: report, result, problems, points and appraisal."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from django.db.models import BooleanField, ExpressionWrapper, Q
+from django.utils import timezone
+from django.utils.formats import date_format
+from django.utils.translation import gettext as _
+
+from evaluation.appraisal.models import YearOutcome
+from evaluation.appraisal.presenters.file_year import FileYear
+from evaluation.appraisal.queries import has_left
+from evaluation.core.wording import join_clauses
+from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.states import IN_FORCE, Participation, PlanState, Stage
+from evaluation.plan.steps import with_step
+from evaluation.points.ledger.posting import bring_up_to_date
+from evaluation.points.models import YearScore
+from evaluation.points.wording import number
+from evaluation.rectification.queries import visible_to as items_visible_to
+from evaluation.rectification.queries import with_disputes
+from evaluation.result.queries import visible_to as results_visible_to
+from evaluation.roster.models import Mandate, Membership, PriorReport
+from evaluation.roster.seats.holding import end_of, start_of
+from evaluation.roster.seats.reported import ELSEWHERE, ReportElsewhere, result_is_readable
+
+
+class _Seat(NamedTuple):
+    deputy: int
+    term_number: int
+    level: str
+
+
+def years_of(mandates: Sequence[Mandate], reader: Membership) -> dict[int, dict[int, FileYear]]:
+    """Return mandate ID → year → what this reader may see of it, from the mandate's first year to its last or today's.
+
+    The mandates are of one term, one for each person. The number of queries does not depend on how many they are.
+    """
+    years = _Years(mandates, reader)
+    if mandates:
+        years.add_points()
+        years.add_assessments()
+        years.add_imported()
+    return {mandate.pk: years.by_deputy[mandate.deputy_id] for mandate in mandates}
+
+
+def service_of(mandate: Mandate) -> str:
+    """Return when a mandate began and ended, where it was not held for the whole term. Why it ended is private."""
+    said = []
+    if start_of(mandate) > mandate.term.started_on:
+        said.append(_("In office from %(day)s") % {"day": date_format(start_of(mandate))})
+    if mandate.ended_on and has_left(mandate):
+        said.append(_("Mandate ended on %(day)s") % {"day": date_format(mandate.ended_on)})
+    return join_clauses(said)
+
+
+def _empty_years(mandate: Mandate) -> dict[int, FileYear]:
+    today, end = timezone.localdate(), end_of(mandate)
+    last = min(end or today, today)
+    return {
+        year: FileYear(year, year == today.year, is_over=year < today.year or last == end)
+        for year in range(start_of(mandate).year, last.year + 1)
+    }
+
+
+class _Years:
+    def __init__(self, mandates: Sequence[Mandate], reader: Membership) -> None:
+        self.reader = reader
+        self.mandates = {mandate.deputy_id: mandate for mandate in mandates}
+        self.by_deputy = {mandate.deputy_id: _empty_years(mandate) for mandate in mandates}
+        self.seats = Mandate.objects.filter(deputy__in=self.mandates)  # of every term and level
+
+    def _year(self, seat: _Seat, year: int) -> FileYear | None:
+        """Return the year in which a report made in this seat is told, if any.
+
+        A deputy who was elected again reports once in the year of the change, and both terms tell of it.
+        """
+        own, told = self.mandates[seat.deputy], self.by_deputy[seat.deputy].get(year)
+        if seat.term_number == own.term.number:
+            return told
+        if told is None or told.reports or seat.level != own.level:
+            return None
+        told.other_term = seat.term_number
+        return told
+
+    def _is_of_other_term(self, seat: _Seat) -> bool:
+        return seat.term_number != self.mandates[seat.deputy].term.number
+
+    def add_points(self) -> None:
+        mandates = {mandate.pk: self.by_deputy[deputy] for deputy, mandate in self.mandates.items()}
+        first, *others = self.mandates.values()
+        scores = YearScore.objects.filter(mandate__in=mandates).values_list("mandate", "year", "points")
+        last_year = timezone.localdate().year - 1
+        recent = {year for _mandate, year, _points in scores if year >= last_year}
+        for year in sorted(recent):
+            bring_up_to_date(first.deputy.congress, year, None if others else first.pk)
+        for mandate, year, points in scores.all() if recent else scores:
+            if told := mandates[mandate].get(year):
+                told.points = number(points)
+        outcomes = YearOutcome.objects.filter(mandate__in=mandates)
+        for mandate, year, score, band, code in outcomes.values_list(
+            "mandate", "year", "points", "band", "appraisal__code"
+        ):
+            if told := mandates[mandate].get(year):
+                told.band, told.appraisal_code, total = band, code or "", "" if score is None else number(score)
+                if code and total not in {"", told.points}:  # the band is not that of the points
+                    told.band = _("Appraised at %(total)s: %(band)s") % {"total": total, "band": band}
+
+    def add_assessments(self) -> None:
+        congress_id = next(iter(self.mandates.values())).term.congress_id
+        years = {year for own in self.by_deputy.values() for year in own}
+        plans = Plan.objects.filter(congress=congress_id, year__in=years, state__in=IN_FORCE).only("year", "process")
+        listed = Assessment.objects.filter(
+            Q(mandate__in=self.seats) | Q(mandate=None, plan__in=[plan.pk for plan in plans]), plan__state__in=IN_FORCE
+        )
+        rectifies = ExpressionWrapper(with_step(Stage.RECTIFICATION), BooleanField())
+        rows = listed.annotate(rectifies=rectifies).order_by("pk").values_list(
+            "pk", "code", "name", "participation", "result", "rectifies", "plan__year", "plan__state",
+            "mandate__deputy", "mandate__term__number", "mandate__level", named=True,
+        )  # fmt: skip
+        typed: dict[int, set[str]] = defaultdict(set)  # a name that is not tied to the roster may be a deputy's
+        of_seats = []
+        for row in rows:
+            if row.mandate__deputy:
+                of_seats.append((_Seat(row.mandate__deputy, row.mandate__term__number, row.mandate__level), row))
+            else:
+                typed[row.plan__year].add(row.name)
+        for year in {plan.year for plan in plans if plan.is_year}:  # only a year's plan leaves anybody out
+            for deputy, own in self.by_deputy.items():
+                if year in own and self.mandates[deputy].deputy.name not in typed[year]:
+                    own[year].reports = False
+        told_in: dict[int, tuple[FileYear, str]] = {}
+        for seat, row in sorted(of_seats, key=lambda pair: self._is_of_other_term(pair[0])):
+            is_heard = row.participation == Participation.ACTIVE and bool(
+                row.result or row.plan__state != PlanState.RUNNING
+            )
+            if (is_heard or not self._is_of_other_term(seat)) and (told := self._year(seat, row.plan__year)):
+                told_in[row.pk] = told, row.code
+                told.reports = told.reports or is_heard
+                told.rectifies |= row.rectifies
+                if told.participation != Participation.ACTIVE:
+                    told.participation = row.participation
+        if told_in:
+            self._add_outcomes(told_in)
+
+    def _add_outcomes(self, told_in: dict[int, tuple[FileYear, str]]) -> None:
+        """Add results and items by assessment ID. Problems stay in the file of their own term."""
+        results = results_visible_to(self.reader).select_related(None).filter(assessment__in=told_in)
+        for result in results.defer("rule_text", "warnings", "feedback_text"):
+            told, code = told_in[result.assessment_id]
+            if told.reports:
+                told.result, told.assessment_code = result, code
+        items = items_visible_to(self.reader).select_related(None).filter(assessment__in=told_in)
+        for item in with_disputes(items, self.reader).order_by("pk"):
+            told, _code = told_in[item.assessment_id]
+            if not told.other_term:
+                told.items.append(item)
+
+    def add_imported(self) -> None:
+        """Add the reports that came in files: the office's own list, a roster, a lower office's return."""
+        seats = {pk: _Seat(*seat) for pk, *seat in self.seats.values_list("pk", "deputy", "term__number", "level")}
+        for mandate, report in self._returned([pk for pk, seat in seats.items() if not self._is_of_other_term(seat)]):
+            if told := self._year(seats[mandate], report.year):
+                told.reports, told.other_term = True, 0
+                told.elsewhere.append(report)
+        priors = PriorReport.objects.filter(mandate__in=seats).annotate(is_readable=result_is_readable(self.reader))
+        for prior in sorted(priors, key=lambda prior: self._is_of_other_term(seats[prior.mandate_id])):
+            if told := self._year(seats[prior.mandate_id], prior.year):
+                told.reports = True
+                if self._is_of_other_term(seats[prior.mandate_id]):
+                    prior.problem = ""
+                elif told.other_term:
+                    told.other_term, told.result = 0, None
+                if prior.is_listed:
+                    told.imported = prior if prior.is_readable else PriorReport(year=prior.year)
+
+    def _returned(self, seats: list[int]) -> Iterator[tuple[int, ReportElsewhere]]:
+        for source in ELSEWHERE:
+            yield from source(Mandate.objects.filter(pk__in=seats), self.reader)

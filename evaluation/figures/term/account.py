@@ -1,0 +1,185 @@
+"""The rows of the term's table, and the term's coverage."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+
+from django.db.models import Q, Value
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.functional import cached_property
+from django.utils.translation import gettext as _
+
+from evaluation.appraisal.models import YearOutcome
+from evaluation.appraisal.presenters.file_year import FileYear
+from evaluation.appraisal.presenters.term_years import service_of, years_of
+from evaluation.appraisal.queries import has_left
+from evaluation.core.lists.name_order import name_key
+from evaluation.core.wording import join_clauses
+from evaluation.points.models import YearScore
+from evaluation.roster.models import Mandate, Membership, Term
+from evaluation.roster.presenters.composition import Line, Part, per_cent
+from evaluation.roster.queries import mandates_visible_to
+from evaluation.roster.queries.coverage import report_years
+from evaluation.roster.seats.levels import one_each
+from evaluation.roster.seats.reported import reported_years
+from evaluation.roster.states import Level
+
+
+@dataclass
+class DeputyTerm:
+    """One deputy's row. `years` is empty until `TermAccount.fill` has had the row."""
+
+    mandate: Mandate
+    name_order: int
+    group: str
+    group_order: int
+    reported: set[int]
+    has_left: bool
+    years: dict[int, FileYear] = field(default_factory=dict)
+
+    @cached_property
+    def duty_file_address(self) -> str:
+        return reverse("duty_file", args=[self.mandate.pk])
+
+    @cached_property
+    def points_address(self) -> str:
+        return reverse("points_of", args=[self.mandate.pk])
+
+    @property
+    def times_reported(self) -> int:
+        return len(self.reported)
+
+    @property
+    def order_by_year(self) -> dict[str, tuple[bool, str, float]]:
+        """Return what each year's column is sorted by: equal outcomes stand together, and then by points."""
+        keys = {
+            str(year): (not told.outcome, told.outcome, -float(told.points or 0)) for year, told in self.years.items()
+        }
+        return defaultdict(lambda: (True, "—", 0), keys)
+
+    @property
+    def open_problems(self) -> list[tuple[int, str, str]]:
+        """Return year, words and item code of each."""
+        return [(year.year, *problem) for year in self.years.values() for problem in year.open_problems]
+
+    @property
+    def open_count(self) -> int:
+        return len(self.open_problems)
+
+    @property
+    def problems_in_words(self) -> str:
+        words = _("%(problem)s (%(year)s)")
+        return join_clauses(
+            words % {"problem": problem.rstrip("。"), "year": year} for year, problem, _code in self.open_problems
+        )
+
+    @property
+    def standing(self) -> str:
+        if not self.reported:
+            return _("Not reported this term")
+        return _("Reports: %(count)s") % {"count": self.times_reported}
+
+    @property
+    def service(self) -> str:
+        """Return when the mandate began and ended, where it was not held for the whole term."""
+        return service_of(self.mandate)
+
+    def report_in(self, year: int) -> str:
+        """Return the report of a year in words, with where it comes from if that is not this term's own plans."""
+        told = self.years.get(year)
+        if told is None or not (outcome := told.outcome):
+            return "—" if told else _("Not in office")
+        origin = origin_of(told)
+        return _("%(outcome)s (%(origin)s)") % {"outcome": outcome, "origin": origin} if origin else outcome
+
+
+def origin_of(year: FileYear) -> str:
+    if year.other_term:
+        return _("In term %(number)s") % {"number": year.other_term}
+    if year.result:
+        return ""
+    if year.elsewhere:
+        return _("Reported by %(office)s") % {"office": year.elsewhere[-1].office}
+    return _("imported") if year.imported else ""
+
+
+class TermAccount:
+    """A term's deputies, those who left too, as far as a reader may see them. One `group` or `level` narrows them."""
+
+    def __init__(self, term: Term, reader: Membership, *, group: str = "", level: str = "") -> None:
+        self.term, self.reader = term, reader
+        mandates = mandates_visible_to(reader).filter(term=term)
+        known = mandates.order_by("group__order", "group").values_list("group", "group__name", "level").distinct()
+        self.groups = {pk: name for pk, name, _level in known if pk}
+        self.levels = {each: Level(each).label for _pk, _name, each in known}
+        self.group = next((pk for pk in self.groups if str(pk) == group), None)
+        self.level = level if level in self.levels else ""
+        narrowed = (Q(group=self.group) if self.group else Q()) & (Q(level=self.level) if self.level else Q())
+        self.mandates = one_each(mandates.filter(narrowed))
+
+    @cached_property
+    def rows(self) -> list[DeputyTerm]:
+        """Return a row for each deputy, in the order of the roster."""
+        mandates = self.mandates.select_related("deputy").only(
+            "term", "level", "group", "started_on", "ended_on", "deputy__name", "deputy__mark", "deputy__congress"
+        )
+        reported = reported_years(Mandate.objects.filter(term=self.term))
+        places = {pk: place for place, pk in enumerate(self.groups)}
+        rows = []
+        for place, mandate in enumerate(mandates.order_by(name_key("deputy__"), "pk")):
+            mandate.term, group = self.term, mandate.group_id or 0
+            order = place, self.groups.get(group, ""), places.get(group, len(places))
+            rows.append(DeputyTerm(mandate, *order, reported[mandate.pk], has_left(mandate)))
+        return sorted(rows, key=lambda row: row.group_order)
+
+    def fill(self, rows: Sequence[DeputyTerm]) -> None:
+        """Give these rows their years. A page needs them only for the rows that it shows."""
+        empty = [row for row in rows if not row.years]
+        for row in empty:
+            row.mandate.deputy.congress = self.reader.congress
+        years = years_of([row.mandate for row in empty], self.reader)
+        for row in empty:
+            row.years = years[row.mandate.pk]
+
+    @cached_property
+    def _measured(self) -> set[tuple[int, str]]:
+        scores = YearScore.objects.filter(mandate__term=self.term).order_by().values_list("year", Value("points"))
+        bands = YearOutcome.objects.filter(mandate__term=self.term).order_by().values_list("year", Value("band"))
+        return set(scores.union(bands))
+
+    def has(self, measure: str, year: int) -> bool:
+        """Return whether the office has "points", or a "band" from an appraisal, for a year."""
+        return (year, measure) in self._measured
+
+    @cached_property
+    def years(self) -> list[int]:
+        """Return the term's years so far. One that it only touches is left out unless something is known of it."""
+        today, (first, last) = timezone.localdate(), report_years(self.term)
+        known = {year for row in self.rows for year in row.reported} | {year for year, _measure in self._measured}
+        touched = range(self.term.started_on.year, min(self.term.ended_on or today, today).year + 1)
+        return [year for year in touched if first <= year <= last or year in known or year == today.year]
+
+    @cached_property
+    def serving(self) -> list[DeputyTerm]:
+        """Return those by whom coverage is measured: in office today, or until the term's end."""
+        return [row for row in self.rows if not row.has_left]
+
+    @property
+    def covered(self) -> int:
+        return sum(bool(row.reported) for row in self.serving)
+
+    @property
+    def share(self) -> str:
+        return per_cent(self.covered, len(self.serving))
+
+    @property
+    def by_year(self) -> Part:
+        """Return how many of those serving had reported by the end of each year."""
+        firsts = [min(row.reported) for row in self.serving if row.reported]
+        counts = {year: sum(first <= year for first in firsts) for year in self.years}
+        lines = [
+            Line(_("Year %(year)s") % {"year": year}, count, per_cent(count, len(self.serving)))
+            for year, count in counts.items()
+        ]
+        return Part(_("Serving deputies who had reported by the end of each year"), lines)

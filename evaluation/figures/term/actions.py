@@ -1,0 +1,89 @@
+"""Matches the office's list of earlier reports with the roster, and saves it."""
+
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
+
+from django.utils import timezone
+
+from evaluation.core.transitions import Logged, action
+from evaluation.duty.records.mandates import MandatesByName
+from evaluation.figures.term.columns import DONE
+from evaluation.figures.term.transitions import IMPORT_REPORTS
+from evaluation.plan.models import Assessment
+from evaluation.plan.states import IN_FORCE, Participation
+from evaluation.roster.models import Congress, Mandate, Membership, PriorReport
+from evaluation.roster.seats.holding import end_of, start_of
+from evaluation.roster.seats.reported import SOURCES
+from evaluation.table_reader.records import Reading, Record
+
+LISTED = ("is_listed", "day", "voters", "votes", "grade", "problem", "is_rectified")  # what a list sets
+
+
+@action(IMPORT_REPORTS)
+def import_reports(*, congress: Congress, reports: Sequence[PriorReport], by: Membership) -> Logged[int]:
+    """Save what `reports_in` found. A problem that the office has marked as done stays so while its words do."""
+    settled = PriorReport.objects.filter(mandate__term__congress=congress, is_settled=True)
+    done = set(settled.values_list("mandate", "year", "problem"))
+    for report in reports:
+        report.is_settled = (report.mandate_id, report.year, report.problem) in done
+    PriorReport.objects.bulk_create(
+        reports, update_conflicts=True, unique_fields=["mandate", "year"], update_fields=[*LISTED, "is_settled"]
+    )
+    return Logged(len(reports), {"reports": len(reports)})
+
+
+def reports_in(reading: Reading, congress: Congress) -> list[PriorReport]:
+    """Return the reports to save, and add a finding for each row that is not among them."""
+    people, held = MandatesByName.of(congress.pk), _held_years(congress)
+    first_rows: dict[object, int] = {}
+    reports = []
+    for record in reading.records:
+        values: dict[str, Any] = record.values
+        mandate = _mandate_of(reading, record, people) if values["name"] and values["year"] else None
+        if mandate is None or reading.refuse_repeat(record, (mandate.deputy_id, values["year"]), first_rows):
+            continue
+        if (mandate.deputy_id, values["year"]) in held:
+            reading.findings.warn(
+                "report_kept", record.row, reading.word("year"), name=values["name"], year=values["year"]
+            )
+            continue
+        reports.append(
+            PriorReport(
+                mandate=mandate, year=values["year"], is_listed=True, day=values["day"], voters=values["voters"],
+                votes=[list(votes) for votes in values["votes"]], grade=values["grade"] or "",
+                problem=values["problem"] or "", is_rectified=values["state"] == DONE,
+            )
+        )  # fmt: skip
+    return reports
+
+
+def _held_years(congress: Congress) -> set[tuple[int, int]]:
+    """Return deputy and year wherever a plan has the deputy, or a lower office has returned the report."""
+    mandates = Mandate.objects.filter(term__congress=congress)
+    planned = Assessment.objects.filter(
+        mandate__in=mandates, participation=Participation.ACTIVE, plan__state__in=IN_FORCE
+    )
+    deputies = dict(mandates.values_list("pk", "deputy"))
+    heard = {(deputies[pk], year) for source in SOURCES for pk, years in source(mandates).items() for year in years}
+    return heard | set(planned.values_list("mandate__deputy", "plan__year"))
+
+
+def _mandate_of(reading: Reading, record: Record, people: MandatesByName) -> Mandate | None:
+    """Return the mandate that was held on the row's day or in its year. Without one, the row gets an error."""
+    values: dict[str, Any] = record.values
+    name, year, day, today = values["name"], values["year"], values["day"], timezone.localdate()
+    days = (day, day) if day and day.year == year else (date(year, 1, 1), date(year, 12, 31))
+    key = "day" if days[0] == days[1] else "year"
+    about = {"value": str(values[key]), "field": key}
+    serving, named = people.serving(name, *days), people.names.get(name, [])
+    if days[0] > today:
+        reading.findings.error("year_ahead" if key == "year" else "day_ahead", record.row, reading.word(key), **about)
+    elif len(serving) == 1:
+        return serving[0]
+    elif serving or not named:
+        reading.refuse_name(record, people.names)
+    else:
+        span = "、".join(dict.fromkeys(f"{start_of(mandate)}—{end_of(mandate) or ''}" for mandate in named))
+        reading.findings.error("year_outside", record.row, reading.word(key), name=name, span=span, **about)
+    return None

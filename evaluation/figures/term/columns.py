@@ -1,0 +1,175 @@
+"""The columns of an office's list of earlier reports: a row for each report, or columns for each year. Pure."""
+
+import re
+from datetime import date
+from functools import partial
+from typing import NamedTuple
+
+from evaluation.appraisal.sheets.year_columns import years_side_by_side
+from evaluation.table_reader.cells import NOTHING, in_digits, squeezed
+from evaluation.table_reader.days import in_year, may_lack_nought, read_first_date
+from evaluation.table_reader.findings import SkippedRow
+from evaluation.table_reader.layouts import POSTS, Column, Layout, read_number, read_text, read_yes
+from evaluation.table_reader.namesakes import WHEREABOUTS
+from evaluation.table_reader.records import ListReader, Record
+
+REPORTED, NOT_REPORTED, DONE, OPEN = "已述职", "未述职", "已完成", "未完成"
+MOST_VOTERS = 100_000
+_GRADE = r"(?:非常|基本|比较|较|很|不太?|未)?(?:满意|称职|合格|通过|好)|优秀?|良好?|一般|中|较?差"
+_NO_REPORT = (
+    r"[尚暂]?未(?:述职?|安排|参加|评议?|当选|任职)|不述职|[待拟]述职|(?:延期|暂缓)(?:述职)?|请假|缺席"
+    r"|已?(?:离任|辞职|调离)"
+)
+_TITLE_YEAR = r"(?<![\d—–~至-])20\d\d(?!\d|年\d+月|[./\-]\d\d?(?!\d)|年?[—–~至-])"
+
+
+class Votes(NamedTuple):
+    grade: str
+    number: int
+
+    def __str__(self) -> str:
+        return f"{self.grade}{self.number}"
+
+
+def _year(value: object) -> int | None:
+    """Read 2025, 2025年度, a month or a day. 0 stands for a word such as 未述职."""
+    text = in_digits(squeezed(value))
+    if re.fullmatch(_NO_REPORT, squeezed(value)):
+        return 0
+    if year := re.fullmatch(r"(20\d\d)(?:年度?|[年./-](?:0?[1-9]|1[0-2])月?份?|年[上下]半年)?", text):
+        return int(year[1])
+    day = read_first_date(value)
+    return day.year if day else None
+
+
+def _count(value: object) -> int | None:
+    count = read_number(value, "票人名张")
+    return int(count) if count is not None and count == int(count) and 0 <= count < MOST_VOTERS else None
+
+
+def _grade(value: object) -> str | None:
+    """Read a grade or a score. A tick or a day says only that there was a report."""
+    text = squeezed(value)
+    is_ticked = read_yes(value, "(?:书面|口头)?述职|完成")
+    if re.fullmatch(_GRADE, text):
+        return text
+    if is_ticked is False or re.fullmatch(_NO_REPORT, text):
+        return NOT_REPORTED
+    if is_ticked or _year(value) or read_first_date(in_year(value, 2024) or ""):
+        return REPORTED
+    if graded := re.fullmatch(rf"(?:已述职?|√)[,，(（:：]?({_GRADE})[)）]?", text):
+        return graded[1]
+    return text if re.fullmatch(r"[A-E][等级]?|\d{1,3}(?:\.\d\d?)?[分%]?", text) else None
+
+
+def _state(value: object) -> str | None:
+    text = squeezed(value).rstrip("。")
+    if re.search(r"未|没有|正在|部分|继续|持续|[改行理进]中$", text) or read_yes(text) is False:
+        return OPEN
+    is_done = re.fullmatch(r"(?:已经?)?(?:全部)?(?:整改)?(?:完成|完毕|到位|办结|销号|解决|落实)(?:整改)?|已整改", text)
+    return DONE if is_done or read_yes(text) else None
+
+
+def _votes(reader: ListReader, record: Record) -> tuple[Votes, ...]:
+    votes = []
+    for word, text in reader.line_of(record).cell_texts:
+        if reader.fields.get(word) != "votes" or text in NOTHING:
+            continue
+        if (count := _count(text)) is None:
+            reader.findings.error("count_unreadable", record.row, word, value=text[:40])
+        else:
+            votes.append(Votes(re.sub(r"[(（].*|得?票数?$|人数$", "", word)[:20], count))
+    cast, voters = sum(each.number for each in votes), record.values["voters"]
+    if isinstance(voters, int) and cast > voters:
+        word = reader.header.word("voters")
+        reader.findings.error("votes_exceed", record.row, word, votes=cast, voters=voters, field="voters")
+    return tuple(votes)
+
+
+def _settle_day(reader: ListReader, record: Record) -> None:
+    """Make a date of the day's cell, and take the year from it where no other cell has one."""
+    values, cells, word = record.values, reader.line_of(record).cells, reader.header.word("day")
+    cell, year = values["day"], values["year"]
+    values["day"] = None
+    if not year and "year" not in reader.header.fields and len(years := _years_in_title(reader)) == 1:
+        year = int(*years)
+    if cell is None:
+        if values["grade"] == REPORTED and (day := read_first_date(cells.get("grade"))) and day.year == year:
+            values["day"] = day
+    elif day := read_first_date(cell) or (year and read_first_date(in_year(cell, year) or "")):
+        values["day"] = day
+    elif _year(cell) is None and not (year and (in_year(cell, year) or may_lack_nought(cell))):
+        reader.findings.error("day_unreadable", record.row, word, value=squeezed(cell)[:40], field="day")
+    if values["year"] is None and not squeezed(cells.get("year")):
+        of_day = values["day"].year if isinstance(values["day"], date) else _year(cell)
+        values["year"] = year if of_day is None else of_day
+
+
+def _years_in_title(reader: ListReader) -> set[str]:
+    return set(re.findall(_TITLE_YEAR, f"{reader.header.title} {reader.header.titles[0]}"))
+
+
+def _complete(reader: ListReader) -> None:
+    """Read what depends on several cells, and leave out the rows of those who did not report."""
+    reports = []
+    for record in reader.records:
+        values, cells = record.values, reader.line_of(record).cells
+        _settle_day(reader, record)
+        values["votes"] = _votes(reader, record)
+        has_year = any(squeezed(cells.get(key)) for key in ("year", "day")) or values["year"]
+        has_result = values["votes"] or values["problem"] or values["grade"] not in {"", NOT_REPORTED}
+        has_no_report = values["year"] == 0 or NOT_REPORTED in {values["grade"], values["reported"]}
+        if has_no_report and has_result:
+            reader.findings.error("report_denied", record.row, reader.header.word("name"))
+        elif has_no_report or (not has_year and not has_result and reader.header.fields & {"year", "day"}):
+            reader.findings.skipped.append(SkippedRow(record.row, "no_report", str(values["name"] or "")))
+            continue
+        elif not has_year:
+            reader.findings.error("value_missing", record.row, reader.header.word("year") or "年度", field="year")
+        if values["problem"] and not squeezed(cells.get("state")):
+            reader.findings.warn("problem_stays_open", record.row, reader.header.word("problem"))
+        if values["state"] == OPEN and not values["problem"]:
+            word = reader.header.word("problem") or "存在问题"
+            reader.findings.error("value_missing", record.row, word, field="problem")
+        if values["grade"] == REPORTED:
+            values["grade"] = ""
+        reports.append(record)
+    reader.records = reports
+
+
+REPORTS = Layout(
+    "reported",
+    (
+        Column("name", ("姓名", "代表姓名", "代表", "述职代表", "述职人"), like=r"代表姓名$|^被评议"),
+        Column(
+            "year", ("年度", "年份"), like=r"^已?(?:述职|评议|所属)*年[度份]$", read=_year, wrong="year_unreadable"
+        ),
+        Column(
+            "day", ("述职日期", "日期", "时间"), like=r"^(?:述职|评议|测评|会议)+(?:日期|时间)$", read=lambda cell: cell
+        ),
+        Column(
+            "voters", ("参评人数",), like=r"^(?:参[评会加]|到会|实到|投票|测评|选民|评议)+(?:代表)?人?数$|^发出票数?$",
+            read=_count, wrong="count_unreadable",
+        ),
+        Column("votes", ("各等次票数",), like=rf"^(?:{_GRADE}|弃权|无效)(?:得?票数?|人数)?(?:[(（].*)?$", shared=True),
+        Column(
+            "grade", ("评议结果", "等次", "结果", "得分"),
+            like=r"^(?:述职|评议|测评|评定|评价|综合|满意度)+(?:结果|等次|等级|情况|结论)?$",
+            read=_grade, empty="", longest=20, suspect=lambda text: re.fullmatch(_GRADE, str(text)),
+            choices=("满意", "基本满意", "不满意", "优秀", "称职", "基本称职", "不称职", REPORTED, NOT_REPORTED),
+        ),
+        Column(
+            "reported", ("是否述职",), like=r"^是否已?述职$", read=_grade, choices=(REPORTED, NOT_REPORTED),
+        ),
+        Column(
+            "problem", ("存在问题", "问题"), like=r"^(?!.*(?:情况|数|是否)).*(?:问题|不足)$|^整改事项$", read=read_text,
+            empty="", longest=2000,
+        ),
+        Column(
+            "state", ("整改情况",), read=_state, choices=(DONE, OPEN),
+            like=r"^(?:问题)?(?:整改|落实|完成)+(?:情况|状态|结果|进展)$|^是否.*(?:整改|完成|销号)",
+        ),
+    ),
+    one_of=("year", "day", "grade", "votes"), unique=("name", "year"), passed_over=f"{POSTS}|{WHEREABOUTS}|率$",
+    rearrange=partial(years_side_by_side, no_year=NOT_REPORTED), complete=_complete,
+)  # fmt: skip

@@ -1,0 +1,115 @@
+"""The term's table, on the page and in Excel. On the page a year is one cell; in Excel each measure has a column."""
+
+from collections.abc import Iterator, Sequence
+from decimal import Decimal
+from typing import Any
+
+from django.urls import reverse
+from django.utils.html import format_html, format_html_join
+from django.utils.safestring import SafeString
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from evaluation.appraisal.presenters.file_year import FileYear
+from evaluation.core.tables import Column, Table
+from evaluation.figures.term.account import DeputyTerm, TermAccount, origin_of
+
+_BREAK = SafeString("<br>")
+
+
+class _YearColumn(Column):
+    def __init__(self, heading: str, year: int, **options: Any) -> None:
+        super().__init__(heading, accessor="name_order", **options)
+        self.year = year
+
+    def render(self, record: DeputyTerm) -> object:  # type: ignore[override]  # called by name
+        told = record.years.get(self.year)
+        if told is None:
+            return record.report_in(self.year)
+        lines = [format_html('<a href="{}">{}</a>', *link) for link in self._links(record, told)]
+        if not told.outcome:
+            return SafeString("<br>".join(["—", *lines]))
+        if origin := origin_of(told):
+            lines[0] += format_html(' <small class="soft nowrap">{}</small>', origin)
+        return SafeString("<br>".join(lines))
+
+    def _links(self, record: DeputyTerm, told: FileYear) -> Iterator[tuple[str, str]]:
+        """Yield each fact of the year after the address of its ground."""
+        in_duty_file = f"{record.duty_file_address}#year-{self.year}"
+        if told.outcome:
+            yield reverse("result", args=[told.assessment_code]) if told.result else in_duty_file, told.outcome
+        if told.points:
+            yield f"{record.points_address}?year={self.year}", _("Duty points: %(points)s") % {"points": told.points}
+        if told.appraisal_code:
+            yield reverse("deputy_appraisal", args=[told.appraisal_code, record.mandate.pk]), told.band_in_words
+        elif told.band:
+            yield in_duty_file, told.band_in_words
+
+    def value(self, record: DeputyTerm) -> object:  # type: ignore[override]
+        return record.report_in(self.year)
+
+
+class _PointsColumn(_YearColumn):
+    def value(self, record: DeputyTerm) -> object:  # type: ignore[override]
+        told = record.years.get(self.year)
+        return Decimal(told.points) if told and told.points else None
+
+
+class _BandColumn(_YearColumn):
+    def value(self, record: DeputyTerm) -> object:  # type: ignore[override]
+        return record.years[self.year].band if self.year in record.years else ""
+
+
+class TermTable(Table):
+    looks = "cards brief named"
+    has_title_row = True
+    name = Column(gettext_lazy("Name"), accessor="mandate__deputy__distinct_name", order_by="name_order")
+    group = Column(gettext_lazy("Group"), order_by="group_order")
+    problems = Column(gettext_lazy("Open problems"), accessor="problems_in_words", order_by="open_count")
+    standing = Column(gettext_lazy("Reports this term"), order_by="times_reported")
+    service = Column(gettext_lazy("Time in office"), visible=False)
+
+    def __init__(self, account: TermAccount, rows: Sequence[DeputyTerm], title: str) -> None:
+        self.account, self.title = account, title
+        years = dict(_year_columns(account))
+        super().__init__(list(rows), extra_columns=list(years.items()), sequence=("name", "group", *years, "..."))
+
+    def complete(self, rows: Sequence[DeputyTerm]) -> None:
+        self.account.fill(rows)
+
+    def render_name(self, value: str, record: DeputyTerm) -> SafeString:
+        link = format_html('<a href="{}">{}</a>', record.duty_file_address, value)
+        return format_html('{}<br><small class="soft">{}</small>', link, record.service) if record.service else link
+
+    def value_name(self, value: str) -> str:
+        return value
+
+    def render_problems(self, record: DeputyTerm) -> str:
+        earlier = reverse("list_items", fragment="earlier") if record.open_count else ""
+        links = [
+            (
+                reverse("item", args=[code]) if code else earlier,
+                _("%(problem)s (%(year)s)") % {"problem": words, "year": year},
+            )
+            for year, words, code in record.open_problems
+        ]
+        return format_html_join(_BREAK, '<a href="{}">{}</a>', links) or "—"
+
+    def value_problems(self, value: str) -> str:
+        return value
+
+    def render_standing(self, value: str, record: DeputyTerm) -> str:
+        return value if record.reported else format_html('<span class="state wait">{}</span>', value)
+
+    def value_standing(self, value: str) -> str:
+        return value
+
+
+def _year_columns(account: TermAccount) -> Iterator[tuple[str, Column]]:
+    for year in account.years:
+        named = {"year": year}
+        yield f"year_{year}", _YearColumn(_("Year %(year)s") % named, year, order_by=f"order_by_year__{year}")
+        if account.has("points", year):
+            yield f"points_{year}", _PointsColumn(_("Points in %(year)s") % named, year, visible=False)
+        if account.has("band", year):
+            yield f"band_{year}", _BandColumn(_("Appraisal in %(year)s") % named, year, visible=False)

@@ -1,0 +1,28 @@
+"""The button beside a problem of the office's list of earlier reports."""
+
+from django.contrib import messages
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_POST
+
+from evaluation.core.views import only_who_may
+from evaluation.rectification.actions import earlier
+from evaluation.rectification.queries import earlier_problems
+from evaluation.rectification.transitions import SETTLE_EARLIER
+from evaluation.roster.requests import MemberRequest
+
+
+@require_POST
+@only_who_may(SETTLE_EARLIER)
+def settle_earlier_problem(request: MemberRequest, number: int) -> HttpResponse:
+    """Mark the problem as done, or with `reopen` as open again."""
+    report = get_object_or_404(earlier_problems(request.membership), pk=number)
+    is_settled = "reopen" not in request.POST
+    earlier.settle_earlier_problem(report=report, is_settled=is_settled, by=request.membership)
+    messages.success(
+        request,
+        _("Recorded as done. It can be reopened under “All”.") if is_settled else _("The problem is open again."),
+    )
+    return redirect(reverse("list_items", fragment="earlier"))

@@ -17,8 +17,8 @@ from evaluation.result.grading.from_count import time_to_plan_from
 from evaluation.result.models import Result
 from evaluation.result.queries import measures_due
 from evaluation.roster.models import Mandate, Membership, PriorReport
+from evaluation.roster.queries.reported import result_is_readable
 from evaluation.roster.seats.holding import not_ended
-from evaluation.roster.seats.reported import result_is_readable
 from evaluation.roster.states import SUBJECT_ROLES, Role
 
 FOLLOWED = IN_FORCE  # the years whose open items are worked on

@@ -18,6 +18,7 @@ from evaluation.duty import actions as duty
 from evaluation.figures.county import offices, stated
 from evaluation.figures.returns import actions as returns
 from evaluation.figures.returns.contents import Contents
+from evaluation.figures.term.actions import import_reports
 from evaluation.library import actions as library
 from evaluation.meeting import actions as meeting
 from evaluation.meeting.models import AgendaItem, Attendee, Remark, Speech
@@ -166,6 +167,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         appraisal.set_exemption: {"is_exempt": True},
         appraisal.take_earlier_years: {"data": workbook(("姓名", "年度", "得分"), ("唐小溪", 2018, 80))},
         appraisal.take_ratings: {"data": workbook(("姓名", "主席团评分"), ("唐小溪", 90))},
+        import_reports: {"reports": []},
         archive.issue_letter: letter | {"number": 1},
         archive.file_paper: {"kind": "agenda"},
         archive.prepare_letter: letter,

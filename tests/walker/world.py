@@ -44,7 +44,7 @@ from evaluation.result.tally.actions import record_held_meeting
 from evaluation.review.actions import start_review
 from evaluation.review.models import RecordedStep
 from evaluation.roster.actions import add_deputy
-from evaluation.roster.models import Congress, Constituency, Department, Deputy, Mandate, VoterRep
+from evaluation.roster.models import Congress, Constituency, Department, Deputy, Mandate, PriorReport, VoterRep
 from evaluation.station import actions as station
 from evaluation.station.models import Concern, Station
 from evaluation.succession.actions import exits
@@ -67,6 +67,10 @@ class World(Cycle):
         for name, member in (vars(Cycle) | vars(World)).items():
             if isinstance(member, cached_property) and get_type_hints(member.func)["return"] is model:
                 yield getattr(self, name)
+
+    @cached_property
+    def report_with_an_imported_problem(self) -> PriorReport:
+        return PriorReport.objects.create(mandate=self.mandate, year=2018, is_listed=True, problem="走访偏少")
 
     @cached_property
     def meeting_with_an_outsider(self) -> Meeting:

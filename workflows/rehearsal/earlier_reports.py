@@ -2,7 +2,7 @@
 
 from evaluation.figures.importers import ReportsImporter
 from evaluation.roster.actions.table_imports import keep_upload, save_upload
-from evaluation.roster.models import Mandate
+from evaluation.roster.queries import mandates_visible_to
 from evaluation.roster.seats.levels import one_each
 from workflows.rehearsal.world import World
 
@@ -18,7 +18,7 @@ _OUTCOMES = (
 
 def bring_in_earlier_reports(world: World) -> None:
     """Import a report for two in three of those who are in no plan and have no year on the roster."""
-    running = Mandate.objects.filter(term__congress=world.congress, ended_on=None)
+    running = mandates_visible_to(world.organiser).filter(ended_on=None)
     waiting = one_each(running).filter(deputy__mandates__assessments=None, prior_reports=None).distinct()
     lines = [_HEADING]
     for number, mandate in enumerate(waiting.select_related("deputy", "term").order_by("pk")):

@@ -23,8 +23,9 @@ from evaluation.rectification.queries import visible_to as items_visible_to
 from evaluation.rectification.queries import with_disputes
 from evaluation.result.queries import visible_to as results_visible_to
 from evaluation.roster.models import Mandate, Membership, PriorReport
+from evaluation.roster.queries.reported import result_is_readable
 from evaluation.roster.seats.holding import end_of, start_of
-from evaluation.roster.seats.reported import ELSEWHERE, ReportElsewhere, result_is_readable
+from evaluation.roster.seats.reported import ELSEWHERE, ReportElsewhere
 
 
 class _Seat(NamedTuple):

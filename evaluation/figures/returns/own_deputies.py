@@ -13,8 +13,9 @@ from evaluation.figures.returns.queries import current_returns
 from evaluation.figures.returns.reading.offices import short_name
 from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.queries.people import deputies_behind
+from evaluation.roster.queries.reported import result_is_readable
 from evaluation.roster.seats.holding import holds_seat
-from evaluation.roster.seats.reported import Mandates, ReportElsewhere, result_is_readable
+from evaluation.roster.seats.reported import Mandates, ReportElsewhere
 from evaluation.roster.states import Level
 
 _TIERS: dict[str, int] = {Level.TOWN: 0, Level.COUNTY: 1, Level.DISTRICT: 1, Level.CITY: 2, Level.PROVINCE: 3}

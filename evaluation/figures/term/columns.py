@@ -129,8 +129,7 @@ def _complete(reader: ListReader) -> None:
         if values["problem"] and not squeezed(cells.get("state")):
             reader.findings.warn("problem_stays_open", record.row, reader.header.word("problem"))
         if values["state"] == OPEN and not values["problem"]:
-            word = reader.header.word("problem") or "存在问题"
-            reader.findings.error("value_missing", record.row, word, field="problem")
+            values["problem"] = "表中未写明具体问题"
         if values["grade"] == REPORTED:
             values["grade"] = ""
         reports.append(record)

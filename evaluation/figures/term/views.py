@@ -18,8 +18,8 @@ from evaluation.core import papers
 from evaluation.core.tables import by_name, looked_for, render_list, word_filter
 from evaluation.core.views import answer, only_for, only_who_may
 from evaluation.core.wording import join_words
-from evaluation.figures.importers import ReportsImporter
 from evaluation.figures.term.account import DeputyTerm, TermAccount
+from evaluation.figures.term.importer import ReportsImporter
 from evaluation.figures.term.papers import term_sheet
 from evaluation.figures.term.tables import TermTable
 from evaluation.figures.term.transitions import IMPORT_REPORTS

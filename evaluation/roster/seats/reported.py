@@ -4,12 +4,10 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 
-from django.db.models import BooleanField, ExpressionWrapper, Q, QuerySet
+from django.db.models import QuerySet
 
 from evaluation.roster.models import Mandate, Membership, PriorReport
-from evaluation.roster.queries.people import deputies_behind_within_query
 from evaluation.roster.seats.levels import sharing_work
-from evaluation.roster.states import Role
 
 Mandates = Sequence[Mandate] | QuerySet[Mandate]
 # a later stage adds its own when the site starts: it gives the years by mandate
@@ -28,22 +26,6 @@ class ReportElsewhere:
 
 # the same for those, as far as a reader may see them: each with the ID of its mandate
 ELSEWHERE: list[Callable[[Mandates, Membership], Iterable[tuple[int, ReportElsewhere]]]] = []
-
-
-def result_is_readable(reader: Membership) -> "ExpressionWrapper[Q]":
-    """Return whether a reader may see a result that came in a file, for `annotate` or `filter` on rows with a mandate.
-
-    The office, the presidium and the group's leader may. A file does not say whether the deputy was told, so nobody
-    reads their own.
-    """
-    readable = Q(mandate__deputy__congress=reader.congress_id)
-    if reader.role == Role.GROUP_LEADER and reader.group_id:
-        readable &= Q(mandate__group=reader.group_id)
-    elif reader.role not in {Role.ORGANISER, Role.PRESIDIUM, Role.SYSTEM}:
-        readable &= Q(pk=None)
-    return ExpressionWrapper(
-        readable & ~Q(mandate__deputy__in=deputies_behind_within_query(reader.user)), BooleanField()
-    )
 
 
 def reported_years(mandates: Mandates) -> dict[int, set[int]]:

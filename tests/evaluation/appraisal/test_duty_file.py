@@ -12,7 +12,7 @@ from evaluation.appraisal.models import FileKit, YearOutcome
 from evaluation.appraisal.papers.duty_files import duty_file
 from evaluation.appraisal.presenters.duty_file import DutyFile, FileYear
 from evaluation.core.models import Job
-from evaluation.duty.models import Record
+from evaluation.duty.models import Activity, Record
 from evaluation.duty.records.adding import record
 from evaluation.duty.states import Origin
 from evaluation.plan.states import PlanState
@@ -21,7 +21,7 @@ from evaluation.roster.states import Role
 from evaluation.suggestion.models import Signer, Suggestion
 from evaluation.suggestion.states import OVER, State
 from tests.evaluation.points.office import adopt, enter, points
-from tests.factories import make_assessment, make_plan, make_result
+from tests.factories import make_activity, make_assessment, make_plan, make_result
 from tests.golden.reading_back import lines_of
 from tests.people import People, sign_in
 from workflows.jobs.run import run_due
@@ -99,6 +99,20 @@ def test_page_and_paper_say_when_a_mandate_was_not_held_for_the_whole_term(peopl
     for text in (page, duty_file(DutyFile(mandate, people.insider)).mandate):
         assert "2025年3月4日起任职；2025年9月20日代表资格终止" in text
         assert "因病" not in text
+
+
+def test_the_paper_has_absences_and_a_ledgers_rows_with_day_and_points(people: People) -> None:
+    adopt(people, "shigu")
+    enter(people, "station_duty")
+    Record.objects.update(origin=Origin.LEDGER)
+    points(people)
+    activity = make_activity(people.insider, days=-1)
+    Activity.objects.update(state="held")
+    activity.attendances.filter(mandate=people.deputy_mandate).update(presence="absent")
+    paper = duty_file(DutyFile(people.deputy_mandate, people.insider))
+    worked, missed = paper.done
+    assert (worked.day, worked.title[-2:], missed.title) == (Record.objects.get().day, "分）", "代表履职培训（缺席）")
+    assert paper.has_not_reported
 
 
 def test_all_files_come_in_one_zip_for_a_change_of_term(people: People) -> None:

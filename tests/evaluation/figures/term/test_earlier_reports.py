@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from datetime import date
+from types import SimpleNamespace
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -23,6 +24,7 @@ from evaluation.roster.wording import reason_of
 from evaluation.table_reader.records import read_records
 from tests.evaluation.roster.importing.test_table_imports import confirm, undo, upload
 from tests.factories import make_assessment, make_plan, make_result
+from workflows.rehearsal.earlier_reports import bring_in_earlier_reports
 
 HEAD = "年度,姓名,述职日期,参评人数,满意,基本满意,不满意,评议结果,存在问题,整改情况\n"
 LIST = HEAD + "2025,唐小溪,2025-10-15,30,12,10,8,基本满意,联系选民不够经常,未完成\n2025,苏映荷,,,,,,满意,,"
@@ -51,6 +53,11 @@ def test_a_list_has_a_row_for_each_report_or_columns_for_each_year(table, expect
     reading = read_records(table.replace(";", "\n").encode(), REPORTS)
     assert reading.errors == []
     assert " ".join("{name}{year}{grade}".format(**record.values) for record in reading.records) == expected
+
+
+def test_unfinished_work_stays_open_also_where_the_list_does_not_name_the_problem():
+    (record,) = read_records("姓名,年度,整改情况\n柳承安,2024,整改中".encode(), REPORTS).records
+    assert (record.values["problem"], record.values["state"]) == ("表中未写明具体问题", "未完成")
 
 
 def test_bad_rows_are_named(people):
@@ -153,3 +160,10 @@ def test_two_spellings_of_one_person_are_an_error(people):
 @pytest.mark.parametrize(("typed", "number"), [("五", 5), ("第十五届", 15), ("第5届", 5), ("１２", 12)])
 def test_a_terms_number_is_read_as_offices_write_it(typed, number):
     assert TermNumberField().clean(typed) == number
+
+
+def test_the_demonstration_brings_in_earlier_years(people):
+    people.term.started_on = date(2022, 1, 15)
+    people.term.save()
+    bring_in_earlier_reports(SimpleNamespace(congress=people.town, organiser=people.insider))
+    assert set(PriorReport.objects.filter(is_listed=True).values_list("year", flat=True)) == {2022, 2023}

@@ -219,6 +219,7 @@ class PresidiumReport(OfYear):
     has_list: bool = True  # the plan has a rectification stage
     archived: Annotated[bool, P("已归档", "the year's archive is sealed")] = False
     has_letterhead: bool = True  # who reports has one
+    constituencies: tuple[str, ...] = ()  # where each held its own meeting
     has_private_names: bool = False  # the office chose to name the addressee's own deputies
     due: int = 0  # voters expected across all meetings; 0: not known
     all_told_in_hall: bool = False  # every recorded tally says that its results were announced at the meeting

@@ -224,7 +224,8 @@ def occasion(report: "PresidiumReport") -> str:
     name = without_group(shared, report.title or shared.meeting_title)
     name = name or shared.meeting_name + f"{report.meetings}场" * (report.meetings > 1 and not report.by_groups)
     basis = f"按照{report.scheme or '实施方案'}，" * shared.has_plan
-    return f"{basis}{day}{holder}召开{name}，{_business(report)}。"
+    where = f"在{'、'.join(report.constituencies)}" * (1 < len(report.constituencies) <= NAMED_UNITS)
+    return f"{basis}{day}{holder}{where}召开{name}，{_business(report)}。"
 
 
 def _groups(report: "PresidiumReport") -> str:

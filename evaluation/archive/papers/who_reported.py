@@ -9,6 +9,8 @@ from django.db.models import Min, Q
 
 from documents.facts.upward import Coverage
 from evaluation.archive.queries import off_the_ballot
+from evaluation.meeting.models import AgendaItem
+from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.papers.facts import level_word, mandate_words
@@ -21,7 +23,7 @@ from evaluation.roster.seats.reported import reported_years
 
 
 def who_reported(plan: Plan, day: date | None, silent: Collection[str]) -> dict[str, Any]:
-    """The fields `levels` and `coverage` of `PresidiumReport`. `day`: of the last meeting. `silent`: only rated."""
+    """The fields of `PresidiumReport` on who reported. `day`: of the last meeting. `silent`: only rated."""
     if not plan.is_about_deputies or day is None:
         return {}
     listed = plan.assessments.filter(Q(result__isnull=False) | Q(pk__in=off_the_ballot().values("pk")))
@@ -30,8 +32,22 @@ def who_reported(plan: Plan, day: date | None, silent: Collection[str]) -> dict[
     levels = Counter(map(mandate_words, reporting))
     return {
         "levels": tuple(levels.items()) if len(levels) > 1 and "人大代表" not in levels else (),
+        "constituencies": _constituencies(plan),
         "coverage": _coverage(plan, day, {about.subject.deputy_id for about in reporting}),
     }
+
+
+def _constituencies(plan: Plan) -> tuple[str, ...]:
+    """Return them in the order of their meetings, if the plan has them meet apart and each meeting heard just one."""
+    if not rules_of(plan).meets_by_constituency:
+        return ()
+    heard = AgendaItem.objects.filter(meeting__in=plan.meetings.filter(state=MeetingState.CLOSED))
+    rows = heard.order_by("meeting__starts_at", "meeting").values_list(
+        "meeting", "assessment__mandate__constituency__name"
+    )
+    names = dict(rows)
+    is_apart = all(name and names[meeting] == name for meeting, name in rows)
+    return tuple(dict.fromkeys(names.values())) if is_apart else ()
 
 
 def all_on_time(plan: Plan) -> bool:

@@ -291,9 +291,10 @@ class PlanPage:
     def _road_words(self) -> Iterator[str]:
         """Yield what the rules that change the work come to for this list."""
         rules = self.rules
-        if Stage.OPINIONS in rules.stages:
-            has_poster = "web" in rules.channels
-            yield _("Voters can write through a poster.") if has_poster else _("There is no poster for opinions.")
+        if Stage.OPINIONS in rules.stages and "web" in rules.channels:
+            yield _("Voters can write through a poster.")
+        elif self.plan.is_about_deputies:
+            yield _("There is no poster. It needs the stage of opinions and the anonymous web form.")
         stages = {"objections": Stage.FEEDBACK, "sign_off": Stage.RECTIFICATION}
         asked = {"reviewed_by", *(key for key, stage in stages.items() if stage in rules.stages)}
         yield from (labelled(line.label, line.words) for line in self.lines if line.key in asked)

@@ -49,6 +49,7 @@ def add_deputy(
     started_on: date | None = None,
     namesake: bool = False,
     same_person: bool = False,
+    constituency: Constituency | None = None,
 ) -> Logged[Mandate]:
     """Enter one deputy (a by-election) with a mandate in the newest term that had begun by then. Raises NoTerm.
 
@@ -67,7 +68,9 @@ def add_deputy(
     ending = {"ended_on": term.ended_on, "end_reason": gettext("The term ended.")} if term.ended_on else {}
     with changing_seats(congress.pk):
         first = started_on or term.started_on
-        mandate = Mandate.objects.create(deputy=deputy, term=term, level=level, started_on=first, **ending)
+        mandate = Mandate.objects.create(
+            deputy=deputy, term=term, level=level, started_on=first, constituency=constituency, **ending
+        )
     mark_namesakes(congress)
     return Logged(mandate, {"level": level}, deputy)
 

@@ -52,6 +52,7 @@ class AddDeputyForm(forms.Form):
     name = forms.CharField(label=_("Name"), max_length=60)
     level = forms.TypedChoiceField(label=_("Level"), choices=EXPLAINED_LEVELS, coerce=Level)
     started_on = DayField(label=_("Elected on"))
+    constituency = forms.ModelChoiceField(Constituency.objects.none(), label=_("Constituency"), required=False)
     namesake = forms.BooleanField(
         label=_("Different person with the same name"),
         required=False,
@@ -62,6 +63,13 @@ class AddDeputyForm(forms.Form):
         required=False,
         help_text=_("For somebody on the roster who is also a deputy at another level."),
     )
+
+    def __init__(self, *args: Any, congress: Congress | None = None, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if congress and congress.constituencies.exists():
+            self.fields["constituency"].queryset = congress.constituencies.all()  # type: ignore[attr-defined]  # a ModelChoiceField
+        else:
+            del self.fields["constituency"]
 
     def clean(self) -> dict[str, Any]:
         if self.cleaned_data.get("namesake") and self.cleaned_data.get("same_person"):

@@ -139,7 +139,7 @@ def add_deputy(request: MemberRequest) -> HttpResponse:
         messages.success(request, _("%(name)s added to the roster.") % {"name": mandate.deputy.name})
         return redirect("edit_deputy", number=mandate.deputy_id)
 
-    form = AddDeputyForm(posted(request), initial={"level": deputies_level(congress)})
+    form = AddDeputyForm(posted(request), initial={"level": deputies_level(congress)}, congress=congress)
     return answer(
         request, partial(actions.add_deputy, congress=congress), form, template="roster/add_deputy.html", then=added
     )

@@ -176,6 +176,7 @@ def test_each_constituency_is_proposed_what_it_had_last_year_and_the_report_sums
         assert [tally[field] for field in ("due", "present", "issued", "returned")] == [["32"], [""], [""], [""]]
         record_tally(meeting=meeting, sheet=signed_sheet([meeting.deputies.get().assessment]), by=people.insider)
     report = paper(people, second, "upward")
+    assert "在东岭选区、西溪选区召开" in report
     assert "累计已有4名代表述职" in report
     assert "上年缓期述职的代表已有1名完成述职" in report
 
@@ -211,3 +212,12 @@ def test_a_term_that_is_taken_back_returns_who_had_still_to_report_after_the_oth
     take_back_term(term=term, by=people.insider)
     late.refresh_from_db()
     assert (late.participation, Mandate.objects.get(pk=late.mandate_id).ended_on) == ("active", None)
+
+
+def test_a_deputy_who_is_added_is_asked_the_constituency(people):
+    area, tab = (
+        people.town.constituencies.create(name="东岭选区"),
+        Tab(sign_in(people.insider), reverse("add_deputy"), "name"),
+    )
+    tab.enter("name", "安新").enter("started_on", "2026-10-09").enter("constituency", str(area.pk)).press()
+    assert Mandate.objects.get(deputy__name="安新").constituency == area

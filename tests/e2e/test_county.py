@@ -1,5 +1,7 @@
 """From the files of fifteen towns to the county's report."""
 
+import re
+
 from django.utils import timezone
 
 from documents.finals import lines_of_draft
@@ -45,6 +47,11 @@ def test_a_town_sees_what_leaves_and_releases_it(desk, phone, people):
     plan = make_plan(people.town, year=timezone.localdate().year)
     for mandate in (people.other_mandate, people.deputy_mandate):
         make_result(make_assessment(plan, mandate), ("优秀", 17), ("称职", 7), ("基本称职", 3), ("不称职", 1))
-    clerk = desk(people.insider).opens("/annual-return/").sees("不予公开").sees_not("阿依古丽")
-    clerk.presses("改为具名报送").sees("阿依古丽").sees_not("唐小溪").presses("报送云岚区人大").sees("统计表已报送")
+    clerk = desk(people.insider).opens("/annual-return/").sees("不予公开").sees("阿依古丽").sees("唐小溪")
+    with_votes = clerk.page.locator("tr", has=clerk.page.locator("td", has_text=re.compile(r"^\s*17\s*$")))
+    assert with_votes.count() == 0
+    clerk.presses("改为具名报送")
+    named, total = with_votes.all_inner_texts()
+    assert ("阿依古丽" in named, "合计" in total) == (True, True)
+    clerk.presses("报送云岚区人大").sees("统计表已报送")
     phone(people.insider).opens("/annual-return/").sees("已于")

@@ -135,6 +135,7 @@ class TermChange:
     def _suggestion_rows(self) -> Iterator[list[Value]]:
         book = RuleBook(self.by.congress_id)
         planned = _("Being solved or planned, with no deadline recorded")
+        numbered = _("%(series)s, no. %(number)s")
         under_way: Any = listed(self.suggestions)  # `listed` adds annotations
         table = SuggestionsTable(under_way, book)  # the cells are those of the list of suggestions
         for case in under_way:
@@ -148,7 +149,7 @@ class TermChange:
                 _days_overdue(due),
                 "",
                 case.accepted_on and case.accepted_on.year,
-                f"{case.series} {case.number}".strip() if case.number else "",
+                numbered % {"series": case.series, "number": case.number} if case.number else "",
                 case.lead or "",
             ]
 

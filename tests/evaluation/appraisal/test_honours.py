@@ -102,6 +102,15 @@ def test_points_alone_can_rank_and_whoever_left_takes_no_place(office):
     assert mandates(awaiting_decision(change(office, appraisal, quota_by="points"))) == {second, *others}
 
 
+def test_the_preset_of_points_alone_needs_no_other_setting(office):
+    appraisal = begin(office, "top_tenth")
+    assert appraisal.decisions["line"] == {"among": sorted(mandates(deputy_appraisals(appraisal))), "places": 1}
+    assert (
+        "按总分取前1名"
+        in sign_in(office.insider).get(reverse("appraisal", args=[appraisal.code]), {"show": "best"}).text
+    )
+
+
 def test_a_share_above_a_hundred_is_refused():
     scheme = presets()["top_tenth"]
     assert list(SchemeForm(as_shown(SchemeForm(scheme=scheme), quota="101"), scheme=scheme).errors) == ["quota"]

@@ -152,7 +152,7 @@ def test_the_handover_list_tells_namesakes_apart_and_says_who_has_left(people, s
     heading, (cells,) = Checklist(by).sheet()
     row, name = dict(zip(heading, cells, strict=True)), Mandate.objects.get(pk=people.deputy_mandate.pk).deputy
     assert row["代表"] == name.distinct_name != "唐小溪"
-    assert (row["是否在任"], row["承办单位"], row["编号"][-1]) == ("已离任", "交通运输局", "1")
+    assert (row["是否在任"], row["承办单位"], row["编号"][-3:]) == ("已离任", "交通运输局", "第1号")
     assert name.distinct_name in signed_in(by).get(reverse("suggestions")).text
 
 

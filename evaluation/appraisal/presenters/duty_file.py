@@ -19,6 +19,7 @@ from evaluation.appraisal.presenters.file_year import FileYear as FileYear  # no
 from evaluation.appraisal.presenters.file_year import Summary as Summary  # noqa: PLC0414
 from evaluation.appraisal.presenters.term_years import service_of, years_of
 from evaluation.appraisal.queries import rows_visible_to
+from evaluation.appraisal.states import COMMENDED, AppraisalState
 from evaluation.duty.kinds import OPENING_ITEM, Kind
 from evaluation.duty.models import Attendance, DutyYear, Record
 from evaluation.duty.states import THERE, ActivityState, Answer, Origin, Presence
@@ -47,7 +48,7 @@ class DutyFile:
         """The years of the mandate, up to the current year."""
         years = years_of([self.mandate], self.reader)[self.mandate.pk]
         prefetch_related_objects([year.result for year in years.values() if year.result], "grades")
-        for fill in (self._attendance, self._records, self._handling):
+        for fill in (self._attendance, self._records, self._handling, self._commendations):
             fill(years)
         return list(years.values())
 
@@ -76,6 +77,11 @@ class DutyFile:
         words = _("%(kind)s (records: %(count)s)")
         for year, counts in work_by_year(self.deputy.congress, rows).items():
             years[year].work = [words % {"kind": kind, "count": count} for kind, count in counts.most_common()]
+
+    def _commendations(self, years: dict[int, FileYear]) -> None:
+        commended = self.appraisals.filter(honour__in=COMMENDED, appraisal__state=AppraisalState.FINAL)
+        for year in commended.filter(appraisal__year__in=years).values_list("appraisal__year", flat=True):
+            years[year].honours.append(_("Commended in the annual appraisal"))
 
     def _handling(self, years: dict[int, FileYear]) -> None:
         raised = suggestions_visible_to(self.reader).filter(

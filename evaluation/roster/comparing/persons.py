@@ -91,14 +91,13 @@ class Identifier(Generic[R, P]):
     def _certain(self, entries: list[Entry[R, P]], people: list[tuple[P, Marks]]) -> list[Entry[R, P]]:
         """The lines whose person is beyond doubt."""
         alone = len(entries) == len(people) == 1
-        claims = []
+        claims: list[tuple[tuple[bool, ...], Entry[R, P], P, Marks]] = []
         for entry in entries:
             marks = marks_of(entry.row)
-            grounds = [(_grounds(marks, known, alone=alone), person, known) for person, known in people]
-            best = max((ground for ground, _person, _known in grounds), default=())
-            fitting = [(person, known) for ground, person, known in grounds if ground == best]
-            if any(best) and len(fitting) == 1:
-                claims.append((best, entry, *fitting[0]))
+            grounds = [_grounds(marks, known, alone=alone) for _person, known in people]
+            best = max(grounds, default=())
+            if any(best) and grounds.count(best) == 1:
+                claims.append((best, entry, *people[grounds.index(best)]))
         done: list[Entry[R, P]] = []
         for best, entry, person, known in sorted(claims, key=lambda claim: claim[0], reverse=True):
             equals = [other for ground, other, claimed, _known in claims if (ground, claimed) == (best, person)]

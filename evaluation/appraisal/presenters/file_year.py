@@ -109,9 +109,9 @@ class FileYear:
         """Return the year's report in a word: its grade, or what became of it. Empty if none was made or planned."""
         if self.result is not None:
             return self.result.summary or _("Counted")
-        grades = [report.grade for report in [*filter(None, [self.imported]), *self.elsewhere] if report.grade]
+        grades = [self.imported.grade if self.imported else "", *(report.grade for report in self.elsewhere)]
         if self.reports:
-            return grades[-1] if grades else _("Reported that year")
+            return next(filter(None, reversed(grades)), _("Reported that year"))
         if self.participation == Participation.DEFERRED:
             return pgettext("duty file", "Deferred")
         if self.participation not in {Participation.ACTIVE, Participation.WITHDRAWN}:

@@ -161,7 +161,8 @@ class _Years:
 
     def add_imported(self) -> None:
         """Add the reports that came in files: the office's own list, a roster, a lower office's return."""
-        seats = {pk: _Seat(*seat) for pk, *seat in self.seats.values_list("pk", "deputy", "term__number", "level")}
+        rows = self.seats.values_list("pk", "deputy", "term__number", "level")
+        seats = {pk: _Seat(deputy, number, level) for pk, deputy, number, level in rows}
         for mandate, report in self._returned([pk for pk, seat in seats.items() if not self._is_of_other_term(seat)]):
             if told := self._year(seats[mandate], report.year):
                 told.reports, told.other_term = True, 0

@@ -96,7 +96,7 @@ def _settle_day(reader: ListReader, record: Record) -> None:
     if cell is None:
         if values["grade"] == REPORTED and (day := read_first_date(cells.get("grade"))) and day.year == year:
             values["day"] = day
-    elif day := read_first_date(cell) or (year and read_first_date(in_year(cell, year) or "")):
+    elif day := read_first_date(cell) or (read_first_date(in_year(cell, year) or "") if year else None):
         values["day"] = day
     elif _year(cell) is None and not (year and (in_year(cell, year) or may_lack_nought(cell))):
         reader.findings.error("day_unreadable", record.row, word, value=squeezed(cell)[:40], field="day")

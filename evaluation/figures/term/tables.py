@@ -45,18 +45,18 @@ class _YearColumn(Column):
         elif told.band:
             yield in_duty_file, told.band_in_words
 
-    def value(self, record: DeputyTerm) -> object:  # type: ignore[override]
+    def value(self, record: DeputyTerm) -> object:
         return record.report_in(self.year)
 
 
 class _PointsColumn(_YearColumn):
-    def value(self, record: DeputyTerm) -> object:  # type: ignore[override]
+    def value(self, record: DeputyTerm) -> object:
         told = record.years.get(self.year)
         return Decimal(told.points) if told and told.points else None
 
 
 class _BandColumn(_YearColumn):
-    def value(self, record: DeputyTerm) -> object:  # type: ignore[override]
+    def value(self, record: DeputyTerm) -> object:
         return record.years[self.year].band if self.year in record.years else ""
 
 

@@ -157,7 +157,7 @@ def _grounds(row: Marks, known: Marks, *, alone: bool) -> tuple[bool, ...]:
 def _take_into_first(repeat: Entry[R, P], namesakes: list[Entry[R, P]]) -> Finding:
     """Give the person's first row the years of a repeated one, and return the warning that says so."""
     kept = [entry for entry in namesakes if entry.first == repeat.first and not entry.repeats]
-    first = next((entry for entry in kept if not two_mandates(entry.row, repeat.row)), kept[0])
+    first: Entry[R, P] = next((entry for entry in kept if not two_mandates(entry.row, repeat.row)), kept[0])
     if isinstance(first.row, DeputyRow) and isinstance(repeat.row, DeputyRow):
         first.row = replace(first.row, reported=tuple(sorted({*first.row.reported, *repeat.row.reported})))
     facts: dict[str, str | int] = {"name": repeat.row.name, "first": first.row.row % SHEET}

@@ -93,7 +93,8 @@ class FileYear:
         if self.result is not None:
             valid = ngettext("%(count)s valid ballot", "%(count)s valid ballots", self.result.valid)
             votes = _votes_in_words((count.grade, count.count) for count in self.result.grades.all())
-            return Summary(" · ".join(filter(None, [valid % {"count": self.result.valid}, votes])), self.outcome, "ok")
+            words = [valid % {"count": self.result.valid}, votes, self.result.tally.way if self.result.tally else ""]
+            return Summary(" · ".join(filter(None, words)), self.outcome, "ok")
         if report := self.imported:
             voters = _("Voters: %(count)s") % {"count": report.voters} if report.voters else ""
             facts = [date_format(report.day) if report.day else "", voters, _votes_in_words(report.votes)]

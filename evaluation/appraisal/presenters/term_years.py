@@ -149,7 +149,7 @@ class _Years:
     def _add_outcomes(self, told_in: dict[int, tuple[FileYear, str]]) -> None:
         """Add results and items by assessment ID. Problems stay in the file of their own term."""
         results = results_visible_to(self.reader).select_related(None).filter(assessment__in=told_in)
-        for result in results.defer("rule_text", "warnings", "feedback_text"):
+        for result in results.select_related("tally").defer("rule_text", "warnings", "feedback_text"):
             told, code = told_in[result.assessment_id]
             if told.reports:
                 told.result, told.assessment_code = result, code

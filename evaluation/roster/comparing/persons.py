@@ -91,16 +91,12 @@ class Identifier(Generic[R, P]):
     def _certain(self, entries: list[Entry[R, P]], people: list[tuple[P, Marks]]) -> list[Entry[R, P]]:
         """The lines whose person is beyond doubt."""
         alone = len(entries) == len(people) == 1
-        claims: list[tuple[tuple[bool, ...], Entry[R, P], P, Marks]] = []
-        for entry in entries:
-            marks = marks_of(entry.row)
-            grounds = [_grounds(marks, known, alone=alone) for _person, known in people]
-            best = max(grounds, default=())
-            if any(best) and grounds.count(best) == 1:
-                claims.append((best, entry, *people[grounds.index(best)]))
+        claims = _claims([marks_of(entry.row) for entry in entries], [known for _person, known in people], alone=alone)
         done: list[Entry[R, P]] = []
-        for best, entry, person, known in sorted(claims, key=lambda claim: claim[0], reverse=True):
-            equals = [other for ground, other, claimed, _known in claims if (ground, claimed) == (best, person)]
+        for line, claim in claims.items():
+            entry = entries[line]
+            person, known = people[claim.person]
+            equals = [entries[other] for other in claims if claims[other] == claim]
             if known.former_term and any(self._are_rivals(entry, other) for other in equals):
                 continue
             if all(two_mandates(entry.row, earlier.row) for earlier in done if earlier.person == person):
@@ -147,6 +143,23 @@ class Identifier(Generic[R, P]):
     def _join(self, entry: Entry[R, P], earlier: Entry[R, P]) -> None:
         entry.person, entry.first = earlier.person, earlier.first
         entry.repeats = not two_mandates(entry.row, earlier.row)
+
+
+@dataclass(frozen=True, slots=True)
+class _Claim:
+    grounds: tuple[bool, ...]
+    person: int  # an index into the stored namesakes
+
+
+def _claims(rows: Sequence[Marks], people: Sequence[Marks], *, alone: bool) -> dict[int, _Claim]:
+    """Return, by index, the rows that fit one person better than any other; the best fits come first."""
+    claims = {}
+    for line, marks in enumerate(rows):
+        grounds = [_grounds(marks, known, alone=alone) for known in people]
+        best = max(grounds, default=())
+        if any(best) and grounds.count(best) == 1:
+            claims[line] = _Claim(best, grounds.index(best))
+    return dict(sorted(claims.items(), key=lambda pair: pair[1].grounds, reverse=True))
 
 
 def _grounds(row: Marks, known: Marks, *, alone: bool) -> tuple[bool, ...]:

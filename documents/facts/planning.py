@@ -81,12 +81,13 @@ class ImplementationPlan(OfPlan, ReportingDeputies):
     after_poor: Annotated[str, P("较差结果处理", "what follows a poor result; may be empty")] = ""
     gives_feedback: bool = False  # also where the result is announced
     measures_days: int = 0
-    measures_from_meeting: bool = False
     objections: bool = False  # also where no days are set for them
     objection_days: Annotated[int, P("异议天数", "days allowed to object to a result; 0 = no deadline")] = 0
     reported_to: Annotated[str, P("上报安排", "to whom the results are reported; may be empty")] = ""
     taking_effect: Annotated[str, P("施行条件", "who approves the plan; may be empty")] = ""
     says_what_is_void: bool = True  # False where the office's own scheme is silent on it
+    measures_from_meeting: bool = False
+    chosen_by: Annotated[str, P("确定单位", "who chooses the deputies where the plan lists none; may be empty")] = ""
 
     @property
     def purpose(self) -> Annotated[str, P("制定目的", "the plan's purpose, as a clause")]:

@@ -102,8 +102,8 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         ),
         composition=_composition(reporting),
         selection=rule_sentences.selection(rules, has_groups=of_plan["by_groups"])
-        + "述职按选区进行。" * rules.by_constituency
-        + "述职代表由各乡镇（街道）确定。" * (not listed and is_left_to_towns(plan)),
+        + "述职按选区进行。" * rules.by_constituency,
+        chosen_by="各乡镇（街道）" * (not listed and is_left_to_towns(plan)),
         voters_about=rules.voters_about if rules.voters_about > rules.voters_minimum else 0,
         invited=rules.invited,
         quorum=rule_sentences.attendance(rules, shared.words, with_quorum=_has_quorum(plan, rules)),

@@ -78,7 +78,7 @@ def _row(row: SheetRow, columns: list[_Column], numbered: str, *, is_faulty: boo
             inside = conditional_escape(row.known.get(column.name, ""))
         inside = f"{inside}{hidden if column is columns[0] else ''}"
         is_heading = heading and column is columns[0]
-        about = f'data-label="{label}"' + ' data-kind="text"' * (column.kind == "text")
+        about = f'data-label="{label}"' + f' data-kind="{column.kind}"' * (column.kind in {"text", "day"})
         cells.append(f'<th scope="row">{inside}</th>' if is_heading else f"<td {about}>{inside}</td>")
     faults = "".join(f'<p class="errorlist">{escape(str(fault))}</p>' for fault in errors.get("__all__", ()))
     below = f"{faults}{conditional_escape(row.below)}"

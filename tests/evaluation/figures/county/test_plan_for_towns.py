@@ -93,7 +93,7 @@ def test_a_plan_is_under_way_once_it_is_sent_down_and_lists_nobody(county):
     assert ("接收、汇总各乡镇的统计表" in home, "发布方案" in home) == (True, False)
     assert browser.get(f"/year/{code}/").url == f"{reverse('subordinates')}?year={county.plan.year}"
     text = words_in(browser.get(reverse("paper", args=[code, "plan"])))
-    assert ("述职代表由各乡镇（街道）确定。" in text, "名单" in text, "送审稿" in text) == (True, False, False)
+    assert ("代表由各乡镇（街道）确定。" in text, "名单" in text, "送审稿" in text) == (True, False, False)
     assert "各乡镇人大、街道工委" in words_in(browser.get(reverse("paper", args=[code, "issuing"])))
 
 

@@ -14,4 +14,4 @@ class FiguresConfig(AppConfig):
 
         private_grades.leaving = report_upward.grades_leaving
         reported.SOURCES.append(own_deputies.years_returned)
-        reported.ELSEWHERE.append(own_deputies.reports_returned)
+        reported.RETURNED.append(own_deputies.returned_about)

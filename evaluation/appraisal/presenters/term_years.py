@@ -25,7 +25,7 @@ from evaluation.result.queries import visible_to as results_visible_to
 from evaluation.roster.models import Mandate, Membership, PriorReport
 from evaluation.roster.queries.reported import result_is_readable
 from evaluation.roster.seats.holding import end_of, start_of
-from evaluation.roster.seats.reported import ELSEWHERE, ReportElsewhere
+from evaluation.roster.seats.reported import ELSEWHERE, RETURNED, ReportElsewhere
 
 
 class _Seat(NamedTuple):
@@ -179,5 +179,8 @@ class _Years:
                     told.imported = prior if prior.is_readable else PriorReport(year=prior.year)
 
     def _returned(self, seats: list[int]) -> Iterator[tuple[int, ReportElsewhere]]:
-        for source in ELSEWHERE:
-            yield from source(Mandate.objects.filter(pk__in=seats), self.reader)
+        mandates = Mandate.objects.filter(pk__in=seats)
+        for source in RETURNED:
+            yield from source(mandates, self.reader)
+        for of_one in ELSEWHERE:
+            yield from ((seat.pk, report) for seat in mandates for report in of_one(seat, self.reader))

@@ -25,7 +25,8 @@ class ReportElsewhere:
 
 
 # the same for those, as far as a reader may see them: each with the ID of its mandate
-ELSEWHERE: list[Callable[[Mandates, Membership], Iterable[tuple[int, ReportElsewhere]]]] = []
+RETURNED: list[Callable[[Mandates, Membership], Iterable[tuple[int, ReportElsewhere]]]] = []
+ELSEWHERE: list[Callable[[Mandate, Membership], Iterable[ReportElsewhere]]] = []  # as released: asked seat by seat
 
 
 def reported_years(mandates: Mandates) -> dict[int, set[int]]:

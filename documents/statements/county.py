@@ -61,6 +61,10 @@ class YearSum:
     solved: Share | None = None
     solved_in_all: Figure = Figure()  # with those of offices that did not say how many were raised
     grades_left_out: int = 0  # deputies whose votes are counted and whose grades are withheld
+    held_back: int = 0  # of all these, only because of a paper that left earlier
+    year_share: Share | None = None  # of the deputies, who reported this year
+    least_share: str = ""  # that the plan asks for each year, in words
+    coverage_note: str = ""  # how the term is counted
 
 
 def _basis(figure: Figure | Share) -> str:
@@ -102,6 +106,8 @@ def _this_year(figures: YearSum) -> str:
     if figures.orally and figures.in_writing and figures.orally + figures.in_writing == count:
         divisions.append(f"口头述职{figures.orally}名、书面述职{figures.in_writing}名")
     said = f"今年述职的代表中，{'；'.join(divisions)}。" if divisions else ""
+    if figures.least_share and (share := figures.year_share):
+        said += f"今年述职的代表占代表总数的{share.percent}{_basis(share)}，方案要求每年不少于{figures.least_share}。"
     voters = figures.voters
     return said + (f"参加评议的选民共{voters.value}人次{_basis(voters)}。" if voters.value else "")
 
@@ -136,9 +142,10 @@ def _on_one_scale(scale: ScaleSum) -> str:
 
 def _withheld(figures: YearSum) -> str:
     grades, results = figures.grades_left_out, figures.withheld
-    said = f"另有{grades}名代表的等次因同类人数不足三名，未计入。" * bool(grades)
+    said = f"另有{grades}名代表的等次不予公开，未计入。" * bool(grades)
     also = "另有" * bool(figures.scales and not grades)
-    return said + f"{also}{results}名代表的测评结果不予公开，未计入。" * bool(results)
+    said += f"{also}{results}名代表的测评结果不予公开，未计入。" * bool(results)
+    return said + f"其中{figures.held_back}名是因为与此前的材料对照可推算出个人结果。" * bool(figures.held_back)
 
 
 def _problems(figures: YearSum) -> str:
@@ -175,4 +182,5 @@ def table_note(report: "CountyReport") -> str:
     cells = {cell for row in report.offices for cell in astuple(row)}
     notes = ["“—”表示未报送或未填报，不计入合计；覆盖率按两项数字都已填报的单位计算。"] * ("—" in cells)
     notes += ["带*的数字只含已填报该项的单位和层级。"] * any(cell.endswith("*") for cell in cells)
+    notes += filter(None, [report.figures.coverage_note])
     return f"注：{''.join(notes)}" if notes else ""

@@ -13,14 +13,17 @@ from evaluation.plan.ballots.known_rules import OWN, VOTES_ONLY
 from evaluation.plan.forms.ballot import USUAL_SCALE
 from evaluation.plan.forms.parameter_fields import shown_share
 from evaluation.plan.forms.people import as_typed
+from evaluation.plan.from_above import plans_to_hand_down
 from evaluation.plan.parameters import PARAMETERS
 from evaluation.plan.schemes.shipped import usual_preset
+from evaluation.plan.states import IN_FORCE, PlanState
 from evaluation.roster.models import Congress
 from evaluation.single.forms import OWN_SCALE, OWN_SHARE, USUAL_SCALES, usual_title
-from evaluation.single.outline import AS_IN_THE_PLAN, Outline
+from evaluation.single.outline import AS_IN_THE_PLAN, Outline, outline_under
 from voting.count.rules import Threshold
 
 USUAL_HOUR = time(9)
+_BY_PLAN = ("evaluators", "scale", "own_scale", "rule", "share", "share_op", "share_base", "announce")
 
 
 def usual_answers(congress: Congress) -> dict[str, Any]:
@@ -38,6 +41,16 @@ def usual_answers(congress: Congress) -> dict[str, Any]:
         "from_roster": True,
         "by_strokes": congress.name_order == NameOrder.STROKES,
     }
+
+
+def answers_by_plan(congress: Congress) -> dict[str, Any]:
+    """Who evaluates, how, and whether it is announced, as this year's plan has it. Empty without a plan."""
+    now = timezone.localtime()
+    plans = plans_to_hand_down().filter(congress=congress, year=now.year, state__in=(*IN_FORCE, PlanState.SENT_DOWN))
+    if (plan := plans.order_by("pk").last()) is None:
+        return {}
+    answers = answers_like(outline_under(plan, title="", starts_at=now, place="", reporting=()))
+    return {name: answers[name] for name in _BY_PLAN if name in answers}
 
 
 def answers_of(outline: Outline) -> dict[str, Any]:

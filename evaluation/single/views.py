@@ -40,7 +40,7 @@ from evaluation.result.papers.results import result_sheet
 from evaluation.roster.models import Deputy
 from evaluation.roster.requests import MemberRequest
 from evaluation.single import actions
-from evaluation.single.answers import answers_like, answers_of, usual_answers
+from evaluation.single.answers import answers_by_plan, answers_like, answers_of, usual_answers
 from evaluation.single.coming import ComingMeeting, coming_meetings
 from evaluation.single.forms import OutlineForm, projects_title
 from evaluation.single.outline import outline_of, without_former_deputies
@@ -81,6 +81,8 @@ def hold_meeting(request: MemberRequest) -> HttpResponse:
         initial["voters"] = ""
     if for_projects := request.GET.get("for") == "projects":
         initial |= OF_PROJECTS | {"title": projects_title(timezone.localdate())}
+    elif not model:
+        initial |= answers_by_plan(by.congress)
     decides = for_projects or bool(model and is_decision(model.subjects, model.ballot.spec))
     initial |= {"year": request.GET["year"]} if "year" in request.GET else {}
     year = next((plan for plan in years if plan.code == request.POST.get("year")), None)

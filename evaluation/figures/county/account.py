@@ -1,28 +1,31 @@
 """A congress's year with those of its lower offices: the sum that it reads, and the return that it sends up."""
 
 from collections import Counter
-from dataclasses import dataclass, replace
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import date
+from fractions import Fraction
 
-from django.db.models import Min
 from django.utils import timezone
 
 from evaluation.archive.papers.names_upward import levels_above
-from evaluation.figures.county.adding import LevelRows, figures_added, levels_stated, rows_by_level, withheld_in
+from evaluation.figures.county.adding import LevelRows, fewer, figures_added, levels_stated, rows_by_level, withheld_in
 from evaluation.figures.county.disclosure import Disclosure, Results, disclosure, without_result
 from evaluation.figures.county.own_year import OwnYear, own_year, plans_of_year
+from evaluation.figures.county.seats import Seat
 from evaluation.figures.county.sent import keep_trace, traces_of
 from evaluation.figures.county.traces import Trace
-from evaluation.figures.models import OfficeReturn, ReturnedDeputy
+from evaluation.figures.models import OfficeReturn, ReturnedDeputy, ReturnWay
 from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, LevelFigures, NamedResult
 from evaluation.figures.returns.own_deputies import rows_about
 from evaluation.figures.returns.queries import current_returns, day_due, lower_offices
 from evaluation.plan.from_above import plans_to_hand_down
 from evaluation.plan.models import ScheduleEntry
-from evaluation.plan.states import Stage
+from evaluation.plan.queries import rules_of
+from evaluation.plan.states import PlanState, Stage
 from evaluation.result.queries import own_untold
-from evaluation.roster.models import Congress, Mandate, Membership
-from evaluation.roster.seats.terms import counted_in
+from evaluation.roster.models import Congress, Membership
+from evaluation.roster.states import Level
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,6 +36,7 @@ class OfficeRow:
     contents: Contents | None = None
     received: OfficeReturn | None = None
     first_on: date | None = None  # of its first return: a correction makes nobody late
+    is_dated: bool = True  # False: `first_on` is only the day on which a file without a day was taken in
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +50,11 @@ class Account:
     due_on: date | None
     seats: int = 0  # of its own level, by its roster
     sent: tuple[Trace, ...] = ()
+    seats_above: Mapping[str, int] = field(default_factory=dict)  # as `seats`, of higher levels that towns hear too
+    heard: Mapping[str, int] = field(default_factory=dict)  # by level: on its roster, and known to have reported
+    confirmed: tuple[NamedResult, ...] = ()  # the rows of returns that are about deputies of its roster
+    heard_twice: tuple[NamedResult, ...] = ()  # its own rows of those whom a return counts too
+    least_share: Fraction | None = None  # of the deputies each year, by the plan that was sent down
 
     @property
     def rows(self) -> tuple[OfficeRow, ...]:
@@ -73,7 +82,7 @@ class Account:
     def results(self) -> Results:
         """A name that came from below was given to this congress alone, so it is private here."""
         own = self.own.results if self.own else Results()
-        named = [row for row in self._named_below() if row.votes or row.grade]
+        named = [row for row in self._named_below() if _is_rated(row)]
         received = [(row.office.name, row.contents) for row in self.lower if row.contents]
         totals = [replace(total, office=office) for office, contents in received for total in contents.unnamed]
         return Results(public=own.public, private=[*own.private, *named], totals=totals)
@@ -86,17 +95,24 @@ class Account:
     @property
     def by_level(self) -> dict[str, LevelRows]:
         lower = [row.contents for row in self.lower if row.contents]
-        return rows_by_level(lower, self.own.figures if self.own else None, {self.congress.level: self.seats})
+        own = self.own.figures if self.own else Contents("", self.year)
+        levels = {row.level: row for row in own.levels}
+        for row in self.heard_twice if self.own else ():
+            levels[row.level] = fewer(levels[row.level], 1, row.delivery)
+        seats = {self.congress.level: self.seats, **self.seats_above}
+        return rows_by_level(lower, replace(own, levels=tuple(levels.values())), seats, self.heard)
 
     def leaving(self, *, with_names: bool = False, with_list: bool = True) -> Disclosure:
         """Return what may leave the office, in whichever paper.
 
         `with_names`: the private results of the receiving congress's own deputies go by name.
-        `with_list`: it says who reported at the congress's own meetings, and which of those deputies did so below it.
+        `with_list`: it says who reported at the congress's own meetings, and which deputies of its roster or of the
+        receiving congress did so below it.
         """
         above = levels_above(self.congress)
         reported = [*self.own.figures.named] if self.own else []
-        reported += [without_result(row) for row in self._named_below() if row.level in above]
+        below = self._named_below()
+        reported += [without_result(row) for row in below if row.level in above or row in self.confirmed]
         figures = figures_added(self.congress.name, self.year, self.returns, self.by_level)
         missing = (*(office.name for office in self.missing), *figures.missing)
         figures = replace(figures, named=tuple(reported) if with_list else (), missing=missing)
@@ -119,22 +135,87 @@ class Account:
         return max(results + now.grades_left_out - at_first.grades_left_out, 0)
 
 
+@dataclass(frozen=True, slots=True)
+class _Confirmed:
+    """A row of a return that the clerk has recognised. Of a deputy's rows, one with a result counts, else the last."""
+
+    seat: Seat
+    stored: int
+    at: int
+    row: NamedResult
+    office: str
+
+
+def _is_rated(row: NamedResult) -> bool:
+    return bool(row.votes or row.grade)
+
+
 def account_of(congress: Congress, year: int) -> Account:
     """A town's year is its own meetings. A county's has the returns of its towns too, and no deputy twice."""
     received = {stored.sender_id: stored for stored in current_returns(congress, year)}
-    counted = _each_deputy_once(list(received.values()))
-    every = OfficeReturn.objects.filter(congress=congress, year=year).order_by()
-    first = dict(every.values_list("sender").annotate(Min("received_on"))) if received else {}
-    lower = tuple(
-        OfficeRow(office, counted.get(office.pk), received.get(office.pk), first.get(office.pk))
-        for office in lower_offices(congress)
+    offices, sent = list(lower_offices(congress)), traces_of(congress, year)
+    if not offices:
+        return Account(congress, year, (), own_year(congress, year), None, sent=sent)
+    below = (LevelFigures(congress.level), *levels_stated([stored.contents for stored in received.values()]))
+    own = own_year(congress, year, below)
+    answers = ReturnedDeputy.objects.filter(
+        office_return__congress=congress, office_return__year__lte=year, office_return__replaced_at=None
+    ).exclude(mandate=None)
+    rows = list(answers.values_list("office_return", "position", "mandate", "mandate__deputy", "mandate__level"))
+    by_key = {stored.pk: stored for stored in received.values()}
+    named = [
+        _Confirmed((deputy, level), pk, at, by_key[pk].contents.named[at], by_key[pk].sender.name)
+        for pk, at, _mandate, deputy, level in rows
+        if pk in by_key
+    ]
+    counting = {each.seat: each for each in sorted(named, key=lambda each: (_is_rated(each.row), each.stored, each.at))}
+    twice = {seat: row for seat, row in own.reporters.items() if seat in counting}
+    outdone = [row for seat, row in twice.items() if _is_rated(counting[seat].row) and not _is_rated(row)]
+    own = replace(
+        own, figures=replace(own.figures, named=tuple(row for row in own.figures.named if row not in outdone))
     )
-    own = own_year(congress, year, levels_stated(list(counted.values())))
+    repeated = [each for each in named if each.stored != counting[each.seat].stored]
+    unlisted = [each for each in named if each.seat in twice and twice[each.seat] not in outdone]
+    counted = {sender: _without(stored, repeated, unlisted) for sender, stored in received.items()}
+    first = _first_days(congress, year) if received else {}
+    lower = tuple(
+        OfficeRow(office, counted.get(office.pk), received.get(office.pk), *first.get(office.pk, (None, True)))
+        for office in offices
+    )
+    seats, heard = _on_roster(own, {row[2] for row in rows})
     return Account(
-        congress, year, lower, None if lower and own.is_empty else own, returns_due(congress, year) if lower else None,
-        seats=Mandate.objects.filter(counted_in(congress.pk, year), level=congress.level).count() if lower else 0,
-        sent=traces_of(congress, year),
+        congress, year, lower, None if own.is_empty else own, returns_due(congress, year),
+        seats=seats.get(congress.level, 0), sent=sent, heard=heard, heard_twice=tuple(twice.values()),
+        seats_above={row.level: seats.get(row.level, 0) for row in below if row.level in levels_above(congress)},
+        confirmed=tuple(replace(each.row, office=each.office) for each in named),
+        least_share=_least_share(congress, year),
     )  # fmt: skip
+
+
+def _on_roster(own: OwnYear, confirmed: Collection[int]) -> tuple[dict[str, int], dict[str, int]]:
+    """Count by level the seats, and the persons who have reported in the term. `confirmed`: mandates in returns."""
+    roster = own.roster
+    heard = {*roster.heard_so_far, *own.reporters, *(seat for pk, seat in roster.seats.items() if pk in confirmed)}
+    seats = Counter(level for _deputy, level in {*roster.seats.values(), *own.reporters})
+    stated = {level: own.stated.get(f"{level}_deputies", seats[level]) for level in Level.values}
+    return stated, Counter(level for _deputy, level in heard)
+
+
+def _first_days(congress: Congress, year: int) -> dict[int, tuple[date, bool]]:
+    """Sender → the day of its first return, and whether anybody gave that day."""
+    every = OfficeReturn.objects.filter(congress=congress, year=year).order_by("-received_on", "-pk")
+    return {
+        sender: (day, way != ReturnWay.FILE or filled_on is not None or day != timezone.localdate(made_at))
+        for sender, day, way, filled_on, made_at in every.values_list(
+            "sender", "received_on", "way", "filled_on", "made_at"
+        )
+    }
+
+
+def _least_share(congress: Congress, year: int) -> Fraction | None:
+    plan = plans_to_hand_down().filter(congress=congress, year=year, state=PlanState.SENT_DOWN).order_by("pk").last()
+    coverage = rules_of(plan).coverage if plan else None
+    return coverage.share_a_year if coverage and coverage.at_least else None
 
 
 def note_sent(account: Account, leaving: Disclosure) -> None:
@@ -170,21 +251,10 @@ def as_read_by(reader: Membership, account: Account) -> Account:
     return replace(seen, own=None) if _holds_own_result(reader, account.year) else seen
 
 
-def _each_deputy_once(returns: list[OfficeReturn]) -> dict[int, Contents]:
-    """By sender. A deputy whom the clerk has recognised in two returns counts in the later one alone."""
-    confirmed = ReturnedDeputy.objects.filter(office_return__in=returns).exclude(mandate=None)
-    rows = list(confirmed.order_by("office_return", "position").values_list("mandate", "office_return", "position"))
-    counting = {mandate: stored for mandate, stored, _position in rows}
-    repeated: dict[int, set[int]] = {}
-    for mandate, stored, position in rows:
-        if counting[mandate] != stored:
-            repeated.setdefault(stored, set()).add(position)
-    return {stored.sender_id: _without(stored.contents, repeated.get(stored.pk, set())) for stored in returns}
-
-
-def _without(contents: Contents, positions: set[int]) -> Contents:
-    if not positions:
-        return contents
+def _without(stored: OfficeReturn, repeated: Sequence[_Confirmed], unlisted: Sequence[_Confirmed]) -> Contents:
+    """Leave out who counts in another return, and only the row of who is listed at the congress's own meeting."""
+    contents = stored.contents
+    positions, rows_gone = ({each.at for each in rows if each.stored == stored.pk} for rows in (repeated, unlisted))
     gone = Counter((contents.named[position].level, contents.named[position].delivery) for position in positions)
 
     def less(figure: int | None, level: str, *ways: str) -> int | None:
@@ -201,5 +271,5 @@ def _without(contents: Contents, positions: set[int]) -> Contents:
         )
         for row in contents.levels
     )
-    named = tuple(result for position, result in enumerate(contents.named) if position not in positions)
+    named = tuple(result for position, result in enumerate(contents.named) if position not in positions | rows_gone)
     return replace(contents, levels=levels, named=named)

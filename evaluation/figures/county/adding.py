@@ -8,10 +8,19 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import cast
 
-from evaluation.figures.returns.contents import Contents, Counts, LevelFigures, NamedResult, Scale, UnnamedTotal
+from evaluation.figures.returns.contents import (
+    WRITTEN,
+    Contents,
+    Counts,
+    LevelFigures,
+    NamedResult,
+    Scale,
+    UnnamedTotal,
+)
 
 Pair = tuple[int | None, int | None]
 LEVEL_FIELDS = ("deputies", "reported", "orally", "in_writing", "reported_in_term")
+PERSONS, STATED, THIS_YEAR = "persons", "stated", "this year"
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,6 +35,16 @@ class LevelRows:
 
     rows: tuple[LevelFigures, ...]
     seats: int = 0
+    in_term: int = 0  # of `seats`
+    basis: str = ""  # of `in_term`: PERSONS, STATED or THIS_YEAR
+
+    @property
+    def counted(self) -> tuple[LevelFigures, ...]:
+        """The rows to add up. The roster's figures take the place of the offices' own."""
+        if not self.seats:
+            return self.rows
+        of_roster = LevelFigures(self.rows[0].level, self.seats, 0, 0, 0, self.in_term)
+        return (of_roster, *(replace(row, deputies=0, reported_in_term=0) for row in self.rows))
 
 
 def stated_sum(figures: Iterable[int | None]) -> int | None:
@@ -61,21 +80,21 @@ def levels_stated(returns: Sequence[Contents]) -> tuple[LevelFigures, ...]:
     )
 
 
-def _row_for(contents: Contents, level: str) -> list[LevelFigures]:
-    """An office that passes a level over has heard nobody of it, but has not said how many there are."""
-    if rows := [row for row in contents.levels if row.level == level]:
-        return rows
-    if not contents.levels:
-        return [LevelFigures(level)]
-    has_none = not level or (level == "town" and "街道" in contents.office)
-    return [] if has_none else [LevelFigures(level, reported=0)]
+def rows_for(contents: Contents, level: str) -> list[LevelFigures]:
+    """An office that passes a level over has no such deputies. One without any row has not said."""
+    return [row for row in contents.levels if row.level == level] if contents.levels else [LevelFigures(level)]
 
 
-def _as_far_as_known(own: LevelFigures) -> LevelFigures:
-    """Fill in a row of the congress's own meetings, which must not blank what its lower offices stated."""
-    reported = own.reported or 0
-    in_term = reported if own.reported_in_term is None else own.reported_in_term
-    return replace(own, deputies=own.deputies or 0, reported=reported, reported_in_term=in_term)
+def fewer(row: LevelFigures, count: int, delivery: str = "") -> LevelFigures:
+    """Return the row without so many of this year's reports, the oral ones first unless `delivery` is given."""
+    count = min(count, row.reported or 0)
+    orally = 0 if delivery == WRITTEN else min(count, row.orally or 0)
+    return replace(
+        row,
+        reported=row.reported and row.reported - count,
+        orally=row.orally and row.orally - orally,
+        in_writing=row.in_writing and max(row.in_writing - count + orally, 0),
+    )
 
 
 def office_figures(returns: Sequence[Contents], field: str, own: str = "") -> list[int | None]:
@@ -85,25 +104,49 @@ def office_figures(returns: Sequence[Contents], field: str, own: str = "") -> li
 
 
 def rows_by_level(
-    lower: Sequence[Contents], own: Contents | None = None, roster: Mapping[str, int] | None = None
+    lower: Sequence[Contents],
+    own: Contents | None = None,
+    roster: Mapping[str, int] | None = None,
+    heard: Mapping[str, int] | None = None,
 ) -> dict[str, LevelRows]:
-    """`roster`: the seats by level. One with fewer deputies than have reported is not the whole roster."""
-    own_rows = own.levels if own else ()
+    """`roster`: the seats by level. `heard`: how many of their holders are known by name to have reported."""
+    own_rows = {row.level: row for row in own.levels} if own else {}
+    below = [row.level for row in levels_stated(lower)]
     by_level = {}
-    for level in dict.fromkeys(row.level for row in (*(row for each in lower for row in each.levels), *own_rows)):
-        rows = [row for row in own_rows if row.level == level]
-        if any(row.level == level for contents in lower for row in contents.levels):
-            rows = [*(row for contents in lower for row in _row_for(contents, level)), *map(_as_far_as_known, rows)]
-        seats, heard = (roster or {}).get(level, 0), sum(row.reported_in_term or row.reported or 0 for row in rows)
-        by_level[level] = LevelRows(tuple(rows), seats if seats >= heard else 0)
+    for level in dict.fromkeys([*below, *own_rows]):
+        rows = [row for contents in lower for row in rows_for(contents, level)] if level in below else []
+        seats, persons = (roster or {}).get(level, 0), (heard or {}).get(level, 0)
+        if rows or seats:
+            by_level[level] = _with_own(rows, own_rows.get(level, LevelFigures(level)), seats, persons)
+        else:
+            by_level[level] = LevelRows((own_rows[level],))
     if "" in by_level and any(level.seats for level in by_level.values()):  # some of these are on the roster too
         by_level[""] = LevelRows(tuple(replace(row, deputies=None) for row in by_level[""].rows))
     return by_level
 
 
+def _with_own(rows: Sequence[LevelFigures], own: LevelFigures, seats: int, persons: int) -> LevelRows:
+    """Count one level's term. The offices may have counted those whom the congress heard, so the two are not added.
+
+    A roster with fewer deputies than the offices say have reported is not the whole roster.
+    """
+    stated = sum(max(row.reported_in_term or 0, row.reported or 0) for row in rows)
+    seats = seats if seats >= stated else 0
+    below, own = sum(row.reported or 0 for row in rows), replace(own, reported=own.reported or 0)
+    counts = {PERSONS: max(persons, own.reported_in_term or 0), STATED: stated, THIS_YEAR: below + (own.reported or 0)}
+    if most := seats or _whole_sum(row.deputies for row in rows):
+        own = fewer(own, max(counts[THIS_YEAR] - most, 0))
+        counts = {basis: min(count, max(most, stated)) for basis, count in counts.items()}
+    basis = max(counts, key=counts.__getitem__)
+    own = replace(own, deputies=0, reported_in_term=counts[basis] - stated)
+    return LevelRows(
+        (*rows, *[own] * bool(own.reported or own.reported_in_term or not rows)), seats, counts[basis], basis
+    )
+
+
 def _level_added(level: str, same: LevelRows) -> LevelFigures:
-    sums = {field: _whole_sum(level_figure(row, field) for row in same.rows) for field in LEVEL_FIELDS}
-    return LevelFigures(level, **sums | {"deputies": same.seats or sums["deputies"]})
+    sums = {field: _whole_sum(level_figure(row, field) for row in same.counted) for field in LEVEL_FIELDS}
+    return LevelFigures(level, **sums)
 
 
 def figures_added(

@@ -3,7 +3,8 @@
 A return, the 汇总表, the county's report and a report to another office all take their results from `disclosure`.
 It puts private results into blocks of three deputies at least, all heard by one office. Every figure that leaves is a
 sum of whole blocks, so no subtraction gets inside one. A later paper of the year cuts no earlier block into a smaller
-piece than three either: whoever would stand out stays out.
+piece than three either: whoever would stand out stays out. Grades that are all the same tell each one's, so
+they stay out too, unless they are the best.
 """
 
 from collections import Counter, defaultdict
@@ -25,6 +26,8 @@ from evaluation.figures.county.traces import (
     trace_of,
 )
 from evaluation.figures.returns.contents import Contents, NamedResult, Scale, UnnamedTotal
+
+_BEST = {"优秀", "优", "好", "满意", "很满意", "非常满意"}  # where a grade is not one of the ballot's
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,12 +96,15 @@ def disclosure(
     for alike in _by_office_and_scale(unnamed):
         with_votes = _leaving(_pools(alike, of_votes, nameable_levels), of_votes)
         graded = {member for block in _leaving(with_votes, of_grades) for member in block}
+        # a result that is only a grade is withheld with it
+        with_votes = [kept for block in with_votes if (kept := [m for m in block if m.total.votes or m in graded])]
         blocks += [[_with_grades_if(member, graded) for member in block] for block in with_votes]
         grades_left_out += sum(
             size_of(member, GRADES) for block in with_votes for member in block if member not in graded
         )
 
-    totals = [total_added(block[0].total.office, _level_of(block), [each.total for each in block]) for block in blocks]
+    of_blocks = [[member.total for member in block] for block in blocks]
+    totals = [total_added(same[0].office, _level_of(same), same) for same in of_blocks]
     by_office = (*totals, *_withheld(unnamed, blocks))
     contents = replace(figures, named=with_results(figures.named, by_name), unnamed=_added(figures.office, by_office))
     trace = trace_of(named, blocks)
@@ -151,12 +157,22 @@ def _leaving(pools: Sequence[Block], history: History) -> list[Block]:
 
 def _is_safe(group: Block, history: History, taken: Collection[str]) -> bool:
     """Tell whether those who have so far always left together, or never, can be in a new total."""
+    if history.of == GRADES and _share_a_lesser_grade(group):
+        return False
     companions = history.companions_of(group[0])
     here = {member.who for member in group}
     left_behind = sum(size for who, size in companions.items() if who not in here and who not in taken)
     if companions and not left_behind:
         return True
     return _size(group, history) >= FEWEST_UNNAMED and not 0 < left_behind < FEWEST_UNNAMED
+
+
+def _share_a_lesser_grade(group: Block) -> bool:
+    given, scale = (
+        {grade for member in group for grade, count in member.total.grades if count},
+        scale_of(group[0].total),
+    )
+    return len(given) == 1 and given.isdisjoint(scale[:1] if given <= {*scale} else _BEST)
 
 
 def _size(members: Block, history: History) -> int:
@@ -168,8 +184,8 @@ def _with_grades_if(member: Member, graded: Collection[Member]) -> Member:
     return member if member in graded else replace(member, total=replace(member.total, grades=()))
 
 
-def _level_of(block: Block) -> str:
-    levels = {member.total.level for member in block}
+def _level_of(totals: Iterable[UnnamedTotal]) -> str:
+    levels = {total.level for total in totals}
     return levels.pop() if len(levels) == 1 else ""
 
 
@@ -185,10 +201,12 @@ def _withheld(members: Iterable[Member], blocks: Iterable[Block]) -> Iterator[Un
 
 
 def _added(office: str, totals: Iterable[UnnamedTotal]) -> tuple[UnnamedTotal, ...]:
-    """Add the offices up, into one total for each level and scale."""
+    """Add the offices up, into one total for each level and scale, and one of all that is withheld."""
     alike: dict[tuple[str, Scale, bool, bool], list[UnnamedTotal]] = defaultdict(list)
     for total in totals:
-        alike[total.level, scale_of(total), bool(total.votes), total.is_withheld].append(total)
+        alike["" if total.is_withheld else total.level, scale_of(total), bool(total.votes), total.is_withheld].append(
+            total
+        )
     return tuple(
-        replace(total_added(office, same[0].level, same), is_withheld=same[0].is_withheld) for same in alike.values()
+        replace(total_added(office, _level_of(same), same), is_withheld=same[0].is_withheld) for same in alike.values()
     )

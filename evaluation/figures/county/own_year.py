@@ -9,9 +9,8 @@ from django.db.models import Q, QuerySet
 from evaluation.archive.papers.year_results import ballots_in_all, meetings_with
 from evaluation.archive.queries import off_the_ballot
 from evaluation.figures.county.disclosure import Results, with_results
-from evaluation.figures.county.seats import Seat, level_figures
+from evaluation.figures.county.seats import Roster, Seat, level_figures, roster_of
 from evaluation.figures.county.stated import as_stated, figures_stated
-from evaluation.figures.models import ReturnedDeputy
 from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, LevelFigures, NamedResult
 from evaluation.meeting.models import AgendaItem, Attendee, Meeting, StepDone
 from evaluation.meeting.proceedings.course import silent_at
@@ -24,7 +23,6 @@ from evaluation.rectification.problems.account import accounts_of, counts_of
 from evaluation.result.models import Result
 from evaluation.result.queries import public_results
 from evaluation.roster.models import Congress
-from evaluation.roster.seats.terms import counted_in
 
 _NO_VOTERS = {"committee", "deputies", "colleagues"}  # values of the rule `evaluators`
 
@@ -37,6 +35,8 @@ class OwnYear:
     results: Results
     recorded: Contents | None = None  # `figures` without what the office has stated
     stated: Mapping[str, int] = field(default_factory=dict)
+    roster: Roster = field(default_factory=Roster)
+    reporters: Mapping[Seat, NamedResult] = field(default_factory=dict)  # of the roster, with their results
 
     @property
     def in_full(self) -> Contents:
@@ -55,24 +55,22 @@ def plans_of_year(congress: Congress, year: int) -> QuerySet[Plan]:
 
 
 def own_year(congress: Congress, year: int, below: Sequence[LevelFigures] = ()) -> OwnYear:
-    """Gather the year. `below`: the deputies that lower offices have stated, whom these figures then leave out."""
+    """Gather the year. `below`: the levels that lower offices hear too, whose term is counted in the sum."""
     plans = list(plans_of_year(congress, year))
     results = Result.objects.filter(assessment__plan__in=plans)
     rows = results.select_related("assessment__mandate__deputy", "assessment__mandate__constituency")
     rated = list(rows.prefetch_related("grades").order_by("pk"))
     meetings = meetings_with(results) if rated else []
     days = _days(meetings)
-    heard_below = _heard_below(congress, year) if below else {}
-    counted_below = {seat for seat, heard_in in heard_below.items() if heard_in == year}
-
-    reporting = [about for about in _who_reported(rated, meetings) if _person(about) not in counted_below]
+    roster, reporting = roster_of(congress, year), _who_reported(rated, meetings)
+    listed = {_person(about): _reporter_row(congress.name, about, days.get(about.pk)) for about in reporting}
     recorded = Contents(
         congress.name,
         year,
         meetings=len(meetings),
         voters=_voters(plans, rated),
-        levels=level_figures(congress, year, plans, reporting, {row.level: row for row in below}, heard_below),
-        named=tuple(_reporter_row(congress.name, about, days.get(about.pk)) for about in reporting),
+        levels=level_figures(roster, plans, reporting, {row.level for row in below}),
+        named=tuple(listed.values()),
     )
     recorded = _with_problems(recorded, plans)
     if _met_off_the_record(plans, rated):
@@ -83,11 +81,11 @@ def own_year(congress: Congress, year: int, below: Sequence[LevelFigures] = ()) 
     public: list[NamedResult] = []
     private: list[NamedResult] = []
     for result in latest_results(rated):
-        if _person(result.assessment) not in counted_below:
-            row = result_row(congress.name, result, days.get(result.assessment_id))
-            (public if result.pk in published else private).append(row)
-    stated = figures_stated(congress, year)
-    return OwnYear(as_stated(recorded, stated), Results(public, private), recorded, stated)
+        row = listed[_person(result.assessment)] = result_row(congress.name, result, days.get(result.assessment_id))
+        (public if result.pk in published else private).append(row)
+    seats = [(about.mandate.deputy_id, about.mandate.level) for about in reporting if about.mandate]
+    stated, reporters = figures_stated(congress, year), {seat: listed[seat] for seat in seats}
+    return OwnYear(as_stated(recorded, stated), Results(public, private), recorded, stated, roster, reporters)
 
 
 def latest_results(rated: Iterable[Result]) -> list[Result]:
@@ -155,17 +153,6 @@ def result_row(office: str, result: Result, day: date | None = None) -> NamedRes
     abstained = result.abstained if votes else None
     row = _reporter_row(office, result.assessment, day)
     return replace(row, voters=result.present, votes=votes, abstained=abstained, grade=result.grade)
-
-
-def _heard_below(congress: Congress, year: int) -> dict[Seat, int]:
-    """Seat → the last year, up to this one, in which a lower office reported that deputy by name."""
-    rows = ReturnedDeputy.objects.filter(
-        counted_in(congress.pk, year, "mandate"), office_return__replaced_at=None, office_return__year__lte=year
-    )
-    listed = rows.order_by("office_return__year").values_list(
-        "mandate__deputy", "mandate__level", "office_return__year"
-    )
-    return {(deputy, level): reported_in for deputy, level, reported_in in listed}
 
 
 def _with_problems(figures: Contents, plans: Sequence[Plan]) -> Contents:

@@ -7,12 +7,14 @@ from django.utils import timezone
 
 from documents.facts import CountyReport
 from documents.facts.county import OfficeFiguresRow
+from documents.speaking import in_chinese
 from documents.statements.county import Figure, ScaleSum, Share, YearSum
 from evaluation.core.rounding import percent_text
 from evaluation.figures.county.account import Account, account_of
 from evaluation.figures.county.adding import Rate, better_grades, better_share, results_by_scale, withheld_in
-from evaluation.figures.county.tables import Figures, figures_by_level, figures_of, total_of
+from evaluation.figures.county.tables import Figures, coverage_notes, figures_by_level, figures_of_row, total_of
 from evaluation.figures.returns.contents import UnnamedTotal
+from evaluation.plan.ballots.share_words import share_words
 from evaluation.plan.parties import level_word
 from evaluation.roster.lower_offices import place_of
 from evaluation.roster.models import Congress
@@ -32,7 +34,7 @@ def report_of(account: Account) -> CountyReport:
     word = level_word(congress.level, congress)
     names = [place_of(row.office.name, congress) or f"{word}本级" for row in account.rows]
     by_office = [
-        (name, figures_of([row.contents]) if row.contents else None)
+        (name, figures_of_row(account, row) if row.contents else None)
         for name, row in zip(names, account.rows, strict=True)
     ]
     return CountyReport(
@@ -67,6 +69,8 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         return Figure(attrgetter(name)(total) or 0, stated_by(name))
 
     lower = by_office[: len(account.lower)]
+    with in_chinese():
+        least, notes = share_words(account.least_share) if account.least_share else "", "".join(coverage_notes(account))
     return YearSum(
         received=len(account.lower) - len(account.missing),
         missing=tuple(name for name, figures in lower if figures is None),
@@ -89,6 +93,10 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         solved=_share(total.solved_rate, stated_by("solved_rate")),
         solved_in_all=figure("solved"),
         grades_left_out=disclosure.grades_left_out,
+        held_back=account.held_back,
+        year_share=_share(total.year_share, stated_by("year_share")),
+        least_share=least,
+        coverage_note=notes,
     )
 
 

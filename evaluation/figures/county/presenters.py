@@ -16,7 +16,7 @@ from evaluation.core.rounding import percent_text
 from evaluation.core.views import year_asked
 from evaluation.figures.county import tables
 from evaluation.figures.county.account import Account, OfficeRow, account_of, as_read_by
-from evaluation.figures.county.adding import better_share
+from evaluation.figures.county.adding import better_share, withheld_in
 from evaluation.figures.models import OfficeReturn
 from evaluation.figures.returns.contents import Scale, UnnamedTotal
 from evaluation.plan.models import Plan
@@ -114,6 +114,19 @@ class SumPage:
         return _shown(tables.offices_table(self.account), self.account.rows)
 
     @property
+    def notes(self) -> list[str]:
+        return [*tables.gaps_in(self.account), *tables.coverage_notes(self.account)]
+
+    @property
+    def marked(self) -> list[str]:
+        return [*filter(None, [tables.under_least_share(self.account)]), *self.account.accepted]
+
+    @property
+    def withholds_few(self) -> bool:
+        """Whether anything would be withheld in a first download too."""
+        return bool(withheld_in([self.account.afresh().as_return()]))
+
+    @property
     def levels(self) -> ShownTable:
         return _shown(tables.levels_table(self.account))
 
@@ -134,7 +147,7 @@ class SumPage:
     @property
     def coverage_chart(self) -> dict[str, Any] | None:
         account = self.account
-        rates = [(row, tables.figures_of([row.contents]).coverage) for row in account.rows if row.contents]
+        rates = [(row, tables.figures_of_row(account, row).coverage) for row in account.rows]
         rows = [(tables.office_name(account, row), [rate.part, rate.whole - rate.part]) for row, rate in rates if rate]
         series = [_("Reported this term"), _("Still to report")]
         chart = {"title": _("Coverage this term"), "head": _("Reporting office"), "series": series, "whole": True}

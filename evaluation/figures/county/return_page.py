@@ -15,7 +15,9 @@ from evaluation.figures.county.disclosure import Disclosure, without_result
 from evaluation.figures.county.forms import StatedForm
 from evaluation.figures.county.own_year import plans_of_year
 from evaluation.figures.county.stated import OF_OFFICE, STATE_FIGURES
+from evaluation.figures.county.tables import gaps_in
 from evaluation.figures.models import OfficeReturn, ReturnWay
+from evaluation.figures.returns.checks import conflicts_in
 from evaluation.figures.returns.contents import Contents, Scale
 from evaluation.figures.returns.queries import scale_of_year, visible_to
 from evaluation.figures.returns.workbook import workbook_parts
@@ -63,6 +65,19 @@ class ReturnPage:
     @property
     def leaving(self) -> Disclosure:
         return self._choices[self.names]
+
+    @property
+    def conflicts(self) -> list[str]:
+        """What the receiver's checks will stop at."""
+        return [conflict.sentence for conflict in conflicts_in(self.leaving.contents)]
+
+    @property
+    def needs_warning(self) -> bool:
+        return self.leaving.is_telling or bool(self.conflicts)
+
+    @property
+    def gaps(self) -> list[str]:
+        return gaps_in(self.account)
 
     @property
     def checksum(self) -> str:
@@ -113,6 +128,7 @@ class ReturnPage:
     @property
     def facts(self) -> dict[str, object]:
         account, congress, contents = self.account, self.account.congress, self.leaving.contents
+        first = account.afresh().as_return(with_names=self.names == _RESULTS)
         is_clerk = self.request.membership.role == Role.ORGANISER
         plans = plans_of_year(congress, account.year)
         untied = plans.filter(assessments__kind=SubjectKind.NAME, assessments__mandate=None).distinct()
@@ -125,9 +141,8 @@ class ReturnPage:
             "seen": self.checksum,
             "with_names": self.names == _RESULTS,
             "nameable": _results_in(self._choices[_RESULTS].contents) - _results_in(self._choices[_LIST].contents),
-            "withholds": any(total.is_withheld for total in contents.unnamed),
+            "withholds": any(total.is_withheld for total in first.unnamed),
             "is_telling": self.leaving.is_telling,
-            "is_sum": bool(account.lower),
             "may_release": congress.parent_id is not None and is_clerk,
             "released": self._released,
             "is_outdated": self._released is not None and not self._released_as,

@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from evaluation.archive.papers.who_reported import knows_the_term
 from evaluation.figures.returns.contents import LevelFigures
@@ -19,37 +19,31 @@ Seat = tuple[int, str]  # a deputy's key and a level: the same in both terms of 
 
 
 @dataclass(frozen=True, slots=True)
-class _Roster:
-    """The seats of the year's term."""
+class Roster:
+    """The seats of the year's term, by the keys of their mandates."""
 
-    seats: frozenset[Seat] = frozenset()
+    seats: Mapping[int, Seat] = field(default_factory=dict)
     heard_so_far: frozenset[Seat] = frozenset()  # by the congress's own plans or its roster, up to the year
     knows_earlier_years: bool = False
 
 
 def level_figures(
-    congress: Congress,
-    year: int,
-    plans: Sequence[Plan],
-    reporting: Sequence[Assessment],
-    below: Mapping[str, LevelFigures],
-    heard_below: Collection[Seat],
+    roster: Roster, plans: Sequence[Plan], reporting: Sequence[Assessment], below: Collection[str]
 ) -> tuple[LevelFigures, ...]:
     """Return a row for each level that the plans cover or that has reported.
 
-    `reporting`: who reported this year. `below`: what lower offices have stated, which these rows leave out, as they
-    do the deputies `heard_below`.
+    `reporting`: who reported this year. `below`: the levels that lower offices hear too, of which a row says only who
+    reported here.
     """
-    roster = _roster(congress, year, below)
     heard_this_year = {(about.mandate.deputy_id, about.mandate.level) for about in reporting if about.mandate}
     heard_in_term = heard_this_year | roster.heard_so_far
     levels_in_use = {level for plan in plans if plan.is_year for level in rules_of(plan).reporting_level}
     levels_in_use |= {level for _deputy, level in heard_in_term}
     # whoever reported and has left since still counts as seated
-    seats = [seat for seat in roster.seats | heard_this_year if seat[1] in levels_in_use]
+    seats = [seat for seat in {*roster.seats.values()} | heard_this_year if seat[1] in levels_in_use]
     seats = _one_seat_each(seats, heard_this_year, heard_in_term)
     seated_by_level = Counter(level for _deputy, level in seats)
-    heard_by_level = Counter(seat[1] for seat in seats if seat in heard_in_term and seat not in heard_below)
+    heard_by_level = Counter(seat[1] for seat in seats if seat in heard_in_term)
     # a name that is not linked to the roster may be that of anybody who seems not to have reported
     knows_who_is_left = roster.knows_earlier_years and all(about.mandate for about in reporting)
 
@@ -58,32 +52,27 @@ def level_figures(
         ways = Counter(about.delivery for about in reporting if (about.mandate.level if about.mandate else "") == level)
         deputies: int | None = seated_by_level[level]
         in_term: int | None = heard_by_level[level]
-        if not ways and (not deputies or (level in below and not in_term)):
+        if not ways and (not deputies or level in below):
             continue  # the congress has no such deputies, or leaves them all to its lower offices
-        if not deputies:
+        if not deputies or level in below:
             deputies = in_term = None
-        elif level in below:
-            deputies = max(deputies - (below[level].deputies or 0), 0)
         elif in_term != deputies and not knows_who_is_left:
             in_term = None
         rows.append(LevelFigures(level, deputies, ways.total(), ways[Delivery.ORAL], ways[Delivery.WRITTEN], in_term))
     return tuple(rows) or (LevelFigures("", reported=0),)
 
 
-def _roster(congress: Congress, year: int, levels_below: Collection[str]) -> _Roster:
-    """Read the roster. Its earlier years of a level that lower offices hear are in their returns already."""
+def roster_of(congress: Congress, year: int) -> Roster:
     term = term_of_year(congress.pk, year)
     if term is None:
-        return _Roster()
+        return Roster()
     mandates = Mandate.objects.filter(seated(counting_day(term, year)), term=term)
     seat_of = {pk: (deputy, level) for pk, deputy, level in mandates.values_list("pk", "deputy", "level")}
     first_year = {pk: min(years) for pk, years in heard_in_rounds(mandates).items()}
-    on_roster = PriorReport.objects.filter(mandate__in=mandates, year__lte=year).exclude(
-        mandate__level__in=levels_below
-    )
+    on_roster = PriorReport.objects.filter(mandate__in=mandates, year__lte=year)
     heard = {pk for pk, first in first_year.items() if first <= year} | {*on_roster.values_list("mandate", flat=True)}
-    return _Roster(
-        seats=frozenset(seat_of.values()),
+    return Roster(
+        seats=seat_of,
         heard_so_far=frozenset(seat_of[pk] for pk in heard),
         knows_earlier_years=knows_the_term(term, first_year.values(), year),
     )

@@ -1,7 +1,8 @@
 """The tables of the sum, for its page and for the 汇总表 in Excel. An empty cell is a figure that nobody stated."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
+from fractions import Fraction
 from itertools import chain
 
 from django.utils.formats import date_format
@@ -11,10 +12,13 @@ from django.utils.translation import ngettext, pgettext
 from documents.form_sheets import Part, RuledTable, form_as_xlsx
 from documents.speaking import in_chinese
 from documents.tables import Sheet, Value
-from evaluation.core.rounding import figure_text
+from evaluation.core.rounding import figure_text, percent_text
 from evaluation.core.wording import join_words
 from evaluation.figures.county.account import Account, OfficeRow
 from evaluation.figures.county.adding import (
+    LEVEL_FIELDS,
+    PERSONS,
+    STATED,
     Rate,
     better_grades,
     better_share,
@@ -22,10 +26,13 @@ from evaluation.figures.county.adding import (
     office_figures,
     rate_of,
     results_by_scale,
+    rows_for,
     stated_sum,
     withheld_in,
 )
+from evaluation.figures.returns import columns
 from evaluation.figures.returns.contents import Contents, LevelFigures, Scale, UnnamedTotal
+from evaluation.plan.ballots.share_words import share_words
 from evaluation.roster.lower_offices import place_of
 from evaluation.roster.states import Level
 
@@ -46,6 +53,7 @@ class Figures:
     solved: int | None
     solved_rate: Rate | None
     partial: frozenset[str] = frozenset()  # those of the above to which not every office or level gave its figure
+    year_share: Rate | None = None  # of the deputies, who reported this year
 
     def marked(self, name: str, shown: Value = None) -> Value:
         """The figure, or `shown` in its place, as a rate needs; with * if it is partial."""
@@ -59,9 +67,25 @@ def figures_of(returns: Sequence[Contents], own: str = "") -> Figures:
     return _figures(returns, [row for contents in returns for row in contents.levels or (LevelFigures(""),)], own)
 
 
+def figures_of_row(account: Account, row: OfficeRow) -> Figures:
+    """The congress's own meetings have no deputies of their own: those belong to the towns."""
+    figures = figures_of([row.contents] if row.contents else [])
+    is_own = bool(account.lower) and row.office == account.congress
+    return replace(figures, deputies=None, in_term=None, coverage=None, year_share=None) if is_own else figures
+
+
+def _counts_without_level(account: Account) -> bool:
+    """Whether an office's deputies include some of the roster's, without saying how many."""
+    rows = [each for row in account.lower if row.contents for each in row.contents.levels]
+    return any(each.deputies and not each.level for each in rows)
+
+
 def total_of(account: Account) -> Figures:
     """Return the 合计, which is the same in every table and paper."""
-    return figures_of(account.returns, account.congress.name)
+    if _counts_without_level(account):
+        account = replace(account, seats=0, seats_above={}, heard={})
+    rows = [row for same in account.by_level.values() for row in same.counted]
+    return _figures(account.returns, rows, account.congress.name)
 
 
 def _figures(returns: Sequence[Contents], rows: Sequence[LevelFigures], own: str = "") -> Figures:
@@ -79,15 +103,73 @@ def _figures(returns: Sequence[Contents], rows: Sequence[LevelFigures], own: str
     with_problems = [each for each in returns if office_figures([each], "problems_raised", own)]
     solved = [(each.problems_solved, each.problems_raised) for each in with_problems]
     partial = {name for name, figures in counts.items() if None in figures}
-    partial |= {name for name, pairs in (("coverage", covered), ("solved_rate", solved)) if None in chain(*pairs)}
+    this_year = [(row.reported, row.deputies) for row in rows]
+    rates = {"coverage": covered, "solved_rate": solved, "year_share": this_year}
+    partial |= {name for name, pairs in rates.items() if None in chain(*pairs)}
     sums = {name: stated_sum(figures) for name, figures in counts.items()}
-    return Figures(**sums, coverage=rate_of(covered), solved_rate=rate_of(solved), partial=frozenset(partial))
+    return Figures(
+        **sums, coverage=rate_of(covered), solved_rate=rate_of(solved), year_share=rate_of(this_year),
+        partial=frozenset(partial),
+    )  # fmt: skip
 
 
 def figures_by_level(account: Account) -> dict[str, Figures]:
     """The highest level first, and those without a level last."""
-    by_level = replace(account, seats=0).by_level
-    return {level: _figures([], by_level[level].rows) for level in (*Level.values, "") if level in by_level}
+    by_level = account.by_level
+    return {level: _figures([], by_level[level].counted) for level in (*Level.values, "") if level in by_level}
+
+
+def coverage_notes(account: Account) -> Iterator[str]:
+    """Say how the term is counted where the roster counts, and why the rows may not add up to their total."""
+    for level, same in account.by_level.items():
+        if same.seats and account.lower:
+            words = {
+                PERSONS: _("%(level)s: %(seats)s on the roster; %(heard)s reported this term, counted by name."),
+                STATED: _("%(level)s: %(seats)s on the roster; %(heard)s reported this term, as the offices state."),
+            }.get(
+                same.basis,
+                _("%(level)s: %(seats)s on the roster; %(heard)s reported this year alone."),
+            )
+            yield words % {"level": Level(level).label, "seats": same.seats, "heard": same.in_term}
+    if _counts_without_level(account) and account.seats:
+        yield _("Some offices state no levels, so the total has the offices' deputies, not the roster's.")
+    if account.own and account.lower:
+        yield _("A deputy who reported at an own meeting and is also in a return counts once in the total.")
+
+
+def gaps_in(account: Account) -> list[str]:
+    """Name each office with the figures that it left out, and that the sum therefore lacks."""
+    by_level, gaps = account.by_level, []
+    words = {column.field: column.words[0] for column in (*columns.OFFICE_FIGURES, *columns.LEVEL_FIGURES)}
+    for row in account.lower:
+        if row.contents is None:
+            continue
+        left_out = [column.words[0] for column in columns.OFFICE_FIGURES if getattr(row.contents, column.field) is None]
+        for level, same in by_level.items():
+            fields = [
+                field for field in LEVEL_FIELDS if any(level_figure(each, field) is None for each in same.counted)
+            ]
+            rows = rows_for(row.contents, level)
+            lacking = [words[field] for field in fields if any(level_figure(each, field) is None for each in rows)]
+            left_out += [f"{'、'.join(lacking)}（{columns.LEVEL_WORDS[level]}）"] * bool(lacking)
+        if left_out:
+            facts = {"office": office_name(account, row), "figures": "、".join(left_out)}
+            gaps.append(_("%(office)s did not state: %(figures)s.") % facts)
+    return gaps
+
+
+def under_least_share(account: Account) -> str:
+    """Name the offices in which fewer reported this year than the plan asks for."""
+    if not (least := account.least_share):
+        return ""
+    shares = [(office_name(account, row), figures_of_row(account, row).year_share) for row in account.lower]
+    under = [
+        f"{name}（{percent_text(rate.part, rate.whole)}）"
+        for name, rate in shares
+        if rate and Fraction(rate.part, rate.whole) < least
+    ]
+    words = _("The plan asks for at least %(share)s of the deputies each year. Under it: %(offices)s.")
+    return words % {"share": share_words(least), "offices": "、".join(under)} if under else ""
 
 
 def office_name(account: Account, row: OfficeRow) -> str:
@@ -99,7 +181,7 @@ def office_name(account: Account, row: OfficeRow) -> str:
 
 def status_of(account: Account, row: OfficeRow) -> str:
     if row.first_on:
-        is_late = account.due_on is not None and row.first_on > account.due_on
+        is_late = row.is_dated and account.due_on is not None and row.first_on > account.due_on
         words = _("%(day)s, after the day due") if is_late else _("Received on %(day)s")
         return words % {"day": date_format(row.first_on, "MONTH_DAY_FORMAT")}
     if row.contents:
@@ -136,7 +218,9 @@ def offices_table(account: Account) -> Sheet:
 
     def cells(figures: Figures) -> list[Value]:
         before, after = map(figures.marked, ("meetings", "voters")), map(figures.marked, ("raised", "solved"))
-        return [*before, *_deputy_cells(figures), *after, figures.marked("solved_rate", _percent(figures.solved_rate))]
+        share = [figures.marked("year_share", _percent(figures.year_share))] * bool(account.least_share)
+        solved = figures.marked("solved_rate", _percent(figures.solved_rate))
+        return [*before, *_deputy_cells(figures), *share, *after, solved]
 
     heading = [
         _("Reporting office"),
@@ -144,10 +228,11 @@ def offices_table(account: Account) -> Sheet:
         _("Meetings held"),
         _("Voters at meetings"),
         *_deputy_heading(),
+        *[_("Share this year (%)")] * bool(account.least_share),
     ]
     heading += [_("Problems raised"), _("Of these, resolved"), _("Resolved (%)")]
     rows: list[list[Value]] = [
-        [office_name(account, row), status_of(account, row), *cells(figures_of([row.contents] if row.contents else []))]
+        [office_name(account, row), status_of(account, row), *cells(figures_of_row(account, row))]
         for row in account.rows
     ]
     counts = {"received": len(account.lower) - len(account.missing), "of": len(account.lower)}
@@ -156,7 +241,6 @@ def offices_table(account: Account) -> Sheet:
 
 
 def levels_table(account: Account) -> Sheet:
-    """Where the roster has other deputies than the offices stated, it has columns of its own."""
     by_level = figures_by_level(account)
     names = [str(Level(level).label) if level else _("Level not stated") for level in by_level]
     heading = [_("Level"), *_deputy_heading(), _("Reported orally"), _("Reported in writing")]
@@ -164,13 +248,6 @@ def levels_table(account: Account) -> Sheet:
         [name, *_deputy_cells(figures), figures.marked("orally"), figures.marked("in_writing")]
         for name, figures in zip([*names, _("Total")], [*by_level.values(), total_of(account)], strict=True)
     ]
-    own = by_level.get(account.congress.level)
-    if own and account.by_level[account.congress.level].seats not in {0, own.deputies}:
-        heading += [_("Deputies on the roster"), _("Of the roster, reported (%)")]
-        share = _percent(rate_of([(own.in_term, account.seats)]))
-        of_roster: list[Value] = [account.seats, None if share is None else own.marked("in_term", share)]
-        for level, row in zip([*by_level, None], rows, strict=True):
-            row.extend(of_roster if level == account.congress.level else [None, None])
     return Sheet(_("By level of deputies"), heading, rows)
 
 
@@ -199,6 +276,9 @@ def withheld_note(account: Account) -> str:
             [leaving.contents]
         ),
         _("Deputies whose votes are counted, but not their grades: %s."): leaving.grades_left_out,
+        _("Deputies who are withheld because a file that was downloaded earlier would give their results away: %s."): (
+            account.held_back
+        ),
     }
     return "".join(words % count for words, count in counts.items() if count)
 
@@ -228,11 +308,17 @@ def results_table(scale: Scale, totals: Sequence[UnnamedTotal]) -> Sheet:
 
 
 def withheld_table(account: Account) -> Sheet | None:
-    counts = [(name, withheld_in([contents])) for name, contents in _leaving_by_office(account)]
-    rows: list[list[Value]] = [[name, count] for name, count in counts if count]
+    """Where an earlier download is the reason, a further column says of how many."""
+    now, at_first = (
+        [(name, withheld_in([contents])) for name, contents in _leaving_by_office(each)]
+        for each in (account, account.afresh())
+    )
+    counts = [(name, count, max(count - first, 0)) for (name, count), (_name, first) in zip(now, at_first, strict=True)]
+    total = (_("Total"), sum(row[1] for row in counts), sum(row[2] for row in counts))
     heading = [_("Reporting office"), _("Deputies whose results are withheld")]
-    total: list[Value] = [_("Total"), sum(count for _name, count in counts)]
-    return Sheet(_("Withheld"), heading, [*rows, total]) if rows else None
+    heading += [_("Of these, because of an earlier download")] * bool(total[2])
+    rows: list[list[Value]] = [[*row[: len(heading)]] for row in (*counts, total) if row[1]]
+    return Sheet(_("Withheld"), heading, rows) if rows else None
 
 
 def summary_name(account: Account) -> str:
@@ -245,7 +331,8 @@ def summary_workbook(account: Account) -> bytes:
         results = [results_table(scale, totals) for scale, totals in results_by_office(account).items()]
         sums = [offices_table(account), levels_table(account)]
         withheld = [*filter(None, [withheld_table(account)])]
-        notes = [partial_note(*sums), *account.accepted]
+        notes = [partial_note(*sums), *gaps_in(account), *coverage_notes(account), under_least_share(account)]
+        notes += account.accepted
         sections = [(sums, notes), (results, [withheld_note(account)]), (withheld, [])]
     parts: list[Part] = []
     for tables, notes in sections:

@@ -16,6 +16,7 @@ from documents.downloads import download
 from documents.forms.answering import posted
 from documents.forms.seen import decides_on
 from documents.forms.stale_pages import remember
+from documents.speaking import in_chinese
 from documents.tables import MEDIA_TYPE
 from evaluation.archive.errors import OwnCase
 from evaluation.core.errors import ChangedMeanwhile
@@ -151,9 +152,11 @@ def own_return(request: MemberRequest) -> HttpResponse:
         RELEASE_RETURN.permit(request.membership, congress)
     page = _return_page(request)
     account, leaving = page.account, page.leaving
-    if wants_excel(request) and (not leaving.is_telling or "warned" in request.GET):
+    if wants_excel(request) and (not page.needs_warning or "warned" in request.GET):
         note_sent(account, leaving)
-        data = filled_workbook(leaving.contents, page.scale, filled_on=timezone.localdate())
+        with in_chinese():
+            notes = page.gaps
+        data = filled_workbook(leaving.contents, page.scale, filled_on=timezone.localdate(), notes=notes)
         return download(data, f"{workbook_name(account.year, congress.name)}.xlsx", MEDIA_TYPE)
 
     @transaction.atomic

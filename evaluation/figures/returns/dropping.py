@@ -80,6 +80,7 @@ class PreviewRow:
     is_good: bool = True
     is_held: bool = False  # by an error or a question. One that is neither this nor good repeats another file
     accepted: Sequence[str] = ()
+    is_dated: bool = True  # the sheet has a day
 
     @property
     def parts(self) -> list[ShownPart]:
@@ -161,6 +162,7 @@ class Preview:
             is_good=is_good,
             is_held=is_held,
             accepted=() if is_held else with_reasons(read.contents, read.reasons),
+            is_dated=read.filled_on is not None,
         )
 
     @cached_property
@@ -204,7 +206,7 @@ class Preview:
                     contents=read.contents,
                     file=self.files[candidate.file],
                     received_on=(days or {}).get(sender.name, row.received_on),
-                    filled_on=read.filled_on,
+                    filled_on=read.filled_on or (days or {}).get(sender.name),
                     reasons=read.reasons,
                     by=self.by,
                 )

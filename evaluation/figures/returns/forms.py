@@ -83,7 +83,8 @@ class ReceivedForm(forms.Form):
         super().__init__(data)
         self._rows = {f"received/{row.contents.office}": row for row in rows}
         for name, row in self._rows.items():
-            self.fields[name] = DayField(required=False, initial=row.received_on, validators=[_check_day])
+            proposed = row.received_on if row.is_dated else None
+            self.fields[name] = DayField(required=False, initial=proposed, validators=[_check_day])
             self.fields[name].widget.attrs["aria-label"] = f"{row.contents.office} {gettext('Day received')}"
 
     @property

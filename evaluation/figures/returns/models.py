@@ -48,7 +48,7 @@ class OfficeReturn(models.Model):
     way = models.CharField(max_length=10, choices=ReturnWay)
     file = models.ForeignKey(ReturnFile, models.SET_NULL, null=True, blank=True, related_name="returns")
     received_on = models.DateField()
-    filled_on = models.DateField(null=True, blank=True)  # 填报日期, where a file states it
+    filled_on = models.DateField(null=True, blank=True)  # 填报日期; else the day that the clerk gave for a file
     reasons = models.JSONField(default=dict, blank=True)  # the key of a `checks.Conflict` → why it was accepted
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     made_at = models.DateTimeField(auto_now_add=True)

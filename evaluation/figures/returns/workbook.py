@@ -33,13 +33,18 @@ def blank_workbook(
 
 
 def filled_workbook(
-    contents: Contents, scale: Scale = (), due_on: date | None = None, filled_on: date | None = None
+    contents: Contents,
+    scale: Scale = (),
+    due_on: date | None = None,
+    filled_on: date | None = None,
+    notes: Sequence[str] = (),
 ) -> bytes:
     """The return that goes up. `scale` heads the tables if no row has votes."""
     grades = max(map(len, contents.scales or (scale,)))
     weights = [3, 7, *[7] * _has_offices(contents), 5.5, 7, 5.5, 7, 5.5, *[5.5] * grades, 4, 5.5]
     name = workbook_name(contents.year, contents.office)
-    return form_as_xlsx("统计表", name, workbook_parts(contents, scale, due_on, filled_on), weights)
+    *parts, signed = workbook_parts(contents, scale, due_on, filled_on)
+    return form_as_xlsx("统计表", name, [*parts, *((f"注：{note}",) for note in notes), signed], weights)
 
 
 def _has_offices(contents: Contents) -> bool:

@@ -6,13 +6,14 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from evaluation.figures.returns import columns
 from evaluation.figures.returns.reading.offices import Offices
 from evaluation.result.sheets.grade_order import GRADE
 from evaluation.table_reader.cells import HAN, NONE_WORDS, NOTHING, squeezed, text_of
-from evaluation.table_reader.days import read_date, year_in
+from evaluation.table_reader.days import in_year, read_date, year_in
 from evaluation.table_reader.findings import Findings
 from evaluation.table_reader.headers import plain_word
 from evaluation.table_reader.layouts import Column, Layout
@@ -28,6 +29,8 @@ _FIGURE_IN_TEXT = re.compile(rf"[{HAN}]:?\d+[场人名条件个项票户]")
 _NUMBERED = re.compile(r"[一二三四五六七八九十]+、")
 _PAPERWORK = re.compile(r"电话|手机|联系|日期|时间|期限|附[件表]|编号")
 _OFFICE_LABEL = re.compile(rf"{columns.OFFICE.like}|^(?:填表)?单位(?:名称)?$")
+_DAY = re.compile(r"(?<!\d)(?:20\d\d[年./-]\d\d?[月./-]|\d\d?月)\d\d?(?!\d)[日号]?")
+_LAST_LATE_MONTH = 3  # default: a return that is dated up to March was filled in after its year
 _BEFORE_LABEL = re.compile(
     r"(?=(?:(?:填[报表]|报送)(?:单位|日期|时间|期限|人)|联系(?:人|电话)|负责人|审核人)(?:\([^()]*\))?:)|[,;。]"
 )
@@ -145,8 +148,12 @@ class Parts:
         if lead and not (is_alone or (labels and _TITLE.search(lead) and lead == squeezed(texts[0]))):
             return False
         is_title = bool(lead) and self._take_title(lead, row)
+        names_office = any(_OFFICE_LABEL.search(word) for word, _value in labels)
         for word, value in labels:
-            self._take_label(word, value, row)
+            day = _DAY.search(value) if names_office and not re.search("日期|时间|期限", word) else None
+            self._take_label(word, value.replace(day[0], "") if day else value, row)
+            if day:
+                self._take_label(columns.DAY_LABEL, day[0], row)
         return is_title or bool(labels)
 
     def _take_title(self, text: str, row: int) -> bool:
@@ -177,7 +184,7 @@ class Parts:
         elif word == columns.FORMAT_LABEL and (number := re.fullmatch(r"第(\d{1,4})版", value)):
             part.format = int(number[1])
         elif re.fullmatch("(?:填[报表]|报送)(?:日期|时间)", word):
-            part.filled_on = read_date(value)
+            part.filled_on = read_date(value) or _day_without_year(value, part.year)
             if part.filled_on is None and re.search(r"\d(?!\d*年)", value):  # not the blank's 2026年　月　日
                 self.sentences.append((row, f"{word}：{value}"))
         elif word == columns.MISSING_LABEL:
@@ -213,6 +220,17 @@ class Parts:
         elif is_label and could_send(part.office):
             part.titled = part.office
         self.all[-1].office, self.all[-1].row = office, row
+
+
+def _day_without_year(text: str, year: str) -> date | None:
+    """12.18 or 12月18日. Excel makes 12.1 of 12.10 too, so that is not read."""
+    today = timezone.localdate()
+    first = int(year or today.year - 1)
+    this, following = (read_date(in_year(text, each) or "") for each in (first, first + 1))
+    if this is None or re.fullmatch(r"\d+\.[123]", text):
+        return None
+    is_later = following and following <= today and (not year or following.month <= _LAST_LATE_MONTH)
+    return following if is_later else this
 
 
 def _begins_other_table(line: Sequence[object], below: Cells) -> bool:

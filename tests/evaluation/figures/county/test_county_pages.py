@@ -12,7 +12,7 @@ from django.utils import timezone
 from evaluation.figures.county.account import account_of
 from evaluation.figures.county.offices import list_offices, names_in
 from evaluation.figures.county.own_year import own_year
-from evaluation.figures.county.tables import figures_of
+from evaluation.figures.county.tables import total_of
 from evaluation.figures.models import OfficeReturn, ReturnedDeputy
 from evaluation.figures.returns.actions import store_return
 from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal
@@ -167,7 +167,7 @@ def test_a_deputy_whom_the_county_and_two_towns_heard_counts_once(people):
         stored = store_return(sender=town, contents=contents, by=people.superior)
         ReturnedDeputy.objects.create(office_return=stored, position=0, mandate=seats[0])
     account = account_of(people.district, this_year())
-    total = figures_of(account.returns)
+    total = total_of(account)
     assert (total.deputies, total.reported, total.in_term) == (4, 2, 2)
     assert sorted(row.name for contents in account.returns for row in contents.named) == ["温若兰", "闻书远"]
 

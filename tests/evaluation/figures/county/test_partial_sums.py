@@ -49,7 +49,7 @@ def county(people, year):
 
 def test_the_return_has_the_rosters_number_and_no_partial_sum(county, people, year):
     upward = account_of(people.district, year).as_return()
-    assert upward.levels == (LevelFigures("district", 9, 4), LevelFigures("town", None, 6))
+    assert upward.levels == (LevelFigures("district", 9, 4, None, None, 4), LevelFigures("town", None, 6))
     assert (upward.meetings, upward.voters, upward.problems_raised, upward.problems_solved) == (None, 90, None, 21)
 
 
@@ -61,20 +61,20 @@ def test_page_workbook_and_annex_mark_the_same_sums(county):
     assert next(row for row in rows if row[0] == "合计")[2:] == [
         "2*",
         90,
-        "44*",
+        "49*",
         10,
-        "23*",
-        "52.3*",
+        "24*",
+        "49*",
         "17*",
         21,
         "64.7*",
     ]
     of_district = next(row for row in rows if row[0] == Level.DISTRICT.label)
-    assert (of_district[1:5], of_district[-2:]) == (["4*", 4, "3*", "75*"], [9, "33.3*"])
+    assert of_district[1:5] == [9, 4, 4, 44.4]
     by_office, by_level = [row for row in rows if row[0] == "合计"][:2]
     assert by_office[4:8] == by_level[1:5]
     for words in (page, report):
-        assert all(marked in words for marked in ("44*", "23*", "17*"))
+        assert all(marked in words for marked in ("49*", "24*", "17*"))
     assert all("带*的" in words for words in (page, report, str(rows)))
 
 

@@ -36,7 +36,7 @@ class Town:
         rows = load_workbook(io.BytesIO(file.content)).active.iter_rows(values_only=True)
         rows = [[cell for cell in row if cell is not None] for row in rows]
         start = rows.index(["四、不具名的测评结果（票）"])
-        return [row[1:] for row in rows[start:] if row[:1] == ["区级"]]
+        return [row[1:] for row in rows[start:] if row[:1] in (["区级"], ["不分层级"])]
 
     def releases(self):
         self.browser.post(reverse("own_return"), {"seen": self.page().context["seen"]})
@@ -84,7 +84,7 @@ def test_a_total_that_has_lost_one_deputy_is_withheld_unless_the_earlier_one_was
     town.hears(20, 21, 22, 23)
     town.downloads()
     Mandate.objects.filter(deputy__name="代表20").update(level="town")
-    assert town.downloads() == [[3, "不予公开"]]
+    assert town.downloads() == [[4, "不予公开"]]
     assert "afresh=yes" in town.page().text
     (total,) = town.downloads(afresh="yes")
     assert total[:2] == [3, 66]

@@ -49,6 +49,7 @@ class FeedbackLetter(OfDeputy, Deadlines):
     praise: tuple[str, ...] = ()
     general: tuple[str, ...] = ()  # released opinions that are neither praise nor among `problems`
     corrections: str = ""  # the part of `recorded` that is about them
+    is_due_by_its_day: bool = False  # dating it moves `measures_due`, which outdates no undated print
     number: int = 1  # a further letter gives only what was passed on after the earlier ones
     as_handed_over: tuple[tuple[str, tuple[str, ...]], ...] = ()  # the fields for what was said, as on its day
 
@@ -56,7 +57,8 @@ class FeedbackLetter(OfDeputy, Deadlines):
         """The office may read, word or withdraw an opinion after the letter went out."""
         problems, remarks = self.as_raised or (self.problems, self.remarks)
         said: dict[str, Any] = {"problems": problems, "remarks": remarks, **dict(self.as_handed_over)}
-        return replace(self, withheld=0, unread=0, **said)
+        days: dict[str, Any] = {"plan_due": None, "finish_by": None} if self.is_due_by_its_day else {}
+        return replace(self, withheld=0, unread=0, **said, **days)
 
     def without_result(self) -> "FeedbackLetter":
         """Return it as a further letter, which repeats neither the evaluation nor the right to object."""

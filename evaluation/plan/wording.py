@@ -208,7 +208,8 @@ def _coverage(coverage: Coverage) -> str:
     else:
         words = _("every deputy once within %(years)s years") % years
     if coverage.share_a_year:
-        words += _(", %(share)s of each group per year") % {"share": share}
+        a_year = _(", %(share)s of each group per year") if coverage.every_years else _(", %(share)s per year")
+        words += a_year % {"share": share}
     return words
 
 

@@ -17,7 +17,7 @@ _QUANTITIES = {
     rf"{NUMBER}分钟": {"minutes_limit"},
     SHARE: {"coverage", "oral_share", "voters_share", "quorum", "grading", "warnings", "poor_votes"},
     r"(?:\d+|[两二三四五六七八九十]+)[份件户]": set(),
-    rf"{NUMBER}月{NUMBER}日[之以]?前": {"schedule"},
+    rf"{NUMBER}月{NUMBER}日[之以]?前|每年{NUMBER}月": {"schedule"},
 }
 _TIME_LIMIT = re.compile(rf"(?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)[之以]?内")
 _TAKE_A_LIMIT = {"measures_days", "objection_days", "after_poor"}  # one each

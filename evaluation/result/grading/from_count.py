@@ -103,18 +103,29 @@ def _corrected_since_told(result: Result) -> list[datetime]:
     return [entry.recorded_at for entry in corrections_for(result) if told < entry.recorded_at <= again]
 
 
-def time_to_plan_from(result: Result) -> date | None:
-    """The days for planning measures run from the result that counts. Nobody plans any after sealing."""
+def time_to_plan_from(result: Result, letter_day: date | None = None) -> date | None:
+    """The days for planning measures run from the result that counts. Nobody plans any after sealing.
+
+    `letter_day`: that of a first letter which is yet to be handed over.
+    """
     moments = _corrected_since_told(result)
     if moments and result.assessment.plan.state != PlanState.RUNNING:
         first = result.assessment.plan.bundles.first()
         moments = [moment for moment in moments if first is None or moment <= first.sealed_at]
-    return timezone.localdate(moments[-1]) if moments else _first_day_to_plan(result)
+    return timezone.localdate(moments[-1]) if moments else _first_day_to_plan(result, letter_day)
 
 
-def _first_day_to_plan(result: Result) -> date | None:
-    """That of the meeting where the scheme counts from it, unless its days were over before the deputy was told."""
+def counts_from_letter(rules: Rules) -> bool:
+    """Whether the days for planning measures begin with the letter that follows an announcement."""
+    is_later = rules.hands_over_letters and rules.announce == IN_PUBLIC
+    return is_later and bool(rules.measures_days) and not rules.measures_from_meeting
+
+
+def _first_day_to_plan(result: Result, letter_day: date | None) -> date | None:
+    """That of the feedback; of the meeting where the scheme says so, unless its days were over before the feedback."""
     told, rules = notified_on(result), rules_of(result.assessment.plan)
+    if told and counts_from_letter(rules):
+        return max(told, next((handover.day for handover in result.handovers.all()), letter_day or told))
     meeting = meeting_of(result.assessment) if told and rules.measures_from_meeting else None
     held = timezone.localdate(meeting.starts_at) if meeting else None
     return held if told and held and (told - held).days < rules.measures_days else told

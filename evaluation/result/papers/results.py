@@ -59,7 +59,7 @@ from evaluation.plan.papers.facts import about, at_meeting, round_of, vocabulary
 from evaluation.plan.parameters import Rules
 from evaluation.plan.queries import due_on
 from evaluation.plan.states import Delivery, Stage
-from evaluation.result.grading.from_count import corrections_for, time_to_plan_from
+from evaluation.result.grading.from_count import corrections_for, counts_from_letter, time_to_plan_from
 from evaluation.result.grading.joint import own_figures
 from evaluation.result.grading.poor_results import is_poor_result
 from evaluation.result.letters import FACTS_TO_KEEP, Letter, Told, asks_for_plan, awaits_first_letter, letters_of
@@ -360,7 +360,8 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
         **_not_given(entries),
         **_said(sent.told, in_office_words(assessment)),
         as_handed_over=tuple(_said(sent.as_handed_over, str).items()),
-        measures_due=measures_due(assessment.plan, time_to_plan_from(result)) if owes_plan else None,
+        measures_due=measures_due(assessment.plan, time_to_plan_from(result, day)) if owes_plan else None,
+        is_due_by_its_day=counts_from_letter(rules),
         stage_ends=due_on(assessment.plan, Stage.RECTIFICATION) if rules.sign_off else None,  # else measures suffice
         objection_due=objection_due,
         objection_until=objection_due,

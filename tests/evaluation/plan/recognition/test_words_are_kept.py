@@ -9,6 +9,7 @@ from evaluation.plan.actions import read_plan
 from evaluation.plan.forms.drawing_up import ScheduleForm
 from evaluation.plan.papers.scheme import implementation_plan
 from evaluation.plan.queries import lacks_approval
+from evaluation.plan.recognition import recognise
 from evaluation.plan.states import Stage
 
 SCHEME = """青禾镇人大代表向选民述职活动的实施意见
@@ -54,3 +55,11 @@ def test_a_deadline_is_typed_without_a_first_day():
     form = ScheduleForm({"lock_version": 0, "reporting__last": "2026-12-20"}, schedule={}, stages=[Stage.REPORTING])
     assert form.is_valid()
     assert form.changes()["schedule"] == {"reporting": (date(2026, 12, 20), date(2026, 12, 20))}
+
+
+def test_the_month_of_a_standing_rule_is_read_or_shown_as_unread():
+    rule = "述职评议办法\n第一条 每年安排三分之一的代表述职，{}。\n"
+    rule += "第二条 于每年11月30日前书面报告县人大常委会。整改情况存入履职档案。"
+    found = recognise(rule.format("一般于每年6月进行"), 2026)
+    assert (found.schedule["meeting"].last, "rectification" in found.schedule) == (date(2026, 6, 30), False)
+    assert any("6月" in sentence.text for sentence in recognise(rule.format("定在每年6月"), 2026).unread)

@@ -10,6 +10,7 @@ from documents.statements.count import day_words
 from evaluation.archive.bundles.of_record import papers
 from evaluation.archive.catalogue import find
 from evaluation.archive.comparing.outdated import outdated_among
+from evaluation.archive.filing.finals import lines_of as compared_lines
 from evaluation.archive.filing.finals import lines_of_facts
 from evaluation.archive.filing.register import handed_out
 from evaluation.archive.hooks.upgrading import follow_release
@@ -24,6 +25,7 @@ from evaluation.rectification.adding import add_stage
 from evaluation.result.actions import write_letter
 from evaluation.result.grading.from_count import time_to_plan_from
 from evaluation.result.models import Result
+from evaluation.result.queries import measures_due
 from evaluation.result.raised.actions import reword_raised
 from evaluation.result.raised.gathering import RaisedState
 from evaluation.result.raised.settling import Settlement, settle
@@ -112,6 +114,18 @@ def test_a_plan_is_asked_for_only_where_one_is_owed_on_the_day_of_the_letter(tow
     plan_item(item=item, measure="修路", responsible=TANG, due_on=None, lock_version=item.lock_version, by=clerk)
     hand_over_letter(result=Result.objects.get(assessment=here.tang), day=days_ago(letter_ago), by=here.by)
     assert ("制定整改方案" in here.letter()) == is_owed
+
+
+def test_the_days_for_a_plan_run_from_the_letter_and_outdate_no_undated_print(town):
+    here = town(measures_days=30, sign_off=False)
+    here.plan.schedule.filter(stage="rectification").update(due_on=days_ago(-90))
+    here.meets().sheet((TANG, "路不平", "问题", "会上")).press()
+    undated = compared_lines(here.facts())
+    hand_over_letter(result=Result.objects.get(assessment=here.tang), day=days_ago(5), by=here.by)
+    assert here.facts().measures_due == measures_due(here.plan, days_ago(5)) >= days_ago(-25)
+    owed = Todo.objects.filter(kind__startswith="rectification.", subject_id=here.tang.pk)
+    assert set(owed.values_list("due_on", flat=True)) == {here.facts().measures_due}
+    assert compared_lines(here.facts()) == undated
 
 
 def test_a_reprint_is_the_letter_that_was_handed_over(town):

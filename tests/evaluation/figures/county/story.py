@@ -86,7 +86,9 @@ def office(code, name, level, parent=""):
 def hand_down(mail: Path):
     clerk, browser = office("yunlan", f"{COUNTY}人大", "county")
     for town in TOWNS.values():
-        for name in (name for name, (level, _votes) in town.private.items() if level == "county"):
+        heard = [name for name, (level, _votes) in town.private.items() if level == "county"]
+        others = [f"赵{town.name[0]}{word}" for word in "甲乙丙丁"[: town.seats["county"] - len(heard)]]
+        for name in (*heard, *others):
             make_deputy(clerk.congress, clerk.congress.terms.get(), name, level="county")
     plan = create_plan(congress=clerk.congress, scheme="town", year=timezone.localdate().year, by=clerk)
     record_approval(plan=plan, body=f"{COUNTY}人大常委会主任会议", decided_on=timezone.localdate(), by=clerk)

@@ -25,7 +25,7 @@ from evaluation.plan.recognition import Fact, Finding, Sentence, basis_of
 from evaluation.plan.schemes.from_text import PUBLIC, read
 from evaluation.plan.schemes.of_record import citing, is_of_record
 from evaluation.plan.schemes.rescheduling import around
-from evaluation.plan.schemes.shipped import preset_named
+from evaluation.plan.schemes.shipped import preset_named, usual_preset
 from evaluation.plan.states import Source, Stage
 from evaluation.plan.subjects import applying
 from evaluation.plan.validation import DATED, stages_of, undated
@@ -111,6 +111,7 @@ class ConfirmForm(DetailsForm, WithoutBasis):
         self.offered = {stage: offered[stage] for stage in undated(rules, stated, plan.process) if stage in offered}
         shown = {*SHOWN, *self.of_the_road, *self.found.rules} - self.questions.keys()
         keys = [key for key in dict.fromkeys(SHOWN + EDITED) if key in shown]
+        items = [item.text for item in plan.content_items.all()]
         super().__init__(
             data,
             schedule=stated,
@@ -122,11 +123,15 @@ class ConfirmForm(DetailsForm, WithoutBasis):
                 "lock_version": plan.lock_version,
                 "title": plan.title,
                 "text_is": OF_RECORD if is_of_record(plan.scheme_text) else "model",
-                "items": "\n".join(item.text for item in plan.content_items.all()),
+                "items": "\n".join(items or usual_preset(plan.congress.level).content_items),
             },
         )
         for stage, (first, last) in self.offered.items():
             self.initial = {**self.initial, f"{stage}__first": proposed(first), f"{stage}__last": proposed(last)}
+        if not items:
+            self.fields["items"].help_text = _(
+                "The original lists none. These are the usual ones: change them as needed."
+            )
         for key, fact in self.questions.items():
             self.fields[f"ask__{key}"] = forms.ChoiceField(
                 label=str(PARAMETERS[key].label), choices=self._answers(key, fact), widget=forms.RadioSelect

@@ -6,6 +6,7 @@ import pytest
 
 from documents.statements.plan import use_of_results
 from evaluation.plan.actions import read_plan
+from evaluation.plan.forms.confirming import ConfirmForm
 from evaluation.plan.forms.drawing_up import ScheduleForm
 from evaluation.plan.papers.scheme import implementation_plan
 from evaluation.plan.queries import lacks_approval
@@ -63,3 +64,8 @@ def test_the_month_of_a_standing_rule_is_read_or_shown_as_unread():
     found = recognise(rule.format("一般于每年6月进行"), 2026)
     assert (found.schedule["meeting"].last, "rectification" in found.schedule) == (date(2026, 6, 30), False)
     assert any("6月" in sentence.text for sentence in recognise(rule.format("定在每年6月"), 2026).unread)
+
+
+def test_a_scheme_without_content_items_is_offered_the_usual_ones_as_such(people):
+    items = ConfirmForm(plan=drawn_up(people))["items"]
+    assert (len(items.value().splitlines()) > 2, "原文没有列出" in items.help_text) == (True, True)

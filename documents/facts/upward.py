@@ -66,6 +66,7 @@ class EarlierMeasures:
     counts: ProblemCounts
     has_older: bool = False
     reopened: int = 0
+    overdue: int = 0
     still_open: tuple["OpenRow", ...] = ()
     measures: tuple[MeasureRow, ...] = ()  # the open ones, if they are few; empty for an outside body
 
@@ -243,7 +244,8 @@ class PresidiumReport(OfYear):
     brought: int = 0  # problems that were carried over into this year
     reopened: int = 0  # problems on which work was resumed, as a voter said that they were not solved
     earlier: EarlierMeasures | None = None
-    measures_due: date | None = None  # the last deadline, if every item has one
+    overdue: int = 0  # open problems whose deadline lies before the report's day
+    measures_due: date | None = None  # the last deadline of the others, if each has one
     measures: Annotated[tuple[MeasureRow, ...], P("整改清单", "problems and measures; empty for an outside body")] = ()
 
     def sections(self) -> tuple[Section, ...]:
@@ -295,6 +297,7 @@ class PresidiumReport(OfYear):
             undecided=0, still_open=(), reasons="", none_raised=False, talks=0, archived=False,
             table_note="", opinions_apart=0, opinions_waiting=0, measured=0, planned=0, self_found=0,
             measures_due=None, measures=(), coverage=None, planned_on=None, brought=0, earlier=None, reopened=0,
+            overdue=0,
         )  # fmt: skip
 
     @property
@@ -341,7 +344,7 @@ class PresidiumReport(OfYear):
             counts = ProblemCounts(measured=self.measured)
         return problems_accounted(
             counts, kinds=self.kinds, still_open=self.still_open, has_list=self.has_list, self_found=self.self_found,
-            measures_due=self.measures_due, brought=self.brought, reopened=self.reopened,
+            measures_due=self.measures_due, brought=self.brought, reopened=self.reopened, overdue=self.overdue,
         )  # fmt: skip
 
     @property

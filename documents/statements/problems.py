@@ -49,6 +49,7 @@ def problems_accounted(
     measures_due: date | None = None,
     brought: int = 0,
     reopened: int = 0,
+    overdue: int = 0,
 ) -> str:
     """One sentence whose figures add up; none if nothing was raised.
 
@@ -56,6 +57,7 @@ def problems_accounted(
     `has_list`: the plan keeps rectification lists here, so that a decision is expected.
     `self_found`: those that nobody else raised. `measures_due`: the last deadline of those that only need a measure.
     `brought`: those that an earlier year left open. `reopened`: those that were resumed on a voter's word.
+    `overdue`: open ones whose deadline has passed; `measures_due` is that of the others.
     """
     if not counts.raised:
         return ""
@@ -65,8 +67,10 @@ def problems_accounted(
     whole += f"（含往年转入{brought}项）" * bool(brought)
     if counts.measured == counts.raised:
         own = f"，其中自查{self_found}项" if self_found else ""
-        due = f"，计划于{day_words(measures_due)}前完成" if measures_due else "，正在落实"
-        return f"{whole}{own}，{'均' * (counts.raised > 1)}已制定整改措施{due}。{_resumed(reopened)}"
+        each, due = "均" * (counts.raised > 1), f"计划于{day_words(measures_due)}前完成" if measures_due else "正在落实"
+        if overdue:
+            due = f"{each}已逾期" if overdue == counts.raised else f"有{overdue}项已逾期，其余{due}"
+        return f"{whole}{own}，{each}已制定整改措施，{due}。{_resumed(reopened)}"
     upheld = f"（其中经核实维持销号{counts.upheld}项）" if counts.upheld else ""
     names = "、".join(map(_open_with, still_open))
     others = (
@@ -80,7 +84,11 @@ def problems_accounted(
         ("尚未办结", counts.still_open, names and f"：{names}"),
     )
     account = "，".join([whole, *(f"{words}{count}项{detail}" for words, count, detail in others if count)])
-    return f"{account}。{_resumed(reopened)}"
+    return f"{account}。{_overdue(overdue)}{_resumed(reopened)}"
+
+
+def _overdue(count: int) -> str:
+    return f"尚未办结的事项中，有{count}项已逾期。" if count else ""
 
 
 def _resumed(count: int) -> str:
@@ -103,7 +111,8 @@ def earlier_measures(earlier: "EarlierMeasures | None") -> str:
     }
     counted = "，".join([whole, *(f"{end}{count}项" for end, count in ends.items() if count)])
     names = "；".join(map(_open_measure, earlier.measures)) or "、".join(map(_open_with, earlier.still_open))
-    return f"{counted}。{f'尚未办结的是：{names}。' * bool(names)}{_resumed(earlier.reopened)}"
+    named = f"尚未办结的是：{names}。" * bool(names)
+    return f"{counted}。{named}{_overdue(earlier.overdue)}{_resumed(earlier.reopened)}"
 
 
 def _open_measure(row: "MeasureRow") -> str:

@@ -35,7 +35,7 @@ from evaluation.result.queries import last_day_to_object
 from evaluation.result.states import ResultState
 
 # without these the papers of the year would lack something
-FIRST = (report.DRAFT, report.REVISE, report.REVIEW, result.GIVE_RESULT, result.ANSWER)
+FIRST = (rectification.WORD, report.DRAFT, report.REVISE, report.REVIEW, result.GIVE_RESULT, result.ANSWER)
 # prefixes of the to-dos that stay open after sealing. Sealing ends all others, once the clerk has confirmed it
 GOES_ON = ("rectification.", "outcome.talk", "outcome.decide")
 REPLIES = {result.ACKNOWLEDGE.name, result.ACKNOWLEDGE_REPLY.name, result.TELL_AGAIN.name}  # see `still_heard`
@@ -108,7 +108,8 @@ def _of_plan(plan: Plan, *, stored: bool) -> Unfinished:
     closings = ListClosing.objects.filter(assessment__plan=plan, reopened_at=None)
     closed = set(closings.values_list("assessment", flat=True))  # what they left open goes on by itself
     for kind_name, about, expires_on in todos:
-        if about in reporting and not (about in closed and kind_name.startswith("rectification.")):
+        goes_on = about in closed and kind_name.startswith("rectification.") and kind_name != rectification.WORD.name
+        if about in reporting and not goes_on:
             names[kind_name][reporting[about]] = expires_on
     pages = {
         _line(kind.title, names[kind.name]): _links(kind.page, {name: codes[name] for name in names[kind.name]})

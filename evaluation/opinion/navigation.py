@@ -1,4 +1,4 @@
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, QuerySet
 from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
@@ -14,7 +14,7 @@ from evaluation.core.pages.site_map import (
 )
 from evaluation.core.tables import LONGEST, word_filter
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.queries import visible_to
+from evaluation.opinion.queries import read_by, reviewed_by, visible_to
 from evaluation.plan.states import Stage
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
@@ -24,13 +24,18 @@ def search(by: Membership, typed: str) -> QuerySet[Opinion]:
     opinions = (
         visible_to(by).filter(word_filter("text__icontains", typed)).select_related("assessment__mandate__deputy")
     )
+    followed = read_by(by).filter(pk=OuterRef("assessment")) & reviewed_by(by)
+    opinions = opinions.annotate(is_followed=Exists(followed))
     return opinions.order_by("-assessment__plan__year", "-pk")  # by id alone, a whole city would be read
 
 
 def hit(opinion: Opinion) -> Hit:
-    """An opinion has no page of its own."""
-    listed = reverse("list_opinions", query={"q": opinion.text[:LONGEST]})
-    return Hit(Truncator(opinion.text).chars(60), listed, opinion.assessment.subject.name)
+    """It leads the office to the page that follows it to its end, and anybody else to the list."""
+    if getattr(opinion, "is_followed", False):
+        page = reverse("moderate_opinions", args=[opinion.assessment.code])
+    else:
+        page = reverse("list_opinions", query={"q": opinion.text[:LONGEST]})
+    return Hit(Truncator(opinion.text).chars(60), page, opinion.assessment.subject.name)
 
 
 COLLECTORS = {Role.ORGANISER, Role.GROUP_LEADER, Role.COLLECTOR}

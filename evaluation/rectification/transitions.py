@@ -182,7 +182,8 @@ correcting = partial(
     never=relations.of(relations.interested),
     locks=["assessment__plan"],
 )
-CORRECT = correcting("rectification.correct_item", needs=[*YEAR, still_open], back=REPEAT)
+open_or_unworded = Condition(still_open.holds | Q(is_stale=True), SealedAsClosed)
+CORRECT = correcting("rectification.correct_item", needs=[*YEAR, open_or_unworded], back=REPEAT)
 DELETE = correcting(
     "rectification.delete_item", needs=[*YEAR, still_open, *stands_alone], back=Correction("rectification.add_item")
 )

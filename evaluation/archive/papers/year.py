@@ -2,6 +2,7 @@
 
 from collections import Counter, defaultdict
 from dataclasses import replace
+from datetime import date
 from typing import Any
 
 from django.db.models import Q, QuerySet
@@ -99,7 +100,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         **who_reported(plan, year["last_on"], {row.name for row in year["silent"]}),
         **_missing(plan),
         **_opinions(plan),
-        **_rectification(plan, results),
+        **_rectification(plan, results, sent.reported_on if sent else None),
         made_on=sent.reported_on if sent else None,
         addressee=parties.addressee or BLANK_NAME,
         reporter=parties.sender or BLANK_NAME,
@@ -295,8 +296,8 @@ def _bare(text: str) -> str:
     return text.strip().rstrip("。；;.？?！!")
 
 
-def _rectification(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
-    problems = problems_of_year(plan)
+def _rectification(plan: Plan, results: QuerySet[Result], day: date | None) -> dict[str, Any]:
+    problems = problems_of_year(plan, day)
     # of a stage on paper, a single meeting or one that was entered afterwards, no row tells what was raised
     unknown = (
         plan.is_single_meeting

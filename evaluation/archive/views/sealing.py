@@ -27,6 +27,9 @@ from evaluation.archive.views.papers import readable_copies
 from evaluation.archive.views.reading import archive_facts, plan_of
 from evaluation.core.views import answer, check_form
 from evaluation.plan.states import PlanState
+from evaluation.rectification.queries import visible_to
+from evaluation.rectification.states import ItemState
+from evaluation.rectification.todos import WORD
 from evaluation.roster.requests import MemberRequest
 
 
@@ -73,6 +76,7 @@ def report_upward(request: MemberRequest, code: str) -> HttpResponse:
     proposed = {"addressee": addressee_of(plan), "reported_on": timezone.localdate()}
     if (letter := letter_of(plan.congress, plan, "upward")) and letter.number:
         proposed |= {"document_number": str(letter.number), "reported_on": letter.printed_on or proposed["reported_on"]}
+    stale = visible_to(request.membership).filter(assessment__plan=plan, is_stale=True)
     return answer(
         request,
         partial(actions.report_upward, plan=plan),
@@ -82,6 +86,8 @@ def report_upward(request: MemberRequest, code: str) -> HttpResponse:
             "plan": plan,
             "final": current_final(plan.congress, plan, "upward"),
             "doubted": may_be_another_paper(plan),
+            "to_word": stale.exclude(state=ItemState.CARRIED_OVER).select_related("assessment__mandate__deputy"),
+            "word_them": WORD.title,
             "apart": meetings_apart(plan),
             "addressee": proposed["addressee"],
             "is_issued": "document_number" in proposed,

@@ -30,6 +30,7 @@ from evaluation.rectification.transitions import (
     REPORT,
     RETURN,
     SIGN_OFF,
+    still_open,
 )
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
@@ -48,8 +49,15 @@ class StepEntry:
     due_on: date | None = None
 
 
+def only_awaits_words(item: Item) -> bool:
+    """Return whether it was sealed as closed, so that nothing but its lost wording can be corrected."""
+    return item.is_stale and not Item.objects.filter(still_open.holds, pk=item.pk).exists()
+
+
 def correctable_steps(item: Item) -> list[Step]:
     """The steps that the office typed. What a deputy or leader entered in person stays theirs."""
+    if only_awaits_words(item):
+        return []
     steps = item.steps.filter(action__in=TYPED).select_related("by", "recording")
     return [step for step in steps if step.recording or step.by.role == Role.ORGANISER]
 
@@ -97,6 +105,7 @@ def correct_item(
     if problem != item.problem and item.assessment.items.filter(problem=problem).exists():
         raise ListedTwice
     before = _entries_of(item)
+    source, listed_on = ("", None) if only_awaits_words(item) else (source, listed_on)
     if source and item.has_typed_source:
         item.source = source
     word_anew(item, problem, by)

@@ -47,7 +47,9 @@ from evaluation.roster.office import staff_office_of
 from evaluation.roster.states import Role
 
 DEEDS = {SUGGEST.name, REPORT.name, HAND_IN.name, FINISH.name}  # the steps that count as progress
-LAST_WRITTEN_AT = Max("steps__at", filter=Q(steps__words__gt=""))  # steps without text do not affect a document's date
+_MOVES = DEEDS | SETTLING | {REOPEN.name}
+# a step without text dates the ledger only if it changes what that says of the item
+LAST_WRITTEN_AT = Max("steps__at", filter=Q(steps__words__gt="") | Q(steps__action__in=_MOVES))
 SOURCE_WORDS = {
     ItemSource.OPINION: "征求意见",
     ItemSource.QUESTION: "评议意见",

@@ -6,6 +6,7 @@ from datetime import date
 from typing import Any
 
 from django.db.models import Min, Q, prefetch_related_objects
+from django.utils import timezone
 
 from documents.facts.upward import EarlierMeasures, MeasureRow, OpenRow
 from documents.statements.problems import problems_without_sign_off
@@ -29,8 +30,9 @@ _OUTCOMES: dict[str, str] = {
 }
 
 
-def problems_of_year(plan: Plan) -> dict[str, Any]:
-    """The fields of `PresidiumReport` that are about problems."""
+def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
+    """The fields of `PresidiumReport` that are about problems. `day`: that of the report, if it is not today."""
+    day = day or timezone.localdate()
     subjects = list(plan.assessments.select_related("mandate__deputy", "result").order_by("order", "pk"))
     by_subject = accounts_of(plan.assessments.all())
     accounts = [by_subject[about.pk] for about in subjects]
@@ -55,7 +57,7 @@ def problems_of_year(plan: Plan) -> dict[str, Any]:
     )
     in_table = [(about.subject.name, by_subject[about.pk].counts) for about in subjects if hasattr(about, "result")]
     no_row = [(about.subject.name, by_subject[about.pk].counts) for about in subjects if not hasattr(about, "result")]
-    days = [item.approved_due_on for item in listed]
+    days = [item.approved_due_on for item in listed if not _is_overdue(item, day)]
     measures = tuple(
         MeasureRow(
             name=about.subject.name,
@@ -71,6 +73,7 @@ def problems_of_year(plan: Plan) -> dict[str, Any]:
     return {
         "measures": measures if any(row.measure for row in measures) else (),
         "measures_due": max(filter(None, days)) if days and all(days) else None,
+        "overdue": len(listed) - len(days),
         "planned": sum(bool(each.approved) and all(item.measure for item in each.approved) for each in accounts),
         "planned_on": _planned_on([item for item in listed if item.measure]),
         "self_found": sum(item.source == ItemSource.SELF for item in listed),
@@ -80,7 +83,7 @@ def problems_of_year(plan: Plan) -> dict[str, Any]:
         "measured": measured,
         "brought": sum(item.source == ItemSource.LAST_YEAR for account in accounts for item in account.items),
         "reopened": _reopened(listed),
-        "earlier": _earlier_measures(plan),
+        "earlier": _earlier_measures(plan, day),
         "disputed": counts.disputed,
         "upheld": counts.upheld,
         "merged": counts.merged,
@@ -96,6 +99,10 @@ def problems_of_year(plan: Plan) -> dict[str, Any]:
     }
 
 
+def _is_overdue(item: Item, day: date) -> bool:
+    return item.is_owed and (item.approved_due_on or day) < day
+
+
 def _reopened(items: Iterable[Item]) -> int:
     """Count those that were done, and on which work was resumed because a voter said otherwise."""
     accepted = Dispute.objects.filter(item__in=[item.pk for item in items], reopening__action=REOPEN.name)
@@ -109,7 +116,7 @@ def _outcome(item: Item) -> str:
     return _OUTCOMES.get(item.state, "尚未办结")
 
 
-def _earlier_measures(plan: Plan) -> EarlierMeasures | None:
+def _earlier_measures(plan: Plan, day: date) -> EarlierMeasures | None:
     """Count last year's items, and older ones that were still open this year, by the state that each has come to."""
     of_last_year = Q(assessment__plan__year=plan.year - 1)
     rows = Item.objects.filter(of_earlier_years(plan), of_last_year | left_open_for(plan), is_proposal=False)
@@ -137,6 +144,7 @@ def _earlier_measures(plan: Plan) -> EarlierMeasures | None:
     return EarlierMeasures(
         counts=Account(items=latest).counts,
         reopened=_reopened(followed),
+        overdue=sum(_is_overdue(item, day) for item in unresolved),
         has_older=years != {plan.year - 1},
         still_open=tuple(_open_row(name, items) for name, items in by_name.items()),
         measures=measures if are_named else (),

@@ -22,6 +22,7 @@ from evaluation.plan.queries import due_on
 from evaluation.plan.states import Stage
 from evaluation.rectification.days import late_deadline
 from evaluation.rectification.models import Decision, Item
+from evaluation.rectification.problems.following import referred_to, source_of
 from evaluation.rectification.problems.raised import answering_voters, voters_behind
 from evaluation.rectification.queries import DONE, has_left_office, visible_to
 from evaluation.rectification.signers import name_of_actor
@@ -161,9 +162,11 @@ class ItemPage:
 
     @property
     def facts(self) -> list[tuple[str, object]]:
+        body = referred_to(source_of(self.item)) if self.is_office else ""
         return [
             (_("Deputy"), self.subject.name),
             (_("Source"), self.item.get_source_display()),
+            *[(_("Referred to"), body)] * bool(body),
             (_("Status"), self.item.state_label),
             (_("Measure"), self.item.measure or "—"),
             (_("Person responsible"), self.item.responsible or "—"),

@@ -15,14 +15,16 @@ from evaluation.core.transitions import allowed
 from evaluation.meeting.models import Remark
 from evaluation.meeting.transitions import CHANGE_REMARK
 from evaluation.opinion.models import Opinion, OpinionTopic
+from evaluation.opinion.states import OpinionState
 from evaluation.plan.models import Assessment
 from evaluation.rectification.models import Decision, Item
 from evaluation.rectification.problems.raised import Origin, keys_of
 from evaluation.rectification.states import Outcome
-from evaluation.result.models import Result
+from evaluation.result.letters import Told
+from evaluation.result.models import Handover, Result
 from evaluation.result.raised.actions import reword_raised
 from evaluation.result.raised.gathering import Origin as Source
-from evaluation.result.raised.gathering import bare, passed_on
+from evaluation.result.raised.gathering import bare, everything_raised, passed_on
 from evaluation.result.raised.transitions import REWORD_RAISED
 from evaluation.result.transitions import SORT_REMARKS
 from evaluation.roster.models import Membership
@@ -34,6 +36,11 @@ NOT_WORDED = "（问题表述待重新确定）"
 
 def source_of(row: Item | Decision) -> Source | None:
     return row.opinion or row.written or row.remark
+
+
+def referred_to(source: Source | None) -> str:
+    """Return the body to which it was referred; empty if it was not. The three tables name that state alike."""
+    return source.state_reason if source and source.state == OpinionState.REFERRED else ""
 
 
 def _subject_of(source: Source) -> Assessment:
@@ -97,11 +104,25 @@ def follow_sources(assessments: set[int]) -> None:
     for row in rows:
         source = source_of(row)
         words = standing.get(source, "") if source else ""
+        if source and referred_to(source) and isinstance(row, Item) and not row.is_stale and _is_known(row, source):
+            if isinstance(source, Opinion):  # its own text may never have been passed on, only its group's title
+                continue
+            words = getattr(source, "wording", "") or source.text
         if digest_of(words) != row.source_digest:
             _follow(row, words)
             changed.add(row.assessment_id)
     if changed:
         refresh(Assessment, changed)
+
+
+def _is_known(item: Item, source: Source) -> bool:
+    """Whether the deputy has had its words, so that referring it has nothing to keep from them."""
+    if item.measure:
+        return True
+    about = _subject_of(source).pk
+    letters = Handover.objects.filter(result__assessment=about)
+    told = {Told(*stored).key for letter in letters for stored in letter.told}
+    return any(raised.origin == source and raised.key in told for raised in everything_raised([about])[about])
 
 
 def _follow(row: Item | Decision, words: str) -> None:

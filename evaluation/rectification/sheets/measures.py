@@ -2,11 +2,11 @@
 
 from dataclasses import dataclass
 from datetime import date
-from functools import cached_property
 from typing import Any, ClassVar, cast
 
 from django import forms
 from django.contrib import messages
+from django.db.models import Count
 from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils import timezone
@@ -280,17 +280,21 @@ class MeasuresSheet(ClosingSheet):
         cast("SubjectCell", self.columns["about"]).offer(self.open_lists)
         self.fields["day"].label = self.columns["day"].label
         self.fields["source"].label = _("Source of added rows")
-        if self.needs_sign_off:
-            self.fields["due_on"].initial = proposed(self._usual_deadline)
+        if usual := self._usual_deadline():
+            self.fields["due_on"].initial = proposed(usual)
         del self.fields["close"]
         if self.plan.is_about_deputies:
             del self.columns["responsible"]
         if not any(isinstance(row.raised, Candidate) and row.raised.is_point for row in self.problems):
             del self.columns["no_problem"]
 
-    @cached_property
     def _usual_deadline(self) -> date | None:
-        return self.stage_ends if self.stage_ends and self.stage_ends >= timezone.localdate() else None
+        """That of most of this year's measures; before any, the stage's last day if it is for the work itself."""
+        today = timezone.localdate()
+        own = Item.objects.filter(assessment__plan=self.plan, came_from=None, proposed_due_on=None, due_on__gte=today)
+        days = own.values("due_on").annotate(times=Count("pk")).order_by("-times", "-due_on")
+        last = self.stage_ends if self.needs_sign_off and self.stage_ends and self.stage_ends >= today else None
+        return days.values_list("due_on", flat=True).first() or last
 
     @atomic_with_files()
     def save(self, by: Membership, **for_all: Any) -> int:

@@ -18,7 +18,7 @@ from evaluation.core.forms.doubts import question
 from evaluation.core.views import answer, check_form
 from evaluation.plan.presenters.corrections import warn_of_what_stays
 from evaluation.rectification import actions
-from evaluation.rectification.actions.mistakes import StepEntry, correctable_steps
+from evaluation.rectification.actions.mistakes import StepEntry, correctable_steps, only_awaits_words
 from evaluation.rectification.days import early_deadline
 from evaluation.rectification.forms.steps import NOT_CHOSEN, READERS, source_field
 from evaluation.rectification.models import Item
@@ -45,6 +45,9 @@ class CorrectionForm(forms.Form):
             self.fields["source"] = source_field()
             self.initial["source"] = "" if item.source == ItemSource.UNSTATED else item.source
         self.fields["listed_on"] = DayField(label=_("Problems listed on"), initial=timezone.localdate(item.made_at))
+        if only_awaits_words(item):
+            for name in self.fields.keys() & {"source", "listed_on"}:
+                self.fields[name].disabled = True
         self.steps = [step for step in correctable_steps(item) if data is None or f"day{step.pk}" in data]
         headings = {step.pk: event["what"] for step, event in zip(item.steps.all(), history_of(item), strict=True)}
         planned = item.steps.filter(action=PLAN.name).last()

@@ -103,16 +103,21 @@ def _corrected_since_told(result: Result) -> list[datetime]:
     return [entry.recorded_at for entry in corrections_for(result) if told < entry.recorded_at <= again]
 
 
-def time_to_plan_from(result: Result, letter_day: date | None = None) -> date | None:
-    """The days for planning measures run from the result that counts. Nobody plans any after sealing.
+def time_to_plan_from(result: Result, letter_day: date | None = None, number: int = 0) -> date | None:
+    """The days for planning measures run from the result that counts, and anew from each further letter that asks.
 
-    `letter_day`: that of a first letter which is yet to be handed over.
+    Nobody plans any after sealing. `number`: as that letter counts them. `letter_day`: its day, if it has one.
     """
     moments = _corrected_since_told(result)
     if moments and result.assessment.plan.state != PlanState.RUNNING:
         first = result.assessment.plan.bundles.first()
         moments = [moment for moment in moments if first is None or moment <= first.sealed_at]
-    return timezone.localdate(moments[-1]) if moments else _first_day_to_plan(result, letter_day)
+    since = timezone.localdate(moments[-1]) if moments else _first_day_to_plan(result, letter_day)
+    if since is None or number == 1:
+        return since
+    if number:
+        return max(since, letter_day or timezone.localdate())
+    return max([since, *(further.day for further in list(result.handovers.all())[1:] if further.asks_for_plan)])
 
 
 def counts_from_letter(rules: Rules) -> bool:

@@ -360,8 +360,8 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
         **_not_given(entries),
         **_said(sent.told, in_office_words(assessment)),
         as_handed_over=tuple(_said(sent.as_handed_over, str).items()),
-        measures_due=measures_due(assessment.plan, time_to_plan_from(result, day)) if owes_plan else None,
-        is_due_by_its_day=counts_from_letter(rules),
+        measures_due=measures_due(assessment.plan, time_to_plan_from(result, day, number)) if owes_plan else None,
+        is_due_by_its_day=counts_from_letter(rules) or (number > 1 and bool(rules.measures_days)),
         stage_ends=due_on(assessment.plan, Stage.RECTIFICATION) if rules.sign_off else None,  # else measures suffice
         objection_due=objection_due,
         objection_until=objection_due,

@@ -9,7 +9,6 @@ from evaluation.meeting.models import Remark
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import read_by, reviewed_by
 from evaluation.plan.models import Assessment
-from evaluation.plan.states import Participation, PlanState
 from evaluation.result.models import VoterRemark
 from evaluation.result.raised.gathering import SOURCES, Raised, everything_raised
 from evaluation.roster.models import Membership
@@ -50,9 +49,9 @@ def _readable(raised: Raised, *, reads_raw: bool) -> list[str]:
 
 
 def _page_of(about: Assessment, *, reads_raw: bool) -> str:
-    """The sheet has rows only while the year runs."""
-    if reads_raw and about.plan.state == PlanState.RUNNING and about.participation == Participation.ACTIVE:
-        return reverse("opinion_sheet", args=[about.plan.code], query={"about": about.code})
+    """The office's page follows each thing to its end."""
+    if reads_raw:
+        return reverse("moderate_opinions", args=[about.code])
     if hasattr(about, "result"):
         return reverse("result", args=[about.code])
     return reverse("year_of", args=[about.plan.code])

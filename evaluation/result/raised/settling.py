@@ -92,9 +92,10 @@ def settle(*, assessment: Assessment, origin: Origin, settlement: Settlement, by
 
 def _settle_opinion(opinion: Opinion, settlement: Settlement, by: Membership) -> None:
     reason, about = settlement.checked_reason(), settlement.about or opinion.assessment
-    if opinion.state in {OpinionState.SET_ASIDE, OpinionState.REFERRED}:
-        opinion = actions.put_back_opinion(opinion=opinion, by=by)
     is_renamed = any(getattr(opinion, name) != value for name, value in fields_of(settlement.nature).items())
+    is_changed = is_renamed or settlement.wording or about != opinion.assessment or settlement.state != REFERRED
+    if opinion.state == OpinionState.SET_ASIDE or (opinion.state == OpinionState.REFERRED and is_changed):
+        opinion = actions.put_back_opinion(opinion=opinion, by=by)
     if about != opinion.assessment:
         opinion = actions.correct_opinion(opinion=opinion, assessment=about, by=by)
     if is_renamed:

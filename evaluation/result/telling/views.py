@@ -1,4 +1,5 @@
 from django.contrib import messages
+from django.db.models import Q
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -7,7 +8,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from evaluation.core.views import answer, only_for
-from evaluation.plan.models import Plan
+from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import plans_seen_by, rules_of
 from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
@@ -21,15 +22,17 @@ from evaluation.roster.states import Role
 @require_http_methods(["GET", "HEAD", "POST"])
 @only_for(Role.ORGANISER, Role.GROUP_LEADER)
 def telling_sheet(request: MemberRequest, code: str) -> HttpResponse:
+    """`code`: the plan's, or that of one of its subjects, which is all that a to-do knows."""
     by = request.membership
-    plan = get_object_or_404(plans_seen_by(by).filter(congress=by.congress_id), code=code)
-    sheet, letters = TellingSheet(request, plan), reverse("papers_of_kind", args=[code, "feedback_letter"])
+    named = Q(code=code) | Q(pk__in=Assessment.objects.filter(code=code).values("plan"))
+    plan = get_object_or_404(plans_seen_by(by).filter(named, congress=by.congress_id))
+    sheet, letters = TellingSheet(request, plan), reverse("papers_of_kind", args=[plan.code, "feedback_letter"])
 
     def then(_rows: int) -> HttpResponse:
         if sheet.only_prints:
             return redirect(f"{letters}?day={sheet.letters_day or ''}")
         messages.success(request, _("Feedback saved."))
-        return redirect("year_of", code)
+        return redirect("year_of", plan.code)
 
     def facts() -> dict[str, object]:
         plans_due = None if rules_of(plan).measures_days else measures_due(plan, None)

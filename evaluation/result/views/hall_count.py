@@ -13,6 +13,7 @@ from evaluation.core.transitions import allowed
 from evaluation.core.views import answer, check_form
 from evaluation.meeting.models import Meeting, RecordedTally
 from evaluation.meeting.papers import host_script
+from evaluation.meeting.precedent import propose_again
 from evaluation.meeting.queries import agenda_of, rules_of
 from evaluation.meeting.recorded import tally_of
 from evaluation.meeting.views.common import meeting_of
@@ -48,6 +49,7 @@ def count_ballots(request: MemberRequest, code: str) -> HttpResponse:
     )  # fmt: skip
     if CHECK_ONLY in request.POST:
         return JsonResponse(check_so_far(form))
+    propose_again(form, meeting.plan, deputies, only_officers=True)
     record, facts = partial(tally_actions.record_tally, meeting=meeting), {"meeting": meeting}
     then = redirect("count_ballots", code)
     return answer(request, record, form, template="result/count.html", facts=facts, then=then, edits=False)

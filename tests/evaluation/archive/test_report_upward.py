@@ -91,6 +91,7 @@ def test_the_report_tells_open_rectification_and_stays_as_it_was_sent(finished, 
     assert download(sign_in(people.insider), plan.code, "upward") == sent
     lines = lines_of(sent)
     stands = "共梳理问题4项，已办结1项，转入以后年度1项，终止整改1项，尚未办结1项：唐小溪1项（完成时限2027年3月31日）。"
+    stands += "尚未办结的事项中，有1项已逾期。" * (timezone.localdate() > date(2027, 3, 31))
     assert ("青禾镇党委：" in lines, stands in lines, "归档" in "".join(lines)) == (True, True, False)
 
 

@@ -173,6 +173,8 @@ def test_each_constituency_is_proposed_what_it_had_last_year_and_the_report_sums
         assert pack.count(area) > 2
         tally = Tab(clerk, reverse("record_tally", args=[meeting.code]), "scrutineers")
         assert tally["scrutineers"] == [teller + "、安西二" * (name != "安西二")], "nobody watches their own vote"
+        in_the_hall = Tab(clerk, reverse("count_ballots", args=[meeting.code]), "scrutineers")
+        assert in_the_hall["scrutineers"] == tally["scrutineers"]
         assert [tally[field] for field in ("due", "present", "issued", "returned")] == [["32"], [""], [""], [""]]
         record_tally(meeting=meeting, sheet=signed_sheet([meeting.deputies.get().assessment]), by=people.insider)
     report = paper(people, second, "upward")

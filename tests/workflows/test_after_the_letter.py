@@ -1,0 +1,121 @@
+"""What happens once a letter is out: referrals, further letters, measures and the papers that tell of them."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from documents.statements.count import day_words
+from evaluation.archive.papers.year import presidium_report
+from evaluation.archive.unfinished import unfinished
+from evaluation.core.models import Todo
+from evaluation.core.recording import recording
+from evaluation.plan.models import Plan
+from evaluation.rectification import actions
+from evaluation.rectification.models import Item
+from evaluation.rectification.papers.items import rectify_ledger
+from evaluation.rectification.problems.following import NOT_WORDED
+from evaluation.result.models import Result
+from evaluation.result.queries import measures_due
+from evaluation.result.raised.gathering import RaisedState
+from evaluation.result.raised.settling import Settlement, settle
+from evaluation.result.telling.actions import hand_over_letter
+from tests.evaluation.rectification.five import ROAD, raise_five
+from tests.evaluation.result.raised.town import TANG, Town
+from tests.evaluation.result.sheets import days_ago
+from tests.tabs import Tab
+from tests.workflows.test_nothing_raised_is_hidden import hits
+from workflows.overview.inbox import lines
+
+pytestmark = [pytest.mark.pages, pytest.mark.slow]
+
+
+@pytest.fixture
+def town(people, signed_in):
+    here = Town(people, signed_in, measures_days=15, sign_off=False)
+    here.plan.schedule.filter(stage="rectification").update(due_on=days_ago(-90))
+    return here.meets()
+
+
+def hand_over(town, ago):
+    hand_over_letter(result=Result.objects.get(assessment=town.tang), day=days_ago(ago), by=town.by)
+
+
+def measure(town, problem, due_on, raised=None):
+    clerk = recording(town.by, on=days_ago(10))
+    item = actions.add_item(assessment=town.tang, problem=problem, raised=raised, by=clerk)
+    return actions.plan_item(item=item, measure="修", responsible=TANG, due_on=due_on, lock_version=0, by=clerk)
+
+
+@pytest.mark.parametrize("source", ["会上", "票面", "opinion"])
+def test_a_referral_leaves_the_words_of_a_letter_and_is_found(town, people, source):
+    if source == "opinion":
+        raise_five(town.tang)
+    else:
+        town.sheet((TANG, ROAD, "问题", source)).press()
+    origin = town.raised()[0].origin
+    hand_over(town, 15)
+    item = actions.add_item(assessment=town.tang, problem=ROAD, raised=origin, by=town.by)
+    for body in ("县交通局", "镇政府"):
+        settle(
+            assessment=town.tang, origin=origin, settlement=Settlement(RaisedState.REFERRED, reason=body), by=town.by
+        )
+    item.refresh_from_db()
+    assert (item.problem, item.is_stale) == (ROAD, False)
+    page, followed = reverse("item", args=[item.code]), reverse("moderate_opinions", args=[town.tang.code])
+    assert ["镇政府" in town.signed_in(who).get(page).text for who in (town.by, people.deputy)] == [True, False]
+    assert followed in [hit.url for hit in hits(town.by, "积水")]
+    assert "镇政府" in town.signed_in(town.by).get(followed).text
+
+
+def test_a_lost_wording_is_named_before_sealing_and_can_be_given_after_it(town):
+    town.sheet((TANG, ROAD, "问题", "会上")).press()
+    origin, clerk = town.raised()[0].origin, town.signed_in(town.by)
+    item = actions.finish_item(item=measure(town, ROAD, None, origin), by=town.by)
+    settle(assessment=town.tang, origin=origin, settlement=Settlement(RaisedState.SET_ASIDE, reason="误"), by=town.by)
+    assert unfinished(town.plan).first_with_pages[0][1] == [(TANG, reverse("list_of_items", args=[town.tang.code]))]
+    assert NOT_WORDED in clerk.get(reverse("report_upward", args=[town.plan.code])).text
+    Plan.objects.update(state="sealed")
+    Tab(clerk, reverse("correct_item", args=[item.code]), "problem").enter("problem", "排水不畅").press()
+    assert Item.objects.get().problem == "排水不畅"
+    assert clerk.get(reverse("correct_item", args=[item.code])).status_code == 409
+
+
+def test_the_report_counts_what_is_overdue_and_gives_a_deadline_only_to_the_rest(town):
+    late = measure(town, "路不平", days_ago(3))
+    assert presidium_report(town.plan).account.endswith("已制定整改措施，已逾期。")
+    measure(town, "灯不亮", days_ago(-30))
+    assert f"有1项已逾期，其余计划于{day_words(days_ago(-30))}前完成。" in presidium_report(town.plan).account
+    actions.finish_item(item=measure(town, "水不清", days_ago(3)), by=town.by)
+    assert presidium_report(town.plan).account.endswith("尚未办结的事项中，有1项已逾期。")
+    actions.finish_item(item=late, by=town.by)
+    assert "逾期" not in presidium_report(town.plan).account
+
+
+@pytest.mark.parametrize("from_meeting", [False, True])
+def test_a_further_letter_gives_its_own_days_and_its_to_do_leads_to_the_sheet(people, signed_in, from_meeting):
+    town = Town(people, signed_in, measures_days=30, measures_from_meeting=from_meeting)
+    town.plan.schedule.filter(stage="rectification").update(due_on=days_ago(-90))
+    town.meets().sheet((TANG, "路不平", "问题", "会上")).press()
+    hand_over(town, 15)
+    first = town.facts().measures_due
+    town.sheet((TANG, "灯不亮", "问题", "票面")).press()
+    (asked,) = lines(Todo.objects.filter(kind="outcome.hand_over_further"))
+    Tab(signed_in(town.by), asked.url, "day").enter("day", str(days_ago(2))).press()
+    due = measures_due(town.plan, days_ago(2))
+    assert (town.facts().measures_due, town.facts(number=2).plan_due) == (first, due)
+    owed = Todo.objects.filter(kind__startswith="rectification.", subject_id=town.tang.pk)
+    assert set(owed.values_list("due_on", flat=True)) == {due}
+
+
+def test_later_measures_are_proposed_the_deadline_of_the_first(town):
+    due_on = timezone.localdate() + timedelta(days=40)
+    measure(town, "路不平", due_on)
+    sheet = Tab(town.signed_in(town.by), reverse("measures_sheet", args=[town.plan.code]), "due_on")
+    assert sheet["due_on"] == [str(due_on)]
+
+
+def test_a_ledger_is_no_older_than_work_that_was_ticked_off_without_words(town):
+    actions.finish_item(item=measure(town, "路不平", None), by=recording(town.by, on=days_ago(4)))
+    assert rectify_ledger(town.plan).made_on == days_ago(4)

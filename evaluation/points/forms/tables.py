@@ -279,10 +279,7 @@ class BalancesForm(TableForm):
     until = DayField(
         label=_("The balances cover everything up to"),
         required=False,
-        help_text=_(
-            "Base points and records up to that day then score nothing more. Leave blank to add the balances to all "
-            "that the system counts."
-        ),
+        help_text=_("Base points and records up to that day score nothing more. Blank means all of the year so far."),
     )
 
     def __init__(self, *args: Any, year: int, **options: Any) -> None:
@@ -293,7 +290,8 @@ class BalancesForm(TableForm):
         until: date | None = self.cleaned_data["until"]
         if until and (until.year != self.year or event_day_error(until)):
             raise forms.ValidationError(_("Enter a day of %(year)s that is not in the future.") % {"year": self.year})
-        return until
+        so_far = min(timezone.localdate(), date(self.year, 12, 31))
+        return until or (so_far if so_far.year == self.year else None)
 
 
 class AdoptForm(forms.Form):

@@ -8,7 +8,7 @@ from functools import cache
 
 from django.utils.translation import gettext as _
 
-from evaluation.core.wording import join_clauses
+from evaluation.core.wording import join_clauses, join_words
 from evaluation.duty.queries import Fact
 from evaluation.points.counting import Award, Entry, count
 from evaluation.points.ledger.entering import LedgerRow
@@ -24,6 +24,7 @@ from evaluation.table_reader.records import Comparison
 from evaluation.table_reader.rows import SHEET
 
 MOST_ROWS = 6  # named in one reason
+_KNOWN = frozenset({"twice", "opening"})  # limits of a row that repeats what the system has
 
 
 @dataclass(frozen=True, slots=True)
@@ -133,7 +134,7 @@ class OwnTotals:
             if award is None and self._is_alone:
                 if difference:
                     causes[str(LIMITS["refused"])].append((each.place, difference))
-            elif award is None or award.limited_by in {"twice", "opening"}:
+            elif award is None or award.limited_by in _KNOWN:
                 elsewhere += difference
                 self.differing += bool(award and each.points is not None and award.claimed != each.points)
             elif difference:
@@ -151,8 +152,16 @@ class OwnTotals:
         if start := sum((award.points for award in awards if award.entry is None), ZERO):
             yield _("What the points table begins the year with: %(points)s") % {"points": signed(start)}
         if elsewhere := elsewhere + sum(award.points for award in by_key.values()):
-            words = _("Attendance, entries and earlier imports that the system already has: %(points)s")
-            yield words % {"points": signed(elsewhere)}
+            known = (
+                award.line.title
+                for award in awards
+                if award.entry and (award.points if award.entry.key in by_key else award.limited_by in _KNOWN)
+            )
+            items = join_words(dict.fromkeys(known)) or _("earlier imports")
+            yield _("What the system already has (%(items)s): %(points)s") % {
+                "items": items,
+                "points": signed(elsewhere),
+            }
 
 
 def _with_stored(

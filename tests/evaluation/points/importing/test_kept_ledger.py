@@ -127,8 +127,8 @@ def test_a_ledger_under_a_final_appraisal_is_not_undone(people, clerk):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("until", "expected"), [("", 60 + 85 + 15), ("2025-05-02", 85 + 5)])
-def test_an_opening_balance_is_added_or_stands_for_all_up_to_its_day(people, until, expected):
+@pytest.mark.parametrize(("until", "expected"), [("", 85), ("2025-05-02", 85 + 5)])
+def test_an_opening_balance_stands_for_all_up_to_its_day(people, until, expected):
     adopt(people, replace(presets()["shigu"], base=60))
     clerk = sign_in(people.insider)
     for day in (1, 2, 3):
@@ -143,7 +143,7 @@ def test_an_opening_balance_is_added_or_stands_for_all_up_to_its_day(people, unt
 
 @pytest.mark.slow
 @pytest.mark.parametrize("earlier", [None, "", "2025-05-01"])
-@pytest.mark.parametrize(("until", "after"), [("", "100"), ("2025-05-02", "90"), ("2025-05-03", "85")])
+@pytest.mark.parametrize(("until", "after"), [("", "85"), ("2025-05-02", "90"), ("2025-05-03", "85")])
 def test_the_preview_of_balances_shows_the_points_after_the_import(people, clerk, earlier, until, after):
     for day in (1, 2, 3):
         enter(people, "station_duty", day=date(2025, 5, day))
@@ -152,7 +152,7 @@ def test_the_preview_of_balances_shows_the_points_after_the_import(people, clerk
     preview = upload(clerk, ("姓名", "积分"), ("唐小溪", 85), page="import_balances", until=until)
     page = clerk.get(preview)
     [total] = page.context["page"].reading.totals
-    assert (total.theirs, "系统中已有" in page.text) == ("85", after != "85")
+    assert (total.theirs, "系统中已有的记录（到代表联络站" in page.text) == ("85", after != "85")
     confirm(clerk, preview)
     assert points(people) == int(total.ours)
     assert total.ours == after

@@ -3,9 +3,10 @@
 from collections import defaultdict
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
-from datetime import date
+from datetime import date, timedelta
 from difflib import get_close_matches
 from functools import cached_property
+from statistics import median_low
 from typing import cast
 
 from django.db.models.functions import Left
@@ -26,12 +27,14 @@ from evaluation.suggestion.intake.texts import OPENING, number_of_file
 from evaluation.suggestion.intake.units import UnitNames
 from evaluation.suggestion.models import Intake, Signer, Suggestion
 from evaluation.suggestion.queries import RuleBook
+from evaluation.suggestion.series import BETWEEN_MARK
 from evaluation.suggestion.states import ACCEPTED, Kind, State, Supervision
 from evaluation.table_reader.cells import squeezed
 from evaluation.table_reader.namesakes import answered, told_apart
 from evaluation.table_reader.records import Reading, Record
 
 WHO_SUPERVISES = "value:supervision:重点建议"
+_NEAR_A_SESSION = timedelta(days=30)
 
 
 @dataclass(slots=True)
@@ -113,7 +116,22 @@ class ListCheck:
                 self.listed.append(listed)
         for known in self.known if files else ():
             known.files = (files or {}).get(known.suggestion.number or 0, [])
+        self._question_far_days()
         return self.listed
+
+    def _question_far_days(self) -> None:
+        """A year's list may hold suggestions from between sessions, which the yearly report counts apart."""
+        days = [(each, day) for each in self.reading.records if isinstance(day := each.values["raised_on"], date)]
+        if not days or BETWEEN_MARK in self.intake.series:
+            return
+        usual, new = median_low(day for _record, day in days), {listed.number for listed in self.listed}
+        reason = _(
+            "%(day)s is far from the other days of this session. If the suggestion was raised between sessions, "
+            "leave this row out and import it under “闭会期间”."
+        )
+        for record, day in days:
+            if abs(day - usual) > _NEAR_A_SESSION and record.values["number"] in new:
+                self._warn(record, "raised_on", reason % {"day": date_format(day)})
 
     def _error(self, record: Record, key: str, reason: str, **facts: int) -> None:
         self.reading.findings.error("refused", record.row, self.reading.word(key), reason=reason, field=key, **facts)

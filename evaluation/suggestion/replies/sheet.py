@@ -22,6 +22,13 @@ HEADINGS = (CODE, "编号", "标题", *COLUMNS)
 NUMBERS = r"^(?:建议)?(?:编号|案号)$|^建议号$"  # identify it in a table that has no codes
 DAY = "答复日期"
 CLASSES = "答复类别说明"
+# what lists write for a category → how its wording says that; read only where just one category does
+_GISTS = {
+    ("已解决", "已经解决", "基本解决", "已基本解决"): "已经?(?:基本)?解决",
+    ("正在解决", "解决中"): "正在",
+    ("列入计划", "列入规划", "已列入计划", "列入计划解决", "计划解决"): "列入.{0,4}[计规]划",
+    ("留作参考", "暂不能解决", "暂时不能解决", "不能解决", "无法解决"): "参考|(?:不能|无法)解决",
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,6 +60,9 @@ def replies_layout(classes: Iterable[AnswerClass] | None) -> Layout:
     keys = {
         squeezed(name): each.key for each in known for name in (each.key, each.letter, each.words, str(each)) if name
     }
+    for said, meant in _GISTS.items():
+        fitting = [each.key for each in known if re.search(meant, each.words)]
+        keys = dict.fromkeys(said, fitting[0]) | keys if len(fitting) == 1 else keys
 
     def category(value: object) -> str | None:
         text = re.sub(r"^([A-Za-z])类?$", lambda letter: letter[1].upper(), squeezed(value))

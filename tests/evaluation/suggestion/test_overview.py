@@ -72,6 +72,20 @@ def states():
     return list(Suggestion.objects.order_by("number").values_list("state", flat=True))
 
 
+def test_a_row_far_from_the_session_is_questioned_and_categories_are_read_by_their_gist(clerk):
+    head = "编号", "案由", "领衔代表", "提出日期", "承办单位", "交办日期", "答复日期", "办理结果"
+    said = ("1月12日", "已解决"), ("1月12日", "正在解决"), ("1月13日", "列入计划"), ("11月15日", "留作参考")
+    rows = [
+        (number, f"关于第{number}条路的建议", "唐小溪", day, "水利局", "11月16日", "11月20日", outcome)
+        for number, (day, outcome) in enumerate(said, 1)
+    ]
+    reading = upload(clerk, rows, head).context["page"].reading
+    assert reading.errors == []
+    first, second, third, last = (record.values["answer_class"] for record in reading.records)
+    assert (second, len({first, second, last})) == (third, 3)
+    assert [warning.row for warning in reading.warnings if "闭会期间" in reason_of(warning)] == [6]
+
+
 def undo(clerk):
     return clerk.post(reverse("undo_table_import", args=[TableImport.objects.first().pk]))
 

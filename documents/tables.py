@@ -35,6 +35,7 @@ class Sheet:
     heading: Sequence[str]
     rows: Sequence[Sequence[Value]]
     title: str = ""  # in a row of its own above the heading
+    notes: Sequence[str] = ()  # lines below the table, such as those for signatures
 
 
 def to_xlsx(sheets: Iterable[Sheet]) -> bytes:
@@ -49,7 +50,8 @@ def to_xlsx(sheets: Iterable[Sheet]) -> bytes:
             page = book.add_worksheet(_title(sheet.name, book.sheetnames))
             top = 1 if sheet.title else 0
             if sheet.title:
-                _write_title(page, sheet, styles["title"])
+                _write_across(page, 0, sheet, sheet.title, styles["title"])
+                page.set_row(0, 30)
             page.freeze_panes(top + 1, 0)
             widths = list(_widths(sheet))
             set_up_printing(page)
@@ -62,6 +64,9 @@ def to_xlsx(sheets: Iterable[Sheet]) -> bytes:
                 _write_text(page, top, column, name, styles["heading"])
             for number, row in enumerate(sheet.rows, top + 1):
                 _write_row(page, number, row, styles)
+            for number, note in enumerate(sheet.notes, top + len(sheet.rows) + 2):
+                _write_across(page, number, sheet, note, styles["text"])
+                page.set_row(number, 15 * (2 + 2 * len(note) // sum(widths)))  # a merged cell does not grow
     return out.getvalue()
 
 
@@ -74,11 +79,10 @@ def set_up_printing(page: Any) -> None:
     page.set_footer("&C&P / &N")
 
 
-def _write_title(page: Any, sheet: Sheet, style: object) -> None:
+def _write_across(page: Any, row: int, sheet: Sheet, text: str, style: object) -> None:
     if len(sheet.heading) > 1:
-        page.merge_range(0, 0, 0, len(sheet.heading) - 1, "", style)
-    _write_text(page, 0, 0, sheet.title, style)
-    page.set_row(0, 30)
+        page.merge_range(row, 0, row, len(sheet.heading) - 1, "", style)
+    _write_text(page, row, 0, text, style)
 
 
 def _title(name: str, taken: Iterable[str]) -> str | None:

@@ -6,6 +6,8 @@ from typing import Annotated
 
 from documents.facts.base import P, Paper
 
+FROM_A_LIST = "*"  # marks a result that the office took from its own list of earlier years
+
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ActivityRow:
@@ -97,6 +99,18 @@ class DutyFile(Paper):
     has_not_reported: Annotated[bool, P("本届未述职", "the deputy has made no report in this term")] = False
 
     @property
+    def attendance_column(self) -> Annotated[tuple[str, ...], P("考勤栏", "one item if any year has attendance")]:
+        return ("受邀",) * any(year.invited for year in self.years)
+
+    @property
+    def points_column(self) -> Annotated[tuple[str, ...], P("积分栏", "its heading, unless it is empty")]:
+        return ("积分",) * any(year.points for year in self.years)
+
+    @property
+    def band_column(self) -> Annotated[tuple[str, ...], P("考核栏", "its heading, unless it is empty")]:
+        return ("考核等次",) * any(year.band for year in self.years)
+
+    @property
     def about(self) -> str:
         return self.deputy
 
@@ -110,6 +124,7 @@ class TermRow:
     cells: Annotated[tuple[str, ...], P("各格", "this row's other cells")] = ()
     problems: Annotated[str, P("未完成整改问题", "open problems with their year; may be empty")] = ""
     standing: Annotated[str, P("本届述职情况", "how often the deputy reported, and a shorter time in office")] = ""
+    constituency: Annotated[str, P("选区", "constituency; may be empty")] = ""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -126,6 +141,32 @@ class TermSheet(Paper):
     left_covered: Annotated[int, P("离任已述职人数", "how many of those had reported")] = 0
     by_year: tuple[str, ...] = ()
     selection: Annotated[str, P("所列范围", "which deputies are listed; empty for all")] = ""
+    place: Annotated[str, P("本表地区", "whose congress it is (云岭镇)")] = ""
+
+    @property
+    def constituency_column(self) -> Annotated[tuple[str, ...], P("选区栏", "its heading, unless it is empty")]:
+        return ("选区",) * any(row.constituency for row in self.rows)
+
+    @property
+    def group_column(self) -> Annotated[tuple[str, ...], P("小组栏", "group column heading, if any")]:
+        return ("小组",) * any(row.group for row in self.rows)
+
+    @property
+    def problems_column(self) -> Annotated[tuple[str, ...], P("问题栏", "its heading, unless it is empty")]:
+        return ("未完成整改的问题",) * any(row.problems for row in self.rows)
+
+    @property
+    def coverage(self) -> Annotated[str, P("本届述职概况", "the term's coverage in sentences")]:
+        words = f"在任代表{self.serving}人，本届已述职{self.covered}人，覆盖率{self.share}，"
+        words += f"本届未述职{self.not_covered}人。"
+        if self.left:
+            words += f"另有届内离任{self.left}人，其中已述职{self.left_covered}人。"
+        return f"{words}累计述职：{self.progress}。" if self.covered else words
+
+    @property
+    def note(self) -> Annotated[str, P("本表注释", "what the table's marks mean")]:
+        has_mark = any(FROM_A_LIST in cell for row in self.rows for cell in row.cells)
+        return "注：“—”表示当年没有述职记录。" + f"标“{FROM_A_LIST}”的据历年述职登记表。" * has_mark
 
     @property
     def not_covered(self) -> Annotated[int, P("本届未述职人数", "how many serving deputies have not reported")]:

@@ -137,7 +137,7 @@ class Table(django_tables2.Table):
     reads: Sequence[str] = ()  # where the rows are wide: the only columns that cells and links need
     excel_language: str | None = None  # of the headings, if it is not the reader's
     has_excel = False  # whether export links stand below it: only where a view answers them
-    has_title_row = False  # in the Excel file: for a list that is printed and signed
+    has_title_row = False  # in the Excel file: for a list that is printed and signed, without empty columns
     excel_address = ""  # of that view, if it is not the page's own
     optional: Sequence[str] = ()  # columns that only a file has, and only if the office chooses them
     exported: Sequence[str] = ()  # the columns of the file that is being made, for `complete`
@@ -158,6 +158,10 @@ class Table(django_tables2.Table):
 
     def complete(self, rows: Sequence[Any]) -> None:
         """Give the rows of a page what their query leaves out: sums that would be worked out for every row to sort."""
+
+    def notes(self) -> Sequence[str]:
+        """Return the lines below the table in the Excel file."""
+        return ()
 
     def text_search(self, typed: str) -> TextSearch | None:  # noqa: ARG002 - for subclasses
         """Override to answer `?q=` by full-text search instead of the lookups in `search`."""
@@ -259,9 +263,14 @@ def table_as_excel(request: HttpRequest, table: Table) -> HttpResponse:
             if on_progress:
                 on_progress(number, len(table.data.data))
         name = str(table.title)
-        return send_excel(
-            name, [Sheet(name, [each.heading for each in columns], lines[1:], name * table.has_title_row)]
-        )
+        sheet = Sheet(name, [each.heading for each in columns], lines[1:], name * table.has_title_row, table.notes())
+        return send_excel(name, [_without_empty_columns(sheet) if table.has_title_row else sheet])
+
+
+def _without_empty_columns(sheet: Sheet) -> Sheet:
+    filled = [at for at in range(len(sheet.heading)) if any(row[at] not in {None, ""} for row in sheet.rows)]
+    heading, *rows = ([line[at] for at in filled] for line in (sheet.heading, *sheet.rows))
+    return replace(sheet, heading=list(map(str, heading)), rows=rows) if filled else sheet
 
 
 def _offer(table: Table) -> Offer:
@@ -272,16 +281,25 @@ def _offer(table: Table) -> Offer:
 
 
 def rows_as_excel(
-    request: HttpRequest, list_key: str, title: str, heading: Sequence[str], rows: Sequence[Sequence[Value]]
+    request: HttpRequest,
+    list_key: str,
+    title: str,
+    heading: Sequence[str],
+    rows: Sequence[Sequence[Value]],
+    *,
+    signed: Sequence[str] = (),
 ) -> HttpResponse:
-    """`table_as_excel` for a list that has no `Table`. Its page includes `ui/columns_link.html`."""
+    """`table_as_excel` for a list that has no `Table`. Its page includes `ui/columns_link.html`.
+
+    A list with lines to be `signed` below it has its title above it.
+    """
     offer = Offer.of_headings(list_key, title, heading)
     if page := choice_page(request, offer):
         return page
     columns = columns_asked(request, offer)
     cells = (dict(zip(offer.usual, row, strict=False)) for row in rows)
     chosen = [[row.get(column.name) for column in columns] for row in cells]
-    return as_excel(title, [column.heading for column in columns], chosen)
+    return send_excel(title, [Sheet(title, [each.heading for each in columns], chosen, title * bool(signed), signed)])
 
 
 def _count_ahead(table: Table, rows: QuerySet[Any], page: str) -> None:

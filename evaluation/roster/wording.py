@@ -101,6 +101,7 @@ REASONS: dict[str, Promise] = {
     "year_outside": _(
         "%(value)s is outside the time in office of %(name)s (%(span)s). Correct the row, or the dates on the roster."
     ),
+    "day_not_kept": _("“%(value)s” is not a whole date, so only the year of such a report is kept."),
     "report_kept": _("The system has its own record of %(name)s for %(year)s, which stays. This row is not imported."),
     "day_ahead": _("%(value)s is still to come. Enter the day of the report."),
     "year_ahead": _("The year %(value)s has not begun. Enter the year of the result."),
@@ -170,6 +171,11 @@ def reason_of(finding: Finding) -> str:
         return gettext("This row has no “%(word)s”.") % finding.facts
     levels = {name: Level(str(value)).label for name, value in finding.facts.items() if name in ("level", "home")}
     reason = str(REASONS[finding.code]) % {**finding.facts, **levels}
+    if "may_have_left" in finding.facts:
+        return gettext(
+            "%(reason)s For a deputy who has left: open the roster in another tab, select “Add a deputy”, then "
+            "“End mandate”, and reload this page."
+        ) % {"reason": reason}
     if finding.code == "column_unsaid" and (choices := str(finding.facts.get("choices", "")).splitlines()):
         return gettext("%(reason)s Choose from: %(choices)s.") % {"reason": reason, "choices": "、".join(choices)}
     return reason

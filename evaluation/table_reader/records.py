@@ -85,7 +85,7 @@ class Reading:
         self.findings.all[:] = [finding for finding in self.findings.all if finding.row != record.row]
         self.findings.skipped.append(SkippedRow(record.row, why, self.cell(f"cell:{record.row}:name")))
 
-    def refuse_name(self, record: Record, names: Collection[str]) -> None:
+    def refuse_name(self, record: Record, names: Collection[str], *, may_have_left: bool = False) -> None:
         """Say why a record is about no single person of the roster's `names`, and who may be meant."""
         name = str(record.values["name"])
         namesakes, similar = meant_by(name, names)
@@ -99,6 +99,7 @@ class Reading:
             field="name",
             suggested="\n".join(similar),
             **self.whom_to_ask(name, record.row),
+            **({"may_have_left": "yes"} if may_have_left and not namesakes else {}),
         )
 
     def refuse_repeat(self, record: Record, key: object, first_rows: dict[object, int]) -> bool:

@@ -52,8 +52,17 @@ def _row(year: FileYear) -> FileYearRow:
     invited, present, excused = (year.invited, year.came, year.excused) if year.invited else (None, None, None)
     return FileYearRow(
         year=year.year, invited=invited, present=present, excused=excused, points=year.points,
-        band=year.band, evaluation=_text(year.evaluation), rectification=_text(year.rectification),
+        band=year.with_honour(year.band), evaluation=_evaluation(year),
+        rectification=_text(year.rectification),
     )  # fmt: skip
+
+
+def _evaluation(year: FileYear) -> str:
+    summary = year.evaluation
+    if not summary.state or not year.reports:
+        return _text(summary)
+    lead = f"评议结果：{year.grade}" if year.grade else summary.state
+    return f"{lead}。{summary.words.replace(' · ', '，')}。"
 
 
 def _text(summary: Summary) -> str:

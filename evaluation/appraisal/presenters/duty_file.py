@@ -17,9 +17,8 @@ from evaluation.appraisal.models import DeputyAppraisal
 from evaluation.appraisal.presenters.file_year import TITLES_SHOWN as TITLES_SHOWN  # noqa: PLC0414 - released here
 from evaluation.appraisal.presenters.file_year import FileYear as FileYear  # noqa: PLC0414
 from evaluation.appraisal.presenters.file_year import Summary as Summary  # noqa: PLC0414
-from evaluation.appraisal.presenters.term_years import service_of, years_of
+from evaluation.appraisal.presenters.term_years import marginal_years, service_of, years_of
 from evaluation.appraisal.queries import rows_visible_to
-from evaluation.appraisal.states import COMMENDED, AppraisalState
 from evaluation.duty.kinds import OPENING_ITEM, Kind
 from evaluation.duty.models import Attendance, DutyYear, Record
 from evaluation.duty.states import THERE, ActivityState, Answer, Origin, Presence
@@ -50,7 +49,9 @@ class DutyFile:
         prefetch_related_objects([year.result for year in years.values() if year.result], "grades")
         for fill in (self._attendance, self._records, self._handling, self._commendations):
             fill(years)
-        return list(years.values())
+        marginal = marginal_years(self.mandate.term)
+        told = [year for year in years.values() if year.year not in marginal or not year.is_blank]
+        return told or list(years.values())
 
     @property
     def has_not_reported(self) -> bool:
@@ -79,9 +80,8 @@ class DutyFile:
             years[year].work = [words % {"kind": kind, "count": count} for kind, count in counts.most_common()]
 
     def _commendations(self, years: dict[int, FileYear]) -> None:
-        commended = self.appraisals.filter(honour__in=COMMENDED, appraisal__state=AppraisalState.FINAL)
-        for year in commended.filter(appraisal__year__in=years).values_list("appraisal__year", flat=True):
-            years[year].honours.append(_("Commended in the annual appraisal"))
+        for year in years.values():
+            year.honours += [_("Commended in the annual appraisal")] if year.is_commended else []
 
     def _handling(self, years: dict[int, FileYear]) -> None:
         raised = suggestions_visible_to(self.reader).filter(
@@ -149,7 +149,7 @@ class DutyFile:
         solved = sum(item.state == ItemState.CLOSED and not item.is_disputed for item in items)
         earlier = [year.imported for year in years if year.imported and year.imported.problem]
         solved += sum(not report.has_open_problem for report in earlier)
-        listed = len(items) + len(earlier)
+        listed = len(items) + len(earlier) + sum(len(year.inherited) for year in years)
         yield _("Invitations this term: %(count)s") % {"count": invited}, _("attended"), came, _("of them")
         yield _("Problems listed for rectification: %(count)s") % {"count": listed}, _("completed"), solved, ""
         proposals = sum(len(year.proposals) for year in years)

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
+from datetime import date
 
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
@@ -61,6 +62,14 @@ class FileYear:
     appraisal_code: str = ""  # of the band
     handled: dict[str, str] = field(default_factory=dict)  # title of a suggestion → what became of it
     is_over: bool = False  # the year or the mandate
+    heard_on: date | None = None  # the day of the result's meeting
+    is_commended: bool = False  # in the annual appraisal
+    inherited: list[tuple[int, str, str]] = field(default_factory=list)  # open problems of earlier terms: `problems`
+
+    @property
+    def is_blank(self) -> bool:
+        done = self.invited, self.work, self.proposals, self.submitted, self.followed, self.honours
+        return not any((*done, self.outcome, self.points, self.band, self.problems))
 
     @property
     def attended(self) -> str:
@@ -93,7 +102,8 @@ class FileYear:
         if self.result is not None:
             valid = ngettext("%(count)s valid ballot", "%(count)s valid ballots", self.result.valid)
             votes = _votes_in_words((count.grade, count.count) for count in self.result.grades.all())
-            words = [valid % {"count": self.result.valid}, votes, self.result.tally.way if self.result.tally else ""]
+            day, way = date_format(self.heard_on) if self.heard_on else "", self.result.tally and self.result.tally.way
+            words = [day, valid % {"count": self.result.valid}, votes, way or ""]
             return Summary(" · ".join(filter(None, words)), self.outcome, "ok")
         if report := self.imported:
             voters = _("Voters: %(count)s") % {"count": report.voters} if report.voters else ""
@@ -106,13 +116,19 @@ class FileYear:
         )
 
     @property
+    def grade(self) -> str:
+        if self.result is not None:
+            return self.result.summary
+        grades = [self.imported.grade if self.imported else "", *(report.grade for report in self.elsewhere)]
+        return next(filter(None, reversed(grades)), "")
+
+    @property
     def outcome(self) -> str:
         """Return the year's report in a word: its grade, or what became of it. Empty if none was made or planned."""
         if self.result is not None:
-            return self.result.summary or _("Counted")
-        grades = [self.imported.grade if self.imported else "", *(report.grade for report in self.elsewhere)]
+            return self.grade or _("Counted")
         if self.reports:
-            return next(filter(None, reversed(grades)), _("Reported that year"))
+            return self.grade or _("Reported that year")
         if self.participation == Participation.DEFERRED:
             return pgettext("duty file", "Deferred")
         if self.participation not in {Participation.ACTIVE, Participation.WITHDRAWN}:
@@ -124,7 +140,10 @@ class FileYear:
     def band_in_words(self) -> str:
         """Return the band so that it is not taken for the report's grade beside it."""
         is_bare = self.band and not any(character.isdecimal() for character in self.band)
-        return _("Appraisal: %(band)s") % {"band": self.band} if is_bare else self.band
+        return self.with_honour(_("Appraisal: %(band)s") % {"band": self.band} if is_bare else self.band)
+
+    def with_honour(self, band: str) -> str:
+        return join_words(filter(None, [band, pgettext("duty file", "commended") if self.is_commended else ""]))
 
     @property
     def open_problems(self) -> list[tuple[str, str]]:
@@ -133,10 +152,18 @@ class FileYear:
         return [*earlier, *((item.problem, item.code) for item in self.items if item.is_open)]
 
     @property
+    def problems(self) -> list[tuple[int, str, str]]:
+        """Return year, words and item code of the open problems, those that came from earlier terms first."""
+        return [*sorted(self.inherited), *((self.year, *problem) for problem in self.open_problems)]
+
+    @property
     def rectification(self) -> Summary:
         """Speaks of the listed items alone: more may have been raised, which is not for this file."""
-        if still_open := self.open_problems:
-            words = join_clauses(problem.rstrip("。") for problem, _code in still_open)
+        if still_open := self.problems:
+            words = join_clauses(
+                problem.rstrip("。") if year == self.year else dated_problem(problem, year)
+                for year, problem, _code in still_open
+            )
             return Summary(words, _("%(count)s still open") % {"count": len(still_open)}, "wait")
         if self.imported and self.imported.problem and not self.items:
             return Summary(self.imported.problem, _("Items completed: %(count)s") % {"count": 1}, "ok")
@@ -181,6 +208,10 @@ class FileYear:
             words % {"title": title, "state": self.handled[title]} if title in self.handled else title
             for title in self.proposals
         ]
+
+
+def dated_problem(problem: str, year: int) -> str:
+    return _("%(problem)s (%(year)s)") % {"problem": problem.rstrip("。"), "year": year}
 
 
 def _votes_in_words(votes: Iterable[tuple[str, int]]) -> str:

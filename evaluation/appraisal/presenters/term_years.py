@@ -4,28 +4,36 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from django.db.models import BooleanField, ExpressionWrapper, Q
+from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import Coalesce
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from evaluation.appraisal.models import YearOutcome
 from evaluation.appraisal.presenters.file_year import FileYear
-from evaluation.appraisal.queries import has_left
+from evaluation.appraisal.queries import has_left, rows_visible_to
+from evaluation.appraisal.states import COMMENDED, AppraisalState
 from evaluation.core.wording import join_clauses
+from evaluation.meeting.models import Meeting
+from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.papers.days import day_of
 from evaluation.plan.states import IN_FORCE, Participation, PlanState, Stage
 from evaluation.plan.steps import with_step
 from evaluation.points.ledger.posting import bring_up_to_date
-from evaluation.points.models import YearScore
+from evaluation.points.models import Entry, YearScore
 from evaluation.points.wording import number
 from evaluation.rectification.queries import visible_to as items_visible_to
 from evaluation.rectification.queries import with_disputes
 from evaluation.result.queries import visible_to as results_visible_to
-from evaluation.roster.models import Mandate, Membership, PriorReport
+from evaluation.roster.models import Mandate, Membership, PriorReport, Term
+from evaluation.roster.queries.coverage import report_years
 from evaluation.roster.queries.reported import result_is_readable
 from evaluation.roster.seats.holding import end_of, start_of
 from evaluation.roster.seats.reported import ELSEWHERE, RETURNED, ReportElsewhere
+
+_FEW_MONTHS = 3  # a term that ends in them has no work of that year
 
 
 class _Seat(NamedTuple):
@@ -34,17 +42,35 @@ class _Seat(NamedTuple):
     level: str
 
 
-def years_of(mandates: Sequence[Mandate], reader: Membership) -> dict[int, dict[int, FileYear]]:
+def years_of(
+    mandates: Sequence[Mandate], reader: Membership, *, left_out: bool = True
+) -> dict[int, dict[int, FileYear]]:
     """Return mandate ID → year → what this reader may see of it, from the mandate's first year to its last or today's.
 
     The mandates are of one term, one for each person. The number of queries does not depend on how many they are.
+    `left_out`: also find the years whose plan does not have the deputy, which costs a query.
     """
     years = _Years(mandates, reader)
     if mandates:
         years.add_points()
-        years.add_assessments()
+        years.add_assessments(left_out=left_out)
         years.add_imported()
     return {mandate.pk: years.by_deputy[mandate.deputy_id] for mandate in mandates}
+
+
+def marginal_years(term: Term) -> set[int]:
+    """Return the years that a term only touches. They are told only where something happened in them."""
+    (first, last), end = report_years(term), term.ended_on or timezone.localdate()
+    is_brief = end.month <= _FEW_MONTHS and (term.ended_on or end.year > last)
+    return {*range(term.started_on.year, first), *([end.year] if is_brief else [])}
+
+
+def scores_of(term: Term) -> QuerySet[YearScore]:
+    """Return a term's scores with `is_told`: not while all have nought, nor base points alone in a marginal year."""
+    scores = YearScore.objects.filter(mandate__term=term).order_by()
+    earned = Entry.objects.filter(mandate=OuterRef("mandate"), year=OuterRef("year")).exclude(key="start")
+    told = Q(year__in=scores.exclude(points=0).values("year")) & (~Q(year__in=marginal_years(term)) | Exists(earned))
+    return scores.annotate(is_told=ExpressionWrapper(told, BooleanField()))
 
 
 def service_of(mandate: Mandate) -> str:
@@ -89,30 +115,45 @@ class _Years:
     def _is_of_other_term(self, seat: _Seat) -> bool:
         return seat.term_number != self.mandates[seat.deputy].term.number
 
+    def _heir(self, seat: _Seat) -> FileYear | None:
+        """Return the year that tells of the open problems of this seat, if it is of an earlier term."""
+        own, years = self.mandates[seat.deputy], self.by_deputy[seat.deputy]
+        if seat.term_number >= own.term.number or seat.level != own.level or not years:
+            return None
+        return years[min(years.keys() - marginal_years(own.term) or years)]
+
     def add_points(self) -> None:
         mandates = {mandate.pk: self.by_deputy[deputy] for deputy, mandate in self.mandates.items()}
         first, *others = self.mandates.values()
-        scores = YearScore.objects.filter(mandate__in=mandates).values_list("mandate", "year", "points")
-        last_year = timezone.localdate().year - 1
-        recent = {year for _mandate, year, _points in scores if year >= last_year}
-        for year in sorted(recent):
-            bring_up_to_date(first.deputy.congress, year, None if others else first.pk)
-        for mandate, year, points in scores.all() if recent else scores:
-            if told := mandates[mandate].get(year):
+        scores = scores_of(first.term).filter(mandate__in=mandates).values_list("mandate", "year", "points", "is_told")
+        last_year, began = timezone.localdate().year - 1, timezone.now()
+        recent = {year for _mandate, year, _points, _is_told in scores if year >= last_year}
+        counts = [
+            bring_up_to_date(first.deputy.congress, year, None if others else first.pk) for year in sorted(recent)
+        ]
+        is_stale = any(count.at and count.at >= began for count in counts)
+        for mandate, year, points, is_told in scores.all() if is_stale else scores:
+            if is_told and (told := mandates[mandate].get(year)):
                 told.points = number(points)
-        outcomes = YearOutcome.objects.filter(mandate__in=mandates)
-        for mandate, year, score, band, code in outcomes.values_list(
-            "mandate", "year", "points", "band", "appraisal__code"
+        commended = rows_visible_to(self.reader).filter(
+            mandate=OuterRef("mandate"), appraisal=OuterRef("appraisal"), honour__in=COMMENDED,
+            appraisal__state=AppraisalState.FINAL,
+        )  # fmt: skip
+        outcomes = YearOutcome.objects.filter(mandate__in=mandates).annotate(is_commended=Exists(commended))
+        for mandate, year, score, band, code, is_commended in outcomes.values_list(
+            "mandate", "year", "points", "band", "appraisal__code", "is_commended"
         ):
             if told := mandates[mandate].get(year):
+                told.is_commended = is_commended
                 told.band, told.appraisal_code, total = band, code or "", "" if score is None else number(score)
                 if code and total not in {"", told.points}:  # the band is not that of the points
                     told.band = _("Appraised at %(total)s: %(band)s") % {"total": total, "band": band}
 
-    def add_assessments(self) -> None:
+    def add_assessments(self, *, left_out: bool) -> None:
         congress_id = next(iter(self.mandates.values())).term.congress_id
         years = {year for own in self.by_deputy.values() for year in own}
         plans = Plan.objects.filter(congress=congress_id, year__in=years, state__in=IN_FORCE).only("year", "process")
+        plans = plans if left_out else plans.none()
         listed = Assessment.objects.filter(
             Q(mandate__in=self.seats) | Q(mandate=None, plan__in=[plan.pk for plan in plans]), plan__state__in=IN_FORCE
         )
@@ -143,20 +184,27 @@ class _Years:
                 told.rectifies |= row.rectifies
                 if told.participation != Participation.ACTIVE:
                     told.participation = row.participation
-        if told_in:
-            self._add_outcomes(told_in)
+        heirs = {row.pk: (heir, row.plan__year) for seat, row in of_seats if (heir := self._heir(seat))}
+        if told_in or heirs:
+            self._add_outcomes(told_in, heirs)
 
-    def _add_outcomes(self, told_in: dict[int, tuple[FileYear, str]]) -> None:
-        """Add results and items by assessment ID. Problems stay in the file of their own term."""
+    def _add_outcomes(self, told_in: dict[int, tuple[FileYear, str]], heirs: dict[int, tuple[FileYear, int]]) -> None:
+        """Add results and items by assessment ID. Of another term's problems only the open ones are told."""
+        held = Meeting.objects.filter(deputies__assessment=OuterRef("assessment"), adds_to=None)
+        last_held = held.exclude(state=MeetingState.CANCELLED).order_by("-starts_at").values("starts_at")[:1]
         results = results_visible_to(self.reader).select_related(None).filter(assessment__in=told_in)
+        results = results.annotate(heard_at=Coalesce("tally__meeting__starts_at", Subquery(last_held)))
         for result in results.select_related("tally").defer("rule_text", "warnings", "feedback_text"):
             told, code = told_in[result.assessment_id]
             if told.reports:
                 told.result, told.assessment_code = result, code
-        items = items_visible_to(self.reader).select_related(None).filter(assessment__in=told_in)
+                told.heard_on = day_of(vars(result)["heard_at"])
+        items = items_visible_to(self.reader).select_related(None).filter(assessment__in={*told_in, *heirs})
         for item in with_disputes(items, self.reader).order_by("pk"):
-            told, _code = told_in[item.assessment_id]
-            if not told.other_term:
+            if item.assessment_id in heirs:
+                heir, year = heirs[item.assessment_id]
+                heir.inherited += [(year, item.problem, item.code)] if item.is_open else []
+            elif not (told := told_in[item.assessment_id][0]).other_term:
                 told.items.append(item)
 
     def add_imported(self) -> None:
@@ -169,6 +217,8 @@ class _Years:
                 told.elsewhere.append(report)
         priors = PriorReport.objects.filter(mandate__in=seats).annotate(is_readable=result_is_readable(self.reader))
         for prior in sorted(priors, key=lambda prior: self._is_of_other_term(seats[prior.mandate_id])):
+            if prior.is_readable and prior.has_open_problem and (heir := self._heir(seats[prior.mandate_id])):
+                heir.inherited.append((prior.year, prior.problem, ""))
             if told := self._year(seats[prior.mandate_id], prior.year):
                 told.reports = True
                 if self._is_of_other_term(seats[prior.mandate_id]):

@@ -1,6 +1,6 @@
 """The rows of the term's table, and the term's coverage."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
@@ -10,17 +10,16 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
+from documents.facts.duty import FROM_A_LIST
 from evaluation.appraisal.models import YearOutcome
-from evaluation.appraisal.presenters.file_year import FileYear
-from evaluation.appraisal.presenters.term_years import service_of, years_of
+from evaluation.appraisal.presenters.file_year import FileYear, dated_problem
+from evaluation.appraisal.presenters.term_years import marginal_years, scores_of, service_of, years_of
 from evaluation.appraisal.queries import has_left
 from evaluation.core.lists.name_order import name_key
 from evaluation.core.wording import join_clauses
-from evaluation.points.models import YearScore
 from evaluation.roster.models import Mandate, Membership, Term
 from evaluation.roster.presenters.composition import Line, Part, per_cent
 from evaluation.roster.queries import mandates_visible_to
-from evaluation.roster.queries.coverage import report_years
 from evaluation.roster.seats.levels import one_each
 from evaluation.roster.seats.reported import reported_years
 from evaluation.roster.states import Level
@@ -37,6 +36,15 @@ class DeputyTerm:
     reported: set[int]
     has_left: bool
     years: dict[int, FileYear] = field(default_factory=dict)
+    has_namesake: bool = False  # in this term
+
+    @property
+    def name(self) -> str:
+        return self.mandate.deputy.distinct_name if self.has_namesake else self.mandate.deputy.name
+
+    @property
+    def constituency(self) -> str:
+        return self.mandate.constituency.name if self.mandate.constituency else ""
 
     @cached_property
     def duty_file_address(self) -> str:
@@ -61,7 +69,7 @@ class DeputyTerm:
     @property
     def open_problems(self) -> list[tuple[int, str, str]]:
         """Return year, words and item code of each."""
-        return [(year.year, *problem) for year in self.years.values() for problem in year.open_problems]
+        return [problem for year in self.years.values() for problem in year.problems]
 
     @property
     def open_count(self) -> int:
@@ -69,10 +77,7 @@ class DeputyTerm:
 
     @property
     def problems_in_words(self) -> str:
-        words = _("%(problem)s (%(year)s)")
-        return join_clauses(
-            words % {"problem": problem.rstrip("。"), "year": year} for year, problem, _code in self.open_problems
-        )
+        return join_clauses(dated_problem(problem, year) for year, problem, _code in self.open_problems)
 
     @property
     def standing(self) -> str:
@@ -90,18 +95,20 @@ class DeputyTerm:
         told = self.years.get(year)
         if told is None or not (outcome := told.outcome):
             return "—" if told else _("Not in office")
-        origin = origin_of(told)
+        outcome, origin = outcome + mark_of(told), origin_of(told)
         return _("%(outcome)s (%(origin)s)") % {"outcome": outcome, "origin": origin} if origin else outcome
 
 
 def origin_of(year: FileYear) -> str:
     if year.other_term:
         return _("In term %(number)s") % {"number": year.other_term}
-    if year.result:
-        return ""
-    if year.elsewhere:
+    if year.elsewhere and not year.result:
         return _("Reported by %(office)s") % {"office": year.elsewhere[-1].office}
-    return _("imported") if year.imported else ""
+    return ""
+
+
+def mark_of(year: FileYear) -> str:
+    return FROM_A_LIST if year.imported and not (year.result or year.elsewhere) else ""
 
 
 class TermAccount:
@@ -121,9 +128,10 @@ class TermAccount:
     @cached_property
     def rows(self) -> list[DeputyTerm]:
         """Return a row for each deputy, in the order of the roster."""
-        mandates = self.mandates.select_related("deputy").only(
-            "term", "level", "group", "started_on", "ended_on", "deputy__name", "deputy__mark", "deputy__congress"
-        )
+        mandates = self.mandates.select_related("deputy", "constituency").only(
+            "term", "level", "group", "started_on", "ended_on", "deputy__name", "deputy__mark", "deputy__congress",
+            "constituency__name",
+        )  # fmt: skip
         reported = reported_years(Mandate.objects.filter(term=self.term))
         places = {pk: place for place, pk in enumerate(self.groups)}
         rows = []
@@ -131,6 +139,9 @@ class TermAccount:
             mandate.term, group = self.term, mandate.group_id or 0
             order = place, self.groups.get(group, ""), places.get(group, len(places))
             rows.append(DeputyTerm(mandate, *order, reported[mandate.pk], has_left(mandate)))
+        names = Counter(row.name for row in rows)
+        for row in rows:  # a narrowed table may lack the namesake
+            row.has_namesake = names[row.name] > 1 or bool(self.group or self.level)
         return sorted(rows, key=lambda row: row.group_order)
 
     def fill(self, rows: Sequence[DeputyTerm]) -> None:
@@ -138,13 +149,13 @@ class TermAccount:
         empty = [row for row in rows if not row.years]
         for row in empty:
             row.mandate.deputy.congress = self.reader.congress
-        years = years_of([row.mandate for row in empty], self.reader)
+        years = years_of([row.mandate for row in empty], self.reader, left_out=False)
         for row in empty:
             row.years = years[row.mandate.pk]
 
     @cached_property
     def _measured(self) -> set[tuple[int, str]]:
-        scores = YearScore.objects.filter(mandate__term=self.term).order_by().values_list("year", Value("points"))
+        scores = scores_of(self.term).filter(Q(is_told=True)).values_list("year", Value("points"))
         bands = YearOutcome.objects.filter(mandate__term=self.term).order_by().values_list("year", Value("band"))
         return set(scores.union(bands))
 
@@ -155,10 +166,10 @@ class TermAccount:
     @cached_property
     def years(self) -> list[int]:
         """Return the term's years so far. One that it only touches is left out unless something is known of it."""
-        today, (first, last) = timezone.localdate(), report_years(self.term)
+        today, marginal = timezone.localdate(), marginal_years(self.term)
         known = {year for row in self.rows for year in row.reported} | {year for year, _measure in self._measured}
         touched = range(self.term.started_on.year, min(self.term.ended_on or today, today).year + 1)
-        return [year for year in touched if first <= year <= last or year in known or year == today.year]
+        return [year for year in touched if year not in marginal or year in known] or list(touched)
 
     @cached_property
     def serving(self) -> list[DeputyTerm]:

@@ -82,7 +82,7 @@ def _mandate_of(reading: Reading, record: Record, people: MandatesByName) -> Man
     elif len(serving) == 1:
         return serving[0]
     elif serving or not named:
-        reading.refuse_name(record, people.names)
+        reading.refuse_name(record, people.names, may_have_left=True)
     else:
         span = "、".join(dict.fromkeys(f"{start_of(mandate)}—{end_of(mandate) or ''}" for mandate in named))
         reading.findings.error("year_outside", record.row, reading.word(key), name=name, span=span, **about)

@@ -2,16 +2,17 @@
 
 import re
 from datetime import date
-from functools import partial
 from typing import NamedTuple
 
 from evaluation.appraisal.sheets.year_columns import years_side_by_side
 from evaluation.table_reader.cells import NOTHING, in_digits, squeezed
 from evaluation.table_reader.days import in_year, may_lack_nought, read_first_date
 from evaluation.table_reader.findings import SkippedRow
+from evaluation.table_reader.headers import SEARCHED_LINES, plain_word
 from evaluation.table_reader.layouts import POSTS, Column, Layout, read_number, read_text, read_yes
 from evaluation.table_reader.namesakes import WHEREABOUTS
 from evaluation.table_reader.records import ListReader, Record
+from evaluation.table_reader.sheets import Cells
 
 REPORTED, NOT_REPORTED, DONE, OPEN = "已述职", "未述职", "已完成", "未完成"
 MOST_VOTERS = 100_000
@@ -20,6 +21,9 @@ _NO_REPORT = (
     r"[尚暂]?未(?:述职?|安排|参加|评议?|当选|任职)|不述职|[待拟]述职|(?:延期|暂缓)(?:述职)?|请假|缺席"
     r"|已?(?:离任|辞职|调离)"
 )
+_PROBLEM = r"^(?!.*(?:情况|数|是否)).*(?:问题|不足)$|^整改事项$"
+_STATE = r"^(?:问题)?(?:整改|落实|完成)+(?:情况|状态|结果|进展)$|^是否.*(?:整改|完成|销号)"
+_OPINIONS = r"(?:选民|群众|评议|主要)*(?:提出?的?)?(?:意见[和及与、]?建议|意见|建议)"
 _TITLE_YEAR = r"(?<![\d—–~至-])20\d\d(?!\d|年\d+月|[./\-]\d\d?(?!\d)|年?[—–~至-])"
 
 
@@ -100,6 +104,8 @@ def _settle_day(reader: ListReader, record: Record) -> None:
         values["day"] = day
     elif _year(cell) is None and not (year and (in_year(cell, year) or may_lack_nought(cell))):
         reader.findings.error("day_unreadable", record.row, word, value=squeezed(cell)[:40], field="day")
+    elif "月" in (text := squeezed(cell)) or re.search(r"\d[./-]\d", text):
+        reader.findings.warn("day_not_kept", 0, word, value=text[:40])
     if values["year"] is None and not squeezed(cells.get("year")):
         of_day = values["day"].year if isinstance(values["day"], date) else _year(cell)
         values["year"] = year if of_day is None else of_day
@@ -107,6 +113,21 @@ def _settle_day(reader: ListReader, record: Record) -> None:
 
 def _years_in_title(reader: ListReader) -> set[str]:
     return set(re.findall(_TITLE_YEAR, f"{reader.header.title} {reader.header.titles[0]}"))
+
+
+def _rearrange(cells: Cells) -> Cells:
+    cells = years_side_by_side(cells, no_year=NOT_REPORTED)
+    return [*map(_with_problem_column, cells[:SEARCHED_LINES]), *cells[SEARCHED_LINES:]]
+
+
+def _with_problem_column(line: list[object]) -> list[object]:
+    """Opinions are the problems where a heading has their state, and no other column for them."""
+    words = [plain_word(cell) for cell in line]
+    if not any(re.search(_STATE, word) for word in words) or any(re.search(_PROBLEM, word) for word in words):
+        return line
+    return [
+        f"{word}中的问题" if re.fullmatch(_OPINIONS, word) else cell for word, cell in zip(words, line, strict=True)
+    ]
 
 
 def _complete(reader: ListReader) -> None:
@@ -161,14 +182,12 @@ REPORTS = Layout(
             "reported", ("是否述职",), like=r"^是否已?述职$", read=_grade, choices=(REPORTED, NOT_REPORTED),
         ),
         Column(
-            "problem", ("存在问题", "问题"), like=r"^(?!.*(?:情况|数|是否)).*(?:问题|不足)$|^整改事项$", read=read_text,
-            empty="", longest=2000,
+            "problem", ("存在问题", "问题"), like=_PROBLEM, read=read_text, empty="", longest=2000,
         ),
         Column(
-            "state", ("整改情况",), read=_state, choices=(DONE, OPEN),
-            like=r"^(?:问题)?(?:整改|落实|完成)+(?:情况|状态|结果|进展)$|^是否.*(?:整改|完成|销号)",
+            "state", ("整改情况",), read=_state, choices=(DONE, OPEN), like=_STATE,
         ),
     ),
     one_of=("year", "day", "grade", "votes"), unique=("name", "year"), passed_over=f"{POSTS}|{WHEREABOUTS}|率$",
-    rearrange=partial(years_side_by_side, no_year=NOT_REPORTED), complete=_complete,
+    rearrange=_rearrange, complete=_complete,
 )  # fmt: skip

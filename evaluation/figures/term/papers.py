@@ -1,5 +1,6 @@
 """届内履职一览表 as a Word paper. Call it `in_chinese`, on an account that was made there."""
 
+import re
 from collections.abc import Sequence
 
 from django.utils import timezone
@@ -7,7 +8,7 @@ from django.utils import timezone
 from documents.facts import TermRow, TermSheet
 from documents.templates.nodes import chinese_number
 from evaluation.figures.term.account import DeputyTerm, TermAccount
-from evaluation.roster.office import facts_of_office
+from evaluation.roster.office import congress_itself, facts_of_office
 
 
 def term_sheet(account: TermAccount, rows: Sequence[DeputyTerm], selection: str = "") -> TermSheet:
@@ -27,12 +28,19 @@ def term_sheet(account: TermAccount, rows: Sequence[DeputyTerm], selection: str 
         left_covered=sum(bool(row.reported) for row in left),
         by_year=tuple(f"{line.words}{line.count}人（{line.share}）" for line in account.by_year.lines),
         selection=selection,
+        place=place_of(account),
     )
+
+
+def place_of(account: TermAccount) -> str:
+    """Return what stands before the term in a title: 云岭镇."""
+    return re.sub("(?:人民代表大会|人大)$", "", congress_itself(account.reader.congress))
 
 
 def _row(row: DeputyTerm, years: Sequence[int]) -> TermRow:
     return TermRow(
-        name=row.mandate.deputy.distinct_name,
+        name=row.name,
+        constituency=row.constituency,
         group=row.group,
         cells=tuple(_cell(row, year) for year in years),
         problems=row.problems_in_words,

@@ -10,9 +10,11 @@ from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from evaluation.appraisal.presenters.file_year import FileYear
+from documents.speaking import in_chinese
+from evaluation.appraisal.presenters.file_year import FileYear, dated_problem
 from evaluation.core.tables import Column, Table
-from evaluation.figures.term.account import DeputyTerm, TermAccount, origin_of
+from evaluation.figures.term.account import DeputyTerm, TermAccount, mark_of, origin_of
+from evaluation.figures.term.papers import term_sheet
 
 _BREAK = SafeString("<br>")
 
@@ -36,8 +38,8 @@ class _YearColumn(Column):
     def _links(self, record: DeputyTerm, told: FileYear) -> Iterator[tuple[str, str]]:
         """Yield each fact of the year after the address of its ground."""
         in_duty_file = f"{record.duty_file_address}#year-{self.year}"
-        if told.outcome:
-            yield reverse("result", args=[told.assessment_code]) if told.result else in_duty_file, told.outcome
+        if outcome := told.outcome and told.outcome + mark_of(told):
+            yield reverse("result", args=[told.assessment_code]) if told.result else in_duty_file, outcome
         if told.points:
             yield f"{record.points_address}?year={self.year}", _("Duty points: %(points)s") % {"points": told.points}
         if told.appraisal_code:
@@ -57,13 +59,15 @@ class _PointsColumn(_YearColumn):
 
 class _BandColumn(_YearColumn):
     def value(self, record: DeputyTerm) -> object:
-        return record.years[self.year].band if self.year in record.years else ""
+        told = record.years.get(self.year)
+        return told.with_honour(told.band) if told else ""
 
 
 class TermTable(Table):
     looks = "cards brief named"
     has_title_row = True
-    name = Column(gettext_lazy("Name"), accessor="mandate__deputy__distinct_name", order_by="name_order")
+    name = Column(gettext_lazy("Name"), order_by="name_order")
+    constituency = Column(gettext_lazy("Constituency"), order_by="constituency")
     group = Column(gettext_lazy("Group"), order_by="group_order")
     problems = Column(gettext_lazy("Open problems"), accessor="problems_in_words", order_by="open_count")
     standing = Column(gettext_lazy("Reports this term"), order_by="times_reported")
@@ -72,7 +76,19 @@ class TermTable(Table):
     def __init__(self, account: TermAccount, rows: Sequence[DeputyTerm], title: str) -> None:
         self.account, self.title = account, title
         years = dict(_year_columns(account))
-        super().__init__(list(rows), extra_columns=list(years.items()), sequence=("name", "group", *years, "..."))
+        places = "constituency", "group"
+        super().__init__(
+            list(rows),
+            extra_columns=list(years.items()),
+            sequence=("name", *places, *years, "..."),
+            exclude=[place for place in places if not any(getattr(row, place) for row in account.rows)],
+        )
+
+    def notes(self) -> Sequence[str]:
+        with in_chinese():
+            paper = term_sheet(self.account, self.data.data)
+        day = paper.made_on
+        return paper.coverage, paper.note, f"{paper.round.issuer}\u3000\u3000{day.year}年{day.month}月{day.day}日"
 
     def complete(self, rows: Sequence[DeputyTerm]) -> None:
         self.account.fill(rows)
@@ -87,10 +103,7 @@ class TermTable(Table):
     def render_problems(self, record: DeputyTerm) -> str:
         earlier = reverse("list_items", fragment="earlier") if record.open_count else ""
         links = [
-            (
-                reverse("item", args=[code]) if code else earlier,
-                _("%(problem)s (%(year)s)") % {"problem": words, "year": year},
-            )
+            (reverse("item", args=[code]) if code else earlier, dated_problem(words, year))
             for year, words, code in record.open_problems
         ]
         return format_html_join(_BREAK, '<a href="{}">{}</a>', links) or "—"

@@ -20,7 +20,7 @@ from evaluation.core.views import answer, only_for, only_who_may
 from evaluation.core.wording import join_words
 from evaluation.figures.term.account import DeputyTerm, TermAccount
 from evaluation.figures.term.importer import ReportsImporter
-from evaluation.figures.term.papers import term_sheet
+from evaluation.figures.term.papers import place_of, term_sheet
 from evaluation.figures.term.tables import TermTable
 from evaluation.figures.term.transitions import IMPORT_REPORTS
 from evaluation.roster.models import Term
@@ -77,6 +77,7 @@ class _Selection:
 
     def table(self) -> TermTable:
         title = _("Duty record of term %(number)s") % {"number": self.term_number}
+        title = place_of(self.account) + title if get_language().startswith("zh") else title
         return TermTable(self.account, self.rows(), f"{title}（{self.words}）" if self.words else title)
 
 

@@ -16,6 +16,7 @@ from evaluation.core.lists.long_exports import leave_to_worker
 from evaluation.core.papers import send_office_paper
 from evaluation.core.tables import rows_as_excel, wants_excel
 from evaluation.core.views import answer, check_form, only_who_may
+from evaluation.roster.office import congress_itself
 from evaluation.roster.queries import latest_term, mandates_visible_to
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.seats.terms import term_before, term_on
@@ -38,9 +39,12 @@ def term_change(request: MemberRequest) -> HttpResponse:
     """`?format=xlsx` gives the handover list."""
     page = Checklist(request.membership)
     if wants_excel(request):
-        title = _("End-of-term handover list")
+        title = _("%(congress)s: end-of-term handover list") % {
+            "congress": congress_itself(request.membership.congress)
+        }
+        signed = [_("Handed over by: ________  Received by: ________  Witnessed by: ________  Date: ________")]
         return leave_to_worker(request, title, sum(page.counts.values())) or rows_as_excel(
-            request, "handover", title, *page.sheet()
+            request, "handover", title, *page.sheet(), signed=signed
         )
     tasks = page.of_term() if page.old else []
     return render(request, "succession/term_change.html", {"page": page, "tasks": tasks, "next": page.next_of(tasks)})

@@ -85,6 +85,7 @@ def test_the_office_decides_a_tie_and_the_bulletin_names_whom_it_chose(office):
     assert Mandate.objects.get(pk=second).deputy.name not in bulletin
     files = [sign_in(office.insider).get(reverse("duty_file", args=[each])).text for each in (second, third)]
     assert ["年度履职考核通报表扬" in text for text in files] == [False, True]
+    assert sign_in(office.insider).get(reverse("term_table")).text.count("通报表扬") == 2
 
 
 def test_a_choice_lapses_when_others_tie(office):

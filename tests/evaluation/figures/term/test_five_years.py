@@ -32,10 +32,10 @@ EARLIER = """历年述职
 """
 # name → 2021 to 2025, open problems, the whole term
 BY_HAND = {
-    "王芳（东村）": ["满意（导入）", "—", "—", "—", "优秀", "", "已述职2次"],
-    "王芳（西村）": ["—", "基本满意（导入）", "—", "—", "—", "答复不及时（2022年）", "已述职1次"],
-    "唐小溪": ["基本满意（导入）", "—", "—", "—", "—", "", "已述职1次"],
-    "柳承安": ["—", "满意（导入）", "—", "未任职", "未任职", "", "已述职1次"],
+    "王芳（东村）": ["满意*", "—", "—", "—", "优秀", "", "已述职2次"],
+    "王芳（西村）": ["—", "基本满意*", "—", "—", "—", "答复不及时（2022年）", "已述职1次"],
+    "唐小溪": ["基本满意*", "—", "—", "—", "—", "", "已述职1次"],
+    "柳承安": ["—", "满意*", "—", "未任职", "未任职", "", "已述职1次"],
     "石晚晴": ["未任职", "未任职", "—", "称职", "—", "", "已述职1次"],
     "苏映荷": ["—", "—", "延期述职", "不称职", "—", "调研不深（2024年）", "已述职1次"],
     "温向阳": ["—", "—", "—", "—", "已安排，无述职记录", "", "本届未述职"],
@@ -81,7 +81,7 @@ def names(office, **asked):
 
 def test_excel_word_and_duty_file_equal_the_account_by_hand(office, people):
     _title, heading, *rows = load_workbook(BytesIO(get(office, format="xlsx").getvalue())).active.values
-    rows = {row[0]: dict(zip(heading, row, strict=True)) for row in rows}
+    rows = {row[0]: dict(zip(heading, row, strict=True)) for row in rows if row[2]}
     columns = [*(f"{year}年" for year in range(2021, 2026)), "未完成整改的问题", "本届述职"]
     assert {name: [row[column] or "" for column in columns] for name, row in rows.items()} == BY_HAND
     assert (rows["王芳（东村）"]["2024年考核"], rows["柳承安"]["任职情况"]) == ("先进", "2023年4月1日代表资格终止")
@@ -89,7 +89,7 @@ def test_excel_word_and_duty_file_equal_the_account_by_hand(office, people):
     word = get(office, **{"as": "word"}).getvalue()
     lines, table = lines_of(word), Document(BytesIO(word)).tables[0]
     printed = {
-        "".join(row.cells[1].text.split()): [cell.text.split("\n")[0] for cell in row.cells[3:]]
+        "".join(row.cells[1].text.split()): [cell.text.split("\n")[0] for cell in row.cells[4:]]
         for row in table.rows[1:]
     }
     assert {name: [*cells[:-1], cells[-1].partition("；")[0]] for name, cells in printed.items()} == BY_HAND
@@ -99,7 +99,7 @@ def test_excel_word_and_duty_file_equal_the_account_by_hand(office, people):
         name, file = mandate.deputy.distinct_name, DutyFile(mandate, people.insider)
         *years, problems, standing = BY_HAND[name]
         assert [year.outcome or "—" for year in file.years] == [
-            cell.removesuffix("（导入）") for cell in years if cell != "未任职"
+            cell.removesuffix("*") for cell in years if cell != "未任职"
         ]
         assert [words for year in file.years for words, _code in year.open_problems] == [problems[:-7]] * bool(problems)
         assert file.has_not_reported == (standing == "本届未述职")

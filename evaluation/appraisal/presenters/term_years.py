@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
@@ -65,7 +65,7 @@ def marginal_years(term: Term) -> set[int]:
     return {*range(term.started_on.year, first), *([end.year] if is_brief else [])}
 
 
-def scores_of(term: Term) -> QuerySet[YearScore]:
+def scores_of(term: Term) -> QuerySet[Any]:
     """Return a term's scores with `is_told`: not while all have nought, nor base points alone in a marginal year."""
     scores = YearScore.objects.filter(mandate__term=term).order_by()
     earned = Entry.objects.filter(mandate=OuterRef("mandate"), year=OuterRef("year")).exclude(key="start")

@@ -5,6 +5,7 @@ from decimal import Decimal
 from typing import Any
 
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
@@ -87,7 +88,7 @@ class TermTable(Table):
     def notes(self) -> Sequence[str]:
         with in_chinese():
             paper = term_sheet(self.account, self.data.data)
-        day = paper.made_on
+        day = timezone.localdate()
         return paper.coverage, paper.note, f"{paper.round.issuer}\u3000\u3000{day.year}年{day.month}月{day.day}日"
 
     def complete(self, rows: Sequence[DeputyTerm]) -> None:

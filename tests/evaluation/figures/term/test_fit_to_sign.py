@@ -15,6 +15,7 @@ from evaluation.appraisal.papers.duty_files import duty_file
 from evaluation.appraisal.presenters.duty_file import DutyFile
 from evaluation.figures.importers import ReportsImporter
 from evaluation.figures.term.columns import REPORTS
+from evaluation.meeting.models import Meeting
 from evaluation.points.ledger.posting import count_year
 from evaluation.points.models import YearScore
 from evaluation.rectification.actions import add_item
@@ -83,6 +84,14 @@ def test_the_duty_file_names_the_grade_first_and_has_no_empty_column(office, peo
     assert "评议结果：称职。有效票" in text
     YearOutcome.objects.create(mandate=people.deputy_mandate, year=2024, band="优秀")
     assert duty_file(DutyFile(people.deputy_mandate, people.insider)).band_column == ("考核等次",)
+
+
+def test_the_duty_file_has_the_day_of_the_meeting(office, people):
+    heard = people.deputy_mandate.assessments.get()
+    meeting = Meeting.objects.create(plan=heard.plan, title="述职会", starts_at="2024-11-20 09:00+08:00")
+    meeting.deputies.create(assessment=heard, order=1)
+    text = printed(office, reverse("duty_file_paper", args=[people.deputy_mandate.pk]))
+    assert "评议结果：称职。2024年11月20日，有效票" in text
 
 
 def test_open_problems_follow_a_deputy_who_is_elected_again(office, people):

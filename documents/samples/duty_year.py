@@ -37,10 +37,10 @@ def duty_year() -> tuple[Paper, ...]:
         ),
         TermSheet(
             round=ROUND, made_on=date(2026, 12, 18), term="第五届", years=("2025年", "2026年"), serving=2, covered=1,
-            place="临江市", share="50%", by_year=("2025年1人（50%）", "2026年1人（50%）"),
+            share="50%", by_year=("2025年1人（50%）", "2026年1人（50%）"),
             rows=(
                 TermRow(
-                    name="沈望舒", group="第一小组", cells=("满意*", "—"), standing="已述职1次",
+                    name="沈望舒", group="第一小组", cells=("已述职*", "—"), standing="已述职1次",
                     problems="联系选民不够经常（2025年）",
                 ),
                 TermRow(name="江听澜", group="第二小组", cells=("—", "延期述职"), standing="本届未述职"),

@@ -2,10 +2,12 @@
 
 from dataclasses import dataclass, replace
 
+from django.db.models import Exists
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from evaluation.core.tables import number_of
 from evaluation.plan.from_above import is_left_to_towns
 from evaluation.plan.models import Plan
 from evaluation.plan.presenters.choosing import first_names
@@ -37,12 +39,17 @@ def onboarding_steps(who: Membership, draft: Plan | None) -> list[OnboardingStep
     if who.role != Role.ORGANISER:
         return []
     over = Plan.objects.years().filter(congress=who.congress_id, state__in=(PlanState.SENT_DOWN, PlanState.FINISHED))
-    last, deputies = over.order_by("year", "pk").last(), deputies_visible_to(who)
+    deputies, followed = (
+        deputies_visible_to(who),
+        items_visible_to(who).filter(OPEN, assessment__plan__state__in=FOLLOWED),
+    )
+    still_open = number_of(followed, "assessment__plan__congress", "congress")
+    last = over.annotate(has_deputies=Exists(deputies), still_open=still_open).order_by("year", "pk").last()
     if last and last.state == PlanState.SENT_DOWN and not draft and last.year >= timezone.localdate().year:
         return [_from_towns(last)]
     next_year = _from_last_year(last)
-    if last and next_year and deputies.exists():  # whoever has finished a year is no beginner
-        return [_from_draft(draft) if draft else replace(next_year, notes=_left_by(last, who))]
+    if last and next_year and last.has_deputies:  # whoever has finished a year is no beginner
+        return [_from_draft(draft) if draft else replace(next_year, notes=_left_by(last, last.still_open))]
     roles = Membership.objects.filter(congress=who.congress_id, ended_at=None, deputy__isnull=False)
     term = OnboardingStep(
         _("Enter the current term"), _("Deputies on the roster belong to a term."), reverse("open_term"), done=False
@@ -116,7 +123,7 @@ def _from_last_year(last: Plan | None) -> OnboardingStep | None:
     )
 
 
-def _left_by(last: Plan, who: Membership) -> tuple[str, ...]:
+def _left_by(last: Plan, still_open: int) -> tuple[str, ...]:
     """Say who is still due, who was deferred and what is open. Who reports in the towns is theirs to say."""
     notes = []
     due = still_due(last) if last.state == PlanState.FINISHED else []
@@ -127,9 +134,8 @@ def _left_by(last: Plan, who: Membership) -> tuple[str, ...]:
         deferred = deferred_in(last.congress_id, last.year)
         if names := [mandate.deputy.distinct_name for mandate in due if mandate.deputy_id in deferred]:
             notes.append(_("Deferred in %(year)s: %(names)s") % {"year": last.year, "names": first_names(names)})
-    followed = items_visible_to(who).filter(assessment__plan__state__in=FOLLOWED)
-    if count := followed.filter(OPEN, assessment__plan__congress=last.congress_id).count():
-        notes.append(_("Rectification items still open: %(count)s") % {"count": count})
+    if still_open:
+        notes.append(_("Rectification items still open: %(count)s") % {"count": still_open})
     return tuple(notes)
 
 

@@ -69,3 +69,8 @@ def test_the_month_of_a_standing_rule_is_read_or_shown_as_unread():
 def test_a_scheme_without_content_items_is_offered_the_usual_ones_as_such(people):
     items = ConfirmForm(plan=drawn_up(people))["items"]
     assert (len(items.value().splitlines()) > 2, "原文没有列出" in items.help_text) == (True, True)
+
+
+@pytest.mark.parametrize("words", ["述职评议会议于2026年6月10日召开。", "评议会定于6月10日举行。"])
+def test_the_day_of_the_meeting_is_read_where_the_verb_comes_last(words):
+    assert recognise(f"述职评议方案\n一、时间安排\n{words}", 2026).schedule["meeting"].last == date(2026, 6, 10)

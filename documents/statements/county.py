@@ -61,10 +61,13 @@ class YearSum:
     solved: Share | None = None
     solved_in_all: Figure = Figure()  # with those of offices that did not say how many were raised
     grades_left_out: int = 0  # deputies whose votes are counted and whose grades are withheld
-    held_back: int = 0  # of all these, only because of a paper that left earlier
+    grounds: str = ""  # why results are withheld, and of whom the grades are counted
     year_share: Share | None = None  # of the deputies, who reported this year
     least_share: str = ""  # that the plan asks for each year, in words
     coverage_note: str = ""  # how the term is counted
+    is_least: bool = False  # more than `coverage` says may have reported
+    by_roster: bool = False  # the roster counts some of the deputies, whatever their offices left blank
+    unit: str = "名"  # of the results: 人次 where a deputy may be in them twice
 
 
 def _basis(figure: Figure | Share) -> str:
@@ -88,10 +91,11 @@ def opening(report: "CountyReport") -> str:
 
 def parts(report: "CountyReport") -> tuple[PartRow, ...]:
     figures = report.figures
+    scales = [_on_one_scale(scale, figures.unit) for scale in figures.scales]
     return numbered(
         (
             ("基本情况", paragraphs(_this_year(figures) + _so_far(report), _not_in(report))),
-            ("测评结果", paragraphs(*map(_on_one_scale, figures.scales), _withheld(figures))),
+            ("测评结果", paragraphs(*scales, _withheld(figures))),
             ("问题整改情况", _problems(figures)),
             ("下一步打算", _next_steps(report)),
         )
@@ -116,7 +120,9 @@ def _so_far(report: "CountyReport") -> str:
     coverage, complete = report.figures.coverage, report.figures.complete
     if not (coverage and coverage.part):
         return ""
-    said = f"本届以来，{coverage.whole}名代表中累计已有{coverage.part}名述职，占{coverage.percent}{_basis(coverage)}。"
+    least = "至少" * report.figures.is_least
+    said = f"本届以来，{coverage.whole}名代表中累计已有{least}{coverage.part}名述职，"
+    said += f"{least}占{coverage.percent}{_basis(coverage)}。"
     is_news = complete and coverage.part < coverage.whole
     return said + (f"{_listed(complete, report.units)}的代表已全部述职。" if is_news else "")
 
@@ -126,7 +132,7 @@ def _not_in(report: "CountyReport") -> str:
     return f"{_listed(missing, report.units)}尚未报送，未计入本报告。" if missing and report.figures.received else ""
 
 
-def _on_one_scale(scale: ScaleSum) -> str:
+def _on_one_scale(scale: ScaleSum, unit: str) -> str:
     said = ""
     if cast := sum(count for _grade, count in scale.votes) + scale.abstained:
         counts = (*scale.votes, ("弃权", scale.abstained))
@@ -134,9 +140,9 @@ def _on_one_scale(scale: ScaleSum) -> str:
         others = "，".join(f"{grade}{count}票次" for grade, count in counts if count and grade not in scale.better)
         top = "、".join(better) + (f"，{'合计' * (len(better) > 1)}占{scale.share}" if better and others else "")
         grades = "、".join(grade for grade, _count in scale.votes)
-        whom = f"的代表{scale.deputies}名" if scale.deputies else "的"
+        whom = f"的代表{scale.deputies}{unit}" if scale.deputies else "的"
         said = f"按{grades}等次测评{whom}，计{cast}票次：{'；'.join(filter(None, (top, others)))}。"
-    given = "，".join(f"“{grade}”的{count}名" for grade, count in scale.grades if count)
+    given = "，".join(f"“{grade}”的{count}{unit}" for grade, count in scale.grades if count)
     return said + (f"已评定等次的代表中，{given}。" if given else "")
 
 
@@ -145,7 +151,7 @@ def _withheld(figures: YearSum) -> str:
     said = f"另有{grades}名代表的等次不予公开，未计入。" * bool(grades)
     also = "另有" * bool(figures.scales and not grades)
     said += f"{also}{results}名代表的测评结果不予公开，未计入。" * bool(results)
-    return said + f"其中{figures.held_back}名是因为与此前的材料对照可推算出个人结果。" * bool(figures.held_back)
+    return said + figures.grounds
 
 
 def _problems(figures: YearSum) -> str:
@@ -173,14 +179,15 @@ def _next_steps(report: "CountyReport") -> str:
     if (solved := figures.solved) and solved.part < solved.whole:
         steps.append(f"跟踪尚未解决的{_rest(solved, '项')}问题")
     if (coverage := figures.coverage) and coverage.part < coverage.whole:
-        steps.append(f"安排其余{_rest(coverage, '名')}代表述职")
+        steps.append(f"安排其余{'' if figures.is_least else _rest(coverage, '名')}代表述职")
     numerals = [f"{numeral}是" for numeral in NUMERALS] if steps[1:] else [""]
     return "".join(f"{numeral}{step}。" for numeral, step in zip(numerals, steps, strict=False))
 
 
 def table_note(report: "CountyReport") -> str:
     cells = {cell for row in report.offices for cell in astuple(row)}
-    notes = ["“—”表示未报送或未填报，不计入合计；覆盖率按两项数字都已填报的单位计算。"] * ("—" in cells)
-    notes += ["带*的数字只含已填报该项的单位和层级。"] * any(cell.endswith("*") for cell in cells)
+    method = "" if report.figures.by_roster else "，不计入合计；覆盖率按两项数字都已填报的单位计算"
+    notes = [f"“—”表示未报送或未填报{method}。"] * ("—" in cells)
+    notes += ["带*的数字有单位或层级未填报，只含已知部分。"] * any(cell.endswith("*") for cell in cells)
     notes += filter(None, [report.figures.coverage_note])
     return f"注：{''.join(notes)}" if notes else ""

@@ -89,9 +89,10 @@ class FileYear:
     @property
     def _with_elsewhere(self) -> Summary:
         words, grade = [], ""
+        source = _("A further report came from %(office)s") if self.result else _("Reported by %(office)s")
         for report in self.elsewhere:
             votes = _votes_in_words(report.votes)
-            words += [_("Reported by %(office)s") % {"office": report.office}, *([votes] if votes else [])]
+            words += [source % {"office": report.office}, *([votes] if votes else [])]
             grade = report.grade or grade
         if self.result is None:
             return Summary(" · ".join(words), grade or _("Reported that year"), "ok")

@@ -55,6 +55,14 @@ class Account:
     confirmed: tuple[NamedResult, ...] = ()  # the rows of returns that are about deputies of its roster
     heard_twice: tuple[NamedResult, ...] = ()  # its own rows of those whom a return counts too
     least_share: Fraction | None = None  # of the deputies each year, by the plan that was sent down
+    own_records: OwnYear | None = None  # as `own`, also where it heard nobody this year
+    heard_further: frozenset[str] = frozenset()  # the levels of which it heard deputies whom no return names
+    rated_again: frozenset[str] = frozenset()  # the offices that rated a deputy whom another's total may hold too
+
+    @property
+    def counts_ratings(self) -> bool:
+        """Whether a deputy may be twice among the results, which are then so many 人次."""
+        return any(row.office.name in self.rated_again for row in self.rows)
 
     @property
     def rows(self) -> tuple[OfficeRow, ...]:
@@ -100,7 +108,10 @@ class Account:
         for row in self.heard_twice if self.own else ():
             levels[row.level] = fewer(levels[row.level], 1, row.delivery)
         seats = {self.congress.level: self.seats, **self.seats_above}
-        return rows_by_level(lower, replace(own, levels=tuple(levels.values())), seats, self.heard)
+        stated = self.own_records.stated if self.own_records else {}
+        settled = {level: stated[key] for level in Level.values if (key := f"{level}_reported_in_term") in stated}
+        own = replace(own, levels=tuple(levels.values()))
+        return rows_by_level(lower, own, seats, self.heard, settled, self.heard_further)
 
     def leaving(self, *, with_names: bool = False, with_list: bool = True) -> Disclosure:
         """Return what may leave the office, in whichever paper.
@@ -128,11 +139,13 @@ class Account:
     @property
     def held_back(self) -> int:
         """Of how many deputies the results or grades are withheld only because of what has left before."""
-        if not self.sent:
-            return 0
-        now, at_first = self.leaving(), self.afresh().leaving()
-        results = withheld_in([now.contents]) - withheld_in([at_first.contents])
-        return max(results + now.grades_left_out - at_first.grades_left_out, 0)
+        return withheld_since(self.afresh().leaving(), self.leaving()) if self.sent else 0
+
+
+def withheld_since(at_first: Disclosure, now: Disclosure) -> int:
+    """Count those of whom `now` withholds more: the result, or the grade."""
+    results = withheld_in([now.contents]) - withheld_in([at_first.contents])
+    return max(results, results + now.grades_left_out - at_first.grades_left_out, 0)
 
 
 @dataclass(frozen=True, slots=True)
@@ -183,12 +196,17 @@ def account_of(congress: Congress, year: int) -> Account:
         for office in offices
     )
     seats, heard = _on_roster(own, {row[2] for row in rows})
+    further = {*own.roster.heard_here, *own.reporters} - {(deputy, level) for *_row, deputy, level in rows}
+    in_totals = [each for each in named if not _is_rated(each.row) and by_key[each.stored].contents.unnamed]
+    again = {each.office for each in in_totals if each in repeated}
+    again |= {congress.name for each in in_totals if each.seat in twice and _is_rated(twice[each.seat])}
     return Account(
         congress, year, lower, None if own.is_empty else own, returns_due(congress, year),
         seats=seats.get(congress.level, 0), sent=sent, heard=heard, heard_twice=tuple(twice.values()),
         seats_above={row.level: seats.get(row.level, 0) for row in below if row.level in levels_above(congress)},
         confirmed=tuple(replace(each.row, office=each.office) for each in named),
-        least_share=_least_share(congress, year),
+        least_share=_least_share(congress, year), own_records=own, rated_again=frozenset(again),
+        heard_further=frozenset(level for _deputy, level in further),
     )  # fmt: skip
 
 
@@ -248,7 +266,7 @@ def as_read_by(reader: Membership, account: Account) -> Account:
         return replace(row, contents=replace(row.contents, named=named))
 
     seen = replace(account, lower=tuple(map(without_own, account.lower)))
-    return replace(seen, own=None) if _holds_own_result(reader, account.year) else seen
+    return replace(seen, own=None, own_records=None) if _holds_own_result(reader, account.year) else seen
 
 
 def _without(stored: OfficeReturn, repeated: Sequence[_Confirmed], unlisted: Sequence[_Confirmed]) -> Contents:

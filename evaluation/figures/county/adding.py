@@ -4,7 +4,7 @@ What an office did not state is left out, never taken as zero. Votes are added o
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import cast
 
@@ -20,7 +20,7 @@ from evaluation.figures.returns.contents import (
 
 Pair = tuple[int | None, int | None]
 LEVEL_FIELDS = ("deputies", "reported", "orally", "in_writing", "reported_in_term")
-PERSONS, STATED, THIS_YEAR = "persons", "stated", "this year"
+PERSONS, STATED, THIS_YEAR, SETTLED = "persons", "stated", "this year", "settled"
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,7 +36,15 @@ class LevelRows:
     rows: tuple[LevelFigures, ...]
     seats: int = 0
     in_term: int = 0  # of `seats`
-    basis: str = ""  # of `in_term`: PERSONS, STATED or THIS_YEAR
+    basis: str = ""  # of `in_term`: PERSONS, STATED, THIS_YEAR, or SETTLED by the congress itself
+    known: int = 0  # have reported in the term for certain, whatever the offices state
+    may_overlap: bool = False  # the offices' sum may or may not hold those whom the congress heard
+    has_blank: bool = False  # an office did not state its part of `in_term`
+
+    @property
+    def is_least(self) -> bool:
+        """Whether more than `in_term` may have reported."""
+        return self.may_overlap or self.has_blank
 
     @property
     def counted(self) -> tuple[LevelFigures, ...]:
@@ -108,8 +116,13 @@ def rows_by_level(
     own: Contents | None = None,
     roster: Mapping[str, int] | None = None,
     heard: Mapping[str, int] | None = None,
+    settled: Mapping[str, int] | None = None,
+    further: Collection[str] = (),
 ) -> dict[str, LevelRows]:
-    """`roster`: the seats by level. `heard`: how many of their holders are known by name to have reported."""
+    """`roster`: the seats by level. `heard`: how many of their holders are known by name to have reported.
+
+    `settled`: how many have, as the congress states. `further`: the levels of which it heard some whom no office named.
+    """
     own_rows = {row.level: row for row in own.levels} if own else {}
     below = [row.level for row in levels_stated(lower)]
     by_level = {}
@@ -117,7 +130,8 @@ def rows_by_level(
         rows = [row for contents in lower for row in rows_for(contents, level)] if level in below else []
         seats, persons = (roster or {}).get(level, 0), (heard or {}).get(level, 0)
         if rows or seats:
-            by_level[level] = _with_own(rows, own_rows.get(level, LevelFigures(level)), seats, persons)
+            here, given = own_rows.get(level, LevelFigures(level)), (settled or {}).get(level)
+            by_level[level] = _with_own(rows, here, seats, persons, given, heard_further=level in further)
         else:
             by_level[level] = LevelRows((own_rows[level],))
     if "" in by_level and any(level.seats for level in by_level.values()):  # some of these are on the roster too
@@ -125,10 +139,13 @@ def rows_by_level(
     return by_level
 
 
-def _with_own(rows: Sequence[LevelFigures], own: LevelFigures, seats: int, persons: int) -> LevelRows:
+def _with_own(
+    rows: Sequence[LevelFigures], own: LevelFigures, seats: int, persons: int, given: int | None, *, heard_further: bool
+) -> LevelRows:
     """Count one level's term. The offices may have counted those whom the congress heard, so the two are not added.
 
     A roster with fewer deputies than the offices say have reported is not the whole roster.
+    `given`, the congress's own figure, holds until more are known to have reported.
     """
     stated = sum(max(row.reported_in_term or 0, row.reported or 0) for row in rows)
     seats = seats if seats >= stated else 0
@@ -138,15 +155,22 @@ def _with_own(rows: Sequence[LevelFigures], own: LevelFigures, seats: int, perso
         own = fewer(own, max(counts[THIS_YEAR] - most, 0))
         counts = {basis: min(count, max(most, stated)) for basis, count in counts.items()}
     basis = max(counts, key=counts.__getitem__)
+    known = min(max(persons, counts[THIS_YEAR]), counts[basis])
+    if given is not None and given >= known:
+        basis, counts[SETTLED] = SETTLED, min(given, most or given)
+        rows, stated = [replace(row, reported_in_term=0) for row in rows], 0
+    is_open = basis != SETTLED and counts[basis] != most
     own = replace(own, deputies=0, reported_in_term=counts[basis] - stated)
     return LevelRows(
-        (*rows, *[own] * bool(own.reported or own.reported_in_term or not rows)), seats, counts[basis], basis
-    )
+        (*rows, *[own] * bool(own.reported or own.reported_in_term or not rows)), seats, counts[basis], basis, known,
+        may_overlap=is_open and heard_further and stated > persons,
+        has_blank=is_open and bool(seats) and any(row.reported_in_term is None and row.deputies != 0 for row in rows),
+    )  # fmt: skip
 
 
 def _level_added(level: str, same: LevelRows) -> LevelFigures:
     sums = {field: _whole_sum(level_figure(row, field) for row in same.counted) for field in LEVEL_FIELDS}
-    return LevelFigures(level, **sums)
+    return LevelFigures(level, **sums | ({"reported_in_term": None} if same.is_least else {}))
 
 
 def figures_added(

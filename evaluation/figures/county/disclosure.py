@@ -4,7 +4,7 @@ A return, the 汇总表, the county's report and a report to another office all 
 It puts private results into blocks of three deputies at least, all heard by one office. Every figure that leaves is a
 sum of whole blocks, so no subtraction gets inside one. A later paper of the year cuts no earlier block into a smaller
 piece than three either: whoever would stand out stays out. Grades that are all the same tell each one's, so
-they stay out too, unless they are the best.
+they stay out too, unless they are the best, and so do their votes, which would tell the same.
 """
 
 from collections import Counter, defaultdict
@@ -52,6 +52,7 @@ class Disclosure:
     grades_left_out: int  # of deputies whose votes are in a total
     is_telling: bool  # beside an earlier paper it tells of fewer than three, as a correction must
     by_office: tuple[UnnamedTotal, ...] = ()  # `contents.unnamed`, before the offices were added up
+    too_few: int = 0  # of the withheld, those of whom their office has fewer than three of a kind
 
     def of_office(self, office: str) -> Contents:
         """Return the results that leave of those whom this office heard."""
@@ -92,7 +93,7 @@ def disclosure(
 
     of_votes, of_grades = (History(earlier, everybody, named, of) for of in (VOTES, GRADES))
     blocks: list[Block] = []
-    grades_left_out = 0
+    grades_left_out = too_few = 0
     for alike in _by_office_and_scale(unnamed):
         with_votes = _leaving(_pools(alike, of_votes, nameable_levels), of_votes)
         graded = {member for block in _leaving(with_votes, of_grades) for member in block}
@@ -102,13 +103,22 @@ def disclosure(
         grades_left_out += sum(
             size_of(member, GRADES) for block in with_votes for member in block if member not in graded
         )
+        too_few += sum(size for total in _withheld(alike, with_votes) if (size := total.deputies or 0) < FEWEST_UNNAMED)
 
     of_blocks = [[member.total for member in block] for block in blocks]
     totals = [total_added(same[0].office, _level_of(same), same) for same in of_blocks]
     by_office = (*totals, *_withheld(unnamed, blocks))
-    contents = replace(figures, named=with_results(figures.named, by_name), unnamed=_added(figures.office, by_office))
+    added = tuple(without_false_zeros(total, by_office) for total in _added(figures.office, by_office))
+    contents = replace(figures, named=with_results(figures.named, by_name), unnamed=added)
     trace = trace_of(named, blocks)
-    return Disclosure(contents, trace, grades_left_out, is_telling(trace, earlier), by_office)
+    return Disclosure(contents, trace, grades_left_out, is_telling(trace, earlier), by_office, too_few)
+
+
+def without_false_zeros(total: UnnamedTotal, beside: Iterable[UnnamedTotal]) -> UnnamedTotal:
+    """Drop the grades that nobody in the total got, if somebody whose grade is left out may have got them."""
+    given = tuple((grade, count) for grade, count in total.grades if count)
+    lacks_some = sum(dict(given).values()) < (total.deputies or 0) or any(other.is_withheld for other in beside)
+    return replace(total, grades=given) if lacks_some else total
 
 
 def without_result(row: NamedResult) -> NamedResult:
@@ -157,7 +167,8 @@ def _leaving(pools: Sequence[Block], history: History) -> list[Block]:
 
 def _is_safe(group: Block, history: History, taken: Collection[str]) -> bool:
     """Tell whether those who have so far always left together, or never, can be in a new total."""
-    if history.of == GRADES and _share_a_lesser_grade(group):
+    graded = sum(size_of(member, GRADES) for member in group)
+    if (history.of == GRADES or graded >= FEWEST_UNNAMED) and _share_a_lesser_grade(group):
         return False
     companions = history.companions_of(group[0])
     here = {member.who for member in group}

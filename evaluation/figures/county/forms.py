@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from documents.forms.fields import DayField, NumberField
 from documents.forms.limits import LongTextField
 from evaluation.core.forms.doubts import question
+from evaluation.figures.county.adding import LevelRows
 from evaluation.figures.county.offices import names_in
 from evaluation.figures.county.stated import NOBODY_REPORTED, OF_LEVEL, OF_OFFICE, as_stated
 from evaluation.figures.returns.checks import doubts_about
@@ -54,22 +55,33 @@ class SendDownForm(forms.Form):
 class StatedForm(forms.Form):
     """A field for each figure of the office's own return. Its cleaned data are the `figures` that were filled in.
 
-    `usual_levels` are offered where the records have no deputies.
+    `usual_levels` are offered where the records have no deputies. `summed`: the levels whose term is stated for the
+    congress and its lower offices together.
     """
 
     def __init__(
-        self, data: QueryDict | None, *, recorded: Contents, stated: Mapping[str, int], usual_levels: Sequence[str]
+        self,
+        data: QueryDict | None,
+        *,
+        recorded: Contents,
+        stated: Mapping[str, int],
+        usual_levels: Sequence[str],
+        summed: Mapping[str, LevelRows] | None = None,
     ) -> None:
         super().__init__(data, initial=dict(stated))
-        self._recorded = recorded
+        self._recorded, self._summed = recorded, summed or {}
         rows = map(LevelFigures, usual_levels) if recorded.levels in NOBODY_REPORTED else recorded.levels
         self._rows = {row.level: LevelFigures(row.level) for row in as_stated(recorded, stated).levels if row.level}
+        self._rows |= {level: LevelFigures(level) for level, same in self._summed.items() if same.is_least}
         self._rows |= {row.level: row for row in rows}
         for field in OF_OFFICE:
             self._add(field, field, getattr(recorded, field))
         for level, row in self._rows.items():
             for field in OF_LEVEL:
                 self._add(f"{level}_{field}", field, getattr(row, field))
+            if same := self._summed.get(level):
+                hint = gettext("With the lower offices, each deputy once. Known so far: %s") % same.known
+                self.fields[f"{level}_reported_in_term"].help_text = hint
 
     def _add(self, name: str, field: str, recorded: int | None) -> None:
         hint = gettext("Not on record") if recorded is None else gettext("On record: %s") % recorded
@@ -88,6 +100,12 @@ class StatedForm(forms.Form):
         if self.errors:
             return self.cleaned_data
         figures = {name: figure for name, figure in self.cleaned_data.items() if figure is not None}
+        for level, same in self._summed.items():
+            name, most = f"{level}_reported_in_term", figures.get(f"{level}_deputies", same.seats) or _LARGEST_FIGURE
+            if name in figures and not same.known <= figures[name] <= most:
+                few = gettext("%s are known to have reported already. Enter at least that many.") % same.known
+                many = gettext("There are only %s deputies. Enter at most that many.") % most
+                raise forms.ValidationError({name: few if figures[name] < same.known else many})
         question(self, [reason for _level, _field, reason in doubts_about(as_stated(self._recorded, figures))])
         return {"figures": figures}
 

@@ -1,6 +1,7 @@
 """From the sum of a year to the county's report."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from operator import attrgetter
 
 from django.utils import timezone
@@ -12,7 +13,15 @@ from documents.statements.county import Figure, ScaleSum, Share, YearSum
 from evaluation.core.rounding import percent_text
 from evaluation.figures.county.account import Account, account_of
 from evaluation.figures.county.adding import Rate, better_grades, better_share, results_by_scale, withheld_in
-from evaluation.figures.county.tables import Figures, coverage_notes, figures_by_level, figures_of_row, total_of
+from evaluation.figures.county.left_out import grounds_note
+from evaluation.figures.county.tables import (
+    Figures,
+    coverage_notes,
+    figures_by_level,
+    figures_of_row,
+    gaps_in,
+    total_of,
+)
 from evaluation.figures.returns.contents import UnnamedTotal
 from evaluation.plan.ballots.share_words import share_words
 from evaluation.plan.parties import level_word
@@ -37,13 +46,16 @@ def report_of(account: Account) -> CountyReport:
         (name, figures_of_row(account, row) if row.contents else None)
         for name, row in zip(names, account.rows, strict=True)
     ]
+    with in_chinese():
+        figures = _year_sum(account, by_office)
+        offices = tuple(_row(*office) for office in (*by_office, ("合计", total_of(account))))
     return CountyReport(
         round=facts_of_office(congress, account.year),
         made_on=timezone.localdate(),
         area=f"全{word}",
         units=_UNITS.get(congress.level) or _towns_called(names),
-        figures=_year_sum(account, by_office),
-        offices=tuple(_row(*office) for office in (*by_office, ("合计", total_of(account)))),
+        figures=figures,
+        offices=offices,
     )
 
 
@@ -59,7 +71,7 @@ def _towns_called(names: Sequence[str]) -> str:
 def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]]) -> YearSum:
     stated = [figures for _name, figures in by_office if figures]
     total, disclosure = total_of(account), account.leaving()
-    leaving = [disclosure.contents]
+    leaving = [replace(disclosure.contents, unnamed=disclosure.by_office)]
 
     def stated_by(name: str) -> int:
         count = sum(getattr(figures, name) is not None for figures in stated)
@@ -69,8 +81,8 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         return Figure(attrgetter(name)(total) or 0, stated_by(name))
 
     lower = by_office[: len(account.lower)]
-    with in_chinese():
-        least, notes = share_words(account.least_share) if account.least_share else "", "".join(coverage_notes(account))
+    levels = account.by_level.values()
+    is_roster_alone = all(same.seats for same in levels)  # its coverage is over all offices, whatever they left blank
     return YearSum(
         received=len(account.lower) - len(account.missing),
         missing=tuple(name for name, figures in lower if figures is None),
@@ -85,7 +97,7 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         ),
         orally=total.orally or 0,
         in_writing=total.in_writing or 0,
-        coverage=_share(total.coverage, stated_by("coverage")),
+        coverage=_share(total.coverage, 0 if is_roster_alone else stated_by("coverage")),
         complete=tuple(name for name, figures in lower if figures and _is_complete(figures)),
         scales=tuple(map(_scale_sum, results_by_scale("", leaving).values())),
         withheld=withheld_in(leaving),
@@ -93,10 +105,13 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         solved=_share(total.solved_rate, stated_by("solved_rate")),
         solved_in_all=figure("solved"),
         grades_left_out=disclosure.grades_left_out,
-        held_back=account.held_back,
+        grounds=grounds_note(account),
         year_share=_share(total.year_share, stated_by("year_share")),
-        least_share=least,
-        coverage_note=notes,
+        least_share=share_words(account.least_share) if account.least_share else "",
+        coverage_note="".join([*gaps_in(account), *coverage_notes(account)]),
+        is_least=total.is_least,
+        by_roster=any(same.seats for same in levels),
+        unit="人次" if account.counts_ratings else "名",
     )
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any
 
 from django.db.models import Q
@@ -16,7 +16,8 @@ from evaluation.core.rounding import percent_text
 from evaluation.core.views import year_asked
 from evaluation.figures.county import tables
 from evaluation.figures.county.account import Account, OfficeRow, account_of, as_read_by
-from evaluation.figures.county.adding import better_share, withheld_in
+from evaluation.figures.county.adding import better_share
+from evaluation.figures.county.left_out import withheld_note
 from evaluation.figures.models import OfficeReturn
 from evaluation.figures.returns.contents import Scale, UnnamedTotal
 from evaluation.plan.models import Plan
@@ -122,11 +123,6 @@ class SumPage:
         return [*filter(None, [tables.under_least_share(self.account)]), *self.account.accepted]
 
     @property
-    def withholds_few(self) -> bool:
-        """Whether anything would be withheld in a first download too."""
-        return bool(withheld_in([self.account.afresh().as_return()]))
-
-    @property
     def levels(self) -> ShownTable:
         return _shown(tables.levels_table(self.account))
 
@@ -137,12 +133,13 @@ class SumPage:
 
     @cached_property
     def withheld_note(self) -> str:
-        return tables.withheld_note(self.account)
+        return withheld_note(self.account)
 
     @cached_property
     def results(self) -> list[tuple[ShownTable, dict[str, Any] | None]]:
         by_scale = tables.results_by_office(self.account).items()
-        return [(_shown(tables.results_table(scale, rows)), _votes_chart(scale, rows)) for scale, rows in by_scale]
+        table = partial(tables.results_table, of_ratings=self.account.counts_ratings)
+        return [(_shown(table(scale, rows)), _votes_chart(scale, rows)) for scale, rows in by_scale]
 
     @property
     def coverage_chart(self) -> dict[str, Any] | None:

@@ -7,15 +7,17 @@ from hashlib import sha256
 
 from django.http import QueryDict
 from django.urls import reverse
+from django.utils.translation import gettext as _
 
 from documents.form_sheets import RuledTable
 from evaluation.archive.papers.names_upward import levels_above
 from evaluation.figures.county.account import Account
 from evaluation.figures.county.disclosure import Disclosure, without_result
 from evaluation.figures.county.forms import StatedForm
+from evaluation.figures.county.left_out import withheld_note
 from evaluation.figures.county.own_year import plans_of_year
 from evaluation.figures.county.stated import OF_OFFICE, STATE_FIGURES
-from evaluation.figures.county.tables import gaps_in
+from evaluation.figures.county.tables import gaps_in, term_note
 from evaluation.figures.models import OfficeReturn, ReturnWay
 from evaluation.figures.returns.checks import conflicts_in
 from evaluation.figures.returns.contents import Contents, Scale
@@ -80,6 +82,13 @@ class ReturnPage:
         return gaps_in(self.account)
 
     @property
+    def notes(self) -> list[str]:
+        """Why the term is left blank, and what the results leave out."""
+        blank = _("The exact figure is not known, so it is left blank.")
+        notes = [term_note(level, same) + blank for level, same in self.account.by_level.items() if same.is_least]
+        return [*notes, *filter(None, [withheld_note(self.account, with_names=self.names == _RESULTS)])]
+
+    @property
     def checksum(self) -> str:
         return sha256(json.dumps(self.leaving.contents.as_json(), sort_keys=True).encode()).hexdigest()
 
@@ -113,22 +122,24 @@ class ReturnPage:
         """Whether the office's own figures have a gap that it could fill."""
         figures = self.account.own.figures if self.account.own and not self.account.lower else None
         if figures is None:
-            return False
+            return any(same.is_least for same in self.account.by_level.values())
         of_levels = [figure for row in figures.levels for figure in astuple(row)]
         return None in (*(getattr(figures, field) for field in OF_OFFICE), *of_levels)
 
     def stated_form(self, data: QueryDict | None) -> StatedForm | None:
         """Return the form, unless the reader may not use it or the congress only adds up its lower offices."""
         own, congress = self.account.own, self.account.congress
+        if (records := self.account.own_records) and (self.has_unknown or records.stated):
+            own = records
         if not (own and own.recorded and STATE_FIGURES.role_may(self.request.membership)):
             return None
         usual = dict.fromkeys([*levels_above(congress)[:1], deputies_level(congress).value])
-        return StatedForm(data, recorded=own.recorded, stated=own.stated, usual_levels=list(usual))
+        summed = {level: same for level, same in self.account.by_level.items() if same.seats or same.is_least}
+        return StatedForm(data, recorded=own.recorded, stated=own.stated, usual_levels=list(usual), summed=summed)
 
     @property
     def facts(self) -> dict[str, object]:
         account, congress, contents = self.account, self.account.congress, self.leaving.contents
-        first = account.afresh().as_return(with_names=self.names == _RESULTS)
         is_clerk = self.request.membership.role == Role.ORGANISER
         plans = plans_of_year(congress, account.year)
         untied = plans.filter(assessments__kind=SubjectKind.NAME, assessments__mandate=None).distinct()
@@ -141,7 +152,6 @@ class ReturnPage:
             "seen": self.checksum,
             "with_names": self.names == _RESULTS,
             "nameable": _results_in(self._choices[_RESULTS].contents) - _results_in(self._choices[_LIST].contents),
-            "withholds": any(total.is_withheld for total in first.unnamed),
             "is_telling": self.leaving.is_telling,
             "may_release": congress.parent_id is not None and is_clerk,
             "released": self._released,

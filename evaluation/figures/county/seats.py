@@ -25,6 +25,7 @@ class Roster:
     seats: Mapping[int, Seat] = field(default_factory=dict)
     heard_so_far: frozenset[Seat] = frozenset()  # by the congress's own plans or its roster, up to the year
     knows_earlier_years: bool = False
+    heard_here: frozenset[Seat] = frozenset()  # of `heard_so_far`, by its own plans
 
 
 def level_figures(
@@ -70,11 +71,13 @@ def roster_of(congress: Congress, year: int) -> Roster:
     seat_of = {pk: (deputy, level) for pk, deputy, level in mandates.values_list("pk", "deputy", "level")}
     first_year = {pk: min(years) for pk, years in heard_in_rounds(mandates).items()}
     on_roster = PriorReport.objects.filter(mandate__in=mandates, year__lte=year)
-    heard = {pk for pk, first in first_year.items() if first <= year} | {*on_roster.values_list("mandate", flat=True)}
+    here = {pk for pk, first in first_year.items() if first <= year}
+    heard = here | {*on_roster.values_list("mandate", flat=True)}
     return Roster(
         seats=seat_of,
         heard_so_far=frozenset(seat_of[pk] for pk in heard),
         knows_earlier_years=knows_the_term(term, first_year.values(), year),
+        heard_here=frozenset(seat_of[pk] for pk in here),
     )
 
 

@@ -1,6 +1,6 @@
 """The tables of the sum, for its page and for the 汇总表 in Excel. An empty cell is a figure that nobody stated."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from itertools import chain
@@ -18,7 +18,9 @@ from evaluation.figures.county.account import Account, OfficeRow
 from evaluation.figures.county.adding import (
     LEVEL_FIELDS,
     PERSONS,
+    SETTLED,
     STATED,
+    LevelRows,
     Rate,
     better_grades,
     better_share,
@@ -30,11 +32,15 @@ from evaluation.figures.county.adding import (
     stated_sum,
     withheld_in,
 )
+from evaluation.figures.county.disclosure import without_false_zeros
+from evaluation.figures.county.left_out import withheld_note
 from evaluation.figures.returns import columns
 from evaluation.figures.returns.contents import Contents, LevelFigures, Scale, UnnamedTotal
 from evaluation.plan.ballots.share_words import share_words
 from evaluation.roster.lower_offices import place_of
 from evaluation.roster.states import Level
+
+_OF_TERM = frozenset({"in_term", "coverage"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,12 +60,19 @@ class Figures:
     solved_rate: Rate | None
     partial: frozenset[str] = frozenset()  # those of the above to which not every office or level gave its figure
     year_share: Rate | None = None  # of the deputies, who reported this year
+    is_least: bool = False  # more may have reported in the term
 
     def marked(self, name: str, shown: Value = None) -> Value:
         """The figure, or `shown` in its place, as a rate needs; with * if it is partial."""
         figure = getattr(self, name)
         value = shown if isinstance(figure, Rate) or shown is not None else figure
+        if value is not None and self.is_least and name in _OF_TERM:
+            value = _at_least(value)
         return f"{value}*" if value is not None and name in self.partial else value
+
+
+def _at_least(figure: Value) -> str:
+    return _("at least %(figure)s") % {"figure": figure}
 
 
 def figures_of(returns: Sequence[Contents], own: str = "") -> Figures:
@@ -84,8 +97,13 @@ def total_of(account: Account) -> Figures:
     """Return the 合计, which is the same in every table and paper."""
     if _counts_without_level(account):
         account = replace(account, seats=0, seats_above={}, heard={})
-    rows = [row for same in account.by_level.values() for row in same.counted]
-    return _figures(account.returns, rows, account.congress.name)
+    return _of_levels(account.returns, account.by_level.values(), account.congress.name)
+
+
+def _of_levels(returns: Sequence[Contents], levels: Collection[LevelRows], own: str = "") -> Figures:
+    figures = _figures(returns, [row for same in levels for row in same.counted], own)
+    partial = figures.partial | _OF_TERM if any(same.has_blank for same in levels) else figures.partial
+    return replace(figures, partial=partial, is_least=any(same.is_least for same in levels))
 
 
 def _figures(returns: Sequence[Contents], rows: Sequence[LevelFigures], own: str = "") -> Figures:
@@ -116,25 +134,33 @@ def _figures(returns: Sequence[Contents], rows: Sequence[LevelFigures], own: str
 def figures_by_level(account: Account) -> dict[str, Figures]:
     """The highest level first, and those without a level last."""
     by_level = account.by_level
-    return {level: _figures([], by_level[level].counted) for level in (*Level.values, "") if level in by_level}
+    return {level: _of_levels([], [by_level[level]]) for level in (*Level.values, "") if level in by_level}
+
+
+def term_note(level: str, same: LevelRows) -> str:
+    """Say how one level's term is counted, and why it is only a least figure."""
+    words = {
+        PERSONS: _("%(level)s: %(seats)s on the roster; %(heard)s reported this term, counted by name."),
+        STATED: _("%(level)s: %(seats)s on the roster; %(heard)s reported this term, as the offices state."),
+        SETTLED: _("%(level)s: %(seats)s on the roster; %(heard)s reported this term, as this congress states."),
+    }.get(same.basis, _("%(level)s: %(seats)s on the roster; %(heard)s reported this year alone."))
+    if not same.seats:
+        words = _("%(level)s: %(heard)s reported this term.")
+    heard = _at_least(same.in_term) if same.is_least else same.in_term
+    said = words % {"level": Level(level).label, "seats": same.seats, "heard": heard}
+    said += _("The offices' figures may or may not include those whom this congress heard.") * same.may_overlap
+    return said + _("Of an office that left the term blank, only known reports are counted.") * same.has_blank
 
 
 def coverage_notes(account: Account) -> Iterator[str]:
     """Say how the term is counted where the roster counts, and why the rows may not add up to their total."""
     for level, same in account.by_level.items():
-        if same.seats and account.lower:
-            words = {
-                PERSONS: _("%(level)s: %(seats)s on the roster; %(heard)s reported this term, counted by name."),
-                STATED: _("%(level)s: %(seats)s on the roster; %(heard)s reported this term, as the offices state."),
-            }.get(
-                same.basis,
-                _("%(level)s: %(seats)s on the roster; %(heard)s reported this year alone."),
-            )
-            yield words % {"level": Level(level).label, "seats": same.seats, "heard": same.in_term}
+        if (same.seats or same.is_least) and account.lower:
+            yield term_note(level, same)
     if _counts_without_level(account) and account.seats:
         yield _("Some offices state no levels, so the total has the offices' deputies, not the roster's.")
     if account.own and account.lower:
-        yield _("A deputy who reported at an own meeting and is also in a return counts once in the total.")
+        yield _("A deputy who reported at an own meeting and is also in a return counts once among those who reported.")
 
 
 def gaps_in(account: Account) -> list[str]:
@@ -146,9 +172,7 @@ def gaps_in(account: Account) -> list[str]:
             continue
         left_out = [column.words[0] for column in columns.OFFICE_FIGURES if getattr(row.contents, column.field) is None]
         for level, same in by_level.items():
-            fields = [
-                field for field in LEVEL_FIELDS if any(level_figure(each, field) is None for each in same.counted)
-            ]
+            fields = [field for field in LEVEL_FIELDS if any(level_figure(each, field) is None for each in same.rows)]
             rows = rows_for(row.contents, level)
             lacking = [words[field] for field in fields if any(level_figure(each, field) is None for each in rows)]
             left_out += [f"{'、'.join(lacking)}（{columns.LEVEL_WORDS[level]}）"] * bool(lacking)
@@ -194,7 +218,7 @@ def status_of(account: Account, row: OfficeRow) -> str:
 def partial_note(*sheets: Sheet) -> str:
     """What * means, if these tables have one."""
     is_marked = any(str(cell).endswith("*") for sheet in sheets for row in sheet.rows for cell in row)
-    return _("A figure with * leaves out the offices or levels that did not state it.") if is_marked else ""
+    return _("A figure with * holds only what is known: some offices or levels did not state it.") if is_marked else ""
 
 
 def _percent(rate: Rate | None) -> Value:
@@ -264,33 +288,19 @@ def results_by_office(account: Account) -> dict[Scale, list[UnnamedTotal]]:
     parts = [(name, [contents]) for name, contents in offices]
     for name, returns in (*parts, (_("Total"), [contents for _name, contents in offices])):
         for scale, total in results_by_scale(name, returns).items():
-            rows.setdefault(scale, []).append(total)
+            beside = [other for contents in returns for other in contents.unnamed]
+            rows.setdefault(scale, []).append(without_false_zeros(total, beside))
     return rows
-
-
-def withheld_note(account: Account) -> str:
-    """Say what the tables of results leave out, if anything."""
-    leaving = account.leaving()
-    counts = {
-        _("These figures and their totals leave out the deputies whose results are withheld: %s."): withheld_in(
-            [leaving.contents]
-        ),
-        _("Deputies whose votes are counted, but not their grades: %s."): leaving.grades_left_out,
-        _("Deputies who are withheld because a file that was downloaded earlier would give their results away: %s."): (
-            account.held_back
-        ),
-    }
-    return "".join(words % count for words, count in counts.items() if count)
 
 
 def share_heading(scale: Scale) -> str:
     return _("Share of %(grades)s") % {"grades": join_words(better_grades(scale))}
 
 
-def results_table(scale: Scale, totals: Sequence[UnnamedTotal]) -> Sheet:
+def results_table(scale: Scale, totals: Sequence[UnnamedTotal], *, of_ratings: bool = False) -> Sheet:
     """`totals` end with their sum, which tells the columns."""
     voted, graded = totals[-1].scale, [grade for grade, count in totals[-1].grades if count]
-    heading = [_("Reporting office"), _("Deputies rated")]
+    heading = [_("Reporting office"), _("Ratings of deputies") if of_ratings else _("Deputies rated")]
     if voted:
         share = f"{share_heading(voted)} (%)"
         heading += [*(_("Votes: %(grade)s") % {"grade": grade} for grade in voted), _("Abstentions"), share]
@@ -328,12 +338,13 @@ def summary_name(account: Account) -> str:
 def summary_workbook(account: Account) -> bytes:
     """The 汇总表, to be printed. It is a paper, so it is Chinese."""
     with in_chinese():
-        results = [results_table(scale, totals) for scale, totals in results_by_office(account).items()]
+        by_scale = results_by_office(account).items()
+        results = [results_table(scale, totals, of_ratings=account.counts_ratings) for scale, totals in by_scale]
         sums = [offices_table(account), levels_table(account)]
         withheld = [*filter(None, [withheld_table(account)])]
         notes = [partial_note(*sums), *gaps_in(account), *coverage_notes(account), under_least_share(account)]
         notes += account.accepted
-        sections = [(sums, notes), (results, [withheld_note(account)]), (withheld, [])]
+        sections = [(sums, notes), (results or withheld, [withheld_note(account)]), (withheld if results else [], [])]
     parts: list[Part] = []
     for tables, notes in sections:
         parts += [RuledTable(sheet.name, sheet.heading, sheet.rows) for sheet in tables]

@@ -133,7 +133,7 @@ def county_report(request: MemberRequest) -> HttpResponse:
     year, _years = _year_above_towns(request)
     account, reference = _account_for(request, year), str(year)
     if request.GET.get("about") == "lower":
-        account, reference = replace(account, own=None), f"{year}-lower"
+        account, reference = replace(account, own=None, own_records=None), f"{year}-lower"
     note_sent(account, account.leaving())
     return send_office_paper(request, congress, report_of(account), reference)
 
@@ -155,7 +155,7 @@ def own_return(request: MemberRequest) -> HttpResponse:
     if wants_excel(request) and (not page.needs_warning or "warned" in request.GET):
         note_sent(account, leaving)
         with in_chinese():
-            notes = page.gaps
+            notes = [*page.gaps, *page.notes]
         data = filled_workbook(leaving.contents, page.scale, filled_on=timezone.localdate(), notes=notes)
         return download(data, f"{workbook_name(account.year, congress.name)}.xlsx", MEDIA_TYPE)
 

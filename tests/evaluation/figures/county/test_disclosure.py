@@ -73,7 +73,7 @@ def test_nothing_is_found_by_subtraction_in_two_towns_returns_their_corrections_
 def test_two_are_withheld_and_three_are_a_total():
     deputies = [("county", SCALES[0], False, True)] * 2 + [("town", SCALES[0], False, True)] * 3
     assert disclosed(Contents("镇", 2026), results_of("镇", deputies)).unnamed == (
-        UnnamedTotal("镇", "town", 3, (("满意", 28), ("不满意", 0)), 0, (("满意", 3), ("不满意", 0))),
+        UnnamedTotal("镇", "town", 3, (("满意", 28), ("不满意", 0)), 0, (("满意", 3),)),
         UnnamedTotal("镇", "county", 2, is_withheld=True),
     )
 

@@ -60,13 +60,15 @@ def county(people):
 
 
 @pytest.mark.parametrize(
-    ("in_term", "counted", "basis"), [(None, 6, "按姓名逐人统计"), (9, 10, "按各单位填报数统计"), (11, 12, "按各单位")]
+    ("in_term", "counted", "basis"),
+    [(2, 6, "按姓名逐人统计"), (9, "至少10", "按各单位填报数统计"), (11, 12, "按各单位")],
 )
 def test_the_term_is_the_same_everywhere_and_never_above_the_roster(county, people, in_term, counted, basis):
     county.gets(people.town, LevelFigures("district", None, 2, 2, 0, in_term), names=(3, 4))
     county.gets(people.neighbour, LevelFigures("district", 1, 1, 1, 0, 1), names=(5,))
     upward = county.account.as_return()
-    assert (upward.levels, conflicts_in(upward)) == ((LevelFigures("district", 12, 6, 6, 0, counted),), [])
+    exact = counted if isinstance(counted, int) else None
+    assert (upward.levels, conflicts_in(upward)) == ((LevelFigures("district", 12, 6, 6, 0, exact),), [])
     assert len(upward.named) == 6
     *_towns, own, total = offices_table(county.account).rows
     assert (own[4:8], total[4:7]) == ([None, 3, None, None], [12, 6, counted])
@@ -88,7 +90,7 @@ def test_a_town_without_the_level_blanks_nothing_and_a_blank_names_its_office(co
     county.gets(people.town, LevelFigures("district", 6, 1, 1, 0, 5), LevelFigures("town", 40, 4, 4, 0, 9))
     county.gets(people.neighbour, LevelFigures("town", 30, 3, 3, 0, 8), meetings=None)
     assert county.account.as_return().levels == (
-        LevelFigures("district", 12, 4, 4, 0, 5),
+        LevelFigures("district", 12, 4, 4, 0, None),
         LevelFigures("town", 70, 7, 7, 0, 17),
     )
     pages = [county.browser.get(reverse(name)).text for name in ("subordinates", "own_return")]
@@ -110,7 +112,7 @@ def test_the_reason_for_withholding_is_the_earlier_download(county, people):
         True,
         True,
     )
-    assert "其中5名是因为与此前的材料对照" in words_in(county.browser.get(reverse("county_report")))
+    assert "与此前的材料对照可推算出个人结果的5名" in words_in(county.browser.get(reverse("county_report")))
 
 
 def test_the_plan_that_was_sent_down_gives_the_least_share_and_a_meetings_rules(county, people):
@@ -142,8 +144,8 @@ def test_grades_that_are_all_alike_leave_only_if_they_are_the_best(given, leaves
     (total,) = disclosed(Contents("镇", 2026), Results(private=rows)).unnamed
     assert (bool(total.grades), bool(total.votes), total.is_withheld) == (
         leaves,
-        with_votes,
-        not (leaves or with_votes),
+        leaves and with_votes,
+        not leaves,
     )
 
 

@@ -49,7 +49,7 @@ def county(people, year):
 
 def test_the_return_has_the_rosters_number_and_no_partial_sum(county, people, year):
     upward = account_of(people.district, year).as_return()
-    assert upward.levels == (LevelFigures("district", 9, 4, None, None, 4), LevelFigures("town", None, 6))
+    assert upward.levels == (LevelFigures("district", 9, 4), LevelFigures("town", None, 6))
     assert (upward.meetings, upward.voters, upward.problems_raised, upward.problems_solved) == (None, 90, None, 21)
 
 
@@ -63,14 +63,14 @@ def test_page_workbook_and_annex_mark_the_same_sums(county):
         90,
         "49*",
         10,
-        "24*",
-        "49*",
+        "至少24*",
+        "至少49*",
         "17*",
         21,
         "64.7*",
     ]
     of_district = next(row for row in rows if row[0] == Level.DISTRICT.label)
-    assert of_district[1:5] == [9, 4, 4, 44.4]
+    assert of_district[1:5] == [9, 4, "至少4*", "至少44.4*"]
     by_office, by_level = [row for row in rows if row[0] == "合计"][:2]
     assert by_office[4:8] == by_level[1:5]
     for words in (page, report):

@@ -1,0 +1,18 @@
+"""The duty file and the term's table say where their figures come from."""
+
+import pytest
+from django.urls import reverse
+
+from evaluation.figures.returns.contents import LevelFigures
+from tests.evaluation.figures.county.test_one_coverage import County
+from tests.evaluation.single.typed import words_in
+
+pytestmark = pytest.mark.slow
+
+
+def test_the_countys_own_count_is_not_called_a_towns_and_the_term_counts_names(people):
+    county = County(people)
+    county.gets(people.town, LevelFigures("district", 6, 1, 1, 0, 5), names=(0,), office=people.town.name)
+    assert "另一次述职由" in county.browser.get(f"/duty-file/{county.seats[0].pk}/").text
+    page, paper = (county.browser.get(reverse("term_table"), query) for query in ({}, {"as": "word"}))
+    assert all("只统计有姓名记录的述职" in words for words in (page.text, words_in(paper)))

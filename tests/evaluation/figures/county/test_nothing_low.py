@@ -1,0 +1,80 @@
+"""What a county does not know, or withholds, is never printed as a low figure, and its notes are true."""
+
+import pytest
+from django.urls import reverse
+
+from evaluation.figures.returns.contents import LevelFigures, UnnamedTotal
+from tests.evaluation.figures.county.test_one_coverage import County
+from tests.evaluation.figures.county.test_what_leaves import summary_rows, votes
+from tests.evaluation.single.typed import words_in
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def county(people):
+    return County(people)
+
+
+def papers(county):
+    """The page of the sum, the 汇总表 and the report."""
+    get = county.browser.get
+    return get(reverse("subordinates")).text, str(summary_rows(county.browser)), words_in(get(reverse("county_report")))
+
+
+def rates(county, town, best, other, counts=None):
+    total = UnnamedTotal(town.name, "town", best + other, counts or votes(9), grades=(("优秀", best), ("称职", other)))
+    county.gets(town, LevelFigures("town", 40, 9, 9, 0, 9), unnamed=(total,))
+
+
+def test_alike_poor_grades_leave_no_votes_no_zero_and_no_telling_note(county, people):
+    rates(county, people.town, 4, 0)
+    rates(county, people.neighbour, 0, 3, (("优秀", 6), ("称职", 777)))
+    upward = county.file()
+    assert ("优秀：4人" in upward, "称职：0人" in upward) == (True, False)
+    assert county.account.as_return().unnamed[-1].deputies == 3
+    for words in (*papers(county), upward):
+        assert "单位注明或不宜公开的3名" in words
+        assert "等次只统计了" in words
+        assert "只计票数" not in words
+
+
+def test_each_paper_gives_the_true_reasons(county, people):
+    few = UnnamedTotal("白石镇", "town", 1, votes(3))
+    marked = UnnamedTotal("白石镇", "district", 2, is_withheld=True)
+    county.gets(people.neighbour, LevelFigures("town", 40, 9, 9, 0, 9), unnamed=(few, marked))
+    rates(county, people.town, 3, 2)
+    county.file()
+    rates(county, people.town, 3, 1)
+    own = county.browser.get(reverse("own_return")).text
+    assert "afresh=yes" in own
+    for words in (own, *papers(county), county.file()):
+        assert "不足三人的1名；单位注明或不宜公开的2名；与此前的材料对照可推算出个人结果的4名。" in words
+
+
+def test_an_unknown_overlap_is_a_least_figure_until_the_county_states_it(county, people):
+    county.gets(people.town, LevelFigures("district", 12, 2, 2, 0, 8), names=(3, 4))
+    page, summary, report = papers(county)
+    assert all("本届已述职至少8名" in words for words in (page, summary, report, county.file()))
+    assert ("累计已有至少8名述职" in report, "其余4名" in report) == (True, False)
+    assert county.account.as_return().levels[0].reported_in_term is None
+    answers = [county.browser.post(reverse("own_figures"), {"district_reported_in_term": n}) for n in (4, 13, 7)]
+    assert [answer.status_code for answer in answers[:2]] == [422, 422]
+    assert county.account.as_return().levels[0].reported_in_term == 7
+    assert all("本届已述职7名，由本级核定" in words for words in papers(county))
+
+
+def test_a_blank_term_is_marked_and_names_its_office(county, people):
+    county.gets(people.town, LevelFigures("district", 6, 3, 3, 0, 6), names=(0, 1, 2))
+    county.gets(people.neighbour, LevelFigures("district", 6, 2, 2, 0, None))
+    for words in papers(county):
+        assert ("至少8*" in words, "白石镇未填报：本届" in words, "两项数字都已填报" in words) == (True, True, False)
+    assert county.account.as_return().levels[0].reported_in_term is None
+
+
+def test_results_are_counted_as_ratings_where_a_total_may_hold_a_deputy_again(county, people):
+    total = UnnamedTotal("青禾镇", "district", 3, votes(9))
+    county.gets(people.town, LevelFigures("district", 6, 3, 3, 0, 3), names=(0, 3, 4), unnamed=(total,))
+    page, summary, report = papers(county)
+    assert ("测评人次" in page, "测评人次" in summary, "测评的代表6人次" in report) == (True, True, True)
+    assert "按人次统计" in county.file()

@@ -77,4 +77,4 @@ def test_results_are_counted_as_ratings_where_a_total_may_hold_a_deputy_again(co
     county.gets(people.town, LevelFigures("district", 6, 3, 3, 0, 3), names=(0, 3, 4), unnamed=(total,))
     page, summary, report = papers(county)
     assert ("测评人次" in page, "测评人次" in summary, "测评的代表6人次" in report) == (True, True, True)
-    assert "按人次统计" in county.file()
+    assert "按人次统计" in county.browser.get(reverse("own_return")).text

@@ -127,7 +127,7 @@ def _figures(returns: Sequence[Contents], rows: Sequence[LevelFigures], own: str
     sums = {name: stated_sum(figures) for name, figures in counts.items()}
     return Figures(
         **sums, coverage=rate_of(covered), solved_rate=rate_of(solved), year_share=rate_of(this_year),
-        partial=frozenset(partial),
+        partial=frozenset(partial), is_least=False,
     )  # fmt: skip
 
 

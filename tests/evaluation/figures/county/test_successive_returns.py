@@ -77,7 +77,7 @@ def test_the_one_grade_among_three_newcomers_stays_out(town):
     town.hears(2, grade="称职")
     town.hears(3, 4, grade="")
     ((deputies, best, *_others, grades),) = town.downloads()
-    assert (deputies, best, grades) == (6, 72, "优秀：3人；称职：0人")
+    assert (deputies, best, grades) == (6, 72, "优秀：3人")
 
 
 def test_a_total_that_has_lost_one_deputy_is_withheld_unless_the_earlier_one_was_not_sent(town):

@@ -54,7 +54,7 @@ def test_those_who_came_after_a_download_are_withheld_until_they_are_three(town)
     town.hears(20, 21, 22)
     (first,) = town.downloads()
     town.hears(2)
-    assert town.downloads() == [first, [1, "不予公开"]]
+    assert town.downloads() == [[*first[:-1], "优秀：3人"], [1, "不予公开"]]
     town.hears(3)
     assert town.releases() == [(3, 63), (2, None)]
     assert WARNING not in town.page().text

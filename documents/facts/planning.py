@@ -90,6 +90,10 @@ class ImplementationPlan(OfPlan, ReportingDeputies):
     chosen_by: Annotated[str, P("确定单位", "who chooses the deputies where the plan lists none; may be empty")] = ""
 
     @property
+    def who_is_listed(self) -> Annotated[str, P("名单说明", "how many are listed, or who chooses them")]:
+        return laid_down.who_is_listed(self)
+
+    @property
     def purpose(self) -> Annotated[str, P("制定目的", "the plan's purpose, as a clause")]:
         return laid_down.purpose(self.round)
 

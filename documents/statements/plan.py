@@ -105,6 +105,14 @@ def opinions_beforehand(shared: "Round") -> str:
     )
 
 
+def who_is_listed(plan: "ImplementationPlan") -> str:
+    """Follows the words that say whose deputies report."""
+    if plan.chosen_by:
+        return f"由{plan.chosen_by}确定。"
+    among = f"，其中{plan.composition}" if plan.composition else ""
+    return f"共{len(plan.reporting)}{plan.round.words.measure}{among}。名单见附件。"
+
+
 def use_of_results(plan: "ImplementationPlan") -> str:
     """Projects that are yet to be chosen have nothing to improve."""
     shared, words = plan.round, plan.round.words

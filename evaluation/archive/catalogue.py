@@ -36,10 +36,14 @@ def bulletin(plan: Plan) -> Iterator[Entry]:
         yield Entry("bulletin", "result_bulletin", "", partial(result_bulletin, plan))
 
 
-@plan_papers.register(order=90, stage=Stage.REPORTING)
 def upward_report(plan: Plan) -> Iterator[Entry]:
+    yield Entry("upward", "presidium_report", "", partial(presidium_report, plan))
+
+
+@plan_papers.register(order=90, stage=Stage.REPORTING)
+def _own_report(plan: Plan) -> Iterator[Entry]:
     if plan.state != PlanState.SENT_DOWN:  # its report is the sum of the returns
-        yield Entry("upward", "presidium_report", "", partial(presidium_report, plan))
+        yield from upward_report(plan)
 
 
 def entries(plan: Plan) -> Iterator[Entry]:

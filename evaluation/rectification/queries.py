@@ -149,10 +149,10 @@ def closing_of(assessment: Assessment) -> ListClosing | None:
     return current_closing(ListClosing, assessment)
 
 
-def measures_due_on(assessment: Assessment) -> date | None:
-    """The deadline for planning measures; None if the plan has no such stage."""
+def measures_due_on(assessment: Assessment, day: date | None = None) -> date | None:
+    """The deadline for planning measures, now or as a paper of that day has it; None if the plan has no such stage."""
     result = Result.objects.filter(assessment=assessment).select_related("tally").first()
-    return measures_due(assessment.plan, time_to_plan_from(result) if result else None)
+    return measures_due(assessment.plan, time_to_plan_from(result, on=day) if result else None)
 
 
 def overdue(today: date) -> QuerySet[Item]:

@@ -13,11 +13,13 @@ from evaluation.core.models import Todo
 from evaluation.core.recording import recording
 from evaluation.plan.models import Plan
 from evaluation.rectification import actions
-from evaluation.rectification.models import Item
-from evaluation.rectification.papers.items import rectify_ledger
+from evaluation.rectification.models import Decision, Item
+from evaluation.rectification.papers.items import rectify_ledger, rectify_notice
 from evaluation.rectification.problems.following import NOT_WORDED
+from evaluation.rectification.todos import DECIDE, PLAN
 from evaluation.result.models import Result
 from evaluation.result.queries import measures_due
+from evaluation.result.raised.actions import reword_raised
 from evaluation.result.raised.gathering import RaisedState
 from evaluation.result.raised.settling import Settlement, settle
 from evaluation.result.telling.actions import hand_over_letter
@@ -119,3 +121,52 @@ def test_later_measures_are_proposed_the_deadline_of_the_first(town):
 def test_a_ledger_is_no_older_than_work_that_was_ticked_off_without_words(town):
     actions.finish_item(item=measure(town, "路不平", None), by=recording(town.by, on=days_ago(4)))
     assert rectify_ledger(town.plan).made_on == days_ago(4)
+
+
+def test_a_notice_counts_from_the_last_letter_before_its_own_day(town):
+    town.sheet((TANG, "路不平", "问题", "会上")).press()
+    hand_over(town, 15)
+    measure(town, "路不平", days_ago(-60), town.raised()[0].origin)
+    Item.objects.update(made_at=timezone.now() - timedelta(days=10))
+    town.sheet((TANG, "灯不亮", "问题", "会上")).press()
+    hand_over(town, 2)
+    assert rectify_notice(town.tang).plan_due == measures_due(town.plan, days_ago(15))
+    actions.add_item(assessment=town.tang, problem="灯不亮", raised=town.raised()[1].origin, by=town.by)
+    assert rectify_notice(town.tang).plan_due == measures_due(town.plan, days_ago(2))
+
+
+@pytest.mark.parametrize("source", ["会上", "票面"])
+def test_a_problem_that_awaits_its_further_letter_has_no_deadline(town, source):
+    owed = Todo.objects.filter(kind__in=[DECIDE.name, PLAN.name], subject_id=town.tang.pk).values_list("due_on")
+    town.sheet((TANG, "路不平", "问题", source)).press()
+    hand_over(town, 20)
+    reword_raised(assessment=town.tang, origin=town.raised()[0].origin, text="村道失修", by=town.by)
+    assert set(owed.all()) == {(measures_due(town.plan, days_ago(20)),)}
+    measure(town, "村道失修", days_ago(-60), town.raised()[0].origin)
+    town.sheet((TANG, "灯不亮", "问题", source)).press()
+    assert set(owed.all()) == {(None,)}
+    year = town.signed_in(town.by).get(reverse("year_of", args=[town.plan.code])).text
+    assert "逾期" not in year.replace("<dt>逾期</dt><dd>0</dd>", "")
+    (further,) = (raised.origin for raised in town.raised() if raised.wording == "灯不亮")
+    actions.add_item(assessment=town.tang, problem="灯不亮", raised=further, by=town.by)
+    assert set(owed.all()) == {(None,)}
+    hand_over(town, 0)
+    assert set(owed.all()) == {(measures_due(town.plan, days_ago(0)),)}
+
+
+@pytest.mark.parametrize(("source", "is_told"), [("会上", True), ("票面", True), ("会上", False)])
+def test_setting_aside_keeps_the_words_of_a_letter_and_the_item_can_be_declined(town, source, is_told):
+    town.sheet((TANG, ROAD, "问题", source)).press()
+    raised, clerk = town.raised()[0], town.signed_in(town.by)
+    if is_told:
+        hand_over(town, 15)
+    item, row = measure(town, ROAD, None, raised.origin), f"row{raised.key}"
+    saved = town.sheet().enter(f"{row}-outcome", "不采纳").enter(f"{row}-reason", "不属实").press()
+    item.refresh_from_db()
+    assert (item.problem, item.is_stale) == ((ROAD, False) if is_told else (NOT_WORDED, True))
+    assert "仍在整改清单中" in saved.client.get(saved.response.url).text
+    followed = clerk.get(reverse("moderate_opinions", args=[town.tang.code])).text
+    assert ("不属实" in followed, "第1份意见书" in followed) == (True, is_told)
+    clerk.post(reverse("unlist_item", args=[item.code]), {"reason": "不属实"})
+    assert not Item.objects.exists()
+    assert [decision.problem for decision in Decision.objects.all()] == [ROAD] * is_told

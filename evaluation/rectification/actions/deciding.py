@@ -61,7 +61,9 @@ def decide_problem(
     decision = Decision(assessment=assessment, outcome=outcome, problem=_worded(problem), part_of=part_of, by=by)
     decision.reason = reason_given(reason) if outcome == Outcome.NOT_TAKEN_UP else clean_text(reason, 200)
     decision.shares_reason = shares_reason
-    if outcome == Outcome.NOT_TAKEN_UP and not is_wording(decision.problem):
+    # the decision on an item whose source was withdrawn is on no paper, so it needs no words
+    decision.is_stale = isinstance(raised, Item) and raised.is_stale and not raised.source_digest
+    if outcome == Outcome.NOT_TAKEN_UP and not (decision.is_stale or is_wording(decision.problem)):
         raise MaskInWording
     if isinstance(raised, Item):
         if raised not in account.items or (raised in account.approved and not even_if_listed):
@@ -71,7 +73,6 @@ def decide_problem(
         if decision.problem != raised.problem:
             pass_on_wording(source_of(raised), decision.problem, by)
         links |= taken_from(source_of(raised), problem, by_office=by_office)
-        decision.is_stale = raised.is_stale and not raised.source_digest
         unlist_item(item=raised, by=by)
     elif any(key_of(raised) in candidate.keys for candidate in account.unanswered):
         pass_on_wording(raised, decision.problem, by)

@@ -162,9 +162,9 @@ def rectify_notice(assessment: Assessment) -> RectifyNotice:
     """整改通知: the problems and deadlines that the office has approved, with its two dates."""
     approved = [item for item in _read(assessment) if not item.is_proposal]
     rows = tuple(replace(ItemRow(**_row(item)), due_on=item.approved_due_on) for item in approved)
-    due = measures_due_on(assessment)
     latest = max((row.due_on for row in rows if row.due_on), default=None)
     made_on = day_of(max(map(_approved_at, approved), default=None))
+    due = measures_due_on(assessment, made_on)
     # entered after work on it had begun: on which day it was asked for is not on record
     is_late = any(
         day_of(step.at) != day_of(item.made_at) and step.at < item.made_at

@@ -15,7 +15,7 @@ from evaluation.result.raised.gathering import SOURCES, Raised, everything_raise
 class Course:
     """For the office alone. `items` answer it, each as it stands in the last year to which it was carried.
 
-    `letter`: the one that gives it; None while it is not passed on, or there is no result.
+    `letter`: the one that gives it; None if there is no result, or it is neither passed on nor was handed over.
     `decision`: why it has no item.
     """
 
@@ -40,7 +40,8 @@ def courses_of(about: Assessment) -> list[Course]:
         return []
     passed = [raised for raised in entries if raised.is_passed_on]
     result = getattr(about, "result", None)
-    letters = {told.key: letter for letter in (letters_of(result, passed) if result else ()) for told in letter.told}
+    written = letters_of(result, passed) if result else []
+    letters = {told.key: letter for letter in written for told in letter.as_handed_over}
     alike = {key: each.keys for each in candidates_among({about.pk: passed})[about.pk] for key in each.keys}
     listed = list(with_disputes(with_topic(Item.objects.filter(assessment=about))))
     latest = _latest(listed)

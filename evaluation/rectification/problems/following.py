@@ -24,7 +24,7 @@ from evaluation.result.letters import Told
 from evaluation.result.models import Handover, Result
 from evaluation.result.raised.actions import reword_raised
 from evaluation.result.raised.gathering import Origin as Source
-from evaluation.result.raised.gathering import bare, everything_raised, passed_on
+from evaluation.result.raised.gathering import RaisedState, bare, everything_raised, passed_on
 from evaluation.result.raised.transitions import REWORD_RAISED
 from evaluation.result.transitions import SORT_REMARKS
 from evaluation.roster.models import Membership
@@ -104,7 +104,7 @@ def follow_sources(assessments: set[int]) -> None:
     for row in rows:
         source = source_of(row)
         words = standing.get(source, "") if source else ""
-        if source and referred_to(source) and isinstance(row, Item) and not row.is_stale and _is_known(row, source):
+        if source and not words and isinstance(row, Item) and not row.is_stale and _is_known(row, source):
             if isinstance(source, Opinion):  # its own text may never have been passed on, only its group's title
                 continue
             words = getattr(source, "wording", "") or source.text
@@ -116,13 +116,15 @@ def follow_sources(assessments: set[int]) -> None:
 
 
 def _is_known(item: Item, source: Source) -> bool:
-    """Whether the deputy has had its words, so that referring it has nothing to keep from them."""
-    if item.measure:
+    """Whether the deputy has had its words, so that referring it or setting it aside has nothing to keep from them."""
+    if item.measure and referred_to(source):
         return True
     about = _subject_of(source).pk
     letters = Handover.objects.filter(result__assessment=about)
     told = {Told(*stored).key for letter in letters for stored in letter.told}
-    return any(raised.origin == source and raised.key in told for raised in everything_raised([about])[about])
+    gone = (RaisedState.REFERRED, RaisedState.SET_ASIDE)
+    entries = everything_raised([about])[about] if told else []
+    return any(raised.origin == source and raised.state in gone and raised.key in told for raised in entries)
 
 
 def _follow(row: Item | Decision, words: str) -> None:

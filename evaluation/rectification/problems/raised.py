@@ -27,9 +27,9 @@ from evaluation.rectification.problems.points import Point, points_in
 from evaluation.rectification.queries import DONE, FOLLOWED, items
 from evaluation.rectification.states import ItemSource
 from evaluation.rectification.transitions import PLAN
-from evaluation.result.letters import OWES_PLAN
+from evaluation.result.letters import OWES_PLAN, Told
 from evaluation.result.models import Result, VoterRemark
-from evaluation.result.raised.gathering import Raised, bare, passed_on
+from evaluation.result.raised.gathering import Raised, bare, key_stem, passed_on
 
 Origin = Opinion | Remark | VoterRemark | Point
 # origin model → (field of Item and Decision, source)
@@ -142,6 +142,19 @@ def _candidate(origin: Origin, words: str, *keys: str, is_problem: bool = True) 
 def unanswered(raised: Iterable[Candidate], answers: Iterable[Item | Decision]) -> list[Candidate]:
     answered = {key for row in answers for key in keys_of(row)}
     return [candidate for candidate in raised if not candidate.keys & answered]
+
+
+def awaiting_further_letter(result: Result | None, raised: Iterable[Candidate]) -> set[str]:
+    """The keys of what none of the letters that were handed over holds; none before the first. Prefetch those."""
+    letters = list(result.handovers.all()) if result else []
+    told = [Told(*stored) for letter in letters for stored in letter.told]
+    held = {key for each in told for key in (each.key, _words_key(each.title or each.wording))}
+
+    def is_held(candidate: Candidate) -> bool:
+        stem = key_stem(candidate.origin) if isinstance(candidate.origin, VoterRemark) else ""
+        return bool(candidate.keys & held or (stem and any(key.startswith(stem) for key in held)))
+
+    return {key for candidate in raised if letters and not is_held(candidate) for key in candidate.keys}
 
 
 def candidates(assessment: Assessment, items: Iterable[Item] = ()) -> Iterator[Candidate]:

@@ -103,10 +103,13 @@ def _corrected_since_told(result: Result) -> list[datetime]:
     return [entry.recorded_at for entry in corrections_for(result) if told < entry.recorded_at <= again]
 
 
-def time_to_plan_from(result: Result, letter_day: date | None = None, number: int = 0) -> date | None:
+def time_to_plan_from(
+    result: Result, letter_day: date | None = None, number: int = 0, *, on: date | None = None
+) -> date | None:
     """The days for planning measures run from the result that counts, and anew from each further letter that asks.
 
     Nobody plans any after sealing. `number`: as that letter counts them. `letter_day`: its day, if it has one.
+    `on`: the day of another paper, which knows of no later letter.
     """
     moments = _corrected_since_told(result)
     if moments and result.assessment.plan.state != PlanState.RUNNING:
@@ -117,7 +120,8 @@ def time_to_plan_from(result: Result, letter_day: date | None = None, number: in
         return since
     if number:
         return max(since, letter_day or timezone.localdate())
-    return max([since, *(further.day for further in list(result.handovers.all())[1:] if further.asks_for_plan)])
+    days = (further.day for further in list(result.handovers.all())[1:] if further.asks_for_plan)
+    return max([since, *(day for day in days if on is None or day <= on)])
 
 
 def counts_from_letter(rules: Rules) -> bool:

@@ -166,17 +166,22 @@ def _nature(row: Remark | VoterRemark, state: RaisedState) -> Nature:
     return Nature.PRAISE if row.is_praise else Nature.OTHER
 
 
+def key_stem(comment: VoterRemark) -> str:
+    """Return how the keys of all comments with its raw words begin."""
+    return "ballot-" + sha256(f"{comment.assessment_id}:{comment.own_words}".encode()).hexdigest()[:12]
+
+
 def _comments(assessments: Assessments) -> Iterator[Raised]:
     """The key comes from the words: a row's ID changes when comments are added, so that it tells nothing."""
     written = VoterRemark.objects.filter(assessment__in=assessments).order_by("pk")
     seen: Counter[str] = Counter()
     entries = []
     for comment in written:
-        digest = sha256(f"{comment.assessment_id}:{comment.own_words}".encode()).hexdigest()[:12]
-        seen[digest] += 1
+        stem = key_stem(comment)
+        seen[stem] += 1
         state = _STATES.get(comment.state, RaisedState.WAITING)
         raised = Raised(
-            key=f"ballot-{digest}{seen[digest]}",
+            key=f"{stem}{seen[stem]}",
             origin=comment,
             assessment_id=comment.assessment_id,
             source=BALLOT,

@@ -235,6 +235,8 @@ class OpinionSheetRow(SheetRow):
                 split_raised(assessment=about, origin=origin, parts=typed["parts"], by=by)
             self._correct(origin, by)
             settle(assessment=about, origin=origin, settlement=settlement, by=by)
+            if settlement.state in {REFERRED, SET_ASIDE}:
+                self.sheet.still_listed += any(item.is_open for item in origin.items.all())
         else:
             self._add(typed, settlement, by)
             for part in typed["parts"]:

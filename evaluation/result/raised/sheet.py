@@ -72,6 +72,7 @@ class OpinionSheet(Sheet):
         self.comments: dict[Assessment, list[VoterRemark]] = defaultdict(list)
         self.released = self.left_waiting = 0
         self.taken_as_general: list[str] = []
+        self.still_listed = 0  # things that were referred or set aside, and have an open item
         super().__init__(request, plan, self.shown)
 
     def _stored(self, by: Membership) -> Iterator[Raised]:

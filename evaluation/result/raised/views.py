@@ -36,6 +36,12 @@ def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
             messages.warning(
                 request, said % {"count": len(general), "named": named + "…" * (len(general) > _MOST_NAMED)}
             )
+        if sheet.still_listed:
+            said = _(
+                "Referred or set aside, but still on the rectification list: %(count)s. "
+                "An item stays open until it is done or dropped."
+            )
+            messages.warning(request, said % {"count": sheet.still_listed})
         if sheet.cleaned_data.get("closes"):
             messages.success(request, _("Collection closed."))
         if sheet.left_waiting:

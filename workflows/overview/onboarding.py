@@ -48,8 +48,8 @@ def onboarding_steps(who: Membership, draft: Plan | None) -> list[OnboardingStep
     if last and last.state == PlanState.SENT_DOWN and not draft and last.year >= timezone.localdate().year:
         return [_from_towns(last)]
     next_year = _from_last_year(last)
-    if last and next_year and last.has_deputies:  # whoever has finished a year is no beginner
-        return [_from_draft(draft) if draft else replace(next_year, notes=_left_by(last, last.still_open))]
+    if last and next_year and vars(last)["has_deputies"]:  # whoever has finished a year is no beginner
+        return [_from_draft(draft) if draft else replace(next_year, notes=_left_by(last, vars(last)["still_open"]))]
     roles = Membership.objects.filter(congress=who.congress_id, ended_at=None, deputy__isnull=False)
     term = OnboardingStep(
         _("Enter the current term"), _("Deputies on the roster belong to a term."), reverse("open_term"), done=False

@@ -170,3 +170,14 @@ def test_setting_aside_keeps_the_words_of_a_letter_and_the_item_can_be_declined(
     clerk.post(reverse("unlist_item", args=[item.code]), {"reason": "不属实"})
     assert not Item.objects.exists()
     assert [decision.problem for decision in Decision.objects.all()] == [ROAD] * is_told
+
+
+def test_a_further_letter_after_the_stage_makes_nobody_late(town):
+    town.plan.schedule.filter(stage="rectification").update(starts_on=days_ago(20), due_on=days_ago(5))
+    town.sheet((TANG, "路不平", "问题", "会上")).press()
+    hand_over(town, 15)
+    measure(town, "路不平", days_ago(-60), town.raised()[0].origin)
+    town.sheet((TANG, "灯不亮", "问题", "会上")).press()
+    hand_over(town, 0)
+    owed = Todo.objects.filter(kind__in=[DECIDE.name, PLAN.name], subject_id=town.tang.pk)
+    assert set(owed.values_list("due_on", flat=True)) == {None}

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 from django import forms
@@ -24,7 +24,7 @@ from evaluation.plan.queries import rules_of, schedule_of
 from evaluation.plan.recognition import Fact, Finding, Sentence, basis_of
 from evaluation.plan.schemes.from_text import PUBLIC, read
 from evaluation.plan.schemes.of_record import citing, is_of_record
-from evaluation.plan.schemes.rescheduling import around
+from evaluation.plan.schemes.rescheduling import AT_LEAST, around
 from evaluation.plan.schemes.shipped import preset_named, usual_preset
 from evaluation.plan.states import Source, Stage
 from evaluation.plan.subjects import applying
@@ -109,6 +109,12 @@ class ConfirmForm(DetailsForm, WithoutBasis):
         days = {stage: days.in_year(plan.year) for stage, days in usual.schedule.items()} if usual else {}
         offered = around(days, stated, timezone.localdate())
         self.offered = {stage: offered[stage] for stage in undated(rules, stated, plan.process) if stage in offered}
+        if rules.measures_days and (span := self.offered.get(Stage.RECTIFICATION)):
+            # its end caps the scheme's days for measures, which begin with a feedback that may come weeks later
+            self.offered[Stage.RECTIFICATION] = (
+                span[0],
+                max(span[1], span[0] + AT_LEAST + timedelta(rules.measures_days)),
+            )
         shown = {*SHOWN, *self.of_the_road, *self.found.rules} - self.questions.keys()
         keys = [key for key in dict.fromkeys(SHOWN + EDITED) if key in shown]
         items = [item.text for item in plan.content_items.all()]

@@ -74,3 +74,8 @@ def test_a_scheme_without_content_items_is_offered_the_usual_ones_as_such(people
 @pytest.mark.parametrize("words", ["述职评议会议于2026年6月10日召开。", "评议会定于6月10日举行。"])
 def test_the_day_of_the_meeting_is_read_where_the_verb_comes_last(words):
     assert recognise(f"述职评议方案\n一、时间安排\n{words}", 2026).schedule["meeting"].last == date(2026, 6, 10)
+
+
+def test_the_days_proposed_for_rectification_leave_room_for_the_schemes_own(people):
+    first, last = ConfirmForm(plan=drawn_up(people, since="收到反馈后")).offered[Stage.RECTIFICATION]
+    assert (last - first).days >= 45

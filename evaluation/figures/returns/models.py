@@ -49,7 +49,9 @@ class OfficeReturn(models.Model):
     file = models.ForeignKey(ReturnFile, models.SET_NULL, null=True, blank=True, related_name="returns")
     received_on = models.DateField()
     filled_on = models.DateField(null=True, blank=True)  # 填报日期; else the day that the clerk gave for a file
-    reasons = models.JSONField(default=dict, blank=True)  # the key of a `checks.Conflict` → why it was accepted
+    reasons = models.JSONField(
+        default=dict, db_default={}, blank=True
+    )  # the key of a `checks.Conflict` → why it was accepted
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     made_at = models.DateTimeField(auto_now_add=True)
     replaced_at = models.DateTimeField(null=True, blank=True)  # empty: this one counts

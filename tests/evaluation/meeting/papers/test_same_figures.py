@@ -92,7 +92,7 @@ def test_every_page_and_paper_says_the_same_before_the_meeting(awkward: Hall, si
     assert f"另有{OTHERS}" in sheet
     assert "主席团成员9人" in text_of(papers.meeting_notice(awkward.meeting))
     assert "应到主席团成员9人" in text_of(papers.host_script(awkward.meeting))
-    assert papers.host_script(awkward.meeting).guests == "有关人员3人"
+    assert papers.host_script(awkward.meeting).guests == "镇长钱列席、镇长孙列席、有关人员1人"
 
 
 def test_the_hall_says_what_the_result_sheet_says(awkward: Hall, signed_in: SignedIn) -> None:

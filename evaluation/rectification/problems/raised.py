@@ -94,7 +94,7 @@ def with_topic(rows: QuerySet[Any]) -> QuerySet[Any]:
 
 def raised_about(assessments: Sequence[int] | QuerySet[Assessment]) -> dict[int, list[Candidate]]:
     """Assessment → all that was raised, whether or not it is decided. Four queries, however many there are."""
-    return _joined([*_entries(passed_on(assessments)), *_points(assessments)])
+    return _joined([*_entries(passed_on(assessments, Q(is_problem=True))), *_points(assessments)])
 
 
 def candidates_among(gathered: Mapping[int, Sequence[Raised]]) -> dict[int, list[Candidate]]:

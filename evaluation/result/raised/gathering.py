@@ -75,7 +75,7 @@ class Raised:
         return isinstance(self.origin, Opinion)
 
 
-def everything_raised(assessments: Assessments) -> dict[int, list[Raised]]:
+def everything_raised(assessments: Assessments, opinions: Q | None = None) -> dict[int, list[Raised]]:
     """Return, by the ID of each assessment, each thing that was raised about it, in any state. Three queries.
 
     Opinions come first, then remarks in the hall, then comments on ballots, these sorted by their text.
@@ -93,15 +93,18 @@ def everything_raised(assessments: Assessments) -> dict[int, list[Raised]]:
     The wording is changed by one action: `evaluation.result.raised.actions.reword_raised`.
     """
     gathered: dict[int, list[Raised]] = defaultdict(list)
-    for raised in (*_opinions(assessments), *_remarks(assessments), *_comments(assessments)):
+    for raised in (*_opinions(assessments, opinions or Q()), *_remarks(assessments), *_comments(assessments)):
         gathered[raised.assessment_id].append(raised)
     return gathered
 
 
-def passed_on(assessments: Assessments) -> dict[int, list[Raised]]:
-    """Return the part of `everything_raised` that a deputy, a paper or rectification learns of."""
+def passed_on(assessments: Assessments, opinions: Q | None = None) -> dict[int, list[Raised]]:
+    """Return the part of `everything_raised` that a deputy, a paper or rectification learns of.
+
+    `opinions` leaves the other opinions unread: a city has thousands.
+    """
     gathered: dict[int, list[Raised]] = defaultdict(list)
-    for about, entries in everything_raised(assessments).items():
+    for about, entries in everything_raised(assessments, opinions).items():
         gathered[about] = [raised for raised in entries if raised.is_passed_on]
     return gathered
 
@@ -116,8 +119,8 @@ def number_passed_on() -> Expression:
     )
 
 
-def _opinions(assessments: Assessments) -> Iterator[Raised]:
-    for opinion in Opinion.objects.filter(assessment__in=assessments).select_related("topic").order_by("pk"):
+def _opinions(assessments: Assessments, wanted: Q) -> Iterator[Raised]:
+    for opinion in Opinion.objects.filter(wanted, assessment__in=assessments).select_related("topic").order_by("pk"):
         state = _STATES.get(opinion.state, RaisedState.WAITING)
         is_passed_on = state == RaisedState.PASSED_ON
         title = opinion.topic.title if opinion.topic and is_passed_on else ""

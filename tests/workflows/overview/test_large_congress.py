@@ -88,7 +88,8 @@ def test_home_pages_stay_small(people: People, signed_in: Callable[[Membership],
     assert (len(waiting.shown), waiting.more, waiting.of) == (5, 569, 1147)
     last = plan.assessments.latest("order")
     pages = (browser.get(reverse("list_opinions"), asked) for asked in ({}, {"q": last.mandate.deputy.name}))
-    assert [last.code in page.text for page in pages] == [False, True]
+    its_entry = f'<li><a href="{reverse("moderate_opinions", args=[last.code])}">'  # the table's rows link there too
+    assert [its_entry in page.text for page in pages] == [False, True]
     ends = (browser.get(reverse("list_opinions"), {"show": show, "page": "999"}) for show in ("", "all"))
     assert [len(page.context["table"].rows) for page in ends] == [3 * 1147, 30 * 1147]
 

@@ -9,7 +9,7 @@ class KeyMissing(Refusal):
     code = "voting.key_missing"
     what = _("The box cannot be opened.")
     why = _("The key for this vote is not on this computer.")
-    now = _("Open the box on the computer used to open voting.")
+    now = _("Open the box on the computer used to open voting. If you cannot, void the vote and hold it again.")
 
 
 class NoKeyCards(Refusal):

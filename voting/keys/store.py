@@ -105,6 +105,12 @@ def seed(code: str) -> bytes:
     return bytes(_store().read(_seed_name(code), _public_key(code))[:SEED])
 
 
+def is_lost(poll: Poll) -> bool:
+    """Whether a sealed box has no key on this computer. Key holders are not asked: a live page calls this often."""
+    is_sealed = poll.state in (State.OPEN, State.ENDED)
+    return is_sealed and not settings.KEY_HOLDERS and not key_folder.path(poll.code).exists()
+
+
 def destroy_box(code: str) -> None:
     """After closing: the seed is left. May be repeated."""
     _store().destroy(code)

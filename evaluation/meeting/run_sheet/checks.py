@@ -17,6 +17,7 @@ from evaluation.meeting.states import ClockState, Presence
 from evaluation.meeting.steps import Step
 from evaluation.plan.ballots.share_words import share_words
 from voting.key_errors import KeyMissing
+from voting.keys.store import is_lost
 from voting.models import Poll
 from voting.paper.entries import TOTALS
 from voting.queries.figures import paper_progress, paper_to_type, spares_used, surplus, turnout
@@ -233,13 +234,22 @@ def _too_few(poll: Poll | None) -> Iterator[Check]:
         yield Check(text % {"ballots": ballots, "k": k}, met=False, blocks=False)
 
 
+def _lost_key(poll: Poll | None) -> list[Check]:
+    """As after a restore: nobody is to go on voting into a box that cannot be opened."""
+    return [Check(str(KeyMissing()), met=False)] if poll is not None and is_lost(poll) else []
+
+
 def _close_vote(meeting: Meeting, step: Step) -> Iterator[Check]:
-    yield from _too_few(poll_of(meeting))
+    poll = poll_of(meeting)
+    yield from _lost_key(poll) or _too_few(poll)
     yield from _state_is(lambda: _("Voting has ended"), *AFTER_OPENING[1:])(meeting, step)
 
 
 def _count(meeting: Meeting, step: Step) -> Iterator[Check]:
     poll = poll_of(meeting)
+    if lost := _lost_key(poll):
+        yield from lost
+        return
     yield from (few := list(_too_few(poll)))
     if poll is not None and poll.state == State.ENDED and not (few or meeting.practice):
         yield _printed(poll)  # a box that is destroyed unread counts nothing

@@ -18,6 +18,7 @@ from tests.evaluation.meeting.views import Make, SignedIn
 from voting.actions.begin_trial import begin_trial
 from voting.actions.enrol_officer import enrol_officer
 from voting.actions.void_poll import void_poll
+from voting.keys import store as keys
 from voting.queries.results import certified_tally
 from voting.specs import SecondOfficer
 from voting.states import Role
@@ -109,3 +110,13 @@ def test_the_host_names_tellers_only_if_there_are_any(hall: Make) -> None:
     assert "计票人" not in sentence(here.fresh(), Step(SCRUTINEERS))
     enrol_officer(poll=here.poll, by=organiser(here.by), name="江浸月", role=Role.TELLER, pin=PIN)
     assert "江浸月担任计票人" in sentence(here.meeting, Step(SCRUTINEERS))
+
+
+@pytest.mark.slow
+def test_an_open_vote_from_a_backup_says_at_once_that_it_must_be_voided(hall, signed_in):
+    here = hall(voters=8).to_speeches().speak().hand_out().do("slips")
+    open_vote(meeting=here.meeting, first=here.keys[0], second=here.keys[1], by=here.by)
+    browser, page = signed_in(here.people.insider), reverse("run_sheet", args=[here.meeting.code])
+    assert "作废后重新投票" not in browser.get(page).text
+    keys.destroy_all(here.poll.code)
+    assert "作废后重新投票" in browser.get(page).text

@@ -167,6 +167,8 @@ def _end_of_work(part: str, named: FromMeeting) -> FromMeeting | None:
     planning = re.search(rf"内[^。；]{{0,20}}?{PLANS_MEASURES}", part)
     if planning is None or re.search("整改", re.sub(PLANS_MEASURES, "", planning[0])):
         return named
-    later = re.search(rf"((?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)[之以]?内)[^，]*整改", part[planning.end() :])
+    later = re.search(
+        rf"((?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)[之以]?内)[^，]*(?:整改|完成)", part[planning.end() :]
+    )
     away = from_meeting(f"会后{later[1]}") if later else None
     return replace(away, sure=False) if away else None

@@ -79,3 +79,17 @@ def test_the_day_of_the_meeting_is_read_where_the_verb_comes_last(words):
 def test_the_days_proposed_for_rectification_leave_room_for_the_schemes_own(people):
     first, last = ConfirmForm(plan=drawn_up(people, since="收到反馈后")).offered[Stage.RECTIFICATION]
     assert (last - first).days >= 45
+
+
+def test_a_response_of_the_deputies_stays_in_the_order_of_the_meeting():
+    found = recognise("述职评议方案\n会议程序为：代表述职，选民评议，民主测评，代表作表态发言，领导讲话。", 2026)
+    assert found.rules["sequence"].value == ["report", "questions", "vote", "pledge", "leadership"]
+
+
+def test_the_months_for_rectification_are_asked_about_or_shown_as_unread():
+    scheme = "述职评议方案\n一、时间安排\n11月10日至30日召开述职评议会。\n二、整改\n{}3个月内完成。"
+    days = recognise(scheme.format("代表应当在会后15日内提出整改措施，"), 2026).schedule["rectification"]
+    assert (days.last, days.sure) == (date(2027, 2, 28), False)
+    without_start = recognise(scheme.format("整改工作应当在"), 2026)
+    assert "rectification" not in without_start.schedule
+    assert [sentence.text for sentence in without_start.unread] == ["整改工作应当在3个月内完成。"]

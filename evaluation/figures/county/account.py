@@ -16,11 +16,12 @@ from evaluation.figures.county.seats import Seat
 from evaluation.figures.county.sent import keep_trace, traces_of
 from evaluation.figures.county.traces import Trace
 from evaluation.figures.models import OfficeReturn, ReturnedDeputy, ReturnWay
+from evaluation.figures.returns.checks import earlier_ratings, totals_count_ratings
 from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, LevelFigures, NamedResult
 from evaluation.figures.returns.own_deputies import rows_about
 from evaluation.figures.returns.queries import current_returns, day_due, lower_offices
 from evaluation.plan.from_above import plans_to_hand_down
-from evaluation.plan.models import ScheduleEntry
+from evaluation.plan.models import Plan, ScheduleEntry
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import PlanState, Stage
 from evaluation.result.queries import own_untold
@@ -58,6 +59,8 @@ class Account:
     own_records: OwnYear | None = None  # as `own`, also where it heard nobody this year
     heard_further: frozenset[str] = frozenset()  # the levels of which it heard deputies whom no return names
     rated_again: frozenset[str] = frozenset()  # the offices that rated a deputy whom another's total may hold too
+    listed_again: tuple[NamedResult, ...] = ()  # the rows that show the next office who was rated twice
+    sent_down: Plan | None = None  # the plan that the lower offices carry out
 
     @property
     def counts_ratings(self) -> bool:
@@ -90,7 +93,8 @@ class Account:
     def results(self) -> Results:
         """A name that came from below was given to this congress alone, so it is private here."""
         own = self.own.results if self.own else Results()
-        named = [row for row in self._named_below() if _is_rated(row)]
+        rated = [row for row in self._named_below() if _is_rated(row)]
+        named = (Counter(rated) - Counter(earlier_ratings(rated))).elements()
         received = [(row.office.name, row.contents) for row in self.lower if row.contents]
         totals = [replace(total, office=office) for office, contents in received for total in contents.unnamed]
         return Results(public=own.public, private=[*own.private, *named], totals=totals)
@@ -124,6 +128,7 @@ class Account:
         reported = [*self.own.figures.named] if self.own else []
         below = self._named_below()
         reported += [without_result(row) for row in below if row.level in above or row in self.confirmed]
+        reported += [row for row in self.listed_again if row not in reported]
         figures = figures_added(self.congress.name, self.year, self.returns, self.by_level)
         missing = (*(office.name for office in self.missing), *figures.missing)
         figures = replace(figures, named=tuple(reported) if with_list else (), missing=missing)
@@ -198,14 +203,25 @@ def account_of(congress: Congress, year: int) -> Account:
     seats, heard = _on_roster(own, {row[2] for row in rows})
     further = {*own.roster.heard_here, *own.reporters} - {(deputy, level) for *_row, deputy, level in rows}
     in_totals = [each for each in named if not _is_rated(each.row) and by_key[each.stored].contents.unnamed]
-    again = {each.office for each in in_totals if each in repeated}
-    again |= {congress.name for each in in_totals if each.seat in twice and _is_rated(twice[each.seat])}
+    here_too = [each for each in in_totals if each.seat in twice and _is_rated(twice[each.seat])]
+    again = {each.office for each in in_totals if each in repeated} | {congress.name for _each in here_too}
+    second_rows = [
+        replace(each.row, office=each.office, level=each.seat[1])
+        for each in in_totals
+        if each in repeated or each in here_too
+    ]
+    for stored in received.values():
+        if totals_count_ratings(stored.contents):
+            again.add(stored.sender.name)
+            second_rows += _listed_twice(stored)
+    plan = plans_to_hand_down().filter(congress=congress, year=year, state=PlanState.SENT_DOWN).order_by("pk").last()
     return Account(
         congress, year, lower, None if own.is_empty else own, returns_due(congress, year),
         seats=seats.get(congress.level, 0), sent=sent, heard=heard, heard_twice=tuple(twice.values()),
         seats_above={row.level: seats.get(row.level, 0) for row in below if row.level in levels_above(congress)},
         confirmed=tuple(replace(each.row, office=each.office) for each in named),
-        least_share=_least_share(congress, year), own_records=own, rated_again=frozenset(again),
+        least_share=_least_share(plan), own_records=own, rated_again=frozenset(again),
+        listed_again=tuple(second_rows), sent_down=plan,
         heard_further=frozenset(level for _deputy, level in further),
     )  # fmt: skip
 
@@ -230,8 +246,14 @@ def _first_days(congress: Congress, year: int) -> dict[int, tuple[date, bool]]:
     }
 
 
-def _least_share(congress: Congress, year: int) -> Fraction | None:
-    plan = plans_to_hand_down().filter(congress=congress, year=year, state=PlanState.SENT_DOWN).order_by("pk").last()
+def _listed_twice(stored: OfficeReturn) -> list[NamedResult]:
+    """Return all rows, without their results, of those whom the return lists more than once."""
+    names = Counter((row.level, row.name) for row in stored.contents.named)
+    rows = [row for row in stored.contents.named if names[row.level, row.name] > 1]
+    return [replace(without_result(row), office=stored.sender.name) for row in rows]
+
+
+def _least_share(plan: Plan | None) -> Fraction | None:
     coverage = rules_of(plan).coverage if plan else None
     return coverage.share_a_year if coverage and coverage.at_least else None
 

@@ -44,5 +44,5 @@ def grounds_note(account: Account, *, with_names: bool = False) -> str:
         )
         said.append((of_ratings if account.counts_ratings else of_deputies) % graded)
     if account.counts_ratings:
-        said.append(_("A deputy reported in two places, so the results count ratings, not persons."))
+        said.append(_("A deputy was rated twice, so the results count ratings, not persons."))
     return "".join(said)

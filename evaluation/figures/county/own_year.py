@@ -37,6 +37,7 @@ class OwnYear:
     stated: Mapping[str, int] = field(default_factory=dict)
     roster: Roster = field(default_factory=Roster)
     reporters: Mapping[Seat, NamedResult] = field(default_factory=dict)  # of the roster, with their results
+    plans: Sequence[Plan] = ()  # under which it rated somebody
 
     @property
     def in_full(self) -> Contents:
@@ -85,7 +86,8 @@ def own_year(congress: Congress, year: int, below: Sequence[LevelFigures] = ()) 
         (public if result.pk in published else private).append(row)
     seats = [(about.mandate.deputy_id, about.mandate.level) for about in reporting if about.mandate]
     stated, reporters = figures_stated(congress, year), {seat: listed[seat] for seat in seats}
-    return OwnYear(as_stated(recorded, stated), Results(public, private), recorded, stated, roster, reporters)
+    rating = [plan for plan in plans if any(result.assessment.plan_id == plan.pk for result in rated)]
+    return OwnYear(as_stated(recorded, stated), Results(public, private), recorded, stated, roster, reporters, rating)
 
 
 def latest_results(rated: Iterable[Result]) -> list[Result]:

@@ -20,10 +20,13 @@ from evaluation.figures.county.tables import (
     figures_by_level,
     figures_of_row,
     gaps_in,
+    offices_under_share,
     total_of,
 )
 from evaluation.figures.returns.contents import UnnamedTotal
 from evaluation.plan.ballots.share_words import share_words
+from evaluation.plan.papers.facts import round_of
+from evaluation.plan.papers.scheme import cited_title
 from evaluation.plan.parties import level_word
 from evaluation.roster.lower_offices import place_of
 from evaluation.roster.models import Congress
@@ -112,7 +115,16 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         is_least=total.is_least,
         by_roster=any(same.seats for same in levels),
         unit="人次" if account.counts_ratings else "名",
+        schemes=_schemes(account),
+        under_share=tuple(offices_under_share(account)),
     )
+
+
+def _schemes(account: Account) -> tuple[str, ...]:
+    """Cite the plan that was sent down, and with it those of the congress's own meetings that the sum holds."""
+    own = [plan for plan in account.own.plans if plan.is_year] if account.own else []
+    plans = [account.sent_down, *own] if account.sent_down else []
+    return tuple(dict.fromkeys(cited_title(plan, round_of(plan)) for plan in plans))
 
 
 def _is_complete(figures: Figures) -> bool:

@@ -21,7 +21,9 @@ from evaluation.figures.county.left_out import withheld_note
 from evaluation.figures.models import OfficeReturn
 from evaluation.figures.returns.contents import Scale, UnnamedTotal
 from evaluation.plan.models import Plan
-from evaluation.plan.states import IN_FORCE, SubjectKind
+from evaluation.plan.queries import rules_of
+from evaluation.plan.states import IN_FORCE, Stage, SubjectKind
+from evaluation.plan.validation import stages_of
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
@@ -93,6 +95,12 @@ class SumPage:
     @property
     def lacks_own(self) -> bool:
         return self.account != self._whole
+
+    @property
+    def own_plans(self) -> list[Plan]:
+        """The plans of its own meetings that have a report of their own, for the office."""
+        plans = self.account.own.plans if self.account.own and self.reader.role == Role.ORGANISER else ()
+        return [plan for plan in plans if Stage.REPORTING in stages_of(rules_of(plan), plan.process)]
 
     @property
     def headline(self) -> list[dict[str, object]]:

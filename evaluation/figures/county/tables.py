@@ -182,18 +182,22 @@ def gaps_in(account: Account) -> list[str]:
     return gaps
 
 
-def under_least_share(account: Account) -> str:
-    """Name the offices in which fewer reported this year than the plan asks for."""
-    if not (least := account.least_share):
-        return ""
+def offices_under_share(account: Account) -> list[str]:
+    """Return the offices in which fewer reported this year than the plan asks for, each with its share."""
+    least = account.least_share or 0
     shares = [(office_name(account, row), figures_of_row(account, row).year_share) for row in account.lower]
-    under = [
+    return [
         f"{name}（{percent_text(rate.part, rate.whole)}）"
         for name, rate in shares
         if rate and Fraction(rate.part, rate.whole) < least
     ]
+
+
+def under_least_share(account: Account) -> str:
+    """Name the offices in which fewer reported this year than the plan asks for."""
+    least, under = account.least_share, offices_under_share(account)
     words = _("The plan asks for at least %(share)s of the deputies each year. Under it: %(offices)s.")
-    return words % {"share": share_words(least), "offices": "、".join(under)} if under else ""
+    return words % {"share": share_words(least), "offices": "、".join(under)} if least and under else ""
 
 
 def office_name(account: Account, row: OfficeRow) -> str:

@@ -1,12 +1,14 @@
 """What cannot be right in a return: the same for a file, for typed figures and for a release on this site."""
 
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import date
 
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal
+from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult, Scale, UnnamedTotal
 from evaluation.roster.states import Level
 
 _SENTENCES = {
@@ -108,13 +110,42 @@ def _of_results(contents: Contents) -> list[Conflict]:
 def _beyond_reported(
     level: str, named: Sequence[NamedResult], unnamed: Sequence[UnnamedTotal], reported: int | None
 ) -> list[Conflict]:
-    """A name without a result may be among the unnamed. A total that does not say stands for one deputy at least."""
-    rated = _people([result for result in named if result.votes or result.grade])
-    rated += sum(max(total.deputies or 1, sum(count for _grade, count in total.grades)) for total in unnamed)
+    """A name without a result may be among the unnamed. Results on two scales may be of the same deputies."""
+    by_scale: Counter[Scale] = Counter()
+    for total in unnamed:
+        by_scale[total.scale] += _size(total)
+    in_totals = by_scale.pop((), 0) + max(by_scale.values(), default=0)
+    rated = len(_rated(named)) + in_totals - _second_rows(named)
     too_many_rated = _excess("rated", level, "reported", rated, reported)
-    return too_many_rated or _excess("named", level, "reported", _people(named), reported)
+    return too_many_rated or _excess("named", level, "reported", len(named) - _second_rows(named), reported)
 
 
-def _people(named: Sequence[NamedResult]) -> int:
-    """Somebody who reported on two days is one person."""
-    return len({(result.office, result.level, result.name, result.constituency) for result in named})
+def earlier_ratings(named: Sequence[NamedResult]) -> list[NamedResult]:
+    """Return the results that a later one of the same deputy and office replaces in a sum."""
+    by_day = sorted(_rated(named), key=lambda result: result.day or date.min)
+    latest = {(result.office, result.level, result.name, result.constituency): result for result in by_day}
+    return [*(Counter(by_day) - Counter(latest.values())).elements()]
+
+
+def totals_count_ratings(contents: Contents) -> bool:
+    """Tell whether the unnamed totals hold a second rating of a deputy who is listed twice."""
+    rated = _rated(contents.named)
+    ratings = len(rated) - _second_rows(rated) + sum(map(_size, contents.unnamed))
+    return bool(_second_rows(contents.named)) and ratings > sum(row.reported or 0 for row in contents.levels)
+
+
+def _size(total: UnnamedTotal) -> int:
+    """A total that does not say stands for one deputy at least."""
+    return max(total.deputies or 1, sum(count for _grade, count in total.grades))
+
+
+def _rated(named: Sequence[NamedResult]) -> list[NamedResult]:
+    return [result for result in named if result.votes or result.grade]
+
+
+def _second_rows(named: Sequence[NamedResult]) -> int:
+    """Count the rows of deputies who are listed already. Only their constituencies tell namesakes apart."""
+    constituencies: dict[tuple[str, str], set[str]] = defaultdict(set)
+    for result in named:
+        constituencies[result.level, result.name].add(result.constituency)
+    return len(named) - sum(len(same - {""}) or 1 for same in constituencies.values())

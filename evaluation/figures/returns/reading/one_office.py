@@ -51,6 +51,7 @@ class OfficeRows:
         unnamed = tuple(self._unnamed_totals(office, voters, list(named.values())))
         unnamed += self._withhold(named)
         self._name_remarks()
+        self._name_earlier_ratings(named)
         levels = [
             LevelFigures(level, **{key: figures.get((level, key)) for key in _OF_LEVEL})
             for level in dict.fromkeys(level for level, key in figures if key in _OF_LEVEL)
@@ -78,6 +79,13 @@ class OfficeRows:
         if row.votes or row.values.get("grades"):
             reason = _("This row is marked 不予公开, so its votes and grades are left out.")
             self._findings.warn("refused", row.row, columns.REMARK.words[0], reason=reason)
+
+    def _name_earlier_ratings(self, named: dict[int, NamedResult]) -> None:
+        earlier = checks.earlier_ratings(list(named.values()))
+        for row, result in named.items():
+            if result in earlier:
+                reason = _("%s was rated twice. The sum counts the later result.") % result.name
+                self._findings.warn("refused", row, columns.NAME.words[0], reason=reason)
 
     def _name_remarks(self) -> None:
         for row in (*self._named, *self._others):

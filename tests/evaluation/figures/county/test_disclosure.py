@@ -8,7 +8,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from evaluation.figures.county.adding import figures_added, rate_of, results_by_scale, withheld_in
-from evaluation.figures.county.disclosure import Results, disclosed
+from evaluation.figures.county.disclosure import Results, disclosed, disclosure
 from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal
 
 SCALES = (("满意", "不满意"), ("优秀", "称职", "不称职"))
@@ -68,6 +68,29 @@ def test_nothing_is_found_by_subtraction_in_two_towns_returns_their_corrections_
     to_the_city = disclosed(Contents("云岚县", 2026), Results(private=private, totals=totals), ("city",))
     assert not to_the_city.named
     assert smallest_by_subtraction(who_is_in(to_the_city.unnamed), 0) >= 3
+
+
+@pytest.mark.slow
+@settings(max_examples=150)
+@given(
+    st.lists(
+        st.lists(st.tuples(st.sampled_from(["county", "town"]), st.sampled_from(SCALES[1])), max_size=5), max_size=3
+    )
+)
+def test_no_total_and_no_difference_of_two_tells_a_lesser_grade_of_everybody_in_it(meetings):
+    """A paper leaves after each meeting. That all got the best grade may be told."""
+    rows, traces, figures = [], [], set()
+    for level_and_grades in meetings:
+        for level, grade in level_and_grades:
+            votes = tuple(zip(SCALES[1], (1 << len(rows), 0, 0), strict=True))
+            rows.append(NamedResult("镇", f"代表{len(rows)}", level, votes=votes, grade=grade))
+        leaving = disclosure(Contents("镇", 2026), Results(private=rows), earlier=traces)
+        traces.append(leaving.trace)
+        figures |= {*who_is_in(leaving.by_office), *who_is_in(results_by_scale("", [leaving.contents]).values())}
+    differences = {whole & ~part for whole, part in product(figures, repeat=2) if whole & part == part}
+    for members in (figures | differences) - {0}:
+        grades = {row.grade for bit, row in enumerate(rows) if members >> bit & 1}
+        assert len(grades) > 1 or grades == {SCALES[1][0]}
 
 
 def test_two_are_withheld_and_three_are_a_total():

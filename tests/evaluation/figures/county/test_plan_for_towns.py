@@ -1,5 +1,8 @@
 """A county's plan that its towns carry out."""
 
+import re
+from html import unescape
+
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
@@ -18,10 +21,12 @@ from evaluation.plan.actions import (
     unpublish_plan,
 )
 from evaluation.plan.errors import NotForTowns
+from evaluation.plan.models import Plan
 from evaluation.plan.queries import rules_of, taking_part
 from evaluation.plan.selection.proposal import eligible
 from tests.evaluation.figures.county import story
 from tests.evaluation.single.typed import words_in
+from tests.factories import make_assessment, make_plan, make_result
 from tests.people import make_deputy
 from tests.tabs import Tab
 
@@ -126,3 +131,18 @@ def test_a_plan_that_is_published_after_the_return_does_not_ask_either(county):
     county.confirms(county.seats[0])
     publish_plan(plan=county.plan, by=county.clerk)
     assert county.awaits() == {"温若兰"}
+
+
+def test_each_of_two_schemes_has_a_report_that_cites_it(county):
+    county.approves()
+    send_plan_down(plan=county.plan, by=county.clerk)
+    county.confirms(county.seats[0])
+    hall = make_plan(county.congress, "county", county.plan.year)
+    make_result(make_assessment(hall, county.seats[1]), ("满意", 20), ("基本满意", 8), ("不满意", 0))
+    Plan.objects.filter(pk=county.plan.pk).update(title="向选民述职的实施意见")
+    Plan.objects.filter(pk=hall.pk).update(title="向常委会述职的实施方案")
+    page = county.browser.get(reverse("subordinates")).text
+    links = re.findall(r'href="([^"]+)">向(?:选民|常委会)述职的', page)
+    reports = [words_in(county.browser.get(unescape(link))) for link in (*links, reverse("county_report"))]
+    cited = [("向选民述职的实施意见》" in text, "向常委会述职的实施方案》" in text) for text in reports]
+    assert cited == [(True, False), (False, True), (True, True)]

@@ -22,7 +22,7 @@ from evaluation.plan.models import Assessment
 from evaluation.plan.states import PlanState
 from evaluation.rectification.models import Item
 from evaluation.rectification.problems.account import accounts_of, counts_of
-from evaluation.rectification.queries import DUE_WITHIN, FOLLOWED, earlier_problems, lists_visible_to, standings
+from evaluation.rectification.queries import DUE_WITHIN, FOLLOWED, lists_visible_to, open_earlier_problems, standings
 from evaluation.roster.lower_offices import WORKS_HERE
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.requests import MemberRequest
@@ -180,6 +180,6 @@ def rectification_overview(request: MemberRequest) -> HttpResponse:
     year = years[0] if years and "year" not in request.GET else year_asked(request)
     rows = by_year(reader) if way == "year" else by_group(reader, year) if way == "group" else by_congress(lower, year)
     context = {"ways": ways, "way": way, "years": years, "year": year, "days": DUE_WITHIN}
-    context["earlier"] = earlier_problems(reader).filter(is_settled=False).count()
+    context["earlier"] = open_earlier_problems(reader).count()
     context["drawn"] = chart_of(rows, _("Scope"))
     return render_list(request, StandingsTable(rows), "rectification/overview.html", context)

@@ -92,6 +92,11 @@ def earlier_problems(by: Membership) -> QuerySet[PriorReport]:
     return reports.select_related("mandate__deputy").order_by("year", "pk")
 
 
+def open_earlier_problems(by: Membership) -> QuerySet[PriorReport]:
+    """Return those of `earlier_problems` that count wherever open items do."""
+    return earlier_problems(by).filter(is_settled=False)
+
+
 def lists_visible_to(by: Membership) -> QuerySet[Assessment]:
     """The deputies whose list this membership may read."""
     return assessments().filter(Q(plan__congress=by.congress_id) if by.role == Role.PRESIDIUM else reader(by))

@@ -13,7 +13,7 @@ from evaluation.plan.models import Plan
 from evaluation.plan.presenters.choosing import first_names
 from evaluation.plan.selection.proposal import deferred_in, still_due
 from evaluation.plan.states import PlanState
-from evaluation.rectification.queries import FOLLOWED, OPEN
+from evaluation.rectification.queries import FOLLOWED, OPEN, open_earlier_problems
 from evaluation.rectification.queries import visible_to as items_visible_to
 from evaluation.roster.models import Membership, VoterRep
 from evaluation.roster.queries import deputies_visible_to
@@ -44,7 +44,8 @@ def onboarding_steps(who: Membership, draft: Plan | None) -> list[OnboardingStep
         items_visible_to(who).filter(OPEN, assessment__plan__state__in=FOLLOWED),
     )
     still_open = number_of(followed, "assessment__plan__congress", "congress")
-    last = over.annotate(has_deputies=Exists(deputies), still_open=still_open).order_by("year", "pk").last()
+    imported = number_of(open_earlier_problems(who), "mandate__deputy__congress", "congress")
+    last = over.annotate(has_deputies=Exists(deputies), still_open=still_open + imported).order_by("year", "pk").last()
     if last and last.state == PlanState.SENT_DOWN and not draft and last.year >= timezone.localdate().year:
         return [_from_towns(last)]
     next_year = _from_last_year(last)

@@ -148,7 +148,7 @@ class DutyFile:
         items = [item for item in items if item.pk not in carried_on]
         solved = sum(item.state == ItemState.CLOSED and not item.is_disputed for item in items)
         earlier = [year.imported for year in years if year.imported and year.imported.problem]
-        solved += sum(not report.has_open_problem for report in earlier)
+        solved += sum(not (report.has_open_problem or report.has_dropped_problem) for report in earlier)
         listed = len(items) + len(earlier) + sum(len(year.inherited) for year in years)
         yield _("Invitations this term: %(count)s") % {"count": invited}, _("attended"), came, _("of them")
         yield _("Problems listed for rectification: %(count)s") % {"count": listed}, _("completed"), solved, ""

@@ -167,6 +167,8 @@ class FileYear:
             )
             return Summary(words, _("%(count)s still open") % {"count": len(still_open)}, "wait")
         if self.imported and self.imported.problem and not self.items:
+            if self.imported.has_dropped_problem:
+                return Summary(self.imported.problem, _("Items discontinued: %(count)s") % {"count": 1})
             return Summary(self.imported.problem, _("Items completed: %(count)s") % {"count": 1}, "ok")
         if not self.items:
             return Summary("—")

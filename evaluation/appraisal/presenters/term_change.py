@@ -19,7 +19,7 @@ from evaluation.plan.steps import with_step
 from evaluation.plan.subjects import subject_name, subject_order
 from evaluation.rectification.models import Item
 from evaluation.rectification.problems.account import accounts_of
-from evaluation.rectification.queries import FOLLOWED, OPEN, earlier_problems, lists_visible_to
+from evaluation.rectification.queries import FOLLOWED, OPEN, lists_visible_to, open_earlier_problems
 from evaluation.rectification.queries import visible_to as items_visible_to
 from evaluation.rectification.todos import DECIDE
 from evaluation.rectification.transitions import decidable
@@ -48,7 +48,7 @@ class TermChange:
 
     @cached_property
     def _earlier(self) -> QuerySet[PriorReport]:
-        return earlier_problems(self.by).filter(is_settled=False)
+        return open_earlier_problems(self.by)
 
     def _undecided(self) -> list[tuple[str, int, int]]:
         """Return name, year and number wherever problems still await the office's decision."""

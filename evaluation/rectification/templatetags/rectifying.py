@@ -6,6 +6,8 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.rectification.adding import may_add_stage, proposed_last_day
 from evaluation.rectification.forms.steps import StageForm
 from evaluation.rectification.problems.courses import courses_of
+from evaluation.rectification.queries import open_earlier_problems
+from evaluation.roster.states import Role
 
 register = template.Library()
 
@@ -23,3 +25,14 @@ def offer_rectification(context: template.Context, plan: Plan) -> dict[str, Any]
 def what_became_of(about: Assessment) -> dict[str, Any]:
     """Show the office what became of each thing that was raised about this subject. It holds raw words."""
     return {"courses": courses_of(about)}
+
+
+@register.inclusion_tag("rectification/still_followed.html", takes_context=True)
+def still_followed(context: template.Context, plan: Plan, about: Assessment | None = None) -> dict[str, Any]:
+    """Show the office the open imported problems of a plan's deputies, or of one, so that it types none again."""
+    by = context["request"].membership
+    if by.role != Role.ORGANISER:
+        return {}
+    listed = plan.assessments.filter(pk=about.pk) if about else plan.assessments.all()
+    deputies = listed.values("mandate__deputy")
+    return {"earlier": open_earlier_problems(by).filter(mandate__deputy__in=deputies, year__lt=plan.year)}

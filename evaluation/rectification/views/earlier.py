@@ -17,12 +17,14 @@ from evaluation.roster.requests import MemberRequest
 @require_POST
 @only_who_may(SETTLE_EARLIER)
 def settle_earlier_problem(request: MemberRequest, number: int) -> HttpResponse:
-    """Mark the problem as done, or with `reopen` as open again."""
+    """Mark the problem as done, with `drop` as discontinued, or with `reopen` as open again."""
     report = get_object_or_404(earlier_problems(request.membership), pk=number)
     is_settled = "reopen" not in request.POST
-    earlier.settle_earlier_problem(report=report, is_settled=is_settled, by=request.membership)
+    earlier.settle_earlier_problem(
+        report=report, is_settled=is_settled, is_dropped="drop" in request.POST, by=request.membership
+    )
     messages.success(
         request,
-        _("Recorded as done. It can be reopened under “All”.") if is_settled else _("The problem is open again."),
+        _("Recorded. It can be reopened under “All”.") if is_settled else _("The problem is open again."),
     )
     return redirect(reverse("list_items", fragment="earlier"))

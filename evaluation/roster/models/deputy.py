@@ -126,6 +126,7 @@ class PriorReport(models.Model):
     problem = models.TextField(blank=True, default="", db_default="")
     is_rectified = models.BooleanField(default=False, db_default=False)  # the list says so
     is_settled = models.BooleanField(default=False, db_default=False)  # the office has said so since
+    is_dropped = models.BooleanField(default=False, db_default=False)  # it was settled without being done
 
     class Meta:
         ordering = ["year"]
@@ -137,3 +138,7 @@ class PriorReport(models.Model):
     @property
     def has_open_problem(self) -> bool:
         return bool(self.problem) and not (self.is_rectified or self.is_settled)
+
+    @property
+    def has_dropped_problem(self) -> bool:
+        return self.is_settled and self.is_dropped

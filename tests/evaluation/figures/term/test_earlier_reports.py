@@ -10,12 +10,14 @@ from django.urls import reverse
 
 from documents.forms.fields import TermNumberField
 from evaluation.appraisal.actions import outcomes_in
+from evaluation.appraisal.presenters.file_year import Summary
 from evaluation.appraisal.presenters.term_change import TermChange
 from evaluation.appraisal.sheets.columns import EARLIER_RESULTS
 from evaluation.core.models import Todo
 from evaluation.figures.importers import ReportsImporter
 from evaluation.figures.term.columns import REPORTS
 from evaluation.plan.models import Plan
+from evaluation.plan.states import PlanState
 from evaluation.roster.actions import import_roster
 from evaluation.roster.comparing import preview_of
 from evaluation.roster.importing.read_for import read_for
@@ -117,6 +119,29 @@ def test_an_open_problem_is_listed_and_handed_over_until_it_is_recorded_as_done(
     assert shown() == [False] * 3
     office.post(address, {"reopen": ""})
     assert shown() == [True] * 3
+
+
+def test_a_dropped_problem_is_neither_open_nor_done(people, signed_in):
+    office = signed_in(people.insider)
+    send(office, LIST)
+    office.post(reverse("settle_earlier_problem", args=[people.deputy_mandate.prior_reports.get().pk]), {"drop": ""})
+    assert "联系选民不够经常" not in office.get(reverse("list_items")).text
+    page = office.get(reverse("duty_file", args=[people.deputy_mandate.pk])).context["page"]
+    assert list(page.figures)[1][2] == 0
+    assert [year.rectification for year in page.years if year.imported] == [Summary("联系选民不够经常", "终止整改1项")]
+
+
+def test_an_open_problem_is_counted_before_the_next_year_and_shown_in_a_later_plan(people, signed_in):
+    office = signed_in(people.insider)
+    send(office, LIST)
+    plan = make_plan(people.town, year=2026)
+    own, other = (make_assessment(plan, mandate) for mandate in (people.deputy_mandate, people.leader_mandate))
+    Plan.objects.update(state=PlanState.FINISHED)
+    assert "未办结的整改事项：1项" in office.get(reverse("my_todos")).text
+    Plan.objects.update(state=PlanState.RUNNING)
+    pages = ("measures_sheet", plan), ("list_of_items", own), ("list_of_items", other)
+    shown = ["联系选民不够经常" in office.get(reverse(name, args=[about.code])).text for name, about in pages]
+    assert shown == [True, True, False]
 
 
 def test_an_imported_result_is_kept_from_its_deputy_in_any_role_and_from_other_groups(people, signed_in):

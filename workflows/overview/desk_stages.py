@@ -29,12 +29,13 @@ class StageRow:
     pages: list[Link]
     papers: list[Link]
     note: str = ""
+    is_one_step: bool = False  # so it is to do or done, and never in progress
 
 
 def stage_rows(year: Year, desk: Desk) -> list[StageRow]:
     """Only what can be opened now is linked. That is told from the year's counts, so no deputy costs a query."""
     stages: list[dict[str, Any]] = year.stages
-    return [
+    rows = [
         StageRow(
             line["label"],
             line["state"],
@@ -42,9 +43,15 @@ def stage_rows(year: Year, desk: Desk) -> list[StageRow]:
             _pages(stage, year, desk),
             _papers(stage, year, desk),
             line["note"],
+            stage in {Stage.ARCHIVE, Stage.REPORTING},
         )
         for stage, line in zip(year.listed, stages, strict=True)
     ]
+    linked: set[Link] = set()
+    for row in sorted(rows, key=lambda row: row.state == "done"):  # a shared page stands at the first open stage
+        row.pages[:] = [link for link in row.pages if link not in linked]
+        linked.update(row.pages)
+    return rows
 
 
 def _pages(stage: Stage, year: Year, desk: Desk) -> list[Link]:
@@ -55,7 +62,7 @@ def _pages(stage: Stage, year: Year, desk: Desk) -> list[Link]:
         links.append((_("Rules, dates and deputies"), reverse("plan", args=[plan.code])))
     if stage == Stage.MEETING:
         links += [(meeting.title, meeting_url(meeting)) for meeting in desk.meetings]
-    if stage == Stage.ARCHIVE:
+    if stage == Stage.ARCHIVE and not links:  # else sealing stands there
         links.append((_("Archive"), reverse("archive", args=[plan.code])))
     return links
 

@@ -49,6 +49,7 @@ def per_cent(count: int, of: int) -> str:
 def parts_of(made_of: Composition) -> list[Part]:
     """One part per dimension, omitting dimensions for which the roster has no data."""
     people = made_of.people
+    by_level = _("Mandates by level (somebody with two counts twice)") if made_of.mandates > people else _("Level")
     parts = [
         _part(_("Sex"), made_of.sex, people, dict(Sex.choices), fixed=True),
         _part(_("Political affiliation"), made_of.party, people, PARTY, fixed=True),
@@ -56,7 +57,7 @@ def parts_of(made_of: Composition) -> list[Part]:
         _part(_("Education"), made_of.education, people),
         _part(_("Category"), made_of.category, people),
         _part(_("Re-election"), made_of.re_elected, people, YES_NO, fixed=True),
-        _part(_("Level"), made_of.level, people, dict(Level.choices), fixed=True),
+        _part(by_level, made_of.level, people, dict(Level.choices), fixed=True),
         _part(_("Group"), made_of.group, people, keep=True),
         _part(_("Township"), made_of.township, people),
     ]

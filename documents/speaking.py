@@ -9,6 +9,7 @@ from contextlib import contextmanager
 from django.conf import settings
 from django.utils import translation
 
+from documents.templates.nodes import chinese_number
 from documents.vocabulary import PRIVATE_USE, variant_for
 
 
@@ -20,6 +21,11 @@ def _language_and_variant() -> tuple[str, str]:
 def plain_language() -> str:
     """The reader's language as in `settings.LANGUAGES`, whichever subjects the page is about."""
     return _language_and_variant()[0]
+
+
+def term_in_words(number: int) -> str:
+    """Return a term's number as the reader's language writes it: the 五 of 第五届, or 5."""
+    return chinese_number(number) if plain_language().startswith("zh") and number in range(100) else str(number)
 
 
 @contextmanager

@@ -32,6 +32,7 @@ from documents.forms.stale_pages import TOKEN, remember
 from documents.grades import glossed
 from documents.pictures.bars import bars_of
 from documents.pictures.patterns import defs
+from documents.speaking import term_in_words
 from evaluation.core.installation import demonstration
 from evaluation.core.installation.demonstration import is_demonstration
 from evaluation.core.tables import Table
@@ -63,6 +64,7 @@ def demonstration_notice(request: HttpRequest | None = None) -> str:
 
 
 register.filter("glossed", glossed)
+register.filter("term_in_words", term_in_words)
 
 
 @register.filter

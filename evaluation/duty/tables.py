@@ -11,6 +11,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
+from documents.speaking import term_in_words
 from evaluation.core.tables import Column, NumberColumn, StateColumn, Table, by_name
 from evaluation.core.wording import join_words, labelled
 from evaluation.duty.checklist import ChecklistForm
@@ -161,4 +162,4 @@ class ParticipationTable(Table):
         super().__init__(rows.select_related("mandate__term") if names_terms else rows, **options)
 
     def render_term(self, value: int) -> str:
-        return gettext("Term %(number)s") % {"number": value}
+        return gettext("Term %(number)s") % {"number": term_in_words(value)}

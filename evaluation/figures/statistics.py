@@ -55,7 +55,7 @@ def _composition(congress: Congress, year: int) -> Iterator[Part]:
                 Line(pgettext("how many", "People"), made_of.people, ""),
                 Line(_("Mandates"), made_of.mandates, ""),
             ]
-            yield Part(_("The deputies of term %(number)s") % {"number": term.number}, lines)
+            yield Part(_("The deputies of term %(number)s") % {"number": term.in_words}, lines)
             yield from parts_of(made_of)
 
 

@@ -37,7 +37,7 @@ def search(by: Membership, typed: str) -> QuerySet[Mandate]:
 
 
 def hit(mandate: Mandate) -> Hit:
-    former = gettext("former deputy, term %(number)s") % {"number": mandate.term.number} if has_ended(mandate) else ""
+    former = gettext("former deputy, term %(number)s") % {"number": mandate.term.in_words} if has_ended(mandate) else ""
     where = join_words(part for part in (former, mandate.group, mandate.constituency) if part)
     return Hit(mandate.deputy.distinct_name, reverse("deputy", args=[mandate.deputy_id]), where)
 

@@ -4,6 +4,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from documents.speaking import term_in_words
 from evaluation.roster.parsing import Entitlement, Finding
 from evaluation.roster.states import Level
 from evaluation.table_reader.findings import Findings
@@ -170,7 +171,9 @@ def reason_of(finding: Finding) -> str:
     if finding.code == "name_missing" and "word" in finding.facts:  # the rows are not about people
         return gettext("This row has no “%(word)s”.") % finding.facts
     levels = {name: Level(str(value)).label for name, value in finding.facts.items() if name in ("level", "home")}
-    reason = str(REASONS[finding.code]) % {**finding.facts, **levels}
+    terms = ("term", "running") if finding.code == "term_elsewhere" else ()
+    numbers = {name: term_in_words(int(finding.facts[name])) for name in terms}
+    reason = str(REASONS[finding.code]) % {**finding.facts, **levels, **numbers}
     if "may_have_left" in finding.facts:
         return gettext(
             "%(reason)s For a deputy who has left: open the roster in another tab, select “Add a deputy”, then "

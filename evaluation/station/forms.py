@@ -117,7 +117,7 @@ class PastReceptionForm(_HoursForm):
         field.queryset = served.order_by(name_key("deputy__"), "pk")
         has_two_terms = len({mandate.term_id for mandate in field.queryset}) > 1
         field.label_from_instance = lambda mandate: (
-            f"{mandate.deputy}" + f"（第{mandate.term.number}届）" * has_two_terms
+            f"{mandate.deputy}" + f"（第{mandate.term.in_words}届）" * has_two_terms
         )
 
     def clean(self) -> dict[str, Any]:

@@ -262,7 +262,7 @@ def follows_up(clerk: Visitor, plan: Plan) -> None:
 
 
 def archives_and_reports(clerk: Visitor, plan: Plan) -> None:
-    clerk.opens("/year/").presses("归档", within=clerk.page.locator("main"))
+    clerk.opens(reverse("archive", args=[plan.code]))
     clerk.presses("生成并留存全部文书")
     run_due()
     clerk.page.get_by_role("link", name="封存本年档案").wait_for()  # the page loads itself anew

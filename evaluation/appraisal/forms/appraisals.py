@@ -65,7 +65,7 @@ class BeginForm(forms.Form):
 
 class TermField(forms.ModelChoiceField):  # type: ignore[type-arg]  # generic in the stubs only
     def label_from_instance(self, obj: Term) -> str:
-        return gettext("The deputies of term %(number)s") % {"number": obj.number}
+        return gettext("The deputies of term %(number)s") % {"number": obj.in_words}
 
 
 class AskToCheckForm(forms.Form):

@@ -35,7 +35,7 @@ def title_of(appraisal: Appraisal, *, with_term: bool | None = None) -> str:
     if with_term is None:
         with_term = len(terms_in(appraisal.congress_id, appraisal.year)) > 1
     if with_term and appraisal.term:
-        return _("%(year)s appraisal, term %(number)s") % {"year": appraisal.year, "number": appraisal.term.number}
+        return _("%(year)s appraisal, term %(number)s") % {"year": appraisal.year, "number": appraisal.term.in_words}
     return _("%(year)s appraisal") % {"year": appraisal.year}
 
 

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
 from documents.moved import former_call
+from documents.speaking import term_in_words
 from evaluation.core.wording import join_clauses, join_words
 from evaluation.plan.states import Participation
 from evaluation.rectification.models import Item
@@ -83,7 +84,7 @@ class FileYear:
         summary = self._with_elsewhere if self.elsewhere else self._evaluation
         if not self.other_term:
             return summary
-        term = _("In term %(number)s") % {"number": self.other_term}
+        term = _("In term %(number)s") % {"number": term_in_words(self.other_term)}
         return replace(summary, words=f"{summary.words} · {term}")
 
     @property

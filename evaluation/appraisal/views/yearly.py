@@ -14,6 +14,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from documents.facts import KINDS
 from documents.forms.answering import posted
 from documents.forms.stale_pages import saving
+from documents.speaking import term_in_words
 from evaluation.appraisal import actions
 from evaluation.appraisal.forms.appraisals import AllowanceForm, BeginForm, TableFileForm
 from evaluation.appraisal.importers import EarlierResultsImporter, RatingsImporter
@@ -223,7 +224,7 @@ def duty_files_progress(request: MemberRequest) -> HttpResponse:
 def duty_files(request: MemberRequest) -> FileResponse:
     """Download the latest zip, or return 404."""
     kit = get_object_or_404(FileKit, congress=request.membership.congress_id)
-    term = f"第{kit.term_number}届" if kit.term_number else ""
+    term = f"第{term_in_words(kit.term_number)}届" if kit.term_number else ""
     return FileResponse(kit.file.open("rb"), as_attachment=True, filename=f"{term}代表履职档案.zip")
 
 

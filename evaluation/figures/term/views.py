@@ -12,7 +12,6 @@ from django.views.decorators.http import require_http_methods, require_safe
 from documents.forms.answering import posted
 from documents.papers import file_name
 from documents.speaking import in_chinese
-from documents.templates.nodes import chinese_number
 from evaluation.appraisal.forms.appraisals import TableFileForm
 from evaluation.core import papers
 from evaluation.core.tables import by_name, looked_for, render_list, word_filter
@@ -69,14 +68,8 @@ class _Selection:
         parts = [account.groups.get(account.group or 0), level, self.show and _SHOWN[self.show], self.typed]
         return join_words(str(part) for part in parts if part)
 
-    @property
-    def term_number(self) -> object:
-        """Return the number as a title has it: 第五届."""
-        number = self.account.term.number
-        return chinese_number(number) if get_language().startswith("zh") else number
-
     def table(self) -> TermTable:
-        title = _("Duty record of term %(number)s") % {"number": self.term_number}
+        title = _("Duty record of term %(number)s") % {"number": self.account.term.in_words}
         title = place_of(self.account) + title if get_language().startswith("zh") else title
         return TermTable(self.account, self.rows(), f"{title}（{self.words}）" if self.words else title)
 

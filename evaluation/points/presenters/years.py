@@ -15,4 +15,4 @@ class YearTab:
 
 
 def year_label(year: int, term: Term | None) -> str:
-    return _("%(year)s, term %(number)s") % {"year": year, "number": term.number} if term else str(year)
+    return _("%(year)s, term %(number)s") % {"year": year, "number": term.in_words} if term else str(year)

@@ -106,7 +106,7 @@ def open_term(
     is_running = last is not None and last.ended_on is None
     if last is not None:
         if is_running and not closing:
-            raise TermOpen(number=last.number)
+            raise TermOpen(number=last.in_words)
         if number <= last.number or started_on <= (last.ended_on or last.started_on):
             raise TermBackwards
     with changing_seats(congress.pk):
@@ -170,7 +170,7 @@ def take_back_term(*, term: Term, by: Membership) -> Logged[None]:
             gettext("It is the only term, and it has a roster."),
             gettext("Correct its start date, or undo the import of the roster first."),
         )
-        raise TermInUse(why=why, now=now, number=term.number)
+        raise TermInUse(why=why, now=now, number=term.in_words)
     facts: Facts = {"number": term.number, "day": term.started_on.isoformat()}
     with restoring_leaders(congress.pk, by, last_event_at(term, OPEN_TERM.name) or timezone.now()):
         with changing_seats(congress.pk, leaving=mandates):
@@ -194,7 +194,7 @@ def _delete_with_roster(term: Term, mandates: set[int], by: Membership) -> None:
         term.mandates.all().delete()
         Term.objects.filter(pk=term.pk).delete()
     except ProtectedError:
-        raise TermInUse(number=term.number) from None
+        raise TermInUse(number=term.in_words) from None
     newcomers = Deputy.objects.filter(pk__in=people, mandates=None)
     end_roles_of(newcomers, by)
     for deputy in newcomers:

@@ -27,7 +27,7 @@ class DeputyForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
         super().__init__(*args, **kwargs)
         self.mandates = {f"started_on_{row.pk}" if place else "started_on": row for place, row in enumerate(mandates)}
         for name, mandate in self.mandates.items():
-            about = {"number": mandate.term.number, "level": mandate.get_level_display()}
+            about = {"number": mandate.term.in_words, "level": mandate.get_level_display()}
             self.fields[name] = DayField(
                 label=_("First day in office (%(level)s, term %(number)s)") % about, initial=start_of(mandate),
                 help_text=_("After a by-election, the day of the election. Absences before it do not count."),

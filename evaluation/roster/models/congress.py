@@ -1,6 +1,7 @@
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
+from documents.speaking import term_in_words
 from evaluation.core.lists.name_order import NameOrder
 from evaluation.core.lists.natural_order import Natural
 from evaluation.roster.states import Level, SigningBody
@@ -62,6 +63,10 @@ class Term(models.Model):
 
     def __str__(self) -> str:
         return f"{self.congress} {self.number}"
+
+    @property
+    def in_words(self) -> str:
+        return term_in_words(self.number)
 
 
 class DeputyGroup(models.Model):

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from django.utils.translation import gettext as _
 
+from documents.speaking import term_in_words
 from evaluation.roster.comparing.persons import Question
 from evaluation.roster.parsing.identity import Marks
 from evaluation.roster.states import Sex
@@ -43,7 +44,7 @@ def comparison_of(question: Question, row_label: Callable[[int], int | str]) -> 
 
 def _stored(marks: Marks) -> str:
     if marks.former_term:
-        return _("Deputy of term %(number)s") % {"number": marks.former_term}
+        return _("Deputy of term %(number)s") % {"number": term_in_words(marks.former_term)}
     return _("Already on the list")
 
 

@@ -6,6 +6,7 @@ import pytest
 import time_machine
 from django.db.models import Sum
 
+from documents.templates.nodes import chinese_number
 from evaluation.appraisal.models import DeputyAppraisal, YearOutcome
 from evaluation.figures.statistics import all_parts
 from evaluation.points.models import Entry, YearScore
@@ -56,7 +57,7 @@ def statistics_of(world, year):
         kinds.count("absent"),
     )
     return {
-        f"第{term}届代表": [len(world.serving(last))] * 2,
+        f"第{chinese_number(term)}届代表": [len(world.serving(last))] * 2,
         f"受邀{came + excused + absent}人次": [came, excused, absent],
     }
 

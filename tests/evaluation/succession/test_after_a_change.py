@@ -29,7 +29,7 @@ def test_a_deputy_of_two_terms_in_a_year_is_listed_with_each_term(people):
     change(people, date(2027, 1, 8))
     activity_on(people, date(2027, 1, 10), "present")
     table = sign_in(people.insider).get(reverse("participation"), {"q": "唐小溪"}).context["table"]
-    assert {row.get_cell("term") for row in table.page.object_list} == {"第15届", "第16届"}
+    assert {row.get_cell("term") for row in table.page.object_list} == {"第十五届", "第十六届"}
 
 
 @pytest.mark.slow

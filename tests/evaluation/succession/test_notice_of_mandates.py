@@ -121,7 +121,7 @@ def test_a_period_without_changes_says_so(changed):
 def test_after_a_change_of_term_the_page_leads_to_the_old_one(changed):
     open_term(congress=changed.town, number=16, started_on=date(2026, 12, 15), closing=True, by=changed.insider)
     page = sign_in(changed.insider).get(reverse("mandates_notice"), {"first": "2026-01-01", "last": "2026-12-20"}).text
-    assert "只包括第16届" in page
+    assert "只包括第十六届" in page
     assert "请核对起止日期" not in page
     assert "?first=2026-01-01&amp;last=2026-12-14" in page
     assert "甲一" in text(changed, "notice", last="2026-12-14")

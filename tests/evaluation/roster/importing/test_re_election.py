@@ -68,7 +68,7 @@ def test_a_doubtful_row_stands_beside_its_candidates_and_no_button_answers_sever
     page = sign_in(elected.insider).post(reverse("import_roster"), upload, follow=True)
     _row, east, west = page.context["page"].comparisons[0].people
     assert [text for _heading, text, differs in east.cells if differs] == ["东片组", "东1选区"]
-    assert (west.label, [text for _heading, text, differs in west.cells if differs]) == ("第15届代表", ["西1选区"])
+    assert (west.label, [text for _heading, text, differs in west.cells if differs]) == ("第十五届代表", ["西1选区"])
     assert 'value="person:2=2"' in page.text
     assert "person:2 person:3" not in page.text
 

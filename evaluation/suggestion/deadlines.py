@@ -1,4 +1,4 @@
-"""Deadlines are computed from `clock_from`, never stored."""
+"""Deadlines are computed from `clock_from`, unless the office's list names the day."""
 
 from datetime import date
 
@@ -31,7 +31,13 @@ def deadline_of(suggestion: Suggestion, rules: Rules) -> Deadline:
 
 
 def reply_deadline(suggestion: Suggestion, rules: Rules) -> Deadline:
-    """Counted from assignment or, for a unit that has replied before, from the return for further handling."""
+    """Counted from assignment or, for a unit that has replied before, from the return for further handling.
+
+    A day that the office's list names holds for the first reply.
+    """
+    named = suggestion.reply_by
+    if named and not suggestion.turn and suggestion.clock_from and suggestion.clock_from <= named:
+        return Deadline(suggestion.clock_from, named, suggestion.extended_to)
     again = rules.again_months if suggestion.turn > suggestion.assigned_in_turn else None
     return Deadline(suggestion.clock_from, Period(again or rules.reply_months, "months"), suggestion.extended_to)
 

@@ -270,7 +270,7 @@ def _filled_in(record: Record, said: Particulars | None) -> Record:
     if said:
         if not values["unit"] and said.units:
             values |= {"unit": said.units[0], "supporting": "、".join(said.units[1:])}
-        values |= {"handed_over_on": said.handed_over_on, "area": said.area}
+        values |= {"handed_over_on": said.handed_over_on, "area": said.area, "reply_by": said.reply_by}
     return Record(record.row, values)
 
 

@@ -37,6 +37,7 @@ class Suggestion(Case):
     clock_from = models.DateField(
         null=True, blank=True
     )  # start of the current deadline: the date of submission, assignment or reply
+    reply_by = models.DateField(null=True, blank=True)  # 办理期限 in the imported list
     extended_to = models.DateField(_("Extended to"), null=True, blank=True)
     longer_until = models.DateField(_("Requested deadline"), null=True, blank=True)  # a pending extension request
     missed_on = models.DateField(null=True, blank=True)  # a deadline that had passed before more time was asked for

@@ -15,6 +15,11 @@ BETWEEN_MARK, _BETWEEN = "闭会", "闭会期间"  # any series with the mark in
 _LONGEST_SESSION = timedelta(days=7)  # days further apart say nothing about those between them
 
 
+def between_after(session: str) -> str:
+    """Return the series of what a session's list holds from after the session: 十五届人大三次会议闭会期间."""
+    return session[:56] + _BETWEEN
+
+
 class KnownSeries:
     """A session's days are those on which its suggestions were raised, and those that the calendar gives it."""
 

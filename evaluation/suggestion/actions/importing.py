@@ -42,6 +42,7 @@ from evaluation.suggestion.intake.outcomes import Outcome
 from evaluation.suggestion.intake.texts import parts_of
 from evaluation.suggestion.models import Handling, IntakeFile, Signer, Suggestion
 from evaluation.suggestion.queries import word_of
+from evaluation.suggestion.series import between_after
 from evaluation.suggestion.states import State
 from evaluation.suggestion.transitions import ACCEPT, HAND_OVER, IMPORT, SIGN, SUBMIT, WRITE
 from evaluation.suggestion.wording import ASSIGNED_FROM_LIST, RECORDED_FROM_LIST
@@ -98,7 +99,8 @@ def _suggestion(congress: Congress, series: str, row: ListedSuggestion) -> Sugge
     try:
         return Suggestion.objects.create(
             congress=congress, term=row.mandates[0].term, title=clean_text(row.title, 100), situation=situation,
-            proposal=proposal, series=series, number=row.number, accepted_on=row.accepted_on, field=row.area,
+            proposal=proposal, series=between_after(series) if row.is_between_sessions else series,
+            number=row.number, accepted_on=row.accepted_on, field=row.area, reply_by=row.reply_by,
             state=State.HANDED_OVER if row.handed_over_on else State.NUMBERED,
             clock_from=row.handed_over_on or row.raised_on,
             listed_units="" if row.handed_over_on else "\n".join(row.units),

@@ -27,13 +27,14 @@ from evaluation.suggestion.intake.texts import OPENING, number_of_file
 from evaluation.suggestion.intake.units import UnitNames
 from evaluation.suggestion.models import Intake, Signer, Suggestion
 from evaluation.suggestion.queries import RuleBook
-from evaluation.suggestion.series import BETWEEN_MARK
+from evaluation.suggestion.series import BETWEEN_MARK, between_after
 from evaluation.suggestion.states import ACCEPTED, Kind, State, Supervision
 from evaluation.table_reader.cells import squeezed
 from evaluation.table_reader.namesakes import answered, told_apart
 from evaluation.table_reader.records import Reading, Record
 
 WHO_SUPERVISES = "value:supervision:重点建议"
+_AT_THE_SESSION, _BETWEEN_SESSIONS = "大会期间", "闭会期间"
 _NEAR_A_SESSION = timedelta(days=30)
 
 
@@ -57,6 +58,8 @@ class ListedSuggestion:
     supervisor: str = ""
     parts: tuple[str, str] | None = None  # these two from the suggestion that it corrects
     scans: list[ScannedFile] = field(default_factory=list)
+    reply_by: date | None = None
+    is_between_sessions: bool = False
 
 
 @dataclass(slots=True)
@@ -97,9 +100,12 @@ class ListCheck:
                 self.mandates[name].append(mandate)
         self.own = set(Mandate.objects.filter(deputy__in=deputies_behind(by.user)).values_list("pk", flat=True))
         self.units = UnitNames(reading, by.congress_id)
-        same = Suggestion.objects.filter(congress=by.congress_id, kind=Kind.SUGGESTION, series=intake.series)
+        series = intake.series, between_after(intake.series)
+        same = Suggestion.objects.filter(congress=by.congress_id, kind=Kind.SUGGESTION, series__in=series)
         self.taken = {
-            (each.term_id, each.number): each for each in same.defer("situation", "proposal") if each.pk not in without
+            (each.term_id, each.number, each.series != intake.series): each
+            for each in same.defer("situation", "proposal")
+            if each.pk not in without
         }
         self.rules, self.outcomes = RuleBook(by.congress_id), OutcomeCheck(reading)
         self.updates: list[tuple[Suggestion, Outcome]] = []  # for suggestions that the system has already
@@ -125,13 +131,33 @@ class ListCheck:
         if not days or BETWEEN_MARK in self.intake.series:
             return
         usual, new = median_low(day for _record, day in days), {listed.number for listed in self.listed}
-        reason = _(
-            "%(day)s is far from the other days of this session. If the suggestion was raised between sessions, "
-            "leave this row out and import it under “闭会期间”."
-        )
+        reason = _("%(day)s is far from the other days of this session. When was the suggestion raised?")
         for record, day in days:
-            if abs(day - usual) > _NEAR_A_SESSION and record.values["number"] in new:
-                self._warn(record, "raised_on", reason % {"day": date_format(day)})
+            question = self._when_raised(day)
+            is_far = abs(day - usual) > _NEAR_A_SESSION and record.values["number"] in new
+            if is_far and not self.reading.findings.answers.get(question):
+                self.reading.findings.warn(
+                    "refused", record.row, self.reading.word("raised_on"), reason=reason % {"day": date_format(day)},
+                    question=question, choices=f"{_BETWEEN_SESSIONS}\n{_AT_THE_SESSION}", doubt=1,
+                )  # fmt: skip
+
+    def _when_raised(self, day: date) -> str:
+        return f"value:raised_when:{self.intake.series[:48]} {day}"
+
+    def _stored(self, record: Record, term_id: int, *, is_between: bool) -> Suggestion | None:
+        """Return the suggestion with the row's number in its series, or with number and title in the other."""
+        number = cast("int", record.values["number"])
+        own, other = (self.taken.get((term_id, number, between)) for between in (is_between, not is_between))
+        return own or (other if other and squeezed(other.title) == squeezed(record.values["title"]) else None)
+
+    def _reply_by(self, record: Record, since: date) -> date | None:
+        written = record.values.get("reply_by")
+        if isinstance(written, date) and since <= written:
+            return written
+        if written:
+            reason = _("This is no day after the assignment, so the office's usual time to reply applies.")
+            self._warn(record, "reply_by", reason)
+        return None
 
     def _error(self, record: Record, key: str, reason: str, **facts: int) -> None:
         self.reading.findings.error("refused", record.row, self.reading.word(key), reason=reason, field=key, **facts)
@@ -154,7 +180,8 @@ class ListCheck:
         )
         if not mandates:
             return None
-        if (earlier := self.taken.get((mandates[0].term_id, number))) is not None:
+        is_between = self.reading.findings.answers.get(self._when_raised(raised_on)) == _BETWEEN_SESSIONS
+        if earlier := self._stored(record, mandates[0].term_id, is_between=is_between):
             self._again(KnownRow(record, earlier, mandates, raised_on, self._is_key(record)))
             return None
         units = self.units.of(record)
@@ -177,6 +204,7 @@ class ListCheck:
             number, title, mandates, raised_on, accepted_on, handed_over_on, units, area, text, outcome=outcome,
             as_written=as_written, supervision=self._supervision() if values.get("is_key") else "",
             supervisor=str(values.get("supervisor") or "") if values.get("is_key") else "",
+            reply_by=self._reply_by(record, handed_over_on or raised_on), is_between_sessions=is_between,
         )  # fmt: skip
 
     def _again(self, known: KnownRow) -> None:

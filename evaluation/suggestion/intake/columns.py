@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import replace
+from datetime import date
 
 from django.utils.translation import gettext as _
 
@@ -46,6 +47,11 @@ def _read_key(value: object) -> bool | None:
     return squeezed(value) in {"★", "☆", "*"} or (
         False if squeezed(value) in {"一般", "一般建议", "普通"} else read_yes(value, "重点(?:督办)?(?:建议)?")
     )
+
+
+def _read_deadline(value: object) -> date | str | None:
+    """A day, or the words of a period such as 3个月."""
+    return read_date(value) or (text_of(value) if re.search("个月|月内|天|工作日", text_of(value)) else None)
 
 
 def leaves_unnamed(written: str) -> bool:
@@ -153,6 +159,13 @@ WHOLE_LIST = replace(
         Column("supporting", ("会办单位", "协办单位", "会办", "协办"), like=r"(?:会办|协办)(?:单位|部门)", longest=99),
         Column("area", ("类别", "建议类别", "分类", "领域"), longest=20),
         Column("handed_over_on", ("交办日期", "交办时间"), read=read_date, wrong="day_unreadable", yearless=True),
+        Column(
+            "reply_by",
+            ("办理期限", "办理时限", "答复期限", "答复时限"),
+            read=_read_deadline,
+            wrong="day_unreadable",
+            yearless=True,
+        ),
         Column("text", ("建议内容", "内容", "正文", "主要内容", "内容摘要"), read=read_text, longest=20_000),
         Column(
             "is_key",

@@ -39,6 +39,7 @@ class Particulars(NamedTuple):
     area: str
     is_key: bool
     parts: tuple[str, str] = ("", "")
+    reply_by: date | None = None
 
 
 class StoredSuggestion(NamedTuple):
@@ -106,6 +107,7 @@ class ListComparison:
             (*units[:1], *sorted(units[1:])), values["area"] or before.area,
             before.is_key if known.is_key is None else known.is_key,
             parts_of(text, values["title"]) if text else before.parts,
+            values["reply_by"] if isinstance(values["reply_by"], date) else before.reply_by,
         )  # fmt: skip
 
 
@@ -139,6 +141,7 @@ def _stored(rows: QuerySet[Suggestion]) -> dict[int, StoredSuggestion]:
         particulars = Particulars(
             each.title, tuple(signers[each.pk]), raised_on, each.accepted_on or raised_on, assigned.get(each.pk),
             (*names[:1], *sorted(names[1:])), each.field, bool(each.supervision), (each.situation, each.proposal),
+            each.reply_by,
         )  # fmt: skip
         stored[each.pk] = StoredSuggestion(each, particulars, scans[each.pk])
     return stored
@@ -147,7 +150,7 @@ def _stored(rows: QuerySet[Suggestion]) -> dict[int, StoredSuggestion]:
 def _particulars_of(row: ListedSuggestion) -> Particulars:
     return Particulars(
         row.title, tuple(row.mandates), row.raised_on, row.accepted_on, row.handed_over_on, tuple(row.units), row.area,
-        bool(row.supervision), (row.text, ""),
+        bool(row.supervision), (row.text, ""), row.reply_by,
     )  # fmt: skip
 
 
@@ -160,6 +163,7 @@ def _row(
         labelled(_("Accepted on"), date_format(said.accepted_on)) if said.accepted_on != said.raised_on else "",
         join_words(said.units),
         labelled(_("Assigned on"), date_format(said.handed_over_on)) if said.handed_over_on else "",
+        labelled(_("Due"), date_format(said.reply_by)) if said.reply_by else "",
         said.area, _("Key suggestion") * said.is_key, " ".join(said.parts).strip(), differing,
         _("Reply or rating") * is_replied,
     )  # fmt: skip

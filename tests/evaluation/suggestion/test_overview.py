@@ -15,10 +15,12 @@ from evaluation.core.models import Notice
 from evaluation.roster.models import Deputy, TableImport
 from evaluation.roster.wording import reason_of
 from evaluation.suggestion import actions
+from evaluation.suggestion.deadlines import reply_due
 from evaluation.suggestion.figures.yearly import Figures
 from evaluation.suggestion.intake.columns import SUGGESTIONS
 from evaluation.suggestion.models import Rating, Reply, Signer, Suggestion
 from evaluation.suggestion.papers.yearly_report import handling_report
+from evaluation.suggestion.queries import rules_of
 from evaluation.suggestion.schemes import presets
 from evaluation.table_reader.records import read_records
 from tests.evaluation.suggestion.test_intake import SERIES, confirm
@@ -83,7 +85,24 @@ def test_a_row_far_from_the_session_is_questioned_and_categories_are_read_by_the
     assert reading.errors == []
     first, second, third, last = (record.values["answer_class"] for record in reading.records)
     assert (second, len({first, second, last})) == (third, 3)
-    assert [warning.row for warning in reading.warnings if "闭会期间" in reason_of(warning)] == [6]
+    assert [warning.row for warning in reading.warnings if "相距较远" in reason_of(warning)] == [6]
+
+
+def test_a_row_from_between_sessions_is_filed_there_once_and_a_lists_deadline_holds(clerk):
+    head = "编号", "案由", "领衔代表", "提出日期", "承办单位", "交办日期", "办理期限"
+    said = ("1月12日", "2月2日", "3月20日"), ("1月13日", "2月2日", "3个月"), ("11月15日", "11月16日", None)
+    rows = [(n, f"关于第{n}条路的建议", "唐小溪", day, "水利局", *days) for n, (day, *days) in enumerate(said, 1)]
+    preview = upload(clerk, rows, head)
+    assert not preview.context["page"].reading.is_settled
+    (question,) = preview.context["page"].value_questions
+    confirm(clerk, clerk.post(preview.request["PATH_INFO"], {question.key: "闭会期间"}, follow=True))
+    confirm(clerk, upload(clerk, rows, head))
+    saved = Suggestion.objects.order_by("number")
+    assert [(each.series, reply_due(each, rules_of(each))) for each in saved] == [
+        (SERIES, date(2026, 3, 20)),
+        (SERIES, date(2026, 5, 2)),
+        (f"{SERIES}闭会期间", date(2027, 2, 16)),
+    ]
 
 
 def undo(clerk):

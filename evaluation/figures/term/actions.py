@@ -9,6 +9,7 @@ from django.utils import timezone
 from evaluation.core.transitions import Logged, action
 from evaluation.duty.records.mandates import MandatesByName
 from evaluation.figures.term.columns import DONE
+from evaluation.figures.term.former_deputies import FormerDeputies
 from evaluation.figures.term.transitions import IMPORT_REPORTS
 from evaluation.plan.models import Assessment
 from evaluation.plan.states import IN_FORCE, Participation
@@ -36,12 +37,15 @@ def import_reports(*, congress: Congress, reports: Sequence[PriorReport], by: Me
 def reports_in(reading: Reading, congress: Congress) -> list[PriorReport]:
     """Return the reports to save, and add a finding for each row that is not among them."""
     people, held = MandatesByName.of(congress.pk), _held_years(congress)
+    former = FormerDeputies(reading, congress, people)
     first_rows: dict[object, int] = {}
     reports = []
     for record in reading.records:
         values: dict[str, Any] = record.values
         mandate = _mandate_of(reading, record, people) if values["name"] and values["year"] else None
-        if mandate is None or reading.refuse_repeat(record, (mandate.deputy_id, values["year"]), first_rows):
+        if mandate is None or reading.refuse_repeat(
+            record, (mandate.deputy_id or values["name"], values["year"]), first_rows
+        ):
             continue
         if (mandate.deputy_id, values["year"]) in held:
             reading.findings.warn(
@@ -55,6 +59,7 @@ def reports_in(reading: Reading, congress: Congress) -> list[PriorReport]:
                 problem=values["problem"] or "", is_rectified=values["state"] == DONE,
             )
         )  # fmt: skip
+    former.ask()
     return reports
 
 

@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy
 
 from evaluation.figures.term.actions import LISTED, import_reports, reports_in
 from evaluation.figures.term.columns import DONE, OPEN, REPORTS, Votes
+from evaluation.figures.term.former_deputies import take_in, take_out
 from evaluation.figures.term.transitions import IMPORT_REPORTS
 from evaluation.roster.importing.differences import Row
 from evaluation.roster.importing.importer import Saved
@@ -20,6 +21,7 @@ from evaluation.table_reader.layouts import Layout
 from evaluation.table_reader.records import Reading, read_records
 
 _SAVED = (*LISTED, "is_settled")
+_TAKEN_IN = "deputies"  # in an import's `undo`, beside the keys of its rows
 _OF_A_ROSTER = re.compile("性别|出生|电话|手机|民族|政治面貌|党派")
 
 
@@ -61,12 +63,19 @@ class ReportsImporter(ReplacingImporter):
     def save(self, reading: Reading) -> Saved:  # noqa: ARG002 - `check` has read it
         self.lock()
         before = snapshot(self.rows, _SAVED)
+        former = {report.mandate.deputy.name: report.mandate for report in self._reports if not report.mandate_id}
+        taken_in = {name: take_in(mandate, self.by) for name, mandate in former.items()}
+        for report in self._reports:
+            report.mandate = report.mandate if report.mandate_id else taken_in[report.mandate.deputy.name]
         count = import_reports(congress=self.by.congress, reports=self._reports, by=self.by)
         message = _("Earlier reports imported: %(count)s.") % {"count": count}
-        return Saved(message, changes(before, snapshot(self.rows, _SAVED)) or None)
+        undo = changes(before, snapshot(self.rows, _SAVED))
+        if taken_in:
+            undo[_TAKEN_IN] = [mandate.deputy_id for mandate in taken_in.values()]
+        return Saved(message, undo or None)
 
     def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:  # noqa: ARG002 - `check` has read it
-        left = left_by((owner, removed_keys(done.removed, PriorReport), done.undo) for done, owner in history)
+        left = left_by((owner, removed_keys(done.removed, PriorReport), _changes(done)) for done, owner in history)
         listed = [_row(report) for report in self._reports]
         keys, stored = {row.key for row in listed}, []
         for report in self.rows.filter(is_listed=True).select_related("mandate__deputy").order_by("pk"):
@@ -90,16 +99,22 @@ class ReportsImporter(ReplacingImporter):
                 removal.update(self.rows.filter(pk=pk), **dict(zip(_SAVED, before, strict=True)))
 
     def check_undo(self, done: TableImport) -> None:
-        check_unchanged(self.rows, _SAVED, done.undo)
+        check_unchanged(self.rows, _SAVED, _changes(done))
 
     def undo(self, done: TableImport) -> None:
         self.lock()
         self.check_undo(done)
-        restore(self.rows, _SAVED, done.undo)
+        restore(self.rows, _SAVED, _changes(done))
+        take_out(done.undo.get(_TAKEN_IN, ()), self.by)
+
+
+def _changes(done: TableImport) -> dict[str, Any]:
+    return {key: change for key, change in done.undo.items() if key != _TAKEN_IN}
 
 
 def _row(report: PriorReport) -> Row:
     votes = "、".join(str(Votes(*each)) for each in report.votes)
     state = (DONE if report.is_rectified else OPEN) if report.problem else ""
     cells = report.year, report.day or "", report.voters or "", votes, report.grade, report.problem, state
-    return Row((report.mandate_id, report.year), cells, report.mandate.deputy.distinct_name, cells)
+    name = report.mandate.deputy.distinct_name
+    return Row((report.mandate_id or name, report.year), cells, name, cells)

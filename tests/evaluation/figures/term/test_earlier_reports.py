@@ -121,6 +121,26 @@ def test_an_open_problem_is_listed_and_handed_over_until_it_is_recorded_as_done(
     assert shown() == [True] * 3
 
 
+@pytest.mark.parametrize("button", ["confirm", "replace"])
+def test_deputies_who_have_left_are_taken_in_by_one_choice_each_and_go_with_the_import(people, signed_in, button):
+    office = signed_in(people.insider)
+    send(office, LIST)
+    table = LIST + "\n2024,莫远山,,,,,,满意,,\n2025,莫远山,,,,,,满意,,\n2025,何望川,,,,,,满意,,"
+    preview = upload(office, reverse("import_reports"), "table", table)
+    questions = office.get(preview).context["page"].value_questions
+    office.post(preview, {question.key: question.choices[0][0] for question in questions})
+    page = office.get(preview).context["page"]
+    office.post(preview, {button: page.digest if button == "confirm" else page.replacement.digest})
+    former = PriorReport.objects.filter(mandate__ended_on=date(2025, 12, 31))
+    assert sorted(former.values_list("mandate__deputy__name", "year")) == [
+        ("何望川", 2025),
+        ("莫远山", 2024),
+        ("莫远山", 2025),
+    ]
+    undo(office)
+    assert (Deputy.objects.filter(name__in=["莫远山", "何望川"]).count(), PriorReport.objects.count()) == (0, 2)
+
+
 def test_a_dropped_problem_is_neither_open_nor_done(people, signed_in):
     office = signed_in(people.insider)
     send(office, LIST)

@@ -162,7 +162,7 @@ try-packages: setup  # as root: what `make packages` left in dist/; it names the
 windows: packages  # the same, for the installer and the zip under Wine alone
 	$(PY) -m tests.packages.run windows
 
-BENCHES ?= casting hall scores evening slips papers pack deployment buttons idle first_start tables suggestion_import archive mishaps \
+BENCHES ?= term casting hall scores evening slips papers pack deployment buttons idle first_start tables suggestion_import archive mishaps \
   collation sheets returns year_size duty points suggestions stations pages
 bench: setup  # all of them, even after one that is over its budget; wants PostgreSQL and wrk
 	@over=; for name in $(BENCHES); do \

@@ -1,6 +1,7 @@
 """The year's page and the home page lead the office to one next step."""
 
 from collections.abc import Iterator
+from functools import partial
 
 import pytest
 import time_machine
@@ -117,6 +118,19 @@ def test_an_objection_comes_before_the_later_stages(
 def test_a_stage_is_not_under_way_only_because_its_days_have_passed(on_paper: Plan, people: People) -> None:
     stages = sign_in(people.insider).get(reverse("year_of", args=[on_paper.code])).context["year"].stages
     assert {stage["state"] for stage in stages[-5:]} == {"next"}
+
+
+def test_the_year_offers_each_page_once_and_the_clerk_not_her_own_telephone(on_paper: Plan, people: People) -> None:
+    people.town.phone = "0300-5550118"
+    people.town.save()
+    page = partial(sign_in(people.insider).get, reverse("year_of", args=[on_paper.code]))
+    links = [link for row in page().context["stages"]() for link in row.pages]
+    assert len(links) == len(set(links))
+    assert ("咨询电话" in page().text, "咨询电话" in sign_in(people.presidium).get("/").text) == (False, True)
+    play.reports_done(on_paper)
+    play.meeting_held(on_paper)
+    archive = page().context["stages"]()[-2]
+    assert [words for words, _url in archive.pages] == ["封存本年档案"]
 
 
 def test_every_link_beside_a_stage_opens(on_paper: Plan, ours: Assessment, people: People) -> None:

@@ -45,7 +45,7 @@ class FormerDeputies:
             if choices and "may_have_left" in finding.facts:
                 facts = {key: value for key, value in finding.facts.items() if key != "may_have_left"}
                 asked = {"question": _question(name), "choices": "\n".join(choices)}
-                findings[place] = replace(finding, facts=facts | asked)
+                findings[place] = replace(finding, facts={**facts, **asked})
 
 
 def _question(name: str) -> str:

@@ -3,7 +3,7 @@ from io import BytesIO
 
 from django.contrib import messages
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 from django.http import FileResponse, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -29,7 +29,14 @@ from evaluation.rectification.models import Item
 from evaluation.rectification.overview import READERS
 from evaluation.rectification.presenters.item import ItemPage
 from evaluation.rectification.presenters.lists import MOST_TO_CHOOSE, ListPage, lists_to_choose, plans_with_sheets
-from evaluation.rectification.queries import earlier_problems, lists_visible_to, standings, visible_to, with_disputes
+from evaluation.rectification.queries import (
+    earlier_problems,
+    lists_visible_to,
+    open_earlier_problems,
+    standings,
+    visible_to,
+    with_disputes,
+)
 from evaluation.rectification.sheets.closing import lists_to_close
 from evaluation.rectification.signers import OFFICE
 from evaluation.rectification.tables import ItemsTable
@@ -66,7 +73,8 @@ def page_of(request: MemberRequest, code: str) -> ItemPage:
 
 def assessment_of(by: Membership, code: str) -> Assessment:
     """A deputy whose list the current user may see, or 404."""
-    return get_object_or_404(lists_visible_to(by), code=code)
+    earlier = open_earlier_problems(by).filter(mandate__deputy=OuterRef("mandate__deputy"))
+    return get_object_or_404(lists_visible_to(by).annotate(has_earlier_problems=Exists(earlier)), code=code)
 
 
 @require_safe

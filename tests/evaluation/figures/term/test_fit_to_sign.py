@@ -133,9 +133,9 @@ def test_opinions_beside_their_state_are_the_problem(word):
 def test_a_month_without_a_day_and_a_deputy_who_has_left_are_spoken_of(people):
     rows = "2025,唐小溪,2025年9月,,,,,满意,,\n2025,苏映荷,2025年9月,,,,,满意,,\n2025,钱有福,,,,,,满意,,"
     reading = ReportsImporter(people.insider).read((HEAD + rows).encode())
-    (month,), (absent,) = map(reason_of, reading.warnings), map(reason_of, reading.errors)
+    (month,), (absent,) = map(reason_of, reading.warnings), reading.errors
     assert "2025年9月" in month
-    assert "终止任期" in absent
+    assert absent.facts["choices"].startswith("已离任，补入名册，任职至2025年12月31日")
 
 
 def test_the_page_keeps_to_its_queries_with_points(people, signed_in):

@@ -68,6 +68,7 @@ class YearSum:
     is_least: bool = False  # more than `coverage` says may have reported
     by_roster: bool = False  # the roster counts some of the deputies, whatever their offices left blank
     unit: str = "名"  # of the results: 人次 where a deputy may be in them twice
+    share_of: str = "代表"  # the deputies of whom `year_share` and `least_share` are
     schemes: tuple[str, ...] = ()  # the plans that were carried out, in title marks
     under_share: tuple[str, ...] = ()  # the offices under `least_share`, each with its own
 
@@ -89,7 +90,7 @@ def opening(report: "CountyReport") -> str:
     if not who:
         return f"各{report.units}{year}年代表述职评议情况尚未报送。"
     basis = f"按照{'和'.join(figures.schemes)}，" * bool(figures.schemes)
-    return f"{basis}{year}年，{report.area}{who}{'共' + '，'.join(deeds) if deeds else '报送了代表述职评议情况'}。"
+    return f"{year}年，{basis}{report.area}{who}{'共' + '，'.join(deeds) if deeds else '报送了代表述职评议情况'}。"
 
 
 def parts(report: "CountyReport") -> tuple[PartRow, ...]:
@@ -114,7 +115,8 @@ def _this_year(figures: YearSum) -> str:
         divisions.append(f"口头述职{figures.orally}名、书面述职{figures.in_writing}名")
     said = f"今年述职的代表中，{'；'.join(divisions)}。" if divisions else ""
     if figures.least_share and (share := figures.year_share):
-        said += f"今年述职的代表占代表总数的{share.percent}{_basis(share)}，方案要求每年不少于{figures.least_share}。"
+        said += f"今年述职的{figures.share_of}占{figures.share_of}总数的{share.percent}{_basis(share)}，"
+        said += f"方案要求每年不少于{figures.least_share}。"
     said += f"未达到方案要求的有：{'、'.join(figures.under_share)}。" * bool(figures.under_share)
     voters = figures.voters
     return said + (f"参加评议的选民共{voters.value}人次{_basis(voters)}。" if voters.value else "")

@@ -68,6 +68,13 @@ class Account:
         return any(row.office.name in self.rated_again for row in self.rows)
 
     @property
+    def share_levels(self) -> tuple[str, ...]:
+        """The levels of which `least_share` is asked, if the returns hold deputies of others too; else empty."""
+        asked = rules_of(self.sent_down).reporting_level if self.sent_down else ()
+        stated = {row.level or Level.TOWN for contents in self.returns for row in contents.levels}
+        return () if stated <= {*asked} else tuple(asked)
+
+    @property
     def rows(self) -> tuple[OfficeRow, ...]:
         return (*self.lower, OfficeRow(self.congress, self.own.in_full)) if self.own else self.lower
 

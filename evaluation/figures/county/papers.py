@@ -115,6 +115,7 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         is_least=total.is_least,
         by_roster=any(same.seats for same in levels),
         unit="人次" if account.counts_ratings else "名",
+        share_of="、".join(_deputies_called(level, account.congress) for level in account.share_levels) or "代表",
         schemes=_schemes(account),
         under_share=tuple(offices_under_share(account)),
     )

@@ -83,8 +83,25 @@ def figures_of(returns: Sequence[Contents], own: str = "") -> Figures:
 def figures_of_row(account: Account, row: OfficeRow) -> Figures:
     """The congress's own meetings have no deputies of their own: those belong to the towns."""
     figures = figures_of([row.contents] if row.contents else [])
+    figures = _with_share_asked(account, figures, row.contents.levels if row.contents else ())
     is_own = bool(account.lower) and row.office == account.congress
     return replace(figures, deputies=None, in_term=None, coverage=None, year_share=None) if is_own else figures
+
+
+def _with_share_asked(account: Account, figures: Figures, rows: Sequence[LevelFigures]) -> Figures:
+    """Count this year's share among the deputies whom the plan is about."""
+    if not (levels := account.share_levels):
+        return figures
+    pairs = [(row.reported, row.deputies) for row in rows if row.level in levels]
+    is_partial = None in chain(*pairs) or any(not row.level for row in rows)
+    partial = figures.partial | {"year_share"} if is_partial else figures.partial - {"year_share"}
+    return replace(figures, year_share=rate_of(pairs), partial=partial)
+
+
+def _of_share_levels(account: Account, words: str) -> str:
+    levels = "、".join(str(Level(level).label) for level in account.share_levels)
+    deputies = _("Deputy (%(level)s)") % {"level": levels}
+    return f"{deputies}：{words}" if levels else words
 
 
 def _counts_without_level(account: Account) -> bool:
@@ -97,7 +114,9 @@ def total_of(account: Account) -> Figures:
     """Return the 合计, which is the same in every table and paper."""
     if _counts_without_level(account):
         account = replace(account, seats=0, seats_above={}, heard={})
-    return _of_levels(account.returns, account.by_level.values(), account.congress.name)
+    levels = account.by_level.values()
+    figures = _of_levels(account.returns, levels, account.congress.name)
+    return _with_share_asked(account, figures, [row for same in levels for row in same.counted])
 
 
 def _of_levels(returns: Sequence[Contents], levels: Collection[LevelRows], own: str = "") -> Figures:
@@ -197,7 +216,9 @@ def under_least_share(account: Account) -> str:
     """Name the offices in which fewer reported this year than the plan asks for."""
     least, under = account.least_share, offices_under_share(account)
     words = _("The plan asks for at least %(share)s of the deputies each year. Under it: %(offices)s.")
-    return words % {"share": share_words(least), "offices": "、".join(under)} if least and under else ""
+    if not (least and under):
+        return ""
+    return _of_share_levels(account, words % {"share": share_words(least), "offices": "、".join(under)})
 
 
 def office_name(account: Account, row: OfficeRow) -> str:
@@ -256,7 +277,7 @@ def offices_table(account: Account) -> Sheet:
         _("Meetings held"),
         _("Voters at meetings"),
         *_deputy_heading(),
-        *[_("Share this year (%)")] * bool(account.least_share),
+        *[_of_share_levels(account, _("Share this year (%)"))] * bool(account.least_share),
     ]
     heading += [_("Problems raised"), _("Of these, resolved"), _("Resolved (%)")]
     rows: list[list[Value]] = [

@@ -173,3 +173,15 @@ def test_a_file_without_a_day_is_late_only_if_the_clerk_gives_one(people, is_typ
     ((_row, field),) = shown.context["rows"]
     save(county, shown, **{field.name: days_ago(0) if is_typed else field.value() or ""})
     assert ("迟报" in county.get(reverse("subordinates"), {"year": year}).text) == is_typed
+
+
+def test_the_least_share_is_asked_only_of_the_deputies_whom_the_plan_is_about(county, people):
+    coverage = {"every_years": 0, "once_a_term": False, "share_a_year": "1/3", "at_least": True}
+    plan = make_plan(people.district, year=county.year, coverage=coverage, reporting_level=["district"])
+    Plan.objects.filter(pk=plan.pk).update(state=PlanState.SENT_DOWN)
+    county.gets(people.town, LevelFigures("district", 6, 2, 2, 0, 2), LevelFigures("town", 40, 1, 1, 0, 9))
+    county.gets(people.neighbour, LevelFigures("district", 6, 1, 1, 0, 1), LevelFigures("town", 40, 30, 30, 0, 30))
+    report = words_in(county.browser.get(reverse("county_report")))
+    page = county.browser.get(reverse("subordinates")).text
+    assert all("的有：白石镇（16.7%）。" in words for words in (report, page, str(summary_rows(county.browser))))
+    assert ("占区人大代表总数的50%" in report, "区人大代表：本年述职比例" in page) == (True, True)

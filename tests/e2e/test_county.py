@@ -31,7 +31,8 @@ def test_from_fifteen_files_to_the_report_in_ten_clicks(desk, phone, people):
     effort = Effort(clerk)
     clerk.opens("/").presses("评议", within=clerk.page.locator("header nav")).presses("汇总上报").presses("收取统计表")
     clerk.page.locator("input[type=file]").set_input_files(files)
-    for _page in ("drop", "preview", "own deputies"):
+    clerk.page.wait_for_url("**/preview/")
+    for _page in ("preview", "own deputies"):
         clerk.page.locator("main button.primary").click()
         clerk.looks()
     clerk.sees("已报15/17")

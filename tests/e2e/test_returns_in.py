@@ -20,7 +20,7 @@ def file_of(town, *rows):
     return {"name": f"{town}.xlsx", "mimeType": MEDIA_TYPE, "buffer": xlsx(sheet)}
 
 
-def test_fifteen_files_are_saved_in_four_clicks_with_the_countys_own_deputies(people, desk, phone):
+def test_fifteen_files_are_saved_in_three_clicks_with_the_countys_own_deputies(people, desk, phone):
     towns = [f"青{chr(0x6C30 + number)}镇" for number in range(15)]
     for number, town in enumerate(towns):
         Congress.objects.create(code=f"town{number}", name=f"{town}人大", level=Level.TOWN, parent=people.district)
@@ -31,8 +31,9 @@ def test_fifteen_files_are_saved_in_four_clicks_with_the_countys_own_deputies(pe
     effort = Effort(clerk)
     clerk.opens("/returns/in/")
     clerk.page.locator("input[type=file]").set_input_files([file_of(towns[0], ["石晚晴", "区", 30, 27, 2, 1]), *files])
-    clerk.presses("预览统计表").sees("15份统计表可以保存").presses("保存无误的统计表").presses("确认代表")
-    assert (effort.clicks, effort.keys) == (4, 0)
+    clerk.page.wait_for_url("**/preview/")
+    clerk.looks().sees("15份统计表可以保存").presses("保存无误的统计表").presses("确认代表")
+    assert (effort.clicks, effort.keys) == (3, 0)
     returns = current_returns(people.district, timezone.localdate().year)
     assert len(returns) == len(towns)
     assert seat.returned_results.count() == 1
@@ -49,7 +50,8 @@ def test_a_bad_file_is_named_and_its_town_reports_by_telephone(people, desk, pho
         "石桥乡": ["霍知远", "镇", 9, 8, 1, 0],
     }
     clerk.page.locator("input[type=file]").set_input_files([file_of(town, row) for town, row in rows.items()])
-    clerk.presses("预览统计表").sees("白石镇.xlsx，工作表“Sheet1”第3行").sees("下级单位名单中没有“石桥乡”")
+    clerk.page.wait_for_url("**/preview/")
+    clerk.looks().sees("白石镇.xlsx，工作表“Sheet1”第3行").sees("下级单位名单中没有“石桥乡”")
     clerk.presses("保存无误的统计表").sees("已保存1份").presses("放弃这些文件")
     clerk.opens("/returns/in/").presses("代录电话报送的数字").presses("白石镇人大")
     clerk.writes("评议会场次", "２").presses("保存统计表").sees("已保存1份")

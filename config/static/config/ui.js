@@ -26,6 +26,8 @@
     const large = [...field.files].find((file) => file.size > Number(field.dataset.largest));
     field.setCustomValidity(large ? field.dataset.tooLarge.replace("{name}", () => large.name) : "");
     if (large) field.reportValidity();
+    // files that only lead to a preview go there at once
+    else if (field.files.length && field.closest("[data-previews]")) field.form.querySelector("button").click();
     // a new file takes the place of the one that a refused form has kept
     if (field.multiple || !field.files.length) return;
     for (const box of field.parentElement.querySelectorAll("[data-kept-for]")) {

@@ -6,6 +6,7 @@ from django.contrib import messages
 from django.core.files.uploadedfile import UploadedFile
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
@@ -69,8 +70,12 @@ def confirm_scheme(request: MemberRequest, code: str) -> HttpResponse:
 
 
 def _confirmed(request: MemberRequest, plan: Plan) -> HttpResponse:
-    if sentence := PlanPage(plan, request.membership).unsettled_grading:
+    page = PlanPage(plan, request.membership)
+    if sentence := page.unsettled_grading:
         messages.warning(request, _("Rules confirmed. Now set the grading rule. Your document says: %s") % sentence)
         return redirect("edit_grading", plan.code)
+    if page.goes_down:
+        messages.success(request, _("Rules confirmed."))
+        return redirect(reverse("send_down", query={"year": plan.year}))
     messages.success(request, _("Rules confirmed. Now choose the deputies."))
     return redirect("choose_deputies", plan.code)

@@ -2,6 +2,7 @@
 
 from evaluation.figures.importers import ReportsImporter
 from evaluation.roster.actions.table_imports import keep_upload, save_upload
+from evaluation.roster.models import PriorReport
 from evaluation.roster.queries import mandates_visible_to
 from evaluation.roster.seats.levels import one_each
 from workflows.rehearsal.world import World
@@ -17,10 +18,13 @@ _OUTCOMES = (
 
 
 def bring_in_earlier_reports(world: World) -> None:
-    """Import a report for two in three of those who are in no plan and have no year on the roster."""
+    """Import a result for each year on the roster, and for two in three of the others who are in no plan."""
     running = mandates_visible_to(world.organiser).filter(ended_on=None)
     waiting = one_each(running).filter(deputy__mandates__assessments=None, prior_reports=None).distinct()
+    on_roster = PriorReport.objects.filter(mandate__in=one_each(running), is_listed=False).order_by("pk")
     lines = [_HEADING]
+    for number, report in enumerate(on_roster.select_related("mandate__deputy")):
+        lines.append(f"{report.mandate.deputy.distinct_name},{report.year},{_OUTCOMES[number % len(_OUTCOMES)]}")
     for number, mandate in enumerate(waiting.select_related("deputy", "term").order_by("pk")):
         year = mandate.term.started_on.year + number % 3
         if number % 3 < 2 and (mandate.started_on or mandate.term.started_on).year <= year:  # noqa: PLR2004 - two years

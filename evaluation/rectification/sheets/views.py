@@ -1,7 +1,7 @@
 from functools import partial
 
 from django.contrib import messages
-from django.db.models import Count, Q
+from django.db.models import Count, Exists, Q
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
@@ -17,6 +17,7 @@ from evaluation.rectification.adding import add_stage
 from evaluation.rectification.forms.steps import StageForm
 from evaluation.rectification.models import Item
 from evaluation.rectification.papers.items import DEEDS
+from evaluation.rectification.queries import open_earlier_problems
 from evaluation.rectification.sheets.closing import ClosingSheet
 from evaluation.rectification.sheets.measures import MeasuresSheet
 from evaluation.rectification.sheets.progress import ProgressSheet
@@ -68,7 +69,8 @@ def add_rectification(request: MemberRequest, code: str) -> HttpResponse:
 
 def _plan(request: MemberRequest, code: str) -> Plan:
     by = request.membership
-    return get_object_or_404(plans_seen_by(by).filter(congress=by.congress_id), code=code)
+    plans = plans_seen_by(by).filter(congress=by.congress_id)
+    return get_object_or_404(plans.annotate(has_earlier_problems=Exists(open_earlier_problems(by))), code=code)
 
 
 def _answer(request: MemberRequest, sheet: ClosingSheet, template: str, message: str) -> HttpResponse:

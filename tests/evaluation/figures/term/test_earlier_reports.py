@@ -210,5 +210,6 @@ def test_a_terms_number_is_read_as_offices_write_it(typed, number):
 def test_the_demonstration_brings_in_earlier_years(people):
     people.term.started_on = date(2022, 1, 15)
     people.term.save()
+    people.leader_mandate.prior_reports.create(year=2024)
     bring_in_earlier_reports(SimpleNamespace(congress=people.town, organiser=people.insider))
-    assert set(PriorReport.objects.filter(is_listed=True).values_list("year", flat=True)) == {2022, 2023}
+    assert set(PriorReport.objects.filter(is_listed=True).values_list("year", flat=True)) == {2022, 2023, 2024}

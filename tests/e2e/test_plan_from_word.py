@@ -23,6 +23,7 @@ def test_last_years_word_file_becomes_this_years_plan(people: People, desk: Open
     document = docx.Document()
     for line in tomllib.loads(SCHEME.read_text("utf-8"))["text"].replace(*ABOUT).strip().splitlines():
         document.add_paragraph(line)
+    document.add_paragraph("本方案经主席团会议通过后施行。")  # no approval is asked for unless the scheme has one
     document.save(str(file))
 
     clerk = desk(people.insider).opens("/plans/").presses("制定方案").presses("用本单位的方案制定")

@@ -35,7 +35,8 @@ class NewsBrief(OfMeeting):
     result_words: tuple[str, ...] = ()  # the grades that such a result may have
     levels: tuple[tuple[str, int], ...] = ()  # of those who were heard; empty where one is not known
     opinions: int = 0  # collected beforehand
-    referred: int = 0  # besides these; they went to another body
+    referred: int = 0  # those of them that went to another body
+    voiced_referred: int = 0  # the same of `remarks`
     channels: str = ""
     topics: tuple[str, ...] = ()  # of the problems among them, the commonest first
     last_on: date | None = None  # only of a brief about several meetings

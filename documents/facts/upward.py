@@ -236,7 +236,8 @@ class PresidiumReport(OfYear):
     praise: int = 0  # of the opinions
     complaints: int = 0
     voiced: int = 0  # in the hall and on ballots
-    referred: int = 0  # opinions besides these, which went to another body
+    referred: int = 0  # of the opinions, those that went to another body
+    voiced_referred: int = 0
     told_on: date | None = None  # if everybody was told on one day
     chosen: tuple[str, ...] = ()  # projects, once that is public
     planned: int = 0  # subjects with a measure for each of their problems

@@ -124,8 +124,13 @@ def _not_given(withheld: int, unread: int) -> str:
 
 
 def referred_opinions(count: int) -> str:
-    """Return the sentence that follows the number of opinions that were collected."""
-    return f"另有{count}条意见转交有关机关处理。" if count else ""
+    """Return the sentence that follows a number of opinions, of which `count` were referred."""
+    return f"上述意见中，有{count}条转交有关机关处理。" if count else ""
+
+
+def referred_among(count: int) -> str:
+    """Return the same as a part of the sentence that gives their number."""
+    return f"（其中{count}条转交有关机关处理）" if count else ""
 
 
 def comments_listed(summary: "CommentSummary") -> str:

@@ -4,7 +4,7 @@ import re
 from typing import TYPE_CHECKING
 
 from documents.statements.count import days_words
-from documents.statements.feedback import referred_opinions
+from documents.statements.feedback import referred_among, referred_opinions
 from documents.statements.parts import in_a_row, paragraphs
 from documents.statements.proceedings import discussing, hearing_of, met, voting_on
 from documents.statements.result import recipient
@@ -60,10 +60,11 @@ def discussion(brief: "NewsBrief") -> str:
     if brief.opinions:
         topics = f"，涉及{'、'.join(brief.topics)}等方面" if brief.topics else ""
         said = f"会前，通过{brief.channels}收集{'选民' * shared.by_voters}意见{brief.opinions}条{topics}。"
+        said += referred_opinions(brief.referred)
     if brief.remarks:
         answered = f"，{shared.words.party}现场回答了提问" if brief.answered else ""
-        said += f"{discussing(shared)}中，到会人员提出问题和意见{brief.remarks}条{answered}。"
-    return said + referred_opinions(brief.referred)
+        said += f"{discussing(shared)}中，到会人员提出问题和意见{brief.remarks}条{referred_among(brief.voiced_referred)}{answered}。"
+    return said
 
 
 def next_steps(brief: "NewsBrief") -> str:

@@ -7,7 +7,7 @@ from fractions import Fraction
 from typing import TYPE_CHECKING, NamedTuple
 
 from documents.statements.count import day_words, session_fell_short
-from documents.statements.feedback import referred_opinions
+from documents.statements.feedback import referred_among, referred_opinions
 from documents.statements.notices import counted
 from documents.statements.parts import NUMERALS, PartRow, in_a_row, numbered, paragraphs
 from documents.statements.plan import concerned
@@ -139,8 +139,8 @@ def _at_the_meeting(report: "PresidiumReport") -> str:
     scale = "" if shared.other_ballot else f"按{shared.grades_text}{NUMERALS[len(shared.grades) - 1]}个等次"
     secret = "无记名" * (shared.has_plan or not report.counted_by_hand)
     voted = f"{spoke}{shared.counted_voters.called}{scale.replace('二个', '两个')}进行{secret}{words.vote}。"
-    voiced = f"到会人员提出问题和意见{report.voiced}条。" * bool(report.voiced)
-    return voted + voiced + referred_opinions(report.referred) * bool(report.voiced or not report.opinions)
+    voiced = f"到会人员提出问题和意见{report.voiced}条{referred_among(report.voiced_referred)}。" * bool(report.voiced)
+    return voted + voiced
 
 
 def _is_fed_back(report: "PresidiumReport") -> bool:
@@ -288,7 +288,7 @@ def _prepared(report: "PresidiumReport") -> str:
         among = "、".join(f"{kind}{count}条" for kind, count in kinds.items() if count)
         collected = f"收集{'选民' * (shared.by_voters and shared.about_deputies)}意见{report.opinions}条"
         said += f"通过{report.channels_used or shared.channels}{collected}{among and '，其中'}{among}。"
-        said += referred_opinions(report.referred) * (not report.voiced)
+        said += referred_opinions(report.referred)
     return said
 
 

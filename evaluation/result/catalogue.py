@@ -12,7 +12,6 @@ from evaluation.meeting.papers import blank_result_sheet, blank_tally_sheet
 from evaluation.meeting.queries import remarks_at, rules_of
 from evaluation.meeting.recorded import tally_of
 from evaluation.meeting.states import MeetingState
-from evaluation.opinion.queries import counted_opinions
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.facts import vocabulary_of
 from evaluation.plan.papers.registry import Entry, Offer, departed_papers, deputy_papers, meeting_papers, plan_papers
@@ -35,6 +34,7 @@ from evaluation.result.papers.results import (
     tally_sheet,
 )
 from evaluation.result.queries import has_letter, results_of
+from evaluation.result.raised.counting import has_worded_opinion
 
 
 @meeting_papers.register(order=30)
@@ -79,7 +79,7 @@ def brief_of_all_meetings(plan: Plan) -> Iterator[Entry]:
 @deputy_papers.register(order=21, stage=Stage.OPINIONS)
 @departed_papers.register(order=21, stage=Stage.OPINIONS)
 def summary_of_opinions(assessment: Assessment) -> Iterator[Offer]:
-    if counted_opinions(assessment).exists():
+    if has_worded_opinion(assessment):
         yield Offer("opinion_summary", partial(opinion_summary, assessment))
 
 

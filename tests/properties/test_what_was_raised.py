@@ -12,6 +12,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.appraisal.presenters.term_change import TermChange
+from evaluation.archive.catalogue import find
 from evaluation.archive.papers.year import presidium_report
 from evaluation.figures.county.account import account_of as year_of_office
 from evaluation.meeting.actions import add_remark
@@ -22,6 +23,8 @@ from evaluation.rectification.overview import by_year
 from evaluation.rectification.problems.account import account_of
 from evaluation.result.letters import letters_of
 from evaluation.result.models import Result, VoterRemark
+from evaluation.result.papers.outgoing import news_brief
+from evaluation.result.papers.raised import opinion_summary
 from evaluation.result.raised.comments import add_comments
 from evaluation.result.raised.gathering import RaisedState, everything_raised
 from evaluation.result.raised.settling import Settlement, settle, turns_in_the_hall
@@ -29,6 +32,7 @@ from evaluation.result.telling.actions import hand_over_letter
 from evaluation.roster.queries import system_membership
 from tests.evaluation.result.raised.town import Town
 from tests.factories import make_assessment, make_plan
+from workflows.overview.year import Year
 
 pytestmark = [pytest.mark.slow, pytest.mark.pages]
 EARLY, LATE = ("visit", "poster"), ("hall", "ballot")
@@ -121,6 +125,35 @@ def hands_over(about, things, by):
             thing.handed_to, thing.as_handed_over = about, thing.wording or thing.text
 
 
+def is_taken_back(thing, state, by):
+    """After its letter."""
+    entries = everything_raised([thing.about.pk])[thing.about.pk]
+    origin = next(entry.origin for entry in entries if entry.wording == thing.wording)
+    settle(assessment=thing.about, origin=origin, settlement=Settlement(state, reason="另行处理"), by=by)
+    thing.state = state
+
+
+def check_counts(town, things):
+    """Each counts where it came from. Only what waits, or was set aside before its letter, counts nowhere."""
+    told = [thing for thing in things if thing.state == RaisedState.PASSED_ON or thing.handed_to == thing.about]
+    counted = [thing for thing in things if thing in told or thing.state == RaisedState.REFERRED]
+    early, late = ([thing for thing in counted if thing.entrance in ways] for ways in (EARLY, LATE))
+    referred = [sum(thing.state == RaisedState.REFERRED for thing in part) for part in (early, late)]
+    brief, report = news_brief(town.plan.meetings.get()), presidium_report(town.plan)
+    assert [brief.opinions, brief.remarks, brief.referred, brief.voiced_referred] == [len(early), len(late), *referred]
+    assert [report.opinions, report.voiced] == [len(early), len(late)]
+    assert [report.referred, report.voiced_referred] == referred
+    assert report.complaints == sum(thing.nature == "problem" for thing in early)
+    for about in (town.tang, town.other):
+        line = Year(town.plan, town.by).lines.get(pk=about.pk)
+        assert line.opinions_kept == sum(thing.about == about for thing in counted)
+        own, summary = [thing for thing in early if thing.about == about], opinion_summary(about)
+        worded = sorted(thing.wording for thing in own if thing in told)
+        assert (summary.total, summary.withheld) == (len(own), len(own) - len(worded))
+        assert sorted(row.title for row in summary.topics) == worded
+        assert bool(find(town.plan, f"opinion_summary-{about.code}")) == bool(worded)
+
+
 def check_states_and_letters(town, things):
     for about in (town.tang, town.other):
         own = [thing for thing in things if thing.about == about]
@@ -165,6 +198,12 @@ def test_each_thing_is_in_one_state_and_everything_agrees_on_what_is_open(people
         is_read(thing, deputies, chance, by)
         if thing is handed_over_after:
             hands_over(thing.about, things, by)
+    check_counts(town, things)
+    for ways in (EARLY, LATE):
+        told = [thing for thing in things if thing.entrance in ways and thing.as_handed_over == thing.wording]
+        for thing, state in zip(told, (RaisedState.SET_ASIDE, RaisedState.REFERRED), strict=False):
+            is_taken_back(thing, state, by)
+    check_counts(town, things)
     problems = [thing for thing in things if thing.is_problem]
     for thing in problems:
         is_followed(thing, chance, by)

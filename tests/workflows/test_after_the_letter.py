@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.statements.count import day_words
+from evaluation.archive.catalogue import find
 from evaluation.archive.papers.year import presidium_report
 from evaluation.archive.unfinished import unfinished
 from evaluation.core.models import Todo
@@ -24,11 +25,13 @@ from evaluation.result.raised.gathering import RaisedState
 from evaluation.result.raised.settling import Settlement, settle
 from evaluation.result.telling.actions import hand_over_letter
 from tests.evaluation.rectification.five import ROAD, raise_five
+from tests.evaluation.result.raised.three_ways import opinion
 from tests.evaluation.result.raised.town import TANG, Town
 from tests.evaluation.result.sheets import days_ago
 from tests.tabs import Tab
 from tests.workflows.test_nothing_raised_is_hidden import hits
 from workflows.overview.inbox import lines
+from workflows.overview.year import Year
 
 pytestmark = [pytest.mark.pages, pytest.mark.slow]
 
@@ -181,3 +184,19 @@ def test_a_further_letter_after_the_stage_makes_nobody_late(town):
     hand_over(town, 0)
     owed = Todo.objects.filter(kind__in=[DECIDE.name, PLAN.name], subject_id=town.tang.pk)
     assert set(owed.values_list("due_on", flat=True)) == {None}
+
+
+@pytest.mark.parametrize("state", [RaisedState.REFERRED, RaisedState.SET_ASIDE])
+def test_what_a_letter_gave_stays_in_every_count_and_a_duplicate_leaves_them(people, signed_in, state):
+    town = Town(people, signed_in, ballot_remarks=True)
+    opinion(town, "路灯不亮", about=town.tang)
+    town.meets().sheet((TANG, "路不平", "问题", "会上"), *[(TANG, "常停水", "问题", "票面")] * 2).press()
+    *told, twice = (raised.origin for raised in town.raised())
+    settle(assessment=town.tang, origin=twice, settlement=Settlement(RaisedState.SET_ASIDE, reason="重复"), by=town.by)
+    hand_over(town, 15)
+    for origin in told:
+        settle(assessment=town.tang, origin=origin, settlement=Settlement(state, reason="县交通局"), by=town.by)
+    report = presidium_report(town.plan)
+    assert (report.opinions, report.complaints, report.voiced, report.none_raised) == (1, 1, 2, False)
+    assert [row.title for row in find(town.plan, f"opinion_summary-{town.tang.code}").facts().topics] == ["路灯不亮"]
+    assert Year(town.plan, town.by).lines.get(pk=town.tang.pk).opinions_kept == 3

@@ -26,7 +26,7 @@ from evaluation.rectification.models import Item
 from evaluation.rectification.queries import DONE, ESCALATED
 from evaluation.rectification.todos import outlasting_the_stage
 from evaluation.result.queries import visible_to as results_visible_to
-from evaluation.result.raised.gathering import number_passed_on
+from evaluation.result.raised.counting import number_counted
 from evaluation.result.todos import ANSWER, GIVE_RESULT, HAND_OVER, READ_REMARKS
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
@@ -278,7 +278,7 @@ def _lines(seen: Q, late: Q, escalated: Q) -> QuerySet[Assessment]:
         is_late=late,
         is_escalated=escalated,
         meeting_state=Subquery(places.values("meeting__state")[:1]),
-        opinions_kept=number_passed_on(),
+        opinions_kept=number_counted(),
         items_all=number_of(Item.objects.all(), "assessment"),
     ).order_by("participation", "-is_late", "order", "pk")
 

@@ -11,7 +11,7 @@ from documents.pictures.chart import ROW, TEXT, TITLE, draw_chart, height_of
 from documents.pictures.drawing import GOLD, LINE, PAGE, RED, SOFT, Drawing, width_of
 from documents.pictures.patterns import defs
 from documents.pictures.tally import MOST, draw_tally
-from evaluation.result.raised.gathering import number_passed_on
+from evaluation.result.raised.counting import number_counted
 from evaluation.roster.office import organiser_of, staff_office_of
 from workflows.overview.year_charts import YearCharts
 
@@ -47,7 +47,7 @@ class YearPage:
     def figures(self) -> list[Figure]:
         """The four that say most, of those that the plan has."""
         counts = self.year.counts
-        counted = self.year.assessments.annotate(passed_on=number_passed_on())
+        counted = self.year.assessments.annotate(passed_on=number_counted())
         sums = counted.aggregate(most=Max("result__returned"), opinions=Sum("passed_on"))
         opinions, voted = (sums["opinions"] or 0) * self.year.inside, sums["most"] or 0
         deputies, reports = pgettext("counted", "deputies"), pgettext("counted", "reports")

@@ -46,7 +46,7 @@ from evaluation.result.grading.poor_results import is_poor_result
 from evaluation.result.models import Objection, Result, Talk
 from evaluation.result.papers.meetings import with_occasion
 from evaluation.result.papers.outgoing import chosen_projects
-from evaluation.result.papers.raised import count_raised
+from evaluation.result.papers.raised import RaisedCounts, count_raised
 from evaluation.result.queries import meeting_of, public_results
 from evaluation.roster.seats.holding import not_ended
 
@@ -95,12 +95,13 @@ def presidium_report(plan: Plan) -> PresidiumReport:
     year["round"] = replace(year["round"], notified_by=who_told(plan, year["round"].notified_by))
     handed_in = Counter(taking_part(plan).values_list("report__state", flat=True))
     told = [day_of(moment) for moment in results.exclude(notified_at=None).values_list("notified_at", flat=True)]
+    raised = count_raised(plan.assessments.all())
     report = PresidiumReport(
         **year,
         **who_reported(plan, year["last_on"], {row.name for row in year["silent"]}),
         **_missing(plan),
-        **_opinions(plan),
-        **_rectification(plan, results, sent.reported_on if sent else None),
+        **_opinions(raised),
+        **_rectification(plan, results, sent.reported_on if sent else None, raised),
         made_on=sent.reported_on if sent else None,
         addressee=parties.addressee or BLANK_NAME,
         reporter=parties.sender or BLANK_NAME,
@@ -262,8 +263,7 @@ def _missing(plan: Plan) -> dict[str, Any]:
     }
 
 
-def _opinions(plan: Plan) -> dict[str, Any]:
-    counts = count_raised(plan.assessments.all())
+def _opinions(counts: RaisedCounts) -> dict[str, Any]:
     return {
         "opinions": len(counts.collected),
         "praise": counts.natures[Nature.PRAISE],
@@ -271,6 +271,7 @@ def _opinions(plan: Plan) -> dict[str, Any]:
         "channels_used": channels_of(counts.collected),
         "voiced": counts.voiced,
         "referred": counts.referred,
+        "voiced_referred": counts.voiced_referred,
     }
 
 
@@ -296,7 +297,7 @@ def _bare(text: str) -> str:
     return text.strip().rstrip("。；;.？?！!")
 
 
-def _rectification(plan: Plan, results: QuerySet[Result], day: date | None) -> dict[str, Any]:
+def _rectification(plan: Plan, results: QuerySet[Result], day: date | None, raised: RaisedCounts) -> dict[str, Any]:
     problems = problems_of_year(plan, day)
     # of a stage on paper, a single meeting or one that was entered afterwards, no row tells what was raised
     unknown = (
@@ -304,4 +305,4 @@ def _rectification(plan: Plan, results: QuerySet[Result], day: date | None) -> d
         or any(stage in plan.on_paper for stage in RAISING)
         or results.exclude(tally=None).exists()
     )
-    return problems | {"none_raised": not (problems["problems"] or unknown) and results.exists()}
+    return problems | {"none_raised": not (problems["problems"] or raised.has_problem or unknown) and results.exists()}

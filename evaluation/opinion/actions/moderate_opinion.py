@@ -84,7 +84,7 @@ def put_back_opinion(*, opinion: Opinion, by: Membership) -> Logged[Opinion]:
 
 @action(SET_ASIDE)
 def set_aside_opinion(*, opinion: Opinion, reason: str, by: Membership) -> Logged[Opinion]:
-    """Set an opinion aside with a reason: it stays on record and does not count."""
+    """Set an opinion aside with a reason: it stays on record, and counts only if a letter gave it."""
     return Logged(_because(_out_of_topic(opinion), reason))
 
 

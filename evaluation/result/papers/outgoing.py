@@ -92,6 +92,7 @@ def _raised(meetings: Sequence[Meeting]) -> dict[str, Any]:
         "opinions": len(counts.collected),
         "remarks": counts.voiced,
         "referred": counts.referred,
+        "voiced_referred": counts.voiced_referred,
         "channels": channels_of(counts.collected),
         "topics": usual_topics_of(counts.collected)[:NAMED_TOPICS],
     }

@@ -77,7 +77,8 @@ from evaluation.result.queries import (
     results_of,
     time_to_object_from,
 )
-from evaluation.result.raised.gathering import BALLOT, Raised, RaisedState, everything_raised
+from evaluation.result.raised.counting import as_told
+from evaluation.result.raised.gathering import BALLOT, Raised, RaisedState
 from evaluation.result.states import ResultState
 from evaluation.result.transitions import ANSWER
 from voting.models import Poll
@@ -212,19 +213,19 @@ def result_sheet(meeting: Meeting) -> ResultSheet:
 def comment_summary(meeting: Meeting) -> CommentSummary:
     """评议意见汇总: what was said at the meeting and written on ballots, as far as the deputy is told."""
     subjects = [item.assessment for item in agenda_of(meeting)]
-    gathered = everything_raised([subject.pk for subject in subjects])
+    gathered = as_told([subject.pk for subject in subjects])
     written = [raised for entries in gathered.values() for raised in entries if raised.source == BALLOT]
     return CommentSummary(
         **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
         comments=tuple(row for subject in subjects for row in _comments(subject, gathered[subject.pk])),
         **_not_given(written),
-        reworded=sum(raised.is_passed_on and bool(getattr(raised.origin, "original", "")) for raised in written),
+        reworded=sum(bool(raised.wording and getattr(raised.origin, "original", "")) for raised in written),
     )
 
 
 def _not_given(entries: Sequence[Raised]) -> dict[str, Any]:
     """How many comments on ballots are held back, and how many nobody has read."""
-    states = [raised.state for raised in entries if raised.source == BALLOT and not raised.is_passed_on]
+    states = [raised.state for raised in entries if raised.source == BALLOT and not raised.wording]
     unread = states.count(RaisedState.WAITING)
     return {"withheld": len(states) - unread, "unread": unread}
 
@@ -235,7 +236,7 @@ def _comments(assessment: Assessment, entries: Sequence[Raised]) -> list[Comment
     return [
         CommentRow(name=name, text=raised.wording, source=sources[raised.source], problem=raised.is_problem)
         for raised in entries
-        if raised.is_passed_on and raised.source in sources
+        if raised.wording and raised.source in sources
     ]
 
 
@@ -327,7 +328,7 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
         result.notified_entered_at = timezone.now()
     assessment = result.assessment
     meeting, notified = meeting_of(assessment), notified_on(result)
-    entries = everything_raised([assessment.pk])[assessment.pk]
+    entries = as_told([assessment.pk])[assessment.pk]
     sent = letters_of(result, [raised for raised in entries if raised.is_passed_on])[number - 1]
     day = _day_of(result, sent, to_tell_on)
     owes_plan = asks_for_plan(result, sent, day)

@@ -6,11 +6,10 @@ from dataclasses import dataclass
 from hashlib import sha256
 from typing import Any
 
-from django.db.models import Expression, F, Q, QuerySet, TextChoices
+from django.db.models import F, Q, QuerySet, TextChoices
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from evaluation.core.tables import number_of
 from evaluation.meeting.models import Remark
 from evaluation.meeting.states import RemarkKind
 from evaluation.opinion.collation.decisions import nature_of
@@ -109,16 +108,6 @@ def passed_on(assessments: Assessments, opinions: Q | None = None) -> dict[int, 
     return gathered
 
 
-def number_passed_on() -> Expression:
-    """Return, for `annotate` on assessments, how many entries `passed_on` has about each. It costs no query."""
-    passed = Q(state__in=[state for state, meaning in _STATES.items() if meaning == RaisedState.PASSED_ON])
-    return (
-        number_of(Opinion.objects.filter(passed), "assessment")
-        + number_of(_spoken().filter(passed), "agenda_item__assessment")
-        + number_of(VoterRemark.objects.filter(passed), "assessment")
-    )
-
-
 def _opinions(assessments: Assessments, wanted: Q) -> Iterator[Raised]:
     for opinion in Opinion.objects.filter(wanted, assessment__in=assessments).select_related("topic").order_by("pk"):
         state = _STATES.get(opinion.state, RaisedState.WAITING)
@@ -138,15 +127,15 @@ def _opinions(assessments: Assessments, wanted: Q) -> Iterator[Raised]:
         )
 
 
-def _spoken() -> QuerySet[Remark]:
-    """A leader's closing words are no voter's. They count only where they name a problem."""
+def spoken() -> QuerySet[Remark]:
+    """Return the remarks in the hall. A leader's closing words are among them only where they name a problem."""
     counts = Q(is_problem=True) | ~Q(kind=RemarkKind.LEADERSHIP)
     return Remark.objects.filter(counts, agenda_item__meeting__practice_of=None)
 
 
 def _remarks(assessments: Assessments) -> Iterator[Raised]:
-    spoken = _spoken().filter(agenda_item__assessment__in=assessments)
-    for remark in spoken.annotate(about=F("agenda_item__assessment")).order_by("pk"):
+    remarks = spoken().filter(agenda_item__assessment__in=assessments)
+    for remark in remarks.annotate(about=F("agenda_item__assessment")).order_by("pk"):
         state = _STATES.get(remark.state, RaisedState.WAITING)
         yield Raised(
             key=f"remark-{remark.pk}",

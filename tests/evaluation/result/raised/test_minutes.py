@@ -28,4 +28,4 @@ def test_a_referred_opinion_is_counted_without_its_words(town):
     for text, state in (("路不平", "kept"), ("他收了红包", "referred")):
         Opinion.objects.create(assessment=here.tang, channel="visit", heard_on=days_ago(30), text=text, state=state)
     text = "".join(lines_of(render(news_brief(Meeting.objects.get()))))
-    assert ("意见1条。另有1条意见转交有关机关处理。" in text, "红包" in text) == (True, False)
+    assert ("意见2条。上述意见中，有1条转交有关机关处理。" in text, "红包" in text) == (True, False)

@@ -53,10 +53,10 @@ def text_of(paper):
 
 def test_the_brief_the_report_and_the_year_count_the_same(here):
     for paper in (news_brief(here.plan.meetings.get()), presidium_report(here.plan)):
-        for sentence in ("意见1条", "到会人员提出问题和意见3条", "另有1条意见转交"):
+        for sentence in ("意见1条", "到会人员提出问题和意见4条（其中1条转交有关机关处理）"):
             assert sentence in text_of(paper)
     assert [row.title for row in opinion_summary(here.tang).topics] == ["路灯不亮"]
-    assert Year(here.plan, here.by).lines.get(pk=here.tang.pk).opinions_kept == 4
+    assert Year(here.plan, here.by).lines.get(pk=here.tang.pk).opinions_kept == 5
 
 
 def test_the_office_reads_who_was_told_what_was_done_and_whether_it_is_mended(here, people, signed_in):

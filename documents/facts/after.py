@@ -50,6 +50,7 @@ class FeedbackLetter(OfDeputy, Deadlines):
     general: tuple[str, ...] = ()  # released opinions that are neither praise nor among `problems`
     corrections: str = ""  # the part of `recorded` that is about them
     is_due_by_its_day: bool = False  # dating it moves `measures_due`, which outdates no undated print
+    plan_days: int = 0  # stated in place of `plan_due` while the day from which they run is unknown
     number: int = 1  # a further letter gives only what was passed on after the earlier ones
     as_handed_over: tuple[tuple[str, tuple[str, ...]], ...] = ()  # the fields for what was said, as on its day
 
@@ -208,9 +209,11 @@ class RectifyNotice(OfItems, Deadlines):
     ] = None
     measures_due: date | None = None
     stage_ends: date | None = None
+    is_further: Annotated[bool, P("补充文书", "it adds to an earlier paper of its kind")] = False
 
     def work_due(self) -> tuple[date | None, ...]:
-        return tuple(item.due_on for item in self.items)
+        """Without sign-off the notice asks for the plan alone."""
+        return tuple(item.due_on for item in self.items if self.round.signs_off)
 
     def as_signed_on(self, day: date) -> "RectifyNotice":
         return replace(self, **self.deadlines_on(day))
@@ -219,6 +222,8 @@ class RectifyNotice(OfItems, Deadlines):
 @dataclass(frozen=True, kw_only=True, slots=True)
 class RectifyPlan(OfItems, ByDeputy):
     """整改方案: the deputy's measures."""
+
+    is_further: Annotated[bool, P("补充文书", "it adds to an earlier paper of its kind")] = False
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -267,10 +272,12 @@ class LedgerRow(ItemRow):
 
     name: Annotated[str, P("姓名", "deputy")]
     signer: Annotated[str, P("核实人", "who signed the item off; may be empty")] = ""
+    is_late: bool = False
 
     @property
     def outcome(self) -> Annotated[str, P("办理情况", "action taken, then the status")]:
-        return f"{self.progress}（{self.state}）" if self.progress and self.state else self.progress or self.state
+        state = self.state + "，已逾期" * self.is_late
+        return f"{self.progress}（{state}）" if self.progress and state else self.progress or state
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -279,6 +286,10 @@ class RectifyLedger(OfRound):
 
     items: Annotated[tuple[LedgerRow, ...], P("整改事项", "problems, ordered by deputy")]
     account: Annotated[str, P("问题办理情况", "what became of all problems raised; empty if the table says it")] = ""
+
+    def without_progress(self) -> "RectifyLedger":
+        """A deadline that passes outdates no print."""
+        return replace(self, items=tuple(replace(item, is_late=False) for item in self.items))
 
     @property
     def item_count(self) -> Annotated[int, P("事项数", "number of problems")]:

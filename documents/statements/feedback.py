@@ -156,7 +156,8 @@ def request(letter: "FeedbackLetter") -> str:
         return f"请{you}认真研究上述意见。" if letter.heard else ""
     lead = "对照上述意见，" if letter.heard else ""
     if letter.plan_due:
-        return f"请{you}{lead}认真查找不足，制定整改方案，于{day_words(letter.plan_due)}前送{shared.received_by}。"
+        due = f"收到本意见书之日起{letter.plan_days}日内" if letter.plan_days else f"{day_words(letter.plan_due)}前"
+        return f"请{you}{lead}认真查找不足，制定整改方案，于{due}送{shared.received_by}。"
     if letter.finish_by:
         return f"请{you}{lead}认真查找不足，{_plan_asked(letter)}于{day_words(letter.finish_by)}前完成整改。"
     if letter.is_poor:

@@ -63,7 +63,8 @@ def discussion(brief: "NewsBrief") -> str:
         said += referred_opinions(brief.referred)
     if brief.remarks:
         answered = f"，{shared.words.party}现场回答了提问" if brief.answered else ""
-        said += f"{discussing(shared)}中，到会人员提出问题和意见{brief.remarks}条{referred_among(brief.voiced_referred)}{answered}。"
+        referred = referred_among(brief.voiced_referred)
+        said += f"{discussing(shared)}中，到会人员提出问题和意见{brief.remarks}条{referred}{answered}。"
     return said
 
 

@@ -14,16 +14,15 @@ from evaluation.core.pages.site_map import (
 )
 from evaluation.core.tables import LONGEST, word_filter
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.queries import read_by, reviewed_by, visible_to
+from evaluation.opinion.queries import in_raw_words, read_by, reviewed_by, visible_to
 from evaluation.plan.states import Stage
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
 
 def search(by: Membership, typed: str) -> QuerySet[Opinion]:
-    opinions = (
-        visible_to(by).filter(word_filter("text__icontains", typed)).select_related("assessment__mandate__deputy")
-    )
+    matching = visible_to(by).filter(word_filter("text__icontains", typed) | in_raw_words(by, typed))
+    opinions = matching.select_related("assessment__mandate__deputy")
     followed = read_by(by).filter(pk=OuterRef("assessment")) & reviewed_by(by)
     opinions = opinions.annotate(is_followed=Exists(followed))
     return opinions.order_by("-assessment__plan__year", "-pk")  # by id alone, a whole city would be read

@@ -1,14 +1,14 @@
 """Queries about opinions."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from datetime import date, timedelta
 from typing import Any, NamedTuple
 
 from django.db.models import Exists, F, Max, OuterRef, Prefetch, Q, QuerySet
 
 from evaluation.core.pages.per_page import once_per_page
-from evaluation.core.tables import number_of
+from evaluation.core.tables import number_of, word_filter
 from evaluation.core.transitions import NOBODY
 from evaluation.opinion.models import CollectionClosing, Opinion, OpinionPoster, OpinionTopic, OwnTopic
 from evaluation.opinion.rules import MOST_NAMED
@@ -25,6 +25,8 @@ from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
 ARCHIVED = (PlanState.SEALED, PlanState.FINISHED)
+ALSO_COUNTED: list[Callable[[], Q]] = []
+"""Letters come later, and register here: which opinions count although they are not released."""
 
 
 def opinions() -> QuerySet[Opinion]:
@@ -87,6 +89,11 @@ def visible_to(by: Membership, plan: Plan | None = None) -> QuerySet[Opinion]:
 def read_by(by: Membership) -> QuerySet[Assessment]:
     """Return the deputies about whom this person reads raw words: see `raw_reader`. Never their own case."""
     return Assessment.objects.filter(raw_reader(by), ~interested(by))
+
+
+def in_raw_words(by: Membership, typed: str) -> Q:
+    """Select the reworded opinions whose own words hold these, as far as this person reads raw words."""
+    return word_filter("original__icontains", typed) & Q(assessment__in=read_by(by))
 
 
 def reviewed_by(by: Membership) -> QuerySet[Assessment]:
@@ -298,7 +305,8 @@ def other_posters(poster: OpinionPoster) -> list[OpinionPoster]:
 
 def with_heard(assessments: QuerySet[Assessment]) -> QuerySet[Assessment]:
     """Each with `heard`: how many opinions count for the deputy, and `unread`: how many wait."""
-    return assessments.annotate(heard=number_of(released(), "assessment"), unread=number_of(waiting(), "assessment"))
+    counted = Opinion.objects.filter(Q(Q(state=OpinionState.KEPT), *(also() for also in ALSO_COUNTED), _connector=Q.OR))
+    return assessments.annotate(heard=number_of(counted, "assessment"), unread=number_of(waiting(), "assessment"))
 
 
 def open_poster(code: str) -> OpinionPoster | None:

@@ -2,8 +2,9 @@
 
 from collections.abc import Sequence
 from itertools import chain
-from typing import Any
+from typing import TYPE_CHECKING, Any, cast
 
+from django.db.models import Q
 from django.urls import reverse
 from django.utils.html import format_html, format_html_join
 from django.utils.text import Truncator
@@ -12,8 +13,12 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.core.tables import Column, NumberColumn, Table
 from evaluation.core.wording import join_words
 from evaluation.opinion.models import Opinion
+from evaluation.opinion.queries import in_raw_words
 from evaluation.plan.presenters.subject_column import SubjectColumn
 from evaluation.plan.subjects import subject_columns, subject_search
+
+if TYPE_CHECKING:
+    from evaluation.roster.requests import MemberRequest
 
 
 def _page_of_subject(record: Opinion) -> str | None:
@@ -44,6 +49,9 @@ class OpinionsTable(Table):
     text = Column(_("Opinion"))
     tags = Column(_("Topics"), visible=False)
     state = Column(_("Status"), order_by="state")
+
+    def search_filter(self, typed: str) -> Q:
+        return super().search_filter(typed) | in_raw_words(cast("MemberRequest", self.request).membership, typed)
 
     def render_text(self, value: str) -> str:
         return Truncator(value).chars(80)

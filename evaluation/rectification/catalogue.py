@@ -3,8 +3,6 @@
 from collections.abc import Iterator
 from functools import partial
 
-from django.db.models import Count, Q
-
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.registry import Entry, Offer, deputy_papers, plan_papers
 from evaluation.plan.papers.scheme import implementation_plan, issuing_notice
@@ -17,6 +15,7 @@ from evaluation.rectification.papers.items import (
     rectify_plan,
     rectify_report,
 )
+from evaluation.rectification.papers.paper_days import paper_days
 from evaluation.rectification.queries import items
 
 
@@ -37,14 +36,12 @@ def ledger(plan: Plan) -> Iterator[Entry]:
 @deputy_papers.register(order=40, stage=Stage.RECTIFICATION)
 def rectification(assessment: Assessment) -> Iterator[Offer]:
     """The deputy's two papers exist only once the deputy has set a measure, or reported on one."""
-    found = assessment.items.aggregate(
-        listed=Count("pk", filter=Q(is_proposal=False)),
-        planned=Count("pk", filter=~Q(measure="")),
-        reported=Count("pk", filter=Q(steps__action__in=DEEDS)),
-    )
-    if found["listed"]:
-        yield Offer("rectify_notice", partial(rectify_notice, assessment))
-    if found["planned"]:
-        yield Offer("rectify_plan", partial(rectify_plan, assessment))
-    if found["reported"]:
+    days = paper_days(assessment)
+    for kind, make, papers in (
+        ("rectify_notice", rectify_notice, days.notices),
+        ("rectify_plan", rectify_plan, days.plans),
+    ):
+        for number in range(1, len(papers) + 1):
+            yield Offer(kind, partial(make, assessment, number), f"-{number}" if number > 1 else "")
+    if days.actions & DEEDS:
         yield Offer("rectify_report", partial(rectify_report, assessment))

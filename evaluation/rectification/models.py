@@ -140,6 +140,10 @@ class Item(Case, Worded):
         return self.state in WITH_THE_DEPUTY and not self.is_unconfirmed
 
     @property
+    def is_late(self) -> bool:
+        return self.is_owed and self.due_on is not None and self.due_on < timezone.localdate()
+
+    @property
     def state_label(self) -> str:
         """Return the state in words. Where nobody signs off, work that is done is not called signed off."""
         is_simply_done = self.state == ItemState.CLOSED and not self.needs_sign_off

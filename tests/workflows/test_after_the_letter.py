@@ -6,16 +6,18 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from documents.papers import render
 from documents.statements.count import day_words
 from evaluation.archive.catalogue import find
 from evaluation.archive.papers.year import presidium_report
 from evaluation.archive.unfinished import unfinished
 from evaluation.core.models import Todo
 from evaluation.core.recording import recording
+from evaluation.opinion.actions import reword_opinion
 from evaluation.plan.models import Plan
 from evaluation.rectification import actions
 from evaluation.rectification.models import Decision, Item
-from evaluation.rectification.papers.items import rectify_ledger, rectify_notice
+from evaluation.rectification.papers.items import rectify_ledger, rectify_notice, rectify_plan
 from evaluation.rectification.problems.following import NOT_WORDED
 from evaluation.rectification.todos import DECIDE, PLAN
 from evaluation.result.models import Result
@@ -26,8 +28,9 @@ from evaluation.result.raised.settling import Settlement, settle
 from evaluation.result.telling.actions import hand_over_letter
 from tests.evaluation.rectification.five import ROAD, raise_five
 from tests.evaluation.result.raised.three_ways import opinion
-from tests.evaluation.result.raised.town import TANG, Town
+from tests.evaluation.result.raised.town import OTHER, TANG, Town
 from tests.evaluation.result.sheets import days_ago
+from tests.golden.reading_back import lines_of
 from tests.tabs import Tab
 from tests.workflows.test_nothing_raised_is_hidden import hits
 from workflows.overview.inbox import lines
@@ -200,3 +203,80 @@ def test_what_a_letter_gave_stays_in_every_count_and_a_duplicate_leaves_them(peo
     assert (report.opinions, report.complaints, report.voiced, report.none_raised) == (1, 1, 2, False)
     assert [row.title for row in find(town.plan, f"opinion_summary-{town.tang.code}").facts().topics] == ["路灯不亮"]
     assert Year(town.plan, town.by).lines.get(pk=town.tang.pk).opinions_kept == 3
+    assert f"{TANG}</a> 1" in signed_in(town.by).get(reverse("list_opinions")).text
+
+
+def text_of(paper):
+    return "\n".join(lines_of(render(paper)))
+
+
+@pytest.mark.parametrize("source", ["会上", "票面"])
+def test_the_office_is_led_to_a_further_letter_and_prints_no_delivered_one(town, source):
+    town.sheet((TANG, "路不平", "问题", "会上")).press()
+    town.telling().enter("day", str(days_ago(5))).press()
+    town.sheet((TANG, "灯不亮", "问题", source)).press()
+    clerk, letters = town.signed_in(town.by), reverse("papers_of_kind", args=[town.plan.code, "feedback_letter"])
+    assert clerk.get("/", follow=True).text.count("送达补充反馈意见书") == 1
+    for query, is_all in (({"day": ""}, False), ({"day": days_ago(0)}, False), ({}, True)):
+        printed = "".join(lines_of(clerk.get(letters, query).getvalue()))
+        assert [words in printed for words in ("灯不亮", "路不平", OTHER)] == [True, is_all, is_all]
+
+
+def test_an_undated_letter_names_no_day_that_its_handover_would_move(town):
+    town.sheet((TANG, "路不平", "问题", "会上")).press()
+    assert "制定整改方案，于收到本意见书之日起15日内送" in town.letter()
+    hand_over(town, 5)
+    assert f"制定整改方案，于{day_words(measures_due(town.plan, days_ago(5)))}前送" in town.letter()
+
+
+@pytest.mark.parametrize("sign_off", [False, True])
+def test_later_problems_and_measures_leave_the_notice_and_the_plan_as_they_were(people, signed_in, sign_off):
+    town = Town(people, signed_in, measures_days=0, sign_off=sign_off)
+    town.plan.schedule.filter(stage="rectification").update(due_on=days_ago(-90))
+    item = measure(town.meets(), "路不平", days_ago(-5))
+    first = [text_of(make(town.tang)) for make in (rectify_notice, rectify_plan)]
+    assert f"于{day_words(days_ago(-5 if sign_off else -90))}前" in first[0]
+    changed = {"measure": "重铺", "responsible": TANG, "due_on": days_ago(-40), "by": town.by}
+    actions.plan_item(item=item, lock_version=item.lock_version, **changed)
+    actions.add_item(assessment=town.tang, problem="灯不亮", by=town.by)
+    assert [text_of(make(town.tang)) for make in (rectify_notice, rectify_plan)] == first
+    notice, plan = (find(town.plan, f"rectify_{kind}-{town.tang.code}-2").facts() for kind in ("notice", "plan"))
+    assert ([row.problem for row in notice.items], notice.made_on) == (["灯不亮"], days_ago(0))
+    assert [(row.measure, row.due_on) for row in plan.items] == [("重铺", days_ago(-40))]
+    assert ("补充通知" in text_of(notice), "补充整改方案" in text_of(plan)) == (True, True)
+
+
+def test_a_late_measure_is_late_in_the_ledger_and_beside_its_opinion(town):
+    town.sheet((TANG, "路不平", "问题", "会上")).press()
+    item = measure(town, "路不平", days_ago(3), town.raised()[0].origin)
+    ledger, page = rectify_ledger(town.plan), reverse("moderate_opinions", args=[town.tang.code])
+    assert (ledger.items[0].outcome, ledger.made_on) == ("整改中，已逾期", days_ago(2))
+    assert ">逾期<" in town.signed_in(town.by).get(page).text
+    actions.finish_item(item=item, by=town.by)
+    assert "逾期" not in text_of(rectify_ledger(town.plan))
+
+
+def test_the_list_of_opinions_gives_raw_words_and_referrals_to_the_office_alone(people, signed_in):
+    town = Town(people, signed_in)
+    reword_opinion(opinion=opinion(town, "门口漆黑", about=town.tang), text="路灯不亮", by=town.by)
+    town.meets().sheet((TANG, "路不平", "问题", "会上"), (TANG, "欠薪", "问题", "会上")).press()
+    referral = Settlement(RaisedState.REFERRED, reason="县人社局")
+    settle(assessment=town.tang, origin=town.raised()[-1].origin, settlement=referral, by=town.by)
+    for who, is_office in ((town.by, True), (people.colleague, False)):
+        for typed, words in (("漆黑", "路灯不亮"), ("", "县人社局"), ("欠", "欠薪")):
+            assert (words in signed_in(who).get(reverse("list_opinions"), {"q": typed}).text) == is_office
+        assert bool(hits(who, "漆黑")) == is_office
+    assert "路不平" in signed_in(town.by).get(reverse("list_opinions"), {"q": "不平"}).text
+
+
+def test_an_item_whose_remark_was_set_aside_says_so_and_ends_without_a_second_reason(town, people):
+    town.sheet((TANG, "路不平", "问题", "会上")).press()
+    origin = town.raised()[0].origin
+    hand_over(town, 15)
+    item, aside = measure(town, "路不平", None, origin), Settlement(RaisedState.SET_ASIDE, reason="邻里纠纷")
+    settle(assessment=town.tang, origin=origin, settlement=aside, by=town.by)
+    page = reverse("item", args=[item.code])
+    assert "邻里纠纷" in town.signed_in(town.by).get(page).text
+    town.signed_in(town.by).post(reverse("end_item", args=[item.code]))
+    read = town.signed_in(people.deputy).get(page).text
+    assert (Item.objects.get().state, "原意见不予采纳" in read, "邻里纠纷" in read) == ("ended", True, False)

@@ -25,6 +25,7 @@ from evaluation.core.papers import send_word
 from evaluation.core.recording import FIRST_DAY
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.registry import Entry
+from evaluation.result.models import Handover
 from evaluation.roster.models import Membership
 from evaluation.roster.office import signature_of
 from evaluation.roster.requests import MemberRequest
@@ -43,6 +44,7 @@ def _stated_day(typed: str) -> date | None:
 def papers_of_kind(request: MemberRequest, code: str, kind: str) -> HttpResponse:
     """Those that this person may read; `?about=`, repeated, names the deputies. `?day=` dates letters yet to go out.
 
+    With `?day=`, even an empty one, letters that were handed over are left out as long as there is another.
     One Word file. A zip where one of them is issued, uploaded or in the office's own template: those stay as they are.
     """
     by = request.membership
@@ -55,6 +57,8 @@ def papers_of_kind(request: MemberRequest, code: str, kind: str) -> HttpResponse
         messages.warning(request, _("The letters cannot bear this day. Check the year."))
         return redirect("telling_sheet", code)
     entries = list(_entries(by, plan, kind, request.GET.getlist("about"), day))
+    if kind == "feedback_letter" and "day" in request.GET:
+        entries = [entry for entry in entries if not _is_handed_over(entry)] or entries
     if not entries:
         messages.warning(request, _("There is no such document yet."))
         return redirect("list_papers", code)
@@ -80,6 +84,12 @@ def _entries(by: Membership, plan: Plan, kind: str, codes: list[str], day: date 
         for entry in of_deputy(assessment, going_out_on=day):
             if entry.kind == kind and may_read(by, plan, entry):
                 yield entry
+
+
+def _is_handed_over(entry: Entry) -> bool:
+    """The key of a further letter ends in its number."""
+    _kind, _code, *number = entry.key.split("-")
+    return Handover.objects.filter(result__assessment=entry.assessment).count() >= int(number[0] if number else 1)
 
 
 def _zipped(records: list[Record]) -> bytes:

@@ -28,6 +28,7 @@ from evaluation.rectification.errors import (
 from evaluation.rectification.evidence import is_acceptable, without_position
 from evaluation.rectification.models import Evidence, Item, ListClosing
 from evaluation.rectification.problems.discretion import without_voters
+from evaluation.rectification.problems.following import cause_to_end
 from evaluation.rectification.queries import (
     closing_of,
     has_left_office,
@@ -189,14 +190,16 @@ def sign_off_item(*, item: Item, by: Membership, remarks: str = "") -> Logged[It
 
 @action(END)
 def end_item(*, item: Item, by: Membership, reason: str = "") -> Logged[Item]:
-    """Discontinue an item for a `reason`, or because the deputy's mandate has ended. It never counts as rectified.
+    """Discontinue an item for a `reason`. It never counts as rectified. Raises StillInOffice.
 
-    Raises StillInOffice.
+    None is needed if the deputy's mandate has ended, or the office has referred its opinion or set it aside.
     """
     if reason.strip():
         return Logged(_settled(item), _words(without_voters(reason, item)))
     mandate = item.assessment.mandate
     if mandate is None or not has_left_office(item.assessment):
+        if speaks_for_office(by, item.assessment) and (cause := cause_to_end(item)):
+            return Logged(_settled(item), {"words": cause})
         raise StillInOffice(name=item.assessment.subject.name)
     cause = "代表资格终止" if mandate.ended_on else "代表任期届满"
     return Logged(_settled(item), {"words": cause})

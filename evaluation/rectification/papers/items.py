@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from typing import Any
 
 from django.db.models import Exists, Max, OuterRef, Q, QuerySet
@@ -25,9 +25,10 @@ from evaluation.cases.models import Step
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.papers.facts import about, name_in_papers, round_of
-from evaluation.plan.queries import due_on
+from evaluation.plan.queries import due_on, rules_of
 from evaluation.plan.states import Stage
 from evaluation.rectification.models import Evidence, Item
+from evaluation.rectification.papers.paper_days import paper_days
 from evaluation.rectification.problems.account import Account, accounts_of, counts_of
 from evaluation.rectification.queries import OPEN, items, measures_due_on, with_disputes
 from evaluation.rectification.signers import name_of_actor
@@ -148,22 +149,43 @@ def rectify_ledger(plan: Plan) -> RectifyLedger:
     is_plain = not (counts.disputed or counts.not_taken_up or counts.undecided)
     written = listed.aggregate(last=LAST_WRITTEN_AT)["last"]
     only_listed = [item.made_at for item in rows if not any(step.words for step in item.steps.all())]
+    last = day_of(written and max([written, *only_listed]))
+    late_since = [item.due_on + timedelta(days=1) for item in rows if item.due_on and item.is_late]
     return RectifyLedger(
         round=round_of(plan),
-        made_on=day_of(written and max([written, *only_listed])),
+        made_on=last and max([last, *late_since]),
         items=tuple(
-            LedgerRow(name=name_in_papers(item.assessment), signer=_signer(item), **_row(item)) for item in rows
+            LedgerRow(name=name_in_papers(item.assessment), signer=_signer(item), is_late=item.is_late, **_row(item))
+            for item in rows
         ),
         account="" if is_plain else problems_accounted(counts) + reasons_given(accounts),
     )
 
 
-def rectify_notice(assessment: Assessment) -> RectifyNotice:
-    """整改通知: the problems and deadlines that the office has approved, with its two dates."""
-    approved = [item for item in _read(assessment) if not item.is_proposal]
-    rows = tuple(replace(ItemRow(**_row(item)), due_on=item.approved_due_on) for item in approved)
-    latest = max((row.due_on for row in rows if row.due_on), default=None)
+def _plannings(item: Item) -> list[Step]:
+    return [step for step in item.steps.all() if step.action == PLAN.name]
+
+
+def _row_on(item: Item, day: date | None, due_on: date | None) -> ItemRow:
+    """With the measure and the deadline of that day. `due_on`: the deadline, unless it was planned anew since."""
+    row, steps = replace(ItemRow(**_row(item)), due_on=due_on), _plannings(item)
+    known = [step for step in steps if day is None or timezone.localdate(step.at) <= day]
+    if known == steps or (known and known[-1] == steps[-1]):
+        return row
+    if known:
+        return replace(row, measure=_bare(known[-1].words), due_on=known[-1].due_on)
+    if earlier := item.came_from:
+        return replace(row, measure=_bare(earlier.measure), responsible=earlier.responsible, due_on=earlier.due_on)
+    return replace(row, measure="", responsible="", due_on=None)
+
+
+def rectify_notice(assessment: Assessment, number: int = 1) -> RectifyNotice:
+    """整改通知: the problems that the office approved on one day, with the deadlines of that day."""
+    notices = paper_days(assessment).notices
+    approved = list(_read(assessment).filter(pk__in=notices[number - 1] if notices else []))
     made_on = day_of(max(map(_approved_at, approved), default=None))
+    rows = tuple(_row_on(item, made_on, item.approved_due_on) for item in approved)
+    latest = max((row.due_on for row in rows if row.due_on), default=None)
     due = measures_due_on(assessment, made_on)
     # entered after work on it had begun: on which day it was asked for is not on record
     is_late = any(
@@ -178,7 +200,8 @@ def rectify_notice(assessment: Assessment) -> RectifyNotice:
         items=rows,
         plan_due=None,
         measures_due=due,
-        stage_ends=due_on(assessment.plan, Stage.RECTIFICATION),
+        stage_ends=due_on(assessment.plan, Stage.RECTIFICATION) if rules_of(assessment.plan).sign_off else None,
+        is_further=number > 1,
         # the report must be due later than the plan
         report_due=latest if latest and due and latest > due else None,
     )
@@ -189,14 +212,21 @@ def _approved_at(item: Item) -> datetime:
     return next((step.at for step in item.steps.all() if step.action == APPROVE.name), item.made_at)
 
 
-def rectify_plan(assessment: Assessment) -> RectifyPlan:
-    """整改方案: the deputy's measures."""
-    planned = Step.objects.filter(case__item__assessment=assessment, action=PLAN.name).order_by("at").last()
+def rectify_plan(assessment: Assessment, number: int = 1) -> RectifyPlan:
+    """整改方案: the deputy's measures on its day. A further one has those that were added or changed on its own."""
+    day = (paper_days(assessment).plans or [None])[number - 1]
+
+    def is_in_it(item: Item) -> bool:
+        if day is None or any(day_of(step.at) == day for step in _plannings(item)):
+            return True
+        return number == 1 and timezone.localdate(item.made_at) <= day
+
     return RectifyPlan(
         round=round_of(assessment.plan, [assessment]),
-        made_on=day_of(planned.at) if planned else None,
+        made_on=day,
         **about(assessment),
-        items=_rows(assessment),
+        items=tuple(_row_on(item, day, item.due_on) for item in _read(assessment) if is_in_it(item)),
+        is_further=number > 1,
     )
 
 

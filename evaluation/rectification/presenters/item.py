@@ -5,7 +5,6 @@ from datetime import date
 from typing import cast
 
 from django.db.models import Exists
-from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
@@ -22,7 +21,7 @@ from evaluation.plan.queries import due_on
 from evaluation.plan.states import Stage
 from evaluation.rectification.days import late_deadline
 from evaluation.rectification.models import Decision, Item
-from evaluation.rectification.problems.following import referred_to, source_of
+from evaluation.rectification.problems.following import cause_to_end, referred_to, set_aside_for, source_of
 from evaluation.rectification.problems.raised import answering_voters, voters_behind
 from evaluation.rectification.queries import DONE, has_left_office, visible_to
 from evaluation.rectification.signers import name_of_actor
@@ -103,6 +102,10 @@ class ItemPage:
     def droppable(self) -> bool:
         return END in self._offered and not self.endable
 
+    @property
+    def cause_to_end(self) -> str:
+        return cause_to_end(self.item) if self.droppable and self.is_office and self.decides else ""
+
     @cached_property
     def resumable(self) -> bool:
         return RESUME in self._offered
@@ -157,16 +160,17 @@ class ItemPage:
 
     @property
     def late(self) -> bool:
-        due = self.item.due_on
-        return due is not None and due < timezone.localdate() and self.item.is_owed
+        return self.item.is_late
 
     @property
     def facts(self) -> list[tuple[str, object]]:
-        body = referred_to(source_of(self.item)) if self.is_office else ""
+        source = source_of(self.item) if self.is_office else None
+        body, reason = referred_to(source), set_aside_for(source)
         return [
             (_("Deputy"), self.subject.name),
             (_("Source"), self.item.get_source_display()),
             *[(_("Referred to"), body)] * bool(body),
+            *[(_("Its opinion was set aside"), reason)] * bool(reason),
             (_("Status"), self.item.state_label),
             (_("Measure"), self.item.measure or "—"),
             (_("Person responsible"), self.item.responsible or "—"),

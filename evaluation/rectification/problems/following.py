@@ -21,7 +21,7 @@ from evaluation.rectification.models import Decision, Item
 from evaluation.rectification.problems.raised import Origin, keys_of
 from evaluation.rectification.states import Outcome
 from evaluation.result.letters import Told
-from evaluation.result.models import Handover, Result
+from evaluation.result.models import Handover, RemarkState, Result
 from evaluation.result.raised.actions import reword_raised
 from evaluation.result.raised.gathering import Origin as Source
 from evaluation.result.raised.gathering import RaisedState, bare, everything_raised, passed_on
@@ -41,6 +41,17 @@ def source_of(row: Item | Decision) -> Source | None:
 def referred_to(source: Source | None) -> str:
     """Return the body to which it was referred; empty if it was not. The three tables name that state alike."""
     return source.state_reason if source and source.state == OpinionState.REFERRED else ""
+
+
+def set_aside_for(source: Source | None) -> str:
+    """Return the reason for which it was set aside; empty if it was not."""
+    return source.state_reason if source and source.state in {OpinionState.SET_ASIDE, RemarkState.WITHHELD} else ""
+
+
+def cause_to_end(item: Item) -> str:
+    """Return what its history says if it is dropped because of its source, without the office's reason; else empty."""
+    source = source_of(item)
+    return "原意见已转交有关机关处理" if referred_to(source) else "原意见不予采纳" if set_aside_for(source) else ""
 
 
 def _subject_of(source: Source) -> Assessment:

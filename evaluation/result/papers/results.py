@@ -339,6 +339,9 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
     corrections, is_poor = corrections_for(result), is_poor_result(result, rules)
     votes = ((cell.grade, cell.count) for cell in result.grades.all())
     may_object = objection_due or (notified is None and rules.objections)
+    stage_ends = due_on(assessment.plan, Stage.RECTIFICATION)
+    is_due_by_its_day = counts_from_letter(rules) or (number > 1 and bool(rules.measures_days))
+    plan_due = measures_due(assessment.plan, time_to_plan_from(result, day or timezone.localdate(), number))
     letter = FeedbackLetter(
         round=at_meeting(shared, assessment.plan, meeting.title, meeting.group) if meeting else shared,
         made_on=day,
@@ -361,9 +364,10 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
         **_not_given(entries),
         **_said(sent.told, in_office_words(assessment)),
         as_handed_over=tuple(_said(sent.as_handed_over, str).items()),
-        measures_due=measures_due(assessment.plan, time_to_plan_from(result, day, number)) if owes_plan else None,
-        is_due_by_its_day=counts_from_letter(rules) or (number > 1 and bool(rules.measures_days)),
-        stage_ends=due_on(assessment.plan, Stage.RECTIFICATION) if rules.sign_off else None,  # else measures suffice
+        measures_due=plan_due if owes_plan else None,
+        is_due_by_its_day=is_due_by_its_day,
+        plan_days=rules.measures_days if is_due_by_its_day and day is None and plan_due != stage_ends else 0,
+        stage_ends=stage_ends if rules.sign_off else None,  # else measures suffice
         objection_due=objection_due,
         objection_until=objection_due,
         objection_days=rules.objection_days if may_object else 0,

@@ -11,6 +11,7 @@ from django.db.models.functions import SHA256, Cast, Coalesce, Concat, Left, Nul
 
 from evaluation.core.tables import number_of
 from evaluation.opinion.models import Opinion
+from evaluation.opinion.queries import ALSO_COUNTED
 from evaluation.opinion.states import Nature, OpinionState
 from evaluation.plan.models import Assessment
 from evaluation.result.letters import Told
@@ -48,6 +49,11 @@ def number_counted() -> Expression:
         + number_of(spoken().filter(counts | _is_told(_key("remark"), in_the_hall)), in_the_hall)
         + number_of(_keyed_comments().filter(counts | _is_told(OuterRef("key"))), "assessment")
     )
+
+
+@ALSO_COUNTED.append
+def _referred_or_told() -> Q:
+    return Q(state=OpinionState.REFERRED) | _is_told(_key("opinion"))
 
 
 def has_worded_opinion(assessment: Assessment) -> bool:

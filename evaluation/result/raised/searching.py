@@ -1,4 +1,4 @@
-"""Finds remarks in the hall and comments on ballots. Opinions are found with their own list."""
+"""Finds remarks in the hall and comments on ballots, and all that was referred. Opinions have their own list."""
 
 from django.db.models import Q
 from django.urls import reverse
@@ -8,9 +8,11 @@ from evaluation.core.tables import word_filter
 from evaluation.meeting.models import Remark
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import read_by, reviewed_by
+from evaluation.opinion.states import OpinionState
 from evaluation.plan.models import Assessment
+from evaluation.plan.states import PlanState
 from evaluation.result.models import VoterRemark
-from evaluation.result.raised.gathering import SOURCES, Raised, everything_raised
+from evaluation.result.raised.gathering import SOURCES, Raised, RaisedState, everything_raised
 from evaluation.roster.models import Membership
 
 _MOST_SUBJECTS = 200  # well above what a page of results shows
@@ -34,9 +36,32 @@ def search_raised(by: Membership, typed: str) -> list[Hit]:
         for raised in gathered[about.pk]:
             texts = _readable(raised, reads_raw=reads_raw)
             if text := next((text for text in texts if typed.casefold() in text.casefold()), ""):
-                facts = [about.subject.name, about.plan.year, *[SOURCES[raised.source]] * reads_raw]
-                hits.append(Hit(text, _page_of(about, reads_raw=reads_raw), " · ".join(map(str, facts))))
+                hits.append(_hit(text, about, raised, reads_raw=reads_raw))
     return hits
+
+
+def referrals(by: Membership, *, all_years: bool = False) -> list[tuple[str, Hit]]:
+    """Return each referred thing of which this person reads the raw words, after the body that got it."""
+    is_referred = Q(state=OpinionState.REFERRED)  # the value of all three tables
+    has_one = (
+        Q(pk__in=Opinion.objects.filter(is_referred).values("assessment"))
+        | Q(pk__in=Remark.objects.filter(is_referred).values("agenda_item__assessment"))
+        | Q(pk__in=VoterRemark.objects.filter(is_referred).values("assessment"))
+    )
+    read = read_by(by).filter(has_one, Q() if all_years else Q(plan__state=PlanState.RUNNING))
+    subjects = list(read.select_related("plan", "mandate__deputy").order_by("-plan__year", "order", "pk"))
+    gathered = everything_raised([about.pk for about in subjects], is_referred) if subjects else {}
+    return [
+        (raised.reason, _hit(raised.origin.text, about, raised, reads_raw=True))
+        for about in subjects
+        for raised in gathered[about.pk]
+        if raised.state == RaisedState.REFERRED
+    ]
+
+
+def _hit(text: str, about: Assessment, raised: Raised, *, reads_raw: bool) -> Hit:
+    facts = [about.subject.name, about.plan.year, *[SOURCES[raised.source]] * reads_raw]
+    return Hit(text, _page_of(about, reads_raw=reads_raw), " · ".join(map(str, facts)))
 
 
 def _readable(raised: Raised, *, reads_raw: bool) -> list[str]:

@@ -12,6 +12,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import plans_seen_by, rules_of
 from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
+from evaluation.result.models import Handover
 from evaluation.result.queries import has_letter, measures_due, with_readable_words
 from evaluation.result.telling.sheet import TellingSheet
 from evaluation.roster.models import Membership
@@ -38,6 +39,8 @@ def telling_sheet(request: MemberRequest, code: str) -> HttpResponse:
         plans_due = None if rules_of(plan).measures_days else measures_due(plan, None)
         return {
             "letters": letters if _has_letters(plan, by) else "",
+            "only_the_rest": any(row.letter or row.is_untold for row in sheet.awaited)
+            and Handover.objects.filter(result__assessment__plan=plan).exists(),
             "has_step": has_step(plan, Stage.FEEDBACK),
             "plans_due": plans_due if plans_due and plans_due >= timezone.localdate() else None,
         }

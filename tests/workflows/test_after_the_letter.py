@@ -138,7 +138,8 @@ def test_a_notice_counts_from_the_last_letter_before_its_own_day(town):
     hand_over(town, 2)
     assert rectify_notice(town.tang).plan_due == measures_due(town.plan, days_ago(15))
     actions.add_item(assessment=town.tang, problem="灯不亮", raised=town.raised()[1].origin, by=town.by)
-    assert rectify_notice(town.tang).plan_due == measures_due(town.plan, days_ago(2))
+    days = [rectify_notice(town.tang, number).plan_due for number in (1, 2)]
+    assert days == [measures_due(town.plan, days_ago(ago)) for ago in (15, 2)]
 
 
 @pytest.mark.parametrize("source", ["会上", "票面"])

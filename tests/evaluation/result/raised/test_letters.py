@@ -6,7 +6,6 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from documents.statements.count import day_words
 from evaluation.archive.bundles.of_record import papers
 from evaluation.archive.catalogue import find
 from evaluation.archive.comparing.outdated import outdated_among
@@ -106,8 +105,7 @@ def test_a_plan_is_asked_for_only_where_one_is_owed_on_the_day_of_the_letter(tow
     here = town(measures_days=30, sign_off=False)
     here.plan.schedule.filter(stage="rectification").update(due_on=days_ago(-90))
     here.meets().sheet((TANG, "路不平", "问题", "会上")).press()
-    assert f"制定整改方案，于{day_words(here.facts().measures_due)}前送" in here.letter()
-    assert here.facts().measures_due < days_ago(-20)
+    assert "制定整改方案，于收到本意见书之日起30日内送" in here.letter()
     assert "整改" not in here.letter(here.other)
     clerk = recording(here.by, on=days_ago(10))
     item = add_item(assessment=here.tang, problem="路不平", raised=here.raised()[0].origin, by=clerk)

@@ -7,6 +7,6 @@ class ResultConfig(AppConfig):
 
     def ready(self) -> None:
         from evaluation.report.presenters import report  # noqa: PLC0415
-        from evaluation.result import counting, queries, reversals  # noqa: F401, PLC0415 - they need the models
+        from evaluation.result import queries, raised_counts, reversals  # noqa: F401, PLC0415 - they need the models
 
         report.own_results = queries.own_told

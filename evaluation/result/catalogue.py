@@ -16,7 +16,6 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.facts import vocabulary_of
 from evaluation.plan.papers.registry import Entry, Offer, departed_papers, deputy_papers, meeting_papers, plan_papers
 from evaluation.plan.states import Stage
-from evaluation.result.counting import has_worded_opinion
 from evaluation.result.letters import letters_of
 from evaluation.result.models import Result, VoterRemark
 from evaluation.result.papers.outgoing import (
@@ -35,6 +34,7 @@ from evaluation.result.papers.results import (
     tally_sheet,
 )
 from evaluation.result.queries import has_letter, results_of
+from evaluation.result.raised_counts import has_worded_opinion
 
 
 @meeting_papers.register(order=30)

@@ -32,7 +32,8 @@ FIGURES = (  # counted by hand from the story
     "区人大代表15名",
     "述职5名",
     "到会29人",
-    "意见37条",  # one of the forty is referred, and two are set aside
+    "意见38条",  # two of the forty are set aside
+    "有1条转交有关机关处理",
     "肯定性意见10条",
     "问题和建议25条",
     "5名代表均已",

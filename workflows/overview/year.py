@@ -25,8 +25,8 @@ from evaluation.plan.todos import period_of
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import DONE, ESCALATED
 from evaluation.rectification.todos import outlasting_the_stage
-from evaluation.result.counting import number_counted
 from evaluation.result.queries import visible_to as results_visible_to
+from evaluation.result.raised_counts import number_counted
 from evaluation.result.todos import ANSWER, GIVE_RESULT, HAND_OVER, READ_REMARKS
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role

@@ -11,7 +11,7 @@ from documents.pictures.chart import ROW, TEXT, TITLE, draw_chart, height_of
 from documents.pictures.drawing import GOLD, LINE, PAGE, RED, SOFT, Drawing, width_of
 from documents.pictures.patterns import defs
 from documents.pictures.tally import MOST, draw_tally
-from evaluation.result.counting import number_counted
+from evaluation.result.raised_counts import number_counted
 from evaluation.roster.office import organiser_of, staff_office_of
 from workflows.overview.year_charts import YearCharts
 

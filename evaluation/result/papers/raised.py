@@ -15,8 +15,8 @@ from evaluation.plan.papers.days import day_of, span_words
 from evaluation.plan.papers.facts import about, round_of
 from evaluation.plan.queries import schedule_of
 from evaluation.plan.states import Stage
-from evaluation.result.counting import as_told, is_counted
 from evaluation.result.raised.gathering import Assessments, Raised, RaisedState
+from evaluation.result.raised_counts import as_told, is_counted
 
 
 @dataclass(frozen=True, slots=True)

@@ -59,7 +59,6 @@ from evaluation.plan.papers.facts import about, at_meeting, round_of, vocabulary
 from evaluation.plan.parameters import Rules
 from evaluation.plan.queries import due_on
 from evaluation.plan.states import Delivery, Stage
-from evaluation.result.counting import as_told
 from evaluation.result.grading.from_count import corrections_for, counts_from_letter, time_to_plan_from
 from evaluation.result.grading.joint import own_figures
 from evaluation.result.grading.poor_results import is_poor_result
@@ -79,6 +78,7 @@ from evaluation.result.queries import (
     time_to_object_from,
 )
 from evaluation.result.raised.gathering import BALLOT, Raised, RaisedState
+from evaluation.result.raised_counts import as_told
 from evaluation.result.states import ResultState
 from evaluation.result.transitions import ANSWER
 from voting.models import Poll

@@ -56,3 +56,8 @@ class VoteAltered(Refusal):
     what = _("You cannot vote now.")
     why = _("Someone has changed the questions or the ballot box key in the database.")
     now = _("Tell the chair that this vote must be voided and held again.")
+
+
+class BoxWithoutKey(VoteAltered):
+    code = "voting.box_without_key"
+    why = KeyMissing.why

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 from django.views.decorators.debug import sensitive_variables
 
 from voting.box.batch_writer import BatchWriter, SealedBallot
-from voting.box.contents import check_box_key, envelope_layout
+from voting.box.contents import check_box_for_casting, envelope_layout
 from voting.box.envelope import Layout, make_ballot
 from voting.box.sealing import SEALING, SignedEnvelope, is_signed, seal_ballot
 from voting.box.store import KnownSlip, find_slip, store_ballots
@@ -61,7 +61,7 @@ def cached_poll(code: str, *, box_key: str | None = None) -> CachedPoll:
         poll = Poll.objects.filter(code=code).first()
         if poll is None:
             raise NoSuchVote
-        check_box_key(poll)
+        check_box_for_casting(poll)
         void = poll.state == State.VOID
         known = CachedPoll(poll.pk, poll.public_key, envelope_layout(poll), poll.tracker_key, void)
         if len(_cached_polls) >= _MAX_CACHED:

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING
 
 from voting.box.envelope import Layout
 from voting.box.signatures import is_signed, sign
-from voting.key_errors import VoteAltered
+from voting.key_errors import BoxWithoutKey, VoteAltered
+from voting.keys.store import is_lost
 from voting.models.ballot import Ballot, Envelope, Remark
 from voting.models.paper import PaperEntry
 from voting.specs import ZeroReport
@@ -34,6 +35,13 @@ def check_box_key(poll: Poll) -> None:
     """Raises VoteAltered: phones would seal for somebody else, or voters would not find their trackers."""
     if poll.public_key and not is_signed(poll, "box", _box_keys(poll)):
         raise VoteAltered
+
+
+def check_box_for_casting(poll: Poll) -> None:
+    """Raises VoteAltered, also for a box that nobody could open, as after a restore."""
+    check_box_key(poll)
+    if is_lost(poll):
+        raise BoxWithoutKey
 
 
 def _box_keys(poll: Poll) -> str:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from django.utils.translation import gettext as _
 
 from voting.book import is_frozen
-from voting.box.contents import check_box_key
+from voting.box.contents import check_box_for_casting
 from voting.box.signatures import is_signed
 from voting.count.kinds import PLAIN_BALLOT, BallotSpec
 from voting.count.marks import SPOILT
@@ -165,7 +165,7 @@ def get_poll(code: str) -> Poll:
 
 def checked_ballot_page(poll: Poll) -> BallotPage:
     """Raises VoteAltered: two names that are exchanged for a while would exchange their votes."""
-    check_box_key(poll)
+    check_box_for_casting(poll)
     questions = list(poll.questions.order_by("number"))
     if not is_frozen(poll, questions):
         raise VoteAltered

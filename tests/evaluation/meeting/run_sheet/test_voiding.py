@@ -1,6 +1,7 @@
 """When a round can be voided, and what waits until it is void."""
 
 import pytest
+from django.test import Client
 from django.urls import reverse
 
 from evaluation.meeting.actions import call_vote, cancel_meeting, open_vote, record_leave, start_practice
@@ -18,6 +19,7 @@ from tests.evaluation.meeting.views import Make, SignedIn
 from voting.actions.begin_trial import begin_trial
 from voting.actions.enrol_officer import enrol_officer
 from voting.actions.void_poll import void_poll
+from voting.key_errors import VoteAltered
 from voting.keys import store as keys
 from voting.queries.results import certified_tally
 from voting.specs import SecondOfficer
@@ -120,3 +122,6 @@ def test_an_open_vote_from_a_backup_says_at_once_that_it_must_be_voided(hall, si
     assert "作废后重新投票" not in browser.get(page).text
     keys.destroy_all(here.poll.code)
     assert "作废后重新投票" in browser.get(page).text
+    assert "现在不能投票" in Client().get(reverse("vote", args=[here.poll.code])).text
+    with pytest.raises(VoteAltered):
+        here.cast("00")

@@ -252,8 +252,11 @@ def paged(context: Context, content: SafeString) -> SafeString:
 
 
 @register.simple_tag(takes_context=True)
-def decides_on(context: Context, title: object, *content: object, key: object = "", address: str = "") -> object:
-    """The token of a form that approves `content`, for a view that runs its action in `saving` or by `answer`."""
+def decides_on(context: Context, title: object, *content: object, address: str, key: object = "") -> object:
+    """The token of a form that approves `content`, for a view that runs its action in `saving` or by `answer`.
+
+    `address` is that of the page: one that answers a refused form needs a token too.
+    """
     form = remember(context["request"], seen.decides_on(Form(), title, *content), f"decision {key}", address=address)
     return getattr(form, TOKEN, "")
 

@@ -196,9 +196,13 @@ def test_a_tick_stays_with_its_band_when_another_is_added_above(people, clerk, p
 def test_a_work_plan_is_not_published_with_an_activity_that_its_page_did_not_list(people, clerk):
     year = timezone.localdate(make_activity(people.insider).begins_at).year
     tab = Tab(clerk, reverse("work_plan", args=[year]))
+    added = make_activity(people.insider, "session")
+    refused = tab.press()
+    assert (refused.status, added.title in refused.text, WorkPlan.objects.count()) == (409, True, 0)
     make_activity(people.insider, "session")
-    assert (tab.press().status, WorkPlan.objects.count()) == (409, 0)
-    assert (tab.reopened().press().status, WorkPlan.objects.count()) == (302, 1)
+    refused = refused.press()
+    assert (refused.status, WorkPlan.objects.count()) == (409, 0)
+    assert (refused.press().status, WorkPlan.objects.count()) == (302, 1)
 
 
 def test_a_letter_whose_words_have_changed_is_not_issued_from_the_old_page(people, clerk):
@@ -209,4 +213,5 @@ def test_a_letter_whose_words_have_changed_is_not_issued_from_the_old_page(peopl
     Plan.objects.filter(code=arguments["code"]).update(year=2027)
     refused = tab.press()
     assert (refused.status, refused["signed_by"], LetterNumber.objects.count()) == (409, ["方远"], 0)
+    assert "2027年" in refused.text.partition("已有变动")[2].partition("下载")[0]
     assert (refused.press().status, LetterNumber.objects.count()) == (302, 1)

@@ -82,7 +82,8 @@ class Draft(NamedTuple):
 
     def page(self) -> dict[str, object]:
         final = current_final(self.letter.congress, self.plan, self.entry.key)
-        page = {**self._asdict(), "withdrawal": WithdrawalForm(), "final": final, "sheet_key": SHEET + self.entry.key}
+        page = {**self._asdict(), "words": self.words, "withdrawal": WithdrawalForm(), "final": final}
+        page["sheet_key"] = SHEET + self.entry.key
         page["upward"] = upward_parties(self.plan) if self.plan and self.entry.kind in UPWARD and not final else None
         page["replaced"] = replaced_by(self.letter)
         if self.entry.kind in UPWARD and self.letter.number:

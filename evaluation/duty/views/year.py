@@ -7,7 +7,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
-from documents.forms.stale_pages import saving
+from documents.forms.stale_pages import EditConflict, saving
 from evaluation.core.papers import send_office_paper
 from evaluation.core.tables import render_list
 from evaluation.core.views import FIRST_YEAR, only_for, year_asked
@@ -34,12 +34,16 @@ def published_for(by: Membership, year: int) -> WorkPlan | None:
 
 @require_safe
 def work_plan(request: MemberRequest, year: int) -> HttpResponse:
-    by = request.membership
     if not FIRST_YEAR <= year <= timezone.localdate().year + 1:
         raise Http404
+    return _work_plan_page(request, year)
+
+
+def _work_plan_page(request: MemberRequest, year: int, refusal: EditConflict | None = None) -> HttpResponse:
+    by = request.membership
     known, planned = published_for(by, year), planned_in(by.congress, year)
     facts = {
-        "year": year, "published": known, "publishes": PUBLISH.role_may(by),
+        "year": year, "published": known, "publishes": PUBLISH.role_may(by), "refusal": refusal,
         "listed": list(planned.values_list("title", "begins_at", "ends_at", "place")),
         "previous": year - 1 if PLAN.role_may(by) and planned_in(by.congress, year - 1).exists() else None,
         "next": year + 1 if year <= timezone.localdate().year and PLAN.role_may(by) else None,
@@ -49,8 +53,13 @@ def work_plan(request: MemberRequest, year: int) -> HttpResponse:
 
 @require_POST
 def publish_work_plan(request: MemberRequest, year: int) -> HttpResponse:
-    with saving(request):
-        actions.publish_work_plan(congress=request.membership.congress, year=year, by=request.membership)
+    try:
+        with saving(request):
+            actions.publish_work_plan(congress=request.membership.congress, year=year, by=request.membership)
+    except EditConflict as conflict:
+        page = _work_plan_page(request, year, conflict)
+        page.status_code = conflict.status
+        return page
     messages.success(request, _("The work plan is published as it stands now."))
     return redirect("work_plan", year)
 

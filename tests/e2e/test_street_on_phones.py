@@ -111,7 +111,7 @@ def publishes(clerk: Visitor) -> None:
     goes_home(clerk).presses("制定并发布方案").presses("用本单位的方案制定")
     picks(clerk, {"实施方案.docx": word_file(*street.SCHEME)}).presses("读取方案")
     clerk.chooses("上一级人大常委会").presses("核对无误").presses("保存名单")
-    clerk.writes("会议日期", "2026-10-30").presses("登记审议情况").presses("发布方案").sees("方案已发布")
+    clerk.presses("发布方案").sees("方案已发布")
     run_due()
 
 

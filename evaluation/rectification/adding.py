@@ -9,7 +9,6 @@ from evaluation.plan.actions import amend_plan
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import due_on, rules_of
 from evaluation.plan.states import Stage
-from evaluation.plan.steps import all_steps
 from evaluation.plan.transitions import AMEND
 from evaluation.rectification.problems.raised import raised_about
 from evaluation.roster.models import Membership
@@ -19,8 +18,7 @@ _USUAL_TIME = timedelta(days=30)  # default: proposed as the time to draw up the
 
 def may_add_stage(plan: Plan, by: Membership) -> bool:
     """Return whether a problem was raised in a year without rectification, and this person may amend its plan."""
-    has_stage = any(step.stage == Stage.RECTIFICATION for step in all_steps(plan))
-    if has_stage or not plan.is_year or not allowed(by, AMEND, plan):
+    if not plan.is_year or Stage.RECTIFICATION in rules_of(plan).stages or not allowed(by, AMEND, plan):
         return False
     raised = raised_about(plan.assessments.order_by())
     return any(candidate.is_problem for candidates in raised.values() for candidate in candidates)

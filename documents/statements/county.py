@@ -60,8 +60,7 @@ class YearSum:
     raised: Figure = Figure()
     solved: Share | None = None
     solved_in_all: Figure = Figure()  # with those of offices that did not say how many were raised
-    grades_left_out: int = 0  # deputies whose votes are counted and whose grades are withheld
-    grounds: str = ""  # why results are withheld, and of whom the grades are counted
+    grades_left_out: int = 0  # deputies whose votes are counted and whose grades are not: withheld, or unknown
     year_share: Share | None = None  # of the deputies, who reported this year
     least_share: str = ""  # that the plan asks for each year, in words
     coverage_note: str = ""  # how the term is counted
@@ -71,6 +70,8 @@ class YearSum:
     share_of: str = "代表"  # the deputies of whom `year_share` and `least_share` are
     schemes: tuple[str, ...] = ()  # the plans that were carried out, in title marks
     under_share: tuple[str, ...] = ()  # the offices under `least_share`, each with its own
+    levels_missing: tuple[tuple[str, str], ...] = ()  # an office, and the deputies of whom it gave no figure
+    term_of: str = "代表"  # the deputies of whom `coverage` and `complete` are
 
 
 def _basis(figure: Figure | Share) -> str:
@@ -127,15 +128,19 @@ def _so_far(report: "CountyReport") -> str:
     if not (coverage and coverage.part):
         return ""
     least = "至少" * report.figures.is_least
-    said = f"本届以来，{coverage.whole}名代表中累计已有{least}{coverage.part}名述职，"
+    said = f"本届以来，{coverage.whole}名{report.figures.term_of}中累计已有{least}{coverage.part}名述职，"
     said += f"{least}占{coverage.percent}{_basis(coverage)}。"
     is_news = complete and coverage.part < coverage.whole
-    return said + (f"{_listed(complete, report.units)}的代表已全部述职。" if is_news else "")
+    return said + (f"{_listed(complete, report.units)}的{report.figures.term_of}已全部述职。" if is_news else "")
 
 
 def _not_in(report: "CountyReport") -> str:
-    missing = report.figures.missing
-    return f"{_listed(missing, report.units)}尚未报送，未计入本报告。" if missing and report.figures.received else ""
+    missing, levels = report.figures.missing, report.figures.levels_missing
+    lacks = [f"{_listed(missing, report.units)}尚未报送"] * bool(missing and report.figures.received)
+    for deputies in dict.fromkeys(deputies for _office, deputies in levels):
+        offices = tuple(office for office, of in levels if of == deputies)
+        lacks.append(f"{_listed(offices, report.units)}未报送{deputies}的情况")
+    return f"{'，'.join(lacks)}，未计入本报告。" if lacks else ""
 
 
 def _on_one_scale(scale: ScaleSum, unit: str) -> str:
@@ -154,10 +159,10 @@ def _on_one_scale(scale: ScaleSum, unit: str) -> str:
 
 def _withheld(figures: YearSum) -> str:
     grades, results = figures.grades_left_out, figures.withheld
-    said = f"另有{grades}名代表的等次不予公开，未计入。" * bool(grades)
-    also = "另有" * bool(figures.scales and not grades)
+    said = f"有{grades}{figures.unit}只计票数，未计等次。" * bool(grades)
+    also = "另有" * bool(figures.scales)
     said += f"{also}{results}名代表的测评结果不予公开，未计入。" * bool(results)
-    return said + figures.grounds
+    return said
 
 
 def _problems(figures: YearSum) -> str:
@@ -185,7 +190,7 @@ def _next_steps(report: "CountyReport") -> str:
     if (solved := figures.solved) and solved.part < solved.whole:
         steps.append(f"跟踪尚未解决的{_rest(solved, '项')}问题")
     if (coverage := figures.coverage) and coverage.part < coverage.whole:
-        steps.append(f"安排其余{'' if figures.is_least else _rest(coverage, '名')}代表述职")
+        steps.append(f"安排其余{'' if figures.is_least or figures.missing else _rest(coverage, '名')}代表述职")
     numerals = [f"{numeral}是" for numeral in NUMERALS] if steps[1:] else [""]
     return "".join(f"{numeral}{step}。" for numeral, step in zip(numerals, steps, strict=False))
 

@@ -38,7 +38,14 @@ REASONS: dict[str, Promise] = {
     "day_unclear": _("“%(value)s” may have been %(value)s0: Excel drops the nought. Write the day like 6月10日."),
     "year_missing": _("“%(value)s” has no year."),
     "count_unreadable": _("“%(value)s” is not a number of votes. Enter a whole number, 0 or more."),
-    "figure_unreadable": _("“%(value)s” is not a figure. Enter a whole number, or leave it blank if it is not known."),
+    "figure_unreadable": _(
+        "“%(value)s” is not a figure. Ask the office, write a whole number in the file or leave the cell blank, and "
+        "upload it again."
+    ),
+    "grades_unreadable": _(
+        "“%(value)s” does not give each grade with its count. Write it in the file like 优秀：2人；称职：1人 or leave "
+        "the cell blank, and upload it again."
+    ),
     "quantity_unreadable": _("“%(value)s” is not a quantity. Enter a number, or leave blank for 1."),
     "item_unknown": _("“%(value)s” is not in the points table. Enter an item name or code from the table."),
     "points_unreadable": _("“%(value)s” is not a score. Enter a number."),

@@ -8,24 +8,36 @@ from fractions import Fraction
 
 from django.utils import timezone
 
+from documents.facts.parties import is_working_committee
 from evaluation.archive.papers.names_upward import levels_above
-from evaluation.figures.county.adding import LevelRows, fewer, figures_added, levels_stated, rows_by_level, withheld_in
+from evaluation.figures.county.adding import (
+    LevelRows,
+    fewer,
+    figures_added,
+    levels_stated,
+    rows_by_level,
+    with_levels,
+    withheld_in,
+)
 from evaluation.figures.county.disclosure import Disclosure, Results, disclosure, without_result
 from evaluation.figures.county.own_year import OwnYear, own_year, plans_of_year
 from evaluation.figures.county.seats import Seat
 from evaluation.figures.county.sent import keep_trace, traces_of
+from evaluation.figures.county.stated import APART
 from evaluation.figures.county.traces import Trace
 from evaluation.figures.models import OfficeReturn, ReturnedDeputy, ReturnWay
 from evaluation.figures.returns.checks import earlier_ratings, totals_count_ratings
 from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, LevelFigures, NamedResult
 from evaluation.figures.returns.own_deputies import rows_about
 from evaluation.figures.returns.queries import current_returns, day_due, lower_offices
+from evaluation.figures.returns.reading.offices import short_name
 from evaluation.plan.from_above import plans_to_hand_down
 from evaluation.plan.models import Plan, ScheduleEntry
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import PlanState, Stage
 from evaluation.result.queries import own_untold
-from evaluation.roster.models import Congress, Membership
+from evaluation.roster.lower_offices import place_of
+from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.states import Level
 
 
@@ -61,6 +73,7 @@ class Account:
     rated_again: frozenset[str] = frozenset()  # the offices that rated a deputy whom another's total may hold too
     listed_again: tuple[NamedResult, ...] = ()  # the rows that show the next office who was rated twice
     sent_down: Plan | None = None  # the plan that the lower offices carry out
+    heard_apart: Mapping[str, int] = field(default_factory=dict)  # by level: in the term, and of no lower office
 
     @property
     def counts_ratings(self) -> bool:
@@ -122,7 +135,9 @@ class Account:
         stated = self.own_records.stated if self.own_records else {}
         settled = {level: stated[key] for level in Level.values if (key := f"{level}_reported_in_term") in stated}
         own = replace(own, levels=tuple(levels.values()))
-        return rows_by_level(lower, own, seats, self.heard, settled, self.heard_further)
+        apart = {level: stated[key] for level in Level.values if (key := f"{level}_{APART}") in stated}
+        further = self.heard_further - apart.keys()
+        return rows_by_level(lower, own, seats, self.heard, settled, further, {**self.heard_apart, **apart})
 
     def leaving(self, *, with_names: bool = False, with_list: bool = True) -> Disclosure:
         """Return what may leave the office, in whichever paper.
@@ -201,7 +216,13 @@ def account_of(congress: Congress, year: int) -> Account:
     )
     repeated = [each for each in named if each.stored != counting[each.seat].stored]
     unlisted = [each for each in named if each.seat in twice and twice[each.seat] not in outdone]
-    counted = {sender: _without(stored, repeated, unlisted) for sender, stored in received.items()}
+    plan = plans_to_hand_down().filter(congress=congress, year=year, state=PlanState.SENT_DOWN).order_by("pk").last()
+    in_use = {row.level for row in below[1:]} | {*(rules_of(plan).reporting_level if plan else ())}
+    counted = {
+        office.pk: with_levels(_without(received[office.pk], repeated, unlisted), _asked(congress, office, in_use))
+        for office in offices
+        if office.pk in received
+    }
     first = _first_days(congress, year) if received else {}
     lower = tuple(
         OfficeRow(office, counted.get(office.pk), received.get(office.pk), *first.get(office.pk, (None, True)))
@@ -209,6 +230,7 @@ def account_of(congress: Congress, year: int) -> Account:
     )
     seats, heard = _on_roster(own, {row[2] for row in rows})
     further = {*own.roster.heard_here, *own.reporters} - {(deputy, level) for *_row, deputy, level in rows}
+    apart = further & _of_no_office(congress, own, lower) if further else set()
     in_totals = [each for each in named if not _is_rated(each.row) and by_key[each.stored].contents.unnamed]
     here_too = [each for each in in_totals if each.seat in twice and _is_rated(twice[each.seat])]
     again = {each.office for each in in_totals if each in repeated} | {congress.name for _each in here_too}
@@ -221,7 +243,6 @@ def account_of(congress: Congress, year: int) -> Account:
         if totals_count_ratings(stored.contents):
             again.add(stored.sender.name)
             second_rows += _listed_twice(stored)
-    plan = plans_to_hand_down().filter(congress=congress, year=year, state=PlanState.SENT_DOWN).order_by("pk").last()
     return Account(
         congress, year, lower, None if own.is_empty else own, returns_due(congress, year),
         seats=seats.get(congress.level, 0), sent=sent, heard=heard, heard_twice=tuple(twice.values()),
@@ -229,8 +250,26 @@ def account_of(congress: Congress, year: int) -> Account:
         confirmed=tuple(replace(each.row, office=each.office) for each in named),
         least_share=_least_share(plan), own_records=own, rated_again=frozenset(again),
         listed_again=tuple(second_rows), sent_down=plan,
-        heard_further=frozenset(level for _deputy, level in further),
+        heard_further=frozenset(level for _deputy, level in further - apart),
+        heard_apart=Counter(level for _deputy, level in apart),
     )  # fmt: skip
+
+
+def _asked(congress: Congress, office: Congress, in_use: Collection[str]) -> list[str]:
+    """Return those of the levels in use of which the office has deputies. A street has none of its own."""
+    own = () if is_working_committee(office.name) else (office.level, Level.TOWN.value)
+    return [level for level in dict.fromkeys((congress.level, *own)) if level in in_use]
+
+
+def _of_no_office(congress: Congress, own: OwnYear, lower: Sequence[OfficeRow]) -> set[Seat]:
+    """Return the seats that the roster puts in no lower office, such as 县直, if the offices' totals leave them out."""
+    level, places = congress.level, [short_name(place_of(row.office.name, congress)) for row in lower]
+    seats = Mandate.objects.filter(pk__in=own.roster.seats, level=level)
+    homes = dict(seats.values_list("deputy", "deputy__township"))
+    outside = {(deputy, level) for deputy, home in homes.items() if not any(place in home for place in places)}
+    rows = [each for row in lower if row.contents for each in row.contents.levels or (LevelFigures(""),)]
+    listed = [row.deputies if row.level else None for row in rows if row.level in {level, ""}]
+    return outside if None not in listed and sum(filter(None, listed)) + len(outside) <= len(homes) else set()
 
 
 def _on_roster(own: OwnYear, confirmed: Collection[int]) -> tuple[dict[str, int], dict[str, int]]:

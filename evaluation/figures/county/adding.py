@@ -40,6 +40,7 @@ class LevelRows:
     known: int = 0  # have reported in the term for certain, whatever the offices state
     may_overlap: bool = False  # the offices' sum may or may not hold those whom the congress heard
     has_blank: bool = False  # an office did not state its part of `in_term`
+    apart: int = 0  # of `in_term`, added to the offices' sum: those whom no office counts
 
     @property
     def is_least(self) -> bool:
@@ -75,8 +76,31 @@ def _whole_sum(figures: Iterable[int | None]) -> int | None:
 
 
 def level_figure(row: LevelFigures, field: str) -> int | None:
-    """Where nobody reported, nobody did so orally or in writing."""
-    return 0 if row.reported == 0 and field in {"orally", "in_writing"} else cast("int | None", getattr(row, field))
+    """Return the figure as it is stated, or as it follows: the oral and the written reports are all reports."""
+    figure = cast("int | None", getattr(row, field))
+    if figure is None and row.deputies == 0 and not row.reported:
+        return 0
+    if field not in {"orally", "in_writing"} or row.reported is None:
+        return figure
+    other = row.in_writing if field == "orally" else row.orally
+    if figure is None and other is not None and other <= row.reported:
+        return row.reported - other
+    return figure if row.reported else 0
+
+
+def with_levels(contents: Contents, levels: Iterable[str]) -> Contents:
+    """Give each of these levels that the return passes over a row of unknown figures.
+
+    A row without a level stands for them all.
+    """
+    stated = {row.level for row in contents.levels}
+    unknown = [LevelFigures(level) for level in levels if level not in stated]
+    return replace(contents, levels=(*contents.levels, *unknown)) if stated and "" not in stated else contents
+
+
+def levels_unknown(contents: Contents) -> list[str]:
+    """Return the levels of which the return has no figure at all."""
+    return [row.level for row in contents.levels if row.level and row == LevelFigures(row.level)]
 
 
 def levels_stated(returns: Sequence[Contents]) -> tuple[LevelFigures, ...]:
@@ -89,7 +113,7 @@ def levels_stated(returns: Sequence[Contents]) -> tuple[LevelFigures, ...]:
 
 
 def rows_for(contents: Contents, level: str) -> list[LevelFigures]:
-    """An office that passes a level over has no such deputies. One without any row has not said."""
+    """An office without any row has not said. `with_levels` gives one to each level that is asked of it."""
     return [row for row in contents.levels if row.level == level] if contents.levels else [LevelFigures(level)]
 
 
@@ -118,10 +142,12 @@ def rows_by_level(
     heard: Mapping[str, int] | None = None,
     settled: Mapping[str, int] | None = None,
     further: Collection[str] = (),
+    apart: Mapping[str, int] | None = None,
 ) -> dict[str, LevelRows]:
     """`roster`: the seats by level. `heard`: how many of their holders are known by name to have reported.
 
     `settled`: how many have, as the congress states. `further`: the levels of which it heard some whom no office named.
+    `apart`: how many have reported in the term whom no office counts.
     """
     own_rows = {row.level: row for row in own.levels} if own else {}
     below = [row.level for row in levels_stated(lower)]
@@ -131,7 +157,8 @@ def rows_by_level(
         seats, persons = (roster or {}).get(level, 0), (heard or {}).get(level, 0)
         if rows or seats:
             here, given = own_rows.get(level, LevelFigures(level)), (settled or {}).get(level)
-            by_level[level] = _with_own(rows, here, seats, persons, given, heard_further=level in further)
+            added = (apart or {}).get(level, 0)
+            by_level[level] = _with_own(rows, here, seats, persons, given, heard_further=level in further, apart=added)
         else:
             by_level[level] = LevelRows((own_rows[level],))
     if "" in by_level and any(level.seats for level in by_level.values()):  # some of these are on the roster too
@@ -140,9 +167,16 @@ def rows_by_level(
 
 
 def _with_own(
-    rows: Sequence[LevelFigures], own: LevelFigures, seats: int, persons: int, given: int | None, *, heard_further: bool
+    rows: Sequence[LevelFigures],
+    own: LevelFigures,
+    seats: int,
+    persons: int,
+    given: int | None,
+    *,
+    heard_further: bool,
+    apart: int,
 ) -> LevelRows:
-    """Count one level's term. The offices may have counted those whom the congress heard, so the two are not added.
+    """Count one level's term. The offices may have counted those whom the congress heard, so only `apart` are added.
 
     A roster with fewer deputies than the offices say have reported is not the whole roster.
     `given`, the congress's own figure, holds until more are known to have reported.
@@ -150,7 +184,11 @@ def _with_own(
     stated = sum(max(row.reported_in_term or 0, row.reported or 0) for row in rows)
     seats = seats if seats >= stated else 0
     below, own = sum(row.reported or 0 for row in rows), replace(own, reported=own.reported or 0)
-    counts = {PERSONS: max(persons, own.reported_in_term or 0), STATED: stated, THIS_YEAR: below + (own.reported or 0)}
+    counts = {
+        PERSONS: max(persons, own.reported_in_term or 0),
+        STATED: stated + apart,
+        THIS_YEAR: below + (own.reported or 0),
+    }
     if most := seats or _whole_sum(row.deputies for row in rows):
         own = fewer(own, max(counts[THIS_YEAR] - most, 0))
         counts = {basis: min(count, max(most, stated)) for basis, count in counts.items()}
@@ -163,7 +201,7 @@ def _with_own(
     own = replace(own, deputies=0, reported_in_term=counts[basis] - stated)
     return LevelRows(
         (*rows, *[own] * bool(own.reported or own.reported_in_term or not rows)), seats, counts[basis], basis, known,
-        may_overlap=is_open and heard_further and stated > persons,
+        may_overlap=is_open and heard_further and stated + apart > persons, apart=apart * (basis == STATED),
         has_blank=is_open and bool(seats) and any(row.reported_in_term is None and row.deputies != 0 for row in rows),
     )  # fmt: skip
 

@@ -11,9 +11,9 @@ from django.utils.translation import gettext_lazy as _
 from documents.forms.fields import DayField, NumberField
 from documents.forms.limits import LongTextField
 from evaluation.core.forms.doubts import question
-from evaluation.figures.county.adding import LevelRows
+from evaluation.figures.county.adding import LevelRows, stated_sum
 from evaluation.figures.county.offices import names_in
-from evaluation.figures.county.stated import NOBODY_REPORTED, OF_LEVEL, OF_OFFICE, as_stated
+from evaluation.figures.county.stated import APART, NOBODY_REPORTED, OF_LEVEL, OF_OFFICE, as_stated
 from evaluation.figures.returns.checks import doubts_about
 from evaluation.figures.returns.contents import Contents, LevelFigures
 from evaluation.figures.returns.forms import ask_for_reasons
@@ -29,6 +29,7 @@ _LABELS = {
     "deputies": _("Deputies in all"),
     "reported": _("Deputies who reported this year"),
     "reported_in_term": _("Deputies who reported this term"),
+    APART: _("Reported this term to this congress alone"),
 }
 
 
@@ -55,8 +56,9 @@ class SendDownForm(forms.Form):
 class StatedForm(forms.Form):
     """A field for each figure of the office's own return. Its cleaned data are the `figures` that were filled in.
 
-    `usual_levels` are offered where the records have no deputies. `summed`: the levels whose term is stated for the
-    congress and its lower offices together.
+    Each is the office's own share, to which the returns in `lower` are added. `usual_levels` are offered where the
+    records have no deputies. `summed`: the levels that the roster or the lower offices count. A figure for all of
+    them together is offered only where one is stored, so that it can be changed or cleared.
     """
 
     def __init__(
@@ -67,24 +69,41 @@ class StatedForm(forms.Form):
         stated: Mapping[str, int],
         usual_levels: Sequence[str],
         summed: Mapping[str, LevelRows] | None = None,
+        lower: Sequence[Contents] = (),
     ) -> None:
         super().__init__(data, initial=dict(stated))
+        self._shares: dict[str, tuple[int, int]] = {}  # field → the own share on record, and the lower offices' sum
         self._recorded, self._summed = recorded, summed or {}
         rows = map(LevelFigures, usual_levels) if recorded.levels in NOBODY_REPORTED else recorded.levels
         self._rows = {row.level: LevelFigures(row.level) for row in as_stated(recorded, stated).levels if row.level}
         self._rows |= {level: LevelFigures(level) for level, same in self._summed.items() if same.is_least}
         self._rows |= {row.level: row for row in rows}
+        self._rows |= {level: LevelFigures(level) for level in self._summed if level not in self._rows}
         for field in OF_OFFICE:
-            self._add(field, field, getattr(recorded, field))
+            self._add(field, field, getattr(recorded, field), stated_sum(getattr(each, field) for each in lower))
         for level, row in self._rows.items():
+            below = [each for contents in lower for each in contents.levels if each.level == level]
+            same = self._summed.get(level)
             for field in OF_LEVEL:
-                self._add(f"{level}_{field}", field, getattr(row, field))
-            if same := self._summed.get(level):
-                hint = gettext("With the lower offices, each deputy once. Known so far: %s") % same.known
-                self.fields[f"{level}_reported_in_term"].help_text = hint
+                name = f"{level}_{field}"
+                if field == "reported" or not (same or below):
+                    self._add(name, field, getattr(row, field), stated_sum(each.reported for each in below))
+                elif name in stated:
+                    self._add(name, field, None, None)
+                    self.fields[name].label = gettext("%s, with the lower offices") % _LABELS[field]
+                    self.fields[name].help_text = gettext("Stated earlier. Clear it to have it added up.")
+            if same:
+                in_term = sum(max(each.reported_in_term or 0, each.reported or 0) for each in below)
+                self._add(f"{level}_{APART}", APART, same.apart or None, in_term)
 
-    def _add(self, name: str, field: str, recorded: int | None) -> None:
+    def _add(self, name: str, field: str, recorded: int | None, below: int | None) -> None:
         hint = gettext("Not on record") if recorded is None else gettext("On record: %s") % recorded
+        if below:
+            self._shares[name] = recorded or 0, below
+            hint = gettext("This congress alone. %(hint)s. The lower offices' %(below)s are added.") % {
+                "hint": hint,
+                "below": below,
+            }
         self.fields[name] = NumberField(
             label=_LABELS[field], help_text=hint, required=False, min_value=0, max_value=_LARGEST_FIGURE
         )
@@ -94,7 +113,17 @@ class StatedForm(forms.Form):
         yield _("Meetings and problems"), [self[name] for name in OF_OFFICE]
         for level in self._rows:
             legend = gettext("Deputy (%(level)s)") % {"level": Level(level).label} if level else _("Level not stated")
-            yield legend, [self[f"{level}_{field}"] for field in OF_LEVEL]
+            yield legend, [self[name] for field in (*OF_LEVEL, APART) if (name := f"{level}_{field}") in self.fields]
+
+    def _like_totals(self, figures: Mapping[str, int]) -> Iterator[str]:
+        """Name each new figure that is nearer to the sum of all offices than to the office's own share."""
+        words = gettext(
+            "%(label)s: %(typed)s looks like the total of all offices. The lower offices' %(below)s would be added, "
+            "making %(sum)s. Enter this congress's share alone."
+        )
+        for name, (own, below) in self._shares.items():
+            if (typed := figures.get(name, 0)) > own + below / 2 and typed != self.initial.get(name):
+                yield words % {"label": self.fields[name].label, "typed": typed, "below": below, "sum": typed + below}
 
     def clean(self) -> dict[str, Any]:
         if self.errors:
@@ -106,7 +135,12 @@ class StatedForm(forms.Form):
                 few = gettext("%s are known to have reported already. Enter at least that many.") % same.known
                 many = gettext("There are only %s deputies. Enter at most that many.") % most
                 raise forms.ValidationError({name: few if figures[name] < same.known else many})
-        question(self, [reason for _level, _field, reason in doubts_about(as_stated(self._recorded, figures))])
+            name = f"{level}_{APART}"
+            if figures.get(name, 0) > (room := max(most - self._shares.get(name, (0, 0))[1], 0)):
+                words = gettext("The lower offices' figures leave only %s deputies. Enter this congress's share alone.")
+                raise forms.ValidationError({name: words % room})
+        doubts = [reason for _level, _field, reason in doubts_about(as_stated(self._recorded, figures))]
+        question(self, [*self._like_totals(figures), *doubts])
         return {"figures": figures}
 
 

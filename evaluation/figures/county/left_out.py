@@ -17,10 +17,10 @@ def withheld_note(account: Account, *, with_names: bool = False) -> str:
         _("Deputies whose votes are counted, but not their grades: %s."): leaving.grades_left_out,
     }
     said = "".join(words % count for words, count in counts.items() if count)
-    return said + grounds_note(account, with_names=with_names)
+    return said + _grounds_note(account, with_names=with_names)
 
 
-def grounds_note(account: Account, *, with_names: bool = False) -> str:
+def _grounds_note(account: Account, *, with_names: bool = False) -> str:
     """Say why results are withheld, and of whom the grades are counted.
 
     Grades that are all alike share their reason with what an office marked: one of their own would tell them.

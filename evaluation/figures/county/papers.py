@@ -12,8 +12,14 @@ from documents.speaking import in_chinese
 from documents.statements.county import Figure, ScaleSum, Share, YearSum
 from evaluation.core.rounding import percent_text
 from evaluation.figures.county.account import Account, account_of
-from evaluation.figures.county.adding import Rate, better_grades, better_share, results_by_scale, withheld_in
-from evaluation.figures.county.left_out import grounds_note
+from evaluation.figures.county.adding import (
+    Rate,
+    better_grades,
+    better_share,
+    levels_unknown,
+    results_by_scale,
+    withheld_in,
+)
 from evaluation.figures.county.tables import (
     Figures,
     coverage_notes,
@@ -51,7 +57,8 @@ def report_of(account: Account) -> CountyReport:
     ]
     with in_chinese():
         figures = _year_sum(account, by_office)
-        offices = tuple(_row(*office) for office in (*by_office, ("合计", total_of(account))))
+        total = total_of(account)
+        offices = (*(_row(*office) for office in by_office), *_rest_of_roster(by_office, total), _row("合计", total))
     return CountyReport(
         round=facts_of_office(congress, account.year),
         made_on=timezone.localdate(),
@@ -60,6 +67,16 @@ def report_of(account: Account) -> CountyReport:
         figures=figures,
         offices=offices,
     )
+
+
+def _rest_of_roster(by_office: Sequence[tuple[str, Figures | None]], total: Figures) -> list[OfficeFiguresRow]:
+    """Return a row for the deputies whom the total has from the roster and no office lists, if there are any."""
+    rest = {
+        key: (getattr(total, key) or 0) - sum(getattr(figures, key) or 0 for _name, figures in by_office if figures)
+        for key in ("deputies", "in_term")
+    }
+    cells = {key: str(count) for key, count in rest.items() if count > 0}
+    return [OfficeFiguresRow(office="名册中其余代表", **cells)] if cells else []
 
 
 def _towns_called(names: Sequence[str]) -> str:
@@ -85,6 +102,9 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
 
     lower = by_office[: len(account.lower)]
     levels = account.by_level.values()
+    scales = results_by_scale("", leaving).values()
+    graded = sum(count for scale in scales for _grade, count in scale.grades)
+    ungraded = sum(scale.deputies or 0 for scale in scales) - graded if graded else 0
     is_roster_alone = all(same.seats for same in levels)  # its coverage is over all offices, whatever they left blank
     return YearSum(
         received=len(account.lower) - len(account.missing),
@@ -102,13 +122,12 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         in_writing=total.in_writing or 0,
         coverage=_share(total.coverage, 0 if is_roster_alone else stated_by("coverage")),
         complete=tuple(name for name, figures in lower if figures and _is_complete(figures)),
-        scales=tuple(map(_scale_sum, results_by_scale("", leaving).values())),
+        scales=tuple(map(_scale_sum, scales)),
         withheld=withheld_in(leaving),
         raised=figure("raised"),
         solved=_share(total.solved_rate, stated_by("solved_rate")),
         solved_in_all=figure("solved"),
-        grades_left_out=disclosure.grades_left_out,
-        grounds=grounds_note(account),
+        grades_left_out=max(ungraded, disclosure.grades_left_out),
         year_share=_share(total.year_share, stated_by("year_share")),
         least_share=share_words(account.least_share) if account.least_share else "",
         coverage_note="".join([*gaps_in(account), *coverage_notes(account)]),
@@ -118,7 +137,20 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         share_of="、".join(_deputies_called(level, account.congress) for level in account.share_levels) or "代表",
         schemes=_schemes(account),
         under_share=tuple(offices_under_share(account)),
+        levels_missing=tuple(
+            (name, _deputies_called(level, account.congress))
+            for (name, _figures), row in zip(lower, account.lower, strict=False)
+            for level in (levels_unknown(row.contents) if row.contents else ())
+        ),
+        term_of=_term_of(account),
     )
+
+
+def _term_of(account: Account) -> str:
+    """Name the deputies whom the coverage is about, unless it has those of the congress and those of the towns."""
+    levels = [level for level, figures in figures_by_level(account).items() if figures.coverage]
+    is_all = "" in levels or {account.congress.level, Level.TOWN} <= {*levels}
+    return "代表" if is_all else "、".join(_deputies_called(level, account.congress) for level in levels)
 
 
 def _schemes(account: Account) -> tuple[str, ...]:

@@ -127,6 +127,12 @@ class SumPage:
         return [*tables.gaps_in(self.account), *tables.coverage_notes(self.account)]
 
     @property
+    def may_overlap(self) -> bool:
+        """Whether the reader can make an “at least” exact."""
+        is_clerk = self.reader.role == Role.ORGANISER and not self.lacks_own
+        return is_clerk and any(same.may_overlap for same in self.account.by_level.values())
+
+    @property
     def marked(self) -> list[str]:
         return [*filter(None, [tables.under_least_share(self.account)]), *self.account.accepted]
 

@@ -17,7 +17,7 @@ from evaluation.figures.county.forms import StatedForm
 from evaluation.figures.county.left_out import withheld_note
 from evaluation.figures.county.own_year import plans_of_year
 from evaluation.figures.county.stated import OF_OFFICE, STATE_FIGURES
-from evaluation.figures.county.tables import gaps_in, term_note
+from evaluation.figures.county.tables import gaps_in, known_parts, term_note
 from evaluation.figures.models import OfficeReturn, ReturnWay
 from evaluation.figures.returns.checks import conflicts_in
 from evaluation.figures.returns.contents import Contents, Scale
@@ -86,6 +86,9 @@ class ReturnPage:
         """Why the term is left blank, and what the results leave out."""
         blank = _("The exact figure is not known, so it is left blank.")
         notes = [term_note(level, same) + blank for level, same in self.account.by_level.items() if same.is_least]
+        notes += known_parts(self.account)
+        if len(totals := self.leaving.contents.unnamed) > 1 and not all(total.level for total in totals):
+            notes.append(_("In part four, 不分层级 holds deputies of several levels, who are in no other row."))
         return [*notes, *filter(None, [withheld_note(self.account, with_names=self.names == _RESULTS)])]
 
     @property
@@ -135,7 +138,10 @@ class ReturnPage:
             return None
         usual = dict.fromkeys([*levels_above(congress)[:1], deputies_level(congress).value])
         summed = {level: same for level, same in self.account.by_level.items() if same.seats or same.is_least}
-        return StatedForm(data, recorded=own.recorded, stated=own.stated, usual_levels=list(usual), summed=summed)
+        lower = [row.contents for row in self.account.lower if row.contents]
+        return StatedForm(
+            data, recorded=own.recorded, stated=own.stated, usual_levels=list(usual), summed=summed, lower=lower
+        )
 
     @property
     def facts(self) -> dict[str, object]:

@@ -13,6 +13,7 @@ from evaluation.roster.states import Level, Role
 
 OF_OFFICE = ("meetings", "voters", "problems_raised", "problems_solved")
 OF_LEVEL = ("deputies", "reported", "reported_in_term")  # stated under keys such as town_deputies
+APART = "heard_apart"  # of a level that lower offices hear too: have reported in the term, and no office counts them
 NOBODY_REPORTED = (LevelFigures("", reported=0),), (LevelFigures(""),)  # the rows of a year without deputies
 
 STATE_FIGURES = Transition(

@@ -25,6 +25,7 @@ from evaluation.figures.county.adding import (
     better_grades,
     better_share,
     level_figure,
+    levels_unknown,
     office_figures,
     rate_of,
     results_by_scale,
@@ -84,6 +85,9 @@ def figures_of_row(account: Account, row: OfficeRow) -> Figures:
     """The congress's own meetings have no deputies of their own: those belong to the towns."""
     figures = figures_of([row.contents] if row.contents else [])
     figures = _with_share_asked(account, figures, row.contents.levels if row.contents else ())
+    if row.contents and levels_unknown(row.contents):  # the rate of one level is not the office's
+        share = None if "year_share" in figures.partial else figures.year_share
+        figures = replace(figures, coverage=None, year_share=share)
     is_own = bool(account.lower) and row.office == account.congress
     return replace(figures, deputies=None, in_term=None, coverage=None, year_share=None) if is_own else figures
 
@@ -129,18 +133,15 @@ def _figures(returns: Sequence[Contents], rows: Sequence[LevelFigures], own: str
     counts: dict[str, list[int | None]] = {
         "meetings": office_figures(returns, "meetings", own),
         "voters": office_figures(returns, "voters", own),
-        **{
-            name: [level_figure(row, name) for row in rows] for name in ("deputies", "reported", "orally", "in_writing")
-        },
-        "in_term": [row.reported_in_term for row in rows],
+        **{name.removeprefix("reported_"): [level_figure(row, name) for row in rows] for name in LEVEL_FIELDS},
         "raised": office_figures(returns, "problems_raised", own),
         "solved": office_figures(returns, "problems_solved", own),
     }
-    covered = [(row.reported_in_term, row.deputies) for row in rows]
+    covered = list(zip(counts["in_term"], counts["deputies"], strict=True))
     with_problems = [each for each in returns if office_figures([each], "problems_raised", own)]
     solved = [(each.problems_solved, each.problems_raised) for each in with_problems]
     partial = {name for name, figures in counts.items() if None in figures}
-    this_year = [(row.reported, row.deputies) for row in rows]
+    this_year = list(zip(counts["reported"], counts["deputies"], strict=True))
     rates = {"coverage": covered, "solved_rate": solved, "year_share": this_year}
     partial |= {name for name, pairs in rates.items() if None in chain(*pairs)}
     sums = {name: stated_sum(figures) for name, figures in counts.items()}
@@ -167,7 +168,8 @@ def term_note(level: str, same: LevelRows) -> str:
         words = _("%(level)s: %(heard)s reported this term.")
     heard = _at_least(same.in_term) if same.is_least else same.in_term
     said = words % {"level": Level(level).label, "seats": same.seats, "heard": heard}
-    said += _("The offices' figures may or may not include those whom this congress heard.") * same.may_overlap
+    said += _("That includes %s who reported to this congress alone.") % same.apart * bool(same.apart)
+    said += _("Those whom this congress heard may not all be among them.") * same.may_overlap
     return said + _("Of an office that left the term blank, only known reports are counted.") * same.has_blank
 
 
@@ -178,7 +180,7 @@ def coverage_notes(account: Account) -> Iterator[str]:
             yield term_note(level, same)
     if _counts_without_level(account) and account.seats:
         yield _("Some offices state no levels, so the total has the offices' deputies, not the roster's.")
-    if account.own and account.lower:
+    if account.own and account.heard_twice:
         yield _("A deputy who reported at an own meeting and is also in a return counts once among those who reported.")
 
 
@@ -194,11 +196,25 @@ def gaps_in(account: Account) -> list[str]:
             fields = [field for field in LEVEL_FIELDS if any(level_figure(each, field) is None for each in same.rows)]
             rows = rows_for(row.contents, level)
             lacking = [words[field] for field in fields if any(level_figure(each, field) is None for each in rows)]
+            lacking = ["各项数字"] if len(lacking) == len(LEVEL_FIELDS) else lacking
             left_out += [f"{'、'.join(lacking)}（{columns.LEVEL_WORDS[level]}）"] * bool(lacking)
         if left_out:
             facts = {"office": office_name(account, row), "figures": "、".join(left_out)}
             gaps.append(_("%(office)s did not state: %(figures)s.") % facts)
     return gaps
+
+
+def known_parts(account: Account) -> Iterator[str]:
+    """Give what is known of each level's figures that a return leaves blank."""
+    for level, same in account.by_level.items():
+        known = [
+            f"{column.words[0]}{stated_sum(figures)}"
+            for column in columns.LEVEL_FIGURES
+            if None in (figures := [level_figure(row, column.field) for row in same.counted]) and any(figures)
+        ]
+        if known and account.lower:
+            facts = {"level": columns.LEVEL_WORDS[level], "figures": "，".join(known)}
+            yield _("%(level)s, of the offices that stated them: %(figures)s.") % facts
 
 
 def offices_under_share(account: Account) -> list[str]:

@@ -37,7 +37,7 @@ from evaluation.figures.returns.transitions import RELEASE_RETURN
 from evaluation.figures.returns.workbook import blank_workbook, filled_workbook, workbook_name
 from evaluation.plan.actions import send_plan_down
 from evaluation.plan.from_above import can_go_down, plans_to_hand_down
-from evaluation.plan.queries import draft_fingerprint, lacks_approval, rules_of
+from evaluation.plan.queries import draft_fingerprint, lacks_approval, rules_of, taking_part
 from evaluation.plan.states import PlanState
 from evaluation.roster.lower_offices import level_below
 from evaluation.roster.models import Membership
@@ -90,13 +90,14 @@ def send_down(request: MemberRequest) -> HttpResponse:
         form = decides_on(SendDownForm(posted(request), initial={"due_on": due}), draft.title, draft_fingerprint(draft))
     else:
         form, draft = SendDownForm(posted(request), initial={"due_on": due}), None
+    chosen = [about.subject.name for about in taking_part(draft)] if draft else []
     facts = {"year": year, "years": years, "offices": lower_offices(congress), "plans": plans, "draft": draft}
     return answer(
         request,
         save,
         form,
         template="figures/send_down.html",
-        facts=facts | {"lacks_approval": draft and lacks_approval(draft)},
+        facts=facts | {"lacks_approval": draft and lacks_approval(draft), "chosen": chosen},
         message=_("The plan is under way. Send the towns its files.") if "send" in request.POST else _("Saved."),
         then=redirect(f"{reverse('send_down')}?year={year}"),
     )

@@ -20,6 +20,7 @@ _SENTENCES = {
     "in_year": gettext_lazy("More deputies reported this year (%(part)s) than this term (%(whole)s)."),
     "ways": gettext_lazy("The oral and written reports add up to %(part)s, but those who reported are %(whole)s."),
     "rated": gettext_lazy("More deputies were rated (%(part)s) than reported this year (%(whole)s)."),
+    "graded": gettext_lazy("The grades add up to %(part)s deputies, but those who were rated are %(whole)s."),
     "named": gettext_lazy("More deputies are named (%(part)s) than reported this year (%(whole)s)."),
 }
 
@@ -61,7 +62,18 @@ def conflicts_in(contents: Contents) -> list[Conflict]:
     conflicts = _excess("solved", "", "problems_solved", contents.problems_solved, contents.problems_raised)
     for row in contents.levels:
         conflicts += _of_level(row)
+    for total in contents.unnamed:
+        conflicts += _excess("graded", total.level, "grades", sum(dict(total.grades).values()), total.deputies)
     return conflicts + _of_results(contents)
+
+
+def too_few_grades(total: UnnamedTotal) -> str:
+    """Say that the grades of some are unknown, if a total gives those of others. That holds nothing up."""
+    graded = sum(dict(total.grades).values())
+    if not (total.grades and graded < (total.deputies or 0)):
+        return ""
+    said = str(_SENTENCES["graded"]) % {"part": graded, "whole": total.deputies}
+    return said + _("The grades of the others count as unknown.")
 
 
 def with_reasons(contents: Contents, reasons: Mapping[str, str]) -> list[str]:
@@ -102,7 +114,10 @@ def _of_results(contents: Contents) -> list[Conflict]:
             unnamed = [total for total in contents.unnamed if total.level == row.level != ""]
             conflicts += _beyond_reported(row.level, named, unnamed, row.reported)
     reported = [row.reported for row in contents.levels]
-    if conflicts or not reported or None in reported:
+    stated = {row.level for row in contents.levels}
+    rated = {row.level for row in contents.named} | {row.level for row in contents.unnamed}
+    lacks_a_level = "" not in stated and bool(rated - stated - {""})
+    if conflicts or not reported or None in reported or lacks_a_level:
         return conflicts
     return _beyond_reported("", contents.named, contents.unnamed, sum(filter(None, reported)))
 

@@ -5,8 +5,9 @@ from dataclasses import replace
 
 from evaluation.figures.returns.contents import ORAL, WRITTEN, Counts
 from evaluation.result.sheets.columns import SUBJECT
+from evaluation.result.sheets.grade_order import GRADE
 from evaluation.result.sheets.totals_header import BESIDE_GRADES, VERDICT, VOTED, count_column
-from evaluation.table_reader.cells import NONE_WORDS, read_level, squeezed
+from evaluation.table_reader.cells import NONE_WORDS, read_level, squeezed, text_of
 from evaluation.table_reader.days import read_first_date, year_in
 from evaluation.table_reader.layouts import Column, Layout, read_number, read_yes
 
@@ -23,8 +24,20 @@ LEVEL_WORDS = {
 }
 DELIVERY_WORDS = {ORAL: "口头", WRITTEN: "书面", "": ""}
 WITHHELD = "不予公开"
+NOTE = (
+    "注：1.不掌握的数字留空，没有的填0。2.述职的代表列入第三部分，行数不够可插入。"
+    "3.未公布的测评结果不填入第三部分，合计后填入第四部分，两处不得重复；"
+    f"不足三人的不填票数，在备注栏写“{WITHHELD}”。4.各等次人数示例：优秀2人，称职1人。"
+)
+BASIS_LEAD = "说明（统计口径）："  # of a note that the workbook writes about its own figures
 LONGEST_TEXT = 100
 _UNITS = "人名场次条件个项"
+_WORD = r"(?P<grade>[^\W\d]+?)"
+_COUNT = r"(?P<count>\d{1,6}|暂?无|没有|零|[一二两三四五六七八九十]+(?=[人名位个]))[人名位个]?"
+_GRADE_COUNTS = (  # each finds one grade with its count
+    re.compile(rf"{_WORD}[:(]?{_COUNT}\)?[;,、。/]*"),
+    re.compile(rf"{_COUNT}为?{_WORD}(?:[;,、。/]+|(?=\d)|$)"),
+)
 
 
 def read_figure(value: object) -> int | None:
@@ -41,19 +54,34 @@ def _read_level(value: object) -> str | None:
     is_several = re.fullmatch(
         r"(?:[省市县区]|乡?镇|乡)级?(?:[、,/和及]?(?:[省市县区]|乡?镇|乡)级?)+(?:两级)?(?:人大)?(?:代表)?", text
     )
-    return read_level(text) or ("" if is_several or text == LEVEL_WORDS[""] else None)
+    is_one = re.fullmatch(r"(?!非|不是|原)\w*?(?:[省市县州镇乡]|(?<![社选片])区)级?(?:人大)?(?:代表)?", text)
+    return (read_level(text) if is_one else None) or ("" if is_several or text == LEVEL_WORDS[""] else None)
 
 
 def _read_delivery(value: object) -> str | None:
-    text = squeezed(value)
-    return ORAL if re.search("口头|现场|会议|大会|当面", text) else WRITTEN if "书面" in text else None
+    """Who spoke and handed the text in as well reported orally."""
+    text = re.sub("述职|报告|汇报|发言|材料|方式|形式|提交", "", squeezed(value))
+    if re.fullmatch("(?:口头|现场|会议|大会|会上|到会|当面)+(?:[+、和及加]书面)?|书面[+、和及加]口头", text):
+        return ORAL
+    return WRITTEN if re.fullmatch("(?:会议|大会)?书面", text) else None
 
 
 def _read_grades(value: object) -> Counts | None:
-    """优秀：3人；称职：5人, or 优秀3人、称职5人."""
-    texts = filter(None, re.split(r"[;,、。]", squeezed(value)))
-    parts = [re.fullmatch(r"(.+?):?(\d{1,6}|暂?无|没有|零)[人名]?", text) for text in texts]
-    return tuple((part[1], read_figure(part[2]) or 0) for part in parts if part) if all(parts) else None
+    """优秀2 称职1, or 2人优秀、1人称职: the whole cell or nothing.
+
+    A word that is no usual grade passes only as the workbook writes it, 甲等：2人, and is then asked about.
+    """
+    text = squeezed(value)
+    if re.search(r"\d\s+\d", text_of(value)):
+        return None
+    is_as_written = re.fullmatch(r"(?:[^\W\d]+:\d+人(?:;|$))+", text)
+    for pattern in _GRADE_COUNTS:
+        parts = list(pattern.finditer(text))
+        counts = {part["grade"].removesuffix("人数"): read_figure(part["count"]) for part in parts}
+        is_whole = "".join(part[0] for part in parts) == text and len(counts) == len(parts)
+        if is_whole and None not in counts.values() and (is_as_written or all(map(GRADE.fullmatch, counts))):
+            return tuple((grade, count or 0) for grade, count in counts.items())
+    return None
 
 
 def _figure(field: str, word: str, like: str) -> Column:
@@ -118,7 +146,7 @@ ORALLY = _figure("orally", "其中口头述职", r"^(?:其中)?口头(?:述职)?
 IN_WRITING = _figure("in_writing", "其中书面述职", r"^(?:其中)?书面(?:述职)?(?:人?数)?$")
 IN_TERM = _figure("reported_in_term", "本届已述职人数", r"^(?:本届|届内)(?:以来)?(?:累计)?已?述职(?:代表)?(?:人?数)?$")
 UNNAMED = _figure("unnamed", "不具名人数", "")
-GRADES_GIVEN = Column("grades", ("各等次人数",), read=_read_grades)
+GRADES_GIVEN = Column("grades", ("各等次人数",), read=_read_grades, wrong="grades_unreadable")
 REMARK = Column("remark", ("备注",), read=squeezed)
 
 OFFICE_FIGURES = (MEETINGS, VOTERS, RAISED, SOLVED)

@@ -1,5 +1,6 @@
 """Writes the return (述职评议情况统计表), blank or filled in. The layout is described in docs/reference/files.md."""
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from datetime import date
 from typing import TypeVar
@@ -7,15 +8,18 @@ from typing import TypeVar
 from documents.form_sheets import Part, RuledTable, form_as_xlsx
 from documents.tables import Value
 from evaluation.figures.returns import columns
-from evaluation.figures.returns.contents import USUAL_SCALE, Contents, LevelFigures, NamedResult, Scale, UnnamedTotal
+from evaluation.figures.returns.contents import (
+    USUAL_SCALE,
+    Contents,
+    Counts,
+    LevelFigures,
+    NamedResult,
+    Scale,
+    UnnamedTotal,
+)
 
 _Row = TypeVar("_Row", NamedResult, UnnamedTotal)
 _BLANK_ROWS = 14  # for names: the blank then fits one page
-_NOTE = (
-    "注：1.不掌握的数字留空，没有的填0。2.述职的代表列入第三部分，行数不够可插入。"
-    "3.未公布的测评结果不填入第三部分，合计后填入第四部分，两处不得重复；"
-    f"不足三人的不填票数，在备注栏写“{columns.WITHHELD}”。"
-)
 
 
 def blank_workbook(
@@ -44,7 +48,7 @@ def filled_workbook(
     weights = [3, 7, *[7] * _has_offices(contents), 5.5, 7, 5.5, 7, 5.5, *[5.5] * grades, 4, 5.5]
     name = workbook_name(contents.year, contents.office)
     *parts, signed = workbook_parts(contents, scale, due_on, filled_on)
-    return form_as_xlsx("统计表", name, [*parts, *((f"注：{note}",) for note in notes), signed], weights)
+    return form_as_xlsx("统计表", name, [*parts, *((columns.BASIS_LEAD + note,) for note in notes), signed], weights)
 
 
 def _has_offices(contents: Contents) -> bool:
@@ -78,11 +82,11 @@ def workbook_parts(
             for caption, own_scale, rows in _by_scale("三、述职代表及具名的测评结果（票）", contents.named, scales)
         ),
         *(
-            _unnamed_table(caption, own_scale, rows, has_offices=has_offices)
+            _unnamed_table(caption, own_scale, rows, has_offices=any(row.office != contents.office for row in rows))
             for caption, own_scale, rows in _by_scale("四、不具名的测评结果（票）", contents.unnamed, scales)
         ),
         *([(f"{columns.MISSING_LABEL}：{'、'.join(contents.missing)}",)] if contents.missing else []),
-        (_NOTE,),
+        (columns.NOTE,),
         (
             "填表人：",
             "联系电话：",
@@ -142,9 +146,18 @@ def _unnamed_table(caption: str, scale: Scale, rows: Sequence[UnnamedTotal], *, 
     lines: list[list[Value]] = [
         [
             *[row.office] * has_offices, columns.LEVEL_WORDS[row.level], row.deputies, *_votes(row, scale),
-            "；".join(f"{grade}：{count}人" for grade, count in row.grades),
-            columns.WITHHELD if row.is_withheld else "",
+            _grades_in_words(row.grades), columns.WITHHELD if row.is_withheld else "",
         ]
         for row in rows
     ]  # fmt: skip
+    if len(rows) > 1 and all(row.deputies for row in rows):
+        figures = zip(*([row.deputies, *_votes(row, scale)] for row in rows), strict=True)
+        stated = ([figure for figure in column if isinstance(figure, int)] for column in figures)
+        grades = sum((Counter(dict(row.grades)) for row in rows), Counter[str]())
+        sums = [sum(column) if column else None for column in stated]
+        lines.append(["合计", *[None] * has_offices, *sums, _grades_in_words(tuple(grades.items())), ""])
     return RuledTable(caption, heading, lines or [[None] * len(heading)])
+
+
+def _grades_in_words(grades: Counts) -> str:
+    return "；".join(f"{grade}：{count}人" for grade, count in grades)

@@ -201,7 +201,7 @@ def _status(plan: Plan) -> str:
         return "据原方案整理，以原方案为准"
     if approval := approval_of(plan):
         changed = (
-            not approval.draft.endswith(list_fingerprint(plan))
+            (plan.state != PlanState.SENT_DOWN and not approval.draft.endswith(list_fingerprint(plan)))
             or plan.amendments.exists()
             or plan.assessments.exclude(participation=Participation.ACTIVE).exists()
         )

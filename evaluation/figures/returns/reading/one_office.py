@@ -13,6 +13,7 @@ from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, Counts,
 from evaluation.figures.returns.reading.offices import is_town
 from evaluation.figures.returns.reading.parts import row_in_words
 from evaluation.figures.returns.reading.tables import Row
+from evaluation.result.sheets.grade_order import GRADE
 from evaluation.result.sheets.questions import ask
 from evaluation.table_reader.cells import squeezed
 from evaluation.table_reader.findings import Findings
@@ -20,10 +21,11 @@ from evaluation.table_reader.rows import SHEET
 
 _ONCE, _ADDED = "只算一次", "相加"
 _ZERO, _UNKNOWN = "没有，按0计", "不掌握，留空"
+_A_GRADE, _NO_GRADE = "是等次", "不是等次，该格不读取"
 FIGURES = {
     column.field: column
     for column in (*columns.OFFICE_FIGURES, *columns.LEVEL_FIGURES, *columns.OF_ONE_LEVEL, columns.PRESENT)
-}
+} | {columns.GRADES_GIVEN.field: columns.GRADES_GIVEN}
 _OF_OFFICE = tuple(column.field for column in columns.OFFICE_FIGURES)
 _OF_LEVEL = tuple(column.field for column in columns.LEVEL_FIGURES)
 _OF_ONE_LEVEL = {column.field: meaning for column, meaning in columns.OF_ONE_LEVEL.items()}
@@ -34,7 +36,7 @@ class OfficeRows:
 
     def __init__(self, rows: Sequence[Row], findings: Findings, faulty: set[int]) -> None:
         self._findings, self._faulty = findings, faulty
-        rows = _with_dashes_read(rows, findings)
+        rows = [_with_known_grades(row, findings) for row in _with_dashes_read(rows, findings)]
         self.rows_of_figures: dict[tuple[str, str], int] = {}  # (level, field) → its row
         self._named = [row for row in rows if row.is_named]
         self._others = [row for row in rows if not row.is_named]
@@ -212,6 +214,10 @@ class OfficeRows:
             if (earlier := first.setdefault((total.office, total.level, total.scale), row)).table != row.table:
                 self._refuse_repeat(row.row, earlier.row)
             self._check_votes(row, voters * total.deputies if voters is not None and total.deputies else None)
+            if grades:
+                self.rows_of_figures[total.level, "grades"] = row.row
+            if reason := checks.too_few_grades(total):
+                self._findings.warn("refused", row.row, columns.GRADES_GIVEN.words[0], reason=reason)
             yield total
 
     def _repeats(self, row: Row, total: UnnamedTotal, rated: Sequence[NamedResult]) -> bool:
@@ -241,6 +247,18 @@ def _with_dashes_read(rows: Sequence[Row], findings: Findings) -> Sequence[Row]:
     if ask(findings, "dash", "", (_ZERO, _UNKNOWN), at=(dashed[0].row, words[0]), reason=reason) != _ZERO:
         return rows
     return [replace(row, values={**dict.fromkeys(dict(row.dashes), 0), **row.values}) for row in rows]
+
+
+def _with_known_grades(row: Row, findings: Findings) -> Row:
+    """Ask about a word that is neither a usual grade nor one of the ballot's: 缺席 may stand under 等次."""
+    column = columns.GRADE_GIVEN if row.is_named else columns.GRADES_GIVEN
+    for word in (row.text("grade"), *dict(cast("Counts", row.values.get("grades", ())))):
+        if not word or GRADE.fullmatch(word) or word in dict(row.votes) or columns.WITHHELD in word:
+            continue
+        reason, at = _("“%s” is not a usual grade. Is it one?") % word, (row.row, column.words[0])
+        if ask(findings, "grade", word, (_A_GRADE, _NO_GRADE), at=at, reason=reason) != _A_GRADE:
+            return replace(row, values={key: value for key, value in row.values.items() if key != column.field})
+    return row
 
 
 def _reported(row: Row) -> int | None:

@@ -136,6 +136,8 @@ class Parts:
         texts = _texts(line)
         is_note = not texts or squeezed(texts[0]).startswith(NOTE_WORDS)
         lead, labels = ("", []) if is_note else _labels_in(texts)
+        if len(texts) == 1 and _is_own_note(squeezed(texts[0])):
+            return False
         if len(texts) == 1 and _FIGURE_IN_TEXT.search(
             re.sub(r":\d+", "", texts[0]) if labels and not lead else texts[0]
         ):
@@ -220,6 +222,11 @@ class Parts:
         elif is_label and could_send(part.office):
             part.titled = part.office
         self.all[-1].office, self.all[-1].row = office, row
+
+
+def _is_own_note(text: str) -> bool:
+    """Whether the workbook wrote it. Its figures are an example, or stand in the tables too."""
+    return text == squeezed(columns.NOTE) or text.startswith(squeezed(columns.BASIS_LEAD))
 
 
 def _day_without_year(text: str, year: str) -> date | None:

@@ -3,7 +3,10 @@
 import pytest
 from django.urls import reverse
 
+from evaluation.figures.county.papers import report_of
+from evaluation.figures.county.stated import state_figures
 from evaluation.figures.returns.contents import LevelFigures, UnnamedTotal
+from evaluation.roster.models import Congress, Deputy
 from tests.evaluation.figures.county.test_one_coverage import County
 from tests.evaluation.figures.county.test_what_leaves import summary_rows, votes
 from tests.evaluation.single.typed import words_in
@@ -34,8 +37,8 @@ def test_alike_poor_grades_leave_no_votes_no_zero_and_no_telling_note(county, pe
     assert ("优秀：4人" in upward, "称职：0人" in upward) == (True, False)
     assert county.account.as_return().unnamed[-1].deputies == 3
     for words in (*papers(county), upward):
-        assert "单位注明或不宜公开的3名" in words
-        assert "等次只统计了" in words
+        is_report = "现将有关情况报告如下" in words  # which gives no reasons
+        assert ("单位注明或不宜公开的3名" in words, "等次只统计了" in words) == (not is_report, not is_report)
         assert "只计票数" not in words
 
 
@@ -48,7 +51,7 @@ def test_each_paper_gives_the_true_reasons(county, people):
     rates(county, people.town, 3, 1)
     own = county.browser.get(reverse("own_return")).text
     assert "afresh=yes" in own
-    for words in (own, *papers(county), county.file()):
+    for words in (own, *papers(county)[:2], county.file()):
         assert "不足三人的1名；单位注明或不宜公开的2名；与此前的材料对照可推算出个人结果的4名。" in words
 
 
@@ -58,6 +61,9 @@ def test_an_unknown_overlap_is_a_least_figure_until_the_county_states_it(county,
     assert all("本届已述职至少8名" in words for words in (page, summary, report, county.file()))
     assert ("累计已有至少8名述职" in report, "其余4名" in report) == (True, False)
     assert county.account.as_return().levels[0].reported_in_term is None
+    state_figures(
+        congress=people.district, year=county.year, figures={"district_reported_in_term": 9}, by=people.superior
+    )
     answers = [county.browser.post(reverse("own_figures"), {"district_reported_in_term": n}) for n in (4, 13, 7)]
     assert [answer.status_code for answer in answers[:2]] == [422, 422]
     assert county.account.as_return().levels[0].reported_in_term == 7
@@ -78,3 +84,47 @@ def test_results_are_counted_as_ratings_where_a_total_may_hold_a_deputy_again(co
     page, summary, report = papers(county)
     assert ("测评人次" in page, "测评人次" in summary, "测评的代表6人次" in report) == (True, True, True)
     assert "按人次统计" in county.browser.get(reverse("own_return")).text
+
+
+@pytest.mark.parametrize("is_street", [False, True])
+def test_a_level_that_an_office_passes_over_is_unknown_unless_it_has_none(county, people, is_street):
+    if is_street:
+        Congress.objects.filter(pk=people.neighbour.pk).update(name="白石街道人大工委")
+    county.gets(people.town, LevelFigures("district", 9, 1, 1, 0, 5), LevelFigures("town", 40, 4, 4, 0, 9))
+    county.gets(people.neighbour, LevelFigures("district", 3, 1, 1, None, 3))
+    report, (district, town) = papers(county)[2], county.account.as_return().levels
+    assert ("已全部述职" in report, "100%" in report, town.deputies == 40) == (is_street,) * 3
+    assert ("白石镇未报送乡镇人大代表的情况" in report, "代表总数40" in county.file()) == (not is_street,) * 2
+    assert (district.orally, district.in_writing) == (5, 0)
+
+
+def test_all_is_said_only_of_the_level_that_the_offices_report(county, people):
+    county.gets(people.town, LevelFigures("district", 3, 1, 1, 0, 3))
+    assert "青禾镇的区人大代表已全部述职" in papers(county)[2]
+
+
+def test_grades_that_are_not_given_are_not_called_withheld(county, people):
+    total = UnnamedTotal("青禾镇", "town", 5, votes(9), grades=(("称职", 1),))
+    county.gets(people.town, LevelFigures("town", 40, 5, 5, 0, 9), unnamed=(total,))
+    assert "等次不予公开" not in papers(county)[2]
+
+
+def test_deputies_of_no_town_are_added_to_the_term_and_the_annex_adds_up(county, people):
+    Deputy.objects.filter(pk__in=[seat.deputy_id for seat in county.seats[3:]]).update(township="青禾镇")
+    county.gets(people.town, LevelFigures("district", 9, 2, 2, 0, 8))
+    assert county.account.as_return().levels[0].reported_in_term == 11
+    *rows, total = report_of(county.account).offices
+    for column in ("deputies", "reported", "in_term"):
+        cells = [getattr(row, column) for row in rows]
+        assert sum(int(cell) for cell in cells if cell != "—") == int(getattr(total, column))
+
+
+def test_a_county_states_its_own_share_and_a_total_is_not_added_unasked(county, people):
+    county.gets(people.town, LevelFigures("district", 12, 2, 2, 0, 8), meetings=9)
+    assert "补填只在本级述职的人数" in papers(county)[0]
+    for typed, words in (({"meetings": 11}, "将报为20"), ({"district_heard_apart": 10}, "只余4名")):
+        assert words in county.browser.post(reverse("own_figures"), typed).text
+    assert county.account.as_return().levels[0].reported_in_term is None
+    county.browser.post(reverse("own_figures"), {"meetings": 2, "district_heard_apart": 2})
+    upward = county.account.as_return()
+    assert (upward.meetings, upward.levels[0].reported_in_term) == (11, 10)

@@ -86,9 +86,9 @@ def test_a_confirmed_name_takes_no_result_from_the_countys_meeting(county, peopl
     assert (total.deputies, total.reported, total.in_term, len(upward.named)) == (12, 3, 3, 3)
 
 
-def test_a_town_without_the_level_blanks_nothing_and_a_blank_names_its_office(county, people):
+def test_a_town_with_none_of_a_level_blanks_nothing_and_a_blank_names_its_office(county, people):
     county.gets(people.town, LevelFigures("district", 6, 1, 1, 0, 5), LevelFigures("town", 40, 4, 4, 0, 9))
-    county.gets(people.neighbour, LevelFigures("town", 30, 3, 3, 0, 8), meetings=None)
+    county.gets(people.neighbour, LevelFigures("district", 0), LevelFigures("town", 30, 3, 3, 0, 8), meetings=None)
     assert county.account.as_return().levels == (
         LevelFigures("district", 12, 4, 4, 0, None),
         LevelFigures("town", 70, 7, 7, 0, 17),
@@ -112,7 +112,7 @@ def test_the_reason_for_withholding_is_the_earlier_download(county, people):
         True,
         True,
     )
-    assert "与此前的材料对照可推算出个人结果的5名" in words_in(county.browser.get(reverse("county_report")))
+    assert "与此前的材料对照可推算出个人结果的5名" in page
 
 
 def test_the_plan_that_was_sent_down_gives_the_least_share_and_a_meetings_rules(county, people):

@@ -104,7 +104,11 @@ def test_a_plan_is_under_way_once_it_is_sent_down_and_lists_nobody(county):
 
 def test_sending_down_drops_a_list_and_can_be_taken_back(county):
     county.approves()
+    page = county.browser.get(reverse("send_down"), {"year": county.plan.year}).text
+    assert all(words in page for words in ("不再列入本方案", "闻书远", "温若兰"))
     assert not send_plan_down(plan=county.plan, by=county.clerk).assessments.exists()
+    text = words_in(county.browser.get(reverse("paper", args=[county.plan.code, "plan"])))
+    assert ("主任会议通过" in text, "后经调整" in text) == (True, False)
     assert unpublish_plan(plan=county.plan, reason="本级自己组织", by=county.clerk).state == "draft"
 
 

@@ -26,6 +26,17 @@ OF_OFFICE = {column.words[0]: column.field for column in columns.OFFICE_FIGURES}
 OF_LEVEL = {column.words[0]: column.field for column in columns.LEVEL_FIGURES}
 LEVELS = {"county": "县级", "town": "乡镇级"}
 ZEROS = (0, "无", "暂无", "零", "/", "—")
+HABITS = ("{0}{1}", "{0}{1}人", "{0}：{1}名", "{0}（{1}人）", "{0} {1}", "{1}人{0}")
+UNREADABLE = (
+    "均为满意",
+    "满意2基本满意",
+    "满意1 2",
+    "满意约2人",
+    "满意2人，其余基本满意",
+    "满意1满意2",
+    "满意2票",
+    "满意60%",
+)
 
 
 @pytest.fixture(autouse=True)
@@ -44,6 +55,8 @@ def true_return(random, office):
         return LevelFigures(name, in_term + random.randint(1, 9), reported, reported - written, written, in_term)
 
     names, others, raised = random.sample(NAMES, random.randint(1, 5)), random.randint(3, 9), random.randint(0, 9)
+    best = random.randint(1, others - 1)
+    grades = (("满意", best), ("基本满意", others - best))
     return Contents(
         office,
         2026,
@@ -53,7 +66,7 @@ def true_return(random, office):
         named=tuple(
             NamedResult(office, name, "county", votes=votes(1), abstained=random.randint(0, 1)) for name in names
         ),
-        unnamed=(UnnamedTotal(office, "town", others, votes(others), random.randint(0, 2)),),
+        unnamed=(UnnamedTotal(office, "town", others, votes(others), random.randint(0, 2), grades),),
         problems_raised=raised,
         problems_solved=random.choice((0, random.randint(0, raised))),
     )
@@ -70,7 +83,12 @@ class Written:
     at: dict = field(default_factory=dict)  # (table, row, heading) → (line, place), both from 0
 
 
-def tables_of(truth, *, is_merged):
+def in_words(random, grades):
+    habit = random.choice(HABITS)
+    return random.choice((" ", "", "，", "、", "；", "/")).join(habit.format(*each) for each in grades)
+
+
+def tables_of(random, truth, *, is_merged):
     office = {word: getattr(truth, name) for word, name in OF_OFFICE.items()}
     levels = [
         {"代表层级": LEVELS[row.level]} | {word: getattr(row, name) for word, name in OF_LEVEL.items()}
@@ -80,6 +98,7 @@ def tables_of(truth, *, is_merged):
     total = {"姓名": "合计", "代表层级": ""} | {word: sum(row[word] for row in named) for word in (*SCALE, "弃权")}
     unnamed = [
         {"代表层级": "乡镇级", "不具名人数": row.deputies, **dict(row.votes), "弃权": row.abstained, "备注": ""}
+        | {"各等次人数": in_words(random, row.grades)}
         for row in truth.unnamed
     ]
     figures = [[row | office for row in levels], []] if is_merged else [[office], levels]
@@ -89,8 +108,12 @@ def tables_of(truth, *, is_merged):
 def spoil(random, written):
     first, second, named, unnamed = written.tables
     table, levels = (1, second) if second else (0, first)
-    kind = random.choice(("solved", "reported", "twice", "vague", "slip", "rated"))
-    if kind == "solved":
+    kind = random.choice(("solved", "reported", "twice", "vague", "slip", "rated", "grades", "grades"))
+    if kind == "grades":
+        too_many = in_words(random, (("满意", unnamed[0]["不具名人数"]), ("不满意", 1)))
+        unnamed[0]["各等次人数"] = random.choice((*UNREADABLE, too_many, too_many, "缺席：1人"))
+        written.spoiled = 3, 0, "各等次人数"
+    elif kind == "solved":
         for row in first:
             row["已解决问题数"] = row["提出问题数"] + 1
         written.spoiled = 0, 0, "已解决问题数"
@@ -102,7 +125,7 @@ def spoil(random, written):
         written.spoiled = table, 1, "本年述职人数"
     elif kind == "twice":
         sums = {word: named[-1][word] for word in (*SCALE, "弃权")}
-        unnamed.append({"代表层级": "县级", "不具名人数": len(named) - 1, **sums, "备注": ""})
+        unnamed.append({"代表层级": "县级", "不具名人数": len(named) - 1, **sums, "备注": "", "各等次人数": ""})
         written.spoiled = table, 0, "本年述职人数"
     elif kind == "vague":
         written.spoiled = table, 0, random.choice(list(OF_LEVEL))
@@ -151,7 +174,7 @@ def test_the_sum_equals_the_truth_or_a_finding_names_the_cell(run):
     random, files, sent = Random(f"{SEED}/{run}"), [], []  # noqa: S311 - seeded
     for office, sender in TOWNS.items():
         truth, is_merged = true_return(random, office), random.random() < 0.4
-        written = Written(tables_of(truth, is_merged=is_merged), is_merged)
+        written = Written(tables_of(random, truth, is_merged=is_merged), is_merged)
         if random.random() < 0.4:
             spoil(random, written)
         files.append(Dropped(f"统计表{len(files)}.xlsx", saved(random, written, sender)))

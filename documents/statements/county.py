@@ -159,7 +159,7 @@ def _on_one_scale(scale: ScaleSum, unit: str) -> str:
 
 def _withheld(figures: YearSum) -> str:
     grades, results = figures.grades_left_out, figures.withheld
-    said = f"有{grades}{figures.unit}只计票数，未计等次。" * bool(grades)
+    said = f"有{grades}{figures.unit}未计等次。" * bool(grades)
     also = "另有" * bool(figures.scales)
     said += f"{also}{results}名代表的测评结果不予公开，未计入。" * bool(results)
     return said

@@ -73,7 +73,7 @@ def test_the_term_is_the_same_everywhere_and_never_above_the_roster(county, peop
     *_towns, own, total = offices_table(county.account).rows
     assert (own[4:8], total[4:7]) == ([None, 3, None, None], [12, 6, counted])
     report = words_in(county.browser.get(reverse("county_report")))
-    assert f"12名代表中累计已有{counted}名述职" in report
+    assert f"12名区人大代表中累计已有{counted}名述职" in report
     page = county.browser.get(reverse("subordinates")).text
     assert all(basis in words for words in (report, page, str(summary_rows(county.browser))))
 
@@ -120,8 +120,8 @@ def test_the_plan_that_was_sent_down_gives_the_least_share_and_a_meetings_rules(
     rules = {"coverage": coverage, "announce": "private", "scale": ["满意", "基本满意", "不满意"], "grading": {}}
     plan = make_plan(people.district, year=county.year, evaluators="voters", **rules)
     Plan.objects.filter(pk=plan.pk).update(state=PlanState.SENT_DOWN)
-    county.gets(people.town, LevelFigures("town", 18, 3, 3, 0, 9))
-    county.gets(people.neighbour, LevelFigures("town", 18, 6, 6, 0, 9))
+    county.gets(people.town, LevelFigures("district", 0), LevelFigures("town", 18, 3, 3, 0, 9))
+    county.gets(people.neighbour, LevelFigures("district", 0), LevelFigures("town", 18, 6, 6, 0, 9))
     assert "不少于三分之一，未达到的有：青禾镇（16.7%）。" in county.browser.get(reverse("subordinates")).text
     report = words_in(county.browser.get(reverse("county_report")))
     assert "占代表总数的25%，方案要求每年不少于三分之一。未达到方案要求的有：青禾镇（16.7%）。" in report

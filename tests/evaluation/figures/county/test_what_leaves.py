@@ -156,9 +156,9 @@ def test_the_committees_meeting_blanks_no_total_and_adds_no_voters(people, year)
     assert upward.levels == (LevelFigures("district", 24, 8, 8, 0, 18), LevelFigures("city", 3, 3, 3, 0, 3))
     county = sign_in(people.superior)
     assert "*" not in str(summary_rows(county))
-    assert "27名代表中累计已有21名" in words_in(county.get(reverse("county_report")))
+    assert "27名市人大代表、区人大代表中累计已有21名" in words_in(county.get(reverse("county_report")))
     on_towns = words_in(county.get(reverse("county_report"), {"about": "lower"}))
-    assert ("24名代表中累计已有18名" in on_towns, "本级" in on_towns) == (True, False)
+    assert ("24名区人大代表中累计已有18名" in on_towns, "本级" in on_towns) == (True, False)
     make_deputy(people.district, term, "闻书远", level="district")
     assert "本级代表1名、其他层级代表3名" in county.get(reverse("deputies")).text
 

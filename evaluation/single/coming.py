@@ -2,12 +2,14 @@
 
 from dataclasses import dataclass
 from datetime import time
+from operator import attrgetter
 from typing import Any
 
+from django.db.models import Exists, OuterRef
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.meeting.models import Meeting
+from evaluation.meeting.models import AgendaItem, Meeting
 from evaluation.meeting.queries import deputies_without_meeting, group_holding
 from evaluation.meeting.recorded import title_for
 from evaluation.meeting.states import MeetingState, VotingBy
@@ -52,11 +54,15 @@ class ComingMeeting:
 def coming_meetings(plan: Plan) -> list[ComingMeeting]:
     """Who is on no agenda yet, by group or constituency where those meet apart; then all of them together.
 
-    Together is left out where there is one meeting anyway, or where voters rate only their own deputies.
+    Whoever missed the meeting of his own comes last. Together is left out where there is one meeting anyway, or where
+    voters rate only their own deputies.
     """
     rules = rules_of(plan)
     waiting = deputies_without_meeting(Meeting(pk=0, plan=plan), timezone.localdate())
-    assessments = list(waiting.select_related("group", "mandate__constituency").order_by("order", "pk"))
+    apart_by = "mandate__constituency" if rules.meets_by_constituency else "group"
+    with_meeting = AgendaItem.objects.filter(assessment__plan=plan, **{f"assessment__{apart_by}": OuterRef(apart_by)})
+    waiting = waiting.select_related("group", "mandate__constituency")
+    assessments = list(waiting.order_by(Exists(with_meeting), "order", "pk"))
     by_groups = groups_hold_meetings(plan, rules)
     parts: dict[Constituency | DeputyGroup | None, list[Assessment]] = {}
     for about in assessments:
@@ -69,4 +75,4 @@ def coming_meetings(plan: Plan) -> list[ComingMeeting]:
     ]
     if len(apart) < 2 or rules.own_constituency_only:  # noqa: PLR2004 - one meeting or none
         return apart
-    return [*(part for part in apart if part.name), ComingMeeting(plan, assessments)]
+    return [*(part for part in apart if part.name), ComingMeeting(plan, sorted(assessments, key=attrgetter("order")))]

@@ -50,6 +50,7 @@ def add_deputy(
     namesake: bool = False,
     same_person: bool = False,
     constituency: Constituency | None = None,
+    group: DeputyGroup | None = None,
 ) -> Logged[Mandate]:
     """Enter one deputy (a by-election) with a mandate in the newest term that had begun by then. Raises NoTerm.
 
@@ -69,7 +70,7 @@ def add_deputy(
     with changing_seats(congress.pk):
         first = started_on or term.started_on
         mandate = Mandate.objects.create(
-            deputy=deputy, term=term, level=level, started_on=first, constituency=constituency, **ending
+            deputy=deputy, term=term, level=level, started_on=first, constituency=constituency, group=group, **ending
         )
     mark_namesakes(congress)
     return Logged(mandate, {"level": level}, deputy)

@@ -52,6 +52,7 @@ class AddDeputyForm(forms.Form):
     name = forms.CharField(label=_("Name"), max_length=60)
     level = forms.TypedChoiceField(label=_("Level"), choices=EXPLAINED_LEVELS, coerce=Level)
     started_on = DayField(label=_("Elected on"))
+    group = forms.ModelChoiceField(DeputyGroup.objects.none(), label=_("Group"), required=False)
     constituency = forms.ModelChoiceField(Constituency.objects.none(), label=_("Constituency"), required=False)
     namesake = forms.BooleanField(
         label=_("Different person with the same name"),
@@ -66,10 +67,11 @@ class AddDeputyForm(forms.Form):
 
     def __init__(self, *args: Any, congress: Congress | None = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        if congress and congress.constituencies.exists():
-            self.fields["constituency"].queryset = congress.constituencies.all()  # type: ignore[attr-defined]  # a ModelChoiceField
-        else:
-            del self.fields["constituency"]
+        for name, model in (("group", DeputyGroup), ("constituency", Constituency)):
+            if (offered := model.objects.filter(congress=congress)).exists():
+                self.fields[name].queryset = offered  # type: ignore[attr-defined]  # a ModelChoiceField
+            else:
+                del self.fields[name]
 
     def clean(self) -> dict[str, Any]:
         if self.cleaned_data.get("namesake") and self.cleaned_data.get("same_person"):

@@ -20,6 +20,7 @@ from evaluation.plan.states import PlanState
 from evaluation.result.tally.actions import record_held_meeting, record_tally
 from evaluation.roster.actions import take_back_term
 from evaluation.roster.models import Mandate
+from evaluation.single.coming import coming_meetings
 from evaluation.succession.actions.seats import change_term
 from tests.evaluation.result.sheets import signed_sheet
 from tests.factories import make_assessment, make_plan
@@ -216,10 +217,34 @@ def test_a_term_that_is_taken_back_returns_who_had_still_to_report_after_the_oth
     assert (late.participation, Mandate.objects.get(pk=late.mandate_id).ended_on) == ("active", None)
 
 
-def test_a_deputy_who_is_added_is_asked_the_constituency(people):
+def test_a_deputy_who_is_added_is_asked_the_constituency_and_the_group(people):
     area, tab = (
         people.town.constituencies.create(name="东岭选区"),
         Tab(sign_in(people.insider), reverse("add_deputy"), "name"),
     )
+    tab.enter("group", str(people.second_group.pk))
     tab.enter("name", "安新").enter("started_on", "2026-10-09").enter("constituency", str(area.pk)).press()
-    assert Mandate.objects.get(deputy__name="安新").constituency == area
+    added = Mandate.objects.get(deputy__name="安新")
+    assert (added.constituency, added.group) == (area, people.second_group)
+
+
+def test_a_deputy_who_missed_the_meeting_comes_after_those_who_have_had_none(people, town):
+    Plan.objects.update(state=PlanState.FINISHED)
+    plan = make_plan(people.town, year=2026, by_constituency=True, coverage=ONCE)
+    heard, _ill, _other = (make_assessment(plan, town.seats[name]) for name in ("安东一", "安东二", "安西二"))
+    assert [part.name for part in coming_meetings(plan)] == ["东岭选区", "西溪选区", ""]
+    record_held_meeting(plan=plan, sheet=signed_sheet([heard], held_on=date(2026, 10, 9)), by=people.insider)
+    assert [part.name for part in coming_meetings(plan)] == ["西溪选区", "东岭选区", ""]
+
+
+@pytest.mark.slow
+def test_whoever_asks_for_the_poster_gets_the_stage_of_opinions(people):
+    plan = read_plan(congress=people.town, text=RULE, year=2026, by=people.insider)
+    tab = Tab(sign_in(people.insider), reverse("confirm_scheme", args=[plan.code]), "title")
+    for name in {control.get("name") for control in tab.controls() if control.get("name").startswith("ask__")}:
+        tab.enter(name, "0")
+    answer = tab.enter("channels", "web").press()
+    assert ("opinions" in rules_of(plan).stages, "“征求意见”阶段没有日期" in answer.refusal) == (False, True)
+    assert answer.enter("opinions__first", "2026-11-02").enter("opinions__last", "2026-11-20").press().status == 302
+    plan = Plan.objects.get()
+    assert ("opinions" in rules_of(plan).stages, "opinions" in schedule_of(plan)) == (True, True)

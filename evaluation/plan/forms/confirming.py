@@ -19,7 +19,7 @@ from evaluation.plan.forms.drawing_up import DetailsForm, YearForm
 from evaluation.plan.forms.writing import WithoutBasis
 from evaluation.plan.kinds import Kind
 from evaluation.plan.models import Plan
-from evaluation.plan.parameters import EDITED, OF_THE_ROAD, PARAMETERS, with_defaults
+from evaluation.plan.parameters import EDITED, OF_THE_ROAD, PARAMETERS, Rules, with_defaults
 from evaluation.plan.queries import rules_of, schedule_of
 from evaluation.plan.recognition import Fact, Finding, Sentence, basis_of
 from evaluation.plan.schemes.from_text import PUBLIC, read
@@ -101,6 +101,7 @@ class ConfirmForm(DetailsForm, WithoutBasis):
     def __init__(self, data: Any = None, *, plan: Plan) -> None:
         self.found, rules = read(plan.scheme_text.text), rules_of(plan)
         if data is not None:  # a stage that was switched on has days at once
+            data = _with_stage_of_poster(data, rules)
             rules = replace(rules, stages=tuple(data.getlist("stages")))
         self.questions = {key: fact for key, fact in self.found.rules.items() if not fact.is_certain and fact.options}
         self.questions |= self._of_publicity(plan)
@@ -231,6 +232,14 @@ class ConfirmForm(DetailsForm, WithoutBasis):
         used |= {sentence.start for days in self.found.schedule.values() for sentence in days.sentences}
         for line in self.found.text.lines:
             yield [(s.text, s.start if s.start in used else None) for s in line.sentences]
+
+
+def _with_stage_of_poster(data: Any, rules: Rules) -> Any:
+    """Return what was sent, with the stage of opinions switched on if the clerk has just asked for the poster."""
+    if "web" in data.getlist("channels") and "web" not in rules.channels:
+        data = data.copy()
+        data.setlist("stages", list(dict.fromkeys([*data.getlist("stages"), Stage.OPINIONS.value])))
+    return data
 
 
 def _span(first: date | None, last: date | None) -> str:

@@ -113,7 +113,7 @@ class BadTotals(Refusal):
     code = "voting.bad_totals"
     what = _("The totals were not entered.")
     why = _("Question %(number)s: the marks add up to %(marks)s, but %(returned)s ballots were returned.")
-    now = _("Recount the tally marks.")
+    now = _("Recount the tally marks. A wholly invalid ballot counts as invalid in every row.")
 
 
 class BadInvalid(Refusal):

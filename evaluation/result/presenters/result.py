@@ -49,6 +49,10 @@ def votes_sentence(results: list[Result]) -> str:
         words = _("%(count)s of %(of)s ballots marked “%(grade)s”")
         return words % {"count": most.count, "of": results[0].returned, "grade": glossed(most.grade)}
     best = sum(count.count for count in given)
+    grading = Rules.of(results[0].assessment.plan.parameters).grading
+    if grading and grading.base in {"present", "due", "members"}:  # another rate than the papers', so it is named
+        share = {"share": percent(best, sum(result.base for result in results) or 1), "base": base_words(grading.base)}
+        return _("“%(grade)s” has %(share)s%% of %(base)s") % {**share, "grade": glossed(given[0].grade)}
     # as in the papers: among the valid votes, abstentions included
     of = sum(result.abstained + sum(count.count for count in result.grades.all()) for result in results)
     words = _("%(share)s%% of votes are for “%(grade)s”")

@@ -106,7 +106,7 @@ def test_the_share_of_the_best_grade_is_not_cut_off(clerk):
 def test_the_headline_has_the_base_of_the_rows_below_it(clerk):
     meeting = hold(clerk, reporting="柳承安、石晚晴", day=day(0), rule="share", share="70%", share_base="present")
     record(clerk, meeting, 29, (21, 8), (20, 9), present=30, due=30)
-    assert "68.3%" in votes_sentence(list(results_of(meeting)))
+    assert votes_sentence(list(results_of(meeting))) == "满意票占实到人数的68.3%"
 
 
 def test_a_further_rating_hears_no_investigation_report(people):

@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from config.ui.dates import friendly
 from config.ui.guides import grouped_guides
-from config.ui.navigation import menu_of
+from config.ui.navigation import OPTIONAL, menu_of
 from evaluation.core.pages.site_map import Hit, SearchKind, search_kinds
 from evaluation.roster.models import Membership
 
@@ -36,9 +36,11 @@ def find(request: HttpRequest, by: Membership | None, typed: str) -> Iterator[Gr
     menu = menu_of(request, with_unused_areas=True)
     pages = [page for area in menu.main for page in area.pages] + menu.personal
     open_to = {page.url for page in pages}
+    about = {reverse(name): area.about for name, area in OPTIONAL.items()}
+    named = [page for page in pages if holds(page.label) or holds(about.get(page.url, ""))]
     guides = [guide for _label, group in grouped_guides() for guide in group if holds(guide.title + guide.text)]
     groups = [
-        Group(_("Pages"), [Hit(str(page.label), page.url) for page in pages if holds(page.label)]),
+        Group(_("Pages"), [Hit(str(page.label), page.url) for page in named]),
         *(_search(kind, by, typed) for kind in search_kinds if by and reverse(kind.list_name) in open_to),
         Group(_("Help"), [Hit(guide.title, reverse("guide", args=[guide.name])) for guide in guides]),
     ]

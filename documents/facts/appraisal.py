@@ -45,6 +45,10 @@ class AppraisalSheet(OfAppraisal):
     note: Annotated[str, P("考核说明", "when a talk is due, and the office's own note")] = ""
 
     @property
+    def band_column(self) -> Annotated[tuple[str, ...], P("考核栏", "its heading, unless it is empty")]:
+        return ("等次",) * any(row.band for row in self.rows)
+
+    @property
     def is_draft(self) -> Annotated[bool, P("尚未确定", "the appraisal is not final yet")]:
         return self.made_on is None
 

@@ -25,7 +25,9 @@ def duty_year() -> tuple[Paper, ...]:
         PointsRow(name="江听澜", group="第二小组", invited=7, present=5, excused=2, points="31.5"),
     )
     years = (
-        FileYearRow(year=2025, invited=15, present=14, excused=1, points="82", band="优秀", evaluation="当年不述职"),
+        FileYearRow(
+            year=2025, invited=15, present=14, excused=1, points="82", band="优秀", evaluation="未列入当年述职名单"
+        ),
         FileYearRow(year=2026, invited=8, present=8, points="46", evaluation="当年述职", rectification="—"),
     )
     return (

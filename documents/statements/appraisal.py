@@ -37,7 +37,8 @@ def not_held(source: str) -> str:
 
 def overview(bands: Sequence[tuple[str, int]], left_out: int) -> str:
     """`bands`: how many deputies each has. `left_out`: those who were not appraised."""
-    reached = "，".join(f"“{title}”{count}名" for title, count in bands if count)
+    reached = "，".join(f"“{title}”{count}名" for title, count in bands if title and count)
     appraised = sum(count for _title, count in bands)
-    said = f"共有{appraised}名代表参加考核，考核等次为{reached}。" if appraised else ""
+    lead = "，考核等次为" if all(title for title, _count in bands) else "，其中"
+    said = f"共有{appraised}名代表参加考核{reached and lead + reached}。" if appraised else ""
     return said + (f"另有{left_out}名代表不参加考核。" if left_out else "")

@@ -13,7 +13,7 @@ from evaluation.roster.states import Role
 OPTIONAL = OptionalArea(
     "appraisal",
     _("Annual appraisal"),
-    _("A yearly grade for every deputy, and their duty files."),
+    _("Deputies' yearly grades and honours, and their duty files."),
     lambda congress: [Appraisal.objects.filter(congress=congress)],
 )
 add_menu_entry(

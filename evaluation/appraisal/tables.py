@@ -84,6 +84,8 @@ class DeputyAppraisalsTable(Table):
         super().__init__(
             rows, extra_columns=sources, sequence=("name", "group", *names, "total", "band", "...", "talk")
         )
+        if not self.scheme.bands and not appraisal.deputy_appraisals.exclude(band="").exists():
+            self.exclude = ("band",)
 
     def render_total(self, value: Decimal | None) -> str:
         return "" if value is None else number(value)

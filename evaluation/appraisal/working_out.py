@@ -32,7 +32,7 @@ from evaluation.duty.records.mandates import days_served
 from evaluation.meeting.count.standings import NO_FIGURE
 from evaluation.points.ledger.posting import Counted, bring_up_to_date, counts_quickly
 from evaluation.points.models import YearScore
-from evaluation.points.queries import counted_mandates, table_of
+from evaluation.points.queries import counted_mandates, has_points, table_of
 from evaluation.points.rules import band_of, ranks_of
 from evaluation.points.terms import months_served
 from evaluation.result.models import Result
@@ -115,7 +115,8 @@ def work_out(appraisal: Appraisal) -> None:
     scheme, year, level = appraisal.scheme, appraisal.year, appraisal.congress.level
     appraisal.term = appraisal.term or free_term(appraisal.congress, year)
     mandates = counted_mandates(appraisal.congress, year, appraisal.term).select_related("term").order_by("pk")
-    points = {score.mandate_id: score for score in YearScore.objects.filter(year=year, mandate__in=mandates)}
+    kept = YearScore.objects.filter(has_points(appraisal.congress_id, [year]), mandate__in=mandates)
+    points = {score.mandate_id: score for score in kept}
     seats: defaultdict[int, list[Mandate]] = defaultdict(list)  # a deputy of two levels is appraised once
     for mandate in mandates:
         seats[mandate.deputy_id].append(mandate)

@@ -39,8 +39,8 @@ from evaluation.points.importing.own_totals import OwnTotals, ScoredRow, Stored
 from evaluation.points.ledger.entering import LedgerRow, Meaning, meaning_of, records_of
 from evaluation.points.models import LedgerImport, Quarter
 from evaluation.points.presenters.quarters import title_of
-from evaluation.points.queries import table_of
-from evaluation.points.rules import OPENING, Line, Table
+from evaluation.points.queries import rules_of, table_of
+from evaluation.points.rules import OPENING, TOTALS_ALONE, Line, Table
 from evaluation.points.schemes import line_for
 from evaluation.points.transitions import IMPORT_LEDGER
 from evaluation.roster.importing.differences import Row
@@ -83,9 +83,9 @@ class LedgerImporter(ReplacingImporter):
         super().__init__(by, target)
         IMPORT_LEDGER.permit(by, by.congress)
         self.year, self.today = int(target[:4]), timezone.localdate()
-        if (table := table_of(by.congress, self.year)) is None:
+        self.rules = rules_of(by.congress, self.year)
+        if self.rules is TOTALS_ALONE and self.layout is not BALANCES:
             raise NoTable(year=self.year)
-        self.rules = table.rules
         self.rows: list[ScoredRow] = []
         self._corrected: list[ScoredRow] = []  # as a replacement saves them
         self._checked: Reading | None = None
@@ -291,8 +291,12 @@ class BalancesImporter(LedgerImporter):
 
     kind = "balances"
     button = gettext_lazy("Import opening balances")
-    caution = gettext_lazy("A deputy has one opening balance a year: the one that was imported last.")
     our_total = gettext_lazy("After the import")
+
+    @property
+    def caution(self) -> str:  # type: ignore[override]  # it names the year
+        words = _("These are the points for %(year)s. A deputy has one total a year: the one that was imported last.")
+        return words % {"year": self.year}
 
     @property
     def layout(self) -> Layout:

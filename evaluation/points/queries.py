@@ -1,10 +1,10 @@
 """Queries about points."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from datetime import date, timedelta
 from decimal import Decimal
 
-from django.db.models import Count, Q, QuerySet, Sum
+from django.db.models import Count, Exists, Q, QuerySet, Sum
 from django.db.models.functions import Round
 from django.urls import reverse
 from django.utils import timezone
@@ -15,6 +15,7 @@ from evaluation.duty.models import Attendance, DutyYear, Record
 from evaluation.duty.queries import IN_TOTALS, start_of
 from evaluation.duty.states import THERE, ActivityState, Answer, Presence, RecordState
 from evaluation.points.models import Entry, PointsTable, Quarter, QuarterLine, YearScore
+from evaluation.points.rules import TOTALS_ALONE, Table
 from evaluation.points.states import QuarterState, TableState
 from evaluation.roster.models import Congress, Mandate, Membership, Term
 from evaluation.roster.queries import SEES_WHOLE_CONGRESS, of_visible_mandates
@@ -26,6 +27,30 @@ from evaluation.roster.states import Role
 def table_of(congress: Congress, year: int) -> PointsTable | None:
     """The table in force for a year: the latest adopted for that year or an earlier one."""
     return congress.points_tables.filter(state=TableState.ADOPTED, year__lte=year).first()
+
+
+def rules_of(congress: Congress, year: int) -> Table:
+    """Return the rules by which a year is counted. Without a table in force, only imported totals count."""
+    table = table_of(congress, year)
+    return table.rules if table else TOTALS_ALONE
+
+
+def has_points(congress_id: int, years: Iterable[int]) -> Q:
+    """Match the scores of those of these years in which the office kept points: totals, records or attendance.
+
+    Points for a report come by themselves and show nothing. Base points do only in the year that their table was
+    adopted for.
+    """
+    kept = Q(pk__in=[])
+    for year in years:
+        days = date(year, 1, 1), date(year, 12, 31)
+        records = Record.objects.filter(congress=congress_id, state=RecordState.VERIFIED, day__range=days)
+        attended = DutyYear.objects.filter(congress=congress_id, year=year, invited__gt=0)
+        scored = YearScore.objects.filter(congress=congress_id, year=year).exclude(points=0, veto="")
+        adopted = PointsTable.objects.filter(congress=congress_id, year=year, state=TableState.ADOPTED)
+        given = Entry.objects.filter(table__in=adopted, year=year, key="start")
+        kept |= Q(year=year) & Exists(scored) & (Exists(attended) | Exists(records) | Exists(given))
+    return kept
 
 
 def draft_of(congress: Congress) -> PointsTable | None:
@@ -54,7 +79,7 @@ def counting_congresses(year: int) -> QuerySet[Congress]:
 
 def scores_visible_to(by: Membership, year: int) -> QuerySet[YearScore]:
     """Points before publication: all for the office and the presidium, a leader's group, a deputy's own."""
-    here = YearScore.objects.filter(congress=by.congress_id, year=year)
+    here = YearScore.objects.filter(has_points(by.congress_id, [year]), congress=by.congress_id)
     if by.role in {Role.ORGANISER, Role.PRESIDIUM, Role.SYSTEM}:
         seen = here
     else:
@@ -125,7 +150,14 @@ def open_points(quarter: Quarter) -> int:
 
 
 def scores_of(mandate: Mandate) -> QuerySet[YearScore]:
-    return YearScore.objects.filter(mandate=mandate).order_by("year")
+    kept = has_points(mandate.term.congress_id, years_touched(mandate.term))
+    return YearScore.objects.filter(kept, mandate=mandate).order_by("year")
+
+
+def years_touched(term: Term) -> range:
+    """Return the years so far of which the term had a day."""
+    today = timezone.localdate()
+    return range(term.started_on.year, min(term.ended_on or today, today).year + 1)
 
 
 # Counts of invitations, attendance and leave.

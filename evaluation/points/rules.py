@@ -151,6 +151,10 @@ class Table:
         return band_of(self.bands, points)
 
 
+# The rules of a year for which the office has imported totals and adopted no table: no items, and no bands.
+TOTALS_ALONE = Table("totals_alone", "只有总分", "Totals only", "", "local", ())
+
+
 def band_of(bands: Sequence[Band], points: Decimal) -> Band | None:
     """The highest band that these points reach."""
     return next((band for band in highest_first(bands) if band.at_least is None or points >= band.at_least), None)

@@ -44,7 +44,7 @@ class ScoresTable(Table):
     def __init__(self, rows: QuerySet[YearScore], year: int) -> None:
         super().__init__(rows)
         self.year = year
-        if year == timezone.localdate().year:
+        if year == timezone.localdate().year or not rows.exclude(band="").exists():
             self.columns.hide("band")
         if not rows.exclude(talk="").exists():
             self.columns.hide("talk")

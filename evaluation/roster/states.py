@@ -85,3 +85,6 @@ class GroupRole(TextChoices):
     LEADER = "leader", _("Group leader")
     DEPUTY_LEADER = "deputy_leader", _("Assistant group leader")
     MEMBER = "member", _("Member")
+
+
+LEFT_THAT_YEAR = "已离任，具体日期不详"  # as a mandate's `end_reason`: of `ended_on`, only the year is known

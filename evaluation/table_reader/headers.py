@@ -16,6 +16,7 @@ from evaluation.table_reader.sheets import Cells
 T = TypeVar("T")
 Kind = Literal["deputies", "voters", "attendance"]
 KINDS: tuple[Kind, ...] = ("deputies", "voters", "attendance")
+_TITLE_YEAR = r"(?<![\d—–~至-])20\d\d(?!\d|年\d+月|[./\-]\d\d?(?!\d)|年?[—–~至-])"
 SEARCHED_LINES = 30
 MOST_NAMED = 5  # remarks that are not understood
 
@@ -105,6 +106,11 @@ class Header:
     def titled(self, find: Callable[[str], T | None]) -> T | None:
         """What the title says, else the name of the sheet, else that of the file."""
         return next((found for text in (self.title, *self.titles) if (found := find(text)) is not None), None)
+
+    @property
+    def years(self) -> set[int]:
+        """Return the years that the title and the sheet's name are about: not those of a day or a span."""
+        return {int(year) for year in re.findall(_TITLE_YEAR, " ".join((self.title, *self.titles[:1])))}
 
     @property
     def fields(self) -> set[str]:

@@ -98,9 +98,9 @@ class SchemeForm(forms.Form):
             self.add_error(
                 None, _("Give a weight to the points or to imported scores: not everybody reports each year.")
             )
-        elif not bands or bands[-1].at_least is not None:
+        elif bands[-1].at_least is not None if bands else not rules.quota:
             self.add_error(None, _("Leave the minimum of the lowest band blank, so that every score has a band."))
-        elif (bands[0].at_least or 0) > HUNDRED and (rules.full_points or not rules.is_points_alone):
+        elif bands and (bands[0].at_least or 0) > HUNDRED and (rules.full_points or not rules.is_points_alone):
             self.add_error(None, _("These rules give a score out of 100, so nobody could reach a band above 100."))
         elif {VETOED, NOT_APPRAISED} & {band.title for band in bands}:
             self.add_error(None, _("“一票否决” and “不参加考核” do not depend on a score. Give the band another name."))

@@ -75,13 +75,14 @@ def _shared(appraisal: Appraisal) -> dict[str, Any]:
     counts = Counter(appraisal.deputy_appraisals.values_list("band", flat=True))
     term = appraisal.term if len(terms_in(appraisal.congress_id, appraisal.year)) > 1 else None
     before = appraisal.reopenings.exclude(finalised_at=None).values_list("finalised_at", flat=True).last()
+    titles = [band.title for band in appraisal.scheme.bands] or [""]  # under a quota alone, nobody has one
     day = before and timezone.localdate(before)
     return {
         "round": facts_of_office(appraisal.congress, appraisal.year),
         "made_on": appraisal.finalised_at and timezone.localdate(appraisal.finalised_at),
         "term": f"第{chinese_number(term.number)}届" if term else "",
         **_scoring(appraisal),
-        "bands": tuple((title, counts[title]) for title in (*(band.title for band in appraisal.scheme.bands), VETOED)),
+        "bands": tuple((title, counts[title]) for title in (*titles, VETOED)),
         "left_out": counts[NOT_APPRAISED],
         "correction": f"{day_words(day)}确定的考核结果经重新考核，以本次为准。" if day else "",
     }

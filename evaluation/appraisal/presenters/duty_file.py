@@ -65,11 +65,17 @@ class DutyFile:
             one.came += known.came
             one.excused += known.excused
 
+    @cached_property
+    def _verified(self) -> list[tuple[int, str, date, str, str, str]]:
+        records = verified_records(Record.objects.filter(held_with(self.mandate))).order_by("day")
+        return list(records.values_list("pk", "kind", "day", "title", "item", "origin"))
+
     def _records(self, years: dict[int, FileYear]) -> None:
-        done = verified_records(Record.objects.filter(held_with(self.mandate), day__year__in=years)).order_by("day")
         rows: list[WorkRow] = []
         repeated = cache(partial(repeated_in_ledger, self.mandate))
-        for pk, kind, day, title, item, origin in done.values_list("pk", "kind", "day", "title", "item", "origin"):
+        for pk, kind, day, title, item, origin in self._verified:
+            if day.year not in years:
+                continue
             rows.append((day.year, kind, item, origin, 1))
             if kind not in {*PROPOSALS, Kind.HONOUR}:
                 continue
@@ -110,8 +116,11 @@ class DutyFile:
         ):
             missed = _("%(title)s (on leave)") if answer == Answer.EXCUSED else _("%(title)s (absent)")
             rows.append((timezone.localdate(begins), kind, title if presence in THERE else missed % {"title": title}))
-        records = verified_records(Record.objects.filter(held_with(self.mandate))).exclude(item=OPENING_ITEM)
-        work = list(records.exclude(kind__in=APART).values_list("pk", "origin", "day", "kind", "title"))
+        work = [
+            (pk, origin, day, kind, title)
+            for pk, kind, day, title, item, origin in self._verified
+            if item != OPENING_ITEM and kind not in APART
+        ]
         points, twice = self._points_by_record() if work else ({}, set())
         for pk, origin, day, kind, title in work:
             if origin != Origin.LEDGER or pk not in twice:

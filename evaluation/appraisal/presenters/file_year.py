@@ -114,7 +114,7 @@ class FileYear:
         if self.participation == Participation.ACTIVE and not (self.reports or self.is_over):
             return Summary(_("Reporting this year"), pgettext("duty file", "In progress"), "wait")
         return Summary(
-            self.outcome or (_("Nothing on record") if self.reports is None else _("Not reporting this year"))
+            self.outcome or (_("Nothing on record") if self.reports is None else _("Not on that year's list"))
         )
 
     @property

@@ -23,6 +23,7 @@ from evaluation.plan.states import IN_FORCE, Participation, PlanState, Stage
 from evaluation.plan.steps import with_step
 from evaluation.points.ledger.posting import bring_up_to_date
 from evaluation.points.models import Entry, YearScore
+from evaluation.points.queries import has_points, years_touched
 from evaluation.points.wording import number
 from evaluation.rectification.queries import visible_to as items_visible_to
 from evaluation.rectification.queries import with_disputes
@@ -66,10 +67,10 @@ def marginal_years(term: Term) -> set[int]:
 
 
 def scores_of(term: Term) -> QuerySet[Any]:
-    """Return a term's scores with `is_told`: not while all have nought, nor base points alone in a marginal year."""
+    """Return a term's scores with `is_told`: where the year `has_points`, but not base points in a marginal one."""
     scores = YearScore.objects.filter(mandate__term=term).order_by()
     earned = Entry.objects.filter(mandate=OuterRef("mandate"), year=OuterRef("year")).exclude(key="start")
-    told = Q(year__in=scores.exclude(points=0).values("year")) & (~Q(year__in=marginal_years(term)) | Exists(earned))
+    told = has_points(term.congress_id, years_touched(term)) & (~Q(year__in=marginal_years(term)) | Exists(earned))
     return scores.annotate(is_told=ExpressionWrapper(told, BooleanField()))
 
 
@@ -79,7 +80,7 @@ def service_of(mandate: Mandate) -> str:
     if start_of(mandate) > mandate.term.started_on:
         said.append(_("In office from %(day)s") % {"day": date_format(start_of(mandate))})
     if mandate.ended_on and has_left(mandate):
-        said.append(_("Mandate ended on %(day)s") % {"day": date_format(mandate.ended_on)})
+        said.append(_("Mandate ended on %(day)s") % {"day": mandate.end_in_words})
     return join_clauses(said)
 
 
@@ -147,7 +148,8 @@ class _Years:
                 told.is_commended = is_commended
                 told.band, told.appraisal_code, total = band, code or "", "" if score is None else number(score)
                 if code and total not in {"", told.points}:  # the band is not that of the points
-                    told.band = _("Appraised at %(total)s: %(band)s") % {"total": total, "band": band}
+                    words = _("Appraised at %(total)s: %(band)s") if band else _("Appraised at %(total)s")
+                    told.band = words % {"total": total, "band": band}
 
     def add_assessments(self, *, left_out: bool) -> None:
         congress_id = next(iter(self.mandates.values())).term.congress_id

@@ -6,7 +6,6 @@ from dataclasses import dataclass, field
 
 from django.db.models import Q, Value
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
@@ -18,6 +17,7 @@ from evaluation.appraisal.presenters.term_years import marginal_years, scores_of
 from evaluation.appraisal.queries import has_left
 from evaluation.core.lists.name_order import name_key
 from evaluation.core.wording import join_clauses
+from evaluation.points.queries import years_touched
 from evaluation.roster.models import Mandate, Membership, Term
 from evaluation.roster.presenters.composition import Line, Part, per_cent
 from evaluation.roster.queries import mandates_visible_to
@@ -130,8 +130,8 @@ class TermAccount:
     def rows(self) -> list[DeputyTerm]:
         """Return a row for each deputy, in the order of the roster."""
         mandates = self.mandates.select_related("deputy", "constituency").only(
-            "term", "level", "group", "started_on", "ended_on", "deputy__name", "deputy__mark", "deputy__congress",
-            "constituency__name",
+            "term", "level", "group", "started_on", "ended_on", "end_reason", "deputy__name", "deputy__mark",
+            "deputy__congress", "constituency__name",
         )  # fmt: skip
         reported = reported_years(Mandate.objects.filter(term=self.term))
         places = {pk: place for place, pk in enumerate(self.groups)}
@@ -167,9 +167,8 @@ class TermAccount:
     @cached_property
     def years(self) -> list[int]:
         """Return the term's years so far. One that it only touches is left out unless something is known of it."""
-        today, marginal = timezone.localdate(), marginal_years(self.term)
+        touched, marginal = years_touched(self.term), marginal_years(self.term)
         known = {year for row in self.rows for year in row.reported} | {year for year, _measure in self._measured}
-        touched = range(self.term.started_on.year, min(self.term.ended_on or today, today).year + 1)
         return [year for year in touched if year not in marginal or year in known] or list(touched)
 
     @cached_property

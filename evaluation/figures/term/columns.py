@@ -24,7 +24,6 @@ _NO_REPORT = (
 _PROBLEM = r"^(?!.*(?:情况|数|是否)).*(?:问题|不足)$|^整改事项$"
 _STATE = r"^(?:问题)?(?:整改|落实|完成)+(?:情况|状态|结果|进展)$|^是否.*(?:整改|完成|销号)"
 _OPINIONS = r"(?:选民|群众|评议|主要)*(?:提出?的?)?(?:意见[和及与、]?建议|意见|建议)"
-_TITLE_YEAR = r"(?<![\d—–~至-])20\d\d(?!\d|年\d+月|[./\-]\d\d?(?!\d)|年?[—–~至-])"
 
 
 class Votes(NamedTuple):
@@ -95,8 +94,8 @@ def _settle_day(reader: ListReader, record: Record) -> None:
     values, cells, word = record.values, reader.line_of(record).cells, reader.header.word("day")
     cell, year = values["day"], values["year"]
     values["day"] = None
-    if not year and "year" not in reader.header.fields and len(years := _years_in_title(reader)) == 1:
-        year = int(*years)
+    if not year and "year" not in reader.header.fields and len(years := reader.header.years) == 1:
+        (year,) = years
     if cell is None:
         if values["grade"] == REPORTED and (day := read_first_date(cells.get("grade"))) and day.year == year:
             values["day"] = day
@@ -109,10 +108,6 @@ def _settle_day(reader: ListReader, record: Record) -> None:
     if values["year"] is None and not squeezed(cells.get("year")):
         of_day = values["day"].year if isinstance(values["day"], date) else _year(cell)
         values["year"] = year if of_day is None else of_day
-
-
-def _years_in_title(reader: ListReader) -> set[str]:
-    return set(re.findall(_TITLE_YEAR, f"{reader.header.title} {reader.header.titles[0]}"))
 
 
 def _rearrange(cells: Cells) -> Cells:
@@ -137,6 +132,9 @@ def _complete(reader: ListReader) -> None:
         values, cells = record.values, reader.line_of(record).cells
         _settle_day(reader, record)
         values["votes"] = _votes(reader, record)
+        for word, text in reader.line_of(record).cell_texts:  # for a deputy who is not on the roster
+            if re.fullmatch(WHEREABOUTS, word) and "选区" in word and text not in NOTHING:
+                values["constituency"] = text[:60]
         has_year = any(squeezed(cells.get(key)) for key in ("year", "day")) or values["year"]
         has_result = values["votes"] or values["problem"] or values["grade"] not in {"", NOT_REPORTED}
         has_no_report = values["year"] == 0 or NOT_REPORTED in {values["grade"], values["reported"]}

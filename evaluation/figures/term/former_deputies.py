@@ -8,13 +8,13 @@ from typing import Any
 
 from django.utils import timezone
 
-from documents.statements.count import day_words
 from evaluation.duty.records.mandates import MandatesByName
 from evaluation.roster.actions.mandates import add_deputy, end_mandate
 from evaluation.roster.actions.mistakes import delete_deputy
 from evaluation.roster.errors import StillInUse
-from evaluation.roster.models import Congress, Deputy, Mandate, Membership
-from evaluation.roster.states import Level
+from evaluation.roster.models import Congress, Constituency, Deputy, Mandate, Membership
+from evaluation.roster.saving.parts import constituencies_by_name
+from evaluation.roster.states import LEFT_THAT_YEAR, Level
 from evaluation.table_reader.records import Reading
 
 
@@ -28,14 +28,18 @@ class FormerDeputies:
         rows: list[dict[str, Any]] = [record.values for record in reading.records]
         unknown = (row for row in rows if row["name"] and row["year"] and row["name"] not in people.names)
         last_years = {row["name"]: row["year"] for row in sorted(unknown, key=lambda row: row["year"])}
+        places = {row["name"]: row["constituency"] for row in rows if row.get("constituency")}
         for name, last_year in last_years.items():
             if term is None or not term.started_on <= date(last_year, 12, 31) or term.started_on > today:
                 continue
             days = (min(date(year, 12, 31), today) for year in range(last_year, today.year + 1))
-            self._last_days[name] = {f"已离任，补入名册，任职至{day_words(day)}": day for day in days}
+            self._last_days[name] = {f"已离任，补入名册，任职至{day.year}年": day for day in days}
             if day := self._last_days[name].get(reading.findings.answers.get(_question(name), "")):
                 deputy = Deputy(congress=congress, name=name)
-                people.names[name] = [Mandate(deputy=deputy, term=term, level=congress.level, ended_on=day)]
+                place = Constituency(name=places[name]) if name in places else None
+                people.names[name] = [
+                    Mandate(deputy=deputy, term=term, level=congress.level, ended_on=day, constituency=place)
+                ]
 
     def ask(self) -> None:
         """Put the question beside the errors about these names."""
@@ -54,8 +58,12 @@ def _question(name: str) -> str:
 
 def take_in(former: Mandate, by: Membership) -> Mandate:
     """Put the deputy of a mandate that `FormerDeputies` proposed on the roster, and return the saved one."""
-    mandate = add_deputy(congress=by.congress, name=former.deputy.name, level=Level(former.level), by=by)
-    return end_mandate(mandate=mandate, ended_on=former.ended_on or timezone.localdate(), reason="已离任", by=by)
+    name = former.constituency.name if former.constituency else ""
+    place = constituencies_by_name(by.congress, [name]).get(name)
+    mandate = add_deputy(
+        congress=by.congress, name=former.deputy.name, level=Level(former.level), constituency=place, by=by
+    )
+    return end_mandate(mandate=mandate, ended_on=former.ended_on or timezone.localdate(), reason=LEFT_THAT_YEAR, by=by)
 
 
 def take_out(deputies: Iterable[int], by: Membership) -> None:

@@ -43,7 +43,7 @@ class _YearColumn(Column):
             yield reverse("result", args=[told.assessment_code]) if told.result else in_duty_file, outcome
         if told.points:
             yield f"{record.points_address}?year={self.year}", _("Duty points: %(points)s") % {"points": told.points}
-        if told.appraisal_code:
+        if told.appraisal_code and told.band_in_words:
             yield reverse("deputy_appraisal", args=[told.appraisal_code, record.mandate.pk]), told.band_in_words
         elif told.band:
             yield in_duty_file, told.band_in_words

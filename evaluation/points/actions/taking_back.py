@@ -43,8 +43,7 @@ def take_back_adoption(*, table: PointsTable, by: Membership, reason: str) -> Lo
     first = congress.points_tables.filter(state=TableState.ADOPTED).order_by("year").first()
     without_table = YearScore.objects.filter(congress=congress)
     (without_table.filter(year__lt=first.year) if first else without_table).delete()
-    counted = [year for year in sorted({*years, *scored}) if first and year >= first.year]
-    count_again(congress, counted, f"without:{table.pk}:{table.lock_version}")
+    count_again(congress, sorted({*years, *scored}), f"without:{table.pk}:{table.lock_version}")
     return Logged(table, facts)
 
 

@@ -22,7 +22,7 @@ from evaluation.points.ledger.entering import LedgerRow, Replaced
 from evaluation.points.ledger.facts import done_in
 from evaluation.points.ledger.posting import AT_ONCE
 from evaluation.points.models import LedgerImport
-from evaluation.points.queries import table_of
+from evaluation.points.queries import rules_of
 from evaluation.points.rules import ZERO, Table
 from evaluation.points.wording import number
 from evaluation.roster.importing.differences import ChangedTotal, Differences, Row
@@ -141,9 +141,7 @@ def changed_points(
         years[int(scored.row.day[:4])][scored.row.mandate].append(scored)
     without, names, totals = {f"record:{record.pk}" for record in outgoing}, names_by_mandate(congress.pk), []
     for year, people in sorted(years.items()):
-        if (table := table_of(congress, year)) is None:
-            continue
-        rules, mandates = table.rules, sorted(people)
+        rules, mandates = rules_of(congress, year), sorted(people)
         for start in range(0, len(mandates), AT_ONCE):
             batch = mandates[start : start + AT_ONCE]
             now = {pk: count(rules, done.entries).points for pk, done in done_in(congress, year, batch, rules).items()}

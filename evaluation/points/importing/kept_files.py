@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -16,7 +17,8 @@ from evaluation.table_reader.days import in_year, read_first_date
 from evaluation.table_reader.headers import plain_word
 from evaluation.table_reader.layouts import POSTS, Column, Layout, read_number
 from evaluation.table_reader.namesakes import WHEREABOUTS
-from evaluation.table_reader.records import ListReader, Record
+from evaluation.table_reader.records import ListReader, Record, read_records
+from evaluation.table_reader.sheets import UnreadableFile
 from evaluation.table_reader.upper_headings import with_upper_headings
 
 MOST_POINTS = 10_000
@@ -85,6 +87,14 @@ BALANCES = Layout(
     rearrange=partial(with_upper_headings, names=NAME.words, partial=rf"(?:{_CHECK}|自评|申报){_SCORE}?"),
     complete=_take_balance,
 )
+
+
+def year_of_totals(data: bytes) -> int | None:
+    """Return the year that a list of totals names in its title, if it names just one."""
+    years: set[int] = set()
+    with suppress(UnreadableFile):  # the importer says why
+        read_records(data, replace(BALANCES, complete=lambda reader: years.update(reader.header.years)))
+    return years.pop() if len(years) == 1 else None
 
 
 def kept_ledger_layout(table: Table, year: int) -> Layout:

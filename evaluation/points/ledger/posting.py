@@ -17,6 +17,8 @@ from django.utils import timezone
 from evaluation.core import jobs
 from evaluation.core.append_only import unprotected
 from evaluation.core.wording import join_words
+from evaluation.duty.kinds import OPENING_ITEM
+from evaluation.duty.models import Record
 from evaluation.points.appraised import appraised
 from evaluation.points.counting import CENT, Score, count
 from evaluation.points.errors import PointsSealed
@@ -25,7 +27,9 @@ from evaluation.points.ledger.freshness import sources_of
 from evaluation.points.ledger.reports import reports_owed
 from evaluation.points.models import Entry, PointsTable, Seal, YearCount, YearScore
 from evaluation.points.queries import counted_mandates, is_running, last_job, table_of
-from evaluation.points.rules import LEAST_MONTHS, ZERO
+from evaluation.points.rules import LEAST_MONTHS, TOTALS_ALONE, ZERO
+from evaluation.points.schemes import table_data
+from evaluation.points.states import TableState
 from evaluation.points.terms import months_served
 from evaluation.roster.models import Congress, Mandate
 from evaluation.roster.seats.changes import SeatChange
@@ -52,9 +56,21 @@ def lock_ledger(congress: Congress) -> None:
     list(Congress.objects.select_for_update(no_key=True).filter(pk=congress.pk).values_list("pk"))
 
 
+def _counting_table(congress: Congress, year: int) -> PointsTable | None:
+    """Return the table in force, or else one for the entries of imported totals, which is never in force."""
+    if table := table_of(congress, year):
+        return table
+    days = date(year, 1, 1), date(year, 12, 31)
+    if not Record.objects.filter(congress=congress, item=OPENING_ITEM, day__range=days).exists():
+        return None
+    tables, unlisted = congress.points_tables, TableState.DISCARDED
+    known = tables.filter(state=unlisted, data__key=TOTALS_ALONE.key).first()
+    return known or tables.create(state=unlisted, year=year, data=table_data(TOTALS_ALONE))
+
+
 def count_year(congress: Congress, year: int, progress: Callable[[int, int], object] = lambda _done, _of: None) -> int:
-    """Bring the ledger of a year up to date; return how many entries were added. Without a table nothing counts."""
-    table = table_of(congress, year)
+    """Bring the ledger of a year up to date; return how many entries were added. Without a table, only totals do."""
+    table = _counting_table(congress, year)
     if table is None:
         return 0
     everybody = list(counted_mandates(congress, year).order_by("pk").values_list("pk", flat=True))
@@ -82,7 +98,7 @@ def bring_up_to_date(congress: Congress, year: int, mandate: int | None = None) 
     if last is None and not counts_quickly(congress, year):
         return Counted(None)  # counted by an earlier release: nothing is known until the night
     scores = YearScore.objects.filter(Q(mandate=mandate) if mandate else Q(), congress=congress, year=year)
-    if not scores.exists() or (table := table_of(congress, year)) is None:
+    if not scores.exists() or (table := _counting_table(congress, year)) is None:
         return Counted(None)  # the first count follows the adoption of a table
     if mandate:
         with transaction.atomic():
@@ -114,7 +130,7 @@ def follow_seats(change: SeatChange) -> None:
         if len(mandates) > WHILE_WAITING:
             key, asked = f"points:seats:{token_hex(8)}", {"year": year, "congress": congress.pk}
             jobs.enqueue(kind="points.count", key=key, congress_id=congress.pk, facts=asked)
-        elif table := table_of(congress, year):
+        elif table := _counting_table(congress, year):
             _count(congress, year, table, mandates)
         counted = counted_mandates(congress, year)
         YearScore.objects.filter(year=year, mandate__in=mandates).exclude(mandate__in=counted).delete()
@@ -156,6 +172,10 @@ def _count(congress: Congress, year: int, table: PointsTable, mandates: Collecti
     ]
     if new:
         _post(new)
+    if rules.key == TOTALS_ALONE.key:  # whoever is not on the office's sheet has no total, rather than nought
+        scores = {mandate: score for mandate, score in scores.items() if done[mandate].entries}
+        YearScore.objects.filter(year=year, mandate__in=done.keys() - scores.keys()).delete()
+        done = {mandate: YearEntries(of.entries, of.titles) for mandate, of in done.items()}
     _write_scores(year, table, scores, done)
     return len(new)
 

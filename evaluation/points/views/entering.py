@@ -13,6 +13,7 @@ from evaluation.core.views import answer, only_who_may, year_asked
 from evaluation.points import actions
 from evaluation.points.forms.tables import BalancesForm, HandEntryForm, LedgerForm
 from evaluation.points.importers import BalancesImporter, LedgerImporter
+from evaluation.points.importing.kept_files import year_of_totals
 from evaluation.points.queries import table_of
 from evaluation.points.transitions import ENTER, IMPORT_LEDGER
 from evaluation.roster.errors import UnreadableTable
@@ -54,8 +55,15 @@ def import_ledger(request: MemberRequest, *, balances: bool = False) -> HttpResp
     importer = BalancesImporter if balances else LedgerImporter
 
     def receive(*, file_name: str, data: bytes, until: object = None, **_typed: object) -> HttpResponse:
+        target = until or year
+        if balances and (titled := year_of_totals(data)) and titled != year:
+            today = timezone.localdate()
+            if request.POST.get("until") or titled > today.year:
+                reason = _("The sheet's title says %(titled)s, not %(year)s. Correct the title, or the day above.")
+                raise ValidationError({"table": reason % {"titled": titled, "year": year}})
+            target = today if titled == today.year else titled
         try:
-            return receive_table(request, importer(by, str(until or year)), file_name, data)
+            return receive_table(request, importer(by, str(target)), file_name, data)
         except UnreadableTable as refusal:
             raise ValidationError({"table": str(refusal)}) from refusal
 

@@ -1,12 +1,13 @@
 from typing import Any
 
 from django.db import models
+from django.utils.formats import date_format
 from django.utils.text import capfirst
 from django.utils.translation import gettext_lazy as _
 
 from documents.names import marked
 from evaluation.roster.models.congress import Congress, Constituency, DeputyGroup, Term
-from evaluation.roster.states import GroupRole, Level, Sex
+from evaluation.roster.states import LEFT_THAT_YEAR, GroupRole, Level, Sex
 from evaluation.roster.stroke_field import StrokesField
 from evaluation.table_reader.rows import DETAIL_NAMES
 
@@ -103,6 +104,19 @@ class Mandate(models.Model):
 
     def __str__(self) -> str:
         return f"{self.deputy} ({self.get_level_display()})"
+
+    @property
+    def has_last_day(self) -> bool:
+        return self.ended_on is not None and self.end_reason != LEFT_THAT_YEAR
+
+    @property
+    def end_in_words(self) -> str:
+        """Return the last day, or its year where no more is known."""
+        if self.ended_on is None:
+            return ""
+        return (
+            date_format(self.ended_on) if self.has_last_day else _("the year %(year)s") % {"year": self.ended_on.year}
+        )
 
     @property
     def term_number(self) -> int | None:

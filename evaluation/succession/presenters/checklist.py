@@ -36,6 +36,7 @@ class Task:
     title: str
     is_done: bool
     is_ready: bool = True
+    is_check: bool = False  # it is done when nothing is amiss, though nobody may have looked
 
 
 class Checklist(TermChange):
@@ -159,7 +160,9 @@ class Checklist(TermChange):
             Task("roster", _("Import the new roster"), has_roster, self.new is not None),
             *self.of_people(is_ready=has_roster),
             Task("files", _("Save duty files"), is_filed),
-            Task("cases", _("Hand over unfinished work"), bool(self.new) and not any(self.counts.values())),
+            Task(
+                "cases", _("Hand over unfinished work"), bool(self.new) and not any(self.counts.values()), is_check=True
+            ),
         ]
 
     def of_people(self, *, is_ready: bool) -> list[Task]:
@@ -176,7 +179,7 @@ class Checklist(TermChange):
             "accounts": _("Give new deputies and group leaders their accounts"),
             "stations": _("Staff stations and rotas"),
         }
-        return [Task(key, title, done[key], is_ready) for key, title in titles.items()]
+        return [Task(key, title, done[key], is_ready, is_check=True) for key, title in titles.items()]
 
     def next_of(self, tasks: list[Task]) -> Task | None:
         """An office that appraises nobody is not held at the first step once it has gone on."""

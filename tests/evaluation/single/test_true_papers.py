@@ -133,7 +133,7 @@ def test_an_office_without_a_term_is_asked_for_it_and_keeps_its_table(clerk, peo
 
 def test_a_single_meeting_does_not_show_that_another_deputy_does_not_report(clerk, people):
     record(clerk, hold(clerk, reporting="柳承安", day=day(0)), 30, (20, 10))
-    assert "当年不述职" not in page_text(clerk, "duty_file", people.deputy_mandate.pk)
+    assert "未列入当年述职名单" not in page_text(clerk, "duty_file", people.deputy_mandate.pk)
 
 
 def test_a_correction_promises_no_letter_where_there_is_none(clerk):
@@ -149,6 +149,6 @@ def test_a_correction_promises_no_letter_where_there_is_none(clerk):
 def test_a_typed_name_may_be_the_deputy_whom_the_year_left_out(clerk, people):
     mandate = people.deputy_mandate
     make_plan(people.town, year=day(0).year)
-    assert "当年不述职" in page_text(clerk, "duty_file", mandate.pk)
+    assert "未列入当年述职名单" in page_text(clerk, "duty_file", mandate.pk)
     hold(clerk, reporting=mandate.deputy.name, day=day(0), from_roster="")
-    assert "当年不述职" not in page_text(clerk, "duty_file", mandate.pk)
+    assert "未列入当年述职名单" not in page_text(clerk, "duty_file", mandate.pk)

@@ -62,6 +62,7 @@ def excel(office, address, **asked):
 def test_the_table_has_no_empty_column_or_odd_weeks_and_explains_its_mark(office, people):
     place = Constituency.objects.create(congress=people.town, name="河湾选区")
     people.term.mandates.update(group=None, constituency=place)
+    enter(people, "station_duty")
     for year, scored in ((2025, 40), (2026, 0), (2020, 60)):  # 60: base points alone
         YearScore.objects.create(
             mandate=people.deputy_mandate, congress=people.town, year=year, claimed=scored, points=scored
@@ -135,7 +136,7 @@ def test_a_month_without_a_day_and_a_deputy_who_has_left_are_spoken_of(people):
     reading = ReportsImporter(people.insider).read((HEAD + rows).encode())
     (month,), (absent,) = map(reason_of, reading.warnings), reading.errors
     assert "2025年9月" in month
-    assert absent.facts["choices"].startswith("已离任，补入名册，任职至2025年12月31日")
+    assert absent.facts["choices"].startswith("已离任，补入名册，任职至2025年\n")
 
 
 def test_the_page_keeps_to_its_queries_with_points(people, signed_in):

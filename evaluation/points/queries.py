@@ -46,10 +46,9 @@ def has_points(congress_id: int, years: Iterable[int]) -> Q:
         days = date(year, 1, 1), date(year, 12, 31)
         records = Record.objects.filter(congress=congress_id, state=RecordState.VERIFIED, day__range=days)
         attended = DutyYear.objects.filter(congress=congress_id, year=year, invited__gt=0)
-        scored = YearScore.objects.filter(congress=congress_id, year=year).exclude(points=0, veto="")
         adopted = PointsTable.objects.filter(congress=congress_id, year=year, state=TableState.ADOPTED)
         given = Entry.objects.filter(table__in=adopted, year=year, key="start")
-        kept |= Q(year=year) & Exists(scored) & (Exists(attended) | Exists(records) | Exists(given))
+        kept |= Q(year=year) & (Exists(attended) | Exists(records) | Exists(given))
     return kept
 
 

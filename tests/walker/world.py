@@ -53,6 +53,7 @@ from evaluation.succession.models import ByElection, ExitCase, ExitStep
 from evaluation.suggestion import actions as suggestion
 from evaluation.suggestion.models import Suggestion
 from tests import factories
+from tests.evaluation.points.office import keep_points
 from tests.evaluation.result.sheets import signed_sheet
 from tests.people import make_deputy
 from tests.walker.cycle import Cycle, update
@@ -250,7 +251,8 @@ class World(Cycle):
     @cached_property
     def appraisal(self) -> Appraisal:
         self._adopt_points()
-        count_year(self.people.town, year := next(self.cast.years))
+        keep_points(self.people, year := next(self.cast.years))
+        count_year(self.people.town, year)
         return begin_appraisal(congress=self.people.town, year=year, scheme="rongchang", by=self.by)
 
     @cached_property

@@ -31,6 +31,7 @@ from evaluation.rectification.models import Item
 from evaluation.roster.actions import close_term, open_term
 from evaluation.roster.models import Mandate
 from evaluation.roster.states import Level
+from tests.evaluation.points.office import keep_points
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import People, make_deputy, sign_in
 
@@ -115,6 +116,7 @@ def test_a_final_year_counts_for_the_next(people: People) -> None:
     table_of_town = draw_up_table(congress=people.town, rules=tables()["default"], by=people.insider)
     adopt_table(table=table_of_town, year=2025, basis="主席团通过", by=people.insider)
     for year in (2025, 2026):
+        keep_points(people, year)
         count_year(people.town, year)
     taken_over = table(("姓名", "年度", "得分"), ("唐小溪", 2025, 90))
     take_earlier_years(congress=people.town, data=taken_over, by=people.insider)

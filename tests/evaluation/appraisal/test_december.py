@@ -24,7 +24,7 @@ from evaluation.points.wording import words_of
 from evaluation.roster.models import Membership, TableImport
 from evaluation.table_reader.cells import squeezed
 from tests.evaluation.appraisal.test_fixing import begin, row_of
-from tests.evaluation.points.office import adopt, confirm, points, upload
+from tests.evaluation.points.office import adopt, confirm, keep_points, points, upload
 from tests.factories import make_assessment, make_plan
 from tests.golden.reading_back import lines_of
 from tests.people import sign_in
@@ -35,6 +35,7 @@ HEAD = ("姓名", "日期", "项目", "说明")
 @pytest.fixture
 def office(people):
     adopt(people, "default")
+    keep_points(people)
     return people
 
 

@@ -39,7 +39,7 @@ from evaluation.points.wording import number
 from evaluation.roster.actions import add_deputy, close_term, open_term
 from evaluation.roster.models import Mandate
 from evaluation.table_reader.records import read_records
-from tests.evaluation.points.office import adopt, as_shown, enter
+from tests.evaluation.points.office import adopt, as_shown, enter, keep_points
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import sign_in
 from tests.tables import workbook
@@ -49,6 +49,8 @@ from workflows.jobs.run import run_due
 @pytest.fixture
 def office(people):
     adopt(people, replace(tables()["shigu"], base=Decimal(51)))
+    for year in {2026, timezone.localdate().year}:
+        keep_points(people, year)
     return people
 
 

@@ -6,6 +6,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from evaluation.duty.actions import add_record
+from evaluation.duty.models import Record
+from evaluation.duty.records.adding import month_of
 from evaluation.points.actions import adopt_table, draw_up_table
 from evaluation.points.ledger.posting import count_year
 from evaluation.points.models import YearScore
@@ -22,6 +24,15 @@ def adopt(people, rules="shigu", year=2025):
 def enter(people, kind, mandate=None, day=date(2025, 5, 6), quantity=1):
     mandate = mandate or people.deputy_mandate
     return add_record(mandate=mandate, by=people.insider, kind=kind, day=day, title=kind, quantity=quantity)
+
+
+def keep_points(people, year=2025):
+    """A verified record that scores nothing: a year in which the office kept none has no points."""
+    day = date(year, 1, 20)
+    Record.objects.create(
+        congress=people.town, mandate=people.leader_mandate, month=month_of(people.town, day), day=day, kind="other",
+        item="unscored", title="其他", state="verified",
+    )  # fmt: skip
 
 
 def points(people, mandate=None, year=2025):

@@ -17,7 +17,7 @@ from evaluation.roster.models import Mandate, Term
 from evaluation.roster.queries import composition_of
 from evaluation.roster.seats.holding import not_ended
 from evaluation.roster.seats.re_election import with_re_election
-from tests.evaluation.points.office import adopt, enter, points
+from tests.evaluation.points.office import adopt, enter, keep_points, points
 from tests.evaluation.points.test_quarters import show
 from tests.people import sign_in
 
@@ -45,6 +45,7 @@ def test_work_under_either_mandate_is_on_one_line_and_in_one_file(people, county
 
 
 def test_lists_and_figures_count_people(people, county):
+    keep_points(people)
     count_year(people.town, 2025)
     clerk = sign_in(people.insider)
     roster = clerk.get(reverse("deputies")).text

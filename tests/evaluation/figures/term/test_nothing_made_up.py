@@ -1,12 +1,12 @@
 """What the office did not say (points, a year, a grade, a day) is not printed as if it had."""
 
 from dataclasses import replace
+from datetime import date
 from decimal import Decimal
 from io import BytesIO
 
 import docx
 from django.urls import reverse
-from django.utils import timezone
 
 from evaluation.appraisal.actions import begin_appraisal, finalise_appraisal
 from evaluation.appraisal.forms.scheme import SchemeForm
@@ -30,17 +30,17 @@ def send_totals(office, text=TOTALS):
 
 
 def test_a_year_in_which_nothing_was_kept_has_no_points(people, signed_in):
-    office, today = signed_in(people.insider), timezone.localdate()
+    office, day = signed_in(people.insider), date(2026, 5, 6)
     adopt(people, replace(presets()["shigu"], base=Decimal(7)))
-    make_result(make_assessment(make_plan(people.town, year=today.year), people.other_mandate), ("称职", 28))
-    count_year(people.town, today.year)
+    make_result(make_assessment(make_plan(people.town, year=day.year), people.other_mandate), ("称职", 28))
+    count_year(people.town, day.year)
     assert "积分7" not in printed(office, reverse("term_table"))
-    assert f"{today.year}年积分" not in excel(office, reverse("term_table"))
-    assert not office.get(reverse("points")).context["table"].rows
-    appraisal = begin_appraisal(congress=people.town, year=today.year, scheme="top_tenth", by=people.insider)
+    assert f"{day.year}年积分" not in excel(office, reverse("term_table"))
+    assert not office.get(reverse("points"), {"year": 2026}).context["table"].rows
+    appraisal = begin_appraisal(congress=people.town, year=day.year, scheme="top_tenth", by=people.insider)
     assert set(appraisal.deputy_appraisals.values_list("total", "honour")) == {(None, "")}
-    enter(people, "station_duty", day=today)
-    count_year(people.town, today.year)
+    enter(people, "station_duty", day=day)
+    count_year(people.town, day.year)
     assert "积分7" in printed(office, reverse("term_table"))
 
 

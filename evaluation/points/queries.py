@@ -48,7 +48,7 @@ def has_points(congress_id: int, years: Iterable[int]) -> Q:
         attended = DutyYear.objects.filter(congress=congress_id, year=year, invited__gt=0)
         adopted = PointsTable.objects.filter(congress=congress_id, year=year, state=TableState.ADOPTED)
         given = Entry.objects.filter(table__in=adopted, year=year, key="start")
-        kept |= Q(year=year) & (Exists(attended) | Exists(records) | Exists(given))
+        kept |= Q(Exists(attended) | Exists(records) | Exists(given), year=year)
     return kept
 
 

@@ -14,7 +14,6 @@ from documents.layout.measuring import Text, measure
 from documents.layout.page import PITCH, Page
 from documents.layout.tables import fit_table
 from documents.layout.titles import shape_title
-from documents.layout.word_file import SEPARATOR
 
 _SLACK = 440  # stays free on the last page; with the remainder of a page, about a line
 _FEW_LINES = 5 * PITCH  # are taken back from a page of text
@@ -31,7 +30,6 @@ _UNSHAPED = frozenset({"Title9704", "FormTitle", "Subtitle"})
 _PROPERTIES = re.compile(
     r"<w:pPr>(<w:pStyle [^>]*>)?(<w:keepNext/>)?(<w:keepLines/>)?(<w:pageBreakBefore/>)?(<w:widowControl/>)?"
 )
-_NEW_PAGE = re.compile('w:type="page"|<w:sectPr')
 _HEIGHT = re.compile(r'(?<=<w:trHeight w:val=")\d+')
 _LINE = re.compile(r'(?<=w:line=")\d+')
 _WORDS = re.compile(r"(<w:t(?: [^>]*)?>).*</w:t>", re.DOTALL)
@@ -149,20 +147,7 @@ def _fitted(part: list[Piece], page: Page, above: int, below: int) -> str:
     total = above + below + _SLACK + sum([piece.height(1) for piece in part])
     part = _tied(part, room, has_foot=bool(below))
     scale = _scale(part, room, above, below, _FEW_LINES if page.grid else room * _LITTLE) if total > room else 1
-    xml = "".join([piece.xml if scale == 1 else _tightened(piece, scale) for piece in part])
-    return _signed_in_table(xml) if total > room and not below else xml
-
-
-def _signed_in_table(xml: str) -> str:
-    """Make the notes and signature that end a table its last row: LibreOffice ties a row only to another row."""
-    table, end, notes = xml.rpartition("</w:tbl>")
-    styles = re.findall(r'<w:pStyle w:val="(\w+)"', notes)
-    if not end or styles[-1:] != ["NoteRight"] or {*styles} - {"Note", "NoteRight"} or _NEW_PAGE.search(notes):
-        return xml
-    columns = table.rpartition("<w:tbl>")[2].count("<w:gridCol ")
-    borders = "".join(f'<w:{side} w:val="nil"/>' for side in ("left", "bottom", "right"))
-    cell = f'<w:tc><w:tcPr><w:gridSpan w:val="{columns}"/><w:tcBorders>{borders}</w:tcBorders></w:tcPr>{notes}</w:tc>'
-    return f"{table}<w:tr><w:trPr><w:cantSplit/></w:trPr>{cell}</w:tr>{end}{SEPARATOR}"
+    return "".join([piece.xml if scale == 1 else _tightened(piece, scale) for piece in part])
 
 
 def _tied(part: list[Piece], room: int, *, has_foot: bool) -> list[Piece]:

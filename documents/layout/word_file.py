@@ -39,7 +39,7 @@ def build_word_file(text: str) -> bytes:
 
 
 # an invisible paragraph behind a table: Word joins adjacent tables, and requires a paragraph at the end
-SEPARATOR = '<w:p><w:pPr><w:spacing w:line="20" w:lineRule="exact"/></w:pPr></w:p>'
+_SEPARATOR = '<w:p><w:pPr><w:spacing w:line="20" w:lineRule="exact"/></w:pPr></w:p>'
 
 
 def _separator(blocks: list[Block], index: int) -> str:
@@ -47,7 +47,7 @@ def _separator(blocks: list[Block], index: int) -> str:
     block = blocks[index]
     if not (isinstance(block, Table) and _needs_separator(blocks, index)):
         return ""
-    return SEPARATOR.replace("<w:pPr>", "<w:pPr><w:keepNext/>") if block.rows[-1].keep else SEPARATOR
+    return _SEPARATOR.replace("<w:pPr>", "<w:pPr><w:keepNext/>") if block.rows[-1].keep else _SEPARATOR
 
 
 def _needs_separator(blocks: list[Block], index: int) -> bool:

@@ -30,7 +30,4 @@ def _lines(data: bytes) -> Iterator[str]:
             yield " / ".join(art) or Paragraph(element, document).text
         elif element.tag == qn("w:tbl"):
             for row in Table(element, document).rows:
-                if row.cells[0].paragraphs[-1]._p.style == "NoteRight":  # the notes that end a long table
-                    yield from (paragraph.text for paragraph in row.cells[0].paragraphs)
-                else:
-                    yield " | ".join(cell.text.replace("\n", " ") for cell in row.cells)
+                yield " | ".join(cell.text.replace("\n", " ") for cell in row.cells)

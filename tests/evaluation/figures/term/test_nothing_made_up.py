@@ -3,9 +3,7 @@
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
-from io import BytesIO
 
-import docx
 from django.urls import reverse
 
 from evaluation.appraisal.actions import begin_appraisal, finalise_appraisal
@@ -20,7 +18,6 @@ from tests.evaluation.points.office import adopt, as_shown, confirm, enter
 from tests.evaluation.roster.importing.test_table_imports import undo, upload
 from tests.factories import make_assessment, make_plan, make_result
 from tests.golden.reading_back import lines_of
-from tests.people import make_deputy
 
 TOTALS = "青禾镇人大代表2025年度履职积分表\n姓名,年度积分\n唐小溪,88\n苏映荷,40"
 
@@ -92,12 +89,3 @@ def test_a_deputy_who_left_keeps_the_constituency_and_gets_no_day(people, signed
 
 def test_the_search_finds_honours_while_the_appraisal_is_switched_off(people, signed_in):
     assert f'href="{reverse("appraisals")}"' in signed_in(people.insider).get(reverse("find"), {"q": "表彰"}).text
-
-
-def test_a_long_table_has_its_note_and_signature_in_a_row_that_is_tied_to_the_last_deputy(people, signed_in):
-    for name in "甲乙丙丁戊己庚辛壬癸子丑寅卯辰巳":
-        make_deputy(people.town, people.term, f"钱{name}")
-    paper = signed_in(people.insider).get(reverse("term_table"), {"as": "word"}).getvalue()
-    *_rows, last, notes = docx.Document(BytesIO(paper)).tables[-1].rows
-    assert last.cells[0].paragraphs[0].paragraph_format.keep_with_next
-    assert notes.cells[0].text.startswith("注：")

@@ -34,7 +34,8 @@ class NewsBrief(OfMeeting):
     private: tuple[str, ...] = ()  # may be named, but not with a result
     result_words: tuple[str, ...] = ()  # the grades that such a result may have
     levels: tuple[tuple[str, int], ...] = ()  # of those who were heard; empty where one is not known
-    opinions: int = 0  # collected beforehand
+    opinions: int = 0  # collected
+    has_late_opinion: bool = False  # not all of them before the day of the meeting
     referred: int = 0  # those of them that went to another body
     voiced_referred: int = 0  # the same of `remarks`
     channels: str = ""

@@ -238,6 +238,10 @@ class PresidiumReport(OfYear):
     voiced: int = 0  # in the hall and on ballots
     referred: int = 0  # of the opinions, those that went to another body
     voiced_referred: int = 0
+    has_late_opinion: bool = False  # not all opinions were heard before the day of their subject's meeting
+    problems_raised: int = 0  # among the opinions and what was voiced
+    problems_referred: int = 0
+    problems_set_aside: int = 0  # after a letter gave them
     told_on: date | None = None  # if everybody was told on one day
     chosen: tuple[str, ...] = ()  # projects, once that is public
     planned: int = 0  # subjects with a measure for each of their problems
@@ -298,7 +302,7 @@ class PresidiumReport(OfYear):
             undecided=0, still_open=(), reasons="", none_raised=False, talks=0, archived=False,
             table_note="", opinions_apart=0, opinions_waiting=0, measured=0, planned=0, self_found=0,
             measures_due=None, measures=(), coverage=None, planned_on=None, brought=0, earlier=None, reopened=0,
-            overdue=0,
+            overdue=0, problems_raised=0, problems_referred=0, problems_set_aside=0,
         )  # fmt: skip
 
     @property

@@ -14,6 +14,8 @@ if TYPE_CHECKING:
     from documents.facts import CommentSummary, CoverLetter, FeedbackLetter, Round
     from documents.facts.words import Words
 
+REFERRED, SET_ASIDE = "转交有关机关处理", "不予采纳"
+
 
 def title(letter: "FeedbackLetter") -> str:
     match kind := subjects_of(letter.round):
@@ -125,12 +127,13 @@ def _not_given(withheld: int, unread: int) -> str:
 
 def referred_opinions(count: int) -> str:
     """Return the sentence that follows a number of opinions, of which `count` were referred."""
-    return f"上述意见中，有{count}条转交有关机关处理。" if count else ""
+    return f"上述意见中，有{count}条{REFERRED}。" if count else ""
 
 
-def referred_among(count: int) -> str:
+def referred_among(count: int, set_aside: int = 0) -> str:
     """Return the same as a part of the sentence that gives their number."""
-    return f"（其中{count}条转交有关机关处理）" if count else ""
+    ends = "，".join(f"{number}条{end}" for number, end in ((count, REFERRED), (set_aside, SET_ASIDE)) if number)
+    return ends and f"（其中{ends}）"
 
 
 def comments_listed(summary: "CommentSummary") -> str:

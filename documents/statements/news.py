@@ -59,12 +59,13 @@ def discussion(brief: "NewsBrief") -> str:
     shared, said = brief.round, ""
     if brief.opinions:
         topics = f"，涉及{'、'.join(brief.topics)}等方面" if brief.topics else ""
-        said = f"会前，通过{brief.channels}收集{'选民' * shared.by_voters}意见{brief.opinions}条{topics}。"
+        said = "" if brief.has_late_opinion else "会前，"
+        said += f"通过{brief.channels}收集{'选民' * shared.by_voters}意见{brief.opinions}条{topics}。"
         said += referred_opinions(brief.referred)
     if brief.remarks:
         answered = f"，{shared.words.party}现场回答了提问" if brief.answered else ""
         referred = referred_among(brief.voiced_referred)
-        said += f"{discussing(shared)}中，到会人员提出问题和意见{brief.remarks}条{referred}{answered}。"
+        said += f"{discussing(shared)}中，到会人员发表意见{brief.remarks}条{referred}{answered}。"
     return said
 
 

@@ -43,5 +43,5 @@ def _heard(summary: "MeetingSummary") -> str:
 def _discussed(summary: "MeetingSummary") -> str:
     answers = sum(bool(row.answer) for row in summary.spoken)
     answered = f"，{summary.round.words.party}{'' if answers == len(summary.spoken) else '对部分问题'}作了回答"
-    raised = f"到会人员提出问题和意见{len(summary.spoken)}条{answered * bool(answers)}。" if summary.spoken else ""
+    raised = f"到会人员发表意见{len(summary.spoken)}条{answered * bool(answers)}。" if summary.spoken else ""
     return paragraphs(raised or unminuted_discussion(summary), summary.text_of("views"))

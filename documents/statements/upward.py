@@ -52,12 +52,18 @@ def parts(report: "PresidiumReport", *, with_head_counts: bool = False) -> tuple
             ("取得的成效", report.text_of("effects")),
             (
                 "主要问题和整改安排" if account else "主要问题",
-                paragraphs(report.text_of("problems"), account),
+                paragraphs(report.text_of("problems"), _put_away(report) + account),
             ),
             ("往年问题整改情况", earlier_measures(report.earlier)),
             ("下一步打算", report.text_of("next_steps")),
         )
     )
+
+
+def _put_away(report: "PresidiumReport") -> str:
+    """Why the account has fewer problems than were raised."""
+    ends = referred_among(report.problems_referred, report.problems_set_aside)
+    return ends and f"各方面提出的问题和建议共{report.problems_raised}条{ends}。"
 
 
 def _percent(part: int, whole: int) -> str:
@@ -117,7 +123,7 @@ def _before_the_meeting(report: "PresidiumReport") -> str:
         "撰写报告": report.handed_in or report.all_reviewed,
         "征求意见": report.opinions,
     }
-    return f"会前{'、'.join(step for step, count in done.items() if count)}"
+    return "会前" * (not report.has_late_opinion) + "、".join(step for step, count in done.items() if count)
 
 
 def _speakers(report: "PresidiumReport") -> str:
@@ -139,7 +145,7 @@ def _at_the_meeting(report: "PresidiumReport") -> str:
     scale = "" if shared.other_ballot else f"按{shared.grades_text}{NUMERALS[len(shared.grades) - 1]}个等次"
     secret = "无记名" * (shared.has_plan or not report.counted_by_hand)
     voted = f"{spoke}{shared.counted_voters.called}{scale.replace('二个', '两个')}进行{secret}{words.vote}。"
-    voiced = f"到会人员提出问题和意见{report.voiced}条{referred_among(report.voiced_referred)}。" * bool(report.voiced)
+    voiced = f"到会人员发表意见{report.voiced}条{referred_among(report.voiced_referred)}。" * bool(report.voiced)
     return voted + voiced
 
 

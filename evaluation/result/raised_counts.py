@@ -3,6 +3,8 @@
 What is set aside before any letter gave it leaves the counts: that is how a duplicate or a test entry is taken out.
 """
 
+from collections import defaultdict
+from collections.abc import Iterable
 from dataclasses import replace
 from typing import Any
 
@@ -16,7 +18,7 @@ from evaluation.opinion.states import Nature, OpinionState
 from evaluation.plan.models import Assessment
 from evaluation.result.letters import Told
 from evaluation.result.models import Handover, RemarkState, VoterRemark
-from evaluation.result.raised.gathering import Assessments, Raised, RaisedState, everything_raised, spoken
+from evaluation.result.raised.gathering import Assessments, Raised, RaisedState, bare, everything_raised, spoken
 
 
 def as_told(assessments: Assessments) -> dict[int, list[Raised]]:
@@ -38,6 +40,22 @@ def as_told(assessments: Assessments) -> dict[int, list[Raised]]:
 def is_counted(raised: Raised) -> bool:
     """Return whether this entry of `as_told` counts."""
     return raised.is_passed_on or bool(raised.wording) or raised.state == RaisedState.REFERRED
+
+
+def words_taken_back(assessments: Assessments) -> dict[int, set[str]]:
+    """Return, by assessment, the `bare` words that a letter gave and that were referred or set aside since.
+
+    Nobody has proved them. Words that another entry still passes on are not among them.
+    """
+
+    def words(entries: Iterable[Raised]) -> set[str]:
+        return {bare(said) for raised in entries for said in (raised.wording, raised.title) if said}
+
+    taken_back: dict[int, set[str]] = defaultdict(set)
+    for about, entries in as_told(assessments).items():
+        standing = words(raised for raised in entries if raised.is_passed_on)
+        taken_back[about] = words(raised for raised in entries if raised.is_put_away) - standing
+    return taken_back
 
 
 def number_counted() -> Expression:

@@ -148,7 +148,8 @@ def check_counts(town, things):
         line = Year(town.plan, town.by).lines.get(pk=about.pk)
         assert line.opinions_kept == sum(thing.about == about for thing in counted)
         own, summary = [thing for thing in early if thing.about == about], opinion_summary(about)
-        worded = sorted(thing.wording for thing in own if thing in told)
+        marks = {RaisedState.REFERRED: "（转交有关机关处理）", RaisedState.SET_ASIDE: "（不予采纳）"}
+        worded = sorted(thing.wording + marks.get(thing.state, "") for thing in own if thing in told)
         assert (summary.total, summary.withheld) == (len(own), len(own) - len(worded))
         assert sorted(row.title for row in summary.topics) == worded
         assert bool(find(town.plan, f"opinion_summary-{about.code}")) == bool(worded)

@@ -202,7 +202,8 @@ def test_what_a_letter_gave_stays_in_every_count_and_a_duplicate_leaves_them(peo
         settle(assessment=town.tang, origin=origin, settlement=Settlement(state, reason="县交通局"), by=town.by)
     report = presidium_report(town.plan)
     assert (report.opinions, report.complaints, report.voiced, report.none_raised) == (1, 1, 2, False)
-    assert [row.title for row in find(town.plan, f"opinion_summary-{town.tang.code}").facts().topics] == ["路灯不亮"]
+    (row,) = find(town.plan, f"opinion_summary-{town.tang.code}").facts().topics
+    assert row.title == f"路灯不亮（{'转交有关机关处理' if state == RaisedState.REFERRED else '不予采纳'}）"
     assert Year(town.plan, town.by).lines.get(pk=town.tang.pk).opinions_kept == 3
     assert f"{TANG}</a> 1" in signed_in(town.by).get(reverse("list_opinions")).text
 

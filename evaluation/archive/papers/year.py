@@ -48,6 +48,7 @@ from evaluation.result.papers.meetings import with_occasion
 from evaluation.result.papers.outgoing import chosen_projects
 from evaluation.result.papers.raised import RaisedCounts, count_raised
 from evaluation.result.queries import meeting_of, public_results
+from evaluation.result.raised.gathering import RaisedState
 from evaluation.roster.seats.holding import not_ended
 
 QUOTED = 120  # characters of the answer to an objection; a longer one stands in its own letter only
@@ -272,6 +273,10 @@ def _opinions(counts: RaisedCounts) -> dict[str, Any]:
         "voiced": counts.voiced,
         "referred": counts.referred,
         "voiced_referred": counts.voiced_referred,
+        "has_late_opinion": counts.has_late_opinion,
+        "problems_raised": counts.problems.total(),
+        "problems_referred": counts.problems[RaisedState.REFERRED],
+        "problems_set_aside": counts.problems[RaisedState.SET_ASIDE],
     }
 
 

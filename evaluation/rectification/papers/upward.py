@@ -1,7 +1,7 @@
 """The problems of a year as its report upward tells them: in the office's words, and all of them counted."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from datetime import date
 from typing import Any
 
@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from documents.facts.upward import EarlierMeasures, MeasureRow, OpenRow
 from documents.statements.problems import problems_without_sign_off
-from evaluation.plan.models import Plan
+from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
@@ -21,6 +21,10 @@ from evaluation.rectification.problems.following import is_wording
 from evaluation.rectification.queries import of_earlier_years, with_disputes
 from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.transitions import PLAN, REOPEN
+from evaluation.result.raised.gathering import bare
+from evaluation.result.raised_counts import words_taken_back
+from evaluation.roster.models import Mandate
+from evaluation.roster.seats.holding import not_ended
 
 MAIN_PROBLEMS = 8  # default: a report names the main problems, not all
 _OUTCOMES: dict[str, str] = {
@@ -39,10 +43,11 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
     counts = counts_of(accounts)
     listed = sorted((item for account in accounts for item in account.approved), key=lambda item: item.pk)
     raised_first = sorted(listed, key=lambda item: item.source == ItemSource.SELF)
+    named, name_of = _fit_to_name(listed), _naming(plan, day)
     worded: Counter[str] = Counter()
     times: Counter[str] = Counter()  # how often each was raised, about whichever subject
     for item in raised_first:
-        if is_wording(item.problem):
+        if item in named:
             wording = item.problem.strip().rstrip("。；;.？?！!")
             worded[wording] += 1
             times[wording] += by_subject[item.assessment_id].times_raised(item)
@@ -51,7 +56,7 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
     # the lines stand for all problems only if every problem is an item, and every wording is named
     kinds = len(worded) if worded.total() == counts.raised > len(worded) and len(worded) <= MAIN_PROBLEMS else 0
     still_open = tuple(
-        _open_row(about.subject.name, unresolved)
+        _open_row(name_of(about), unresolved)
         for about in subjects
         if (unresolved := [item for item in by_subject[about.pk].items if item.is_open])
     )
@@ -60,7 +65,7 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
     days = [item.approved_due_on for item in listed if not _is_overdue(item, day)]
     measures = tuple(
         MeasureRow(
-            name=about.subject.name,
+            name=name_of(about),
             problem=item.problem,
             measure=item.measure,
             due_on=item.approved_due_on,
@@ -68,7 +73,7 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
         )
         for about in subjects
         for item in by_subject[about.pk].approved
-        if is_wording(item.problem)
+        if item in named
     )
     return {
         "measures": measures if any(row.measure for row in measures) else (),
@@ -83,7 +88,7 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
         "measured": measured,
         "brought": sum(item.source == ItemSource.LAST_YEAR for account in accounts for item in account.items),
         "reopened": _reopened(listed),
-        "earlier": _earlier_measures(plan, day),
+        "earlier": _earlier_measures(plan, day, name_of),
         "disputed": counts.disputed,
         "upheld": counts.upheld,
         "merged": counts.merged,
@@ -97,6 +102,27 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
         "still_open": still_open,
         "reasons": reasons_given(accounts),
     }
+
+
+def _fit_to_name(items: Sequence[Item]) -> set[Item]:
+    """An item may stay on a list in the words of a charge that was referred or set aside. It is only counted."""
+    unproved = words_taken_back([*{item.assessment_id for item in items}])
+    return {
+        item for item in items if is_wording(item.problem) and bare(item.problem) not in unproved[item.assessment_id]
+    }
+
+
+def _naming(plan: Plan, day: date) -> Callable[[Assessment], str]:
+    """Return how the report of this day names whoever has a measure: it says so if they have left."""
+    seated = set(
+        Mandate.objects.filter(not_ended(day), term__congress=plan.congress_id).values_list("deputy", flat=True)
+    )
+
+    def name_of(about: Assessment) -> str:
+        has_left = about.mandate is not None and about.mandate.deputy_id not in seated
+        return about.subject.name + "（已不再担任代表）" * has_left
+
+    return name_of
 
 
 def _is_overdue(item: Item, day: date) -> bool:
@@ -116,7 +142,7 @@ def _outcome(item: Item) -> str:
     return _OUTCOMES.get(item.state, "尚未办结")
 
 
-def _earlier_measures(plan: Plan, day: date) -> EarlierMeasures | None:
+def _earlier_measures(plan: Plan, day: date, name_of: Callable[[Assessment], str]) -> EarlierMeasures | None:
     """Count last year's items, and older ones that were still open this year, by the state that each has come to."""
     of_last_year = Q(assessment__plan__year=plan.year - 1)
     rows = Item.objects.filter(of_earlier_years(plan), of_last_year | left_open_for(plan), is_proposal=False)
@@ -134,13 +160,14 @@ def _earlier_measures(plan: Plan, day: date) -> EarlierMeasures | None:
     prefetch_related_objects(unresolved, "assessment__mandate__deputy")
     by_name: dict[str, list[Item]] = defaultdict(list)
     for item in unresolved:
-        by_name[item.assessment.subject.name].append(item)
+        by_name[name_of(item.assessment)].append(item)
     measures = tuple(
         MeasureRow(name=name, problem=item.problem, due_on=item.approved_due_on)
         for name, items in by_name.items()
         for item in items
     )
-    are_named = len(measures) <= MAIN_PROBLEMS and all(is_wording(row.problem) for row in measures)
+    barred = {item.problem for item in {*followed} - _fit_to_name(followed)}  # a carried item keeps its words
+    are_named = len(measures) <= MAIN_PROBLEMS and barred.isdisjoint(row.problem for row in measures)
     return EarlierMeasures(
         counts=Account(items=latest).counts,
         reopened=_reopened(followed),

@@ -90,6 +90,7 @@ def _raised(meetings: Sequence[Meeting]) -> dict[str, Any]:
     counts = count_raised([item.assessment_id for meeting in meetings for item in agenda_of(meeting)])
     return {
         "opinions": len(counts.collected),
+        "has_late_opinion": counts.has_late_opinion,
         "remarks": counts.voiced,
         "referred": counts.referred,
         "voiced_referred": counts.voiced_referred,

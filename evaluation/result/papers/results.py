@@ -57,7 +57,9 @@ from evaluation.plan.models import Assessment
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.papers.facts import about, at_meeting, round_of, vocabulary_of
 from evaluation.plan.parameters import Rules
+from evaluation.plan.parties import leader_stands_aside
 from evaluation.plan.queries import due_on
+from evaluation.plan.relations import stands_to
 from evaluation.plan.states import Delivery, Stage
 from evaluation.result.grading.from_count import corrections_for, counts_from_letter, time_to_plan_from
 from evaluation.result.grading.joint import own_figures
@@ -66,6 +68,7 @@ from evaluation.result.letters import FACTS_TO_KEEP, Letter, Told, asks_for_plan
 from evaluation.result.models import Objection, Result
 from evaluation.result.papers.handed_over import facts_to_keep, with_kept_facts
 from evaluation.result.papers.office_wording import in_office_words
+from evaluation.result.papers.raised import listed_words
 from evaluation.result.presenters.result import base_of
 from evaluation.result.presenters.standings import named_standings
 from evaluation.result.queries import (
@@ -234,7 +237,12 @@ def _comments(assessment: Assessment, entries: Sequence[Raised]) -> list[Comment
     sources: dict[str, str] = {**SPOKEN_WORDS, BALLOT: reword("测评票", vocabulary_of(assessment.plan))}
     name = assessment.subject.name
     return [
-        CommentRow(name=name, text=raised.wording, source=sources[raised.source], problem=raised.is_problem)
+        CommentRow(
+            name=name,
+            text=listed_words(raised),
+            source=sources[raised.source],
+            problem=raised.is_problem and not raised.is_put_away,
+        )
         for raised in entries
         if raised.wording and raised.source in sources
     ]
@@ -346,6 +354,7 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
         round=at_meeting(shared, assessment.plan, meeting.title, meeting.group) if meeting else shared,
         made_on=day,
         number=number,
+        leads_group=bool(assessment.group_id) and stands_to(assessment, leader_stands_aside(rules, own_only=True)),
         written=assessment.delivery == Delivery.WRITTEN,
         silent=meeting is not None and assessment.subject.name in silent_at(meeting),
         way="" if result.tally_id else how_counted(shared.words, (meeting and joint_boxes(meeting)) or own),

@@ -65,12 +65,16 @@ class Raised:
         return self.state == RaisedState.PASSED_ON
 
     @property
+    def is_put_away(self) -> bool:
+        return self.state in {RaisedState.REFERRED, RaisedState.SET_ASIDE}
+
+    @property
     def is_problem(self) -> bool:
         return self.nature == Nature.PROBLEM
 
     @property
     def is_collected(self) -> bool:
-        """Whether it came in by the collection before the meeting, and not in the hall or on a ballot."""
+        """Whether it came in by the collection of opinions, on whatever day, and not in the hall or on a ballot."""
         return isinstance(self.origin, Opinion)
 
 

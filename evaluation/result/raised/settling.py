@@ -24,7 +24,7 @@ from evaluation.plan.models import Assessment
 from evaluation.plan.relations import stands_to
 from evaluation.result.errors import NotHeard
 from evaluation.result.models import RemarkState, VoterRemark
-from evaluation.result.raised.gathering import Origin, RaisedState
+from evaluation.result.raised.gathering import Assessments, Origin, RaisedState
 from evaluation.result.raised.transitions import SETTLE_RAISED, SPLIT_RAISED
 from evaluation.result.remark_wording import reword
 from evaluation.roster.models import Membership
@@ -69,7 +69,7 @@ class Settlement:
         return clean_text(self.reason, _LONGEST_REASON)
 
 
-def turns_in_the_hall(assessments: Sequence[Assessment]) -> dict[int, AgendaItem]:
+def turns_in_the_hall(assessments: Sequence[Assessment] | Assessments) -> dict[int, AgendaItem]:
     """Return, by the ID of its assessment, each one's place at the last meeting that has begun."""
     begun = Q(meeting__state__in=(MeetingState.UNDER_WAY, MeetingState.CLOSED))
     turns = AgendaItem.objects.filter(
@@ -181,12 +181,14 @@ def _word(row: Origin, text: str) -> None:
 
 
 @action(SPLIT_RAISED)
-def split_raised(*, assessment: Assessment, origin: Origin, parts: Sequence[str], by: Membership) -> Logged[None]:
-    """Make a thing of its own of each part of `origin`. They wait, with its source, raw words and answer.
+def split_raised(
+    *, assessment: Assessment, origin: Origin, parts: Sequence[str], by: Membership
+) -> Logged[list[Origin]]:
+    """Return a thing of its own for each part of `origin`. They wait, with its source, raw words and answer.
 
     `origin` stays as it is: whoever splits it words it anew. Raises NotAllowed, EmptyText, TooLong, TextTooLong.
     """
-    row = _handled(origin, assessment, by).get()
+    row, made = _handled(origin, assessment, by).get(), []
     for text in parts:
         part = copy(row)
         part.pk, part.is_problem, part.state_reason = None, False, ""
@@ -199,4 +201,5 @@ def split_raised(*, assessment: Assessment, origin: Origin, parts: Sequence[str]
         if isinstance(part, Opinion):
             part.topic, part.shows_wording = None, False
         part.save(force_insert=True)
-    return Logged(None)
+        made.append(part)
+    return Logged(made)

@@ -1,0 +1,114 @@
+"""Papers take the time of an opinion, and what became of it, from its row and not from the plan."""
+
+from datetime import date
+
+import pytest
+
+from documents.papers import render
+from evaluation.archive.papers.year import presidium_report
+from evaluation.opinion.closing import close_all
+from evaluation.opinion.models import Opinion
+from evaluation.rectification import actions
+from evaluation.result.models import Result
+from evaluation.result.papers.outgoing import news_brief
+from evaluation.result.papers.raised import opinion_summary
+from evaluation.result.papers.results import comment_summary
+from evaluation.result.raised.gathering import RaisedState
+from evaluation.result.raised.settling import Settlement, settle
+from evaluation.result.telling.actions import hand_over_letter
+from evaluation.roster.models import Mandate
+from tests.evaluation.result.raised.three_ways import opinion
+from tests.evaluation.result.raised.town import MET, TANG, Town
+from tests.evaluation.result.sheets import days_ago
+from tests.factories import make_assessment, make_plan
+from tests.golden.reading_back import lines_of
+
+pytestmark = pytest.mark.pages
+
+
+@pytest.fixture
+def town(people, signed_in):
+    return Town(people, signed_in, ballot_remarks=True, sign_off=False)
+
+
+def text_of(paper):
+    return "\n".join(lines_of(render(paper)))
+
+
+def measured(town, raised):
+    item = actions.add_item(assessment=town.tang, problem=raised.wording, raised=raised.origin, by=town.by)
+    actions.plan_item(item=item, measure="改", responsible=TANG, due_on=None, lock_version=0, by=town.by)
+
+
+def next_report(town):
+    later = make_plan(town.people.town, year=town.plan.year + 1, sign_off=False)
+    make_assessment(later, town.people.other_mandate)
+    return text_of(presidium_report(later))
+
+
+@pytest.mark.parametrize(("ago", "is_before"), [(MET + 1, True), (MET, False), (MET - 1, False)])
+def test_only_what_was_heard_before_the_meeting_is_said_to_be(town, ago, is_before):
+    opinion(town, "路灯不亮", about=town.tang)
+    Opinion.objects.update(heard_on=days_ago(ago))
+    town.meets()
+    for paper in map(text_of, (news_brief(town.plan.meetings.get()), presidium_report(town.plan))):
+        assert ("意见1条" in paper, "会前" in paper) == (True, is_before)
+
+
+def test_the_period_of_the_summary_is_that_of_its_opinions(town):
+    opinion(town, "路灯不亮", about=town.tang)
+    late = opinion(town, "常停水", about=town.tang)
+    close_all([town.tang], town.by)
+    assert opinion_summary(town.tang).period == "11月8日"
+    Opinion.objects.filter(pk=late.pk).update(heard_on=date(2026, 12, 2))
+    summary = opinion_summary(town.tang)
+    assert (summary.period, summary.made_on) == ("11月8日至12月2日", date(2026, 12, 2))
+
+
+@pytest.mark.parametrize(
+    ("state", "mark"), [(RaisedState.REFERRED, "转交有关机关处理"), (RaisedState.SET_ASIDE, "不予采纳")]
+)
+def test_what_is_taken_back_after_its_letter_is_marked_and_no_report_names_it(town, state, mark):
+    opinion(town, "倒卖药品", about=town.tang)
+    town.meets().sheet((TANG, "路不平", "问题", "会上"), (TANG, "虚报补贴", "问题", "票面")).press()
+    hand_over_letter(result=Result.objects.get(assessment=town.tang), day=days_ago(5), by=town.by)
+    for raised in town.raised():
+        measured(town, raised)
+        if raised.wording != "路不平":
+            settle(assessment=town.tang, origin=raised.origin, settlement=Settlement(state, reason="某局"), by=town.by)
+    assert [(row.title, row.problem) for row in opinion_summary(town.tang).topics] == [(f"倒卖药品（{mark}）", False)]
+    comments = comment_summary(town.plan.meetings.get()).comments
+    assert [(row.text, row.problem) for row in comments] == [("路不平", True), (f"虚报补贴（{mark}）", False)]
+    report = text_of(presidium_report(town.plan))
+    assert f"问题和建议共3条（其中2条{mark}）" in report
+    assert "路不平" in report
+    assert not [words for words in ("倒卖", "虚报", "某局") if words in report + next_report(town)]
+
+
+def test_a_group_does_not_sign_the_letter_to_its_own_leader(town, people):
+    town.other.delete()
+    town.other = make_assessment(town.plan, people.leader_mandate)
+    town.meets().plan.meetings.update(group=people.first_group)
+    member, leader = town.facts(), town.facts(town.other)
+    assert member.sender.endswith("小组")
+    assert leader.sender == leader.round.issuer != member.sender
+
+
+def test_the_report_says_that_a_deputy_with_open_measures_has_left(town, people):
+    town.meets().sheet((TANG, "路不平", "问题", "会上")).press()
+    measured(town, town.raised()[0])
+    assert [row.name for row in presidium_report(town.plan).still_open] == [TANG]
+    Mandate.objects.filter(pk=people.deputy_mandate.pk).update(ended_on=days_ago(2), end_reason="辞职")
+    assert [row.name for row in presidium_report(town.plan).still_open] == [f"{TANG}（已不再担任代表）"]
+    assert f"{TANG}（已不再担任代表）“路不平”" in next_report(town)
+
+
+@pytest.mark.parametrize("is_new", [True, False])
+def test_passing_all_on_takes_the_parts_of_a_split_unless_they_are_marked(town, is_new):
+    opinion(town, "很热心，多走访", "praise", about=town.tang, released=False)
+    parts = "很热心|多走访|电话13912345678找我"
+    tab = town.sheet((TANG, "好" + parts, "表扬", "走访")) if is_new else town.sheet()
+    if not is_new:
+        tab.enter(f"row{town.raised()[0].key}-text", parts)
+    tab.enter("passes_all", "on").press()
+    assert [state[2:] for state in town.states()[-2:]] == [("passed_on", "多走访"), ("waiting", "")]

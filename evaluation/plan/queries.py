@@ -185,7 +185,7 @@ def schedule_of(plan: Plan) -> dict[str, tuple[date, date]]:
 
 def due_on(plan: Plan, stage: Stage) -> date | None:
     """The last day of a stage; None when the plan has no such stage."""
-    return plan.schedule.filter(stage=stage).values_list("due_on", flat=True).first()
+    return next((entry.due_on for entry in plan.schedule.all() if entry.stage == stage), None)
 
 
 def open_term(congress: Congress, year: int | None = None) -> Term | None:

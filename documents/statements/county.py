@@ -129,7 +129,9 @@ def _so_far(report: "CountyReport") -> str:
         return ""
     least = "至少" * report.figures.is_least
     said = f"本届以来，{coverage.whole}名{report.figures.term_of}中累计已有{least}{coverage.part}名述职，"
-    said += f"{least}占{coverage.percent}{_basis(coverage)}。"
+    is_mixed = report.figures.by_roster and coverage.stated_by
+    basis = "（名册所列代表按名册统计，其余只计已报送的）" if is_mixed else _basis(coverage)
+    said += f"{least}占{coverage.percent}{basis}。"
     is_news = complete and coverage.part < coverage.whole
     return said + (f"{_listed(complete, report.units)}的{report.figures.term_of}已全部述职。" if is_news else "")
 
@@ -140,7 +142,8 @@ def _not_in(report: "CountyReport") -> str:
     for deputies in dict.fromkeys(deputies for _office, deputies in levels):
         offices = tuple(office for office, of in levels if of == deputies)
         lacks.append(f"{_listed(offices, report.units)}未报送{deputies}的情况")
-    return f"{'，'.join(lacks)}，未计入本报告。" if lacks else ""
+    apart = "除按名册统计的人数外，" * bool(missing and report.figures.by_roster)
+    return f"{'，'.join(lacks)}，{apart}未计入本报告。" if lacks else ""
 
 
 def _on_one_scale(scale: ScaleSum, unit: str) -> str:

@@ -21,12 +21,15 @@ from evaluation.figures.county.adding import (
     withheld_in,
 )
 from evaluation.figures.county.tables import (
+    REST_OF_ROSTER,
     Figures,
     coverage_notes,
     figures_by_level,
+    figures_of,
     figures_of_row,
     gaps_in,
     offices_under_share,
+    rest_of_roster,
     total_of,
 )
 from evaluation.figures.returns.contents import UnnamedTotal
@@ -57,8 +60,9 @@ def report_of(account: Account) -> CountyReport:
     ]
     with in_chinese():
         figures = _year_sum(account, by_office)
-        total = total_of(account)
-        offices = (*(_row(*office) for office in by_office), *_rest_of_roster(by_office, total), _row("合计", total))
+        rest = {key: str(count) for key, count in rest_of_roster(account).items()}
+        of_roster = [OfficeFiguresRow(office=str(REST_OF_ROSTER), **rest)] if rest else []
+        offices = (*(_row(*office) for office in by_office), *of_roster, _row("合计", total_of(account)))
     return CountyReport(
         round=facts_of_office(congress, account.year),
         made_on=timezone.localdate(),
@@ -67,16 +71,6 @@ def report_of(account: Account) -> CountyReport:
         figures=figures,
         offices=offices,
     )
-
-
-def _rest_of_roster(by_office: Sequence[tuple[str, Figures | None]], total: Figures) -> list[OfficeFiguresRow]:
-    """Return a row for the deputies whom the total has from the roster and no office lists, if there are any."""
-    rest = {
-        key: (getattr(total, key) or 0) - sum(getattr(figures, key) or 0 for _name, figures in by_office if figures)
-        for key in ("deputies", "in_term")
-    }
-    cells = {key: str(count) for key, count in rest.items() if count > 0}
-    return [OfficeFiguresRow(office="名册中其余代表", **cells)] if cells else []
 
 
 def _towns_called(names: Sequence[str]) -> str:
@@ -95,6 +89,8 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
 
     def stated_by(name: str) -> int:
         count = sum(getattr(figures, name) is not None for figures in stated)
+        if name == "coverage":  # an office without a rate of its own may give that of one level
+            count = sum(figures_of([contents]).coverage is not None for contents in account.returns)
         return count if name in total.partial else 0
 
     def figure(name: str) -> Figure:

@@ -68,8 +68,8 @@ class ShownTable:
 
 def _shown(sheet: Sheet, offices: Sequence[OfficeRow] = ()) -> ShownTable:
     *rows, total = (ShownRow(row[0], list(zip(sheet.heading[1:], row[1:], strict=True))) for row in sheet.rows)
-    linked = [replace(row, of=office) for row, office in zip(rows, offices, strict=False)]
-    return ShownTable(sheet.name, sheet.heading, linked or rows, total, tables.partial_note(sheet))
+    rows[: len(offices)] = [replace(row, of=office) for row, office in zip(rows, offices, strict=False)]
+    return ShownTable(sheet.name, sheet.heading, rows, total, tables.partial_note(sheet))
 
 
 @dataclass(frozen=True)

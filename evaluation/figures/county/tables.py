@@ -7,7 +7,7 @@ from itertools import chain
 
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext, pgettext
+from django.utils.translation import gettext_lazy, ngettext, pgettext
 
 from documents.form_sheets import Part, RuledTable, form_as_xlsx
 from documents.speaking import in_chinese
@@ -41,6 +41,7 @@ from evaluation.plan.ballots.share_words import share_words
 from evaluation.roster.lower_offices import place_of
 from evaluation.roster.states import Level
 
+REST_OF_ROSTER = gettext_lazy("Other deputies on the roster")
 _OF_TERM = frozenset({"in_term", "coverage"})
 
 
@@ -278,8 +279,18 @@ def _deputy_cells(figures: Figures) -> list[Value]:
     return [*counts, figures.marked("coverage", _percent(figures.coverage))]
 
 
+def rest_of_roster(account: Account) -> dict[str, int]:
+    """Return the deputies, and those of them heard in the term, whom the total has from the roster and no row has."""
+    total, rows = total_of(account), [figures_of_row(account, row) for row in account.rows]
+    rest = {
+        key: (getattr(total, key) or 0) - sum(getattr(figures, key) or 0 for figures in rows)
+        for key in ("deputies", "in_term")
+    }
+    return {key: count for key, count in rest.items() if count > 0}
+
+
 def offices_table(account: Account) -> Sheet:
-    """A row for each of `account.rows`, then their sum."""
+    """A row for each of `account.rows`, one for `rest_of_roster`, then their sum."""
 
     def cells(figures: Figures) -> list[Value]:
         before, after = map(figures.marked, ("meetings", "voters")), map(figures.marked, ("raised", "solved"))
@@ -300,6 +311,8 @@ def offices_table(account: Account) -> Sheet:
         [office_name(account, row), status_of(account, row), *cells(figures_of_row(account, row))]
         for row in account.rows
     ]
+    if rest := rest_of_roster(account):
+        rows.append([str(REST_OF_ROSTER), "", *cells(replace(figures_of([]), **rest))])  # type: ignore[arg-type]  # counts
     counts = {"received": len(account.lower) - len(account.missing), "of": len(account.lower)}
     total: list[Value] = [_("Total"), _("%(received)s of %(of)s received") % counts, *cells(total_of(account))]
     return Sheet(_("By office"), heading, [*rows, total])

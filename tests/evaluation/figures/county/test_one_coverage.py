@@ -70,7 +70,7 @@ def test_the_term_is_the_same_everywhere_and_never_above_the_roster(county, peop
     exact = counted if isinstance(counted, int) else None
     assert (upward.levels, conflicts_in(upward)) == ((LevelFigures("district", 12, 6, 6, 0, exact),), [])
     assert len(upward.named) == 6
-    *_towns, own, total = offices_table(county.account).rows
+    _town, _neighbour, own, *_of_roster, total = offices_table(county.account).rows
     assert (own[4:8], total[4:7]) == ([None, 3, None, None], [12, 6, counted])
     report = words_in(county.browser.get(reverse("county_report")))
     assert f"12名区人大代表中累计已有{counted}名述职" in report

@@ -11,7 +11,7 @@ from evaluation.figures.county.account import account_of
 from evaluation.figures.returns.actions import store_return
 from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal
 from evaluation.plan.models import Plan
-from evaluation.roster.models import Term
+from evaluation.roster.models import Congress, Term
 from evaluation.roster.states import Level
 from tests.evaluation.single.typed import words_in
 from tests.factories import make_assessment, make_plan, make_result
@@ -84,6 +84,16 @@ def test_the_report_agrees_with_its_annex_and_says_what_it_leaves_out(county):
     assert "一是跟踪尚未解决的问题。二是安排其余代表述职。" in report
     assert "“优秀”的3名。" in report
     assert "另有2名代表的测评结果不予公开，未计入。" in report
+
+
+def test_deputies_whom_only_the_roster_counts_have_a_row_and_are_not_ascribed_to_the_returns(county, people):
+    Congress.objects.create(name="北山镇人大", code="beishan", level=Level.TOWN, parent=people.district)
+    sheet = load_workbook(io.BytesIO(county.get(reverse("returns_summary")).content)).active
+    assert next(row for row in sheet.values if row[0] == "名册中其余代表")[4] == 5
+    assert "名册中其余代表" in county.get(reverse("subordinates")).text
+    report = words_in(county.get(reverse("county_report")))
+    assert "至少占49%（名册所列代表按名册统计，其余只计已报送的）。" in report
+    assert "北山镇尚未报送，除按名册统计的人数外，未计入本报告。" in report
 
 
 def test_the_summary_prints_as_ruled_tables_on_the_width_of_one_page(county):

@@ -11,6 +11,7 @@ from django.utils.translation import ngettext, pgettext
 
 from documents.moved import former_call
 from documents.speaking import term_in_words
+from evaluation.appraisal.rules import NOT_APPRAISED
 from evaluation.core.wording import join_clauses, join_words
 from evaluation.plan.states import Participation
 from evaluation.rectification.models import Item
@@ -141,7 +142,7 @@ class FileYear:
     @property
     def band_in_words(self) -> str:
         """Return the band so that it is not taken for the report's grade beside it."""
-        is_bare = self.band and not any(character.isdecimal() for character in self.band)
+        is_bare = self.band not in {"", NOT_APPRAISED} and not any(character.isdecimal() for character in self.band)
         return self.with_honour(_("Appraisal: %(band)s") % {"band": self.band} if is_bare else self.band)
 
     def with_honour(self, band: str) -> str:

@@ -8,6 +8,7 @@ from django.urls import reverse
 
 from evaluation.appraisal.actions import begin_appraisal, finalise_appraisal
 from evaluation.appraisal.forms.scheme import SchemeForm
+from evaluation.appraisal.presenters.file_year import FileYear
 from evaluation.points.ledger.posting import count_year
 from evaluation.points.models import YearScore
 from evaluation.points.queries import table_of
@@ -89,3 +90,8 @@ def test_a_deputy_who_left_keeps_the_constituency_and_gets_no_day(people, signed
 
 def test_the_search_finds_honours_while_the_appraisal_is_switched_off(people, signed_in):
     assert f'href="{reverse("appraisals")}"' in signed_in(people.insider).get(reverse("find"), {"q": "表彰"}).text
+
+
+def test_a_deputy_who_is_not_appraised_gets_no_word_twice():
+    years = [FileYear(2025, is_now=False, band=band) for band in ("优秀", "不参加考核")]
+    assert [year.band_in_words for year in years] == ["考核优秀", "不参加考核"]

@@ -105,7 +105,7 @@ def _for_meetings(*, is_short: bool) -> list[tuple[Promise, tuple[Line, ...]]]:
     """
     place = _AREAS.index(EVALUATION)
     label, lines = TABLE[place]
-    plans = tuple(line for line in lines if line[0] in {"list_plans", "list_reviews", "returns_home"})
+    plans = tuple(line for line in lines if line[0] in {"list_plans", "list_reviews", "returns_home", "term_table"})
     own = tuple(line for line in lines if line not in plans)
     if not is_short:
         return [*TABLE[:place], (label, own + plans), *TABLE[place + 1 :]]

@@ -11,6 +11,7 @@ from evaluation.duty.records.adding import record
 from evaluation.library.models import Text
 from evaluation.plan.ballots.words import is_decision
 from evaluation.public.models import Site
+from evaluation.rectification.actions import add_item
 from evaluation.roster.actions import create_congress
 from evaluation.roster.actions.setting_up import set_up_congress
 from evaluation.roster.models import Congress, Mandate, Membership
@@ -154,6 +155,7 @@ def test_the_jobs_stay_within_reach_beside_a_task(clerk):
     confirming(browser, reverse("record_tally", args=[meeting.code]), sheet(meeting, (20, 6, 2)))
     for step in ("feedback", "rectification"):
         browser.post(reverse("add_step", args=[meeting.plan.code]), {"step": step})
+    add_item(assessment=meeting.plan.assessments.get(), source="opinion", problem="走访偏少", by=clerk)
     answer = browser.get("/")
     home = Page("/", answer.text)
     assert answer.context["home"].next

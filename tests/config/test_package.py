@@ -118,8 +118,8 @@ def test_a_database_that_is_too_old_is_refused_with_a_sentence(monkeypatch):
         command.run(["manage.py", "migrate"])
 
 
-# loaded by Django, from `PASSWORD_HASHERS`
-NOT_IMPORTED = {"argon2-cffi"}
+# loaded by Django, from `PASSWORD_HASHERS`, and by `zoneinfo`
+NOT_IMPORTED = {"argon2-cffi", "tzdata"}
 
 
 @pytest.mark.slow

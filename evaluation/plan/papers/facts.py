@@ -26,7 +26,7 @@ from evaluation.plan.parameters import PARAMETERS, Rules, with_defaults
 from evaluation.plan.queries import rules_of, taking_part
 from evaluation.plan.states import Participation, Source, Stage
 from evaluation.plan.steps import listed_stages
-from evaluation.roster.models import DeputyGroup
+from evaluation.roster.models import DeputyGroup, Membership
 from evaluation.roster.office import facts_of_office, presidium_of, staff_office_of
 from evaluation.roster.states import Role
 
@@ -196,6 +196,8 @@ def _stated_reviewers(plan: Plan, rules: Rules, about: Iterable[Assessment] | No
         return "指定的审阅人员" if rules.reviewed_by == "person" else office
     chosen = taking_part(plan) if about is None else Assessment.objects.filter(pk__in=[deputy.pk for deputy in about])
     leader, by_rule = "代表小组组长", Q(reviewer=None, group__isnull=False)
+    if with_defaults(plan.parameters)["reviewed_by"]["source"] == Source.DEFAULT:  # then only an account says so
+        by_rule &= Q(group__in=Membership.objects.filter(role=Role.GROUP_LEADER, ended_at=None).values("group"))
     who = Case(
         When(by_rule & parties.leader_stands_aside(rules, own_only=True), then=Value("")),
         When(by_rule & parties.leader_is_barred(rules), then=Value(office)),

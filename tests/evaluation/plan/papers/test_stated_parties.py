@@ -47,6 +47,16 @@ def test_a_leader_tells_the_result_with_or_without_an_account(people, known_by, 
     assert round_of(plan).notified_by == teller
 
 
+@pytest.mark.parametrize("has_account", [True, False])
+def test_by_our_default_alone_no_leader_is_named_who_has_no_account(people, has_account):
+    if not has_account:
+        Membership.objects.filter(role=Role.GROUP_LEADER).delete()
+    plan = make_plan(people.town)
+    plan.parameters["reviewed_by"]["source"] = "default"
+    make_assessment(plan, people.deputy_mandate)
+    assert round_of(plan).notified_by == (LEADER if has_account else OFFICE)
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("held_by", "holder"),

@@ -116,6 +116,10 @@ class ConfirmForm(DetailsForm, WithoutBasis):
                 span[0],
                 max(span[1], span[0] + AT_LEAST + timedelta(rules.measures_days)),
             )
+        for stage, span in self.offered.items():
+            if data is not None and f"{stage}__first" not in data:  # its row was not on the page
+                data = data.copy()
+                data[f"{stage}__first"], data[f"{stage}__last"] = map(str, span)
         shown = {*SHOWN, *self.of_the_road, *self.found.rules} - self.questions.keys()
         keys = [key for key in dict.fromkeys(SHOWN + EDITED) if key in shown]
         items = [item.text for item in plan.content_items.all()]

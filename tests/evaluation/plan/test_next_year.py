@@ -244,7 +244,6 @@ def test_whoever_asks_for_the_poster_gets_the_stage_of_opinions(people):
     for name in {control.get("name") for control in tab.controls() if control.get("name").startswith("ask__")}:
         tab.enter(name, "0")
     answer = tab.enter("channels", "web").press()
-    assert ("opinions" in rules_of(plan).stages, "“征求意见”阶段没有日期" in answer.refusal) == (False, True)
-    assert answer.enter("opinions__first", "2026-11-02").enter("opinions__last", "2026-11-20").press().status == 302
+    assert ("opinions" in rules_of(plan).stages, answer.status) == (False, 302), answer.refusal
     plan = Plan.objects.get()
     assert ("opinions" in rules_of(plan).stages, "opinions" in schedule_of(plan)) == (True, True)

@@ -17,7 +17,7 @@ class CollectionClosed(Refusal):
     what = _("Opinion collection for %(name)s closed on %(day)s.")
     why = _("The meeting uses the opinions collected up to that date. No more can be added.")
     now = _(
-        "Contact the congress office about anything important. An organiser or group leader can reopen the collection."
+        "Contact the congress office about anything important. It can reopen the collection until the meeting is ready."
     )
 
 

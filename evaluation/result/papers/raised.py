@@ -106,5 +106,5 @@ def _line(entries: Sequence[Raised]) -> TopicRow:
         title=first.title if first.title and not first.is_put_away else listed_words(first),
         count=len(entries),
         channels="、".join(f"{channel}{count}" for channel, count in _channels(entries).items()),
-        problem=any(raised.is_problem and not raised.is_put_away for raised in entries),
+        problem=any(raised.is_problem for raised in entries),
     )

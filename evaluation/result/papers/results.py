@@ -237,12 +237,7 @@ def _comments(assessment: Assessment, entries: Sequence[Raised]) -> list[Comment
     sources: dict[str, str] = {**SPOKEN_WORDS, BALLOT: reword("测评票", vocabulary_of(assessment.plan))}
     name = assessment.subject.name
     return [
-        CommentRow(
-            name=name,
-            text=listed_words(raised),
-            source=sources[raised.source],
-            problem=raised.is_problem and not raised.is_put_away,
-        )
+        CommentRow(name=name, text=listed_words(raised), source=sources[raised.source], problem=raised.is_problem)
         for raised in entries
         if raised.wording and raised.source in sources
     ]

@@ -229,15 +229,10 @@ class OpinionSheetRow(SheetRow):
     def save(self, by: Membership) -> None:
         """It has its own day, so it needs no recording."""
         typed, settlement = self.cleaned_data, self._settlement()
-        about = self.initial["about"] if self.item else typed["about"]
-        passed = [part for part in typed["parts"] if "passes_all" in self.data and not self.sheet.markers[about](part)]
-        general = Settlement(PASSED_ON, Nature.OTHER)
         if self.item:
-            origin = self.item.origin
-            made = split_raised(assessment=about, origin=origin, parts=typed["parts"], by=by) if typed["parts"] else []
-            for part, row in zip(typed["parts"], made, strict=True):
-                if part in passed:
-                    settle(assessment=about, origin=row, settlement=general, by=by)
+            about, origin = self.initial["about"], self.item.origin
+            if typed["parts"]:
+                split_raised(assessment=about, origin=origin, parts=typed["parts"], by=by)
             self._correct(origin, by)
             settle(assessment=about, origin=origin, settlement=settlement, by=by)
             if settlement.state in {REFERRED, SET_ASIDE}:
@@ -245,13 +240,11 @@ class OpinionSheetRow(SheetRow):
         else:
             self._add(typed, settlement, by)
             for part in typed["parts"]:
-                self._add(typed | {"text": part}, general if part in passed else Settlement(WAITING), by)
+                self._add(typed | {"text": part}, Settlement(WAITING), by)
         if settlement.state == PASSED_ON and not typed["nature"]:
             self.sheet.taken_as_general.append(settlement.wording or typed["text"])
         self.sheet.released += settlement.state == PASSED_ON and not (self.item and self.item.is_passed_on)
-        self.sheet.taken_as_general.extend(passed)
-        self.sheet.released += len(passed)
-        self.sheet.left_waiting += (settlement.state == WAITING) + len(typed["parts"]) - len(passed)
+        self.sheet.left_waiting += (settlement.state == WAITING) + len(typed["parts"])
 
     def _correct(self, origin: Origin, by: Membership) -> None:
         """Put right the details of its source. A slip in the minutes is mended there, unless it has another wording."""

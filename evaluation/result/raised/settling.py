@@ -181,14 +181,12 @@ def _word(row: Origin, text: str) -> None:
 
 
 @action(SPLIT_RAISED)
-def split_raised(
-    *, assessment: Assessment, origin: Origin, parts: Sequence[str], by: Membership
-) -> Logged[list[Origin]]:
-    """Return a thing of its own for each part of `origin`. They wait, with its source, raw words and answer.
+def split_raised(*, assessment: Assessment, origin: Origin, parts: Sequence[str], by: Membership) -> Logged[None]:
+    """Make a thing of its own of each part of `origin`. They wait, with its source, raw words and answer.
 
     `origin` stays as it is: whoever splits it words it anew. Raises NotAllowed, EmptyText, TooLong, TextTooLong.
     """
-    row, made = _handled(origin, assessment, by).get(), []
+    row = _handled(origin, assessment, by).get()
     for text in parts:
         part = copy(row)
         part.pk, part.is_problem, part.state_reason = None, False, ""
@@ -201,5 +199,4 @@ def split_raised(
         if isinstance(part, Opinion):
             part.topic, part.shows_wording = None, False
         part.save(force_insert=True)
-        made.append(part)
-    return Logged(made)
+    return Logged(None)

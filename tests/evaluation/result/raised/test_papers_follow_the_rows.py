@@ -76,9 +76,9 @@ def test_what_is_taken_back_after_its_letter_is_marked_and_no_report_names_it(to
         measured(town, raised)
         if raised.wording != "路不平":
             settle(assessment=town.tang, origin=raised.origin, settlement=Settlement(state, reason="某局"), by=town.by)
-    assert [(row.title, row.problem) for row in opinion_summary(town.tang).topics] == [(f"倒卖药品（{mark}）", False)]
+    assert [(row.title, row.problem) for row in opinion_summary(town.tang).topics] == [(f"倒卖药品（{mark}）", True)]
     comments = comment_summary(town.plan.meetings.get()).comments
-    assert [(row.text, row.problem) for row in comments] == [("路不平", True), (f"虚报补贴（{mark}）", False)]
+    assert [(row.text, row.problem) for row in comments] == [("路不平", True), (f"虚报补贴（{mark}）", True)]
     report = text_of(presidium_report(town.plan))
     assert f"问题和建议共3条（其中2条{mark}）" in report
     assert "路不平" in report
@@ -101,14 +101,3 @@ def test_the_report_says_that_a_deputy_with_open_measures_has_left(town, people)
     Mandate.objects.filter(pk=people.deputy_mandate.pk).update(ended_on=days_ago(2), end_reason="辞职")
     assert [row.name for row in presidium_report(town.plan).still_open] == [f"{TANG}（已不再担任代表）"]
     assert f"{TANG}（已不再担任代表）“路不平”" in next_report(town)
-
-
-@pytest.mark.parametrize("is_new", [True, False])
-def test_passing_all_on_takes_the_parts_of_a_split_unless_they_are_marked(town, is_new):
-    opinion(town, "很热心，多走访", "praise", about=town.tang, released=False)
-    parts = "很热心|多走访|电话13912345678找我"
-    tab = town.sheet((TANG, "好" + parts, "表扬", "走访")) if is_new else town.sheet()
-    if not is_new:
-        tab.enter(f"row{town.raised()[0].key}-text", parts)
-    tab.enter("passes_all", "on").press()
-    assert [state[2:] for state in town.states()[-2:]] == [("passed_on", "多走访"), ("waiting", "")]

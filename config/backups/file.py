@@ -258,7 +258,8 @@ def _load_database(folder: Path) -> None:
         connections.close_all()
         for ending in ("-wal", "-shm"):  # left by a killed program, they would be applied to the restored file
             Path(f"{connection.settings_dict['NAME']}{ending}").unlink(missing_ok=True)
-        shutil.move(folder / SQLITE, connection.settings_dict["NAME"])
+        # Windows renames nothing over a file, so there it is copied; Wine lacks the call that `copy2` makes
+        shutil.move(folder / SQLITE, connection.settings_dict["NAME"], copy_function=shutil.copyfile)
         return
     with connection.cursor() as cursor:
         for table in connection.introspection.table_names(cursor):

@@ -169,7 +169,9 @@ def fill_in_by_hand(mail: Path):
     cells = [cell for row in sheet.iter_rows() for cell in row if cell.value]
     next(cell for cell in cells if cell.value.startswith("填报单位")).value += BY_HAND
     rows_of_towns = [cell.row for cell in cells if cell.value == "乡镇级"]
-    for figures, row in ((HAND_FIGURES, 0), (HAND_DEPUTIES, rows_of_towns[0]), (HAND_VOTES, rows_of_towns[1])):
+    none_of_county = {"代表总数": 0}, next(cell.row for cell in cells if cell.value == "县级")
+    of_towns = (HAND_DEPUTIES, rows_of_towns[0]), (HAND_VOTES, rows_of_towns[1])
+    for figures, row in ((HAND_FIGURES, 0), none_of_county, *of_towns):
         for heading, figure in figures.items():
             above = [cell for cell in cells if cell.value == heading][-1]
             sheet.cell(row or above.row + 1, above.column).value = figure

@@ -92,7 +92,7 @@ class Checklist(TermChange):
             grouped=Count("deputy", distinct=True, filter=Q(group__isnull=False)),
         )
 
-    @property
+    @cached_property
     def ungrouped(self) -> int:
         """An office without groups has nobody to place."""
         return self.seats["people"] - self.seats["grouped"] if self.by.congress.groups.exists() else 0

@@ -81,7 +81,7 @@ def test_points_and_appraisal_name_the_same_deputies_for_a_talk(office):
 @pytest.mark.slow
 def test_a_ledger_shows_in_the_statistics_and_the_duty_file(office):
     confirm(*ledger(office, ("2025-03-01", "调研", ""), ("2025-04-01", "调研", "")))
-    assert "履职记录（含台账导入）2条" in [part.title for part in all_parts(office.town, 2025)]
+    assert "履职记录（含台账导入）3条" in [part.title for part in all_parts(office.town, 2025)]  # one is the fixture's
     paper = duty_file(DutyFile(office.deputy_mandate, office.insider))
     text = "".join(lines_of(render(paper)))
     assert "视察、调研、执法检查2条" in text

@@ -67,7 +67,8 @@ LONGEST_NUMBER = 10
 def page_of(request: MemberRequest, code: str) -> ItemPage:
     """The item as the current user may see it, or 404."""
     by = request.membership
-    rows = with_disputes(visible_to(by), by).select_related("assessment__reviewer__user")
+    rows = with_disputes(visible_to(by), by)
+    rows = rows.select_related("assessment__reviewer__user", "opinion", "written", "remark")
     return ItemPage(get_object_or_404(rows, code=code), by)
 
 

@@ -49,8 +49,8 @@ def votes_sentence(results: list[Result]) -> str:
         words = _("%(count)s of %(of)s ballots marked “%(grade)s”")
         return words % {"count": most.count, "of": results[0].returned, "grade": glossed(most.grade)}
     best = sum(count.count for count in given)
-    grading = Rules.of(results[0].assessment.plan.parameters).grading
-    if grading and grading.base in {"present", "due", "members"}:  # another rate than the papers', so it is named
+    is_of_people = any(result.base > result.returned for result in results)  # not the papers' rate, so it is named
+    if is_of_people and (grading := Rules.of(results[0].assessment.plan.parameters).grading):
         share = {"share": percent(best, sum(result.base for result in results) or 1), "base": base_words(grading.base)}
         return _("“%(grade)s” has %(share)s%% of %(base)s") % {**share, "grade": glossed(given[0].grade)}
     # as in the papers: among the valid votes, abstentions included

@@ -131,7 +131,7 @@ def publishes(clerk: Visitor, town: Town) -> None:
     goes_on(clerk, "制定并发布方案").presses("用本单位的方案制定")
     picks(clerk, {"实施方案.docx": word_file(*SCHEME)}).presses("读取方案")
     clerk.presses("核对无误").presses("保存名单")
-    clerk.presses("发布方案").sees("方案已发布")
+    clerk.writes("会议日期", "2026-10-30").presses("登记审议情况").presses("发布方案").sees("方案已发布")
     run_due()
 
 

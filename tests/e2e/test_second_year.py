@@ -57,7 +57,7 @@ def test_the_second_year_starts_from_the_first(people: People, desk: Opens) -> N
     effort.begins("plan")
     goes_on(clerk.opens("/").sees("2025年缓述：安西夏"), "开始下一年度").presses("复制方案")
     clerk.presses("已在线下完成").presses("下一步确定代表").presses("保存名单")
-    clerk.presses("发布方案").sees("方案已发布")
+    clerk.writes("会议日期", "2026-10-30").presses("登记审议情况").presses("发布方案").sees("方案已发布")
     run_due()
     plan = Plan.objects.get(year=2026)
     effort.begins("reports")

@@ -118,11 +118,10 @@ def outdated_among(plan: Plan, *, afresh: bool = False, **about: object) -> list
 
 def _outdated_now(plan: Plan, *, afresh: bool, **about: object) -> list[KeptCopy]:
     copies = watched().filter(plan=plan, **about)
+    first_or_outdated = Q(pk__in=copies.values("pk")[: COMPARED_BY_A_PAGE + 1]) | ~Q(outdated_digest="")
     copies = copies.select_related("plan__congress", "assessment__mandate__deputy", "paper")
-    few = list(copies.defer("lines")[: COMPARED_BY_A_PAGE + 1])
-    if len(few) > COMPARED_BY_A_PAGE:
-        return list(copies.exclude(outdated_digest="").defer("lines"))
-    if few and (afresh or comparisons(plan.pk).exclude(state=Job.State.DONE).exists()):
+    few = list(copies.filter(first_or_outdated).defer("lines"))
+    if 0 < len(few) <= COMPARED_BY_A_PAGE and (afresh or comparisons(plan.pk).exclude(state=Job.State.DONE).exists()):
         for copy in few:
             outdated = compare_copy(copy)
             copy.outdated_digest = outdated.digest if outdated else ""

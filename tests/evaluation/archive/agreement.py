@@ -167,7 +167,8 @@ def _counted(text: Text, known: Known, heading: list[str], rows: list[list[str]]
     if fact and not text.key.startswith(("ballot", "half_ballot")):
         yield (fact, text.about), str(len(rows))
     if "件数" in heading:
-        yield ("征求意见", text.about), str(sum(int(row[heading.index("件数")]) for row in rows))
+        untold = re.findall(r"有(\d+)件未予转告", "".join(text.lines))
+        yield ("征求意见", text.about), str(sum(map(int, [*untold, *(row[heading.index("件数")] for row in rows)])))
     if "整改措施" in heading and text.about == YEAR:
         place = heading.index("述职代表" if "述职代表" in heading else "姓名")
         yield from ((("整改事项", name), str(sum(row[place] == name for row in rows))) for name in known.deputies)
@@ -216,9 +217,18 @@ def totals(said: Mapping[Fact, Collection[str]], known: Known) -> Iterator[Sayin
 def contradictions(texts: Iterable[Text], known: Known) -> dict[Fact, dict[str, set[str]]]:
     """Facts of which papers say different things: each value with the papers that say so."""
     said: dict[Fact, dict[str, set[str]]] = defaultdict(lambda: defaultdict(set))
+    texts = list(texts)
+    continued = {found[1] for text in texts if (found := re.fullmatch(r"(rectify_(?:notice|plan)-\w+)-\d+", text.key))}
+    notified: dict[str, dict[str, int]] = defaultdict(dict)
     for text in texts:
+        is_part = text.key in continued or text.key.rpartition("-")[0] in continued  # each tells its own day's items
         for fact, value in sayings(text, known):
-            said[fact][value].add(text.key)
+            is_own = is_part and fact[0] == "整改事项"
+            said[("本件事项", text.key) if is_own else fact][value].add(text.key)
+        if is_part and (count := re.search(r"中的整改事项(?:共|新增)(\d+)项", "".join(text.lines))):
+            notified[text.about][text.key] = int(count[1])
+    for about, counts in notified.items():
+        said["整改事项", about][str(sum(counts.values()))].add("the notices added up")
     for fact, value in list(totals(said, known)):
         said[fact][value].add("added up")
     return {fact: dict(values) for fact, values in said.items() if len(values) > 1}

@@ -146,8 +146,9 @@ def test_a_correction_promises_no_letter_where_there_is_none(clerk):
     assert ("会上曾宣布测评结果" in report, "告知" in report) == (True, False)
 
 
-def test_a_typed_name_may_be_the_deputy_whom_the_year_left_out(clerk, people):
-    mandate = people.deputy_mandate
+def test_a_typed_name_may_be_the_deputy_whom_the_year_left_out(people, signed_in, time_machine):
+    time_machine.move_to("2026-10-12 09:00+08:00")  # the file omits the first weeks of a year beyond the term
+    clerk, mandate = signed_in(people.insider), people.deputy_mandate
     make_plan(people.town, year=day(0).year)
     assert "未列入当年述职名单" in page_text(clerk, "duty_file", mandate.pk)
     hold(clerk, reporting=mandate.deputy.name, day=day(0), from_roster="")

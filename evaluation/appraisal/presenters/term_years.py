@@ -70,8 +70,8 @@ def scores_of(term: Term) -> QuerySet[Any]:
     """Return a term's scores with `is_told`: the year `has_points`, not all nought, nor base alone if marginal."""
     scores = YearScore.objects.filter(mandate__term=term).order_by()
     earned = Entry.objects.filter(mandate=OuterRef("mandate"), year=OuterRef("year")).exclude(key="start")
-    told = has_points(term.congress_id, years_touched(term)) & (~Q(year__in=marginal_years(term)) | Exists(earned))
-    told &= Q(year__in=scores.exclude(points=0).values("year"))
+    kept = has_points(term.congress_id, years_touched(term)) & Q(year__in=scores.exclude(points=0).values("year"))
+    told = kept & (~Q(year__in=marginal_years(term)) | Exists(earned))
     return scores.annotate(is_told=ExpressionWrapper(told, BooleanField()))
 
 

@@ -2,7 +2,6 @@
 
 from evaluation.figures.importers import ReportsImporter
 from evaluation.roster.actions.table_imports import keep_upload, save_upload
-from evaluation.roster.models import PriorReport
 from evaluation.roster.queries import mandates_visible_to
 from evaluation.roster.seats.levels import one_each
 from workflows.rehearsal.world import World
@@ -21,9 +20,10 @@ def bring_in_earlier_reports(world: World) -> None:
     """Import a result for each year on the roster, and for two in three of the others who are in no plan."""
     running = mandates_visible_to(world.organiser).filter(ended_on=None)
     waiting = one_each(running).filter(deputy__mandates__assessments=None, prior_reports=None).distinct()
-    on_roster = PriorReport.objects.filter(mandate__in=one_each(running), is_listed=False).order_by("pk")
+    seats = one_each(running).select_related("deputy").prefetch_related("prior_reports").order_by("pk")
+    on_roster = [report for mandate in seats for report in mandate.prior_reports.all() if not report.is_listed]
     lines = [_HEADING]
-    for number, report in enumerate(on_roster.select_related("mandate__deputy")):
+    for number, report in enumerate(on_roster):
         lines.append(f"{report.mandate.deputy.distinct_name},{report.year},{_OUTCOMES[number % len(_OUTCOMES)]}")
     for number, mandate in enumerate(waiting.select_related("deputy", "term").order_by("pk")):
         year = mandate.term.started_on.year + number % 3

@@ -92,7 +92,6 @@ SHOTS = (
 )
 
 
-@pytest.mark.allow_hosts(["127.0.0.1", "::1", "localhost", "192.0.2.1", "10.255.255.255"])
 @pytest.mark.parametrize("until", sorted({shot.until for shot in SHOTS}))
 def test_pictures(until: str, rehearsed: Callable[[str], Year], desk: Opens, phone: Opens) -> None:
     year = rehearsed(until)

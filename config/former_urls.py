@@ -31,6 +31,13 @@ RENAMED = {
     "stuck/<int:code>/settled/": "/stuck/{code}/resolve/",
     "votes/<slug:code>/paper/settle/": "/votes/{code}/paper/resolve/",
 }
+# under /help/, whose own route takes every name: the view redirects these
+GUIDES = {
+    "change-a-meeting": "prepare-a-meeting",
+    "count-in-the-hall": "record-a-tally",
+    "count-paper-ballots": "hold-the-meeting",
+    "hold-a-single-meeting": "prepare-a-meeting",
+}
 
 
 def _leads(old: str, new: str, *, excel: bool = False, status: int = HTTPStatus.PERMANENT_REDIRECT) -> URLPattern:

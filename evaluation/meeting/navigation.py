@@ -28,6 +28,4 @@ def hit(meeting: Meeting) -> Hit:
 
 add_search(_("Meetings"), "meetings", search, hit, order=18)
 add_menu_entry(EVALUATION, "meetings", _("Meetings"), {Role.ORGANISER, Role.GROUP_LEADER, Role.TELLER}, order=50)
-add_guide(Chapter.EVALUATION, "hold-the-meeting", order=40, paths=["meetings", "votes"])
-add_guide(Chapter.EVALUATION, "count-paper-ballots", order=50)
-add_guide(Chapter.EVALUATION, "change-a-meeting", order=45)
+add_guide(Chapter.EVALUATION, "hold-the-meeting", order=58, paths=["votes"])

@@ -11,5 +11,4 @@ add_search(
     _("Said in the hall or written on ballots"), "meetings", search_raised, lambda hit: hit, order=41, is_listed=False
 )
 add_guide(Chapter.EVALUATION, "follow-up-results", order=60, paths=["results"])
-add_guide(Chapter.EVALUATION, "count-in-the-hall", order=53)
 add_guide(Chapter.EVALUATION, "record-a-tally", order=55)

@@ -4,10 +4,12 @@ Run by name, not collected with the tests. Every page passes the checks of the e
 """
 
 import os
+import subprocess
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from io import BytesIO
 from pathlib import Path
+from typing import Any
 
 import pytest
 from django.conf import LazySettings
@@ -17,6 +19,12 @@ from PIL import Image
 from playwright.sync_api import expect
 from pytest_django.live_server_helper import LiveServer
 
+from documents.conversion.libreoffice import to_pdf
+from documents.facts import KINDS, Letter
+from documents.papers import render
+from documents.samples import sample
+from documents.statements.mandates import Departure
+from evaluation.archive.style.house_style import usual_masthead
 from evaluation.meeting.actions import open_vote, start_clock, stop_clock
 from evaluation.meeting.models import Meeting
 from evaluation.result.actions import announce_results
@@ -171,6 +179,34 @@ def test_pictures_of_a_teller(
         teller.page.keyboard.press(key)
     _keep(teller.looks(), f"tellers-desk-{language[:2]}.png", TALLEST["desk"])
     _cached_polls.clear()
+
+
+UPWARD = {"reporter": "云岭镇人大主席团", "addressee": "江湾区人大常委会", "deferred": (), "withdrawn": ()}
+MOVED = {"departures": (Departure("莫远山", "第7选区", "调离本行政区域"),), "arrivals": ()}
+
+
+@pytest.mark.parametrize(
+    ("name", "kind", "scheme", "facts", "letter"),
+    [
+        (
+            "report",
+            "presidium_report",
+            "town",
+            UPWARD,
+            Letter(number="云人发〔2026〕6号", signer="夏知秋", upward=True),
+        ),
+        ("mandate", "termination_notice", "county", MOVED, Letter(number="2026年第2号")),
+        ("projects", "decision_notice", "county", {}, Letter(number="2026年第1号")),
+    ],
+)
+def test_pictures_of_papers(name: str, kind: str, scheme: str, facts: dict[str, Any], letter: Letter) -> None:
+    """The first page of a sample as it is issued; needs LibreOffice and `pdftoppm`."""
+    paper, form = replace(sample(kind, scheme), **facts), KINDS[kind].form
+    issued = replace(letter, form=form, masthead=usual_masthead(form, paper.letterhead.removesuffix("文件")))
+    (pdf,) = to_pdf([render(replace(paper, letter=issued))])
+    drawn = subprocess.run(["pdftoppm", "-png", "-singlefile", "-r", "70"], input=pdf, capture_output=True, check=True)
+    with Image.open(BytesIO(drawn.stdout)) as page:
+        page.quantize(COLOURS, dither=Image.Dither.NONE).save(FOLDER / f"paper-{name}.png", optimize=True)
 
 
 def _keep(visitor: Visitor, name: str, tallest: int) -> None:

@@ -103,6 +103,8 @@ def chart_of(rows: Sequence[Standing], head: object) -> dict[str, Any]:
     total, overdue = total_of(row.counts for row in rows), sum(row.overdue for row in rows)
     words = _("Problems raised: %(raised)s. Still open: %(open)s, overdue: %(overdue)s, disputed: %(disputed)s")
     title = words % {"raised": total.raised, "open": total.still_open, "overdue": overdue, "disputed": total.disputed}
+    if total.undecided:
+        title += _("; awaiting a decision: %(undecided)s") % {"undecided": total.undecided}
     names = (_("Rectified"), _("On schedule"), _("Due soon"), _("Overdue"), _("Disputed"), _("Undecided"))
     rest = _("Ended otherwise")
     parts = [_parts(row) for row in rows]

@@ -174,6 +174,10 @@ def test_a_collector_is_offered_the_open_one_alone(
     close_collection(assessment=open_one, by=people.insider)
     assert "<textarea" not in browser.get(address).content.decode()
     assert address not in browser.get(reverse("list_opinions")).content.decode()
+    assert "不能登记新的意见" in browser.get(reverse("list_opinions")).text
+    offices_page = signed_in(people.insider).get(reverse("list_opinions")).text
+    assert "录入、审核意见" in offices_page  # remarks in the hall are still to come
+    assert "不能登记新的意见" not in offices_page
 
 
 @pytest.mark.slow

@@ -13,9 +13,11 @@ from django.urls import reverse
 from django.utils import timezone
 from PIL import Image
 
+from documents.statements.problems import ProblemCounts
 from evaluation.figures.statistics import all_parts
 from evaluation.rectification.actions import add_item, confirm_resolved
 from evaluation.rectification.models import Item
+from evaluation.rectification.overview import Standing, chart_of
 from tests.bench.budgets import PAGE_QUERIES
 from tests.evaluation.rectification.five import (
     CLINIC,
@@ -123,3 +125,15 @@ def test_several_items_are_signed_off_at_once_beside_their_photographs(assessmen
     assert list(Item.objects.filter(state="closed")) == [first]
     leader.post(address, {"all": "yes", "shown": [second.code]})
     assert list(Item.objects.filter(state="handed_in")) == [third], "it came in after the page was shown"
+
+
+@pytest.mark.parametrize(
+    ("counts", "ending"),
+    [
+        (ProblemCounts(still_open=6, undecided=12), "群众有异议0项；另有12项未定处理意见"),
+        (ProblemCounts(still_open=6, solved=12), "群众有异议0项"),
+    ],
+)
+def test_the_title_of_the_chart_does_not_pass_undecided_problems_off_as_finished(counts, ending):
+    title = chart_of([Standing("第一代表小组", counts)], "小组")["title"]
+    assert title == f"共提出问题18项，未办结6项，逾期0项，{ending}"

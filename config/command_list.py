@@ -14,7 +14,7 @@ COMMANDS = {
     "import_roster": ("imports a roster", "导入名册"),
     "hall_certificate": ("makes a certificate for https in the hall", "生成会场 https 所用的证书"),
     "read_table": ("shows how a spreadsheet is read", "查看表格的识别结果"),
-    "count_votes": ("checks and grades a table of vote totals", "核对计票表并评定等次"),
+    "count_votes": ("checks and grades a table of vote totals", "核对计票统计表并评定等次"),
     "replay_points": ("scores a duty ledger", "按履职台账试算积分"),
     "rehearse": ("plays a whole year with fictitious people", "用虚构人员演练一个年度"),
     "demo": ("loads the demonstration and prints its accounts", "装入演示数据并显示演示账号"),

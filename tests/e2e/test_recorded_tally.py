@@ -42,7 +42,7 @@ def test_a_sheet_is_copied_mended_and_corrected(screen, request, people):
     clerk.writes(f"唐小溪 · {second}", "9").presses("录入计票结果").sees("勾选后再次保存")
     clerk.chooses("不在方案安排的").presses("录入计票结果").sees("共2名代表").sees("人工计票")
     clerk.presses("更正票数").writes(f"唐小溪 · {best}", "9").writes(f"唐小溪 · {second}", "20")
-    clerk.chooses("签字的计票单本身有误")
+    clerk.chooses("签字的计票统计表本身有误")
     clerk.writes("更正原因", "两栏录反").presses("保存更正").sees("唐小溪的异议期限重新计算")
     assert Result.objects.first().grade == second
     if screen == "desk":

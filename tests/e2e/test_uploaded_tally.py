@@ -19,7 +19,7 @@ def test_score_sheets_fill_the_tally_form(desk, people, signed_in, tmp_path):
     clerk = desk(people.insider).opens(reverse("record_tally", args=[meeting.code]))
     clerk.page.locator("input[name=table]").set_input_files(tmp_path / "评分.xlsx")
     clerk.presses("核对表格").chooses("票面上没有", FIRST).presses("记住").sees("1人一致，1人不一致")
-    clerk.presses("填入计票单").sees("尚未保存")
+    clerk.presses("填入计票统计表").sees("尚未保存")
     for label, typed in {"应到": "12", "实到": "12", "发出": "12", "签字的监票人": "简票"}.items():
         clerk.writes(label, typed)
     clerk.presses("录入计票结果").sees("75.00")

@@ -76,7 +76,7 @@ def test_one_page_enters_a_meeting_of_which_nothing_was_known(trio, people, sign
     assert not Poll.objects.exists()
     own = signed_in(people.deputy).get(reverse("result", args=[ours.code]))
     for shown in (page, own):
-        assert "据签字计票单录入" in shown.text
+        assert "据签字计票统计表录入" in shown.text
         assert not any(claim in shown.text for claim in ("校验码", "票册", "SHA"))
     stored = Scan.objects.get()
     address = reverse("recording_scan", args=[stored.recording.code, stored.pk])

@@ -54,19 +54,19 @@ def _rated(scope: Scope) -> QuerySet[Assessment]:
 def meetings_ready(scope: Scope) -> bool:
     """Every deputy of the round is on the agenda of a meeting that is ready."""
     ready = AgendaItem.objects.filter(meeting__practice_of=None, meeting__state__in=READY)
-    return not _rated(scope).exclude(pk__in=ready.values("assessment")).exists()
+    return counted(scope) or not _rated(scope).exclude(pk__in=ready.values("assessment")).exists()
 
 
 def vote_called(scope: Scope) -> bool:
     """For every deputy a poll was prepared in the meeting; practice does not count."""
-    places = AgendaItem.objects.filter(assessment__in=_rated(scope), meeting__practice_of=None)
+    places = AgendaItem.objects.filter(assessment__plan=scope.plan, meeting__practice_of=None)
     called = places.filter(~Q(meeting__poll_code="") | Q(meeting__state=MeetingState.CLOSED))
-    return called.values("assessment").distinct().count() == _rated(scope).count()
+    return counted(scope) or not _rated(scope).exclude(pk__in=called.values("assessment")).exists()
 
 
 def counted(scope: Scope) -> bool:
     """The certified count was made into a result for every deputy."""
-    return not _rated(scope).filter(result__isnull=True).exists()
+    return scope.is_counted
 
 
 def somebody_rated(scope: Scope) -> bool:

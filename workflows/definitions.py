@@ -35,12 +35,6 @@ def steps_in(definition: Any) -> tuple[Step, ...]:
     return tuple(node for node in nodes_in_order(definition) if isinstance(node, Step))
 
 
-@cache
-def actions_that_advance(definition: Any) -> frozenset[str]:
-    """Those that may end a step, or change whom it asks."""
-    return frozenset(action for step in steps_in(definition) for action in step.after)
-
-
 def _defined_steps(definition: Any, rules: Rules) -> list[DefinedStep]:
     nodes = [node for node in nodes_in_order(definition) if isinstance(node, Step | Launch)]
     had = [node for node in nodes if isinstance(node, Launch) or node.applies(rules)]

@@ -31,6 +31,12 @@ def deploy(plan: Plan) -> None:
         jobs.enqueue(kind="plan.deploy", key=f"{_KEY}{plan.pk}", congress_id=plan.congress_id, facts={"plan": plan.pk})
 
 
+def deploy_newcomers(plan: Plan) -> None:
+    """The same for those who have come onto the list since."""
+    if has_step(plan, Stage.DRAFTING) and (coming := list(taking_part(plan).filter(report=None))):
+        deploy_some(coming, system_membership(plan.congress))
+
+
 def unfinished_deployment(plan: Plan) -> Job | None:
     return _unfinished(f"{_KEY}{plan.pk}").first()
 

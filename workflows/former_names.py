@@ -41,6 +41,8 @@ keep_names(
 # single names
 keep_names(
     {
+        "workflows.advancing": now_in("workflows.former", "advance") | now_in("workflows.position", "waiting"),
+        "workflows.definitions": now_in("workflows.former", "actions_that_advance"),
         "workflows.conditions": now_in("workflows.former", "announced_on_the_spot", "collects_opinions", "rectifies"),
         "workflows.deployment": now_in("workflows.jobs.runners.deployment", "deploy_the_rest"),
         "workflows.jobs.registry": now_in("evaluation.core.jobs", "NotSent"),

@@ -6,7 +6,7 @@ rehearsal all drive it the same way.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import TYPE_CHECKING
@@ -23,6 +23,7 @@ Listener = Callable[["Membership", str, "Sequence[Model]"], None]
 _listeners: list[Listener] = []
 _Held = dict[str, list[tuple["Membership", "Model"]]]  # action → who did it to what
 _held: ContextVar[_Held | None] = ContextVar("held_events", default=None)
+_left: ContextVar[dict[Hashable, Callable[[], object]] | None] = ContextVar("left_to_the_end", default=None)
 
 
 def on_event(listener: Listener) -> None:
@@ -46,6 +47,26 @@ def told_together(*actions: str) -> Iterator[None]:
     for action, events in held.items():
         if events:
             _tell(events[-1][0], action, [target for _by, target in events])
+
+
+@contextmanager
+def in_one_go() -> Iterator[None]:
+    """Mark a block of many actions in one transaction: what listeners leave to its end is done once."""
+    left: dict[Hashable, Callable[[], object]] = {}
+    token = _left.set(left)
+    try:
+        yield
+    finally:
+        _left.reset(token)
+    for work in left.values():
+        work()
+
+
+def at_the_end(key: Hashable, work: Callable[[], object]) -> bool:
+    """Leave work to the end of `in_one_go`, once for each key. Return False outside such a block."""
+    if (left := _left.get()) is not None:
+        left[key] = work
+    return left is not None
 
 
 def log_event(by: Membership, action: str, target: Model, **facts: str | int | bool | None) -> None:

@@ -164,8 +164,13 @@ def refresh(model: type[Model], ids: Iterable[int]) -> bool:
     if _subjects[name].lock and connection.features.has_select_for_update:
         rows = model._base_manager.select_for_update(no_key=True).filter(pk__in=subject_ids)  # noqa: SLF001
         list(rows.order_by("pk").values_list("pk"))
-    new = {todo.key: todo for todo in wanted(model, subject_ids)}
-    old = {todo.key: todo for todo in Todo.objects.filter(subject_type=name, subject_id__in=subject_ids).order_by()}
+    stored = Todo.objects.filter(subject_type=name, subject_id__in=subject_ids).order_by()
+    return store(wanted(model, subject_ids), stored)
+
+
+def store(asked: Iterable[Todo], stored: Iterable[Todo]) -> bool:
+    """Put the `asked` to-dos in the place of the `stored` ones; return whether anything changed."""
+    new, old = {todo.key: todo for todo in asked}, {todo.key: todo for todo in stored}
     changed = []
     for key in new.keys() & old.keys():
         values = {field: getattr(new[key], field) for field in WRITTEN}

@@ -26,6 +26,15 @@ def _defined(plan: Plan) -> list[PlanStep]:
     ]
 
 
+def has_other_steps(plan: Plan) -> bool:
+    """Whether the definition gives the plan's rules other steps than those that were written."""
+    stored, defined = (
+        [(step.name, step.stage, step.waits_for, step.asks, step.is_strict, step.is_listed) for step in steps]
+        for steps in (plan.steps.all(), _defined(plan))
+    )
+    return stored != defined
+
+
 def write_steps(plan: Plan) -> bool:
     """Write what the definition says of the plan's rules now; return whether the plan has other steps than before.
 

@@ -35,7 +35,6 @@ class SingleMeetingFlow(flow.Flow):
         who=who_holds,
         page="plan",
         over=conditions.meetings_ready,
-        after=["meeting.make_ready", "meeting.set_agenda", "meeting.cancel_meeting", "meeting.create_meeting"],
     ).Next(this.count)
 
     # by phone or on paper: a recorded tally ends it like a certified vote
@@ -45,7 +44,6 @@ class SingleMeetingFlow(flow.Flow):
         who=who_holds,
         page="plan",
         over=conditions.somebody_rated,
-        after=["result.make_results"],
     ).Next(this.afterwards)
 
     afterwards = (
@@ -68,7 +66,6 @@ class SingleMeetingFlow(flow.Flow):
         has_deadline=False,
         page="plan",
         over=conditions.notified_or_sealed,
-        after=["result.announce_results", "archive.seal_bundle"],
     ).Next(this.all_done)
 
     tell = Step(
@@ -76,7 +73,6 @@ class SingleMeetingFlow(flow.Flow):
         stage=Stage.MEETING,
         when=conditions.tells_in_private,
         over=conditions.notified_or_sealed,
-        after=["result.feed_back", "archive.seal_bundle"],
     ).Next(this.all_done)
 
     # -- one button each
@@ -103,7 +99,6 @@ class SingleMeetingFlow(flow.Flow):
         ),
         asks=[result.GIVE_RESULT, rectification.BEGIN, *rectification.KINDS],
         over=lambda scope: conditions.notified_or_sealed(scope) and not rectification.holds_up(scope.deputies()),
-        after=["rectification.close_list"],
     ).Next(this.all_done)
 
     archive = Step(
@@ -113,7 +108,6 @@ class SingleMeetingFlow(flow.Flow):
         who=the_organiser,
         page="archive",
         over=conditions.sealed,
-        after=["archive.seal_bundle"],
     ).Next(this.all_done)
 
     report_upward = Step(
@@ -123,7 +117,6 @@ class SingleMeetingFlow(flow.Flow):
         who=the_organiser,
         page="archive",
         over=conditions.reported_upward,
-        after=["archive.report_upward"],
     ).Next(this.all_done)
 
     all_done = Meet().Annotation(title=_("Nothing left to do")).Next(this.finish)

@@ -66,12 +66,6 @@ class ReviewFlow(flow.Flow):
         stage=Stage.REVIEW,
         early=True,
         asks=[report.DRAFT, report.REVISE, report.REVIEW],
-        undone_by=[
-            "report.return_report",
-            "report.take_back_review",
-            "report.take_back_submission",
-            "plan.rejoin_round",
-        ],
     ).Next(this.before_meeting)
 
     before_meeting = flow.Split().Annotation(title=_("Prepare")).Next(this.circulation).Next(this.ready)
@@ -87,7 +81,6 @@ class ReviewFlow(flow.Flow):
         who=the_organiser,
         page="meetings",
         over=conditions.meetings_ready,
-        after=["meeting.make_ready", "meeting.set_agenda"],
     ).Next(this.count)
 
     count = Step(
@@ -97,7 +90,6 @@ class ReviewFlow(flow.Flow):
         who=the_organiser,
         page="meetings",
         over=conditions.counted,
-        after=["result.make_results"],
         on_paper=_("Enter the results of the meeting held on paper"),
         paper_page="record_held_meeting",
     ).Next(this.rated)
@@ -114,7 +106,6 @@ class ReviewFlow(flow.Flow):
         who=the_organiser,
         page="meetings",
         over=conditions.all_notified,
-        after=["result.announce_results"],
         on_paper=_("Record that the results were announced"),
     ).Next(this.letter)
 
@@ -133,7 +124,6 @@ class ReviewFlow(flow.Flow):
         when=conditions.names(Stage.RECTIFICATION),  # not after a 票决
         asks=rectification.KINDS,
         over=lambda scope: not rectification.holds_up(scope.deputies()),
-        after=["rectification.close_list", "archive.seal_bundle"],
     ).Next(this.again)
 
     again = Step(
@@ -143,7 +133,6 @@ class ReviewFlow(flow.Flow):
         listed=lambda rules: "report_again" in rules.after_poor,
         asks=[review.RATE_AGAIN],
         over=nobody_is_rated_again,
-        after=["review.record_step"],
     ).Next(this.archive)
 
     # -- like a year it does not wait for rectification; it does for further ratings (`evaluation/review/sealing.py`)
@@ -154,7 +143,6 @@ class ReviewFlow(flow.Flow):
         who=lambda scope: [] if any(awaited_ratings(scope.plan)) else the_organiser(scope),
         page="archive",
         over=conditions.sealed,
-        after=["archive.seal_bundle"],
     ).Next(this.report_upward)
 
     report_upward = Step(
@@ -164,7 +152,6 @@ class ReviewFlow(flow.Flow):
         who=the_organiser,
         page="archive",
         over=conditions.reported_upward,
-        after=["archive.report_upward"],
     ).Next(this.finish)
 
     finish = flow.Function(this.finish_review).Annotation(title=_("Close the record")).Next(this.end)

@@ -10,11 +10,12 @@ from evaluation.core import todos
 from evaluation.core.installation.schema import lacks_migrations
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import PlanState
-from evaluation.plan.steps import write_steps
+from evaluation.plan.steps import has_other_steps, write_steps
 from evaluation.roster.saving.namesakes import mark_namesakes
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.states import State as SuggestionState
-from workflows.definitions import flow_of
+from workflows.position import follow, start_anew
+from workflows.processes import running_cycle
 
 REPORT_EVERY = 100  # plans; a city's ten years take some minutes
 
@@ -30,9 +31,13 @@ def refresh_todos(*, using: str, plan: Sequence[object] = (), stdout: TextIO | N
         if stdout and number % REPORT_EVERY == 0:
             stdout.write(f"  Updating to-dos: plan {number} of {len(years)}\n")
         with transaction.atomic():
-            if year.published_at:
+            has_changed = year.published_at and has_other_steps(year)
+            if has_changed:
                 write_steps(year)
             todos.refresh(Assessment, Assessment.objects.filter(plan=year).values_list("pk", flat=True))
+            if has_changed and running_cycle(year):
+                start_anew(year)
+            follow(year.pk)
             todos.refresh(Plan, [year.pk])
     with transaction.atomic():
         unacknowledged = Suggestion.objects.filter(state=SuggestionState.HANDED_OVER)
@@ -40,8 +45,7 @@ def refresh_todos(*, using: str, plan: Sequence[object] = (), stdout: TextIO | N
     for stranded in Plan.objects.filter(pk__in=_without_process()):
         with transaction.atomic():
             mark_namesakes(stranded.congress)  # it had no marks
-            flow_of(stranded).start.run(_process_seed=stranded)  # it stops where the rows say that the work is
-            todos.refresh(Plan, [stranded.pk])
+            start_anew(stranded)
 
 
 def _without_process() -> list[int]:

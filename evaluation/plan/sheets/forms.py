@@ -25,6 +25,7 @@ from documents.forms.limits import limit_other_fields
 from documents.forms.paging import MOST_CELLS, MOST_MEGABYTES
 from documents.forms.seen import decides_on
 from documents.rollback import atomic_with_files
+from evaluation.core.audit import in_one_go
 from evaluation.core.recording import event_day_error, recording
 from evaluation.core.wording import join_words
 from evaluation.plan.actions.common import lock_assessments
@@ -200,6 +201,7 @@ class Sheet(forms.Form):
         return self.cleaned_data
 
     @atomic_with_files()
+    @in_one_go()
     def save(self, by: Membership, **_for_all: Any) -> int:
         """Save all filled rows or none, and return how many they were."""
         self._lock()

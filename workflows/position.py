@@ -1,0 +1,176 @@
+"""Where a plan's process stands. That follows from the rows: each step says whether it is over."""
+
+from collections.abc import Collection, Iterable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+
+from django.db.models import prefetch_related_objects
+from viewflow.workflow import PROCESS, STATUS
+from viewflow.workflow.models import Process, Task
+
+from evaluation.core import todos
+from evaluation.core.models import Todo
+from evaluation.plan.models import Assessment, Plan, PlanStep, StepHold
+from evaluation.plan.states import IN_FORCE, PlanState
+from evaluation.plan.steps import EVERYBODY, has_other_steps, write_steps
+from evaluation.plan.todos import plan_reminders
+from evaluation.roster.models import Membership
+from workflows.definitions import flow_of, steps_in
+from workflows.deployment import deploy_newcomers
+from workflows.graph import nodes_before, runs_in_rounds
+from workflows.nodes import Step
+from workflows.processes import cycle_of, forget_cycles, running_cycle
+from workflows.scope import Scope, round_of, rounds
+
+WAITING = (STATUS.NEW, STATUS.STARTED)
+_on_the_move: ContextVar[frozenset[int]] = ContextVar("on_the_move", default=frozenset())
+
+
+@contextmanager
+def _moving(plan: Plan) -> Iterator[None]:
+    """What the process does itself, such as opening reports, is not followed while it is half way."""
+    token = _on_the_move.set(_on_the_move.get() | {plan.pk})
+    try:
+        yield
+    finally:
+        _on_the_move.reset(token)
+
+
+def follow(
+    plan_id: int, by: Membership | None = None, groups: Collection[int | None] = (), *, of_list: bool = True
+) -> bool:
+    """Put the process where the rows say, forward or back, and write its to-dos. Return whether it moved.
+
+    `groups`: only the rounds of these were touched. `of_list`: somebody may have come onto the plan's list.
+    The process is locked before the rows are read: of the last two reports accepted at once, one sees the other.
+    """
+    process = None if plan_id in _on_the_move.get() else cycle_of(Plan(pk=plan_id), lock=True)
+    if process is None:
+        return False
+    plan = process.seed = Plan.objects.get(pk=plan_id)
+    if plan.state not in IN_FORCE:
+        return _stop(plan, process)
+    if plan.state == PlanState.FINISHED and process.finished:
+        return False
+    prefetch_related_objects([plan], "steps")
+    with _moving(plan):
+        if of_list and plan.state == PlanState.RUNNING:
+            deploy_newcomers(plan)
+        touched = {EVERYBODY, *filter(None, groups)} if any(groups) else None
+        position = _Position(process, touched)
+        if process.status == PROCESS.CANCELED or has_other_steps(plan) or position.is_too_far():
+            start_anew(plan)
+        elif position.go_on(by):
+            todos.refresh(Plan, [plan.pk])
+        else:
+            position.write_todos()
+            return False
+    return True
+
+
+def _stop(plan: Plan, process: Process) -> bool:
+    """Cancel the process of a plan that was cancelled, or is a draft again."""
+    runs = process.finished is None
+    if runs:
+        flow_of(plan).instance.cancel(process)
+        todos.refresh(Assessment, plan.assessments.values_list("pk", flat=True))
+        todos.refresh(Plan, [plan.pk])
+    return runs
+
+
+def start_anew(plan: Plan) -> None:
+    """Replace the plan's process by a new one. Each step asks the rows first, so it stops where the work is."""
+    cycle_of(plan, lock=True)
+    plan = Plan.objects.get(pk=plan.pk)
+    forget_cycles(plan)
+    StepHold.objects.filter(step__plan=plan).delete()
+    if has_changed := has_other_steps(plan):
+        write_steps(plan)
+    holds = StepHold.objects.bulk_create(  # each is released when the process comes to its step
+        StepHold(step=step, round=number)
+        for step in PlanStep.objects.filter(plan=plan, is_strict=True)
+        for number in _rounds_of(flow_of(plan).instance.node(step.name), plan)
+    )
+    if holds or has_changed:
+        todos.refresh(Assessment, plan.assessments.values_list("pk", flat=True))
+    with _moving(plan):
+        flow_of(plan).start.run(_process_seed=plan)
+    todos.refresh(Plan, [plan.pk])
+
+
+def _rounds_of(step: Step, plan: Plan) -> list[int]:
+    return rounds(plan) if runs_in_rounds(step) else [EVERYBODY]
+
+
+def waiting(process: Process, rounds: set[int] | None = None) -> list[Task]:
+    """Return the steps that wait now, in these rounds."""
+    tasks = Task.objects.filter(process=process, status__in=WAITING).order_by("pk")
+    return [task for task in tasks if isinstance(task.flow_task, Step) and (rounds is None or round_of(task) in rounds)]
+
+
+class _Position:
+    """The waiting steps of a locked process. Only the `touched` rounds are asked; None stands for all."""
+
+    def __init__(self, process: Process, touched: set[int] | None = None) -> None:
+        self.process, self.plan, self.touched = process, process.seed, touched
+        self.tasks = waiting(process)
+        self._scopes: dict[int, Scope] = {}
+
+    def _is_touched(self, number: int) -> bool:
+        return self.touched is None or number in self.touched
+
+    def _scope(self, number: int) -> Scope:
+        return self._scopes.setdefault(number, Scope(self.plan, number or None))
+
+    def _is_open(self, step: Step, number: int) -> bool:
+        return step.is_in(self._scope(number)) and not step.is_over(self._scope(number))
+
+    def _has_passed(self, step: Step, number: int) -> bool:
+        """Whether nothing waits at the step or before it, in this round."""
+        return not any(
+            task.flow_task.name in {step.name, *nodes_before(step)}
+            and (round_of(task) == number or not (runs_in_rounds(step) and runs_in_rounds(task.flow_task)))
+            for task in self.tasks
+        )
+
+    def is_too_far(self) -> bool:
+        """Whether a step that lies behind is not over: something was taken back, or somebody has come."""
+        touched = list(filter(self._is_touched, rounds(self.plan)))
+        return any(
+            self._has_passed(step, number) and self._is_open(step, number)
+            for step in steps_in(self.process.flow_class)
+            for number in (touched if runs_in_rounds(step) else [EVERYBODY])
+        )
+
+    def go_on(self, by: Membership | None) -> bool:
+        """Complete the waiting steps that are over; each that follows passes by itself if it is over too."""
+        asked = [task for task in self.tasks if self._is_touched(round_of(task))]
+        over = [task for task in asked if not self._is_open(task.flow_task, round_of(task))]
+        for task in over:
+            with task.activation() as activation:
+                activation.go_on(by.user_id if by else None)
+        return bool(over)
+
+    def todos(self) -> Iterator[Todo]:
+        """Yield what the waiting steps, and those beside them, ask for once in a round."""
+        names, year = {task.flow_task.name for task in self.tasks}, self._scope(EVERYBODY)
+        for task in self.tasks:
+            if self._is_touched(round_of(task)):
+                yield from task.flow_task.todos(self._scope(round_of(task)))
+        for step in steps_in(self.process.flow_class):
+            if names and names <= step.beside and self._is_open(step, EVERYBODY):
+                yield from step.todos(year)
+
+    def write_todos(self) -> None:
+        stored = Todo.objects.filter(subject_type="plan.plan", subject_id=self.plan.pk).order_by()
+        todos.store(self.todos(), (todo for todo in stored if self._is_touched(Step.round_asked(todo))))
+
+
+def _of_plans(plans: Iterable[Plan]) -> Iterator[Todo]:
+    for process in filter(None, (running_cycle(plan, lock=True) for plan in plans)):
+        prefetch_related_objects([process.seed], "schedule")
+        yield from _Position(process).todos()
+
+
+# the plan itself is locked first by its own actions: to lock it here, last, would close a circle
+todos.derive(Plan, todos.Subject(Plan.objects.all, _of_plans, lock=False, reminders=plan_reminders))

@@ -24,6 +24,7 @@ from evaluation.core.transitions import Transition, allowed
 from evaluation.roster.models import Membership, User
 from tests.walker.arguments import Action, Arguments
 from tests.walker.cycle import M, update
+from tests.walker.position import assert_restart_changes_nothing, plans_of, restart
 from tests.walker.world import World
 
 T = TypeVar("T")
@@ -135,6 +136,7 @@ class Walker:
         if offered and any(isinstance(value, Model) and value.pk is None for value in arguments.values()):
             return False  # the row has nothing to do it to
         what = f"{name_of(action)} by {by.user.username} ({by.role}) on {type(row).__name__} {state_of(row)}"
+        plans = plans_of(row) if offered else []
         try:
             with writes() as written:
                 refusal = refusal_of(action, arguments | {"by": by})
@@ -146,6 +148,7 @@ class Walker:
             assert not written, f"{what} is not offered, but writes"
         elif refusal is None:
             self.done.add(action)
+            assert_restart_changes_nothing(plans, what)
         else:
             assert not raised_by_transition(refusal), f"{what} is offered, but a transition refuses it: {refusal!r}"
             assert not isinstance(refusal, NotAllowed), f"{what} is offered, but not allowed"
@@ -157,8 +160,11 @@ class Walker:
         actions = [(model, action) for model in rows for action in actions_by_model()[model]]
         accounts = Membership.objects.select_related("user").order_by("pk")
         everybody = self.everybody  # read again when a role may have ended
+        started: set[int] = set()
         for model, action in self.shuffled(actions):
             if row := transition_of(action).rows().filter(pk=self.chance.choice(rows[model]).pk).first():
+                restart(set(plans_of(row)) - started)
+                started.update(plans_of(row))
                 people = self.shuffled(everybody)
                 by = next(offered_to(action, row, people), None)
                 if self.attempt(action, row, by or people[0], offered=by is not None) and model in {Membership, User}:
@@ -176,11 +182,14 @@ class Sweep(Walker):
 
     def run(self) -> None:
         for row in self.rows:
+            restart(plans_of(row))
             self.visit(row)
         for state in states_of(self.model):
             if state not in self.states:  # background work leads to it, another row's action, or other arguments
                 with undone():
-                    self.visit(update(copy(self.rows[0]), state=state))
+                    row = update(copy(self.rows[0]), state=state)
+                    restart(plans_of(row))
+                    self.visit(row)
 
     def visit(self, row: Model) -> None:
         """In a state that was visited before, only what has not been carried out yet is tried."""

@@ -1,34 +1,51 @@
-"""Where the office does the steps of a year for all deputies at once."""
+"""Where the office does the steps of a year for all deputies at once, and from when on each page has something."""
+
+from operator import itemgetter
 
 from django.utils.translation import gettext_lazy as _
 
+from documents.facts import KINDS
 from evaluation.rectification import todos as rectification
 from evaluation.report import todos as report
 from evaluation.result import todos as result
 from workflows.nodes import DeskPage
 
+
+def paper(kind: str, figure: str, key: str = "") -> DeskPage:
+    """Link to a paper once the year's `figure` is not 0: by its `key`, or to those of its kind about each deputy."""
+    return DeskPage(KINDS[kind].name, "paper" if key else "papers_of_kind", opens=itemgetter(figure), key=key or kind)
+
+
+PLAN = DeskPage(_("Rules, dates and deputies"), "plan", opens=itemgetter("always"))
+BLANK_REPORTS = DeskPage(
+    _("Blank report forms"), "blank_reports", opens=lambda year: year["runs"] and year["accepted"] < year["deputies"]
+)
 REPORTS = DeskPage(_("Record and review the reports"), "report_sheet", (report.DRAFT, report.REVISE, report.REVIEW))
 OPINIONS = DeskPage(_("Record the opinions"), "opinion_sheet")
-PACK = DeskPage(_("Prepare for the meeting"), "hold_meeting", parameter="plan")
-COUNT = DeskPage(_("Record tally"), "record_held_meeting", parameter="plan")
+PACK = DeskPage(_("Prepare for the meeting"), "hold_meeting", parameter="plan", opens=itemgetter("to_count"))
+COUNT = DeskPage(_("Record tally"), "record_held_meeting", parameter="plan", opens=itemgetter("to_count"))
 COMMENTS = DeskPage(_("Read the comments on ballots"), "opinion_sheet", (result.READ_REMARKS,))
 TELLING = DeskPage(
     _("Record the feedback"),
     "telling_sheet",
     (result.GIVE_RESULT, result.HAND_OVER, result.HAND_OVER_FURTHER, result.ACKNOWLEDGE),
+    opens=lambda year: year["runs"] and year["graded"],
 )
 MEASURES = DeskPage(
     _("Record problems and measures"),
     "measures_sheet",
     (rectification.PLAN, rectification.DECIDE, rectification.APPROVE),
+    opens=lambda year: year["in_force"] and (year["graded"] or year["listed"]),
 )
 # the archive holds the report upward, and neither waits until the measures are carried out
-UPWARD = DeskPage(_("Report to higher level"), "report_upward")
-SEALING = DeskPage(_("Seal year"), "seal_bundle", delay=1)
+UPWARD = DeskPage(_("Report to higher level"), "report_upward", opens=itemgetter("to_report"))
+SEALING = DeskPage(_("Seal year"), "seal_bundle", delay=1, opens=itemgetter("to_seal"))
+ARCHIVE = DeskPage(_("Archive"), "archive", opens=lambda year: not year["to_seal"])
 PROGRESS = DeskPage(
     _("Record progress of measures"),
     "progress_sheet",
     (rectification.CARRY_OUT, rectification.SIGN_OFF),
     delay=2,
+    opens=lambda year: year["in_force"] and year["planned"],
 )
-DISPUTES = DeskPage(rectification.RULE.title, "progress_sheet", (rectification.RULE,))
+DISPUTES = DeskPage(rectification.RULE.title, "progress_sheet", (rectification.RULE,), opens=lambda _year: False)

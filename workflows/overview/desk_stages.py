@@ -1,18 +1,15 @@
 """The stages on the office's page of a year: each with the pages where it is done, and its forms and papers."""
 
+from collections import Counter
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from django.urls import reverse
-from django.utils.translation import gettext as _
-
-from documents.facts import KINDS
 from evaluation.meeting.states import MeetingState
+from evaluation.plan.on_paper import ENTERED_ELSEWHERE
 from evaluation.plan.states import PlanState, Stage
-from workflows.definitions import flow_of, steps_in
-from workflows.flows import desk_pages
-from workflows.nodes import DeskPage
+from workflows.definitions import flow_of
+from workflows.graph import nodes_in_order
 from workflows.overview.desk import Desk, meeting_url
 from workflows.overview.year import Year
 
@@ -34,19 +31,17 @@ class StageRow:
 
 def stage_rows(year: Year, desk: Desk) -> list[StageRow]:
     """Only what can be opened now is linked. That is told from the year's counts, so no deputy costs a query."""
-    stages: list[dict[str, Any]] = year.stages
-    rows = [
-        StageRow(
-            line["label"],
-            line["state"],
-            line["when"],
-            _pages(stage, year, desk),
-            _papers(stage, year, desk),
-            line["note"],
-            stage in {Stage.ARCHIVE, Stage.REPORTING},
-        )
-        for stage, line in zip(year.listed, stages, strict=True)
-    ]
+    figures, nodes, rows = _figures(year, desk), nodes_in_order(flow_of(year.plan)), []
+
+    def links(stage: Stage, of: str) -> list[Link]:
+        pages = (page for node in nodes if getattr(node, "stage", "") == stage for page in getattr(node, of))
+        return [(str(page.title), page.url(year.plan)) for page in dict.fromkeys(pages) if page.opens(figures)]
+
+    lines: list[dict[str, Any]] = year.stages
+    for stage, line in zip(year.listed, lines, strict=True):
+        meetings = [(meeting.title, meeting_url(meeting)) for meeting in desk.meetings if stage == Stage.MEETING]
+        pages, papers = links(stage, "desk") + meetings, links(stage, "papers")
+        rows.append(StageRow(pages=pages, papers=papers, is_one_step=stage in ENTERED_ELSEWHERE, **line))
     linked: set[Link] = set()
     for row in sorted(rows, key=lambda row: row.state == "done"):  # a shared page stands at the first open stage
         row.pages[:] = [link for link in row.pages if link not in linked]
@@ -54,63 +49,19 @@ def stage_rows(year: Year, desk: Desk) -> list[StageRow]:
     return rows
 
 
-def _pages(stage: Stage, year: Year, desk: Desk) -> list[Link]:
-    plan = year.plan
-    of_steps = dict.fromkeys(page for step in steps_in(flow_of(plan)) if step.stage == stage for page in step.desk)
-    links = [(str(page.title), page.url(plan)) for page in of_steps if _is_open(page, year)]
-    if stage == Stage.DEPLOYMENT:
-        links.append((_("Rules, dates and deputies"), reverse("plan", args=[plan.code])))
-    if stage == Stage.MEETING:
-        links += [(meeting.title, meeting_url(meeting)) for meeting in desk.meetings]
-    if stage == Stage.ARCHIVE and not links:  # else sealing stands there
-        links.append((_("Archive"), reverse("archive", args=[plan.code])))
-    return links
-
-
-def _is_open(page: DeskPage, year: Year) -> bool:
-    counts, runs = year.counts, year.plan.state == PlanState.RUNNING
-    all_counted = 0 < counts["graded"] == counts["deputies"]
-    is_open = {
-        desk_pages.PACK: runs and not all_counted,
-        desk_pages.COUNT: runs and not all_counted,
-        desk_pages.TELLING: runs and counts["graded"],
-        desk_pages.MEASURES: counts["graded"] or counts["listed"],
-        desk_pages.PROGRESS: counts["planned"],
-        desk_pages.DISPUTES: False,  # they are rows of the sheet of progress
-        desk_pages.UPWARD: all_counted and not counts["reported_upward"],
-        desk_pages.SEALING: runs and all_counted,
-    }
-    return year.plan.state != PlanState.CANCELLED and bool(is_open.get(page, runs))
-
-
-def _papers(stage: Stage, year: Year, desk: Desk) -> list[Link]:
+def _figures(year: Year, desk: Desk) -> dict[str, int]:
+    """Return `Year.counts`, and what else the pages and papers of a definition may ask of the year."""
     plan, counts = year.plan, year.counts
-    is_issued_here = plan.published_at and Stage.DEPLOYMENT not in plan.on_paper
-    held = sum(meeting.state == MeetingState.CLOSED and not meeting.adds_to_id for meeting in desk.meetings)
-    # the kind; the key of a paper about the whole year, or none for one about each deputy; whether there is one yet
-    papers: dict[Stage, list[tuple[str, str, object]]] = {
-        Stage.DEPLOYMENT: [
-            ("implementation_plan", "plan", True),
-            ("issuing_notice", "issuing", is_issued_here),
-            ("mobilisation_notice", "mobilisation", is_issued_here),
-        ],
-        Stage.DRAFTING: [("duty_report", "", counts["accepted"])],
-        Stage.OPINIONS: [("opinion_form", "", counts["deputies"]), ("opinion_summary", "", counts["heard"])],
-        Stage.MEETING: [("news_brief", "news_brief", held > 1)],
-        Stage.FEEDBACK: [("feedback_letter", "", counts["graded"])],
-        Stage.RECTIFICATION: [
-            ("rectify_notice", "", counts["listed"]),
-            ("rectify_plan", "", counts["planned"]),
-            ("rectify_ledger", "ledger", counts["listed"]),
-        ],
-        Stage.ARCHIVE: [("archive_index", "index", plan.state in {PlanState.SEALED, PlanState.FINISHED})],
-        Stage.REPORTING: [("presidium_report", "upward", counts["graded"])],
+    runs, is_counted = plan.state == PlanState.RUNNING, 0 < counts["graded"] == counts["deputies"]
+    facts = {
+        "always": True,
+        "runs": runs,
+        "in_force": plan.state != PlanState.CANCELLED,
+        "issued_here": bool(plan.published_at) and Stage.DEPLOYMENT not in plan.on_paper,
+        "to_count": runs and not is_counted,
+        "met_twice": sum(one.state == MeetingState.CLOSED and not one.adds_to_id for one in desk.meetings) > 1,
+        "to_report": plan.state != PlanState.CANCELLED and is_counted and not counts["reported_upward"],
+        "to_seal": runs and is_counted,
+        "sealed": plan.state in {PlanState.SEALED, PlanState.FINISHED},
     }
-    links = [
-        (KINDS[kind].name, reverse("paper" if key else "papers_of_kind", args=[plan.code, key or kind]))
-        for kind, key, exists in papers.get(stage, ())
-        if exists
-    ]
-    if stage == Stage.DRAFTING and plan.state == PlanState.RUNNING and counts["accepted"] < counts["deputies"]:
-        links.insert(0, (_("Blank report forms"), reverse("blank_reports", args=[plan.code])))
-    return links
+    return Counter({**counts, **facts})

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import date
-from itertools import takewhile
 from typing import Any
 
 from django.db.models import CharField, Count, Exists, OuterRef, Prefetch, Q, QuerySet, Subquery, Value
@@ -17,7 +16,7 @@ from evaluation.core.tables import number_of
 from evaluation.meeting.models import AgendaItem
 from evaluation.opinion.queries import released
 from evaluation.plan.models import Assessment, Plan, PlanStep, ScheduleEntry
-from evaluation.plan.on_paper import stages_on_paper
+from evaluation.plan.on_paper import ENTERED_ELSEWHERE, stages_on_paper
 from evaluation.plan.queries import counted_in, counting_in, own_part, rules_of, schedule_of
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.plan.steps import listed_stages, steps_of
@@ -30,8 +29,12 @@ from evaluation.result.raised_counts import number_counted
 from evaluation.result.todos import ANSWER, GIVE_RESULT, HAND_OVER, READ_REMARKS
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
+from workflows.definitions import flow_of
+from workflows.graph import nodes_before
 from workflows.kinds import PRIVATE, kinds
 from workflows.overview.stage_days import done_on, still_collects
+from workflows.position import WAITING
+from workflows.processes import tasks_of
 
 OVER = DONE
 
@@ -60,7 +63,10 @@ def _dated_steps() -> QuerySet[PlanStep]:
         period=Concat(Value("plan:"), Cast(OuterRef("plan"), CharField())),
         kind__in=[name for name, kind in kinds().items() if kind[1] == Stage.RECTIFICATION],
     )
+    tasks = tasks_of(OuterRef(OuterRef("plan"))).filter(flow_task__endswith=Concat(Value("."), OuterRef("name")))
     return dated.annotate(
+        waits=Exists(tasks.filter(status__in=WAITING)),
+        was_reached=Exists(tasks),
         done_on=done_on(),
         still_collects=still_collects(),
         next_measure_due=Subquery(rectifying.exclude(due_on=None).order_by("due_on").values("due_on")[:1]),
@@ -143,15 +149,7 @@ class Year:
     @cached_property
     def stages(self) -> list[dict[str, object]]:
         """The stage line: a stage is over when the last deputy has passed it, and late when its day has gone by."""
-        open_ones = self._asked
-        # what is open may belong to a stage without dates of its own: a county's result is acknowledged, not fed back
-        order = (Stage(step.stage) for step in self.steps)
-        before_open = set(takewhile(lambda stage: stage not in open_ones, order)) if open_ones else set()
-        if open_ones and self._collected(open_ones):
-            before_open.add(Stage.OPINIONS)
-        states = {stage: self._state(stage, before_open, open_ones) for stage in self.listed}
-        if states.get(Stage.OPINIONS) == "done" and any(step.still_collects for step in self._dated_steps):
-            states[Stage.OPINIONS] = "now"
+        states = {stage: self._state(stage) for stage in self.listed}
         return [
             {
                 "label": stage.label,
@@ -177,33 +175,33 @@ class Year:
     def _asked(self) -> set[str]:
         return stages_asked([self.plan])[self.plan.pk] if self._known is None else self._known
 
-    def _collected(self, open_ones: set[str]) -> bool:
-        """Opinions are collected beside the drafting and review of reports, and may be over before these."""
-        is_asked = Stage.OPINIONS in open_ones or self._waiting(Stage.OPINIONS, open_ones) is not None
-        return not is_asked and Stage.OPINIONS in self.schedule
+    def _is_passed(self, stage: Stage) -> bool:
+        """Whether the process has gone through the steps of the stage, and no round waits at or before them."""
+        waiting = {step.name for step in self._dated_steps if step.waits}
+        node = flow_of(self.plan).instance.node
+        return bool(self._dated_steps) and all(
+            step.was_reached and not waiting & {step.name, *nodes_before(node(step.name))}
+            for step in self._dated_steps
+            if step.stage == stage
+        )
 
-    def _waiting(self, stage: Stage, open_ones: set[str]) -> PlanStep | None:
-        """The first step of the stage, if it waits for a stage that is open."""
-        first = next((step for step in self.steps if step.stage == stage), None)
-        return first if first and open_ones & first.waits_for.keys() else None
-
-    def _state(self, stage: Stage, before_open: set[Stage], open_ones: set[str]) -> str:
-        last = self._last(stage)
-        if stage in self.plan.on_paper:
-            return "now" if stage in open_ones else "done"
-        if stage in open_ones:
-            return self._past_its_day(stage) if last and last < self.today else "now"
-        sealed = self.plan.state == PlanState.SEALED and stage != Stage.REPORTING
-        waiting = self._waiting(stage, open_ones)
-        reported = stage == Stage.REPORTING and Stage.ARCHIVE in open_ones and not waiting  # asked for together
-        reported = reported or (stage == Stage.REPORTING and self._done_on(stage) is not None)  # before its turn
-        if sealed or reported or self.plan.state == PlanState.FINISHED or stage in before_open:
+    def _state(self, stage: Stage) -> str:
+        """A stage in which somebody is asked goes on, also before its turn or after it. Else the process says."""
+        last, steps = self._last(stage), [step for step in self._dated_steps if step.stage == stage]
+        if stage in self._asked:
+            return (
+                self._past_its_day(stage) if last and last < self.today and stage not in self.plan.on_paper else "now"
+            )
+        if any(step.still_collects for step in steps) and (self._is_passed(stage) or stage in self.plan.on_paper):
+            return "now"
+        is_done_early = stage in self.plan.on_paper or (stage in ENTERED_ELSEWHERE and self._done_on(stage))
+        if is_done_early or self.plan.state == PlanState.FINISHED or self._is_passed(stage):
             return "done"
-        if waiting and waiting.is_strict:
+        if steps and steps[0].is_strict and not steps[0].was_reached:
             return "next"
         # reports are reviewed as they come in: without days of its own the review begins with the drafting
         days = self.schedule.get(stage) or (self.schedule.get(Stage.DRAFTING) if stage == Stage.REVIEW else None)
-        return "now" if open_ones and days and days[0] <= self.today <= days[1] else "next"
+        return "now" if self._asked and days and days[0] <= self.today <= days[1] else "next"
 
     def _past_its_day(self, stage: Stage) -> str:
         """Measures with later days of their own make the stage late only once those have passed."""

@@ -189,9 +189,8 @@ class Year:
         """A stage in which somebody is asked goes on, also before its turn or after it. Else the process says."""
         last, steps = self._last(stage), [step for step in self._dated_steps if step.stage == stage]
         if stage in self._asked:
-            return (
-                self._past_its_day(stage) if last and last < self.today and stage not in self.plan.on_paper else "now"
-            )
+            is_past = last and last < self.today and stage not in self.plan.on_paper
+            return self._past_its_day(stage) if is_past else "now"
         if any(step.still_collects for step in steps) and (self._is_passed(stage) or stage in self.plan.on_paper):
             return "now"
         is_done_early = stage in self.plan.on_paper or (stage in ENTERED_ELSEWHERE and self._done_on(stage))

@@ -80,13 +80,16 @@ def test_a_stage_that_somebody_has_passed_is_not_called_unbegun(
 
 
 def test_the_stage_line_goes_on_while_a_result_without_a_stage_of_its_own_is_acknowledged(
-    town_plan: Plan, people: People
+    county_plan: Plan, people: People
 ) -> None:
     """The county announces on the spot: no stage of feedback, yet the deputies have a result to acknowledge."""
-    Todo.objects.filter(kind="cycle.opinions").delete()
-    Todo.objects.update(kind="outcome.acknowledge")
-    year = Year(town_plan, people.insider)
-    year.schedule = {stage: days for stage, days in year.schedule.items() if stage != "feedback"}
+    play.reports_done(county_plan)
+    play.opinions_done(county_plan)
+    play.meeting_held(county_plan)
+    for about in county_plan.assessments.all():
+        play.notified(about)
+    assert set(play.waiting(county_plan)) == {"outcome.acknowledge"}
+    year = Year(county_plan, people.insider)
     seen = {stage["state"] for stage in year.stages[:3]}
     assert (seen, year.stages[-1]["state"]) == ({"done"}, "next")
 

@@ -159,6 +159,13 @@ class Cycle:
         return draft
 
     @cached_property
+    def draft_for_the_towns(self) -> Plan:
+        by = self.people.superior
+        draft = plan.create_plan(congress=self.people.district, scheme="town", year=next(self.cast.years), by=by)
+        plan.record_approval(plan=draft, body="主任会议", decided_on=self.today, by=by)
+        return draft
+
+    @cached_property
     def plan_to_seal(self) -> Plan:
         return factories.make_plan(self.people.town, year=next(self.cast.years) - 100)  # its papers may be destroyed
 

@@ -182,8 +182,9 @@ class Sweep(Walker):
 
     def run(self) -> None:
         for row in self.rows:
-            restart(plans_of(row))
-            self.visit(row)
+            with undone():  # a start carries the items of other rows over
+                restart(plans_of(row))
+                self.visit(row)
         for state in states_of(self.model):
             if state not in self.states:  # background work leads to it, another row's action, or other arguments
                 with undone():

@@ -84,7 +84,6 @@ def test_the_stage_line_goes_on_while_a_result_without_a_stage_of_its_own_is_ack
 ) -> None:
     """The county announces on the spot: no stage of feedback, yet the deputies have a result to acknowledge."""
     play.reports_done(county_plan)
-    play.opinions_done(county_plan)
     play.meeting_held(county_plan)
     for about in county_plan.assessments.all():
         play.notified(about)

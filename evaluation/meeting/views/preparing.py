@@ -48,6 +48,7 @@ from evaluation.meeting.transitions import (
     WORD_HOST,
     being_evaluated,
     is_evaluated,
+    leader,
     records_held_meetings,
 )
 from evaluation.meeting.views.common import Page, meeting_of
@@ -65,8 +66,11 @@ from voting.states import BEFORE_OPENING
 def meetings(request: MemberRequest) -> HttpResponse:
     member = request.membership
     table = MeetingsTable(visible_to(member).order_by("-starts_at", "-pk"))
-    facts = {"may_create": CREATE.role_may(member), "may_word": WORD_HOST.may(member, member.congress)}
-    facts["may_record"] = records_held_meetings(member)
+    facts: dict[str, object] = {"may_create": CREATE.role_may(member), "may_record": records_held_meetings(member)}
+    facts["may_word"] = WORD_HOST.may(member, member.congress)
+    if facts["may_create"]:  # the to-dos of a round lead here, also once its meeting has been created
+        own = visible_to(member).filter(leader(member), state__in=NOT_OVER, plan__state=PlanState.RUNNING)
+        facts["unfinished"] = own.exclude(plan__process=Process.MEETING).order_by("starts_at", "pk").first()
     return render_list(request, table, "meeting/meetings.html", facts)
 
 

@@ -18,7 +18,7 @@ from evaluation.roster.models import Mandate, Membership
 
 
 class LeaveForm(forms.Form):
-    reason = ReasonField()
+    reason = ReasonField(help_text=_("The report to the higher level prints this. Leave out private details."))
 
 
 class ReplaceForm(LeaveForm):

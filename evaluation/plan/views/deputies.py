@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
 from documents.forms.stale_pages import remember
+from evaluation.core.forms.fields import ReasonForm
 from evaluation.core.transitions import Transition, allowed_among
 from evaluation.core.views import answer
 from evaluation.plan import actions
@@ -60,7 +61,7 @@ def _form(
         return ReviewerForm(data, reviewers=people, aside=aside, initial={"reviewer": about.reviewer}, auto_id=ids)
     if name == "delivery":
         return DeliveryForm(data, initial={"delivery": about.delivery}, auto_id=ids)
-    return LeaveForm(data, auto_id=ids)
+    return (ReasonForm if name == "rejoin" else LeaveForm)(data, auto_id=ids)
 
 
 def _facts(request: MemberRequest, about: Assessment, **sent: forms.Form) -> dict[str, object]:

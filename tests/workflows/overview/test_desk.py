@@ -148,3 +148,14 @@ def test_every_link_beside_a_stage_opens(on_paper: Plan, ours: Assessment, peopl
     play.meeting_held(on_paper)
     add_item(assessment=ours, problem="走访偏少", by=people.insider)
     assert opened() >= {"述职报告", "反馈意见书", "整改通知", "整改台账", "述职评议工作报告"}
+
+
+def test_a_leader_whose_meeting_is_created_is_led_to_it_and_not_to_another(town_plan, people):
+    def main_button():
+        return html.fromstring(sign_in(people.colleague).get(reverse("meetings")).text).find_class("primary")[0]
+
+    assert main_button().get("href") == reverse("create_meeting")
+    play.ready_meeting(town_plan, people.second_group)
+    assert main_button().get("href") == reverse("create_meeting")
+    own = play.ready_meeting(town_plan, people.first_group)
+    assert main_button().get("href") == reverse("meeting", args=[own.code])

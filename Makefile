@@ -5,6 +5,7 @@
 #   make quick PART=evaluation/report                        style, types and the quick tests of one part
 #   make part PART=evaluation/report                         all tests of one part, on both databases
 #   make gate, make slice SLICE=3                            what .ci/run adds to make test
+#   make simulate OFFICES=200 [SHRINK=120]                   drawn offices live through two years; STORY=… repeats one
 #   make setup [WHEELS=folder]                               environment and assets only (offline: from wheels)
 #   make packages                                            the installer and zip for Windows and two .deb, in dist/
 #   make try-packages, make windows                          installs and uses them all, or only that for Windows
@@ -26,7 +27,7 @@ PIP_EXACTLY := --disable-pip-version-check --require-hashes --no-deps
 PARTS ?= runtime servers develop
 REQUIREMENTS := $(PARTS:%=requirements/%.txt)
 
-.PHONY: webkit setup assets run wheelhouse packages try-packages folder windows test tools lint types contracts migrations test-quick gate slice part test-sqlite test-sweeps test-covered test-services e2e journeys quick faults server bench screenshots
+.PHONY: webkit setup assets run wheelhouse packages try-packages folder windows test tools lint types contracts migrations test-quick gate slice part test-sqlite test-sweeps test-covered test-services e2e journeys quick simulate faults server bench screenshots
 
 setup: .venv/.ready assets
 .venv/.ready: $(REQUIREMENTS)
@@ -146,6 +147,9 @@ test-services: setup  # every test to which the database or the broker could mak
 	$(PY) -m tests.with_services $(PYTEST) -m "not e2e and not once and not faults"
 e2e: setup
 	$(PYTEST) -m e2e tests/e2e
+simulate: export OFFICES ?= 10
+simulate: setup  # SHRINK: seconds in which to make each failing story plainer
+	$(PYTEST) -q --tb=short --show-capture=no $(if $(STORY),-n 0) tests/simulation/test_offices.py -k drawn_office
 webkit: setup  # casts a ballot in WebKitGTK; wants webkit2gtk-driver, xvfb and xauth
 	xvfb-run --auto-servernum $(PY) -m pytest tests/webkit_ballot.py
 journeys: e2e  # its name in the first release

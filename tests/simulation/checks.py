@@ -1,0 +1,197 @@
+"""What must hold while an office works. That the main button leads on is the clerk's own check.
+
+Pages are compared after every step, Excel tables when the model's figures have changed, and papers at the year's end.
+"""
+
+import re
+
+from django.test import Client
+
+from tests.simulation.model import ILLNESS, VOTERS_OWN_WORDS
+from tests.simulation.page import excel_rows, expect, route_of, word_text, words_of
+
+
+def after_a_step(desk, page):
+    if page is None or page.address != desk.year_address or page.client is not desk.clerk.browser:
+        page = desk.clerk.opens(desk.year_address)
+    desk.last_page = page
+    _stages(desk, page)
+    _progress(desk, page)
+    is_counted = all(turn.votes for turn in desk.year.rated)
+    if is_counted and desk.compared != desk.office.figures:
+        desk.compared = desk.office.figures
+        _results_in_excel(desk, page)
+        _results_are_private(desk)
+        _open_measures(desk)
+
+
+def at_the_years_end(desk):
+    page = desk.last_page = desk.clerk.opens(desk.year_address)
+    for stage in ("撰写述职报告", "审阅报告", "述职评议会议", *filter(desk.office.stages.get, ["结果反馈"])):
+        expect(desk.office.may_be_over(stage), f"the year ends though nobody was asked to finish {stage}")
+    _coverage(desk, page)
+    _report_upward(desk, page)
+    if desk.story.feedback == "yes":
+        _letters(desk, page)
+
+
+# -- nothing is done that nobody did, and nobody is asked for what the scheme does not want
+
+
+def _stages(desk, page):
+    states = {words_of(row["环节"]): words_of(row["状态"]) for row in page.table("环节")}
+    expect(states, "the year's page lists no stages")
+    for stage, is_wanted in desk.office.stages.items():
+        expect((stage in states) == is_wanted, f"the year's page and the scheme differ on whether there is {stage}")
+    for stage, state in states.items():
+        expect("已完成" not in state or desk.office.may_be_over(stage), f"{stage} is ticked off, and is not done")
+
+
+def only_wanted_work(desk, person, home):
+    desk.last_page = home
+    nothing_private_on(desk, person, home)
+    plan = desk.year_address.split("/")[2]
+    routes = {route_of(address) for address in home.links() if plan in address}
+    if desk.story.rectification == "no":
+        expect(not routes & {"measures_sheet", "progress_sheet"}, "measures are asked for without rectification")
+    if routes & {"seal_bundle", "report_upward"} and desk.story.announce == "private":
+        untold = [turn.deputy for turn in desk.year.rated if not turn.is_told]
+        expect(not untold, "the office is asked to close the year before all results are told", repr(untold))
+    if desk.story.objections == "no":
+        expect("确认结果或提出异议" not in home.words, "a reply is asked for that the scheme does not want")
+    for code, turn in desk.turns.items():
+        is_asked = not turn.takes_part and any(code in address for address in home.links())
+        expect(not is_asked, "work is asked for a deputy who takes no part", repr(turn.deputy))
+
+
+# -- the figures are the model's
+
+
+def _same(what, shown, right):
+    expect(shown == right, f"{what}: not the model's", f"shown {shown}, right {right}")
+
+
+def _turn_of(desk, row):
+    words = " ".join(str(row.get(column)) for column in ("姓名", "代表", "代表小组", "单位及职务"))
+    (deputy,) = desk.office.named_in(words, among=[turn.deputy for turn in desk.year.turns])
+    return desk.year.turn_of(deputy)
+
+
+def _progress(desk, page):
+    counted = re.search(r"已计票\s*(\d+)/", page.words)
+    expect(counted, "the year's page does not say how many are counted")
+    _same("those counted on the year's page", int(counted[1]), sum(bool(turn.votes) for turn in desk.year.rated))
+
+
+def _votes_in(desk, row, turn, where):
+    """Compare a table's row. Ballots of several lines or of points have other columns, and are compared on saving."""
+    if desk.story.ballot in {"grade", "for_against"}:
+        _same(f"votes in {where}", tuple(int(row[grade]) for grade in desk.office.scale), turn.votes)
+
+
+def _results_in_excel(desk, page):
+    rows = {_turn_of(desk, row): row for row in excel_rows(desk.clerk.browser, page.link("导出测评结果"))}
+    for turn in desk.year.rated:
+        expect(turn in rows, "the results in Excel lack a deputy", repr(turn.deputy))
+        _votes_in(desk, rows[turn], turn, "Excel")
+        _same("ballots in Excel", rows[turn]["收回票数"], desk.story.voters)
+        if desk.story.rectification == "yes":
+            _same("problems raised in Excel", rows[turn]["提出问题数"], desk.office.raised(turn))
+
+
+def _open_measures(desk):
+    office = desk.office
+    if not any(remark.has_measure for remark in office.remarks):
+        return
+    page = desk.last_page = desk.clerk.opens("/rectification/?show=open")
+    shown = {"on the page": [words_of(row["问题"]) for row in page.table("问题")]}
+    if export := page.link("导出为Excel表格"):
+        shown["in Excel"] = [row["问题"] for row in excel_rows(desk.clerk.browser, export)]
+    for where, problems in shown.items():
+        listed = [
+            each.text for problem in problems for each in office.remarks if each.has_measure and each.text in problem
+        ]
+        _same(f"open measures {where}", sorted(listed), sorted(remark.text for remark in office.open_measures))
+
+
+def _coverage(desk, page):
+    if desk.story.coverage not in {"two_years", "every_year"}:
+        return
+    for row in excel_rows(desk.clerk.browser, f"{page.links('plan')[0]}coverage.xlsx"):
+        (deputy,) = desk.office.named_in(f"{row['代表']} {row['代表小组']}")
+        _same("times reported in Excel", (deputy, row["本届已述职次数"]), (deputy, desk.office.times_heard(deputy)))
+
+
+def _report_upward(desk, page):
+    office, text = desk.office, word_text(desk.clerk.browser, page.link("工作报告"))
+    _no_secret_in(text, "the report upward", [VOTERS_OWN_WORDS])
+    lines = [line.split(" | ") for line in text.splitlines() if " | " in line]
+    rows = [dict(zip(lines[0], cells, strict=True)) for cells in lines[1:] if len(cells) == len(lines[0])]
+    for row in rows if lines and set(office.scale) <= set(lines[0]) else ():
+        if row["序号"].isdecimal() and _turn_of(desk, row).votes:
+            _votes_in(desk, row, _turn_of(desk, row), "the report upward")
+    if heard := re.search(r"累计已有(\d+)名", text):
+        seated = [deputy for deputy in office.deputies if deputy.is_seated]
+        _same("coverage in the report upward", int(heard[1]), sum(office.times_heard(deputy) > 0 for deputy in seated))
+
+
+def _letters(desk, page):
+    for code, turn in desk.turns.items():
+        if turn not in desk.year.rated:
+            continue
+        result = desk.last_page = desk.clerk.opens(f"/results/{code}/")
+        expect(result.link("下载反馈意见书"), "a result's page offers no letter")
+        text = word_text(desk.clerk.browser, result.link("下载反馈意见书"))
+        missing = [remark.text for remark in turn.remarks if remark.text not in text]
+        expect(not missing, "a letter drops what voters said", f"{missing} in {text}")
+        others = [remark.text for other in desk.year.turns if other is not turn for remark in other.remarks]
+        _no_secret_in(text, "a letter", [VOTERS_OWN_WORDS, ILLNESS, *others])
+        if desk.story.ballot == "grade":
+            votes = {grade: int(count) for grade, count in re.findall(r"“(\w+)”(\d+)票", text) if int(count)}
+            _same(
+                "votes in a letter",
+                votes,
+                {grade: n for grade, n in zip(desk.office.scale, turn.votes, strict=True) if n},
+            )
+
+
+# -- nothing private is shown to somebody who may not read it
+
+
+def _no_secret_in(text, where, secrets):
+    leaked = [secret for secret in secrets if secret in text]
+    expect(not leaked, f"{where} shows what is private", repr(leaked))
+
+
+def nothing_private_on(desk, person, page):
+    if person is desk.clerk:
+        return
+    secrets, deputy = [VOTERS_OWN_WORDS], person.deputy
+    if deputy and not deputy.leads:
+        others = [turn for turn in desk.year.turns if turn.deputy is not deputy]
+        secrets += [remark.text for turn in others for remark in turn.remarks]
+        secrets += (
+            [ILLNESS]
+            if any(not turn.takes_part for turn in others) and desk.year.turn_of(deputy) in desk.year.active
+            else []
+        )
+    _no_secret_in(page.response.text, page.route, secrets)
+
+
+def _results_are_private(desk):
+    """Open a result that is not told yet as a passer-by, as its deputy and as a deputy of the other group."""
+    code, turn = next((code, turn) for code, turn in desk.turns.items() if turn in desk.year.rated)
+    address = f"/results/{code}/"
+    expect(Client().get(address).status_code != 200, "a result is shown without signing in")
+    for person in desk.people if desk.story.announce == "private" and not turn.is_told else ():
+        deputy = person.deputy
+        if (
+            deputy
+            and deputy.is_seated
+            and not deputy.leads
+            and (deputy is turn.deputy or deputy.group != turn.deputy.group)
+        ):
+            page = desk.last_page = person.opens(address)
+            expect(
+                page.status != 200 or "收回票数" not in page.words, "a result is shown before it is told", person.name
+            )

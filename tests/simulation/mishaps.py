@@ -1,0 +1,155 @@
+"""What the main button does not lead to: illness, resignation, slips, and what voters say unasked."""
+
+from functools import partial
+
+from django.db import transaction
+from django.test import Client
+
+from tests.simulation.answers import note
+from tests.simulation.model import ILLNESS, VOTERS_OWN_WORDS
+from tests.simulation.page import Page, expect, words_of
+
+
+def before_a_step(desk):
+    """Let one thing happen whose time has come, and return the page at which it ends."""
+    if desk.story.opinions == "poster" and desk.once("poster"):
+        return _voters_write(desk)
+    return _mishap(desk) if desk.office.is_first_year else None
+
+
+def _mishap(desk):
+    story, year = desk.story, desk.year
+    if all(turn.has_reported for turn in year.active):
+        if story.deferral == "yes" and desk.once("deferral"):
+            return _defer(desk, _can_be_spared(desk))
+        if story.resignation == "before_meeting" and desk.once("resignation"):
+            return _resign(desk, _can_be_spared(desk).deputy)
+    if desk.mistyped:
+        return _put_tally_right(desk)
+    if story.slip == "feedback_taken_back" and desk.office.may_be_over("结果反馈") and desk.once("slip"):
+        return _take_feedback_back(desk, year.rated[0])
+    return None
+
+
+def before_a_form(desk, person, page):
+    """Return the page at which a detour ends: before the results go out, what was said in the hall is entered."""
+    address = page.link("录入会上评议")
+    if page.route == "telling_sheet" and address and all(turn.votes for turn in desk.year.rated) and desk.once("hall"):
+        return desk.save(person, person.opens(address))
+    if page.route == "report_upward" and desk.story.rectification == "no" and desk.once("problems"):
+        _try_to_list_a_problem(desk, desk.year.rated[0])
+    return None
+
+
+def after_the_year(desk):
+    if desk.story.resignation == "between_years" and desk.office.is_first_year:
+        _resign(desk, desk.office.deputies[-1])
+
+
+def _can_be_spared(desk):
+    """Return the last who reports orally."""
+    return [turn for turn in desk.year.active if not turn.is_written][-1]
+
+
+def page_of(desk, turn):
+    (code,) = (code for code, known in desk.turns.items() if known is turn)
+    return desk.clerk.opens(f"/reporting/{code}/")
+
+
+def _follow(desk, page, words):
+    desk.last_page = page
+    expect(page.link(words), f"{page.route} has no link {words}")
+    return desk.clerk.opens(page.link(words))
+
+
+def _turn_to(desk, page, words):
+    desk.last_page = page
+    expect(page.turn_to(words), f"{page.route} has no button {words}")
+    return page
+
+
+def _defer(desk, turn):
+    page = _turn_to(desk, page_of(desk, turn), "登记缓述").fill("reason", ILLNESS)
+    return desk.save(desk.clerk, page, [note(turn, takes_part=False)])
+
+
+def _resign(desk, deputy):
+    roster = desk.clerk.opens("/deputies/")
+    (link,) = (
+        link for link in roster.root.xpath("//main//tbody//a") if desk.office.named_in(words_of(link)) == [deputy]
+    )
+    page = _follow(desk, desk.clerk.opens(link.get("href")), "终止任期").fill("reason", "辞职")
+    notes, turn = [note(deputy, is_seated=False)], desk.year.turn_of(deputy)
+    if turn and not turn.is_heard and not desk.year.is_sealed:
+        page.fill("ended_on", min(desk.today, desk.year.day("reports")))
+        notes.append(note(turn, takes_part=False))
+    return desk.save(desk.clerk, page, notes)
+
+
+def _results_page(desk, turn):
+    for address in desk.clerk.opens("/meetings/").links("meeting"):
+        page = desk.clerk.opens(f"{address}results/")
+        if turn in map(desk.turns.get, (link.split("/")[2] for link in page.links("result"))):
+            return page
+    raise LookupError(turn)
+
+
+def _put_tally_right(desk):
+    turn, desk.mistyped = desk.mistyped, None
+    page = _results_page(desk, turn)
+    if desk.story.slip == "tally_corrected":
+        return desk.save(desk.clerk, _follow(desk, page, "更正票数"))
+    heard = [desk.turns[link.split("/")[2]] for link in page.links("result")]
+    page = _turn_to(desk, _follow(desk, page, "撤回计票结果"), "撤回")
+    page.offer("reason", "抄错了一格")
+    return desk.save(desk.clerk, page, [note(each, votes=None, is_heard=False, is_told=False) for each in heard])
+
+
+def _take_feedback_back(desk, turn):
+    """She takes back whatever the result's page offers: the reply, the letter's delivery, the feedback."""
+    address, last = page_of(desk, turn).address.replace("reporting", "results"), None
+    for _way_back in range(3):
+        page = desk.clerk.opens(address)
+        if page.turn_to("撤销确认"):
+            last = desk.save(desk.clerk, page, [])
+        elif page.link("撤销反馈意见书的送达登记"):
+            page = _turn_to(desk, _follow(desk, page, "撤销反馈意见书的送达登记"), "撤销")
+            page.offer("reason", "还没有送到")
+            last = desk.save(desk.clerk, page, [note(turn, has_letter=False)])
+        elif page.turn_to("/feedback/take-back/") or page.link("撤回结果反馈"):
+            if not page.turn_to("/feedback/take-back/"):
+                page = _turn_to(desk, _follow(desk, page, "撤回结果反馈"), "撤回")
+            page.offer("reason", "还没有反馈")
+            last = desk.save(desk.clerk, page, [note(turn, is_told=False, has_letter=False)])
+    return last
+
+
+def _try_to_list_a_problem(desk, turn):
+    """Without rectification a deputy's pages may offer to list a problem only if that can be saved. Nothing is kept."""
+    about = page_of(desk, turn)
+    result = desk.clerk.opens(about.address.replace("reporting", "results"))
+    for address in {*about.links("list_of_items"), *result.links("list_of_items")}:
+        page = desk.clerk.opens(address)
+        if page.form is not None:
+            for name in page.fields(".*-wording")[:1]:
+                page.fill(name, f"{page[name][0]}，请重视")
+            with transaction.atomic():
+                desk.save(desk.clerk, page, [])
+                transaction.set_rollback(True)
+
+
+def _voters_write(desk):
+    """A voter scans the poster and writes about the first deputy, saying who she is."""
+    turn, clerk = desk.year.active[0], desk.clerk
+    desk.wait_until(desk.year.day("reports"))
+    page = desk.save(
+        clerk, _turn_to(desk, clerk.opens(clerk.opens(desk.year_address).links("opinion_sheet")[0]), "海报"), []
+    )
+    form = Page(Client(), f"/say/{page.address.split('/')[2]}/")
+    (remark,) = desk.office.said_about(turn, "poster")
+    choices = form.choices("assessment")
+    form.fill("assessment", next(key for key, words in choices.items() if desk.office.named_in(words) == [turn.deputy]))
+    desk.save(
+        clerk, form.fill("text", f"{VOTERS_OWN_WORDS}，{remark.text}"), [partial(desk.unread.append, (turn, remark))]
+    )
+    return page

@@ -1,0 +1,88 @@
+"""Simulated offices live through two years. docs/develop/run-the-tests.md says how to play more of them."""
+
+import ast
+import os
+import sys
+from pathlib import Path
+
+import pytest
+
+from tests.simulation import model
+from tests.simulation.page import FaultError
+from tests.simulation.playing import Outcome, play, shrink
+from tests.simulation.story import CONTRADICTIONS, Story, all_pairs, draw
+
+IN_THE_SLICES = 0  # drawn offices in a run that does not ask for a number
+OFFICES = 1 if os.environ.get("STORY") else int(os.environ.get("OFFICES") or IN_THE_SLICES)
+TOWN = "constituency=meets,announce=on_the_spot,opinions=visits,rectification=yes,deferral=yes,measures=left_open"
+
+
+@pytest.fixture
+def _installation(transactional_db, settings, tmp_path, monkeypatch):
+    """Without LibreOffice: the archive's PDF copies take minutes."""
+    settings.DATA_DIR = tmp_path
+    monkeypatch.setattr("documents.conversion.libreoffice.find_libreoffice", lambda: None)
+
+
+def _passes(outcome):
+    if outcome.error:
+        raise AssertionError(str(outcome)) from outcome.error
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("_installation")
+def test_a_town_on_paper_lives_through_two_years():
+    outcome = play(Story.read(TOWN))
+    _passes(outcome)
+    assert not outcome.is_refused
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("_installation")
+def test_rules_that_contradict_each_other_are_refused_at_the_plan():
+    assert [play(Story.of(dict(pair))).is_refused for pair in CONTRADICTIONS] == [True] * len(CONTRADICTIONS)
+
+
+if OFFICES:
+
+    @pytest.mark.sweep
+    @pytest.mark.usefixtures("_installation")
+    @pytest.mark.parametrize("number", range(OFFICES))
+    def test_a_drawn_office_lives_through_two_years(number, request):
+        asked = os.environ.get("STORY")
+        story = Story.read(asked) if asked else draw(OFFICES, os.environ["TEST_SEED"])[number]
+        outcome = play(story)
+        if outcome.error:
+            outcome = shrink(outcome, float(os.environ.get("SHRINK") or 0))
+        facts = {
+            "story": story.code,
+            "is_refused": outcome.is_refused,
+            "fault": outcome.fault,
+            "command": outcome.command,
+        }
+        request.node.user_properties.extend(facts.items())
+        _passes(outcome)
+
+
+@pytest.mark.slow
+def test_sixty_drawn_stories_hold_every_pair_of_values():
+    stories = draw(60, "any seed")
+    assert set().union(*(story.contradictions or story.pairs for story in stories)) == all_pairs()
+
+
+def test_a_failing_story_shrinks_to_what_causes_the_fault():
+    def fails_for_namesakes(story):
+        return Outcome(story, (), error=FaultError("mixed up") if story.namesakes == "yes" else None)
+
+    failed = fails_for_namesakes(Story.read(f"{TOWN},namesakes=yes,voters=7"))
+    assert shrink(failed, 60, fails_for_namesakes).command == "make simulate STORY=namesakes=yes"
+    assert shrink(failed, 0, fails_for_namesakes) == failed
+
+
+def test_the_model_is_short_and_imports_only_the_standard_library():
+    source = Path(model.__file__).read_text(encoding="utf-8")
+    nodes = list(ast.walk(ast.parse(source)))
+    imported = {node.module for node in nodes if isinstance(node, ast.ImportFrom)}
+    imported |= {alias.name for node in nodes if isinstance(node, ast.Import) for alias in node.names}
+    assert imported <= sys.stdlib_module_names
+    assert len(source.splitlines()) <= 300

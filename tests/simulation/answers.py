@@ -277,13 +277,19 @@ def _measures(desk, person, page):
             yield note(problem, has_measure=True)
 
 
-@answers(r"row\d+-verdict", "progress_sheet")
+@answers(r"row\d+-(verdict|done)", "progress_sheet")
 def _progress(desk, person, page):
-    page.fill("verdict", list(page.choices("verdict"))[-1])
-    for name in page.fields(r"row\d+-verdict"):
-        problem = _problem_in(desk, page.row_of(name))
+    expect(
+        desk.story.sign_off == "yes" or not page.fields("verdict"),
+        "a sign-off is asked for that the scheme does not want",
+    )
+    if page.fields("verdict"):
+        page.fill("verdict", "signed_off")
+    for name in page.fields(r"row\d+-(verdict|done)"):
+        problem, row = _problem_in(desk, page.row_of(name)), name.partition("-")[0]
         if desk.office.may_finish(problem):
-            page.offer(re.sub("verdict$", "text", name), "已办好。")
+            page.offer(f"{row}-text", "已办好。")
+            page.offer(f"{row}-done", "on")
             yield note(problem, is_done=True)
 
 

@@ -84,7 +84,7 @@ def _progress(desk, page):
 
 
 def _votes_in(desk, row, turn, where):
-    """Compare a table's row. Ballots of several lines or of points have other columns, and are compared on saving."""
+    """Compare a table's row. Ballots of several lines or of points have other columns, and are not compared."""
     if desk.story.ballot in {"grade", "for_against"}:
         _same(f"votes in {where}", tuple(int(row[grade]) for grade in desk.office.scale), turn.votes)
 

@@ -127,10 +127,10 @@ class Desk:
             checks.nothing_private_on(self, person, page)
             if page.form is not None:
                 return page
-            if page.main is None:  # a list: the first of its problems that asks for something
+            if page.main is None:  # a list: the first of its problems that asks for something, or else its closing
                 items = (person.opens(address) for address in page.links("item"))
                 page = next((item for item in items if item.form is not None and not self._is_stuck(item)), page)
-                if page.form is not None:
+                if page.form is not None or page.turn_to("办结本年清单"):
                     return page
             expect(page.main is not None, f"the main button leads to {page.route}, which has none", page.words[:300])
             page = person.opens(urljoin(page.address, page.main.get("href")))

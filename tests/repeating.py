@@ -7,7 +7,7 @@ from zlib import crc32
 
 import pytest
 
-SETTINGS = ("TEST_NOW", "TEST_SEED", "PYTHONHASHSEED")
+SETTINGS = ("TEST_NOW", "TEST_SEED", "PYTHONHASHSEED", "OFFICES", "STORY")
 MOST_NAMED = 20
 
 

@@ -105,6 +105,10 @@ class Desk:
             for name in {control.get("name") for control in faulty if not any(following[control.get("name")])}:
                 answers.make_up(self, following, name)
             is_saved, following = following.save()
+        elif (
+            not is_saved and "请核对后再保存" in following.refusal
+        ):  # without scripts, a chosen rule is first spelled out
+            is_saved, following = following.save()
         self.last_page = following
         if not is_saved and route == "edit_plan" and self.story.contradictions and "结果反馈" in following.refusal:
             raise RefusedError(following.refusal)

@@ -170,9 +170,10 @@ def _approval(desk, person, page):
 # -- reports and opinions
 
 
-@answers("received")
+@answers(r"row\d+-decision", "report_sheet")
 def _reports_on_paper(desk, person, page):
-    page.fill("received", "paper").fill("day", desk.year.day("reports"))
+    page.offer("received", "paper")
+    page.offer("day", desk.year.day("reports"))
     for name in page.fields(r"row\d+-decision"):
         yield note(_turn_in(desk, page.row_of(name)), has_reported=True, is_reviewed=True)
 

@@ -125,17 +125,23 @@ def _take_feedback_back(desk, turn):
 
 
 def _try_to_list_a_problem(desk, turn):
-    """Without rectification a deputy's pages may offer to list a problem only if that can be saved. Nothing is kept."""
+    """Without rectification, save a deputy's problems unchanged and reworded. Nothing is kept.
+
+    The page may refuse, but only for want of something that it shows.
+    """
     about = page_of(desk, turn)
     result = desk.clerk.opens(about.address.replace("reporting", "results"))
     for address in {*about.links("list_of_items"), *result.links("list_of_items")}:
         page = desk.clerk.opens(address)
-        if page.form is not None:
-            for name in page.fields(".*-wording")[:1]:
-                page.fill(name, f"{page[name][0]}，请重视")
-            with transaction.atomic():
-                desk.save(desk.clerk, page, [])
-                transaction.set_rollback(True)
+        for name in page.fields(".*-wording")[:1]:
+            for wording in (page[name][0], f"{page[name][0]}，请重视"):
+                with transaction.atomic():
+                    is_saved, answer = page.fill(name, wording).save()
+                    transaction.set_rollback(True)
+                lacks_tick = "请勾选" in answer.words and not answer.fields("raised")
+                lacks_field = any(control is None for control in answer.faulty_controls())
+                kind = f"{page.route} demands a field that it does not show"
+                expect(is_saved or not (lacks_tick or lacks_field), kind, answer.refusal)
 
 
 def _voters_write(desk):

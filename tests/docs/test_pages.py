@@ -20,7 +20,20 @@ FENCED = re.compile(r"^ *```.*?^ *```", re.DOTALL | re.MULTILINE)
 CODE = re.compile(r"```\w*\n(.*?)```|`([^`\n]+)`", re.DOTALL)
 LINK = re.compile(r"!?\[[^\]]*\]\(([^)\s]+)\)")
 READ = re.compile(r"""(?:env(?:\.\w+)?|environ\.get)\(\s*"([A-Z_]+)\"""")
-OF_THE_MAKEFILE = {"FOLDER", "PARTS", "PART", "PYTHON", "WHEELS", "JOBS", "INSTALL", "ALL", "SLICE"}
+OF_THE_MAKEFILE = {
+    "OFFICES",
+    "STORY",
+    "SHRINK",
+    "FOLDER",
+    "PARTS",
+    "PART",
+    "PYTHON",
+    "WHEELS",
+    "JOBS",
+    "INSTALL",
+    "ALL",
+    "SLICE",
+}
 OF_THE_TESTS = {
     "GOLDEN_WRITE",
     "TEST_NOW",

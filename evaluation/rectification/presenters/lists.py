@@ -28,8 +28,10 @@ from evaluation.rectification.transitions import (
     CORRECT,
     DECIDE,
     END,
+    HAND_IN,
     PLAN,
     REOPEN_LIST,
+    SIGN_OFF,
     is_office_for,
 )
 from evaluation.result.grading.poor_results import passed_again, told_result, with_poor_result
@@ -127,6 +129,16 @@ class ListPage:
         """The items that await their measure from this reader."""
         unplanned = [item.pk for item in self.items if item.state == ItemState.OPEN]
         return set(PLAN.open_to(self.reader).filter(pk__in=unplanned).values_list("pk", flat=True))
+
+    @cached_property
+    def next_item(self) -> Item | None:
+        """The first item at which it is the reader's turn."""
+        is_own = self.reader.role in SUBJECT_ROLES
+        if is_own and self.to_plan:
+            return next(item for item in self.items if item.pk in self.to_plan)
+        turn = HAND_IN if is_own else SIGN_OFF
+        waiting = [item.pk for item in self.items if item.state in turn.within]
+        return turn.open_to(self.reader).filter(pk__in=waiting).order_by("pk").first() if waiting else None
 
     @cached_property
     def to_word(self) -> list[Item]:

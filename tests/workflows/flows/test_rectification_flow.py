@@ -3,6 +3,8 @@
 from datetime import date
 
 import pytest
+from django.urls import reverse
+from lxml import html
 
 from evaluation.core.models import Todo
 from evaluation.meeting.models import AgendaItem, Remark
@@ -21,7 +23,7 @@ from evaluation.rectification.actions import (
 from evaluation.rectification.models import Item
 from evaluation.roster.models import Membership
 from tests.factories import released
-from tests.people import People
+from tests.people import People, sign_in
 from tests.workflows import play
 from tests.workflows.conftest import Committed
 from workflows.overview.inbox import lines, todos_of
@@ -184,3 +186,16 @@ def test_what_is_returned_while_the_rest_is_looked_at_is_asked_of_the_deputy_at_
     with committed():
         return_item(item=first, remarks="请附记录", by=people.colleague)
     assert asked() == (["rectification.carry_out"], ["rectification.sign_off"])
+
+
+def test_the_list_leads_each_person_to_their_next_deed(town_plan, ours, people, committed):
+    def main(who):
+        page = html.fromstring(sign_in(who).get(reverse("list_of_items", args=[ours.code])).text)
+        return [button.get("href") or button.get("formaction") for button in page.find_class("primary")]
+
+    to_rectification(town_plan, ours, people, committed)
+    settled(ours, committed)
+    item = add_item(assessment=ours, source="question", problem="走访偏少", by=people.colleague)
+    assert (main(people.deputy), main(people.colleague)) == ([reverse("item", args=[item.code])], [])
+    signed_off(item, people)
+    assert (main(people.deputy), main(people.colleague)) == ([], [reverse("close_list", args=[ours.code])])

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from functools import partial
 from typing import Any, cast
 
-from django.db.models import F, Model, Q, QuerySet
+from django.db.models import Exists, F, Model, OuterRef, Q, QuerySet
 from django.utils.translation import gettext as _
 
 from evaluation.core.audit import log_event
@@ -47,7 +47,7 @@ def helper(by: Membership) -> Q:
 
 def evaluated(by: Membership) -> Q:
     """The meetings on whose agenda this person stands, in whatever role they are here now."""
-    return Q(pk__in=AgendaItem.objects.filter(of(oneself)(by)).values("meeting"))
+    return Q(Exists(AgendaItem.objects.filter(of(oneself)(by), meeting=OuterRef("pk"))))
 
 
 def records_held_meetings(by: Membership) -> bool:

@@ -10,7 +10,6 @@ from django.db.models.expressions import Combinable
 from django.utils import timezone
 
 from evaluation.core.pages.per_page import once_per_page
-from evaluation.core.transitions import through
 from evaluation.plan.models import Approval, Assessment, Closing, Plan, PlanStep, SchemeText
 from evaluation.plan.parameters import Rules
 from evaluation.plan.schemes.from_text import scheme_in
@@ -168,8 +167,9 @@ def counting_in(plan: Plan) -> QuerySet[Plan]:
 
 def counted_in(plan: Plan) -> Q:
     """Selects its assessments, with those of joined meetings, who stand for their entry on the year's own list."""
-    # no subquery: in a list with many joins PostgreSQL would apply it last, to the rows of the whole city
-    return through("plan", _with_joined(plan)) & (Q(replaced_by=None) | Q(replaced_by__plan=F("plan")))
+    # the keys are read first: with a join or a subquery PostgreSQL goes through the rows of the whole city
+    plans = list(counting_in(plan).values_list("pk", flat=True))
+    return Q(plan__in=plans) & (Q(replaced_by=None) | Q(replaced_by__plan=F("plan")))
 
 
 def rules_of(plan: Plan) -> Rules:

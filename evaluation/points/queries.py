@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable
 from datetime import date, timedelta
 from decimal import Decimal
 
-from django.db.models import Count, Exists, Q, QuerySet, Sum
+from django.db.models import Count, Exists, OuterRef, Q, QuerySet, Sum
 from django.db.models.functions import Round
 from django.urls import reverse
 from django.utils import timezone
@@ -41,14 +41,15 @@ def has_points(congress_id: int, years: Iterable[int]) -> Q:
     Points for a report come by themselves and show nothing. Base points do only in the year that their table was
     adopted for.
     """
-    kept = Q(pk__in=[])
+    years = list(years)
+    given = Entry.objects.filter(table=OuterRef("pk"), year=OuterRef("year"), key="start")
+    adopted = PointsTable.objects.filter(Exists(given), congress=congress_id, year__in=years, state=TableState.ADOPTED)
+    kept = Q(year__in=adopted.values("year"))
     for year in years:
         days = date(year, 1, 1), date(year, 12, 31)
         records = Record.objects.filter(congress=congress_id, state=RecordState.VERIFIED, day__range=days)
         attended = DutyYear.objects.filter(congress=congress_id, year=year, invited__gt=0)
-        adopted = PointsTable.objects.filter(congress=congress_id, year=year, state=TableState.ADOPTED)
-        given = Entry.objects.filter(table__in=adopted, year=year, key="start")
-        kept |= Q(Exists(attended) | Exists(records) | Exists(given), year=year)
+        kept |= Q(Exists(attended) | Exists(records), year=year)
     return kept
 
 

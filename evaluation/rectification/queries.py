@@ -24,7 +24,8 @@ from evaluation.roster.states import SUBJECT_ROLES, Role
 FOLLOWED = IN_FORCE  # the years whose open items are worked on
 DUE_WITHIN = 7  # days
 PLANS_WITHOUT_SIGN_OFF = Plan.objects.filter(parameters__sign_off__value=False)
-NO_SIGN_OFF = Q(assessment__plan__in=PLANS_WITHOUT_SIGN_OFF)
+# joined, or the rules of all the city's plans are read; with `has_key` its negation is true of a plan without the rule
+NO_SIGN_OFF = through("assessment__plan", Q(parameters__has_key="sign_off", parameters__sign_off__value=False))
 OPEN = ~Q(state__in=DONE)  # as `Item.is_open`: whatever the plan's rules, and whether or not its stage is over
 UNCONFIRMED = OPEN & Q(is_unconfirmed=True, assessment__plan__state__in=FOLLOWED)
 ESCALATED = OPEN & Q(state__in=WITH_THE_DEPUTY, escalated_at__isnull=False, assessment__plan__state__in=FOLLOWED)

@@ -14,9 +14,8 @@ from evaluation.meeting.tellers import open_to_teller
 from evaluation.opinion.queries import read_by
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import due_on, rules_of
-from evaluation.plan.relations import of, oneself, reviewer
+from evaluation.plan.relations import of, of_own_units, oneself, reviewer
 from evaluation.plan.states import Stage
-from evaluation.plan.subjects import of_units_of
 from evaluation.result.models import RemarkState, Result, VoterRemark
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Congress, Mandate, Membership
@@ -94,13 +93,13 @@ def left_out_note(seen: Sequence[Result]) -> str:
 
 def _about(member: Membership) -> Q:
     """What is kept from somebody: a name alone is enough for that."""
-    return Q(assessment__in=Assessment.objects.filter(oneself(member, in_one_query=True)))
+    return Q(assessment__in=Assessment.objects.filter(oneself(member)))
 
 
 def _answered_for(member: Membership) -> Q:
     """What is given to somebody: only an account that is tied to the deputy or unit, never a namesake's."""
     seats = Mandate.objects.filter(deputy__memberships__user=member.user_id)
-    return Q(assessment__mandate__in=seats) | of_units_of(member.user_id, "assessment__")
+    return Q(assessment__mandate__in=seats) | of_own_units(member, "assessment__")
 
 
 def _announced(plans: QuerySet[Plan]) -> Q:

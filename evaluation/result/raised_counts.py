@@ -6,6 +6,7 @@ What is set aside before any letter gave it leaves the counts: that is how a dup
 from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import replace
+from functools import cache
 from typing import Any
 
 from django.db.models import Exists, Expression, F, Func, OuterRef, Q, QuerySet, Subquery, TextField, Value
@@ -58,6 +59,7 @@ def words_taken_back(assessments: Assessments) -> dict[int, set[str]]:
     return taken_back
 
 
+@cache  # slow to build
 def number_counted() -> Expression:
     """Return, for `annotate` on assessments, how many entries about each are counted. It costs no query."""
     counts = Q(state__in=(OpinionState.KEPT, OpinionState.REFERRED, RemarkState.PASSED_ON))

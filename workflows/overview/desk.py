@@ -21,7 +21,6 @@ from evaluation.meeting.transitions import CHANGE
 from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
 from evaluation.plan.todos import period_of
-from evaluation.roster.accounts.lapsing import in_force
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from workflows.definitions import flow_of, steps_in
@@ -149,7 +148,7 @@ def _places(definition: Any) -> dict[str, tuple[Turn, DeskPage | None]]:
 
 def _open_kinds(who: Membership, plans: list[Plan]) -> QuerySet[Todo, Any]:
     """The office's own are those that it is `asked` for, and those of deputies who have no account."""
-    accounts = in_force().filter(role=Role.DEPUTY, deputy=OuterRef("deputy"))
+    accounts = Membership.objects.filter(role=Role.DEPUTY, deputy=OuterRef("deputy"), ended_at=None)  # never lapses
     asked = asked_for(who)
     own = asked | (Q(deputy__isnull=False) & ~Exists(accounts))
     todos = Todo.objects.filter(period__in=[period_of(plan) for plan in plans]).exclude(kind__in=PRIVATE).order_by()

@@ -66,7 +66,8 @@ def next_day(found: Iterable[Awaited]) -> date | None:
 
 
 def _next_of(days: list[date]) -> date | None:
-    return min((day for day in days if day >= timezone.localdate()), default=max(days, default=None))
+    today = timezone.localdate()
+    return min((day for day in days if day >= today), default=max(days, default=None))
 
 
 @action(REMIND)

@@ -20,6 +20,7 @@ from evaluation.plan.states import Participation
 from evaluation.plan.subjects import subject_columns, subject_search
 from evaluation.rectification.problems.account import accounts_of
 from evaluation.report.states import ReportState
+from evaluation.result.queries import visible_to as results_visible_to
 from evaluation.result.states import ResultState
 
 if TYPE_CHECKING:
@@ -139,7 +140,11 @@ class YearTable(Table):
         """Problems are counted for deputies who have an item or a result: until then opinions are still coming in."""
         begun = [row for row in rows if row.items_all or getattr(row, "result", None)]
         accounts = accounts_of(begun) if begun and "items" not in self.year.stages_left_out else {}
+        graded = [row.pk for row in rows if getattr(row, "result", None)]
+        readable = results_visible_to(self.year.reader).filter(assessment__in=graded) if graded else None
+        read = set() if readable is None else set(readable.values_list("assessment", flat=True))
         for row in rows:
+            row.reads_result = row.pk in read
             counts = accounts[row.pk].counts if row.pk in accounts else ProblemCounts()
             row.items_all, row.items_disputed = counts.raised, counts.disputed
             row.items_declined, row.items_carried = counts.not_taken_up, counts.carried

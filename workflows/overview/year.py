@@ -17,14 +17,13 @@ from evaluation.meeting.models import AgendaItem
 from evaluation.opinion.queries import released
 from evaluation.plan.models import Assessment, Plan, PlanStep, ScheduleEntry
 from evaluation.plan.on_paper import ENTERED_ELSEWHERE, stages_on_paper
-from evaluation.plan.queries import counted_in, counting_in, own_part, rules_of, schedule_of
+from evaluation.plan.queries import counted_in, own_part, rules_of, schedule_of
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.plan.steps import listed_stages, steps_of
 from evaluation.plan.todos import period_of
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import DONE, ESCALATED
 from evaluation.rectification.todos import outlasting_the_stage
-from evaluation.result.queries import visible_to as results_visible_to
 from evaluation.result.raised_counts import number_counted
 from evaluation.result.todos import ANSWER, GIVE_RESULT, HAND_OVER, READ_REMARKS
 from evaluation.roster.models import Membership
@@ -139,12 +138,8 @@ class Year:
 
     @property
     def lines(self) -> QuerySet[Assessment]:
-        """The deputies, late ones first, with everything that `YearTable` shows, in one query."""
-        readable = (
-            results_visible_to(self.reader).filter(assessment__plan__in=counting_in(self.plan)).values("assessment")
-        )
-        lines = _lines(self._seen, self._late, self._escalated)
-        return lines.annotate(reads_result=Q(pk__in=readable))
+        """The deputies, late ones first, in one query. `YearTable` adds what only the rows of its page need."""
+        return _lines(self._seen, self._late, self._escalated)
 
     @cached_property
     def stages(self) -> list[dict[str, object]]:

@@ -99,7 +99,8 @@ class _Years:
         self.reader = reader
         self.mandates = {mandate.deputy_id: mandate for mandate in mandates}
         self.by_deputy = {mandate.deputy_id: _empty_years(mandate) for mandate in mandates}
-        self.seats = Mandate.objects.filter(deputy__in=self.mandates)  # of every term and level
+        seats = Mandate.objects.filter(deputy__in=self.mandates).values_list("pk", "deputy", "term__number", "level")
+        self.seats = {pk: _Seat(deputy, number, level) for pk, deputy, number, level in seats}  # of any term and level
 
     def _year(self, seat: _Seat, year: int) -> FileYear | None:
         """Return the year in which a report made in this seat is told, if any.
@@ -162,14 +163,14 @@ class _Years:
         )
         rectifies = ExpressionWrapper(with_step(Stage.RECTIFICATION), BooleanField())
         rows = listed.annotate(rectifies=rectifies).order_by("pk").values_list(
-            "pk", "code", "name", "participation", "result", "rectifies", "plan__year", "plan__state",
-            "mandate__deputy", "mandate__term__number", "mandate__level", named=True,
+            "pk", "code", "name", "participation", "result", "rectifies", "plan__year", "plan__state", "mandate",
+            named=True,
         )  # fmt: skip
         typed: dict[int, set[str]] = defaultdict(set)  # a name that is not tied to the roster may be a deputy's
         of_seats = []
         for row in rows:
-            if row.mandate__deputy:
-                of_seats.append((_Seat(row.mandate__deputy, row.mandate__term__number, row.mandate__level), row))
+            if row.mandate:
+                of_seats.append((self.seats[row.mandate], row))
             else:
                 typed[row.plan__year].add(row.name)
         for year in {plan.year for plan in plans if plan.is_year}:  # only a year's plan leaves anybody out
@@ -212,8 +213,7 @@ class _Years:
 
     def add_imported(self) -> None:
         """Add the reports that came in files: the office's own list, a roster, a lower office's return."""
-        rows = self.seats.values_list("pk", "deputy", "term__number", "level")
-        seats = {pk: _Seat(deputy, number, level) for pk, deputy, number, level in rows}
+        seats = self.seats
         for mandate, report in self._returned([pk for pk, seat in seats.items() if not self._is_of_other_term(seat)]):
             if told := self._year(seats[mandate], report.year):
                 told.reports, told.other_term = True, 0

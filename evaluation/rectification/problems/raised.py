@@ -196,10 +196,12 @@ def items_of(opinion: Opinion) -> QuerySet[Item]:
 
 
 def opinions_behind(made: QuerySet[Item]) -> QuerySet[Opinion]:
-    behind = Q(pk__in=Dispute.objects.filter(item__in=made).values("opinion"))
-    for rows in (made, Decision.objects.filter(part_of__in=made)):
-        behind |= Q(pk__in=rows.values("opinion")) | Q(topic__in=rows.values("opinion__topic"))
-    return Opinion.objects.filter(behind)
+    """A union: for OR between the subqueries the database would go through all the city's opinions."""
+    parts = Decision.objects.filter(part_of__in=made)
+    named = (rows.order_by().values("opinion") for rows in (made, parts, Dispute.objects.filter(item__in=made)))
+    topics = (Opinion.objects.filter(topic__in=rows.values("opinion__topic")) for rows in (made, parts))
+    first, *others = *named, *(rows.order_by().values("pk") for rows in topics)
+    return Opinion.objects.filter(pk__in=first.union(*others, all=True))
 
 
 def answering_voters(made: QuerySet[Item]) -> QuerySet[Opinion]:

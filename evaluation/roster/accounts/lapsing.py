@@ -48,9 +48,8 @@ def roles_in_force(user_id: int) -> list[Membership]:
     """`in_force` for one person. Every request asks, and most people hold no role that could lapse."""
     roles = Membership.objects.filter(user=user_id, ended_at=None).select_related("congress", "group", "user")
     roles = roles.select_related("deputy").annotate(**READ_WITH_ROLES)
-    if any(role.role in WITH_A_SEAT for role in roles):
-        return list(roles.exclude(lapsed()))
-    return list(roles)
+    gone = lapsed_among(roles)
+    return [role for role in roles if role.pk not in gone]
 
 
 def end_lapsed_roles(mandate: Mandate, by: Membership) -> None:

@@ -57,6 +57,12 @@ def database(env: environ.Env, data: Path) -> dict[str, Any]:
     return chosen
 
 
+def without_jit(connection: Any, **_signal: object) -> None:
+    """Keep PostgreSQL from compiling queries, which can take far longer than to run them. For `connection_created`."""
+    if connection.vendor == "postgresql":
+        connection.connection.execute("SET jit = off")  # not among the options of the address: PgBouncer refuses those
+
+
 def _fetch_misplaced(file: Path) -> None:
     """Earlier releases kept the database of the folder /1#楼/data in the file /1. It is copied to where it belongs."""
     was_served = (file.parent / "static").is_dir()

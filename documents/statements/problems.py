@@ -1,8 +1,9 @@
 """What became of the problems that were raised."""
 
 from collections.abc import Iterable
-from dataclasses import astuple, dataclass
+from dataclasses import dataclass
 from datetime import date
+from operator import attrgetter
 from typing import TYPE_CHECKING
 
 from documents.statements.count import day_words
@@ -31,11 +32,14 @@ class ProblemCounts:
 
     @property
     def raised(self) -> int:
-        return int(sum(astuple(self))) - self.upheld - self.merged
+        return int(sum(_numbers(self))) - self.upheld - self.merged
+
+
+_numbers = attrgetter(*ProblemCounts.__dataclass_fields__)  # `astuple` would copy each
 
 
 def total_of(counts: Iterable[ProblemCounts]) -> ProblemCounts:
-    columns = zip(*map(astuple, counts), strict=True)
+    columns = zip(*map(_numbers, counts), strict=True)
     return ProblemCounts(**dict(zip(ProblemCounts.__dataclass_fields__, map(sum, columns), strict=False)))
 
 

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from django import forms
+from django.db.models import prefetch_related_objects
 from django.utils.translation import gettext as _
 
 from documents.forms.merging import proposed
@@ -38,10 +39,10 @@ def _precedent(plan: Plan, heard: Sequence[Assessment]) -> dict[str, Any]:
         return {}
     years = Plan.objects.years().filter(congress=plan.congress_id, year__lt=plan.year)
     held = Meeting.objects.filter(plan__in=years, adds_to=None).exclude(state=MeetingState.CANCELLED)
-    held = held.select_related("plan").prefetch_related("tallies").order_by("-starts_at", "-pk")
-    if not (earlier := list(held)):
+    if not (earlier := list(held.order_by("-starts_at", "-pk"))):
         return {}
     alike = _same_place(earlier, heard) or [meeting for meeting in earlier if meeting.plan_id == earlier[0].plan_id]
+    prefetch_related_objects(alike, "tallies")
     first, *others = map(_details, alike)
     details = {name: value for name, value in first.items() if all(other[name] == value for other in others)}
     serving = Mandate.objects.filter(not_ended(), deputy__congress=plan.congress_id)

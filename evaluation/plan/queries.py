@@ -5,7 +5,7 @@ from datetime import date
 from hashlib import sha256
 from typing import Any, TypeVar
 
-from django.db.models import F, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.db.models.expressions import Combinable
 from django.utils import timezone
 
@@ -165,10 +165,15 @@ def counting_in(plan: Plan) -> QuerySet[Plan]:
     return Plan.objects.filter(_with_joined(plan))
 
 
+def has_joined() -> Exists:
+    """For `annotate` on plans, under this name: it spares `counted_in` its query where no meeting was joined."""
+    return Exists(Plan.objects.filter(part_of=OuterRef("pk")))
+
+
 def counted_in(plan: Plan) -> Q:
     """Selects its assessments, with those of joined meetings, who stand for their entry on the year's own list."""
     # the keys are read first: with a join or a subquery PostgreSQL goes through the rows of the whole city
-    plans = list(counting_in(plan).values_list("pk", flat=True))
+    plans = list(counting_in(plan).values_list("pk", flat=True)) if getattr(plan, "has_joined", True) else [plan.pk]
     return Q(plan__in=plans) & (Q(replaced_by=None) | Q(replaced_by__plan=F("plan")))
 
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 
-from django.db.models import Exists
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
@@ -19,7 +18,7 @@ from evaluation.roster.states import Role
 def to_approve(who: Membership) -> Iterator[Ask]:
     if who.role != Role.ORGANISER:
         return
-    is_shown = Site.objects.filter(congress=who.congress_id, parts__has_key=Part.SUGGESTIONS.value)
-    if count := awaiting_approval(who.congress_id).filter(Exists(is_shown)).count():
+    is_shown = Site.objects.filter(congress=who.congress_id, parts__has_key=Part.SUGGESTIONS.value).exists()
+    if is_shown and (count := awaiting_approval(who.congress_id).count()):
         about = ngettext("(%(count)s is waiting)", "(%(count)s are waiting)", count) % {"count": count}
         yield Ask(_("Approve suggestions for the public pages"), reverse("list_approvals"), about)

@@ -12,5 +12,8 @@ from evaluation.roster.models import Membership
 
 @asks
 def disputes(who: Membership) -> Iterator[Ask]:
-    for recording in ANSWER.open_to(who) if ANSWER.role_may(who) else ():
+    if not ANSWER.role_may(who):
+        return
+    disputed = ANSWER.open_to(who).select_related(None).only("code", "owner_name", "deputy")
+    for recording in disputed.prefetch_related("deputy"):
         yield Ask(_("Check a disputed entry"), reverse("recording", args=[recording.code]), recording.owner)

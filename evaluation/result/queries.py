@@ -93,7 +93,7 @@ def left_out_note(seen: Sequence[Result]) -> str:
 
 def _about(member: Membership) -> Q:
     """What is kept from somebody: a name alone is enough for that."""
-    return Q(assessment__in=Assessment.objects.filter(oneself(member)))
+    return Q(assessment__in=Assessment.objects.filter(oneself(member, in_one_query=True)))
 
 
 def _answered_for(member: Membership) -> Q:

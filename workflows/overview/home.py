@@ -20,6 +20,7 @@ from evaluation.core.pages.asks import Reply, asked_of
 from evaluation.core.tables import number_of
 from evaluation.meeting.transitions import records_held_meetings
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.queries import has_joined
 from evaluation.plan.states import NO_YEAR, PlanState, Stage
 from evaluation.plan.subjects import subject_name
 from evaluation.plan.todos import period_of
@@ -363,6 +364,7 @@ def _plans(*, congresses: frozenset[int], reminds: Expression, awaited: Q) -> Qu
             overdue(timezone.localdate()).filter(assessment__plan=OuterRef("pk")).exclude(ESCALATED)
         ),
         has_subordinates=Exists(Congress.objects.filter(parent=OuterRef("congress"), withdrawn_at=None)),
+        has_joined=has_joined(),
         reminds=reminds,
         asked=number_of(Assessment.objects.filter(awaited), "plan"),
     )

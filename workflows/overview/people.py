@@ -9,7 +9,7 @@ from operator import or_
 from django.db.models import Q
 
 from evaluation.core.models import Todo
-from evaluation.roster.accounts.lapsing import lapsed_among
+from evaluation.roster.accounts.lapsing import WITH_A_SEAT, in_force
 from evaluation.roster.models import Deputy, Membership
 from evaluation.roster.states import Role
 
@@ -61,11 +61,11 @@ def _memberships(todos: list[Todo]) -> list[Membership]:
     offices = {(todo.congress_id, todo.role) for todo in todos if not todo.deputy_id and not todo.member_id}
     asked = [Q(congress=congress, role=role) for congress, role in offices]
     asked += [Q(pk__in=members), Q(role=Role.DEPUTY, deputy__in=deputies)]
-    found = Membership.objects.filter(reduce(or_, asked), ended_at=None).select_related("user", "deputy")
+    may_lapse = members or any(role in WITH_A_SEAT for _congress, role in offices)
+    roles = in_force() if may_lapse else Membership.objects.filter(ended_at=None)
+    found = roles.filter(reduce(or_, asked)).select_related("user", "deputy")
     named = "user__name", "user__phone", "deputy__name", "deputy__mark", "deputy__phone"
-    roles = list(found.only("congress", "role", "group", "department", "ended_at", *named))
-    lapsed = lapsed_among(roles)
-    return [role for role in roles if role.pk not in lapsed]
+    return list(found.only("congress", "role", "group", "department", *named))
 
 
 def _person(who: Membership) -> Person:

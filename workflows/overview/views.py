@@ -19,7 +19,7 @@ from evaluation.core.tables import render_list, rows_as_excel
 from evaluation.core.views import only_for
 from evaluation.figures.county.presenters import READERS_OF_RETURNS, sum_asked, years_of
 from evaluation.plan.models import Plan
-from evaluation.plan.queries import plans_seen_by, running_plan
+from evaluation.plan.queries import has_joined, plans_seen_by, running_plan
 from evaluation.plan.states import NO_YEAR, PlanState
 from evaluation.plan.transitions import REMIND
 from evaluation.roster.requests import MemberRequest
@@ -120,7 +120,8 @@ def plan_of(request: MemberRequest, code: str) -> Plan:
         raise Http404
     reminds = REMIND.flag(request.membership)  # whether the page has the button
     plans = plans_seen_by(request.membership).select_related("term")
-    return get_object_or_404(plans.annotate(reminds=reminds, is_deploying=is_deploying()), code=code)
+    plans = plans.annotate(reminds=reminds, is_deploying=is_deploying(), has_joined=has_joined())
+    return get_object_or_404(plans, code=code)
 
 
 @require_safe

@@ -85,9 +85,10 @@ def _one_seat_each(
     seats: Iterable[Seat], heard_this_year: Collection[Seat], heard_in_term: Collection[Seat]
 ) -> list[Seat]:
     """Choose one seat of a deputy who has two: that of this year's report, else of an earlier one, else the higher."""
+    levels = Level.values
 
     def precedence(seat: Seat) -> tuple[bool, bool, int]:
-        return seat not in heard_this_year, seat not in heard_in_term, Level.values.index(seat[1])
+        return seat not in heard_this_year, seat not in heard_in_term, levels.index(seat[1])
 
     chosen: dict[int, Seat] = {}
     for seat in sorted(seats, key=precedence):

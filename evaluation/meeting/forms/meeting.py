@@ -101,7 +101,8 @@ class MeetingForm(DetailFields):
         group = groups[0] if len(groups) == 1 and member.role == Role.GROUP_LEADER else None
         if len(plans) == 1:
             self.initial = {**self.initial, "group": group, **_proposed(plans[0], group)}
-            propose_again(self, plans[0], list(plans[0].assessments.filter(group=group)) if group else [])
+            heard = plans[0].assessments.filter(group=group).select_related("mandate__deputy")
+            propose_again(self, plans[0], list(heard) if group else [])
 
     def clean(self) -> dict[str, Any]:
         """A proposed title that was left as it is gets the name of the group: each group holds its own meeting."""

@@ -1,0 +1,96 @@
+"""The city's pages in this code ÷ in an earlier commit, by processor time. The two take turns page by page.
+
+    python -m tests.bench.beside 4cd0355c        # the home page and the year of a city, a county and a town
+    python -m tests.bench.beside 4cd0355c all    # every page that both have
+
+Each code runs in a process of its own, on a city of its own. DATABASE_URL and EARLIER_DATABASE_URL name two
+databases on this machine in which the cities are kept for the next run.
+"""
+
+import json
+import os
+import statistics
+import subprocess
+import sys
+import tempfile
+from collections.abc import Callable
+from contextlib import ExitStack
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from django.urls import resolve, reverse
+
+# this file also runs in the earlier code: it imports only what that has too
+from tests.bench.pages import ROUNDS, age_database, milliseconds_of, set_up
+from tests.throwaway import Postgres
+
+
+def _visits(*, every: bool) -> dict[str, Callable[[], Any]]:
+    """By a name that is the same in both cities, whose addresses differ."""
+    from evaluation.roster.models import Congress, Membership  # noqa: PLC0415 - after django.setup()
+    from tests.large import BELOW, add_other_work, make_city, pages_of_city  # noqa: PLC0415
+    from tests.people import sign_in  # noqa: PLC0415
+
+    if not Congress.objects.exists():
+        make_city()
+        add_other_work()
+        age_database()
+    visits: dict[str, Callable[[], Any]] = {}
+    for name, visit in pages_of_city() if every else ():
+        congress, role, address = name.split()
+        path, mark, query = address.partition("?")
+        visits[f"{congress} {role} {resolve(path).view_name}{mark}{query}"] = visit
+    for congress in ("city", *BELOW):
+        browser = sign_in(Membership.objects.get(congress__code=congress, role="organiser"))
+        for name, address in (("my_todos", "/"), ("year_of", browser.get(reverse("year"))["Location"])):
+            assert browser.get(address).status_code == 200
+            visits[f"{congress} organiser {name}"] = partial(browser.get, address)
+    return visits
+
+
+def _serve(folder: str, *wanted: str) -> None:
+    """Say which pages there are, then the milliseconds of each that is asked for."""
+    answers, sys.stdout = sys.stdout, sys.stderr
+    set_up(Path(folder))
+    visits = _visits(every="all" in wanted)
+    print(json.dumps(list(visits)), file=answers, flush=True)
+    for name in sys.stdin:
+        print(milliseconds_of(visits[name.strip()]), file=answers, flush=True)
+
+
+def _start(stack: ExitStack, source: Path, variable: str, wanted: tuple[str, ...]) -> subprocess.Popen[str]:
+    database = os.environ.get(variable) or stack.enter_context(Postgres(durable=False)).url()
+    command = [sys.executable, "-P", __file__, "--serve", stack.enter_context(tempfile.TemporaryDirectory()), *wanted]
+    environment, pipe = os.environ | {"PYTHONPATH": str(source), "DATABASE_URL": database}, subprocess.PIPE
+    subprocess.run([sys.executable, "-m", "config.catalogues"], cwd=source, env=environment, check=True)
+    return stack.enter_context(
+        subprocess.Popen(command, cwd=source, env=environment, stdin=pipe, stdout=pipe, text=True)
+    )
+
+
+def _ask(code: subprocess.Popen[str], name: str) -> float:
+    print(name, file=code.stdin, flush=True)
+    return float(code.stdout.readline())
+
+
+def main(commit: str, *wanted: str) -> None:
+    with ExitStack() as stack:
+        folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+        subprocess.run(["tar", "-xC", folder], input=subprocess.check_output(["git", "archive", commit]), check=True)
+        both = _start(stack, Path.cwd(), "DATABASE_URL", wanted), _start(stack, folder, "EARLIER_DATABASE_URL", wanted)
+        present, earlier = (json.loads(code.stdout.readline()) for code in both)
+        names = [name for name in present if name in earlier]
+        rounds = [[[_ask(code, name) for code in both] for name in names] for _ in range(ROUNDS)]
+    ratios = []
+    for name, *pairs in zip(names, *rounds, strict=True):
+        ratios.append(statistics.median(now / then for now, then in pairs))
+        now, then = map(statistics.median, zip(*pairs, strict=True))
+        sys.stdout.write(f"{name}: {ratios[-1]:.2f} ({now:.0f} ms, before {then:.0f})\n")
+    sys.stdout.write(f"{len(names)} pages. Median: {statistics.median(ratios):.2f}\n")
+
+
+if __name__ == "__main__":
+    if len(sys.argv) < 2:
+        raise SystemExit(__doc__)
+    _serve(*sys.argv[2:]) if sys.argv[1] == "--serve" else main(*sys.argv[1:])

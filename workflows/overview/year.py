@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import Any
 
-from django.db.models import CharField, Count, Exists, OuterRef, Prefetch, Q, QuerySet, Subquery, Value
+from django.db.models import Case, CharField, Count, Exists, OuterRef, Prefetch, Q, QuerySet, Subquery, Value, When
 from django.db.models.functions import Cast, Concat
 from django.utils import timezone
 from django.utils.functional import cached_property
@@ -63,13 +63,14 @@ def _dated_steps() -> QuerySet[PlanStep]:
         kind__in=[name for name, kind in kinds().items() if kind[1] == Stage.RECTIFICATION],
     )
     tasks = tasks_of(OuterRef(OuterRef("plan"))).filter(flow_task__endswith=Concat(Value("."), OuterRef("name")))
+    open_items = number_of(Item.objects.exclude(state__in=DONE), "assessment__plan", "plan")
     return dated.annotate(
         waits=Exists(tasks.filter(status__in=WAITING)),
         was_reached=Exists(tasks),
         done_on=done_on(),
         still_collects=still_collects(),
         next_measure_due=Subquery(rectifying.exclude(due_on=None).order_by("due_on").values("due_on")[:1]),
-        open_items=number_of(Item.objects.exclude(state__in=DONE), "assessment__plan", "plan"),
+        open_items=Case(When(stage=Stage.RECTIFICATION, then=open_items), default=0),
         has_undated_measure=Exists(rectifying.filter(due_on=None)),
     )
 
@@ -157,7 +158,7 @@ class Year:
 
     def _still_open(self) -> str:
         """Return what stands in place of “done” while items outlast their stage."""
-        count = next((step.open_items for step in self._dated_steps), 0) if self.inside else 0
+        count = max((step.open_items for step in self._dated_steps), default=0) if self.inside else 0
         words = _("Stage over; items still open: %d") if self.rules.sign_off else _("Measures drawn up; still open: %d")
         return words % count if count else ""
 

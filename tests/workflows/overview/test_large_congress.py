@@ -44,6 +44,14 @@ PAGES = (
 OF_PLAN = ("year_of", "year_charts", "plan", "archive", "list_papers", "choose_deputies")
 
 
+@pytest.mark.skipif(connection.vendor != "postgresql", reason="SQLite compiles nothing")
+@pytest.mark.django_db
+def test_postgresql_does_not_compile_queries() -> None:
+    with connection.cursor() as cursor:
+        cursor.execute("SHOW jit")
+        assert cursor.fetchone() == ("off",)
+
+
 @pytest.mark.once
 def test_home_pages_stay_small(people: People, signed_in: Callable[[Membership], Client]) -> None:
     plan = fill(people.town, people.term, people.insider)
@@ -111,6 +119,10 @@ def test_a_city_adds_nothing_to_the_pages_of_a_deputy(
         with CaptureQueriesContext(connection) as asked:
             browser.get(path)
         assert len(asked) <= 20, path
+    leader = signed_in(Membership.objects.get(congress__code="city", role="group_leader"))
+    with CaptureQueriesContext(connection) as asked:
+        assert leader.get(reverse("create_meeting")).status_code == 200
+    assert len(asked) <= MOST_QUERIES, "however many the group has"
     office = signed_in(organiser)
     for name in PAGES:
         office.get(reverse("list_notices"))  # the first visit of a minute writes the session

@@ -200,8 +200,8 @@ def opinions_behind(made: QuerySet[Item]) -> QuerySet[Opinion]:
     parts = Decision.objects.filter(part_of__in=made)
     named = (rows.order_by().values("opinion") for rows in (made, parts, Dispute.objects.filter(item__in=made)))
     topics = (Opinion.objects.filter(topic__in=rows.values("opinion__topic")) for rows in (made, parts))
-    first, *others = *named, *(rows.order_by().values("pk") for rows in topics)
-    return Opinion.objects.filter(pk__in=first.union(*others, all=True))
+    first, *others = (rows.order_by().values("pk") for rows in topics)
+    return Opinion.objects.filter(pk__in=first.union(*others, *named, all=True))
 
 
 def answering_voters(made: QuerySet[Item]) -> QuerySet[Opinion]:

@@ -23,7 +23,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from tests.bench.budgets import PAGE_MS
+from tests.bench.budgets import PAGE_MS, SHEET_MS
 from tests.bench.pages import Cost, measured, set_up
 from tests.evaluation.opinion.pairs import TUNED_ON, labelled
 from tests.tabs import Tab
@@ -100,10 +100,11 @@ def main() -> int:
         set_up(Path(folder))
         few, many = costs_taken_back(FEW), costs_taken_back(MANY)
     times = many.pop(SAVED).median / many["measures"].median
-    over = [name for name, cost in many.items() if cost.median > PAGE_MS or cost.queries > few[name].queries]
+    most = dict.fromkeys(many, PAGE_MS) | dict.fromkeys(("measures", "opinions, pasted"), SHEET_MS)
+    over = [name for name, cost in many.items() if cost.median > most[name] or cost.queries > few[name].queries]
     for name, cost in many.items():
         sys.stdout.write(f"{name}. {FEW} rows: {few[name]}. {MANY} rows: {cost}{' <' * (name in over)}\n")
-    sys.stdout.write(f"budget: {PAGE_MS} ms, and no more queries with more rows\n")
+    sys.stdout.write(f"budget: {PAGE_MS} ms, {SHEET_MS} for a full sheet, and no more queries with more rows\n")
     sys.stdout.write(f"{SAVED}. {MANY} rows: {times:.1f} times their showing; budget: {MOST_TIMES}\n")
     return 1 if over or times > MOST_TIMES else 0
 

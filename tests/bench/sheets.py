@@ -39,7 +39,7 @@ def costs_with(rows: int) -> dict[str, Cost]:
     from evaluation.plan.models import Assessment  # noqa: PLC0415
     from tests.factories import make_assessment, make_plan, make_result  # noqa: PLC0415
     from tests.people import make_deputy, make_people, sign_in  # noqa: PLC0415
-    from workflows.flows import CycleFlow  # noqa: PLC0415
+    from workflows.position import start_anew  # noqa: PLC0415
 
     people, texts = make_people(), cycle(text for path in TUNED_ON for text, _label in labelled(path))
     plan, pasted = make_plan(people.town), {"day": "", "channel": "visit"}
@@ -54,7 +54,7 @@ def costs_with(rows: int) -> dict[str, Cost]:
         Opinion.objects.create(assessment=about, text=next(texts), **released)
         row = {"about": about.subject.name, "text": next(texts), "nature": "问题"}
         pasted |= {f"new{number}-{name}": typed for name, typed in row.items()}
-    CycleFlow.start.run(_process_seed=plan)
+    start_anew(plan)
     todos.refresh(Assessment, [about.pk for about in deputies])
 
     browser = sign_in(people.insider)

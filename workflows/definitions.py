@@ -4,12 +4,14 @@ from collections.abc import Callable
 from functools import cache, partial
 from typing import Any
 
+from evaluation.archive.unfinished import ALSO_FIRST, Awaited
 from evaluation.plan.models import Plan
 from evaluation.plan.parameters import Rules
 from evaluation.plan.processes import DEFINITIONS, DefinedStep, Definition
 from evaluation.plan.states import Stage
 from workflows.graph import nodes_before, nodes_in_order
 from workflows.nodes import Launch, Step
+from workflows.scope import Scope
 
 FLOWS: dict[str, Any] = {}  # by `Plan.process`
 
@@ -33,6 +35,17 @@ def flow_of(plan: Plan) -> Any:
 @cache
 def steps_in(definition: Any) -> tuple[Step, ...]:
     return tuple(node for node in nodes_in_order(definition) if isinstance(node, Step))
+
+
+def unrecorded(plan: Plan) -> list[Step]:
+    """Return the steps that are done outside the product, and whose day the office has not recorded."""
+    lacking = (step for step in steps_in(flow_of(plan)) if step.is_recorded and step.stage not in plan.on_paper)
+    return [step for step in lacking if step.is_in(Scope(plan))]
+
+
+ALSO_FIRST.append(
+    lambda plan: [Awaited(str(step.task_title), step.page, {plan.title: plan.code}) for step in unrecorded(plan)]
+)
 
 
 def _defined_steps(definition: Any, rules: Rules) -> list[DefinedStep]:

@@ -155,10 +155,11 @@ class _Position:
         """Yield what the waiting steps, and those beside them, ask for once in a round."""
         names, year = {task.flow_task.name for task in self.tasks}, self._scope(EVERYBODY)
         for task in self.tasks:
-            if self._is_touched(round_of(task)):
+            if self._is_touched(round_of(task)) and not task.flow_task.is_recorded:
                 yield from task.flow_task.todos(self._scope(round_of(task)))
         for step in steps_in(self.process.flow_class):
-            if names and names <= step.beside and self._is_open(step, EVERYBODY):
+            all_have_come = step.is_recorded and step.name in names and not names & nodes_before(step)
+            if all_have_come or (names and names <= step.beside and self._is_open(step, EVERYBODY)):
                 yield from step.todos(year)
 
     def write_todos(self) -> None:

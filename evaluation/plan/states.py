@@ -17,6 +17,7 @@ class PlanState(TextChoices):
 
 
 IN_FORCE = (PlanState.RUNNING, PlanState.SEALED, PlanState.FINISHED)  # published, and not cancelled
+SEALED = (PlanState.SEALED, PlanState.FINISHED)
 
 
 class Process(StrEnum):

@@ -7,7 +7,7 @@ from typing import Any
 
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.on_paper import ENTERED_ELSEWHERE
-from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.states import SEALED, PlanState, Stage
 from workflows.definitions import flow_of
 from workflows.graph import nodes_in_order
 from workflows.overview.desk import Desk, meeting_url
@@ -62,6 +62,6 @@ def _figures(year: Year, desk: Desk) -> dict[str, int]:
         "met_twice": sum(one.state == MeetingState.CLOSED and not one.adds_to_id for one in desk.meetings) > 1,
         "to_report": plan.state != PlanState.CANCELLED and is_counted and not counts["reported_upward"],
         "to_seal": runs and is_counted,
-        "sealed": plan.state in {PlanState.SEALED, PlanState.FINISHED},
+        "sealed": plan.state in SEALED,
     }
     return Counter({**counts, **facts})

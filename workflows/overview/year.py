@@ -18,7 +18,7 @@ from evaluation.opinion.queries import released
 from evaluation.plan.models import Assessment, Plan, PlanStep, ScheduleEntry
 from evaluation.plan.on_paper import ENTERED_ELSEWHERE, stages_on_paper
 from evaluation.plan.queries import counted_in, own_part, rules_of, schedule_of
-from evaluation.plan.states import Participation, PlanState, Stage
+from evaluation.plan.states import SEALED, Participation, PlanState, Stage
 from evaluation.plan.steps import listed_stages, steps_of
 from evaluation.plan.todos import period_of
 from evaluation.rectification.models import Item
@@ -28,7 +28,7 @@ from evaluation.result.raised_counts import number_counted
 from evaluation.result.todos import ANSWER, GIVE_RESULT, HAND_OVER, READ_REMARKS
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
-from workflows.definitions import flow_of
+from workflows.definitions import flow_of, unrecorded
 from workflows.graph import nodes_before
 from workflows.kinds import PRIVATE, kinds
 from workflows.overview.stage_days import done_on, still_collects
@@ -108,7 +108,9 @@ class Year:
 
     @cached_property
     def listed(self) -> list[Stage]:
-        return listed_stages(self.plan)
+        """A year that was sealed before a step was defined does not have that step."""
+        later = {step.stage for step in unrecorded(self.plan)} if self.plan.state in SEALED else ()
+        return [stage for stage in listed_stages(self.plan) if stage not in later]
 
     @property
     def stages_left_out(self) -> list[str]:

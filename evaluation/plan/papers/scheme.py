@@ -191,7 +191,9 @@ def schedule_row(stage: Stage, period: str, shared: Round) -> ScheduleRow:
     filled = {"w": shared.words, "meeting": shared.meeting_name, "channels": shared.channels}
     filled |= {"asked": "选区选民" if shared.about_deputies else "各方面", "concerned": concerned(shared)}
     filled |= {"debate": shared.words.debate, "measures": "措施，逐项整改销号" if shared.signs_off else "整改措施"}
-    name, work = (text.format(**filled) for text in STAGE_WORDS[stage])
+    with in_chinese():
+        words = STAGE_WORDS.get(stage) or (str(stage.label), f"开展{stage.label}。")
+    name, work = (text.format(**filled) for text in words)
     return ScheduleRow(stage=name, period=period, work=work)
 
 

@@ -12,10 +12,10 @@ AT_LEAST = timedelta(days=30)  # default: the least that a whole year's round ge
 _PREPARING = (Stage.DEPLOYMENT, Stage.INVESTIGATION, Stage.DRAFTING, Stage.REVIEW, Stage.OPINIONS, Stage.CIRCULATION)
 # stage → the stages that come before it; rectification may go on after archiving and reporting
 FOLLOWS: Mapping[str, tuple[Stage, ...]] = {
+    **dict.fromkeys(list(Stage)[Stage.values.index(Stage.MEETING) + 1 :], (Stage.MEETING,)),
     Stage.REVIEW: (Stage.DRAFTING,),
     Stage.RATING_AGAIN: (Stage.RECTIFICATION,),
     Stage.MEETING: _PREPARING,
-    **dict.fromkeys((Stage.FEEDBACK, Stage.RECTIFICATION, Stage.ARCHIVE, Stage.REPORTING), (Stage.MEETING,)),
 }
 
 

@@ -1,0 +1,28 @@
+"""A process with a step that is done outside the product. It borrows a stage that the year does not use."""
+
+from viewflow import this
+from viewflow.workflow import flow
+
+from evaluation.plan.states import Stage
+from workflows import conditions
+from workflows.definitions import defines
+from workflows.flows.common import LOCK
+from workflows.flows.who import the_organiser
+from workflows.nodes import ForEach, Meet, Step
+from workflows.scope import rounds, scope_of
+
+
+@defines("with_interview")
+class WithInterviewFlow(flow.Flow):
+    lock_impl = LOCK
+
+    start = flow.StartHandle().Next(this.each_round)
+    each_round = ForEach(this.rounds).Next(this.count)
+    count = Step("开会计票", stage=Stage.MEETING, who=the_organiser, over=conditions.counted).Next(this.interview)
+    interview = Step("领导约谈", stage=Stage.RATING_AGAIN, early=True, who=the_organiser).Next(this.rounds_over)
+    rounds_over = Meet().Next(this.archive)
+    archive = Step("归档", stage=Stage.ARCHIVE, who=the_organiser, over=conditions.sealed).Next(this.end)
+    end = flow.End()
+
+    def rounds(self, activation):
+        return rounds(scope_of(activation).plan)

@@ -1,0 +1,62 @@
+"""A step that is done outside the product is one line of a definition."""
+
+from importlib import import_module
+from pathlib import Path
+
+import pytest
+import time_machine
+from django.utils import timezone
+
+from evaluation.archive.unfinished import unfinished
+from evaluation.plan.actions import record_paper_stages
+from evaluation.plan.models import Plan
+from evaluation.plan.papers import scheme
+from evaluation.plan.processes import DEFINITIONS
+from evaluation.plan.states import PlanState, Stage
+from tests.workflows import play
+from workflows import flows
+from workflows.definitions import FLOWS, defines
+from workflows.overview.year import Year
+from workflows.position import follow
+
+pytestmark = pytest.mark.slow
+NAME = "with_interview"
+
+
+@pytest.fixture
+def plan(town_plan, monkeypatch):
+    """A running year whose definition has changed."""
+    monkeypatch.setattr(flows, "__path__", [*flows.__path__, str(Path(__file__).parent / "definitions")])
+    defines(NAME)(import_module(f"{flows.__name__}.{NAME}").WithInterviewFlow)
+    Plan.objects.update(process=NAME)
+    follow(town_plan.pk)
+    with time_machine.travel("2026-12-29 09:00+08:00"):
+        yield Plan.objects.get()
+    del FLOWS[NAME], DEFINITIONS[NAME]
+
+
+def state(people):
+    stages = Year(Plan.objects.get(), people.insider).stages
+    return {stage["label"]: stage["state"] for stage in stages}.get(Stage.RATING_AGAIN.label)
+
+
+def test_it_is_asked_for_once_and_holds_the_seal_up_until_its_day_is_recorded(plan, people):
+    play.meeting_held(plan, people.first_group)
+    assert play.waiting(plan) == ["withinterview.count"]
+    play.meeting_held(plan, people.second_group)
+    assert (play.waiting(plan), state(people)) == (["withinterview.interview"], "now")
+    assert [line for line in unfinished(plan).first if "领导约谈" in line]
+    plan = record_paper_stages(plan=plan, on_paper={Stage.RATING_AGAIN: timezone.localdate()}, by=people.insider)
+    assert (play.waiting(plan), state(people), unfinished(plan).first) == (["withinterview.archive"], "done", [])
+    record_paper_stages(plan=plan, on_paper={}, by=people.insider)
+    assert (play.waiting(plan), state(people)) == (["withinterview.interview"], "now")
+
+
+def test_a_year_that_was_sealed_without_it_does_not_show_it_as_done(plan, people):
+    Plan.objects.update(state=PlanState.FINISHED)
+    assert state(people) is None
+
+
+def test_the_plans_paper_names_a_stage_for_which_it_has_no_words(town_plan, monkeypatch):
+    monkeypatch.delitem(scheme.STAGE_WORDS, Stage.RECTIFICATION)
+    assert "开展整改。" in [row.work for row in scheme.implementation_plan(town_plan).schedule]

@@ -46,7 +46,7 @@ class Desk:
         self.clerk = self.people[0]
         self.will_mistype, self.mistyped = story.slip.startswith("tally"), None
         self.unread = []  # (turn, remark) from the poster
-        self.happened = set()
+        self.happened, self.last_page = set(), None
 
     @property
     def year(self):

@@ -18,6 +18,7 @@ class Outcome:
     steps: tuple[str, ...]
     is_refused: bool = False
     error: Exception | None = None
+    last_page: str = ""
 
     @property
     def fault(self):
@@ -36,7 +37,7 @@ class Outcome:
 
     def __str__(self):
         steps = (f"{number:3} {step}" for number, step in enumerate(self.steps, 1))
-        return "\n".join([repr(self.error), "", str(self.story), "", *steps, "", f"To repeat: {self.command}"])
+        return "\n".join([repr(self.error), "", str(self.story), "", *steps, "", self.last_page, "", f"To repeat: {self.command}"])
 
 
 def play(story):
@@ -48,7 +49,9 @@ def play(story):
         except RefusedError:
             return Outcome(story, tuple(desk.steps), is_refused=True)
         except Exception as error:  # noqa: BLE001 - a page that crashes is a finding like any other
-            return Outcome(story, tuple(desk.steps), error=error)
+            page = desk.last_page
+            seen = f"The last page, {page.address}: {page.words[:1200]}" if page else ""
+            return Outcome(story, tuple(desk.steps), error=error, last_page=seen)
     return Outcome(story, tuple(desk.steps))
 
 

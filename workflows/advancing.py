@@ -11,6 +11,7 @@ from django.db.models import Model
 from viewflow.workflow import PROCESS
 
 from evaluation.core import audit, todos
+from evaluation.core.undoing.way_back import UNCHANGING
 from evaluation.figures.returns.heard_below import settle_returned
 from evaluation.meeting.models import Meeting
 from evaluation.plan.actions.join_year import release_unheard, settle_heard
@@ -56,6 +57,8 @@ def _subjects(action: str, targets: Sequence[Model]) -> dict[Plan, Rounds]:
     found: dict[Plan, Rounds] = defaultdict(dict)
     for target in targets:
         match target:
+            case Plan() | Meeting() if action in UNCHANGING:  # printing or reminding
+                continue
             case Plan():
                 found[target] |= dict(target.assessments.values_list("pk", "group")) if target.published_at else {}
             case Meeting():  # its own business, such as agenda and wall, changes no deputy's rows

@@ -31,10 +31,11 @@ def deploy(plan: Plan) -> None:
         jobs.enqueue(kind="plan.deploy", key=f"{_KEY}{plan.pk}", congress_id=plan.congress_id, facts={"plan": plan.pk})
 
 
-def deploy_newcomers(plan: Plan) -> None:
-    """The same for those who have come onto the list since."""
-    if has_step(plan, Stage.DRAFTING) and (coming := list(taking_part(plan).filter(report=None))):
+def deploy_newcomers(plan: Plan) -> bool:
+    """Do the same for those who have come onto the list since, and return whether anybody has."""
+    if coming := list(taking_part(plan).filter(report=None)) if has_step(plan, Stage.DRAFTING) else []:
         deploy_some(coming, system_membership(plan.congress))
+    return bool(coming)
 
 
 def unfinished_deployment(plan: Plan) -> Job | None:

@@ -1,11 +1,9 @@
 """Where a plan's process stands. That follows from the rows: each step says whether it is over."""
 
 from collections.abc import Collection, Iterable, Iterator
-from contextlib import contextmanager
-from contextvars import ContextVar
 
 from django.db.models import prefetch_related_objects
-from viewflow.workflow import PROCESS, STATUS
+from viewflow.workflow import PROCESS, STATUS, flow
 from viewflow.workflow.models import Process, Task
 
 from evaluation.core import todos
@@ -23,17 +21,6 @@ from workflows.processes import cycle_of, forget_cycles, running_cycle
 from workflows.scope import Scope, round_of, rounds
 
 WAITING = (STATUS.NEW, STATUS.STARTED)
-_on_the_move: ContextVar[frozenset[int]] = ContextVar("on_the_move", default=frozenset())
-
-
-@contextmanager
-def _moving(plan: Plan) -> Iterator[None]:
-    """What the process does itself, such as opening reports, is not followed while it is half way."""
-    token = _on_the_move.set(_on_the_move.get() | {plan.pk})
-    try:
-        yield
-    finally:
-        _on_the_move.reset(token)
 
 
 def follow(
@@ -44,27 +31,24 @@ def follow(
     `groups`: only the rounds of these were touched. `of_list`: somebody may have come onto the plan's list.
     The process is locked before the rows are read: of the last two reports accepted at once, one sees the other.
     """
-    process = None if plan_id in _on_the_move.get() else cycle_of(Plan(pk=plan_id), lock=True)
-    if process is None:
+    if (process := cycle_of(Plan(pk=plan_id), lock=True)) is None:
         return False
     plan = process.seed = Plan.objects.get(pk=plan_id)
     if plan.state not in IN_FORCE:
         return _stop(plan, process)
-    if plan.state == PlanState.FINISHED and process.finished:
+    position = _Position(process, {EVERYBODY, *filter(None, groups)} if any(groups) else None)
+    if position.is_half_way or (plan.state == PlanState.FINISHED and process.finished):
         return False
     prefetch_related_objects([plan], "steps")
-    with _moving(plan):
-        if of_list and plan.state == PlanState.RUNNING:
-            deploy_newcomers(plan)
-        touched = {EVERYBODY, *filter(None, groups)} if any(groups) else None
-        position = _Position(process, touched)
-        if process.status == PROCESS.CANCELED or has_other_steps(plan) or position.is_too_far():
-            start_anew(plan)
-        elif position.go_on(by):
-            todos.refresh(Plan, [plan.pk])
-        else:
-            position.write_todos()
-            return False
+    if of_list and plan.state == PlanState.RUNNING and deploy_newcomers(plan):
+        return follow(plan_id, by, groups, of_list=False)  # opening their reports may have moved it
+    if process.status == PROCESS.CANCELED or has_other_steps(plan) or position.is_too_far():
+        start_anew(plan)
+    elif position.go_on(by):
+        todos.refresh(Plan, [plan.pk])
+    else:
+        position.write_todos()
+        return False
     return True
 
 
@@ -93,8 +77,7 @@ def start_anew(plan: Plan) -> None:
     )
     if holds or has_changed:
         todos.refresh(Assessment, plan.assessments.values_list("pk", flat=True))
-    with _moving(plan):
-        flow_of(plan).start.run(_process_seed=plan)
+    flow_of(plan).start.run(_process_seed=plan)
     todos.refresh(Plan, [plan.pk])
 
 
@@ -104,8 +87,7 @@ def _rounds_of(step: Step, plan: Plan) -> list[int]:
 
 def waiting(process: Process, rounds: set[int] | None = None) -> list[Task]:
     """Return the steps that wait now, in these rounds."""
-    tasks = Task.objects.filter(process=process, status__in=WAITING).order_by("pk")
-    return [task for task in tasks if isinstance(task.flow_task, Step) and (rounds is None or round_of(task) in rounds)]
+    return [task for task in _Position(process).tasks if rounds is None or round_of(task) in rounds]
 
 
 class _Position:
@@ -113,7 +95,10 @@ class _Position:
 
     def __init__(self, process: Process, touched: set[int] | None = None) -> None:
         self.process, self.plan, self.touched = process, process.seed, touched
-        self.tasks = waiting(process)
+        tasks = list(Task.objects.filter(process=process, status__in=WAITING).order_by("pk"))
+        self.tasks = [task for task in tasks if isinstance(task.flow_task, Step)]
+        # what the process does itself, such as opening reports, is an action too
+        self.is_half_way = any(isinstance(task.flow_task, flow.Function) for task in tasks)
         self._scopes: dict[int, Scope] = {}
 
     def _is_touched(self, number: int) -> bool:

@@ -103,6 +103,8 @@ class Transition(Generic[M]):
             recording.RECORDABLE[self.name] = self.recorded
         if isinstance(self.back, way_back.Irreversible):
             way_back.IRREVERSIBLE[self.name] = self.back
+        if self.back is way_back.NO_CHANGE:
+            way_back.UNCHANGING.add(self.name)
 
     def also_needs(self, condition: Condition) -> None:
         """For a later module, when Django starts: a precondition on rows that this one cannot import."""

@@ -10,7 +10,7 @@ from evaluation.core import todos
 from evaluation.core.installation.schema import lacks_migrations
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import PlanState
-from evaluation.plan.steps import has_other_steps, write_steps
+from evaluation.plan.steps import write_steps
 from evaluation.roster.saving.namesakes import mark_namesakes
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.states import State as SuggestionState
@@ -31,9 +31,7 @@ def refresh_todos(*, using: str, plan: Sequence[object] = (), stdout: TextIO | N
         if stdout and number % REPORT_EVERY == 0:
             stdout.write(f"  Updating to-dos: plan {number} of {len(years)}\n")
         with transaction.atomic():
-            has_changed = year.published_at and has_other_steps(year)
-            if has_changed:
-                write_steps(year)
+            has_changed = year.published_at and write_steps(year)
             todos.refresh(Assessment, Assessment.objects.filter(plan=year).values_list("pk", flat=True))
             if has_changed and running_cycle(year):
                 start_anew(year)

@@ -59,3 +59,4 @@ class Irreversible:
 WayBack: TypeAlias = Undo | Correction | Harmless | Irreversible
 
 IRREVERSIBLE: dict[str, Irreversible] = {}  # by the transition's name
+UNCHANGING: set[str] = set()  # the names of those with `NO_CHANGE`

@@ -7,7 +7,7 @@ import re
 from functools import partial
 
 from tests.simulation.model import MOST_POINTS, VOTERS_OWN_WORDS
-from tests.simulation.page import expect
+from tests.simulation.page import expect, words_of
 
 ANSWERS = []
 CODE = "[0-9A-Z]{10}"
@@ -304,6 +304,16 @@ def _turn_at(desk, page):
 @answers("text", "write_report")
 def _own_report(desk, person, page):
     page.fill("text", REPORT)
+
+
+@answers("problem", "list_of_items")
+def _own_problem(desk, person, page):
+    turn = _turn_at(desk, page)
+    if "列入清单" in words_of(page.main) and not page["raised"]:
+        expect(desk.office.did_poorly(turn.deputy), "a problem is asked for where there is none", repr(turn.deputy))
+        problem = desk.office.own_problem(turn)
+        page.fill("problem", problem.text)
+        yield partial(turn.remarks.append, problem)
 
 
 @answers("measure-measure", "item")

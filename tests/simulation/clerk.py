@@ -16,6 +16,7 @@ from workflows.jobs.run import run_due
 MOST_STEPS = 120  # in a year, of everybody together
 MOST_PAGES = 4  # between the main button and a form
 MOST_WEEKS = 3  # of waiting with nothing to do
+NO_TASKS = ("copy_plan", "hold_meeting", "year_charts")  # what home offers to somebody who has nothing to do
 OF_MEASURES = ("progress_sheet", "list_items", "list_of_items", "item")
 # work that waits for its day
 DAYS = {
@@ -104,6 +105,10 @@ class Desk:
             )
             for name in {control.get("name") for control in faulty if not any(following[control.get("name")])}:
                 answers.make_up(self, following, name)
+            if doubts := following.fields("confirmed") and following.choices("confirmed"):
+                others = [words for words in doubts.values() if "不在方案安排" not in words]  # she keeps her own days
+                expect(not others, f"{route} doubts what is true", repr(others))
+                following.fill("confirmed", *doubts)
             is_saved, following = following.save()
         elif (
             not is_saved and "请核对后再保存" in following.refusal
@@ -241,7 +246,7 @@ class Desk:
             return None if self._passes_over(person, page) else page
         main = [] if home.main is None else [urljoin("/", home.main.get("href"))]
         for address in [*main, *home.links(within="//main//section[h2='其他待办' or div/h2]")]:
-            if route_of(address) in {"copy_plan", "hold_meeting"} and "plan=" not in address:
+            if route_of(address) in NO_TASKS and "plan=" not in address:
                 continue
             self._wait_for(address)
             page = person.opens(address)

@@ -5,6 +5,7 @@ from datetime import date
 from random import Random
 
 FIRST_YEAR = 2027
+USUAL_DAYS = ((10, 28), (11, 15), (11, 25), (11, 26), (12, 4))
 GROUPS = ("第一代表小组", "第二代表小组")
 CONSTITUENCIES = ("东岭选区", "西溪选区")
 NAMES = ("安示春", "白示夏", "曹示秋", "丁示冬", "方示晨", "高示暮")
@@ -38,6 +39,7 @@ class Remark:
 
     text: str
     is_problem: bool
+    is_own: bool = False  # found by the deputy after a poor result, and so in no letter
     has_measure: bool = False
     is_done: bool = False
 
@@ -71,6 +73,7 @@ class Turn:
 @dataclass
 class Year:
     number: int
+    is_held_late: bool = False
     turns: list[Turn] = field(default_factory=list)
     is_approved: bool = False
     is_published: bool = False
@@ -93,14 +96,9 @@ class Year:
         return next((turn for turn in self.turns if turn.deputy is deputy), None)
 
     def day(self, event):
-        month, day = {
-            "plan": (10, 28),
-            "reports": (11, 15),
-            "meeting": (11, 25),
-            "told": (11, 26),
-            "measures": (12, 4),
-        }[event]
-        return date(self.number, month, day)
+        """A year on paper that is typed late keeps its days. People with accounts cannot act in the past."""
+        days = ((12, 20), (12, 21), (12, 23), (12, 24), (12, 28)) if self.is_held_late else USUAL_DAYS
+        return date(self.number, *days[("plan", "reports", "meeting", "told", "measures").index(event)])
 
 
 class Office:
@@ -127,7 +125,8 @@ class Office:
         return len(self.years) == 1
 
     def begin_year(self):
-        self.years.append(Year(FIRST_YEAR + len(self.years)))
+        is_late = not self.years and (self.story.start, self.story.accounts) == ("late", "yes")
+        self.years.append(Year(FIRST_YEAR + len(self.years), is_late))
 
     def named_in(self, words, among=None):
         """Return the deputies whom these words name. A namesake is known by unit, group or constituency."""
@@ -170,6 +169,9 @@ class Office:
         problem = Remark(f"{place}{TROUBLES[order]}", is_problem=True)
         wish = Remark(f"希望第{order + 1}季度多到{place}走走", is_problem=False)
         return [problem] if where == "poster" else [problem, wish]
+
+    def own_problem(self, turn):
+        return Remark(f"{PLACES[turn.deputy.number]}一带走访太少", is_problem=True, is_own=True)
 
     def count(self, turn, votes):
         turn.is_heard, turn.votes = True, votes

@@ -37,7 +37,8 @@ class Outcome:
 
     def __str__(self):
         steps = (f"{number:3} {step}" for number, step in enumerate(self.steps, 1))
-        return "\n".join([repr(self.error), "", str(self.story), "", *steps, "", self.last_page, "", f"To repeat: {self.command}"])
+        parts = (repr(self.error), str(self.story), "\n".join(steps), self.last_page, f"To repeat: {self.command}")
+        return "\n\n".join(parts)
 
 
 def play(story):

@@ -13,7 +13,8 @@ from tests.simulation.playing import Outcome, play, shrink
 from tests.simulation.story import CONTRADICTIONS, Story, all_pairs, draw
 
 IN_THE_SLICES = 0  # drawn offices in a run that does not ask for a number
-OFFICES = 1 if os.environ.get("STORY") else int(os.environ.get("OFFICES") or IN_THE_SLICES)
+ASKED = os.environ.get("STORY", "").split()
+OFFICES = len(ASKED) or int(os.environ.get("OFFICES") or IN_THE_SLICES)
 TOWN = "constituency=meets,announce=on_the_spot,opinions=visits,rectification=yes,deferral=yes,measures=left_open"
 
 
@@ -49,8 +50,7 @@ if OFFICES:
     @pytest.mark.usefixtures("_installation")
     @pytest.mark.parametrize("number", range(OFFICES))
     def test_a_drawn_office_lives_through_two_years(number, request):
-        asked = os.environ.get("STORY")
-        story = Story.read(asked) if asked else draw(OFFICES, os.environ["TEST_SEED"])[number]
+        story = Story.read(ASKED[number]) if ASKED else draw(OFFICES, os.environ["TEST_SEED"])[number]
         outcome = play(story)
         if outcome.error:
             outcome = shrink(outcome, float(os.environ.get("SHRINK") or 0))

@@ -162,8 +162,8 @@ def measures_due_on(assessment: Assessment, day: date | None = None) -> date | N
 
 
 def overdue(today: date) -> QuerySet[Item]:
-    """Items past their date that nobody has signed off."""
-    return items().filter(OPEN, due_on__lt=today, is_unconfirmed=False)
+    """Items past their date whose work has not been reported as done."""
+    return items().filter(standings(today)["overdue"])
 
 
 def escalation_day(item: Item) -> date | None:
@@ -174,7 +174,7 @@ def escalation_day(item: Item) -> date | None:
 
 def unescalated(today: date) -> QuerySet[Item]:
     """Overdue items that are not escalated yet. See `escalation_day` for when they will be."""
-    return overdue(today).filter(state__in=WITH_THE_DEPUTY, escalated_at=None, assessment__plan__state__in=FOLLOWED)
+    return overdue(today).filter(escalated_at=None, assessment__plan__state__in=FOLLOWED)
 
 
 def escalated() -> QuerySet[Item]:

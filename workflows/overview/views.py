@@ -12,6 +12,7 @@ from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_safe
 from django.views.decorators.vary import vary_on_headers
 
+from documents.conversion.libreoffice import can_make_pdf
 from documents.pictures.chart import picture_of
 from evaluation.core.drawings.pictures import as_picture
 from evaluation.core.lists.long_exports import leave_to_worker
@@ -194,7 +195,7 @@ def year_charts(request: MemberRequest, code: str) -> HttpResponse:
     """The year on one page to hand upward, and its pictures with their figures."""
     plan = plan_of(request, code)
     charts = YearCharts(Year(plan, request.membership))
-    facts = {"plan": plan, "page": YearPage(charts), "charts": list(charts)}
+    facts = {"plan": plan, "page": YearPage(charts), "charts": list(charts), "pdf": can_make_pdf()}
     return render(request, "workflows/year_charts.html", facts)
 
 

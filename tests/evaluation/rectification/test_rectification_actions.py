@@ -176,11 +176,11 @@ def test_a_sign_off_by_mistake_is_undone_on_the_record(item: Item, people: Peopl
     assert [line["note"] for line in history_of(item, outside=True)][-2:] == ["销号", ""], "no voter reads the reason"
 
 
-def test_overdue_is_past_the_date_and_not_signed_off(item: Item, people: People) -> None:
+def test_overdue_is_past_the_date_and_not_reported_as_done(item: Item, people: People) -> None:
     item = planned(item, people)
     assert not overdue(DUE).exists()
     assert overdue(date(2026, 12, 11)).get() == item
-    sign_off_item(item=hand_in_item(item=item, text="x", by=people.deputy), by=people.colleague)
+    hand_in_item(item=item, text="x", by=people.deputy)
     assert not overdue(date(2026, 12, 11)).exists()
 
 

@@ -298,7 +298,7 @@ def _progress(desk, person, page):
 
 
 def _turn_at(desk, page):
-    return desk.turns[page.address.split("/")[2]]
+    return desk.turns[re.search(CODE, page.address)[0]]
 
 
 @answers("text", "write_report")
@@ -309,7 +309,7 @@ def _own_report(desk, person, page):
 @answers("problem", "list_of_items")
 def _own_problem(desk, person, page):
     turn = _turn_at(desk, page)
-    if "列入清单" in words_of(page.main) and not page["raised"]:
+    if "列入清单" in words_of(page.main) and not (page.fields("raised") and page["raised"]):
         expect(desk.office.did_poorly(turn.deputy), "a problem is asked for where there is none", repr(turn.deputy))
         problem = desk.office.own_problem(turn)
         page.fill("problem", problem.text)

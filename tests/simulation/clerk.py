@@ -1,5 +1,6 @@
 """A hurried clerk lives through two years. She opens home, follows the main button and saves the form behind it."""
 
+import re
 from collections import Counter
 from datetime import date, datetime, time, timedelta
 from urllib.parse import urljoin
@@ -17,6 +18,7 @@ MOST_STEPS = 120  # in a year, of everybody together
 MOST_PAGES = 4  # between the main button and a form
 MOST_WEEKS = 3  # of waiting with nothing to do
 NO_TASKS = ("copy_plan", "hold_meeting", "year_charts")  # what home offers to somebody who has nothing to do
+TRUE_OF_HER_DAYS = "不在方案安排|会议已于"  # the doubts that she may be asked to confirm
 OF_MEASURES = ("progress_sheet", "list_items", "list_of_items", "item")
 # work that waits for its day
 DAYS = {
@@ -106,7 +108,7 @@ class Desk:
             for name in {control.get("name") for control in faulty if not any(following[control.get("name")])}:
                 answers.make_up(self, following, name)
             if doubts := following.fields("confirmed") and following.choices("confirmed"):
-                others = [words for words in doubts.values() if "不在方案安排" not in words]  # she keeps her own days
+                others = [words for words in doubts.values() if not re.search(TRUE_OF_HER_DAYS, words)]
                 expect(not others, f"{route} doubts what is true", repr(others))
                 following.fill("confirmed", *doubts)
             is_saved, following = following.save()

@@ -48,6 +48,7 @@ class Stage(TextChoices):
     REPORTING = "reporting", _("Report to higher level")
 
 
+AFTER_THE_MEETING = tuple(Stage)[Stage.values.index(Stage.MEETING) + 1 :]
 OPTIONAL = (Stage.OPINIONS, Stage.FEEDBACK, Stage.RECTIFICATION)  # the rule `stages` switches them
 
 

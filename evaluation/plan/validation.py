@@ -1,6 +1,7 @@
 """What is wrong with a plan's parameters, content items and schedule: everything at once, in sentences."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from fractions import Fraction
 from typing import Any
@@ -11,7 +12,7 @@ from evaluation.plan.ballots.contradictions import contradiction
 from evaluation.plan.kinds import ResultWarning, VoterGroup
 from evaluation.plan.parameters import Rules
 from evaluation.plan.processes import defined_steps
-from evaluation.plan.states import Process, Stage
+from evaluation.plan.states import AFTER_THE_MEETING, OPTIONAL, Process, Stage
 from evaluation.plan.wording import contradiction_words
 from voting.count.kinds import BallotSpec
 from voting.count.rules import GradingRule, Threshold
@@ -24,9 +25,7 @@ Schedule = Mapping[str, tuple[date, date]]
 IN_ORDER = (
     (Stage.DEPLOYMENT, Stage.DRAFTING),
     (Stage.DRAFTING, Stage.MEETING),
-    (Stage.MEETING, Stage.FEEDBACK),
-    (Stage.MEETING, Stage.RECTIFICATION),
-    (Stage.MEETING, Stage.REPORTING),
+    *((Stage.MEETING, later) for later in AFTER_THE_MEETING),
 )
 # stages whose dates drive to-dos; the others may be undated
 DATED = (Stage.DRAFTING, Stage.OPINIONS, Stage.MEETING, Stage.RECTIFICATION)
@@ -41,6 +40,11 @@ def stages_of(rules: Rules, process: str = Process.CYCLE) -> list[Stage]:
     """The stages that a plan with these rules would list, in their order."""
     steps = defined_steps(process, rules)
     return list(dict.fromkeys(Stage(step.stage) for step in steps if step.is_listed and not step.is_optional))
+
+
+def possible_stages(rules: Rules, process: str = Process.CYCLE) -> set[str]:
+    """Return the stages that a plan could have once its rules are amended."""
+    return {step.stage for step in defined_steps(process, replace(rules, stages=OPTIONAL))}
 
 
 def comes_before(earlier: Stage, later: Stage, stages: Sequence[Stage]) -> bool:

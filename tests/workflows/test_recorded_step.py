@@ -1,14 +1,18 @@
 """A step that is done outside the product is one line of a definition."""
 
+from datetime import date
 from importlib import import_module
 from pathlib import Path
 
 import pytest
 import time_machine
+from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.archive.unfinished import unfinished
+from evaluation.meeting.models import Meeting
 from evaluation.plan.actions import record_paper_stages
+from evaluation.plan.errors import WrongPaperStages
 from evaluation.plan.models import Plan
 from evaluation.plan.papers import scheme
 from evaluation.plan.processes import DEFINITIONS
@@ -60,3 +64,19 @@ def test_a_year_that_was_sealed_without_it_does_not_show_it_as_done(plan, people
 def test_the_plans_paper_names_a_stage_for_which_it_has_no_words(town_plan, monkeypatch):
     monkeypatch.delitem(scheme.STAGE_WORDS, Stage.RECTIFICATION)
     assert "开展整改。" in [row.work for row in scheme.implementation_plan(town_plan).schedule]
+
+
+def test_a_stage_after_the_meeting_cannot_be_dated_before_it(town_plan, people):
+    play.meeting_held(town_plan, people.first_group)
+    Meeting.objects.update(state="closed")
+    with time_machine.travel("2026-12-29 09:00+08:00"):
+        with pytest.raises(WrongPaperStages):
+            record_paper_stages(plan=town_plan, on_paper={Stage.FEEDBACK: date(2026, 11, 26)}, by=people.insider)
+        assert record_paper_stages(
+            plan=town_plan, on_paper={Stage.FEEDBACK: date(2026, 11, 27)}, by=people.insider
+        ).on_paper
+
+
+def test_an_amendment_offers_dates_only_for_stages_that_the_process_knows(town_plan, people, signed_in):
+    stages = signed_in(people.insider).get(reverse("amend_plan", args=[town_plan.code])).context["form"].stages
+    assert set(Stage) - set(stages) == {Stage.INVESTIGATION, Stage.CIRCULATION, Stage.RATING_AGAIN}

@@ -3,6 +3,8 @@
 from collections.abc import Mapping
 from datetime import date
 
+from django.db.models import Min
+from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 
 from evaluation.core.errors import ChangedMeanwhile
@@ -49,6 +51,7 @@ def checked_stages(plan: Plan, days: Mapping[str, date]) -> dict[str, str]:
         raise WrongPaperStages([_("Only this plan's stages before archiving can be recorded here.")])
     marked = {stage: days[stage] for stage in possible if stage in days}
     met = Stage.MEETING in marked or taking_part(plan).filter(result__isnull=False).exists()
+    held = plan.meetings.filter(state="closed").aggregate(first=Min("starts_at"))["first"]
     errors = []
     for stage, day in marked.items():
         if error := event_day_error(day):
@@ -56,11 +59,14 @@ def checked_stages(plan: Plan, days: Mapping[str, date]) -> dict[str, str]:
         follows = [earlier for earlier in FOLLOWS.get(stage, ()) if comes_before(earlier, stage, possible)]
         if Stage.MEETING in follows and not met:
             errors.append(_("“%(stage)s” follows the meeting, which is not recorded yet.") % {"stage": stage.label})
-        errors += [
-            _("“%(later)s” is dated before “%(earlier)s”.") % {"later": stage.label, "earlier": earlier.label}
-            for earlier in follows
-            if marked.get(earlier, day) > day
-        ]
+        is_new = plan.on_paper.get(stage) != day.isoformat()
+        if is_new and held and Stage.MEETING in follows and Stage.MEETING not in marked and day < localdate(held):
+            errors.append(_too_early(stage, Stage.MEETING))
+        errors += [_too_early(stage, earlier) for earlier in follows if marked.get(earlier, day) > day]
     if errors:
         raise WrongPaperStages(errors)
     return {stage.value: day.isoformat() for stage, day in marked.items()}
+
+
+def _too_early(later: Stage, earlier: Stage) -> str:
+    return _("“%(later)s” is dated before “%(earlier)s”.") % {"later": later.label, "earlier": earlier.label}

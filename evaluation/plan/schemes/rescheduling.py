@@ -5,14 +5,14 @@ from datetime import date, timedelta
 
 from evaluation.core.calendar import working_days_from
 from evaluation.plan.recognition.dates import same_day
-from evaluation.plan.states import Stage
+from evaluation.plan.states import AFTER_THE_MEETING, Stage
 
 Days = tuple[date, date]
 AT_LEAST = timedelta(days=30)  # default: the least that a whole year's round gets when all its days are over
 _PREPARING = (Stage.DEPLOYMENT, Stage.INVESTIGATION, Stage.DRAFTING, Stage.REVIEW, Stage.OPINIONS, Stage.CIRCULATION)
 # stage → the stages that come before it; rectification may go on after archiving and reporting
 FOLLOWS: Mapping[str, tuple[Stage, ...]] = {
-    **dict.fromkeys(list(Stage)[Stage.values.index(Stage.MEETING) + 1 :], (Stage.MEETING,)),
+    **dict.fromkeys(AFTER_THE_MEETING, (Stage.MEETING,)),
     Stage.REVIEW: (Stage.DRAFTING,),
     Stage.RATING_AGAIN: (Stage.RECTIFICATION,),
     Stage.MEETING: _PREPARING,

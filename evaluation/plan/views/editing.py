@@ -32,7 +32,7 @@ from evaluation.plan.schemes.shipped import usual_preset
 from evaluation.plan.states import Stage
 from evaluation.plan.subjects import applying
 from evaluation.plan.transitions import AMEND, CANCEL, CHOOSE, COPY, CREATE, EDIT, PUBLISH
-from evaluation.plan.validation import stages_of
+from evaluation.plan.validation import possible_stages, stages_of
 from evaluation.plan.views.approving import approval_form
 from evaluation.plan.views.common import page_for
 from evaluation.plan.views.grading_page import KEYS, GradingPage
@@ -214,10 +214,11 @@ def amend_plan(request: MemberRequest, code: str) -> HttpResponse:
     """Dates and those rules that publishing did not freeze, with a reason that goes on record."""
     page = page_for(request, code, AMEND)
     plan = page.plan
+    possible = possible_stages(page.rules, plan.process) | schedule_of(plan).keys()
     form = AmendForm(
         posted(request),
         schedule=schedule_of(plan),
-        stages=tuple(Stage),
+        stages=[stage for stage in Stage if stage in possible],
         parameters=plan.parameters,
         keys=applying(AMENDED, plan.subjects),
         initial={"lock_version": plan.lock_version},

@@ -19,8 +19,9 @@ def about_waiting_opinions(who: Membership) -> Iterator[Ask]:
     if who.role not in {Role.ORGANISER, Role.GROUP_LEADER}:
         return
     columns = "assessment__code", "assessment__plan__state", "assessment__participation"
-    counted = list(waiting_for(who).order_by().values_list("assessment__plan__code", *columns).annotate(Count("pk")))
-    plans, rows = {row[1]: row[0] for row in counted}, [row[1:] for row in counted]
+    waiting = waiting_for(who).order_by().values_list("assessment__plan__code", *columns)
+    counted = list(waiting.annotate(Count("pk"), Count("assessment__result")))
+    plans, rows = {row[1]: row[0] for row in counted}, [row[1:5] for row in counted]
     sealed = {code: count for code, state, _part, count in rows if state in ARCHIVED}
     running = [(code, part == Participation.ACTIVE, count) for code, _state, part, count in rows if code not in sealed]
     counts = {code: count for code, takes_part, count in running if takes_part}
@@ -32,7 +33,8 @@ def about_waiting_opinions(who: Membership) -> Iterator[Ask]:
     if counts:
         only = {"about": min(counts)} if len(counts) == 1 else None
         url = reverse("opinion_sheet", args=[plans[min(counts)]], query=only)
-        yield Ask(_("Read and release opinions"), url, _waiting(sum(counts.values())))
+        is_late = any(row[1] in counts and row[5] for row in counted)  # letters and the seal would go without them
+        yield Ask(_("Read and release opinions"), url, _waiting(sum(counts.values())), is_first=is_late)
 
 
 def _waiting(count: int) -> str:

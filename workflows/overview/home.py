@@ -59,6 +59,7 @@ class TodoLine:
     reply: Reply | None = None
     desk: Desk | None = None  # of its year, which also gives it its `turn`
     turn: Turn = ()
+    is_first: bool = False
 
 
 class HomePage:
@@ -87,7 +88,7 @@ class HomePage:
                 *self._unpublished(one),
             )
         ]
-        found.sort(key=lambda line: line.due_on or date.max)
+        found.sort(key=lambda line: (not line.is_first, line.due_on or date.max))
         in_turn = {
             desk: iter(sorted((line for line in found if line.desk is desk), key=lambda line: line.turn))
             for desk in self._desks.values()
@@ -320,7 +321,10 @@ class HomePage:
         ]
 
     def _asked(self, who: Membership) -> list[TodoLine]:
-        return [TodoLine(ask.title, ask.url, who, ask.about, ask.due_on, reply=ask.reply) for ask in asked_of(who)]
+        return [
+            TodoLine(ask.title, ask.url, who, ask.about, ask.due_on, reply=ask.reply, is_first=ask.is_first)
+            for ask in asked_of(who)
+        ]
 
     def _tasks(self, who: Membership) -> list[TodoLine]:
         return [

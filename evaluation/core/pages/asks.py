@@ -32,6 +32,7 @@ class Ask:
     about: str = ""
     due_on: date | None = None
     reply: Reply | None = None
+    is_first: bool = False  # it comes before all dated work
 
 
 Question = Callable[["Membership"], Iterable[Ask]]

@@ -19,7 +19,7 @@ from evaluation.core.views import answer, check_form
 from evaluation.core.wording import join_words
 from evaluation.meeting.models import DETAIL_NAMES, Meeting, RecordedTally, line_of
 from evaluation.meeting.precedent import propose_again
-from evaluation.meeting.queries import agenda_of, attendance_of
+from evaluation.meeting.queries import agenda_of, attendance_of, rated_in
 from evaluation.meeting.recorded import proposed_title, tally_of
 from evaluation.meeting.requirements.own_rules import rules_at
 from evaluation.meeting.states import Presence
@@ -72,7 +72,8 @@ def record_held_meeting(request: MemberRequest) -> HttpResponse:
     unsaved = Meeting(pk=0, plan=plan, group=group)
     prepared = list(awaiting_tally(member, plan))
     offered = list(may_be_rated(unsaved).order_by("order", "pk"))
-    if prepared and not offered and (code or len(plans) == 1) and request.method == "GET":
+    has_others = prepared and may_be_rated(unsaved).filter(rated_in(rules_of(plan))).exists()
+    if prepared and not has_others and (code or len(plans) == 1) and request.method == "GET":
         return redirect("record_tally", prepared[0].code)
     facts = {"plan": plan, "plans": plans, "prepared": prepared, "action": f"?plan={plan.code}"}
     deputies = _rows(request, plan, [], offered)

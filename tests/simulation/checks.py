@@ -84,9 +84,12 @@ def _progress(desk, page):
 
 
 def _votes_in(desk, row, turn, where):
-    """Compare a table's row. Ballots of several lines or of points have other columns, and are not compared."""
-    if desk.story.ballot in {"grade", "for_against"}:
+    """Compare a table's row: the votes of the overall line, or the mean of the points."""
+    if desk.office.scale:
         _same(f"votes in {where}", tuple(int(row[grade]) for grade in desk.office.scale), turn.votes)
+    else:
+        mean = f"{sum(turn.votes) / desk.story.voters:.2f}"  # a fifth, sixth or seventh never ends in half a cent
+        expect(mean in " ".join(map(str, row.values())), f"points in {where}: not the model's", f"{mean} in {row}")
 
 
 def _results_in_excel(desk, page):

@@ -182,6 +182,11 @@ def rules_of(plan: Plan) -> Rules:
     return Rules.of(plan.parameters)
 
 
+def is_unrated(about: Assessment) -> bool:
+    """Return whether the deputy reports in writing under a plan that has no vote on such reports."""
+    return about.delivery == Delivery.WRITTEN and not rules_of(about.plan).written_on_ballot
+
+
 def schedule_of(plan: Plan) -> dict[str, tuple[date, date]]:
     """Stage → (first day, last day), in the order of the stages."""
     days = {entry.stage: (entry.starts_on, entry.due_on) for entry in plan.schedule.all()}

@@ -197,7 +197,7 @@ def _opinions(desk, person, page):
         page.offer("channel", "visit")
         page.offer("day", desk.year.day("reports"))
     offered = {desk.office.named_in(name)[0]: name for name in page.choices(f"{page.new_row()}about")}
-    turns = desk.year.rated if where == "hall" else desk.year.active
+    turns = [turn for turn in desk.year.rated if turn.votes] if where == "hall" else desk.year.active
     turns = [turn for turn in turns if person is desk.clerk or turn.deputy in offered]
     for turn in turns:
         expect(turn.deputy in offered, "a sheet does not offer a deputy", f"{turn.deputy} is not among {offered}")

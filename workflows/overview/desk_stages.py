@@ -52,7 +52,8 @@ def stage_rows(year: Year, desk: Desk) -> list[StageRow]:
 def _figures(year: Year, desk: Desk) -> dict[str, int]:
     """Return `Year.counts`, and what else the pages and papers of a definition may ask of the year."""
     plan, counts = year.plan, year.counts
-    runs, is_counted = plan.state == PlanState.RUNNING, 0 < counts["graded"] == counts["deputies"]
+    runs = plan.state == PlanState.RUNNING
+    is_counted = counts["graded"] > 0 and (counts["graded"] == counts["deputies"] or year.is_passed(Stage.MEETING))
     facts = {
         "always": True,
         "runs": runs,

@@ -173,7 +173,7 @@ class Year:
     def _asked(self) -> set[str]:
         return stages_asked([self.plan])[self.plan.pk] if self._known is None else self._known
 
-    def _is_passed(self, stage: Stage) -> bool:
+    def is_passed(self, stage: Stage) -> bool:
         """Whether the process has gone through the steps of the stage, and no round waits at or before them."""
         waiting = {step.name for step in self._dated_steps if step.waits}
         node = flow_of(self.plan).instance.node
@@ -189,10 +189,10 @@ class Year:
         if stage in self._asked:
             is_past = last and last < self.today and stage not in self.plan.on_paper
             return self._past_its_day(stage) if is_past else "now"
-        if any(step.still_collects for step in steps) and (self._is_passed(stage) or stage in self.plan.on_paper):
+        if any(step.still_collects for step in steps) and (self.is_passed(stage) or stage in self.plan.on_paper):
             return "now"
         is_done_early = stage in self.plan.on_paper or (stage in ENTERED_ELSEWHERE and self._done_on(stage))
-        if is_done_early or self.plan.state == PlanState.FINISHED or self._is_passed(stage):
+        if is_done_early or self.plan.state == PlanState.FINISHED or self.is_passed(stage):
             return "done"
         if steps and steps[0].is_strict and not steps[0].was_reached:
             return "next"

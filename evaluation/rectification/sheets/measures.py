@@ -28,7 +28,7 @@ from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import wordings_beside
 from evaluation.opinion.states import Nature
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import assessments, due_on, rules_of
+from evaluation.plan.queries import assessments, due_on, is_unrated, rules_of
 from evaluation.plan.recording import recorder
 from evaluation.plan.sheets.cells import DayCell, DeadlineCell, SubjectCell, TextCell
 from evaluation.plan.sheets.forms import SheetRow
@@ -96,7 +96,7 @@ def _problems(plan: Plan, by: Membership, open_lists: list[Assessment]) -> list[
             item.assessment = about
             if item.state == ItemState.OPEN or item.awaits_approval:
                 rows.append(_Problem(about, item))
-        if about in takes_more and (hasattr(about, "result") or Stage.MEETING in plan.on_paper):
+        if about in takes_more and (hasattr(about, "result") or is_unrated(about) or Stage.MEETING in plan.on_paper):
             general = [each for each in account.unanswered if not (each.is_problem or each.is_point)]
             rows += [_Problem(about, candidate, has_begun) for candidate in (*account.undecided, *general)]
     return rows

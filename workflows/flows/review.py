@@ -3,6 +3,8 @@
 A further rating is a single meeting under the same rules (`evaluation/review/ratings.py`); this process waits for it.
 """
 
+from functools import partial
+
 from django.utils.translation import gettext_lazy as _
 from viewflow import this
 from viewflow.workflow import Activation, flow
@@ -30,6 +32,9 @@ waived_on_paper(Stage.CIRCULATION, review.CIRCULATE)
 waived_on_paper(Stage.FEEDBACK, review.DELIVER)
 waived_on_paper(Stage.RATING_AGAIN, review.RATE_AGAIN)
 
+_early = partial(Step, early=True)
+_at_meeting = partial(_early, stage=Stage.MEETING, who=the_organiser, page="meetings")
+
 
 def nobody_is_rated_again(scope: Scope) -> bool:
     subjects = ratings_of(list(scope.deputies().select_related("plan")))
@@ -50,45 +55,29 @@ class ReviewFlow(flow.Flow):
     prepare = flow.Split().Annotation(title=_("Prepare")).Next(this.inquiry).Next(this.opinions).Next(this.drafting)
 
     # -- 监督法 13 and 14
-    inquiry = Step(review.INVESTIGATE.title, stage=Stage.INVESTIGATION, early=True, asks=[review.INVESTIGATE]).Next(
-        this.heard
-    )
+    inquiry = _early(review.INVESTIGATE.title, stage=Stage.INVESTIGATION, asks=[review.INVESTIGATE]).Next(this.heard)
 
-    opinions = Step(review.PASS_ON.title, stage=Stage.OPINIONS, early=True, asks=[review.PASS_ON]).Next(this.heard)
+    opinions = _early(review.PASS_ON.title, stage=Stage.OPINIONS, asks=[review.PASS_ON]).Next(this.heard)
 
     # -- 监督法 15: the draft 20 days before the meeting, the final text 10, to the members 7
-    drafting = Step(_("Draft the reports"), stage=Stage.DRAFTING, early=True, asks=[report.DRAFT, report.REVISE]).Next(
+    drafting = _early(_("Draft the reports"), stage=Stage.DRAFTING, asks=[report.DRAFT, report.REVISE]).Next(
         this.revision
     )
 
-    revision = Step(
+    revision = _early(
         _("Review reports and return any that need changes"),
         stage=Stage.REVIEW,
-        early=True,
         asks=[report.DRAFT, report.REVISE, report.REVIEW],
     ).Next(this.before_meeting)
 
     before_meeting = flow.Split().Annotation(title=_("Prepare")).Next(this.circulation).Next(this.ready)
 
-    circulation = Step(review.CIRCULATE.title, stage=Stage.CIRCULATION, early=True, asks=[review.CIRCULATE]).Next(
-        this.rated
-    )
+    circulation = _early(review.CIRCULATE.title, stage=Stage.CIRCULATION, asks=[review.CIRCULATE]).Next(this.rated)
 
-    ready = Step(
-        _("Prepare for the meeting"),
-        stage=Stage.MEETING,
-        early=True,
-        who=the_organiser,
-        page="meetings",
-        over=conditions.meetings_ready,
-    ).Next(this.count)
+    ready = _at_meeting(_("Prepare for the meeting"), over=conditions.meetings_ready).Next(this.count)
 
-    count = Step(
+    count = _at_meeting(
         _("Hold the meeting and count the votes"),
-        stage=Stage.MEETING,
-        early=True,
-        who=the_organiser,
-        page="meetings",
         over=conditions.counted,
         on_paper=_("Enter the results of the meeting held on paper"),
         paper_page="record_held_meeting",
@@ -98,38 +87,31 @@ class ReviewFlow(flow.Flow):
 
     heard = Meet().Annotation(title=_("Everyone heard")).Next(this.announce)
 
-    announce = Step(
+    announce = _at_meeting(
         _("Announce results"),
-        stage=Stage.MEETING,
-        early=True,
         when=conditions.announces,
-        who=the_organiser,
-        page="meetings",
         over=conditions.all_notified,
         on_paper=_("Record that the results were announced"),
     ).Next(this.letter)
 
     # -- 监督法 17: 评议意见 as an official letter, rectification, and the report on it
-    letter = Step(
+    letter = _early(
         review.DELIVER.title,
         stage=Stage.FEEDBACK,
-        early=True,
         asks=[result.GIVE_RESULT, result.READ_REMARKS, result.ANSWER, review.DELIVER],
     ).Next(this.rectification)
 
-    rectification = Step(
+    rectification = _early(
         _("Rectification: plan, carry out, sign off, close lists"),
         stage=Stage.RECTIFICATION,
-        early=True,
         when=conditions.names(Stage.RECTIFICATION),  # not after a 票决
         asks=rectification.KINDS,
         over=lambda scope: not rectification.holds_up(scope.deputies()),
     ).Next(this.again)
 
-    again = Step(
+    again = _early(
         _("Rate again until it is passed"),
         stage=Stage.RATING_AGAIN,
-        early=True,
         listed=lambda rules: "report_again" in rules.after_poor,
         asks=[review.RATE_AGAIN],
         over=nobody_is_rated_again,
@@ -145,10 +127,9 @@ class ReviewFlow(flow.Flow):
         over=conditions.sealed,
     ).Next(this.report_upward)
 
-    report_upward = Step(
+    report_upward = _early(
         _("Report to higher level"),
         stage=Stage.REPORTING,
-        early=True,
         who=the_organiser,
         page="archive",
         over=conditions.reported_upward,

@@ -12,10 +12,17 @@ from tests.simulation.page import FaultError
 from tests.simulation.playing import Outcome, play, shrink
 from tests.simulation.story import CONTRADICTIONS, Story, all_pairs, draw
 
-IN_THE_SLICES = 0  # drawn offices in a run that does not ask for a number
+IN_THE_SLICES = 24  # drawn offices in a run that does not ask for a number
 ASKED = os.environ.get("STORY", "").split()
 OFFICES = len(ASKED) or int(os.environ.get("OFFICES") or IN_THE_SLICES)
 TOWN = "constituency=meets,announce=on_the_spot,opinions=visits,rectification=yes,deferral=yes,measures=left_open"
+FOUND = {  # the plainest stories of faults that drawn offices have met
+    "a leader hands letters over": "announce=on_the_spot,reviewed_by=group_leader,accounts=yes",
+    "unread at the seal": "announce=on_the_spot,opinions=poster,feedback=no,reviewed_by=person,accounts=yes",
+    "who is not rated has problems too": "coverage=every_year,written=unrated,opinions=visits,rectification=yes",
+    "a feedback is taken back": "objections=five_days,start=late,slip=feedback_taken_back",
+}
+pytestmark = pytest.mark.once
 
 
 @pytest.fixture
@@ -30,10 +37,11 @@ def _passes(outcome):
         raise AssertionError(str(outcome)) from outcome.error
 
 
-@pytest.mark.slow
+@pytest.mark.sweep
 @pytest.mark.usefixtures("_installation")
-def test_a_town_on_paper_lives_through_two_years():
-    outcome = play(Story.read(TOWN))
+@pytest.mark.parametrize("code", [TOWN, *FOUND.values()], ids=["a town on paper", *FOUND])
+def test_a_fixed_office_lives_through_two_years(code):
+    outcome = play(Story.read(code))
     _passes(outcome)
     assert not outcome.is_refused
 
@@ -44,24 +52,22 @@ def test_rules_that_contradict_each_other_are_refused_at_the_plan():
     assert [play(Story.of(dict(pair))).is_refused for pair in CONTRADICTIONS] == [True] * len(CONTRADICTIONS)
 
 
-if OFFICES:
-
-    @pytest.mark.sweep
-    @pytest.mark.usefixtures("_installation")
-    @pytest.mark.parametrize("number", range(OFFICES))
-    def test_a_drawn_office_lives_through_two_years(number, request):
-        story = Story.read(ASKED[number]) if ASKED else draw(OFFICES, os.environ["TEST_SEED"])[number]
-        outcome = play(story)
-        if outcome.error:
-            outcome = shrink(outcome, float(os.environ.get("SHRINK") or 0))
-        facts = {
-            "story": story.code,
-            "is_refused": outcome.is_refused,
-            "fault": outcome.fault,
-            "command": outcome.command,
-        }
-        request.node.user_properties.extend(facts.items())
-        _passes(outcome)
+@pytest.mark.sweep
+@pytest.mark.usefixtures("_installation")
+@pytest.mark.parametrize("number", range(OFFICES))
+def test_a_drawn_office_lives_through_two_years(number, request):
+    story = Story.read(ASKED[number]) if ASKED else draw(OFFICES, os.environ["TEST_SEED"])[number]
+    outcome = play(story)
+    if outcome.error:
+        outcome = shrink(outcome, float(os.environ.get("SHRINK") or 0))
+    facts = {
+        "story": story.code,
+        "is_refused": outcome.is_refused,
+        "fault": outcome.fault,
+        "command": outcome.command,
+    }
+    request.node.user_properties.extend(facts.items())
+    _passes(outcome)
 
 
 @pytest.mark.slow

@@ -159,3 +159,20 @@ def test_a_leader_whose_meeting_is_created_is_led_to_it_and_not_to_another(town_
     assert main_button().get("href") == reverse("create_meeting")
     own = play.ready_meeting(town_plan, people.first_group)
     assert main_button().get("href") == reverse("meeting", args=[own.code])
+
+
+def test_a_prepared_meeting_gets_its_tally_when_only_unrated_deputies_are_left(on_paper, other, people):
+    on_paper.parameters["written_on_ballot"]["value"] = False
+    on_paper.save()
+    Assessment.objects.filter(pk=other.pk).update(delivery="written")
+    meeting = play.ready_meeting(on_paper, people.first_group)
+    answer = sign_in(people.insider).get(reverse("record_held_meeting"), {"plan": on_paper.code})
+    assert answer.get("Location") == reverse("record_tally", args=[meeting.code])
+
+
+def test_without_libreoffice_the_year_on_one_page_is_saved_as_a_picture(town_plan, people, monkeypatch):
+    monkeypatch.setattr("documents.conversion.libreoffice.find_libreoffice", lambda: None)
+    page = html.fromstring(sign_in(people.insider).get(reverse("year_charts", args=[town_plan.code])).text)
+    assert [button.get("href") for button in page.find_class("primary")] == [
+        reverse("year_page", args=[town_plan.code, "svg"])
+    ]

@@ -16,10 +16,12 @@ IN_THE_SLICES = 24  # drawn offices in a run that does not ask for a number
 ASKED = os.environ.get("STORY", "").split()
 OFFICES = len(ASKED) or int(os.environ.get("OFFICES") or IN_THE_SLICES)
 TOWN = "constituency=meets,announce=on_the_spot,opinions=visits,rectification=yes,deferral=yes,measures=left_open"
-FOUND = {  # the plainest stories of faults that drawn offices have met
+FOUND = {  # stories of faults that drawn offices have met
     "a leader hands letters over": "announce=on_the_spot,reviewed_by=group_leader,accounts=yes",
-    "unread at the seal": "announce=on_the_spot,opinions=poster,feedback=no,reviewed_by=person,accounts=yes",
-    "who is not rated has problems too": "coverage=every_year,written=unrated,opinions=visits,rectification=yes",
+    "unread at the seal": "evaluators=deputies,held_by=groups,constituency=meets,written=unrated,announce=on_the_spot,"
+    "opinions=poster,feedback=no,reviewed_by=person,peers_review=yes,objections=five_days,start=late,accounts=yes",
+    "who is not rated has problems too": "coverage=once_a_term,written=unrated,announce=on_the_spot,opinions=visits,"
+    "feedback=no,rectification=yes,reviewed_by=group_leader,start=late,accounts=yes,deputies=5",
     "a feedback is taken back": "objections=five_days,start=late,slip=feedback_taken_back",
 }
 pytestmark = pytest.mark.once

@@ -1,13 +1,15 @@
 """Who may record a tally and correct it: whoever leads the meeting and is not rated at it."""
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from evaluation.core.recording import Recordable
 from evaluation.core.undoing.way_back import REPEAT, Correction
-from evaluation.meeting.models import Meeting
+from evaluation.meeting.models import AgendaItem, Meeting
+from evaluation.meeting.queries import rated_in
 from evaluation.meeting.states import NOT_OVER, MeetingState
 from evaluation.meeting.transitions import IN_TURN, NOT_CANCELLED, OPEN_YEAR, REAL, evaluated, leader, leading_for_real
 from evaluation.plan.models import Plan
+from evaluation.plan.queries import rules_of
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from voting.models import Poll
@@ -44,4 +46,7 @@ def awaiting_tally(by: Membership, plan: Plan) -> QuerySet[Meeting]:
     """The plan's meetings that were prepared here and whose count this person can record, the earliest first."""
     opened = Poll.objects.exclude(state__in=[*BEFORE_OPENING, State.VOID]).values("code")
     meetings = RECORD_TALLY.open_to(by).filter(plan=plan, state__in=NOT_OVER).exclude(poll_code__in=opened)
+    if not (rules := rules_of(plan)).written_on_ballot:  # a meeting of written reports alone has no count
+        places = AgendaItem.objects.filter(meeting=OuterRef("pk"))
+        meetings = meetings.filter(Exists(places.filter(rated_in(rules, "assessment__"))) | ~Exists(places))
     return meetings.select_related("group").order_by("starts_at", "pk")

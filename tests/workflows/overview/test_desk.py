@@ -166,8 +166,12 @@ def test_a_prepared_meeting_gets_its_tally_when_only_unrated_deputies_are_left(o
     on_paper.save()
     Assessment.objects.filter(pk=other.pk).update(delivery="written")
     meeting = play.ready_meeting(on_paper, people.first_group)
-    answer = sign_in(people.insider).get(reverse("record_held_meeting"), {"plan": on_paper.code})
-    assert answer.get("Location") == reverse("record_tally", args=[meeting.code])
+    for _also_with_a_meeting_of_their_own in range(2):
+        answer = sign_in(people.insider).get(reverse("record_held_meeting"), {"plan": on_paper.code})
+        assert answer.get("Location") == reverse("record_tally", args=[meeting.code])
+        if not other.agenda_items.exists():
+            earlier = play.ready_meeting(on_paper, people.second_group)
+            Meeting.objects.filter(pk=earlier.pk).update(starts_at="2026-11-20 09:00+08:00")
 
 
 def test_without_libreoffice_the_year_on_one_page_is_saved_as_a_picture(town_plan, people, monkeypatch):

@@ -4,6 +4,7 @@ Pages are compared after every step, Excel tables when the model's figures have 
 """
 
 import re
+from itertools import takewhile
 
 from django.test import Client
 
@@ -129,7 +130,8 @@ def _report_upward(desk, page):
     office, text = desk.office, word_text(desk.clerk.browser, page.link("工作报告"))
     _no_secret_in(text, "the report upward", [VOTERS_OWN_WORDS])
     lines = [line.split(" | ") for line in text.splitlines() if " | " in line]
-    rows = [dict(zip(lines[0], cells, strict=True)) for cells in lines[1:] if len(cells) == len(lines[0])]
+    of_first = takewhile(lambda cells: cells[0] != "序号", lines[1:])  # the table of problems follows
+    rows = [dict(zip(lines[0], cells, strict=True)) for cells in of_first if len(cells) == len(lines[0])]
     for row in rows if lines and set(office.scale) <= set(lines[0]) else ():
         if row["序号"].isdecimal() and _turn_of(desk, row).votes:
             _votes_in(desk, row, _turn_of(desk, row), "the report upward")

@@ -328,6 +328,8 @@ def _own_measure(desk, person, page):
 @answers(r"(\w+-)?text", "item")
 def _progress_of_own_measure(desk, person, page):
     page.fill(page.fields(r"(\w+-)?text")[0], "已办好。")
+    if page.action == "hand_in_item":
+        yield note(_problem_in(desk, page.words), is_handed_in=True)
 
 
 @answers("covered")

@@ -147,10 +147,12 @@ def _letters(desk, page):
         result = desk.last_page = desk.clerk.opens(f"/results/{code}/")
         expect(result.link("下载反馈意见书"), "a result's page offers no letter")
         text = word_text(desk.clerk.browser, result.link("下载反馈意见书"))
-        missing = [remark.text for remark in turn.remarks if remark.text not in text and not remark.is_own]
+        further = result.root.xpath("//main//a[contains(., '补充反馈意见书')]/@href")  # with what came after the first
+        told = "\n".join([text, *(word_text(desk.clerk.browser, address) for address in further)])
+        missing = [remark.text for remark in turn.remarks if remark.text not in told and not remark.is_own]
         expect(not missing, "a letter drops what voters said", f"{missing} in {text}")
         others = [remark.text for other in desk.year.turns if other is not turn for remark in other.remarks]
-        _no_secret_in(text, "a letter", [VOTERS_OWN_WORDS, ILLNESS, *others])
+        _no_secret_in(told, "a letter", [VOTERS_OWN_WORDS, ILLNESS, *others])
         if desk.story.ballot == "grade":
             votes = {grade: int(count) for grade, count in re.findall(r"“(\w+)”(\d+)票", text) if int(count)}
             _same(

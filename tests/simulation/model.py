@@ -41,6 +41,7 @@ class Remark:
     is_problem: bool
     is_own: bool = False  # found by the deputy after a poor result, and so in no letter
     has_measure: bool = False
+    is_handed_in: bool = False
     is_done: bool = False
 
     @property
@@ -230,7 +231,7 @@ class Office:
 
     def may_finish(self, problem):
         """Return whether the measure gets carried out at all."""
-        return self.story.measures == "done" or problem not in self.years[0].problems
+        return self.story.measures == "done" or problem.is_handed_in or problem not in self.years[0].problems
 
     def times_heard(self, deputy):
         return sum(turn.is_heard for year in self.years for turn in year.active if turn.deputy is deputy)

@@ -104,6 +104,7 @@ ROADS = {
 # pairs that no plan can have
 CONTRADICTIONS = (frozenset({("announce", "private"), ("feedback", "no")}),)
 SIZES = {"deputies": range(4, 7), "voters": range(5, 8), "luck": range(100)}
+FAR_APART = 8  # values; Hypothesis likes to vary one story a little, which would play the same roads again
 PLAINEST = {name: next(iter(values)) for name, values in (ROADS | SIZES).items()}
 
 
@@ -168,11 +169,12 @@ def draw(count, from_seed):
 
     @seed(from_seed)
     @settings(
-        max_examples=10 + 2 * count, phases=[Phase.generate], database=None, suppress_health_check=list(HealthCheck)
+        max_examples=20 + 6 * count, phases=[Phase.generate], database=None, suppress_health_check=list(HealthCheck)
     )
     @given(stories())
     def collect(story):
-        drawn[story] = None
+        if all(len(set(story.unusual) ^ set(other.unusual)) >= FAR_APART for other in drawn):
+            drawn[story] = None
 
     collect()
     chosen, missing = [], all_pairs()

@@ -250,7 +250,8 @@ class Desk:
         for address in [*main, *home.links(within="//main//section[h2='其他待办' or div/h2]")]:
             if route_of(address) in NO_TASKS and "plan=" not in address:
                 continue
-            self._wait_for(address)
+            if self._wait_for(address) and person is not self.clerk:  # another day begins in their first role
+                return self._first_task(person, self._home(person))
             page = person.opens(address)
             if not self._passes_over(person, page):
                 return page

@@ -234,7 +234,9 @@ class Office:
         return self.story.measures == "done" or problem.is_handed_in or problem not in self.years[0].problems
 
     def times_heard(self, deputy):
-        return sum(turn.is_heard for year in self.years for turn in year.active if turn.deputy is deputy)
+        """A written report on which nobody votes counts once it is accepted."""
+        turns = (turn for year in self.years for turn in year.active if turn.deputy is deputy)
+        return sum(turn.is_heard or (turn.is_reviewed and not turn.is_rated) for turn in turns)
 
     def did_poorly(self, deputy):
         turn = self.years[0].turn_of(deputy)

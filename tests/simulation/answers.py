@@ -280,6 +280,18 @@ def _measures(desk, person, page):
             yield note(problem, has_measure=True)
 
 
+@answers(r"new\d+-problem", "measures_sheet")
+def _problem_of_a_poor_result(desk, person, page):
+    for name in re.findall(r"请在空行中填写：(.+?)。", page.words):
+        turn, row = _turn_in(desk, name), page.new_row()
+        expect(desk.office.did_poorly(turn.deputy), "a problem is asked for where there is none", name)
+        problem = desk.office.own_problem(turn)
+        page.offer("day", desk.year.day("measures"))
+        page.fill(f"{row}about", name).fill(f"{row}problem", problem.text).fill(f"{row}measure", problem.measure)
+        yield partial(turn.remarks.append, problem)
+        yield note(problem, has_measure=True)
+
+
 @answers(r"row\d+-(verdict|done)", "progress_sheet")
 def _progress(desk, person, page):
     expect(

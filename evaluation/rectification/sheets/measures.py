@@ -21,7 +21,9 @@ from evaluation.core.audit import told_together
 from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.forms.doubts import question
 from evaluation.core.free_text.personal_details import without_details
+from evaluation.core.models import Todo
 from evaluation.core.recording import recording
+from evaluation.core.transitions import allowed
 from evaluation.core.wording import join_words
 from evaluation.meeting.models import Remark
 from evaluation.opinion.models import Opinion
@@ -32,7 +34,8 @@ from evaluation.plan.queries import assessments, due_on, is_unrated, rules_of
 from evaluation.plan.recording import recorder
 from evaluation.plan.sheets.cells import DayCell, DeadlineCell, SubjectCell, TextCell
 from evaluation.plan.sheets.forms import SheetRow
-from evaluation.plan.states import Stage
+from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.todos import period_of
 from evaluation.rectification import actions
 from evaluation.rectification.actions.deciding import LONGEST_PROBLEM
 from evaluation.rectification.days import early_deadline, late_deadline
@@ -42,12 +45,13 @@ from evaluation.rectification.models import Item, ListClosing
 from evaluation.rectification.problems.account import accounts_of
 from evaluation.rectification.problems.following import is_wording
 from evaluation.rectification.problems.raised import Candidate
-from evaluation.rectification.queries import FOLLOWED
+from evaluation.rectification.queries import FOLLOWED, closing_of
 from evaluation.rectification.sheets.closing import ClosingSheet
 from evaluation.rectification.sheets.headings import DEADLINE, MEASURE, PROBLEM, RESPONSIBLE
 from evaluation.rectification.signers import OFFICE
 from evaluation.rectification.states import ItemSource, ItemState
-from evaluation.rectification.transitions import ADD, PLAN
+from evaluation.rectification.todos import LIST
+from evaluation.rectification.transitions import ADD, PLAN, REOPEN_LIST
 from evaluation.result.raised.gathering import RaisedState
 from evaluation.result.raised.settling import Settlement, settle
 from evaluation.roster.models import Membership
@@ -60,6 +64,7 @@ class _Problem:
     raised: Candidate | Item
     is_left_over: bool = False
     """Whether it is undecided although the office has listed others: it may have been unticked on purpose."""
+    reopens: bool = False  # it came after the list was closed
 
     @property
     def is_proposed(self) -> bool:
@@ -84,6 +89,10 @@ def _open_lists(plan: Plan, by: Membership) -> list[Assessment]:
     return list(lists.order_by("order", "pk"))
 
 
+def _is_closed_early(about: Assessment, plan: Plan, by: Membership) -> bool:
+    return plan.state == PlanState.RUNNING and bool(closing_of(about)) and allowed(by, REOPEN_LIST, about)
+
+
 def _problems(plan: Plan, by: Membership, open_lists: list[Assessment]) -> list[_Problem]:
     """What was raised waits for the deputy's meeting: until then more may come, or an opinion be taken back."""
     lists = assessments().filter(recorder(by), plan=plan, plan__state__in=FOLLOWED)
@@ -99,6 +108,8 @@ def _problems(plan: Plan, by: Membership, open_lists: list[Assessment]) -> list[
         if about in takes_more and (hasattr(about, "result") or is_unrated(about) or Stage.MEETING in plan.on_paper):
             general = [each for each in account.unanswered if not (each.is_problem or each.is_point)]
             rows += [_Problem(about, candidate, has_begun) for candidate in (*account.undecided, *general)]
+        elif about not in takes_more and account.undecided and _is_closed_early(about, plan, by):
+            rows += [_Problem(about, candidate, has_begun, reopens=True) for candidate in account.undecided]
     return rows
 
 
@@ -247,6 +258,8 @@ class _Row(SheetRow):
         if self.item and isinstance(raised, Candidate) and isinstance(raised.origin, Remark) and self.item.is_general:
             as_problem = Settlement(RaisedState.PASSED_ON, Nature.PROBLEM)
             settle(assessment=self.item.about, origin=raised.origin, settlement=as_problem, by=by)
+        if self.item and self.item.reopens and closing_of(self.item.about):
+            actions.reopen_list(assessment=self.item.about, reason="清单办结后又有问题提出", by=by)
         item = actions.add_item(
             assessment=self.item.about if self.item else typed["about"],
             problem=typed["problem"],
@@ -287,6 +300,14 @@ class MeasuresSheet(ClosingSheet):
             del self.columns["responsible"]
         if not any(isinstance(row.raised, Candidate) and row.raised.is_point for row in self.problems):
             del self.columns["no_problem"]
+
+    @property
+    def poor_without_problem(self) -> str:
+        """The names of those who owe a problem for a poor result, and have no row."""
+        with_row = {row.about.pk for row in self.problems if not row.is_general}
+        asked = Todo.objects.filter(kind=LIST.name, period=period_of(self.plan)).values_list("subject_id", flat=True)
+        owing = set(asked) - with_row
+        return join_words(about.subject.name for about in self.open_lists if about.pk in owing)
 
     def _usual_deadline(self) -> date | None:
         """That of most of this year's measures; before any, the stage's last day if it is for the work itself."""

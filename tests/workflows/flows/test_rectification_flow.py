@@ -24,6 +24,7 @@ from evaluation.rectification.models import Item
 from evaluation.roster.models import Membership
 from tests.factories import released
 from tests.people import People, sign_in
+from tests.tabs import Tab
 from tests.workflows import play
 from tests.workflows.conftest import Committed
 from workflows.overview.inbox import lines, todos_of
@@ -199,3 +200,16 @@ def test_the_list_leads_each_person_to_their_next_deed(town_plan, ours, people, 
     assert (main(people.deputy), main(people.colleague)) == ([reverse("item", args=[item.code])], [])
     signed_off(item, people)
     assert (main(people.deputy), main(people.colleague)) == ([], [reverse("close_list", args=[ours.code])])
+
+
+def test_a_problem_that_comes_after_the_list_was_closed_has_a_row_on_the_sheet(town_plan, ours, people, committed):
+    to_rectification(town_plan, ours, people, committed)
+    settled(ours, committed)
+    close_list(assessment=ours, by=people.colleague)
+    place = AgendaItem.objects.get(assessment=ours)
+    Remark.objects.create(agenda_item=place, kind="comment", text="路灯坏了", is_problem=True, by=people.insider)
+    tab = Tab(sign_in(people.insider), reverse("measures_sheet", args=[town_plan.code]))
+    (tick,) = tab.root.xpath("//input[@type='checkbox'][contains(@name, '-listed')][starts-with(@name, 'row')]/@name")
+    tab.enter(tick, "on").enter("due_on", "").press("保存")
+    assert [item.problem for item in ours.items.all()] == ["路灯坏了"]
+    assert steps(people.deputy) == ["rectification.plan_items"]

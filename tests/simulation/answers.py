@@ -184,7 +184,8 @@ def _opinions_from_the_poster(desk, person, page):
     for name in page.fields(r"rowopinion-\d+-wording"):
         for turn, remark in list(desk.unread):
             if remark.text in page.row_of(name) and VOTERS_OWN_WORDS in page.row_of(name):
-                page.fill(name, remark.text).fill(name.replace("wording", "nature"), "问题或建议")
+                nature = "问题或建议" if remark.is_problem else "一般意见"
+                page.fill(name, remark.text).fill(name.replace("wording", "nature"), nature)
                 page.offer(name.replace("wording", "looked"), "on")
                 yield partial(desk.pass_on, turn, remark)
 

@@ -44,7 +44,8 @@ def restart(plans):
 
 
 def assert_restart_changes_nothing(plans, what=""):
-    plans = list(Plan.objects.filter(pk__in=plans).values_list("pk", flat=True))
+    if not (plans := list(Plan.objects.filter(pk__in=plans).values_list("pk", flat=True))):
+        return
     kept = [position(plan) for plan in plans]
     with transaction.atomic():
         restart(plans)

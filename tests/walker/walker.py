@@ -3,7 +3,7 @@
 import importlib
 import os
 import pkgutil
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from copy import copy
 from functools import cache
@@ -126,6 +126,11 @@ class Walker:
         self.everybody, self.arguments, self.chance = world.cast.everybody, Arguments(world), Random(str(seed))  # noqa: S311 - no secret
         self.done: set[Action] = set()
         self.refusals: dict[Action, Refusal] = {}  # by the action itself, although it was offered
+        self.started: set[int] = set()  # plans with a process: the rows of a factory have none
+
+    def start(self, plans: Iterable[int]) -> None:
+        restart(plans := set(plans))
+        self.started |= plans
 
     def shuffled(self, choices: Sequence[T]) -> list[T]:
         return self.chance.sample(choices, len(choices))
@@ -136,7 +141,7 @@ class Walker:
         if offered and any(isinstance(value, Model) and value.pk is None for value in arguments.values()):
             return False  # the row has nothing to do it to
         what = f"{name_of(action)} by {by.user.username} ({by.role}) on {type(row).__name__} {state_of(row)}"
-        plans = plans_of(row) if offered else []
+        plans = self.started.intersection(plans_of(row))
         try:
             with writes() as written:
                 refusal = refusal_of(action, arguments | {"by": by})
@@ -160,11 +165,9 @@ class Walker:
         actions = [(model, action) for model in rows for action in actions_by_model()[model]]
         accounts = Membership.objects.select_related("user").order_by("pk")
         everybody = self.everybody  # read again when a role may have ended
-        started: set[int] = set()
         for model, action in self.shuffled(actions):
             if row := transition_of(action).rows().filter(pk=self.chance.choice(rows[model]).pk).first():
-                restart(set(plans_of(row)) - started)
-                started.update(plans_of(row))
+                self.start(set(plans_of(row)) - self.started)
                 people = self.shuffled(everybody)
                 by = next(offered_to(action, row, people), None)
                 if self.attempt(action, row, by or people[0], offered=by is not None) and model in {Membership, User}:
@@ -183,13 +186,13 @@ class Sweep(Walker):
     def run(self) -> None:
         for row in self.rows:
             with undone():  # a start carries the items of other rows over
-                restart(plans_of(row))
+                self.start(plans_of(row))
                 self.visit(row)
         for state in states_of(self.model):
             if state not in self.states:  # background work leads to it, another row's action, or other arguments
                 with undone():
                     row = update(copy(self.rows[0]), state=state)
-                    restart(plans_of(row))
+                    self.start(plans_of(row))
                     self.visit(row)
 
     def visit(self, row: Model) -> None:

@@ -10,6 +10,7 @@ from functools import partial
 from django.db.models import Model
 from viewflow.workflow import PROCESS
 
+from evaluation.archive.transitions import SEAL
 from evaluation.core import audit, todos
 from evaluation.core.undoing.way_back import UNCHANGING
 from evaluation.figures.returns.heard_below import settle_returned
@@ -41,7 +42,8 @@ def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
             _follow_returns(by, plan.congress_id)
         elif not audit.at_the_end(plan, partial(follow, plan.pk, by)):
             follow(plan.pk, by, set(subjects.values()), of_list=isinstance(targets[0], Plan | Assessment))
-        if plan.rates_again and plan.copied_from_id:  # the review waits for this meeting
+        # the review waits for this meeting. It is sealed in the middle of the review's sealing, whose own event follows
+        if plan.rates_again and plan.copied_from_id and action != SEAL.name:
             _follow_all(plan.copied_from_id, by)
         if plan.part_of_id:
             _follow_year(plan, by, targets[0])

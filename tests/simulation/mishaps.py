@@ -153,8 +153,9 @@ def _voters_write(desk):
     )
     form = Page(Client(), f"/say/{page.address.split('/')[2]}/")
     (remark,) = desk.office.said_about(turn, "poster")
-    choices = form.choices("assessment")
-    form.fill("assessment", next(key for key, words in choices.items() if desk.office.named_in(words) == [turn.deputy]))
+    if form.fields("assessment"):  # a poster about one deputy offers no choice
+        named = {key: desk.office.named_in(words) for key, words in form.choices("assessment").items()}
+        form.fill("assessment", next(key for key in named if named[key] == [turn.deputy]))
     desk.save(
         clerk, form.fill("text", f"{VOTERS_OWN_WORDS}，{remark.text}"), [partial(desk.unread.append, (turn, remark))]
     )

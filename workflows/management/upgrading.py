@@ -15,7 +15,6 @@ from evaluation.roster.saving.namesakes import mark_namesakes
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.states import State as SuggestionState
 from workflows.position import follow, start_anew
-from workflows.processes import running_cycle
 
 REPORT_EVERY = 100  # plans; a city's ten years take some minutes
 
@@ -31,10 +30,9 @@ def refresh_todos(*, using: str, plan: Sequence[object] = (), stdout: TextIO | N
         if stdout and number % REPORT_EVERY == 0:
             stdout.write(f"  Updating to-dos: plan {number} of {len(years)}\n")
         with transaction.atomic():
-            has_changed = year.published_at and write_steps(year)
+            if year.published_at:
+                write_steps(year)
             todos.refresh(Assessment, Assessment.objects.filter(plan=year).values_list("pk", flat=True))
-            if has_changed and running_cycle(year):
-                start_anew(year)
             follow(year.pk)
             todos.refresh(Plan, [year.pk])
     with transaction.atomic():

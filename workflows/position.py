@@ -119,9 +119,10 @@ class _Position:
         )
 
     def is_too_far(self) -> bool:
-        """Whether a step that lies behind is not over: something was taken back, or somebody has come."""
-        touched = list(filter(self._is_touched, rounds(self.plan)))
-        return any(
+        """Whether a round is gone, or a step behind is not over: something was taken back, or somebody has come."""
+        present = rounds(self.plan)
+        touched = list(filter(self._is_touched, present))
+        return any(runs_in_rounds(task.flow_task) and round_of(task) not in present for task in self.tasks) or any(
             self._has_passed(step, number) and self._is_open(step, number)
             for step in steps_in(self.process.flow_class)
             for number in (touched if runs_in_rounds(step) else [EVERYBODY])

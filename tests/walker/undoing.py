@@ -22,6 +22,7 @@ from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from tests.walker.arguments import Action
 from tests.walker.cycle import update
+from tests.walker.position import plans_of, restart
 from tests.walker.walker import (
     Walker,
     actions_by_model,
@@ -151,6 +152,7 @@ class Undoer(Walker):
         self.states.add(state_of(row))
         if todos.has_todos(self.model):  # the world makes some rows without an action
             todos.refresh(self.model, [row.pk])
+        restart(plans_of(row))
         before: dict[str, str] = {}
         for action in self.actions:
             transition = transition_of(action)

@@ -26,6 +26,7 @@ from evaluation.roster.states import Role
 from tests.upgrade import work
 from tests.upgrade.pages import open_pages
 from tests.upgrade.rows import losses, read_tables
+from tests.walker.position import assert_restart_changes_nothing
 from workflows.jobs.run import run_due
 from workflows.jobs.sweeper import sweep
 from workflows.rehearsal.clock import Clock
@@ -56,8 +57,12 @@ def migrate():
     before = read_tables()
     call_command("migrate", verbosity=0, interactive=False, skip_checks=True)
     assert not transfer.lacks_migrations("default")
-    lost = "\n".join(losses(before, read_tables()))
+    after = read_tables()
+    lost = "\n".join(losses(before, after))
     assert not lost, f"{lost}\nIf that is meant, give the reason in CHANGED of tests/upgrade/rows.py."
+    had, have = ({row["seed_object_id"] for row in tables["viewflow_process"]} for tables in (before, after))
+    assert had <= have, "a plan has lost its process"
+    assert_restart_changes_nothing(have, "the upgrade")
     assert not (missing := {f"files/{name}" for name in transfer.referenced_files()} - _files().keys()), missing
 
 

@@ -20,6 +20,10 @@ CHANGED = {
     "plan_planstep.is_strict": "written anew after migrating: sealing a review does not wait for rectification",
     "plan_planstep.waits_for": "written anew after migrating, for the same reason",
     "plan_planstep.asks": "written anew after migrating: rectification also asks the office for its decisions",
+    **dict.fromkeys(
+        ("viewflow_process", "viewflow_task", "viewflow_task_previous"),
+        "a process is put where the rows say, which `office.py` checks; who did what stands in the log of events",
+    ),
 } | {
     f"{table}.{column}": "search keys follow from the name, and are spelt anew with the readings of surnames"
     for table in ("roster_deputy", "roster_standingmember", "roster_voterrep", "plan_assessment", "meeting_attendee")

@@ -79,9 +79,10 @@ def _turn_of(desk, row):
 
 
 def _progress(desk, page):
-    counted = re.search(r"已计票\s*(\d+)/", page.words)
+    counted = re.search(r"已计票\s*(\d+)/(\d+)", page.words)
     expect(counted, "the year's page does not say how many are counted")
     _same("those counted on the year's page", int(counted[1]), sum(bool(turn.votes) for turn in desk.year.rated))
+    _same("those to be counted on the year's page", int(counted[2]), len(desk.year.rated))
 
 
 def _votes_in(desk, row, turn, where):

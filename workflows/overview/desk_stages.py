@@ -53,7 +53,7 @@ def _figures(year: Year, desk: Desk) -> dict[str, int]:
     """Return `Year.counts`, and what else the pages and papers of a definition may ask of the year."""
     plan, counts = year.plan, year.counts
     runs = plan.state == PlanState.RUNNING
-    is_counted = counts["graded"] > 0 and (counts["graded"] == counts["deputies"] or year.is_passed(Stage.MEETING))
+    is_counted = counts["graded"] > 0 and (counts["graded"] == counts["rated"] or year.is_passed(Stage.MEETING))
     facts = {
         "always": True,
         "runs": runs,

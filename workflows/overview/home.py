@@ -109,8 +109,9 @@ class HomePage:
     @cached_property
     def _own(self) -> list[Any]:
         """The to-dos of all my roles, the earliest first. Named tuples, since there may be hundreds."""
-        rows = _todos(asked=tuple((one.pk, asked_for(one)) for one in self.mine))
-        return sorted(rows, key=lambda row: (row.due_on or date.max, row.id))
+        each = (Todo.objects.order_by().filter(asked_for(one)).annotate(asked=Value(one.pk)) for one in self.mine)
+        first, *rest = (todos.values_list("asked", "group__name", *READ, named=True) for todos in each)
+        return sorted(first.union(*rest, all=True), key=lambda row: (row.due_on or date.max, row.id))
 
     @cached_property
     def _listed(self) -> list[tuple[int, Line]]:
@@ -372,10 +373,3 @@ def _plans(*, congresses: frozenset[int], reminds: Expression, awaited: Q) -> Qu
         reminds=reminds,
         asked=number_of(Assessment.objects.filter(awaited), "plan"),
     )
-
-
-def _todos(*, asked: tuple[tuple[int, Q], ...]) -> QuerySet[Todo, Any]:
-    """`asked`: the ID of each membership, and its to-dos."""
-    todos, columns = Todo.objects.order_by(), ("asked", "group__name", *READ)
-    first, *rest = (todos.filter(own).annotate(asked=Value(pk)).values_list(*columns, named=True) for pk, own in asked)
-    return first.union(*rest, all=True)

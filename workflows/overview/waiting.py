@@ -9,7 +9,7 @@ from itertools import zip_longest
 from operator import or_
 from typing import Any
 
-from django.db.models import BooleanField, ExpressionWrapper, Min, Q, QuerySet
+from django.db.models import BooleanField, ExpressionWrapper, Min, Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
@@ -86,15 +86,12 @@ def todos_seen_by(mine: Iterable[Membership], under_way: Iterable[Plan]) -> list
 
     Those that concern the person behind `mine` are `seen`. Of the others one of each kind says where the year stands.
     """
-    return list(_todos(periods=tuple(map(period_of, under_way)), seen=reduce(or_, map(_seen, mine))))
-
-
-def _todos(*, periods: tuple[str, ...], seen: Q) -> QuerySet[Todo, Any]:
-    todos = Todo.objects.filter(period__in=periods).exclude(kind__in=PRIVATE)
+    seen = reduce(or_, map(_seen, mine))
+    todos = Todo.objects.filter(period__in=[period_of(plan) for plan in under_way]).exclude(kind__in=PRIVATE)
     telling = todos.exclude(kind=RULE.name)
     of_each_kind = telling.order_by().values("period", "kind").annotate(first=Min("pk")).values("first")
     found = todos.filter(seen | Q(pk__in=of_each_kind)).annotate(seen=ExpressionWrapper(seen, BooleanField()))
-    return found.values_list("pk", "period", "kind", "congress_id", "seen", *WRITTEN, named=True)
+    return list(found.values_list("pk", "period", "kind", "congress_id", "seen", *WRITTEN, named=True))
 
 
 def waiting_for(who: Membership, todos: Iterable[Todo], under_way: Iterable[Plan]) -> list[Waiting]:

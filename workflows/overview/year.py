@@ -14,6 +14,7 @@ from django.utils.translation import gettext as _
 from evaluation.core.models import Todo
 from evaluation.core.tables import number_of
 from evaluation.meeting.models import AgendaItem
+from evaluation.meeting.queries import rated_in
 from evaluation.opinion.queries import released
 from evaluation.plan.models import Assessment, Plan, PlanStep, ScheduleEntry
 from evaluation.plan.on_paper import ENTERED_ELSEWHERE, stages_on_paper
@@ -38,14 +39,13 @@ from workflows.processes import tasks_of
 OVER = DONE
 
 
-def stages_asked(plans: Sequence[Plan], todos: Iterable[Todo] | None = None) -> dict[int, set[str]]:
+def stages_asked(plans: Sequence[Plan], todos: Iterable[Any] | None = None) -> dict[int, set[str]]:
     """Plan → the stages of which somebody has something to do. `todos`: one of each kind, if they are known."""
     periods = {plan.pk: period_of(plan) for plan in plans}
     if todos is None:
-        asked = set(_kinds_asked(periods=tuple(periods.values())))
-    else:
-        asked = {(todo.period, todo.kind) for todo in todos}
-    asked = {(period, kind) for period, kind in asked if kind not in PRIVATE}
+        stored = Todo.objects.filter(period__in=periods.values()).order_by()
+        todos = stored.values_list("period", "kind", named=True).distinct()
+    asked = {(todo.period, todo.kind) for todo in todos if todo.kind not in PRIVATE}
     asked -= {(periods[plan.pk], kind) for plan in plans for kind in outlasting_the_stage(plan)}
     return {pk: {kinds()[kind][1] for of, kind in asked if of == period} for pk, period in periods.items()}
 
@@ -220,7 +220,7 @@ class Year:
 
     @cached_property
     def counts(self) -> dict[str, int]:
-        found = _counts(seen=self._seen, late=self._late, escalated=self._escalated)
+        found = _counts(self._seen, self._late, self._escalated, rated_in(self.rules))
         return Counter(*found)  # all 0 while nobody takes part
 
     @property
@@ -235,7 +235,7 @@ class Year:
         shown: list[dict[str, object]] = [
             {"label": _("Deputies"), "value": of},
             {"label": self.accepted_label, "value": f"{counts['accepted']}/{of}"},
-            {"label": _("Counted"), "value": f"{counts['graded']}/{of}"},
+            {"label": _("Counted"), "value": f"{counts['graded']}/{counts['rated']}"},
             {"label": _("Late"), "value": counts["late"], "late": bool(counts["late"])},
         ]
         if counts["escalated"]:
@@ -256,8 +256,9 @@ class Year:
         if not self.inside:
             return None
         whose = Q(group=self.reader.group_id) if self.reader.role == Role.GROUP_LEADER else Q()
+        stored = Todo.objects.filter(whose, period=period_of(self.plan), due_on__isnull=False).order_by()
         known = None if self._dated is None else Counter(todo.due_on for todo in self._dated)
-        due: dict[Any, int] = dict(_due_by_day(period_of(self.plan), whose=whose) if known is None else known)
+        due: dict[Any, int] = dict(stored.values_list("due_on").annotate(Count("pk")) if known is None else known)
         day = min((day for day in due if day >= self.today), default=max(due, default=None))
         return (day, sum(count for last, count in due.items() if last <= day)) if day else None
 
@@ -278,7 +279,7 @@ def _lines(seen: Q, late: Q, escalated: Q) -> QuerySet[Assessment]:
     ).order_by("participation", "-is_late", "order", "pk")
 
 
-def _counts(*, seen: Q, late: Q, escalated: Q) -> QuerySet[Assessment, Any]:
+def _counts(seen: Q, late: Q, escalated: Q, rated: Q) -> QuerySet[Assessment, Any]:
     heard = released().filter(assessment=OuterRef("pk"))
     items = Item.objects.filter(assessment=OuterRef("pk"), is_proposal=False)
     counts = {
@@ -286,6 +287,7 @@ def _counts(*, seen: Q, late: Q, escalated: Q) -> QuerySet[Assessment, Any]:
         "accepted": Count("pk", filter=Q(report__state="accepted")),
         "heard": Count("pk", filter=Exists(heard)),
         "late": Count("pk", filter=late),
+        "rated": Count("pk", filter=rated and rated | Q(result__isnull=False)),  # a joined meeting has its own rules
         "graded": Count("result"),
         "notified": Count("result__notified_at"),
         "escalated": Count("pk", filter=escalated),
@@ -296,12 +298,3 @@ def _counts(*, seen: Q, late: Q, escalated: Q) -> QuerySet[Assessment, Any]:
     taking_part = Assessment.objects.filter(seen, participation=Participation.ACTIVE).order_by()
     found: QuerySet[Assessment, Any] = taking_part.values("participation").annotate(**counts).values(*counts)
     return found
-
-
-def _kinds_asked(*, periods: tuple[str, ...]) -> QuerySet[Todo, tuple[str, str]]:
-    return Todo.objects.filter(period__in=periods).order_by().values_list("period", "kind").distinct()
-
-
-def _due_by_day(period: str, *, whose: Q) -> QuerySet[Todo, Any]:
-    waiting = Todo.objects.filter(whose, period=period, due_on__isnull=False)
-    return waiting.order_by().values_list("due_on").annotate(Count("pk"))

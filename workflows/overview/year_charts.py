@@ -46,17 +46,17 @@ class YearCharts:
     def progress(self) -> Chart:
         """How many deputies have come through each stage."""
         counts = self.year.counts
-        of = counts["deputies"]
-        reached = [(self.year.accepted_label, counts["accepted"])]
+        of, rated = counts["deputies"], counts["rated"]
+        reached = [(self.year.accepted_label, counts["accepted"], of)]
         if Stage.OPINIONS in self.year.listed and self.year.inside:
-            reached.append((_("Opinions gathered"), counts["heard"]))
-        reached += [(_("Evaluated"), counts["graded"]), (_("Notified of result"), counts["notified"])]
-        title = _("%(done)s of %(of)s deputies have completed evaluation") % {"done": counts["notified"], "of": of}
-        if counts["notified"] == of:
-            title = _("All %(of)s deputies have completed evaluation") % {"of": of}
+            reached.append((_("Opinions gathered"), counts["heard"], of))
+        reached += [(_("Evaluated"), counts["graded"], rated), (_("Notified of result"), counts["notified"], rated)]
+        title = _("%(done)s of %(of)s deputies have completed evaluation") % {"done": counts["notified"], "of": rated}
+        if counts["notified"] == rated:
+            title = _("All %(of)s deputies have completed evaluation") % {"of": rated}
         if not counts["graded"] and Stage.REVIEW not in self.plan.on_paper:
             title = _("%(done)s of %(of)s reports reviewed and accepted") % {"done": counts["accepted"], "of": of}
-        return _reached(title, _("Stage"), [(label, done, of) for label, done in reached])
+        return _reached(title, _("Stage"), reached)
 
     @property
     def opinions(self) -> QuerySet[Opinion]:

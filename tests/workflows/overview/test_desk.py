@@ -17,8 +17,11 @@ from evaluation.rectification.actions import add_item, plan_item
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
+from tests.factories import make_result
 from tests.people import People, sign_in
 from tests.workflows import play
+from workflows.overview.year import Year
+from workflows.overview.year_charts import YearCharts
 
 pytestmark = pytest.mark.slow
 
@@ -180,3 +183,13 @@ def test_without_libreoffice_the_year_on_one_page_is_saved_as_a_picture(town_pla
     assert [button.get("href") for button in page.find_class("primary")] == [
         reverse("year_page", args=[town_plan.code, "svg"])
     ]
+
+
+def test_whoever_is_not_rated_is_not_missing_from_the_count(town_plan, ours, other, people):
+    town_plan.parameters["written_on_ballot"]["value"] = False
+    town_plan.save()
+    Assessment.objects.filter(pk=other.pk).update(delivery="written")
+    make_result(ours, ("优秀", 28), notified_at=timezone.now())
+    year = Year(Plan.objects.get(pk=town_plan.pk), people.insider)
+    assert [figure["value"] for figure in year.figures[:3]] == [2, "0/2", "1/1"]
+    assert YearCharts(year).progress["rows"][-1][1] == [1, 0]

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from evaluation.plan.recognition.findings import Finding
 from evaluation.plan.recognition.grading import grading
-from evaluation.plan.recognition.meeting import BASES, GRADE, scale_of
+from evaluation.plan.recognition.meeting import BASES, GRADE, after_scale, scale_of
 from evaluation.plan.recognition.quantities import SHARE, bounds
 from evaluation.plan.recognition.text import SchemeText, Sentence
 from evaluation.plan.recognition.vocabulary import NOT
@@ -39,8 +39,8 @@ def _consequences(text: SchemeText) -> Iterator[_Consequence]:
             follows = _FOLLOWS.search(part)
             if follows is None or re.search(rf"连续|两年|两次|{NOT}[再予]?(?:{_FOLLOWS.pattern})", part):
                 continue
-            if _POOR.search(part[: follows.start()]):
-                yield _Consequence(part[: follows.start()], part, sentence)
+            if _POOR.search(condition := after_scale(part[: follows.start()])):
+                yield _Consequence(condition, part, sentence)
 
 
 def after_poor(text: SchemeText) -> Iterator[Finding]:

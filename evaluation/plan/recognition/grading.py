@@ -12,7 +12,7 @@ from typing import Any
 
 from evaluation.plan.ballots.contradictions import contradiction, depends_on_order
 from evaluation.plan.recognition.findings import Finding
-from evaluation.plan.recognition.meeting import BASES, scale_of
+from evaluation.plan.recognition.meeting import BASES, after_scale, scale_of
 from evaluation.plan.recognition.quantities import SHARE, Bound, bounds
 from evaluation.plan.recognition.text import SchemeText, Sentence
 from voting.count.rules import Base, GradingRule, Operator
@@ -79,7 +79,7 @@ def _steps(sentences: Sequence[Sentence], scale: Sequence[str]) -> list[tuple[st
 def _votes(condition: str, scale: Sequence[str]) -> tuple[str, ...]:
     """The grades whose votes are counted: those named before the share."""
     names = "|".join(sorted(scale, key=len, reverse=True))
-    before = re.split(SHARE, condition, maxsplit=1)[0]
+    before = after_scale(re.split(SHARE, condition, maxsplit=1)[0])
     if found := re.search(rf"“?({names})”?(?:及|和)?以上(?:等次)?", before):
         return tuple(scale[: scale.index(found[1]) + 1])
     return tuple(dict.fromkeys(re.findall(names, before)))

@@ -44,6 +44,11 @@ def scale(text: SchemeText) -> Iterator[Finding]:
     yield from named or others
 
 
+def after_scale(words: str) -> str:
+    """Without a list of the grades at their beginning, which is no part of the condition that follows."""
+    return re.split(r"[个种](?:等次|档次|层次|等级|等第)[，：]", words)[-1]
+
+
 def scale_of(text: SchemeText) -> list[str]:
     """The grades, where the text leaves no doubt."""
     if text.grades:

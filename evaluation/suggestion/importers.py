@@ -31,9 +31,10 @@ from evaluation.suggestion.intake.corrections import (
     ListComparison,
     Particulars,
     StoredSuggestion,
-    earlier_version,
+    earlier_versions,
     is_addition,
 )
+from evaluation.suggestion.intake.differences import Differences
 from evaluation.suggestion.intake.outcomes import Outcome, outcome_columns
 from evaluation.suggestion.models import Intake, Suggestion
 from evaluation.suggestion.queries import RuleBook
@@ -172,6 +173,7 @@ class SuggestionsImporter(ReplacingImporter):
         self._checking: ListCheck | None = None
         self._as_read: list[Finding] = []
         self._outgoing: list[StoredSuggestion] = []
+        self._versions: list[tuple[StoredSuggestion, ListedSuggestion]] = []
 
     @property
     def layout(self) -> Layout:
@@ -217,6 +219,12 @@ class SuggestionsImporter(ReplacingImporter):
         without = {each.suggestion.pk for each in self._outgoing}
         accepted = {row: particulars.accepted_on for row, particulars in said.items()}
         self._run(ListCheck(reading, self.intake, without, compared, accepted))
+        self._versions = earlier_versions(self.listed, self._outgoing)
+        recorded = Differences(reading, [each.suggestion for each in self._outgoing], ())
+        for earlier, row in self._versions:
+            row.corrects = earlier.suggestion
+            if row.outcome:
+                row.outcome = recorded.with_earlier_replies(earlier.suggestion, row.outcome)
         days = (*(row.raised_on for row in self.listed), *(each.particulars.raised_on for each in self._outgoing))
         replacement.notes = self.issued({day.year for day in days})
 
@@ -227,12 +235,11 @@ class SuggestionsImporter(ReplacingImporter):
 
     def remove(self, replacement: Replacement, removal: Removal) -> None:
         says_key = any(use.field == "is_key" for use in replacement.reading.findings.columns)
-        for row in self.listed:
-            if earlier := earlier_version(row, self._outgoing):
-                _carry_over(earlier, row, says_key=says_key)
+        for earlier, row in self._versions:
+            _carry_over(earlier, row, says_key=says_key)
         removal.facts["suggestions"] = [each.suggestion.pk for each in self._outgoing]
         removal.facts["years"] = sorted({each.particulars.raised_on.year for each in self._outgoing})
-        remove_listed(removal.facts["suggestions"], removal)
+        remove_listed(removal.facts["suggestions"], removal, self.listed)
 
     def recount(self, facts: dict[str, Any]) -> None:
         todos.refresh(Suggestion, facts["suggestions"])

@@ -44,8 +44,12 @@ class Automatic(NamedTuple):
 
 
 def record_many(new: Iterable[Automatic]) -> None:
-    """`record` for many sources that have no record yet, with one query for each month. All of one congress."""
+    """`record` for many sources of one congress, with one query for each month. A struck record stays struck."""
     wanted = list(new)
+    known = dict(Record.objects.filter(source__in=[entry.source for entry in wanted]).values_list("source", "state"))
+    for entry in wanted:
+        if known.get(entry.source) in {RecordState.VERIFIED, RecordState.WITHDRAWN}:
+            record(**entry._asdict())
     days = {entry.day.replace(day=1) for entry in wanted}
     months = {day: month_of(wanted[0].mandate.deputy.congress, day) for day in days}
     Record.objects.bulk_create(
@@ -54,6 +58,7 @@ def record_many(new: Iterable[Automatic]) -> None:
             month=months[entry.day.replace(day=1)], origin=Origin.SYSTEM, state=RecordState.VERIFIED,
         )
         for entry in wanted
+        if entry.source not in known
     )  # fmt: skip
 
 

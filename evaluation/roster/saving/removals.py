@@ -30,8 +30,12 @@ class Removal:
         ]
         for doomed in (*whole, *collector.fast_deletes):
             if not doomed.model._meta.auto_created:  # noqa: SLF001 - Django documents it
-                self._deleted += json.loads(serializers.serialize("json", doomed.all()))
+                self.keep(doomed)
         collector.delete()
+
+    def keep(self, rows: QuerySet[Any]) -> None:
+        """Keep a copy of whole rows, which `put_back` writes over whatever has become of them."""
+        self._deleted += json.loads(serializers.serialize("json", rows.all()))
 
     def update(self, rows: QuerySet[Any], **values: object) -> None:
         label = rows.model._meta.label_lower  # noqa: SLF001 - Django documents it

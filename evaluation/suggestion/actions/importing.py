@@ -29,7 +29,6 @@ from evaluation.core.wording import join_words
 from evaluation.duty.kinds import Kind, Part
 from evaluation.duty.models import Record
 from evaluation.duty.records import adding as records
-from evaluation.duty.states import RecordState
 from evaluation.roster.models import Congress, Department, Deputy, Membership
 from evaluation.roster.saving.removals import Removal
 from evaluation.suggestion.actions.marks import credit_key_signers
@@ -96,6 +95,7 @@ def import_list(
 def _suggestion(congress: Congress, series: str, row: ListedSuggestion) -> Suggestion:
     texts = IntakeFile.objects.filter(pk__in=row.files).exclude(text="").values_list("text", flat=True)
     situation, proposal = row.parts or parts_of("\n".join(texts) or row.text, row.title)
+    identity = {"id": row.corrects.pk, "code": row.corrects.code} if row.corrects else {}
     try:
         return Suggestion.objects.create(
             congress=congress, term=row.mandates[0].term, title=clean_text(row.title, 100), situation=situation,
@@ -103,7 +103,7 @@ def _suggestion(congress: Congress, series: str, row: ListedSuggestion) -> Sugge
             number=row.number, accepted_on=row.accepted_on, field=row.area, reply_by=row.reply_by,
             state=State.HANDED_OVER if row.handed_over_on else State.NUMBERED,
             clock_from=row.handed_over_on or row.raised_on,
-            listed_units="" if row.handed_over_on else "\n".join(row.units),
+            listed_units="" if row.handed_over_on else "\n".join(row.units), **identity,
         )  # fmt: skip
     except IntegrityError:  # a colleague took it since the preview
         raise NumberTaken(number=row.number) from None
@@ -230,7 +230,7 @@ def undo_list(undo: dict[str, Any], by: Membership) -> None:
     if not ids:
         return
     records.take_back(source(signer) for signer in Signer.objects.filter(suggestion__in=ids))
-    withdraw_recordings(Recording.objects.filter(about_rows(made)))
+    withdraw_recordings(Recording.objects.filter(about_rows(made), withdrawn_at=None))
     Notice.objects.filter(congress=by.congress_id, about=f"suggestion:{ids[0]}:listed").delete()
     made.delete()
     todos.refresh(Suggestion, ids)
@@ -239,11 +239,21 @@ def undo_list(undo: dict[str, Any], by: Membership) -> None:
             unit.delete()
 
 
-def remove_listed(ids: Sequence[int], removal: Removal) -> None:
-    """As `undo_list`, for the rows that a corrected list changes or lacks. Raises StillReferredTo."""
+def remove_listed(ids: Sequence[int], removal: Removal, corrected: Sequence[ListedSuggestion] = ()) -> None:
+    """As `undo_list`, for the rows that a corrected list changes or lacks. Raises StillReferredTo.
+
+    Those who still sign one of the `corrected` rows keep their duty records.
+    """
     listed = Suggestion.objects.filter(pk__in=ids)
     sources = [source(signer) + mark for signer in Signer.objects.filter(suggestion__in=ids) for mark in ("", ":key")]
-    removal.update(Record.objects.filter(source__in=sources), state=RecordState.WITHDRAWN.value)
+    signing = {
+        source(Signer(suggestion=row.corrects, mandate=mandate))
+        for row in corrected
+        if row.corrects
+        for mandate in row.mandates
+    }
+    removal.keep(Record.objects.filter(source__in=sources))
+    records.take_back(set(sources) - signing)
     recordings = Recording.objects.filter(about_rows(listed), withdrawn_at=None)
     removal.delete(Scan.objects.filter(recording__in=recordings))
     removal.update(recordings, withdrawn_at=timezone.now())

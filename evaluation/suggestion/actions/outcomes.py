@@ -1,6 +1,6 @@
 """Saving the replies and ratings of an overview, and taking them back.
 
-It writes what `answer`, `rate` and `close_rating` write, each on its day. Nobody is notified: they know of it.
+It writes what `answer`, `rate`, `close_rating` and `handle_again` write, each on its day. Nobody is notified.
 """
 
 from collections.abc import Sequence
@@ -11,6 +11,8 @@ from django.db.models import Max
 
 from evaluation.cases.changes import Change
 from evaluation.cases.models import Promise, Step
+from evaluation.cases.promises import end_open_promise
+from evaluation.cases.states import Outcome as PromiseOutcome
 from evaluation.core import todos
 from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.models import Recording
@@ -26,7 +28,9 @@ from evaluation.suggestion.intake.outcomes import Outcome
 from evaluation.suggestion.models import Rating, Reply, Suggestion
 from evaluation.suggestion.queries import RuleBook
 from evaluation.suggestion.states import State
-from evaluation.suggestion.transitions import ANSWER, CLOSE_RATING, RATE
+from evaluation.suggestion.transitions import ANSWER, CLOSE_RATING, HANDLE_AGAIN, RATE
+
+_STILL_OPEN: dict[str, Any] = {"outcome": PromiseOutcome.OPEN.value, "settled_on": None}
 
 
 def save_outcomes(outcomes: Sequence[tuple[Suggestion, Outcome]], by: Membership) -> list[dict[str, Any]]:
@@ -37,17 +41,30 @@ def save_outcomes(outcomes: Sequence[tuple[Suggestion, Outcome]], by: Membership
         if (suggestion.state, suggestion.turn) != (seen.state, seen.turn):
             raise ChangedMeanwhile
         before = {"state": suggestion.state, "turn": suggestion.turn, "clock_from": str(suggestion.clock_from)}
-        steps = [_reply(suggestion, outcome, outcome.replied_on, book, by)] if outcome.replied_on else []
-        steps += _rate(suggestion, outcome, outcome.rated_on, by) if outcome.rated_on else []
-        undo.append({"suggestion": suggestion.pk, "before": before, "steps": [step.pk for step in steps]})
+        promises = dict(suggestion.promises.values_list("pk", "outcome")) if suggestion.turn else {}
+        steps: list[Step] = []
+        for each in (*outcome.earlier, outcome):
+            steps += _reply(suggestion, each, each.replied_on, book, by) if each.replied_on else []
+            steps += _rate(suggestion, each, each.rated_on, by) if each.rated_on else []
+        step_ids = [step.pk for step in steps]
+        undo.append({"suggestion": suggestion.pk, "before": before, "steps": step_ids, "promises": promises})
     todos.refresh(Suggestion, [suggestion.pk for suggestion, _outcome in outcomes])
     return undo
 
 
-def _reply(suggestion: Suggestion, outcome: Outcome, day: date, book: RuleBook, by: Membership) -> Step:
+def _reply(suggestion: Suggestion, outcome: Outcome, day: date, book: RuleBook, by: Membership) -> list[Step]:
     category, recorder = outcome.category, recording(by, on=day)
     unit = suggestion.handlings.select_related("department").get(leads=True).department
     last = suggestion.missed_on or reply_due(suggestion, book.on(suggestion.clock_from))
+    steps, is_further = [], suggestion.turn > 0
+    if suggestion.state == State.NOT_SATISFIED:  # the list does not say when it was sent back, so no deadline is known
+        sent_back = [Change("suggestion.suggestion", suggestion.pk, {"state": State.NOT_SATISFIED.value}, {})]
+        steps, last = [_step(suggestion, HANDLE_AGAIN.name, recorder, day, {}, changes=sent_back)], None
+    before = {"state": State.HANDLING.value, "turn": suggestion.turn, "clock_from": str(suggestion.clock_from)}
+    changes = [Change("suggestion.suggestion", suggestion.pk, before, {})]
+    if is_further and (replaced := suggestion.promises.filter(outcome=PromiseOutcome.OPEN).first()):
+        changes.append(Change("cases.promise", replaced.pk, _STILL_OPEN, {}))
+        end_open_promise(suggestion.pk, PromiseOutcome.REPLACED, day)
     next_turn(suggestion, recorder)
     reply = Reply.objects.create(
         suggestion=suggestion, turn=suggestion.turn, text=outcome.text, contact=clean_text(outcome.contact, 80), by=by,
@@ -57,13 +74,16 @@ def _reply(suggestion: Suggestion, outcome: Outcome, day: date, book: RuleBook, 
         promise=clean_text(outcome.promise, 200), promised_on=outcome.due_on,
     )  # fmt: skip
     backdate(reply, recorder)
+    changes.append(Change("suggestion.reply", reply.pk, None, {}))
     if outcome.due_on:
         promise = Promise.objects.create(case=suggestion, text=reply.promise, due_on=outcome.due_on, department=unit)
         backdate(promise, recorder)
+        changes.append(Change("cases.promise", promise.pk, None, {}))
     suggestion.state = State.ANSWERED
     suggestion.save(update_fields=["state"])
     update_search_index(suggestion)
-    return _step(suggestion, ANSWER.name, recorder, day, {"department": unit, "owner_name": unit.name})
+    owner = {"department": unit, "owner_name": unit.name}
+    return [*steps, _step(suggestion, ANSWER.name, recorder, day, owner, changes=changes if is_further else None)]
 
 
 def _rate(suggestion: Suggestion, outcome: Outcome, day: date, by: Membership) -> list[Step]:
@@ -109,10 +129,13 @@ def undo_outcomes(undo: Sequence[dict[str, Any]]) -> None:
     check_outcomes_untouched(undo)
     for suggestion in suggestions:
         before, steps = saved[suggestion.pk]["before"], Step.objects.filter(pk__in=saved[suggestion.pk]["steps"])
-        Rating.objects.filter(signer__suggestion=suggestion, signer__leads=True).delete()
-        if not before["turn"]:
-            suggestion.replies.all().delete()
-            suggestion.promises.all().delete()
+        Rating.objects.filter(signer__suggestion=suggestion, signer__leads=True, turn=suggestion.turn).delete()
+        if before["turn"] < suggestion.turn:
+            promises = saved[suggestion.pk].get("promises", {})
+            suggestion.replies.filter(turn__gt=before["turn"]).delete()
+            suggestion.promises.exclude(pk__in=promises).delete()
+            replaced = [pk for pk, outcome in promises.items() if outcome == PromiseOutcome.OPEN]
+            suggestion.promises.filter(pk__in=replaced).update(**_STILL_OPEN)
         withdraw_recordings(Recording.objects.filter(pk__in=steps.values("recording")))
         steps.delete()
         Suggestion.objects.filter(pk=suggestion.pk).update(**before)

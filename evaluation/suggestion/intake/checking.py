@@ -60,6 +60,7 @@ class ListedSuggestion:
     scans: list[ScannedFile] = field(default_factory=list)
     reply_by: date | None = None
     is_between_sessions: bool = False
+    corrects: Suggestion | None = None  # it takes that one's ID and code, and so all that refers to them
 
 
 @dataclass(slots=True)
@@ -236,7 +237,7 @@ class ListCheck:
         return answer
 
     def _update(self, record: Record, suggestion: Suggestion, *, is_said: bool) -> list[str]:
-        """An overview at the year's end adds a first reply, or the rating of one. Nothing is overwritten."""
+        """An overview at the year's end adds a first or further reply, or a rating. Nothing is overwritten."""
         outcome, since = None, suggestion.clock_from
         if since and self.outcomes.says_any(record):
             if suggestion.state in {State.HANDED_OVER, State.HANDLING} and not suggestion.turn:
@@ -244,6 +245,10 @@ class ListCheck:
             elif suggestion.state == State.ANSWERED and suggestion.turn == 1 and suggestion.pk not in self.rated:
                 rating = self.outcomes.rating_of(record, since)
                 outcome = Outcome(**rating) if rating else None
+            elif self.differences.is_further_reply(
+                suggestion, record.values["replied_on"], (record.values["process"], record.values["result"])
+            ):
+                outcome = self.outcomes.of(record, since, self.rules.on().classes)
         is_compared = self.outcomes.says_any(record) and not (outcome and outcome.replied_on)
         differing = list(self.differences.of(record, suggestion, rating_added=bool(outcome))) if is_compared else []
         if differing and suggestion.pk not in self._compared:

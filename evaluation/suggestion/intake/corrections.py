@@ -120,8 +120,29 @@ def earlier_version(row: ListedSuggestion, outgoing: Collection[StoredSuggestion
     """By its title, as a list that has lost a row may number the rest anew."""
     same = (each for each in outgoing if each.particulars.title == row.title)
     numbered = (each for each in outgoing if each.suggestion.number == row.number)
-    alike = (each for each in numbered if SequenceMatcher(None, each.particulars.title, row.title).ratio() >= ALIKE)
+    alike = (each for each in numbered if _is_retitled(each.particulars, row))
     return min(same, key=lambda each: each.suggestion.number != row.number, default=None) or next(alike, None)
+
+
+def _is_retitled(before: Particulars, row: ListedSuggestion) -> bool:
+    """Return whether the titles are alike, or the title is all that differs."""
+    is_same = (set(before.mandates), set(before.units)) == (set(row.mandates), set(row.units))
+    is_alike = SequenceMatcher(None, before.title, row.title).ratio() >= ALIKE
+    return is_alike or (is_same and before.raised_on == row.raised_on)
+
+
+def earlier_versions(
+    rows: Collection[ListedSuggestion], outgoing: Collection[StoredSuggestion]
+) -> list[tuple[StoredSuggestion, ListedSuggestion]]:
+    """Pair the rows with the suggestions that they correct. Each goes to one row, the most alike first."""
+    waiting, pairs = list(outgoing), []
+    titles = {each.particulars.title for each in waiting}
+    places = {(each.suggestion.number, each.particulars.title) for each in waiting}
+    for row in sorted(rows, key=lambda row: ((row.number, row.title) not in places, row.title not in titles)):
+        if earlier := earlier_version(row, waiting):
+            waiting.remove(earlier)
+            pairs.append((earlier, row))
+    return pairs
 
 
 def _stored(rows: QuerySet[Suggestion]) -> dict[int, StoredSuggestion]:

@@ -1,6 +1,7 @@
 """Where an overview says something else than the latest reply and rating that are recorded."""
 
 from collections.abc import Collection, Iterator
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -9,13 +10,15 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from evaluation.core.wording import labelled
+from evaluation.suggestion.intake.outcomes import Outcome
 from evaluation.suggestion.models import Rating, Reply, Suggestion
 from evaluation.suggestion.rules import AnswerClass
-from evaluation.suggestion.states import Satisfaction
+from evaluation.suggestion.states import Satisfaction, State
 from evaluation.table_reader.cells import squeezed
 from evaluation.table_reader.records import Reading, Record
 
 MOST_QUOTED = 30
+_FURTHER, _REDATED = "再次答复", "更正答复日期"
 
 
 class Differences:
@@ -28,6 +31,31 @@ class Differences:
         self.replies = {reply.suggestion_id: reply for reply in replies}
         ratings = Rating.objects.filter(signer__suggestion__in=suggestions, signer__leads=True).order_by("turn")
         self.ratings = {rating.signer.suggestion_id: rating for rating in ratings.select_related("signer")}
+
+    def is_further_reply(self, suggestion: Suggestion, day: object, ratings: Collection[object]) -> bool:
+        """Return whether a row's reply follows one that left the deputies unsatisfied. Asks if they still are."""
+        since, rating = suggestion.clock_from, self.ratings.get(suggestion.pk)
+        if not (since and isinstance(day, date) and suggestion.turn):
+            return False
+        if suggestion.state == State.HANDLING:  # it was sent back on `since`
+            return since <= day and day > timezone.localdate(self.replies[suggestion.pk].made_at)
+        is_later = day > since and not (rating and day < timezone.localdate(rating.made_at))
+        if suggestion.state != State.NOT_SATISFIED or not is_later:
+            return False
+        if Satisfaction.NOT not in ratings:
+            return True
+        findings, question = self.reading.findings, f"value:further:{suggestion.code} {day}:"
+        if question not in findings.answers:
+            reason = _("The reply to no. %(number)s is now dated %(day)s. Is it a further reply, or a corrected date?")
+            reason %= {"number": suggestion.number, "day": date_format(day)}
+            findings.warn("refused", 0, reason=reason, question=question, choices=f"{_FURTHER}\n{_REDATED}", doubt=1)
+        return findings.answers.get(question) == _FURTHER
+
+    def with_earlier_replies(self, suggestion: Suggestion, outcome: Outcome) -> Outcome:
+        """Return a corrected row's outcome with the recorded replies before it, for which a row has no cells."""
+        is_further = self.is_further_reply(suggestion, outcome.replied_on, (outcome.process, outcome.result))
+        replies = suggestion.replies.filter(turn__lt=suggestion.turn + is_further).order_by("turn")
+        return replace(outcome, earlier=tuple(map(_outcome_of, replies.filter(made_at__date__lt=outcome.replied_on))))
 
     def of(self, record: Record, suggestion: Suggestion, *, rating_added: bool) -> Iterator[str]:
         """An empty cell says nothing."""
@@ -49,6 +77,19 @@ class Differences:
                     about["theirs"] = self.classes.get(str(theirs), about["theirs"])
                     about["ours"] = (reply and (reply.letter or reply.class_words)) or _shown(key, "")
                 yield labelled(self.reading.word(key), _("%(theirs)s in the table, %(ours)s here") % about)
+
+
+def _outcome_of(reply: Reply) -> Outcome:
+    category = AnswerClass(reply.answer_class, reply.class_words, reply.letter, needs_date=not reply.is_done)
+    outcome = Outcome(
+        timezone.localdate(reply.made_at), category, reply.text, reply.contact, reply.document_number, reply.promise,
+        reply.promised_on,
+    )  # fmt: skip
+    rating = Rating.objects.filter(signer__suggestion=reply.suggestion_id, signer__leads=True, turn=reply.turn).first()
+    if rating is None:
+        return outcome
+    rated_on = timezone.localdate(rating.made_at)
+    return replace(outcome, process=rating.process, result=rating.result, reason=rating.reason, rated_on=rated_on)
 
 
 def _shown(key: str, value: object) -> str:

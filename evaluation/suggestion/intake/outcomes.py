@@ -43,6 +43,7 @@ class Outcome:
     result: str = ""
     reason: str = ""
     rated_on: date | None = None
+    earlier: tuple["Outcome", ...] = ()  # the replies before it, of a suggestion that is saved anew
 
 
 def _read_rating(value: object) -> str | None:

@@ -5,12 +5,14 @@ import time_machine
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
+from evaluation.cases.models import Promise, Step
 from evaluation.core.models import Scan
 from evaluation.duty.models import Record
 from evaluation.roster.models import Department
 from evaluation.suggestion import actions
+from evaluation.suggestion.figures.yearly import IN_TIME
 from evaluation.suggestion.importers import SuggestionsImporter
-from evaluation.suggestion.models import Reply, Suggestion
+from evaluation.suggestion.models import Rating, Reply, Suggestion
 from tests.evaluation.suggestion.test_intake import word_file
 from tests.factories import make_department
 from tests.people import sign_in
@@ -107,3 +109,73 @@ def test_key_suggestions_are_read_credited_and_undone(clerk, is_known):
     credited = Record.objects.filter(kind="key_suggestion", state="verified")
     assert (list(marks), credited.count()) == ([("chair", "何清"), ("", "")], 1)
     assert (undo(clerk, done), credited.count(), marks.exclude(supervision="").count()) == (302, 0, 0)
+
+
+def test_a_corrected_suggestion_keeps_its_address_and_its_signers_records(people, clerk):
+    def identities():
+        return sorted(Suggestion.objects.values_list("pk", "code"))
+
+    def credited():
+        return list(Record.objects.filter(state="verified").order_by("pk").values_list("pk", "title"))
+
+    upload(clerk, LAMPS, BUS, CANAL).add()
+    before, records = identities(), credited()
+    rows = (1, "修灯", *LAMPS[2:]), (3, *BUS[1:]), (2, CANAL[1], "唐小溪", CANAL[3])
+    done = upload(clerk, *rows).replace()
+    assert (identities(), credited()[:2]) == (before, [(records[0][0], "修灯"), records[1]])
+    assert Suggestion.objects.get(code=before[1][1]).title == BUS[1]
+    assert (undo(clerk, done), identities(), credited()) == (302, before, records)
+    upload(clerk, *rows).replace()
+    assert (identities(), len(credited())) == (before, 3)
+
+
+def test_another_suggestion_under_a_freed_number_takes_nothing_over(clerk):
+    upload(clerk, LAMPS).add()
+    code = Suggestion.objects.get().code
+    upload(clerk, (1, "校车太少", *BUS[2:])).replace()
+    assert Suggestion.objects.get().code != code
+
+
+def overview(clerk, *outcome, row=LAMPS):
+    head = (*HEAD, "答复日期", "办理结果", "代表意见", "完成时限")
+    return upload(clerk, (*row, *outcome), head=head, handed_over_on="2026-02-02")
+
+
+def rounds():
+    return list(Reply.objects.values_list("letter", flat=True)), list(Rating.objects.values_list("result", flat=True))
+
+
+UNSATISFIED, SATISFIED = ("2026-04-01", "B", "不满意", "2027-03-01"), ("2026-09-20", "A", "满意")
+BOTH = (["B", "A"], ["not", "satisfied"])
+
+
+@pytest.mark.parametrize(("way", "title"), [("add", LAMPS[1]), ("replace", LAMPS[1]), ("replace", "关于修路灯的建议")])
+def test_a_later_reply_after_an_unsatisfied_rating_is_a_second_one(clerk, way, title):
+    overview(clerk, *UNSATISFIED).add()
+    done = getattr(overview(clerk, *SATISFIED, row=(1, title, *LAMPS[2:])), way)()
+    assert (rounds(), Suggestion.objects.get().state, Promise.objects.get().outcome) == (BOTH, "solved", "replaced")
+    assert not Reply.objects.exclude(IN_TIME).exists()
+    assert Step.objects.filter(action="suggestion.handle_again").count() == 1
+    corrected = overview(clerk, *SATISFIED, row=(1, title, "苏映荷", LAMPS[3])).replace()
+    assert (rounds(), undo(clerk, corrected), undo(clerk, done)) == (BOTH, 302, 302)
+    assert (rounds(), Promise.objects.get().outcome) == ((["B"], ["not"]), "open")
+    assert Suggestion.objects.get().state == "not_satisfied"
+
+
+@pytest.mark.parametrize(("answer", "count"), [("再次答复", 2), ("更正答复日期", 1)])
+def test_a_later_day_that_is_still_rated_unsatisfied_is_asked_about_before_either_way_of_saving(clerk, answer, count):
+    overview(clerk, *UNSATISFIED).add()
+    preview = overview(clerk, "2026-04-11", *UNSATISFIED[1:])
+    assert (preview.page.can_add, preview.page.replacement.is_ready) == (False, False)
+    preview.answer(answer).replace()
+    assert rounds() == (["B"] * count, ["not"] * count)
+
+
+def test_an_imported_second_reply_can_be_taken_back_step_by_step_and_sent_again(people, clerk):
+    overview(clerk, *UNSATISFIED).add()
+    overview(clerk, *SATISFIED).add()
+    for _step in ("rating", "reply"):
+        actions.take_back_step(suggestion=Suggestion.objects.get(), by=people.insider, reason="看错了行")
+    assert (rounds(), Promise.objects.get().outcome) == ((["B"], ["not"]), "open")
+    overview(clerk, *SATISFIED).add()
+    assert rounds() == BOTH

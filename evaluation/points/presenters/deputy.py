@@ -17,11 +17,11 @@ from evaluation.core.wording import labelled
 from evaluation.duty.kinds import Kind
 from evaluation.duty.models import DutyYear, Record
 from evaluation.duty.records.adding import automatic_titles
-from evaluation.points.ledger.facts import done_in
+from evaluation.points.ledger.facts import YearEntries, done_in
 from evaluation.points.models import Entry, YearScore
 from evaluation.points.presenters.years import YearTab, year_label
 from evaluation.points.queries import addresses_of, duty_years, scores_of, table_of
-from evaluation.points.rules import BASE, OPENING, ZERO, Table
+from evaluation.points.rules import BASE, OPENING, TOTALS_ALONE, ZERO, Table
 from evaluation.points.wording import LIMITS, number, words_of
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.queries import mandates_visible_to
@@ -141,25 +141,41 @@ class DeputyPage:
         return addresses_of(self.mandate, self.year)
 
     @cached_property
+    def _done(self) -> YearEntries:
+        rules = self.rules or TOTALS_ALONE
+        return done_in(self.deputy.congress, self.year, [self.mandate.pk], rules)[self.mandate.pk]
+
+    @cached_property
     def uncounted(self) -> list[dict[str, Any]]:
         """Verified records for which the table has no line."""
         if not (self.rules and self.score and self.score.uncounted):
             return []
-        done = done_in(self.deputy.congress, self.year, [self.mandate.pk], self.rules)[self.mandate.pk]
         return [
             {
                 "title": fact.title, "kind": Kind(fact.kind).label, "day": fact.day,
                 "link": self.links.get(":".join(fact.key.split(":")[:2]), ""),
             }
-            for fact in sorted(done.uncounted, key=lambda fact: fact.day)
+            for fact in sorted(self._done.uncounted, key=lambda fact: fact.day)
         ]  # fmt: skip
+
+    def _entries(self) -> Iterator[Entry]:
+        """Yield the ledger's entries with today's day and title, which a correction changes without posting.
+
+        One that scored nothing and no longer holds has no counter-entry, and is left out.
+        """
+        days = {(entry.key, entry.line): entry.day for entry in self._done.entries}
+        for entry in Entry.objects.filter(mandate=self.mandate, year=self.year):
+            if day := days.get((entry.key, entry.line)):
+                entry.day, entry.title = day, self._done.titles.get(entry.key, entry.title)
+            if day or entry.points or entry.line == BASE.code:
+                yield entry
 
     @property
     def headings(self) -> Iterator[tuple[str, str, list[LineOfYear]]]:
         """Yield each heading with its total and the lines that have entries. Lines from earlier tables come last."""
         entries: dict[str, list[Entry]] = {}
         titles = automatic_titles(self.mandate)  # the ledger keeps a title that has since become confidential
-        for entry in Entry.objects.filter(mandate=self.mandate, year=self.year).order_by("day", "pk"):
+        for entry in sorted(self._entries(), key=lambda entry: (entry.day, entry.pk)):
             entry.title = titles.get(":".join(entry.key.split(":")[:2]), entry.title)
             entries.setdefault(entry.line, []).append(entry)
         links = self.links

@@ -10,7 +10,7 @@ from evaluation.duty.attendance.seating import count_list
 from evaluation.duty.attendance.sums import sum_up_years
 from evaluation.duty.attendance.text import Mark
 from evaluation.duty.models import Activity, Attendance, DutyYear
-from evaluation.duty.states import THERE, ActivityState, Presence
+from evaluation.duty.states import THERE, ActivityState, Answer, Presence
 from evaluation.roster.importing.differences import Row
 from evaluation.roster.importing.replacing import CHANGED_BY_HAND, History
 from evaluation.roster.models import Mandate
@@ -75,6 +75,9 @@ class ImportedAttendance:
                 entry.imported = left.imported if left else self.owners.get(activity.pk, 0)
                 entry.stays = "" if is_as_imported else str(CHANGED_BY_HAND)
                 stored.append(entry)
+                mark = marks.get(mandate)
+                if entry.stays and mark and mark.presence == Presence.ABSENT and values[0] == Answer.EXCUSED:
+                    beneath[mandate] = ["", *values[1:]]  # a file that lacks the leave is shown to differ
         for mandate, mark in marks.items():
             values = entry_after(beneath.get(mandate, BLANK), mark)
             values[2] |= beneath.get(mandate, BLANK)[2] and values[1] in THERE  # a file seldom says who spoke

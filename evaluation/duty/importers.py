@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable
 from dataclasses import replace
 from datetime import date, datetime, timedelta
-from typing import Any
+from typing import Any, cast
 
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
@@ -17,7 +17,7 @@ from evaluation.core.wording import labelled
 from evaluation.duty.actions.activities import half_days, plan_activity
 from evaluation.duty.actions.attendance import marks_in, record_attendance
 from evaluation.duty.actions.taking_back import delete_activity
-from evaluation.duty.attendance.grid import grid_layout
+from evaluation.duty.attendance.grid import GridCell, grid_layout
 from evaluation.duty.attendance.grid_checking import GridActivity, GridCheck
 from evaluation.duty.attendance.near_days import Occasion, ledger_repeats, move_records, span_of_activity
 from evaluation.duty.attendance.seating import count_list
@@ -31,7 +31,7 @@ from evaluation.duty.states import THERE, ActivityState, Answer, Presence
 from evaluation.duty.transitions import PLAN, RECORD_ATTENDANCE
 from evaluation.roster.errors import ImportBuiltOn
 from evaluation.roster.importing.differences import Row
-from evaluation.roster.importing.importer import Saved, check_not_built_on
+from evaluation.roster.importing.importer import Saved, check_not_built_on, year_of_most
 from evaluation.roster.importing.replacing import CHANGED_BY_HAND, History, Replacement, ReplacingImporter
 from evaluation.roster.models import Mandate, Membership, TableImport
 from evaluation.roster.saving.removals import Removal
@@ -131,6 +131,10 @@ class GridImporter(ReplacingImporter):
     @property
     def back(self) -> str:
         return reverse("activities", query={"show": "past"})
+
+    def target_of(self, reading: Reading) -> str:
+        rows = (cast("tuple[GridCell, ...]", record.values["marks"] or ()) for record in reading.records)
+        return str(year_of_most(cell.event.first for cells in rows for cell in cells) or self.year)
 
     def check(self, reading: Reading) -> None:
         self.columns = GridCheck(reading, self.by.congress, self.year).run()

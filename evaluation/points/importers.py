@@ -10,7 +10,7 @@ from fractions import Fraction
 from functools import cache, lru_cache, partial
 from typing import Any, cast
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.formats import date_format
@@ -44,7 +44,7 @@ from evaluation.points.rules import OPENING, TOTALS_ALONE, Line, Table
 from evaluation.points.schemes import line_for
 from evaluation.points.transitions import IMPORT_LEDGER
 from evaluation.roster.importing.differences import Row
-from evaluation.roster.importing.importer import ISSUED_SINCE, Saved, check_not_built_on
+from evaluation.roster.importing.importer import ISSUED_SINCE, Saved, check_not_built_on, year_of_most
 from evaluation.roster.importing.replacing import ISSUED, History, Replacement, ReplacingImporter
 from evaluation.roster.models import Congress, Mandate, Membership, TableImport
 from evaluation.table_reader.layouts import Layout
@@ -108,6 +108,10 @@ class LedgerImporter(ReplacingImporter):
     def people(self) -> MandatesByName:
         return MandatesByName.of(self.by.congress_id)
 
+    def target_of(self, reading: Reading) -> str:
+        year = year_of_most(record.values.get("day") for record in reading.records)
+        return str(year) if year and table_of(self.by.congress, year) else self.target
+
     def check(self, reading: Reading) -> None:
         self._checked, self.rows = reading, self._rows_in(reading)
 
@@ -121,7 +125,9 @@ class LedgerImporter(ReplacingImporter):
 
     def imports(self) -> QuerySet[TableImport]:
         own = TableImport.objects.filter(congress=self.by.congress_id, kind=self.kind)
-        return own.filter(target__startswith=str(self.year))
+        of_year = LedgerImport.objects.filter(congress=self.by.congress_id, years=[self.year])  # under any target
+        ids = list(of_year.values_list("pk", flat=True))
+        return own.filter(Q(target__startswith=str(self.year)) | Q(undo__import__in=ids))
 
     def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:
         """Where the earlier ledger's own scores counted, the corrected one's do, unless the office says otherwise."""

@@ -214,17 +214,23 @@ class Body:
                 known[field] = values[at]
         return known
 
-    def _fill_down(self, field: str) -> None:
+    def take_groups_from(self, word: str) -> None:
+        """Read a column that is not imported as the groups, which tell namesakes apart."""
+        for line in self.lines:
+            line.cells.update(("group", text) for column, text in line.cell_texts if column == word)
+        self._fill_down("group", word)
+
+    def _fill_down(self, field: str, word: str = "") -> None:
         """Each group named once, beside the first of its members, is the group of those below as well."""
         named = [text_of(line.cells[field]) for line in self.lines if field in line.cells]
-        leads = 0 <= self._header.column_of(field) < self._name_at
+        leads = 0 <= (self._header.words.index(word) if word else self._header.column_of(field)) < self._name_at
         once = len(set(named)) == len(named) < len(self.lines) and (leads or len(named) < len(self.lines) / 2)
         if not named or not once or field not in self.lines[0].cells:
             return
         last: object = None
         for line in self.lines:
             last = line.cells.setdefault(field, last)
-        self._findings.warn("filled_down", self._header.row, self._header.word(field))
+        self._findings.warn("filled_down", self._header.row, word or self._header.word(field))
 
     def _warn_about(self, code: str, numbers: frozenset[int]) -> None:
         if rows := [line.row for line in self.lines if line.row % SHEET in numbers]:

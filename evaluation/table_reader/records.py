@@ -14,7 +14,7 @@ from evaluation.table_reader.layouts import Column, Layout, may_be_thousands
 from evaluation.table_reader.lines import Body
 from evaluation.table_reader.lists import Lists, SheetList
 from evaluation.table_reader.names import as_printed, meant_by, person_in, why_no_name
-from evaluation.table_reader.namesakes import ROW_BY_ROW, question_about, told_apart
+from evaluation.table_reader.namesakes import ROW_BY_ROW, WHEREABOUTS, question_about, told_apart
 from evaluation.table_reader.rows import FURTHER_CELL, FURTHER_NAME, SHEET, Line, in_order, typed_cells
 from evaluation.table_reader.sheets import Sheet, open_file
 
@@ -236,6 +236,9 @@ class ListReader:
         self.unknown: dict[str, list[str]] = {}  # word of a column → its different values
         self._title = f"{self.header.title} {self.header.titles[0]}"
         self._sort_columns()
+        word = next((word for word in self.header.words if re.search(WHEREABOUTS, word)), "")
+        if word and layout.people and layout.namesakes and "group" not in self._columns:
+            self.body.take_groups_from(word)
 
     def read(self) -> list[Record]:
         missing = [key for key, column in self._columns.items() if column.needed and key not in self.header.fields]

@@ -1,5 +1,6 @@
 """Tables of other modules between upload and confirmation, and their undoing. Saving is each module's own action."""
 
+from collections import ChainMap
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 from uuid import uuid4
@@ -20,6 +21,7 @@ from evaluation.roster.models import KnownAnswer, Membership, TableImport
 from evaluation.roster.transitions import UNDO_TABLE_IMPORT
 from evaluation.table_reader.records import Reading
 
+_MOST_RECALLED = 20  # files whose answers are proposed
 SAVE_TABLE = "tables.save"
 REPLACES = "replaces"  # among the answers: the IDs of the imports that were chosen, with commas
 
@@ -55,6 +57,13 @@ def keep_answers(importer: Importer, table: TableImport, answers: Mapping[str, s
     table.save(update_fields=["answers"])
 
 
+def earlier_answers(table: TableImport) -> dict[str, str]:
+    """Return what was answered for the office's last files of this kind, the later answer prevailing."""
+    saved = TableImport.objects.filter(congress=table.congress_id, kind=table.kind, undone_at=None)
+    latest = saved.exclude(saved_at=None).order_by("-saved_at", "-pk").values_list("answers", flat=True)
+    return dict(ChainMap(*latest[:_MOST_RECALLED]))
+
+
 def replacement_of(importer: Importer, table: TableImport, reading: Reading) -> Replacement | None:
     """What a waiting table would do in place of the imports that were chosen, or are proposed."""
     if not isinstance(importer, ReplacingImporter):
@@ -72,8 +81,8 @@ def save_upload(
 
     Raises DoneBefore, PreviewChanged, and the refusals of the importer.
     """
-    now = timezone.now()
-    if not TableImport.objects.filter(pk=table.pk, saved_at=None).update(saved_at=now, data=b"", answers={}):
+    now, answers = timezone.now(), {key: answer for key, answer in table.answers.items() if key.startswith("value:")}
+    if not TableImport.objects.filter(pk=table.pk, saved_at=None).update(saved_at=now, data=b"", answers=answers):
         raise DoneBefore
     if replacement and isinstance(importer, ReplacingImporter):
         saved = _replace(importer, table, replacement)

@@ -1,13 +1,15 @@
 """What a module declares to have its tables previewed, saved and undone. See docs/develop/add-an-importer.md."""
 
 from abc import ABC, abstractmethod
-from collections import defaultdict
-from collections.abc import Callable
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
+from datetime import date
 from functools import cached_property
 from typing import Any, ClassVar
 
 from django.http import HttpResponse
+from django.utils import timezone
 from django.utils.functional import Promise
 from django.utils.module_loading import autodiscover_modules
 from django.utils.translation import gettext_lazy
@@ -21,6 +23,7 @@ from evaluation.table_reader.namesakes import Namesake, Namesakes
 from evaluation.table_reader.records import Reading, read_records
 from evaluation.table_reader.sheets import UnreadableFile
 
+_MOST = 0.75  # of a file's days, for it to be about their year
 _IMPORTERS: dict[str, type["Importer"]] = {}
 # Later modules say here whether something that they issued rests on an import: (import, the year that it is about).
 # Each answers with a sentence that names it, or with nothing.
@@ -74,6 +77,10 @@ class Importer(ABC):
     def memory(self) -> str:
         """Tables with the same memory share the answers about columns and values."""
         return self.kind
+
+    def target_of(self, reading: Reading) -> str:  # noqa: ARG002 - for subclasses
+        """Return the target that an unchecked upload is meant for, which need not be that of the page."""
+        return self.target
 
     def check(self, reading: Reading) -> None:  # noqa: B027 - optional
         """Add what only the database can tell to `reading.findings`."""
@@ -133,6 +140,13 @@ class Importer(ABC):
         if checked:
             self.check(reading)
         return reading
+
+
+def year_of_most(days: Iterable[object]) -> int | None:
+    """Return the year of nearly all of a file's days, unless it has yet to begin."""
+    years = Counter(day.year for day in days if isinstance(day, date))
+    usual = (year for year, count in years.items() if count >= years.total() * _MOST)
+    return next((year for year in usual if year <= timezone.localdate().year), None)
 
 
 def importer_of(table: TableImport, by: Membership) -> Importer:

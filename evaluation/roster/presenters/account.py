@@ -19,6 +19,7 @@ class Question:
     key: str
     label: str
     choices: list[tuple[str, str]]
+    proposed: str = ""
 
 
 class FileAccount:

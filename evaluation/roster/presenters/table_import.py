@@ -27,6 +27,8 @@ YEARS_BACK = 5  # a term
 class ImportPage:
     """`answers` are those given for this file, `remembered` those for all of its kind.
 
+    `earlier` are those given for earlier files, which are only proposed.
+
     With a `replacement` the findings are those of replacing; `digest` and `can_add` are still about adding.
     """
 
@@ -36,9 +38,12 @@ class ImportPage:
         answers: Mapping[str, str],
         remembered: Mapping[str, str],
         replacement: Replacement | None = None,
+        earlier: Mapping[str, str] | None = None,
     ) -> None:
         self._added, self.can_add, self.replacement = reading, reading.is_settled, replacement
         reading = replacement.reading if replacement else reading
+        self.can_add &= not any("doubt" in finding.facts for finding in reading.findings.all)
+        self._earlier = earlier or {}
         self.changes = ReplacementPage(replacement) if replacement and replacement.replaced else None
         self.reading, self._answers, self._remembered = reading, answers, remembered
         self._columns = reading.layout.by_key
@@ -90,7 +95,7 @@ class ImportPage:
         if findings[0].code == "year_missing":
             own = [str(timezone.localdate().year - back) for back in (*range(YEARS_BACK + 1), -1)]
         choices = own or self._columns[str(findings[0].facts["field"])].choices
-        return Question(key, label, [(word, word) for word in choices])
+        return Question(key, label, [(word, word) for word in choices], self._earlier.get(key, ""))
 
     @property
     def column_questions(self) -> list[Question]:

@@ -39,7 +39,12 @@ def receive_table(request: MemberRequest, importer: Importer, file_name: str, da
     The pages send `preview`. A program that does not has a table without errors saved at once: added, or with
     `replace` in place of all earlier imports.
     """
-    reading = importer.read(data, checked="preview" not in request.POST)
+    reading = importer.read(data, checked=False)
+    if (target := importer.target_of(reading)) != importer.target:
+        importer = type(importer)(importer.by, target)
+        reading = importer.read(data, checked=False)
+    if "preview" not in request.POST:
+        importer.check(reading)
     table = actions.keep_upload(importer, file_name, data)
     if "preview" in request.POST:
         return redirect("table_import", table.pk)
@@ -151,7 +156,8 @@ def _obstacle(importer: Importer, done: TableImport) -> str:
 def _preview(
     request: MemberRequest, importer: Importer, table: TableImport, reading: Reading, status: int = 200
 ) -> HttpResponse:
-    page = ImportPage(reading, table.answers, importer.remembered(), actions.replacement_of(importer, table, reading))
+    replacement = actions.replacement_of(importer, table, reading)
+    page = ImportPage(reading, table.answers, importer.remembered(), replacement, actions.earlier_answers(table))
     errors = [(error.place, error.column, error.reason) for error in page.errors]
     context = {"table": table, "importer": importer, "page": page, "errors": errors}
     return render(request, "roster/table_import.html", context, status=status)

@@ -1,5 +1,6 @@
 """A corrected ledger or grid replaces the earlier one, and one activity under two days counts once."""
 
+from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -7,12 +8,17 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from evaluation.duty.actions import record_sentence, strike_record
+from evaluation.duty.attendance.grid import grid_layout
+from evaluation.duty.attendance.near_days import SAME
 from evaluation.duty.models import Activity, Attendance, DutyYear, Record
 from evaluation.points.actions import enter_points, ledgers, publish_quarter
 from evaluation.points.ledger import entering
 from evaluation.points.ledger.sealing import broken_seal, seal
 from evaluation.points.models import Entry
+from evaluation.points.presenters.deputy import DeputyPage
 from evaluation.roster.models import TableImport
+from evaluation.table_reader.namesakes import Namesake
+from evaluation.table_reader.records import read_records
 from tests.evaluation.points.office import adopt, enter, points
 from tests.evaluation.points.test_quarters import show
 from tests.people import sign_in
@@ -188,3 +194,70 @@ def test_a_corrected_grid_moves_one_activity_removes_another_and_keeps_a_later_e
     assert (undo(clerk, done), points(people)) == (302, 39)
     assert list(Activity.objects.values_list("begins_at__day", "came")) == [(20, 1), (12, 2)]
     assert TableImport.objects.get(pk=first.pk).replaced_by is None
+
+
+@pytest.mark.parametrize("kind", ["ledger", "grid"])
+def test_the_year_of_a_file_decides_what_it_replaces_whichever_year_s_page_took_it(clerk, kind):
+    if kind == "ledger":
+        ledger(clerk, FIRST).add()
+        preview = Preview(clerk, reverse("import_ledger"), [("2025年积分台账",), HEAD, *FIRST[1:]])
+    else:
+        grid(clerk, ("姓名", "5月18日调研"), (ME, "出席")).add()
+        rows = [("2025年考勤表",), ("姓名", "5月18日调研"), (ME, "缺席")]
+        preview = Preview(clerk, reverse("import_attendance_grid"), rows, year=2026)
+    assert (len(preview.changes), preview.replace().target) == (1, "2025")
+
+
+def test_a_ledger_that_was_filed_under_the_next_year_is_still_offered(clerk):
+    TableImport.objects.filter(pk=ledger(clerk, FIRST).add().pk).update(target="2026")
+    assert ledger(clerk, FIRST[1:]).changes == [("删除", ME)]
+
+
+def test_adding_waits_for_the_question_that_holds_up_replacing(clerk):
+    ledger(clerk, CORRECTED).answer("以积分表为准").add()
+    preview = ledger(clerk, [*CORRECTED[:2], SESSION[0]])
+    assert preview.page.value_questions
+    assert 'name="confirm"' not in clerk.get(preview.url).text
+    assert preview.answer("以积分表为准").page.can_add
+
+
+def test_the_last_file_s_answer_is_proposed_but_not_taken_unseen(clerk):
+    rows = ("姓名", "5月18日调研"), (ME, "出席"), ("苏映荷", "")
+    grid(clerk, *rows).answer("未邀请").add()
+    preview = grid(clerk, *rows)
+    assert not preview.page.reading.is_settled
+    assert '<option value="未邀请" selected>' in clerk.get(preview.url).text
+
+
+def test_leave_that_was_entered_by_hand_is_listed_against_the_grid_s_absence(people, clerk):
+    rows = ("姓名", "5月18日调研"), (ME, "缺席"), ("苏映荷", "出席")
+    grid(clerk, *rows).add()
+    Attendance.objects.filter(mandate=people.deputy_mandate).update(answer="excused")
+    preview = grid(clerk, *rows)
+    assert preview.changes == [("保持不变", ME)]
+    preview.replace()
+    assert Attendance.objects.get(mandate=people.deputy_mandate).answer == "excused"
+
+
+def test_a_deputy_s_lines_show_the_corrected_day_and_no_leave_that_was_corrected(people, clerk):
+    grid(clerk, ("姓名", "5月18日调研", "8月6日视察"), (ME, "出席", "请假")).add()
+    points(people)
+    grid(clerk, ("姓名", "5月19日调研", "8月6日视察"), (ME, "出席", "出席")).answer(SAME).replace()
+    points(people)
+    page = DeputyPage(people.deputy_mandate, 2025, people.insider)
+    lines = [line for _title, _sum, own in page.headings for line in own]
+    days = [row["day"] for line in lines for row in line.rows if row["day"].month > 1]
+    assert sorted(days) == [date(2025, 5, 19), date(2025, 8, 6)]
+
+
+def test_a_group_on_its_first_row_alone_tells_namesakes_apart():
+    wangs = [Namesake(f"王伟（{group}）", {"group": [group]}) for group in ("青山街道", "人民街道")]
+    layout = replace(grid_layout(2025), namesakes={"王伟": wangs})
+
+    def names(*groups):
+        rows = zip(groups, (ME, "王伟", "吴兰", "刘红", "王伟"), "√√√√√", strict=True)
+        reading = read_records(csv_of(("代表小组", "姓名", "5月18日调研"), *rows), layout)
+        return [record.values["name"] for record in reading.records][1::3]
+
+    assert names("青山街道", "", "", "人民街道", "") == [wang.printed for wang in wangs]
+    assert names("青山街道", "", "青山街道", "人民街道", "") == [None, None]

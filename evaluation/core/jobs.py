@@ -12,10 +12,12 @@ from weakref import ref
 
 from django.db import transaction
 from django.utils import timezone
+from django.utils.translation import gettext_noop
 
 from evaluation.core.models import Job
 
 LONGEST_REASON = 300
+TRIED_AGAIN = gettext_noop("This attempt met a system error. The job will be tried again automatically.")
 _listeners: list[Callable[[Sequence[Job]], None]] = []
 
 

@@ -8,7 +8,7 @@ from django.utils.translation import gettext_noop
 from documents.characters import printable
 from documents.disk import is_disk_full
 from documents.errors import Refusal
-from evaluation.core.jobs import NotSent
+from evaluation.core.jobs import TRIED_AGAIN, NotSent
 from evaluation.core.models import Job
 from workflows.jobs import claim
 from workflows.jobs.registry import Ending, Runner, Style, find
@@ -56,7 +56,7 @@ def run(job_id: int) -> bool:
         elif is_disk_full(error):  # however long it takes to free some space
             claim.retry_later(job, DISK_FULL)
         else:
-            _again(known, job, PROGRAM_ERROR)
+            _again(known, job, TRIED_AGAIN if job.attempts < known.attempts else PROGRAM_ERROR)
     return True
 
 

@@ -64,6 +64,19 @@ def test_a_job_waits_for_disk_space_however_long_it_takes() -> None:
     assert job.due_at <= timezone.now() + claim.LONGEST_WAIT
 
 
+def test_a_job_is_said_to_be_stopped_only_after_its_last_attempt() -> None:
+    @runner("test.fails", attempts=2)
+    def fails(_work: Work) -> None:
+        raise ValueError
+
+    job, is_stopped = send("test.fails"), []
+    for _attempt in range(2):
+        Job.objects.update(due_at=timezone.now())
+        run(job.pk)
+        is_stopped.append("stopped" in Job.objects.get().error)
+    assert is_stopped == [False, True]
+
+
 def test_is_left_alone_before_it_is_due() -> None:
     job = jobs.enqueue(kind="test.later", key="later", congress_id=None, due_at=timezone.now() + timedelta(minutes=1))
     assert run(job.pk) is False

@@ -22,6 +22,7 @@ class NewsBrief(OfMeeting):
     host: str = ""
     present: Annotated[int, P("实到人数", "voters present")]
     heard: int = 0  # subjects whose report was heard
+    written: int = 0  # those who reported in writing instead
     rated: int = 0
     remarks: int = 0  # questions and comments, in the hall and on ballots
     answered: bool = False
@@ -33,7 +34,7 @@ class NewsBrief(OfMeeting):
     poor: tuple[str, ...] = ()  # people who may not be named
     private: tuple[str, ...] = ()  # may be named, but not with a result
     result_words: tuple[str, ...] = ()  # the grades that such a result may have
-    levels: tuple[tuple[str, int], ...] = ()  # of those who were heard; empty where one is not known
+    levels: tuple[tuple[str, int], ...] = ()  # of those who reported; empty where one is not known
     opinions: int = 0  # collected
     has_late_opinion: bool = False  # not all of them before the day of the meeting
     referred: int = 0  # those of them that went to another body

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 from documents.statements.count import days_words
 from documents.statements.feedback import referred_among, referred_opinions
 from documents.statements.parts import in_a_row, paragraphs
-from documents.statements.proceedings import discussing, hearing_of, met, voting_on
+from documents.statements.proceedings import discussing, hearing_of, in_writing, met, voting_on
 from documents.statements.result import recipient
 from documents.statements.speeches import paragraphs_of
 
@@ -30,7 +30,7 @@ def headline(brief: "NewsBrief") -> str:
     if not (shared.about_deputies and brief.heard) or shared.at_session:
         return met(shared, brief.title)
     if shared.by_voters:
-        return f"{_place(brief)}{brief.heard}名人大代表向选民述职"
+        return f"{_place(brief)}{brief.heard + brief.written}名人大代表向选民述职"
     return shared.organiser.replace("人民代表大会", "人大") + hearing_of(shared, brief.heard)
 
 
@@ -48,9 +48,12 @@ def lead(brief: "NewsBrief") -> str:
     came = f"{shared.voters.called}到会{brief.present}{'人次' if brief.last_on else '人'}。" if brief.present else ""
     chair = f"会议由{brief.host}主持。" if brief.host and not _names_a_subject(brief, brief.host) else ""
     if shared.by_voters and shared.about_deputies and brief.heard:
-        who = "、".join(f"{count}名{level}" for level, count in brief.levels) or f"{brief.heard}名{shared.deputies}"
-        return f"为密切代表与选民的联系，{days}，{held}。{who}向选民报告履职情况{'，' if came else '。'}{came}{chair}"
+        levels = brief.levels or ((shared.deputies, brief.heard + brief.written),)
+        reported = "、".join(f"{count}名{level}" for level, count in levels) + "向选民报告履职情况"
+        reported += f"（其中{brief.written}名书面述职）" * bool(brief.written)
+        return f"为密切代表与选民的联系，{days}，{held}。{reported}{'，' if came else '。'}{came}{chair}"
     heard = f"，{hearing_of(shared, brief.heard, brief.names)}" if brief.heard else ""
+    heard += f"，{in_writing(shared, f'{brief.written}名代表')}" if brief.written and shared.about_deputies else ""
     return f"{days}，{held}{heard}。{came}{chair}"
 
 

@@ -61,7 +61,7 @@ def news_brief(meeting: Meeting) -> NewsBrief:
     given = Counter(result.grade for result in results if not (private or poor))
     named = [] if meeting.plan.subjects in PEOPLE or summary.round.decides else results
     shared: dict[str, Any] = where(meeting)
-    spoke = {row.name for row in summary.reporting}
+    spoke = {row.name for row in summary.reporting} | {row.name for row in summary.written}
     heard = [item.assessment for item in agenda_of(meeting) if item.subject.name in spoke]
     levels = Counter(map(mandate_words, heard)) if all(each.subject.level for each in heard) else {}
     return NewsBrief(
@@ -71,6 +71,7 @@ def news_brief(meeting: Meeting) -> NewsBrief:
         host=summary.host,
         present=0 if rules.voter_groups else summary.present_count,  # it would be that of one hall
         heard=len(summary.reporting),
+        written=len(summary.written),
         rated=len(results),
         answered=any(row.question and row.answer for row in summary.spoken),
         grades=tuple((grade, given[grade]) for grade in grades if given[grade]),
@@ -105,7 +106,7 @@ def joint_brief(meetings: Sequence[Meeting]) -> NewsBrief:
     holders = {holding_group(plan, rules_of(meeting), meeting.group) for meeting in meetings}
     shared = replace(round_of(plan), holding_group=next(iter(holders)) if len(holders) == 1 else "")
     sums: dict[str, Any] = {
-        name: sum(getattr(brief, name) for brief in briefs) for name in ("present", "heard", "rated")
+        name: sum(getattr(brief, name) for brief in briefs) for name in ("present", "heard", "written", "rated")
     }
     for name in ("speeches", "names", "poor", "private"):
         sums[name] = tuple(row for brief in briefs for row in getattr(brief, name))

@@ -1,9 +1,13 @@
 """The 信息 after a meeting, and its way to the news."""
 
+import re
+from dataclasses import replace
+
 import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from documents.samples import sample
 from evaluation.archive.filing.finals import lines_of
 from evaluation.archive.models import KeptCopy
 from evaluation.meeting.models import Meeting
@@ -66,3 +70,14 @@ def test_feedback_is_promised_only_until_all_are_told_and_outdates_no_copy(clerk
     briefs += [news_brief(meeting), joint_brief([meeting])]
     assert ["将反馈" in brief.text for brief in briefs] == [True, True, False, False]
     assert lines_of(briefs[0]) == lines_of(briefs[2])
+
+
+def test_who_reported_in_writing_is_counted_and_said_to_have(clerk):
+    brief_page(clerk)
+    meeting = Meeting.objects.get()
+    meeting.plan.assessments.filter(pk=meeting.deputies.last().assessment_id).update(delivery="written")
+    for brief in (news_brief(meeting), joint_brief([meeting])):
+        to_voters = replace(brief, round=sample("news_brief", "town").round)
+        assert "2名人大代表向选民述职" in to_voters.headline
+        assert re.search("2名.{0,5}代表向选民报告履职情况（其中1名书面述职）", to_voters.text)
+        assert "1名代表以书面形式述职" in replace(brief, round=sample("news_brief", "county").round).text

@@ -1,6 +1,6 @@
 """What a year still waits for, before it is sealed: read from the rows of the deputies, like everybody's to-dos."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from datetime import date
@@ -17,7 +17,10 @@ from evaluation.archive.queries import open_further_ratings, without_result
 from evaluation.core.todos import title_of, todos_in, wanted
 from evaluation.core.wording import join_words, labelled
 from evaluation.meeting.states import MeetingState
+from evaluation.opinion.catalogue import forums
 from evaluation.opinion.outstanding import still_collecting, still_waiting
+from evaluation.opinion.queries import released
+from evaluation.opinion.states import Channel
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of, taking_part
 from evaluation.plan.states import Participation, Stage
@@ -198,6 +201,24 @@ def without_report(plan: Plan) -> list[str]:
         return []
     lacking = taking_part(plan).filter(report__state=ReportState.DRAFTING, report__accepted=None)
     return list(lacking.order_by("order", "pk").values_list(subject_name(), flat=True))
+
+
+def without_record(plan: Plan) -> list[tuple[str, str]]:
+    """Return the title and address of each record of visits or of a forum that the archive lacks, as it makes none."""
+    if not has_step(plan, Stage.OPINIONS):
+        return []
+    copies = plan.copies_kept.filter(kind__in=("visit_record", "forum_record"))
+    kept = dict(copies.values_list("key", "assessment__code"))
+    heard = released().filter(assessment__plan=plan, channel=Channel.VISIT, collector__isnull=False)
+    visits = heard.order_by("assessment__order").values_list(
+        "assessment__code", subject_name("assessment__"), "heard_on", "place", "collector"
+    )
+    names = {code: name for code, name, *_visit in visits}
+    lacking = Counter(code for code, *_visit in set(visits)) - Counter(kept.values())
+    of_kind = reverse("papers_of_kind", args=[plan.code, "visit_record"])
+    links = [(labelled("走访记录", name), f"{of_kind}?about={code}") for code, name in names.items() if code in lacking]
+    unkept = (entry for entry in forums(plan) if entry.key not in kept)
+    return links + [(f"{each.title} {each.about}", reverse("paper", args=[plan.code, each.key])) for each in unkept]
 
 
 def going_on(plan: Plan) -> list[str]:

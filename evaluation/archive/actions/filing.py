@@ -216,14 +216,27 @@ def file_pdfs(plan: Plan, papers: Iterable[Paper], by: Membership, progress: Cal
     last = {(paper.kind, paper.file_name): paper for paper in papers if not paper.uploaded}
     lacking = [paper for paper in last.values() if paper.file_name.endswith(".docx") and not _has_pdf(paper, last)]
     pdfs: list[Paper] = []
+    converted_papers: set[Paper] = set()
     for start in range(0, len(lacking), BATCH):
-        batch = lacking[start : start + BATCH]
+        if not (batch := _still_filed(lacking[start : start + BATCH])):
+            continue
         try:
             converted = to_pdf([content_of(paper) for paper in batch], on_progress=partial(_add, progress, start))
         except Refusal:
             return pdfs
-        pdfs += [_file_pdf(plan, paper, data, by) for paper, data in zip(batch, converted, strict=True)]
+        made, batch = dict(zip(batch, converted, strict=True)), _still_filed(batch)
+        pdfs += [_file_pdf(plan, paper, made[paper], by) for paper in batch]
+        converted_papers.update(batch)
+    if replaced := {place_of(paper) for paper in lacking if paper not in converted_papers}:
+        successors = [paper for paper in papers_of_record(plan) if place_of(paper) in replaced]
+        pdfs += file_pdfs(plan, successors, by, lambda _done: progress(len(lacking)))
     return pdfs
+
+
+def _still_filed(papers: Sequence[Paper]) -> list[Paper]:
+    """Return those that no download has replaced since they were read: that deletes a draft with its file."""
+    kept = set(Paper.objects.filter(pk__in=[paper.pk for paper in papers]).values_list("pk", flat=True))
+    return [paper for paper in papers if paper.pk in kept]
 
 
 def _pdf_name(paper: Paper) -> str:

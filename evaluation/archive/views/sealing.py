@@ -22,7 +22,7 @@ from evaluation.archive.papers.joined import meetings_apart, unsealed_meetings
 from evaluation.archive.papers.year import addressee_of
 from evaluation.archive.queries import bundles_visible_to
 from evaluation.archive.transitions import ASK_TO_SEAL, CORRECT, CORRECT_REPORT, DESTROY, REPORT
-from evaluation.archive.unfinished import unfinished, without_letter, without_report
+from evaluation.archive.unfinished import unfinished, without_letter, without_record, without_report
 from evaluation.archive.views.papers import readable_copies
 from evaluation.archive.views.reading import archive_facts, plan_of
 from evaluation.core.views import answer, check_form
@@ -59,6 +59,7 @@ def seal_bundle(request: MemberRequest, code: str) -> HttpResponse:
             "left": left,
             "unsealed_meetings": unsealed_meetings(plan),
             "without_letter": [] if left.first else without_letter(plan),
+            "without_record": [] if left.first else without_record(plan),
             "without_report": [] if left.first else without_report(plan),
             "doubtful": [final for final in doubtful_finals(plan) if final.key not in listed or checks_of(final)],
             "outdated": readable_copies(request.membership, outdated),

@@ -1,5 +1,6 @@
 """Letters that are ready before the talk, and an archive that invents no record and names what it lacks."""
 
+import re
 from datetime import date
 
 import pytest
@@ -7,6 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.papers import render
+from evaluation.archive.actions import filing
 from evaluation.archive.actions.filing import to_be_filed
 from evaluation.archive.catalogue import entries, find
 from evaluation.archive.papers.year import presidium_report
@@ -56,6 +58,47 @@ def test_sealing_makes_no_record_of_a_forum_or_a_visit(finished, people):
     records = {"forum_record", "visit_record"}
     assert records <= {entry.kind for entry in entries(Plan.objects.get())}
     assert filed_kinds() & {*records, "opinion_summary"} == {"opinion_summary"}
+
+
+def test_the_sealing_page_names_the_records_of_visits_and_forums_that_were_not_downloaded(finished, people):
+    for channel, day in (("forum", 12), ("visit", 12), ("visit", 13)):
+        Opinion.objects.create(
+            assessment=finished, channel=channel, heard_on=date(2026, 11, day), text="灯不亮", collector=people.insider
+        )
+    clerk, code = sign_in(people.insider), finished.plan.code
+
+    def lacking():
+        return (
+            clerk.get(reverse("seal_bundle", args=[code])).text.partition("以下记录尚未下载")[2].partition("</ul>")[0]
+        )
+
+    clerk.get(reverse("paper", args=[code, f"visit_record-{finished.code}-1"]))
+    links = re.findall('href="([^"]+)"', lacking())
+    assert ("唐小溪" in lacking(), len(links)) == (True, 2)
+    for link in links:
+        clerk.get(link)
+    assert lacking() == ""
+
+
+def test_a_paper_that_is_downloaded_while_the_year_is_filed_gets_its_pdf(
+    finished, people, monkeypatch, django_capture_on_commit_callbacks
+):
+    plan, clerk = Plan.objects.get(), sign_in(people.insider)
+    Item.objects.create(assessment=finished, problem="走访偏少", source="self")
+    downloads = [reverse("paper", args=[plan.code, "ledger"])]
+
+    def convert(files, **_how):
+        if downloads:
+            with django_capture_on_commit_callbacks(execute=True):
+                clerk.get(downloads.pop())
+        return [b"%PDF-1.7" + data for data in files]
+
+    monkeypatch.setattr(filing, "BATCH", 1)
+    monkeypatch.setattr(filing, "to_pdf", convert)
+    monkeypatch.setattr(filing, "why_no_archival_pdf", str)
+    filing.file_papers(plan=plan, by=people.insider)
+    word, pdf = plan.papers.filter(kind="rectify_ledger").order_by("pk")
+    assert (word.copies.exists(), pdf.file_name.endswith(".pdf")) == (True, True)
 
 
 def test_the_sealing_page_names_whose_report_stayed_a_draft(plan, people):

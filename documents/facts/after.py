@@ -11,7 +11,7 @@ from documents.facts.sections import Section
 from documents.statements import feedback
 from documents.statements.count import day_words
 from documents.statements.parts import PartRow, under_a_heading
-from documents.statements.problems import evidence_given, what_follows
+from documents.statements.problems import evidence_given, origin_of_items, what_follows
 from documents.statements.result import was_told_to_you
 
 
@@ -194,6 +194,10 @@ class OfItems(OfDeputy):
     @property
     def item_count(self) -> Annotated[int, P("事项数", "number of problems")]:
         return len(self.items)
+
+    @property
+    def origin(self) -> Annotated[str, P("事项由来", "where the problems come from: this year, earlier ones or both")]:
+        return origin_of_items(self.round, [item.carried for item in self.items])
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -244,7 +244,8 @@ class PresidiumReport(OfYear):
     problems_set_aside: int = 0  # after a letter gave them
     told_on: date | None = None  # if everybody was told on one day
     chosen: tuple[str, ...] = ()  # projects, once that is public
-    planned: int = 0  # subjects with a measure for each of their problems
+    planned: int = 0  # subjects who drew up measures in this year
+    unplanned: int = 0  # problems that await their measure
     self_found: int = 0
     brought: int = 0  # problems that were carried over into this year
     reopened: int = 0  # problems on which work was resumed, as a voter said that they were not solved
@@ -302,7 +303,7 @@ class PresidiumReport(OfYear):
             undecided=0, still_open=(), reasons="", none_raised=False, talks=0, archived=False,
             table_note="", opinions_apart=0, opinions_waiting=0, measured=0, planned=0, self_found=0,
             measures_due=None, measures=(), coverage=None, planned_on=None, brought=0, earlier=None, reopened=0,
-            overdue=0, problems_raised=0, problems_referred=0, problems_set_aside=0,
+            overdue=0, unplanned=0, problems_raised=0, problems_referred=0, problems_set_aside=0,
         )  # fmt: skip
 
     @property

@@ -1,6 +1,6 @@
 """What became of the problems that were raised."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from operator import attrgetter
@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from documents.statements.count import day_words
 
 if TYPE_CHECKING:
-    from documents.facts import RectifyReport
+    from documents.facts import RectifyReport, Round
     from documents.facts.upward import EarlierMeasures, MeasureRow, OpenRow
 
 ITEM_RETURNED = "申请销号后被退回"
@@ -144,6 +144,13 @@ def problems_without_sign_off(
         whose = "、".join(f"{name}{count}项" for name, count in others)
         note += f"问题总数中另有{sum(count for _name, count in others)}项未列入本表：{whose}。"
     return note and f"注：{note}"
+
+
+def origin_of_items(shared: "Round", are_carried: Sequence[bool]) -> str:
+    """Return the words before 的…项整改事项."""
+    if are_carried and all(are_carried):
+        return "往年遗留"
+    return f"{shared.year}年{shared.words.review}确定{'和往年遗留' * any(are_carried)}"
 
 
 def item_reopened(*, disputed: bool) -> str:

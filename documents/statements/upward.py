@@ -164,7 +164,8 @@ def _followed_up(report: "PresidiumReport") -> str:
         said += f"会后约谈了{report.talks}{whom}。"
     if report.planned:
         day = f"于{_in_the_year(report, report.planned_on)}" if report.planned_on else ""
-        said += f"{report.planned}{whom}{'均' * (report.planned == report.rated_count > 1)}已{day}制定整改措施。"
+        said += f"{report.planned}{whom}{'均' * (report.planned == report.rated_count > 1)}已{day}制定整改措施"
+        said += f"，另有{report.unplanned}项问题尚待制定措施。" if report.unplanned else "。"
     return said
 
 
@@ -174,7 +175,7 @@ def _in_the_year(report: "PresidiumReport", day: date) -> str:
 
 def effects(report: "PresidiumReport") -> str:
     """Only what was signed off is known to be an effect."""
-    return "评议中提出的问题，已全部整改到位。" if report.closed == report.problems > 0 else ""
+    return "评议中提出的问题，已全部整改到位。" if report.closed == report.problems > report.brought else ""
 
 
 def _named_problems(report: "PresidiumReport") -> tuple[str, ...]:

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 from urllib.parse import urlencode
 
@@ -45,6 +45,7 @@ class Standing:
     due: int = 0
     overdue: int = 0
     asked: dict[str, object] = field(default_factory=dict)
+    repeated: int = 0  # carried over from another row of the same table
 
 
 def standings_by(lists: QuerySet[Assessment], path: str, *, label: str = "") -> dict[Any, Standing]:
@@ -57,19 +58,21 @@ def standings_by(lists: QuerySet[Assessment], path: str, *, label: str = "") -> 
     subjects: dict[Any, list[dict[str, Any]]] = defaultdict(list)
     for subject in lists.values("pk", path, *filter(None, [label]), **dated):
         subjects[subject[path]].append(subject)
+    listed = {item.pk for account in accounts.values() for item in account.items}
     return {
         value: Standing(
             rows[0].get(label) or "",
             counts_of(accounts[row["pk"]] for row in rows),
             due=sum(row["due"] for row in rows),
             overdue=sum(row["overdue"] for row in rows),
+            repeated=sum(item.came_from_id in listed for row in rows for item in accounts[row["pk"]].items),
         )
         for value, rows in subjects.items()
     }
 
 
 def _named(standing: Standing, label: object, **asked: object) -> Standing:
-    return Standing(str(label), standing.counts, standing.due, standing.overdue, asked)
+    return replace(standing, label=str(label), asked=asked)
 
 
 def by_year(reader: Membership) -> list[Standing]:
@@ -102,7 +105,8 @@ def chart_of(rows: Sequence[Standing], head: object) -> dict[str, Any]:
     """A bar for each, of all its problems."""
     total, overdue = total_of(row.counts for row in rows), sum(row.overdue for row in rows)
     words = _("Problems raised: %(raised)s. Still open: %(open)s, overdue: %(overdue)s, disputed: %(disputed)s")
-    title = words % {"raised": total.raised, "open": total.still_open, "overdue": overdue, "disputed": total.disputed}
+    raised = total.raised - sum(row.repeated for row in rows)
+    title = words % {"raised": raised, "open": total.still_open, "overdue": overdue, "disputed": total.disputed}
     if total.undecided:
         title += _("; awaiting a decision: %(undecided)s") % {"undecided": total.undecided}
     names = (_("Rectified"), _("On schedule"), _("Due soon"), _("Overdue"), _("Disputed"), _("Undecided"))

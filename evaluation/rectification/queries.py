@@ -3,13 +3,15 @@
 from datetime import date, timedelta
 
 from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, QuerySet
+from django.utils.timezone import localdate
 
 from evaluation.cases.deadlines import Period
+from evaluation.core.calendar import last_day_as_told
 from evaluation.core.transitions import NOBODY, through
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import assessments, current_closing, rules_of
+from evaluation.plan.queries import assessments, current_closing, due_on, rules_of
 from evaluation.plan.relations import of, own, reader
-from evaluation.plan.states import IN_FORCE, PlanState, Process
+from evaluation.plan.states import IN_FORCE, PlanState, Process, Stage
 from evaluation.rectification.models import Decision, Dispute, Item, ListClosing
 from evaluation.rectification.states import DONE as DONE  # noqa: PLC0414 - other apps import it from here
 from evaluation.rectification.states import MAINTAINED, WITH_THE_DEPUTY, DisputeState, ItemState
@@ -159,6 +161,25 @@ def measures_due_on(assessment: Assessment, day: date | None = None) -> date | N
     """The deadline for planning measures, now or as a paper of that day has it; None if the plan has no such stage."""
     result = Result.objects.filter(assessment=assessment).select_related("tally").first()
     return measures_due(assessment.plan, time_to_plan_from(result, on=day) if result else None)
+
+
+def due_if_late(assessment: Assessment, listed_on: date, due: date) -> date:
+    """Return the deadline for the measure of a problem that was listed on this day. `due`: that of the first ones.
+
+    A later one has the plan's days from its own notice, unless a further letter has just given them in full.
+    """
+    rules = rules_of(assessment.plan)
+    days = (localdate(item.made_at) for item in assessment.items.all() if not (item.came_from_id or item.is_proposal))
+    previous = max((day for day in days if day < listed_on), default=None)
+    if previous is None or not rules.measures_days:
+        return due
+    stage_ends = due_on(assessment.plan, Stage.RECTIFICATION) or date.max
+    further = list(assessment.result.handovers.all())[1:] if hasattr(assessment, "result") else []
+    if listed_on <= due < stage_ends and any(letter.asks_for_plan and letter.day > previous for letter in further):
+        return due
+    own = max(due, last_day_as_told(listed_on + timedelta(days=rules.measures_days), listed_on))
+    # with sign-off the work itself is due at the stage's end
+    return min(own, stage_ends) if rules.sign_off and listed_on <= stage_ends else own
 
 
 def overdue(today: date) -> QuerySet[Item]:

@@ -11,13 +11,14 @@ from documents.statements.count import day_words
 from evaluation.archive.catalogue import find
 from evaluation.archive.papers.year import presidium_report
 from evaluation.archive.unfinished import unfinished
+from evaluation.core.calendar import last_day_as_told
 from evaluation.core.models import Todo
 from evaluation.core.recording import recording
 from evaluation.opinion.actions import reword_opinion
 from evaluation.plan.models import Plan
 from evaluation.rectification import actions
 from evaluation.rectification.models import Decision, Item
-from evaluation.rectification.papers.items import rectify_ledger, rectify_notice, rectify_plan
+from evaluation.rectification.papers.items import rectify_ledger, rectify_notice, rectify_plan, rectify_report
 from evaluation.rectification.problems.following import NOT_WORDED
 from evaluation.rectification.todos import DECIDE, PLAN
 from evaluation.result.models import Result
@@ -127,6 +128,39 @@ def test_later_measures_are_proposed_the_deadline_of_the_first(town):
 def test_a_ledger_is_no_older_than_work_that_was_ticked_off_without_words(town):
     actions.finish_item(item=measure(town, "路不平", None), by=recording(town.by, on=days_ago(4)))
     assert rectify_ledger(town.plan).made_on == days_ago(4)
+
+
+def test_a_deputys_report_is_no_older_than_its_last_fact(town):
+    first, second = (measure(town, problem, None) for problem in ("路不平", "灯不亮"))
+    actions.finish_item(item=first, text="已修", by=recording(town.by, on=days_ago(8)))
+    late = actions.add_item(assessment=town.tang, problem="水不清", by=recording(town.by, on=days_ago(6)))
+    days = [rectify_report(town.tang).made_on]
+    actions.plan_item(
+        item=late, measure="修", responsible=TANG, due_on=None, lock_version=0, by=recording(town.by, on=days_ago(5))
+    )
+    days.append(rectify_report(town.tang).made_on)
+    actions.finish_item(item=second, by=recording(town.by, on=days_ago(4)))
+    assert [*days, rectify_report(town.tang).made_on] == [days_ago(6), days_ago(5), days_ago(4)]
+
+
+def test_a_late_problem_takes_nobody_from_those_who_have_drawn_up_measures(town):
+    measure(town, "路不平", None)
+    actions.add_item(assessment=town.tang, problem="灯不亮", by=town.by)
+    methods = presidium_report(town.plan).text_of("methods")
+    assert ("1名代表已于" in methods, "制定整改措施，另有1项问题尚待制定措施。" in methods) == (True, True)
+
+
+@pytest.mark.parametrize("stage_ended", [-90, -2, 3])
+def test_a_late_problem_has_the_days_of_the_scheme_from_its_notice(town, stage_ended):
+    town.plan.schedule.filter(stage="rectification").update(due_on=days_ago(stage_ended))
+    hand_over(town, 12)
+    measure(town, "路不平", None)
+    actions.add_item(assessment=town.tang, problem="灯不亮", by=town.by)
+    due = last_day_as_told(days_ago(-15), days_ago(0))
+    assert rectify_notice(town.tang, 2).plan_due == due
+    assert Todo.objects.get(kind=PLAN.name, subject_id=town.tang.pk).due_on == due
+    titles = [find(town.plan, f"rectify_notice-{town.tang.code}{suffix}").title for suffix in ("", "-2")]
+    assert titles == ["整改通知", "补充整改通知"]
 
 
 def test_a_notice_counts_from_the_last_letter_before_its_own_day(town):

@@ -36,7 +36,8 @@ class Entry:
 
     @property
     def title(self) -> str:
-        return reword(KINDS[self.kind].name, self.subjects, NAME_OF_PAPER)
+        is_further = self.kind in {"rectify_notice", "rectify_plan"} and self.key.count("-") > 1
+        return "补充" * is_further + reword(KINDS[self.kind].name, self.subjects, NAME_OF_PAPER)
 
     def file_name(self, paper: Paper) -> str:
         """The name under which it is filed: of several meetings or visits each has its own."""

@@ -30,7 +30,7 @@ from evaluation.plan.states import Stage
 from evaluation.rectification.models import Evidence, Item
 from evaluation.rectification.papers.paper_days import paper_days
 from evaluation.rectification.problems.account import Account, accounts_of, counts_of
-from evaluation.rectification.queries import OPEN, items, measures_due_on, with_disputes
+from evaluation.rectification.queries import OPEN, due_if_late, items, measures_due_on, with_disputes
 from evaluation.rectification.signers import name_of_actor
 from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.transitions import (
@@ -124,10 +124,6 @@ def _read(assessment: Assessment) -> QuerySet[Item]:
     return with_disputes(assessment.items.prefetch_related("steps"))
 
 
-def _rows(assessment: Assessment) -> tuple[ItemRow, ...]:
-    return tuple(ItemRow(**_row(item)) for item in _read(assessment))
-
-
 def _signer(item: Item) -> str:
     """Who signed the item off. An organiser who was not named for the deputy acts as the office."""
     steps = [step for step in item.steps.all() if step.action == SIGN_OFF.name]
@@ -140,6 +136,19 @@ def _signer(item: Item) -> str:
     return name_of_actor(step.by) if is_named else office
 
 
+def _last_day(listed: Iterable[Item]) -> date | None:
+    """Return the day of the last fact in their rows; None until something was written about one of them."""
+    days: list[date] = []
+    is_written = False
+    for item in listed:
+        told = [step.at for step in item.steps.all() if step.words or step.action in {*_MOVES, APPROVE.name}]
+        is_written |= bool(told)
+        days.append(timezone.localdate(max(told, default=item.made_at)))
+        if item.is_disputed:  # the day of the voter's own answer stays with the office
+            days += filter(None, item.disputes.values_list("ruled_on", flat=True))
+    return max(days) if is_written else None
+
+
 def rectify_ledger(plan: Plan) -> RectifyLedger:
     """整改台账: the problems of all deputies as they stand."""
     listed = items().filter(assessment__plan=plan).order_by("assessment__order", "pk")
@@ -147,9 +156,7 @@ def rectify_ledger(plan: Plan) -> RectifyLedger:
     counts = counts_of(accounts)
     rows = with_disputes(listed).prefetch_related("steps__by__user", "steps__by__deputy", "steps__recording__deputy")
     is_plain = not (counts.disputed or counts.not_taken_up or counts.undecided)
-    written = listed.aggregate(last=LAST_WRITTEN_AT)["last"]
-    only_listed = [item.made_at for item in rows if not any(step.words for step in item.steps.all())]
-    last = day_of(written and max([written, *only_listed]))
+    last = _last_day(rows)
     late_since = [item.due_on + timedelta(days=1) for item in rows if item.due_on and item.is_late]
     return RectifyLedger(
         round=round_of(plan),
@@ -186,7 +193,10 @@ def rectify_notice(assessment: Assessment, number: int = 1) -> RectifyNotice:
     made_on = day_of(max(map(_approved_at, approved), default=None))
     rows = tuple(_row_on(item, made_on, item.approved_due_on) for item in approved)
     latest = max((row.due_on for row in rows if row.due_on), default=None)
-    due = measures_due_on(assessment, made_on)
+    due, stage_ends = measures_due_on(assessment, made_on), due_on(assessment.plan, Stage.RECTIFICATION)
+    if number > 1 and made_on and due:
+        due = due_if_late(assessment, made_on, due)
+    is_within_stage = due and stage_ends and due <= stage_ends
     # entered after work on it had begun: on which day it was asked for is not on record
     is_late = any(
         day_of(step.at) != day_of(item.made_at) and step.at < item.made_at
@@ -200,7 +210,7 @@ def rectify_notice(assessment: Assessment, number: int = 1) -> RectifyNotice:
         items=rows,
         plan_due=None,
         measures_due=due,
-        stage_ends=due_on(assessment.plan, Stage.RECTIFICATION) if rules_of(assessment.plan).sign_off else None,
+        stage_ends=stage_ends if is_within_stage and rules_of(assessment.plan).sign_off else None,
         is_further=number > 1,
         # the report must be due later than the plan
         report_due=latest if latest and due and latest > due else None,
@@ -231,15 +241,14 @@ def rectify_plan(assessment: Assessment, number: int = 1) -> RectifyPlan:
 
 
 def rectify_report(assessment: Assessment) -> RectifyReport:
-    """整改情况报告: what was done about each problem. It bears the day reported, not that of a measure or sign-off."""
-    written = Step.objects.filter(case__item__assessment=assessment).exclude(words="")
-    written = written.exclude(action__in=[PLAN.name, SIGN_OFF.name])
+    """整改情况报告: what was done about each problem. It bears the day of the last fact in it."""
+    listed = _read(assessment)
     photos = [each.is_photo for each in Evidence.objects.filter(item__assessment=assessment)]
     return RectifyReport(
         round=round_of(assessment.plan, [assessment]),
-        made_on=day_of(written.aggregate(last=Max("at"))["last"]),
+        made_on=_last_day(listed),
         **about(assessment),
-        items=_rows(assessment),
+        items=tuple(ItemRow(**_row(item)) for item in listed),
         photos=photos.count(True),
         other_files=photos.count(False),
     )

@@ -47,7 +47,7 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
     worded: Counter[str] = Counter()
     times: Counter[str] = Counter()  # how often each was raised, about whichever subject
     for item in raised_first:
-        if item in named:
+        if item in named and item.source != ItemSource.LAST_YEAR:
             wording = item.problem.strip().rstrip("。；;.？?！!")
             worded[wording] += 1
             times[wording] += by_subject[item.assessment_id].times_raised(item)
@@ -79,8 +79,8 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
         "measures": measures if any(row.measure for row in measures) else (),
         "measures_due": max(filter(None, days)) if days and all(days) else None,
         "overdue": len(listed) - len(days),
-        "planned": sum(bool(each.approved) and all(item.measure for item in each.approved) for each in accounts),
-        "planned_on": _planned_on([item for item in listed if item.measure]),
+        **_planned([item for item in listed if item.measure]),
+        "unplanned": sum(len(account.unplanned) for account in accounts),
         "self_found": sum(item.source == ItemSource.SELF for item in listed),
         "table_note": problems_without_sign_off(in_table, no_row),
         "problems": counts.raised,
@@ -178,12 +178,13 @@ def _earlier_measures(plan: Plan, day: date, name_of: Callable[[Assessment], str
     )
 
 
-def _planned_on(measured: Sequence[Item]) -> date | None:
-    """The day on which all measures were first drawn up, if it is one day."""
+def _planned(measured: Sequence[Item]) -> dict[str, Any]:
+    """Return how many subjects drew up measures in this year, and on which day if that is one day."""
     first = Min("steps__at", filter=Q(steps__action=PLAN.name))
     items = Item.objects.filter(pk__in=[item.pk for item in measured]).annotate(first=first)
-    days = {day_of(moment) for moment in items.values_list("first", flat=True)}
-    return days.pop() if len(days) == 1 else None
+    own = items.filter(Q(came_from=None) | Q(first__isnull=False)).values_list("assessment", "first", "pk")
+    days = {day_of(moment) for _about, moment, _item in own}
+    return {"planned": len({row[0] for row in own}), "planned_on": days.pop() if len(days) == 1 else None}
 
 
 def _open_row(name: str, unresolved: Sequence[Item]) -> OpenRow:

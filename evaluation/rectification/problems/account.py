@@ -41,6 +41,11 @@ class Account:
         return [item for item in self.items if not item.is_proposal]
 
     @property
+    def unplanned(self) -> list[Item]:
+        """Approved items that still await their measure."""
+        return [item for item in self.approved if item.is_open and not item.measure]
+
+    @property
     def proposals(self) -> list[Item]:
         """Open items whose place on the list, or whose deadline, awaits approval."""
         return [item for item in self.items if item.awaits_approval]

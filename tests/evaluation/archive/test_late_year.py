@@ -84,10 +84,10 @@ def test_rectification_papers_and_the_index_have_the_days_that_were_given(poor, 
     assert rectify_notice(about).plan_due is None
     assert reverse("measures_sheet", args=[plan.code]) in signed_in(by).get("/").text
     measure = {"item": item, "measure": "进站", "responsible": "唐小溪", "due_on": days_ago(-30)}
-    rectification.plan_item(**measure, lock_version=0, by=recording(by, on=days_ago(0)))
+    rectification.plan_item(**measure, lock_version=0, by=recording(by, on=days_ago(10)))
     rectification.hand_in_item(item=item, text="已进站", by=recording(by, on=days_ago(9)))
     rectification.sign_off_item(item=item, by=recording(by, on=days_ago(8), owner=OFFICE))
-    assert (rectify_report(about).made_on, bool(rectify_ledger(plan).items[0].signer)) == (days_ago(9), True)
+    assert (rectify_report(about).made_on, bool(rectify_ledger(plan).items[0].signer)) == (days_ago(8), True)
     record_talk(result=poor, day=days_ago(7), talked_by="尚书远", summary="家事", by=by)
     report_upward(plan=plan, reported_on=days_ago(0), document_number="青人〔2026〕81号", by=by)
     file_papers(plan=plan, by=by, pdf=False)

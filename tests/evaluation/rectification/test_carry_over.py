@@ -2,7 +2,9 @@
 
 import pytest
 
+from evaluation.archive.papers.year import presidium_report
 from evaluation.rectification.actions import (
+    add_item,
     carry_over_items,
     close_list,
 )
@@ -10,12 +12,15 @@ from evaluation.rectification.errors import (
     StillOpen,
 )
 from evaluation.rectification.models import Item
+from evaluation.rectification.overview import by_year, chart_of
+from evaluation.rectification.papers.items import rectify_plan, rectify_report
 from evaluation.rectification.queries import (
     left_from_last_year,
     unresolved,
 )
 from evaluation.rectification.states import ItemState
 from tests.evaluation.rectification.test_rectification_actions import handed_in, planned
+from tests.evaluation.rectification.test_true_words import text_of
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 from workflows.deployment import deploy_some
@@ -34,6 +39,21 @@ def test_what_is_open_goes_to_the_top_of_next_year(item: Item, people: People) -
     assert (new.measure, new.due_on) == (item.measure, item.due_on)
     assert left_from_last_year(following).get() == new
     assert not unresolved(item.assessment).exists()
+
+
+@pytest.mark.slow
+def test_a_carried_item_is_not_told_as_the_new_years_own(item: Item, people: People) -> None:
+    planned(item, people)
+    following = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)
+    carry_over_items(assessments=[following], by=people.insider)
+    assert "对往年遗留的1项整改事项" in text_of(rectify_plan(following))
+    upward = presidium_report(following.plan)
+    assert (upward.planned, upward.main_problems, upward.brought) == (0, (), 1)
+    assert "提出问题1项" in chart_of(by_year(people.insider), "")["title"]
+    add_item(assessment=following, problem="路灯不亮", by=people.insider)
+    report = text_of(rectify_report(following))
+    assert "2027年述职评议确定和往年遗留的2项整改事项" in report
+    assert ("走访选民偏少〔往年遗留〕" in report, report.count("〔往年遗留〕")) == (True, 1)
 
 
 def test_an_item_is_not_carried_to_another_deputy(item: Item, people: People) -> None:

@@ -172,7 +172,7 @@ def test_progress_completion_and_sign_off_are_one_save(assessment, five, people,
     assert fill(tab, CLINIC, text="已排班", verdict="已完成").press().status == 302
     assert states() == {ROAD: "closed", LAMPS: "under_way", CLINIC: "handed_in", WATER: "under_way"}
     signed = Item.objects.get(problem=ROAD).steps.last()
-    assert (timezone.localdate(signed.at), rectify_report(assessment).made_on) == (days_ago(2), days_ago(5))
+    assert (timezone.localdate(signed.at), rectify_report(assessment).made_on) == (days_ago(2), days_ago(2))
 
 
 def test_only_what_the_page_showed_is_signed_off_with_all(assessment, five, people, clerk):

@@ -8,6 +8,7 @@ from django.utils import timezone
 from django.utils.formats import date_format
 
 from evaluation.core.models import Todo
+from evaluation.core.recording import recording
 from evaluation.core.todos import refresh
 from evaluation.opinion.models import Opinion
 from evaluation.plan.models import Assessment
@@ -164,8 +165,9 @@ def test_the_clerks_own_case_is_on_neither_sheet(assessment, five, people, clerk
 
 
 def test_progress_completion_and_sign_off_are_one_save(assessment, five, people, clerk):
+    earlier = recording(people.insider, on=days_ago(9))
     for problem in (ROAD, LAMPS, CLINIC, WATER):
-        planned(listed(five[problem], people.insider), people.insider)
+        planned(listed(five[problem], earlier), earlier)
     tab = sheet(clerk, "progress", assessment.plan).enter("day", str(days_ago(5))).enter("verdict", "signed_off")
     fill(tab.enter("signed_off_on", str(days_ago(2))), ROAD, text="已疏通")
     fill(tab, LAMPS, text="已报修", verdict="整改中")

@@ -56,6 +56,13 @@ def level_word(level: str, congress: Congress) -> str:
     return match[1] if match else LEVEL_WORDS[Level(level)]
 
 
+def city_is_county(text: str, congress: Congress) -> bool:
+    """Tell whether 市人大代表 in this text are of the office's own 县级市: it names no deputies of the city above."""
+    above = re.match(r"(?:.+省)?(.+?市)", congress.parent.name if congress.parent else congress.higher_body)
+    is_named = congress.level == Level.COUNTY and above and re.search(rf"{re.escape(above[1])}\w{{0,8}}代表", text)
+    return level_word(Level.COUNTY, congress) == "市" and not is_named
+
+
 def usual_evaluators(level: str, *, about_deputies: bool, decides: bool = False) -> str:
     """Deputies choose projects. A town has no standing committee: its deputies hear the government's reports."""
     if decides or (level == Level.TOWN and not about_deputies):

@@ -12,6 +12,7 @@ from django.utils import timezone
 from evaluation.core.pages.per_page import once_per_page
 from evaluation.plan.models import Approval, Assessment, Closing, Plan, PlanStep, SchemeText
 from evaluation.plan.parameters import Rules
+from evaluation.plan.parties import city_is_county
 from evaluation.plan.schemes.from_text import scheme_in
 from evaluation.plan.schemes.shipped import Preset, preset_named
 from evaluation.plan.states import Delivery, Participation, PlanState, Process, Stage
@@ -130,7 +131,9 @@ def draft_fingerprint(plan: Plan) -> str:
 def scheme_of(plan: Plan) -> Preset | None:
     """The scheme from which the plan was drawn up: the office's own text, or one of the presets."""
     own = SchemeText.objects.filter(plan=plan).values_list("text", flat=True).first()
-    return scheme_in(own, plan.congress.level) if own else preset_named(plan.scheme, plan.congress.level)
+    if own:
+        return scheme_in(own, plan.congress.level, city_is_county=city_is_county(own, plan.congress))
+    return preset_named(plan.scheme, plan.congress.level)
 
 
 def approval_of(plan: Plan) -> Approval | None:

@@ -13,6 +13,7 @@ from evaluation.plan.actions.edit_plan import edit_plan
 from evaluation.plan.errors import NoScheme
 from evaluation.plan.from_above import for_a_street, issuer_above, with_own_parties
 from evaluation.plan.models import Plan, SchemeText
+from evaluation.plan.parties import city_is_county
 from evaluation.plan.queries import open_term
 from evaluation.plan.recognition import clean
 from evaluation.plan.schemes.from_text import in_year, read, scheme_in, title_for
@@ -43,7 +44,7 @@ def read_plan(
     has_duty = any(REPORTING_DUTY.search(sentence) for sentence in quoted)
     if len(found.rules) + bool(found.items) < FEWEST_FACTS and not has_duty:
         raise NoScheme
-    scheme = scheme_in(text, congress.level)
+    scheme = scheme_in(text, congress.level, city_is_county=city_is_county(text, congress))
     basis = scheme.parameters["legal_basis"]
     moved = {"legal_basis": citing({**basis, "value": in_year(basis["value"], found.year, year)}, found.text.title)}
     is_standing = is_standing_rule(found.text.title)

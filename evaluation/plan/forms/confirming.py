@@ -20,9 +20,10 @@ from evaluation.plan.forms.writing import WithoutBasis
 from evaluation.plan.kinds import Kind
 from evaluation.plan.models import Plan
 from evaluation.plan.parameters import EDITED, OF_THE_ROAD, PARAMETERS, Rules, with_defaults
+from evaluation.plan.parties import city_is_county
 from evaluation.plan.queries import rules_of, schedule_of
 from evaluation.plan.recognition import Fact, Finding, Sentence, basis_of
-from evaluation.plan.schemes.from_text import PUBLIC, read
+from evaluation.plan.schemes.from_text import PUBLIC, read_in
 from evaluation.plan.schemes.of_record import citing, is_of_record
 from evaluation.plan.schemes.rescheduling import AT_LEAST, around
 from evaluation.plan.schemes.shipped import preset_named, usual_preset
@@ -99,7 +100,8 @@ class ConfirmForm(DetailsForm, WithoutBasis):
     )
 
     def __init__(self, data: Any = None, *, plan: Plan) -> None:
-        self.found, rules = read(plan.scheme_text.text), rules_of(plan)
+        text, rules = plan.scheme_text.text, rules_of(plan)
+        self.found = read_in(text, city_is_county=city_is_county(text, plan.congress))
         if data is not None:  # a stage that was switched on has days at once
             data = _with_stage_of_poster(data, rules)
             rules = replace(rules, stages=tuple(data.getlist("stages")))

@@ -33,9 +33,21 @@ def read(text: str) -> Recognised:
     return recognise(text, A_YEAR)
 
 
-def scheme_in(text: str, level: str) -> Preset:
-    """The scheme of a congress of this `level`, as its text has it."""
+def read_in(text: str, *, city_is_county: bool) -> Recognised:
+    """Return what a cleaned text says. `city_is_county`: its 市 is a 县级市, unless it names a 县 beside it."""
     found = read(text)
+    fact = found.rules.get("reporting_level")
+    if not (fact and city_is_county) or any({"county", "district"} & {*each.value} for each in fact.options):
+        return found
+    findings = tuple(
+        replace(each, value=["county" if level == "city" else level for level in each.value]) for each in fact.findings
+    )
+    return replace(found, rules={**found.rules, "reporting_level": Fact(findings)})
+
+
+def scheme_in(text: str, level: str, *, city_is_county: bool = False) -> Preset:
+    """The scheme of a congress of this `level`, as its text has it."""
+    found = read_in(text, city_is_county=city_is_county)
     voting = found.rules.get("evaluators")
     like = {"committee": "county", "voters": "town"}.get(voting.value if voting and voting.is_certain else "")
     usual = presets()[like] if like else usual_preset(level)

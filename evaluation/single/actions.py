@@ -58,6 +58,7 @@ def hold_meeting(*, congress: Congress, outline: Outline, by: Membership, from_r
     meeting = meeting_actions.create_meeting(plan=plan, **_details(outline), by=by)
     meeting_actions.set_agenda(meeting=meeting, assessments=assessments, by=by)
     _list_people(meeting, outline, by)
+    _invite_guests(meeting, outline, by)
     return meeting_actions.make_ready(meeting=meeting, by=by)
 
 
@@ -95,6 +96,7 @@ def revise_meeting(*, meeting: Meeting, outline: Outline, by: Membership, from_r
             plan_actions.remove_assessment(assessment=dropped, by=by)
     if outline.people != before.people:
         _list_people(meeting, outline, by)
+    _invite_guests(meeting, outline, by)
     meeting.changes.filter(settled_at=None).update(settled_at=timezone.now())  # the whole pack is printed anew
     meeting.refresh_from_db()
     return meeting
@@ -113,6 +115,7 @@ def hold_in_year(*, year: Plan, outline: Outline, by: Membership) -> Meeting:
     )
     meeting_actions.set_agenda(meeting=meeting, assessments=assessments, by=by)
     _list_people(meeting, outline, by)
+    _invite_guests(meeting, outline, by)
     if not (outline.voters or outline.voter_count):
         meeting_actions.fill_attendees(meeting=meeting, by=by)
     # what is still open, such as namesakes, is settled on the meeting's full page
@@ -151,6 +154,7 @@ def _revise_in_year(meeting: Meeting, outline: Outline, before: Outline, by: Mem
         Meeting.objects.filter(pk=meeting.pk).update(voting_by=outline.voting_by)
     elif outline.people != before.people:
         _list_people(meeting, outline, by)
+    _invite_guests(meeting, outline, by)
     meeting.changes.filter(settled_at=None).update(settled_at=timezone.now())
     meeting.refresh_from_db()
     return meeting
@@ -253,8 +257,15 @@ def _list_people(meeting: Meeting, outline: Outline, by: Membership) -> None:
     _tell_apart(meeting, by)
 
 
-def _tell_apart(meeting: Meeting, by: Membership) -> None:
+def _invite_guests(meeting: Meeting, outline: Outline, by: Membership) -> None:
+    """Add the guests whom the list does not have yet. Whoever reports is there already."""
+    listed = {person.name for person in (*meeting.attendees.all(), *outline.reporting)} if outline.guests else set()
+    if guests := [Invitee(name, post) for name, post in outline.guests if name not in listed]:
+        _tell_apart(meeting, by, meeting_actions.invite_attendees(meeting=meeting, people=guests, by=by))
+
+
+def _tell_apart(meeting: Meeting, by: Membership, typed_guests: Sequence[Attendee] = ()) -> None:
     """On the one page, names that are written differently are different people. It does not list the guests."""
     for pair in unresolved_namesakes(meeting):
-        if all(person.votes or person.reports for person in pair):
+        if all(person.votes or person.reports or person in typed_guests for person in pair):
             meeting_actions.resolve_namesakes(attendee=pair[0], other=pair[1], same=False, by=by)

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Mapping
+from copy import copy
 from datetime import date, datetime
 from typing import Any
 
@@ -23,13 +24,13 @@ from evaluation.meeting.states import VotingBy
 from evaluation.plan.actions.bare_names import TypedName, name_errors
 from evaluation.plan.ballots.known_rules import CARDS, KNOWN, OWN, VOTES_ONLY
 from evaluation.plan.ballots.words import is_decision
-from evaluation.plan.forms.ballot import USUAL_SCALE, BallotFields
+from evaluation.plan.forms.ballot import ELECTIONS, USUAL_SCALE, BallotFields
 from evaluation.plan.forms.parameter_fields import ShareField
-from evaluation.plan.forms.people import number_in, people_in, perhaps_posts, told_apart
+from evaluation.plan.forms.people import guests_apart, number_in, people_in, perhaps_guests, perhaps_posts, told_apart
 from evaluation.plan.forms.subjects import HELP, checked_subjects
 from evaluation.plan.kinds import BASES, OPERATORS
 from evaluation.plan.parameters import PARAMETERS
-from evaluation.plan.parties import evaluators_under, seated_deputies, voting_members
+from evaluation.plan.parties import evaluators_under, is_session, seated_deputies, voting_members
 from evaluation.plan.states import SUBJECTS, SubjectKind
 from evaluation.plan.validation import LONGEST_GRADE
 from evaluation.roster.models import Congress
@@ -100,6 +101,7 @@ class DetailsForm(DetailFields):
         widget=forms.Textarea(attrs={"rows": 6}),
     )
     voting_by = forms.ChoiceField(label=_("Way of voting"), choices=VotingBy.choices, widget=forms.RadioSelect)
+    guests: tuple[TypedName, ...] = ()  # those among the pasted voters who are marked 列席
 
     @property
     def subject_kind(self) -> str:
@@ -126,24 +128,32 @@ class DetailsForm(DetailFields):
             "starts_at": timezone.make_aware(datetime.combine(data["day"], data["hour"])),
             "voters": () if isinstance(voters, int) else voters,
             "voter_count": voters if isinstance(voters, int) else 0,
+            "guests": self.guests,
         }
 
     def post_doubts(self) -> list[str]:
-        """What must be confirmed of each word that is taken for a person and may be a post."""
+        """What must be confirmed of each word that is taken for a person and may be a post, and of a doubtful 列席."""
         are_people = self.subject_kind not in HELP or self.subject_kind == SubjectKind.OFFICIAL
         words = gettext("“%(word)s” is another person, not the post of %(name)s. (For a post, put a colon before it.)")
-        return [
+        reporting, voters = (self.data.get(field, "")[:LONGEST_LIST] for field in ("reporting", "voters"))
+        doubts = [
             words % {"name": name, "word": word}
-            for field in (("reporting", "voters") if are_people else ("voters",))
-            for name, word in perhaps_posts(self.data.get(field, "")[:LONGEST_LIST])
+            for typed in (reporting if are_people else "", guests_apart(voters)[0])
+            for name, word in perhaps_posts(typed)
         ]
+        if names := join_words(perhaps_guests(voters)):
+            doubts.append(gettext("These people vote: %s. (Put each guest on a line of their own.)") % names)
+        return doubts
 
     def _people(self, typed: str, *, beside: str) -> tuple[TypedName, ...]:
         return _checked(told_apart(people_in(typed, beside=self.data.get(beside, "")[:LONGEST_LIST])))
 
     def _counted(self, typed: str) -> int | tuple[TypedName, ...]:
         number = number_in(typed)
-        people = self._people(typed, beside="reporting") if number is None else ()
+        names, guests = guests_apart(typed)
+        listed = self._people(names, beside="reporting") if number is None else ()
+        people = tuple(person for at, person in enumerate(listed) if at not in guests)
+        self.guests = tuple(person for person in listed if person not in people)
         count = len(people) if number is None else number
         if not FEWEST_VOTERS <= count <= MOST_VOTERS:
             words = _("A secret vote here takes %(fewest)s to %(most)s voters, not %(count)s.")
@@ -216,6 +226,11 @@ class OutlineForm(DetailsForm, BallotFields):
         if congress:
             self._offer_roster(congress)
         self.decides = is_decision(before.subjects, before.ballot.spec) if before else decides
+        self.has_other_voters = False
+        is_sent_so = self.data.get("subjects") == SubjectKind.MATTER and self.data.get("ballot_kind") in ELECTIONS
+        if not (before or decides) and is_sent_so:
+            self.decides = True
+            self._drop_proposed_voters()
         if self.decides:
             self._ask_who_holds()
             if self.initial.get("evaluators") == self._usual_evaluators(self.initial, decides=True):
@@ -252,6 +267,17 @@ class OutlineForm(DetailsForm, BallotFields):
         about_deputies = answers.get("subjects") == DEPUTY
         return evaluators_under(held_by, title, self.level, about_deputies=about_deputies, decides=decides)
 
+    def _drop_proposed_voters(self) -> None:
+        """Ask anew if the page became a 票决 while its fold held the voters of another kind of meeting."""
+        sent, proposed = self.data, self.initial.get("evaluators")
+        if proposed and sent.get("evaluators") == proposed and "held_by" in sent and "asks_who_votes" not in sent:
+            held_by = sent["held_by"]
+            at_session = is_session(sent.get("title", ""), held_by=held_by, evaluators="deputies", is_weighted=False)
+            answers: Any = copy(sent)
+            answers["evaluators"] = ""
+            answers["held_by"] = "session" if at_session else "organiser" if held_by == "organiser" else ""
+            self.data, self.has_other_voters = answers, True
+
     def _ask_who_holds(self) -> None:
         """Quorum and majority depend on it, so the page insists on an answer."""
         field: Any = self.fields["held_by"]
@@ -266,7 +292,7 @@ class OutlineForm(DetailsForm, BallotFields):
 
     @property
     def folded(self) -> list[forms.BoundField]:
-        return [self[name] for name in FOLDED if not (self.decides and name == "held_by")]
+        return [self[name] for name in FOLDED if not (self.decides and name in ("held_by", "evaluators"))]
 
     @property
     def is_unfolded(self) -> bool:
@@ -291,6 +317,8 @@ class OutlineForm(DetailsForm, BallotFields):
         threshold = None if ballot.has_own_grades else self._threshold()
         data["rule"] = OWN if threshold else data["rule"]
         self._check_rule(data["rule"], scale, ballot.spec)
+        if self.has_other_voters:
+            self.add_error("held_by", _("This is a vote on projects. Check who holds the meeting and who votes."))
         if self.errors:
             return data
         decides = is_decision(data["subjects"], ballot.spec)

@@ -23,7 +23,7 @@ AS_IN_THE_PLAN = (
     "announce", "evaluators", "minutes_limit", "leadership_remarks", "ballot_remarks", "blank_is", "void_scope",
     "voters_name", "held_by", "objections", "sign_off",
 )  # fmt: skip
-NOT_ON_SLIPS = ("starts_at", "place", "voters_name", "held_by", "objections", "sign_off", *DETAIL_NAMES)
+NOT_ON_SLIPS = ("starts_at", "place", "voters_name", "held_by", "objections", "sign_off", "guests", *DETAIL_NAMES)
 NO_QUORUM = {"op": ">=", "share": "0", "base": "due"}
 
 
@@ -41,6 +41,7 @@ class Outline(Details):
     reporting: tuple[TypedName, ...]
     voters: tuple[TypedName, ...] = ()
     voter_count: int = 0
+    guests: tuple[TypedName, ...] = ()  # to be added to those whom the meeting has
     voting_by: str = VotingBy.PAPER
     scale: tuple[str, ...]
     rule: str = VOTES_ONLY

@@ -8,6 +8,7 @@ from collections.abc import Container, Iterable, Iterator
 from evaluation.plan.actions.bare_names import TypedName
 from evaluation.roster.queries.same_person import plain
 from evaluation.table_reader.cells import read_name, squeezed
+from evaluation.table_reader.entitlement import meanings
 from evaluation.table_reader.names import has_form_of_name, looks_like_name, names_in, person_in, without_serials
 
 _HEADING = re.compile(r"(?:序号)?(?:代表)?姓名.*|(?:序号)?被评议人员(?:(?:单位及?)?职务)?|.*名[单册][:：]?")
@@ -31,6 +32,15 @@ _CHAT_WORDS = re.compile(
 _NUMBER = re.compile(r"(\d{1,9})\s*[人名位]?")
 _NO_POST = re.compile(r"[男女]|.{1,4}族|[\d\W]*")  # other columns of a pasted table
 _LONGEST_HAN_NAME = 4
+# what says whether somebody votes: beside a name, or as a heading above several
+_REMARK = re.compile(
+    r"(?:特邀|应邀)?(?:[不非]?[列出]席|旁听|(?:不?参[加与]|不|无)(?:测评|评议|投票|表决)权?)(?:人员|会议|代表)?"
+)
+_SECTION = re.compile(
+    rf"\s*(?:[(（]?[一二三四五六\d][、.)）])?\s*(?:{_REMARK.pattern}(?:的?(?:人员|领导|同志|单位))?"
+    r"|\w*组成人员|\w*(?:[委成]员|代表)(?=名单|[:：]))"
+    r"(?:名单)?\s*(?:[(（]?共?\d+[人名][)）]?)?\s*(?:[:：]|$)"
+)
 
 
 def number_in(text: str) -> int | None:
@@ -47,6 +57,40 @@ def people_in(text: str, *, beside: str = "") -> list[TypedName]:
     lists = _people(text), _people(beside)
     namesakes = _namesakes(lists)
     return _people(text, namesakes) if namesakes else lists[0]
+
+
+def guests_apart(text: str) -> tuple[str, set[int]]:
+    """Return a list of voters without its remarks and headings on who votes, and the places of its guests (列席)."""
+    lines: list[str] = []
+    guests: set[int] = set()
+    count, are_guests = 0, False
+    for typed in text.splitlines():
+        if heading := _SECTION.match(typed):
+            are_guests = meanings(heading[0]) == {False}
+        line = typed[heading.end() :] if heading else typed
+        lines.append(_without_remarks(line))
+        end = count + len(_people(lines[-1]))
+        guests.update(range(count, end) if are_guests else ())
+        for remark in _REMARK.finditer(line) if end > count else ():
+            if meanings(remark[0]) == {False}:
+                before = _people(_without_remarks(re.sub(r"[(（][^)）]*$", "", line[: remark.start()])))
+                guests.add(min(count + max(len(before), 1), end) - 1)
+        count = end
+    return "\n".join(lines), guests
+
+
+def perhaps_guests(text: str) -> Iterator[str]:
+    """Yield those who vote although their line ends in a bare 列席, which may be meant for all of it."""
+    for line in text.splitlines():
+        names, guests = guests_apart(line)
+        if len(guests) == 1 and any(not line[remark.end() :].strip("。 \t") for remark in _REMARK.finditer(line)):
+            yield from (person.name for at, person in enumerate(_people(names)) if at not in guests)
+
+
+def _without_remarks(line: str) -> str:
+    bare, remarks = _REMARK.subn("", line)
+    emptied = r"[(（][\s,，、]*(?:[)）]|$)|[\s,，、]+(?=[)）])|(?<=[(（])[\s,，、]+"
+    return re.sub(emptied, "", bare).strip(" :：") if remarks else line
 
 
 def told_apart(people: list[TypedName]) -> list[TypedName]:

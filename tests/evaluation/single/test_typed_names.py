@@ -95,3 +95,31 @@ def test_a_word_that_may_be_a_post_is_asked_about_before_it_becomes_a_person(peo
     if asked:
         assert f"“{asked}”是另一个人，不是柳承安的职务" in page.text
         assert hold(clerk, reporting=reporting).deputies.filter(assessment__name=asked).exists()
+
+
+@pytest.mark.slow
+@pytest.mark.pages
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "{}\n罗刚 副市长 列席",
+        "{}\n罗刚 副市长（列席）",
+        "{}、罗刚（副市长，列席）",
+        "13\t罗刚\t列席\t副市长\n{}",
+        "{}\n列席人员：\n罗刚 副市长",
+        "一、列席人员（1人）\n罗刚：副市长\n二、出席人员：{}",
+    ],
+)
+def test_a_pasted_guest_attends_without_a_vote(clerk, typed):
+    voters = typed.format("\n".join(OTHERS))
+    meeting = revise(clerk, hold(clerk, reporting="乔本", voters=voters), reporting="乔本", voters=voters)
+    assert [person.name for person in meeting.attendees.filter(votes=True)] == OTHERS
+    assert list(meeting.attendees.filter(name="罗刚").values_list("title", "votes")) == [("副市长", False)]
+    assert "副市长罗刚" in clerk.get(reverse("single_meeting", args=[meeting.code])).text
+
+
+@pytest.mark.slow
+@pytest.mark.pages
+def test_a_remark_that_may_be_meant_for_a_whole_line_is_asked_about(clerk):
+    voters = "\n".join([*OTHERS, "李明、罗刚列席"])
+    assert "李明参加测评" in clerk.post(reverse("hold_meeting"), answers(reporting="乔本", voters=voters)).text

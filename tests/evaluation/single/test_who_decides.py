@@ -3,6 +3,7 @@
 import pytest
 from django.urls import reverse
 
+from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import rules_of
 from evaluation.roster.models import Congress, StandingMember
 from evaluation.roster.states import Level
@@ -63,3 +64,16 @@ def test_the_voters_follow_a_change_of_holder(clerk):
     shown = {field.html_name: field.value() for field in clerk.get(address).context["form"] if field.value()}
     confirming(clerk, address, shown | {"held_by": "organiser"})
     assert "常务委员会组成人员30人" in pack(clerk, meeting)
+
+
+def test_a_page_that_becomes_a_vote_on_projects_asks_openly_and_drops_the_last_meetings_voters(clerk):
+    address = f"{reverse('hold_meeting')}?like={hold(clerk, evaluators='committee').code}"
+    typed = answers(**PROJECTS | {"title": "县九届人大三次会议票决", "evaluators": "committee", "held_by": "usual"})
+    page = clerk.post(address, typed)
+    form = page.context["form"]
+    assert (form["held_by"].value(), form["evaluators"].value()) == ("session", "")
+    assert not {"held_by", "evaluators"} & {field.name for field in form.folded}
+    assert 'name="asks_who_votes"' in page.text
+    for held_by, chosen, voters in (("session", "", "deputies"), ("organiser", "committee", "committee")):
+        confirming(clerk, address, typed | {"held_by": held_by, "evaluators": chosen, "asks_who_votes": "1"})
+        assert rules_of(Meeting.objects.latest("pk")).evaluators == voters

@@ -9,7 +9,7 @@ from documents.facts.meeting import OfMeeting, OutcomeRow
 from documents.facts.recorded import Announcement, Recorded, Way
 from documents.facts.sections import Section
 from documents.statements import proceedings, summary
-from documents.statements.count import BoxCount, Count
+from documents.statements.count import BoxCount, Count, WholeCount
 from documents.statements.feedback import comments_listed
 from documents.statements.parts import PartRow
 from documents.statements.result import the_rule, votes_required
@@ -79,6 +79,11 @@ class OfMinutes(OfMeeting, ReportingDeputies):
     def count(self) -> Count | None:
         """The ballots behind `outcomes`; None if there was no count."""
         return self.joint or (BoxCount(self.issued, self.returned, self.valid, self.invalid) if self.issued else None)
+
+    @property
+    def further_boxes(self) -> tuple[BoxCount, ...]:
+        """Those of the other halls or groups that `count` includes."""
+        return self.joint.boxes[1:] if isinstance(self.joint, WholeCount) else ()
 
     @property
     def present_count(self) -> Annotated[int, P("实到人数", "number of voting members who arrived on time")]:

@@ -130,10 +130,12 @@ def business(minutes: "OfMinutes") -> str:
         met(shared, minutes.title, minutes.place),
         hearing_of(shared, len(heard), heard) if heard else "",
         f"进行{discussing(shared)}" if minutes.spoken or minutes.discussion == "held" else "",
-        f"开展{shared.words.secret_vote}" if minutes.issued else "",
+        f"开展{shared.words.secret_vote}" if minutes.issued and not minutes.title.endswith("票决") else "",
     )
     chair = f"会议由{minutes.host}主持。" if minutes.host else ""
     came = attendance(shared.voters.called, minutes.due, minutes.present_count)
+    for box in minutes.further_boxes:
+        came += f"；{box.name}{attendance('', box.due, box.present)}" if box.due else ""
     return f"{'，'.join(filter(None, done))}。{chair}{came}。"
 
 

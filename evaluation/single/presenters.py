@@ -19,6 +19,7 @@ from evaluation.meeting.count.joint import added_to, signed_count
 from evaluation.meeting.count.standing_words import with_glosses
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.presenters.announcement import A_TABLE
+from evaluation.meeting.proceedings.paper_facts import guests_words
 from evaluation.meeting.queries import (
     agenda_of,
     attendance_of,
@@ -63,7 +64,7 @@ def single_meetings(by: Membership) -> QuerySet[Meeting]:
     meetings = CHANGE.rows().filter(*(condition.holds for condition in CHANGE.people(by)), practice_of=None)
     if not CREATE.role_may(by):
         return meetings.none()
-    made_there = Q(adds_to=None) & ~Q(voting_by="")
+    made_there = (Q(adds_to=None) | Q(adds_to__voting_by__gt="")) & ~Q(voting_by="")
     return meetings.filter(Q(plan__in=Plan.objects.single_meetings()) | made_there).order_by("-starts_at", "-pk")
 
 
@@ -241,17 +242,19 @@ class MeetingPage:
     def details(self) -> list[tuple[object, object]]:
         meeting, rules, congress = self.meeting, self.rules, self.meeting.plan.congress
         grading, has_grades = meeting.plan.parameters["grading"]["value"], rules.has_grades
+        by_votes = has_grades and not rules.ballot.bands
         pairs = [
             (_("Documents signed by"), session_presidium(congress, rules, meeting.title) or signature_of(congress)),
             *details_as_in_minutes(meeting),
             (PARAMETERS["evaluators"].label, meeting.voters_called),
             (_("People expected"), attendance_of(meeting).due),
+            (_("Guests without a vote"), guests_words(meeting, named=True)),
             (_("Not rated here"), join_words(about.subject.name for about in left_out_of(meeting))),
             (_("Way of voting"), meeting.get_voting_by_display()),
             (_("Kind of ballot"), "" if rules.ballot.is_plain else KIND_NAMES[rules.ballot.kind]),
             (_("Criteria"), join_words(criterion.name for criterion in rules.ballot.criteria)),
             (_("Grades on the ballot"), join_words(map(glossed, rules.scale)) if has_grades else ""),
-            (_("Grading rule"), _rule_name(meeting.plan, card_of(grading, rules.scale)) if has_grades else ""),
+            (_("Grading rule"), _rule_name(meeting.plan, card_of(grading, rules.scale)) if by_votes else ""),
             (_("Results"), "" if meeting.voter_group else PARAMETERS["announce"].choices[rules.announce]),
         ]
         return [pair for pair in pairs if pair[1]]

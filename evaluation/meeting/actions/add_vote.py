@@ -83,10 +83,11 @@ def _run_off(first: Meeting, by: Membership) -> Meeting:
 
 
 def _run_off_time(first: Meeting) -> datetime:
-    """Now, unless a meeting on paper is being entered on a later day: a tie is settled where it arises."""
+    """Now, but never before the first vote. On paper and entered on a later day, it has that vote's time."""
     is_on_paper = first.voting_by == VotingBy.PAPER or tally_of(first) is not None
     is_earlier = timezone.localdate(first.starts_at) < timezone.localdate()
-    return first.starts_at if is_on_paper and is_earlier and first.state == MeetingState.CLOSED else timezone.now()
+    is_entered_later = is_on_paper and is_earlier and first.state == MeetingState.CLOSED
+    return first.starts_at if is_entered_later else max(first.starts_at, timezone.now())
 
 
 def _go_on(first: Meeting, poll: Poll, added: Meeting, by: Membership) -> None:

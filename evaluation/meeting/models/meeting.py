@@ -114,7 +114,9 @@ class Meeting(models.Model):
     @property
     def has_one_page(self) -> bool:
         """Whether the office leads it from the short page: a single meeting, or a plan's that was set up there."""
-        is_set_up_there = bool(self.voting_by) and self.adds_to_id is None and self.state != MeetingState.PREPARING
+        is_set_up_there = (
+            bool(self.voting_by and (self.adds_to or self).voting_by) and self.state != MeetingState.PREPARING
+        )
         return not self.practice and (self.plan.is_single_meeting or is_set_up_there)
 
     @property

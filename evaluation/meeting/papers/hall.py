@@ -58,13 +58,11 @@ def meeting_notice(meeting: Meeting) -> MeetingNotice:
 
 
 def _attending(meeting: Meeting, facts: Round) -> str:
-    """The first meeting's notice calls every hall or group, each with its number if that is known."""
+    """The first meeting's notice calls every hall or group, with their numbers once all are known."""
     if meeting.adds_to_id or not rules_of(meeting).voter_groups:
         return so_many(facts.audience, attendance_of(meeting).due)
-    parts = (
-        so_many(part.group.name, attendance_of(part.meeting).due if part.meeting else 0)
-        for part in group_counts(meeting)
-    )
+    due = {part.group.name: attendance_of(part.meeting).due if part.meeting else 0 for part in group_counts(meeting)}
+    parts = (so_many(name, count if all(due.values()) else 0) for name, count in due.items())
     return "、".join(parts) if facts.joint_voters else f"{facts.audience}（{'、'.join(parts)}）"
 
 

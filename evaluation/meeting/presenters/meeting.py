@@ -37,6 +37,8 @@ def facts_of(meeting: Meeting) -> list[tuple[str, object]]:
         from_sheet = _("Counted by hand and entered from the signed tally sheet.")
         pairs[-1] = (_("Way of counting"), tally.way if tally.times_typed else from_sheet)
         pairs += [(_("Tally corrected"), timezone.localdate(last.recorded_at)) for last in corrections_of(tally)[-1:]]
+    elif meeting.voter_group:  # the first meeting announces for all
+        pairs.pop()
     if not fewest_present(meeting, figures.due):
         pairs.remove((_("Quorum"), quorum))
     if words := minimum_words(meeting):

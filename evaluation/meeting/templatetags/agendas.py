@@ -60,3 +60,10 @@ def may_join_sittings(context: template.Context, meeting: Meeting) -> bool:
 @register.simple_tag
 def most_subjects(meeting: Meeting) -> int:
     return rules_of(meeting).ballot.most_subjects
+
+
+@register.simple_tag(takes_context=True)
+def counts_with_others(context: template.Context, meeting: Meeting) -> bool:
+    """Tell whether `further_votes` explains to this reader why the meeting has no results of its own."""
+    is_explained = bool(meeting.adds_to_id) or FurtherVotes(meeting).is_waiting
+    return is_explained and allowed(context["request"].membership, ADD_VOTE, meeting)

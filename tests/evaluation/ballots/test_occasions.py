@@ -84,7 +84,9 @@ def test_the_notice_calls_every_group_and_the_page_says_what_their_ballots_show(
     public = add_vote(clerk, first, group="群众", voters=15)
     assert "（群众）" in paper(clerk, public, "ballot")
     notice = meeting_notice(first)
-    assert notice.attending == "常委会组成人员20人、人大代表、群众15人"
+    assert notice.attending == "常委会组成人员、人大代表、群众"
+    add_vote(clerk, first, group="人大代表", voters=12)
+    assert meeting_notice(first).attending == "常委会组成人员20人、人大代表12人、群众15人"
     assert "群众" in notice.addressee
     assert meeting_notice(public).attending == "群众15人"
 

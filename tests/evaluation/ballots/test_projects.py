@@ -1,7 +1,11 @@
 """民生实事: projects are chosen, and do not speak."""
 
+from dataclasses import replace
+from datetime import timedelta
+
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from documents.papers import render
 from documents.vocabulary import reword
@@ -9,6 +13,8 @@ from evaluation.archive.actions import seal_bundle
 from evaluation.archive.errors import StillRunning
 from evaluation.archive.papers.year import presidium_report
 from evaluation.archive.unfinished import unfinished
+from evaluation.meeting.models import Meeting
+from evaluation.meeting.papers.minutes import meeting_summary
 from evaluation.plan.actions import add_step
 from evaluation.single.forms import usual_title
 from tests.evaluation.ballots.counted import add_vote, page_text, record
@@ -76,3 +82,17 @@ def test_a_vote_on_projects_asks_who_holds_it_and_is_named_for_the_year_of_its_d
     assert "不按人民代表大会会议" in str(asked["confirmed"])
     page = clerk.post(address, typed | {"held_by": "session"}, follow=True)
     assert page.context["meeting"].title == f"{next_year.year}年民生实事项目票决会"
+
+
+@pytest.mark.slow
+def test_a_run_off_is_not_dated_before_its_first_vote(clerk):
+    meeting = tied_projects(clerk)
+    later = timezone.now() + timedelta(hours=7)
+    Meeting.objects.update(starts_at=later)
+    assert add_vote(clerk, meeting, run_off="yes").starts_at == later
+
+
+@pytest.mark.slow
+def test_the_summary_of_a_meeting_named_for_its_vote_does_not_repeat_it(clerk):
+    meeting = tied_projects(clerk)
+    assert "开展票决" not in replace(meeting_summary(meeting), title="民生实事项目票决").business

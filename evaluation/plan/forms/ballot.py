@@ -238,6 +238,8 @@ class BallotForm(BallotFields, VersionForm):
             values["scale"] = list(scale)
         if chosen.has_own_grades or scale != self.rules.scale:
             values |= {key: PARAMETERS[key].default for key in ("grading", "warnings") if getattr(self.rules, key)}
+        if self.rules.grading and (chosen.spec.bands or any(group.weight for group in chosen.groups)):
+            values["grading"] = PARAMETERS["grading"].default
         parameters = {key: {"value": value, "basis": self.cleaned_data["basis"]} for key, value in values.items()}
         if is_decision(self.subjects, chosen.spec):
             parameters |= self._usual_for_a_decision()

@@ -153,6 +153,7 @@ class PlanPage:
             for key, parameter in PARAMETERS.items()
             if (entry := parameters.get(key)) is not None and applying([key], self.plan.subjects)
             if self.rules.has_grades or key not in OF_GRADES
+            if key != "grading" or not self.rules.ballot.bands
         ]
 
     @cached_property

@@ -7,6 +7,7 @@ from evaluation.meeting.actions import set_agenda
 from evaluation.meeting.errors import BallotDoesNotFit
 from evaluation.plan.actions import create_plan
 from evaluation.plan.ballots.known_ballots import KNOWN_BALLOTS
+from evaluation.plan.ballots.known_rules import KNOWN
 from evaluation.plan.forms.ballot import BallotFields
 from evaluation.plan.papers.scheme import implementation_plan
 from evaluation.plan.queries import rules_of
@@ -107,3 +108,16 @@ def test_an_agenda_that_does_not_fit_the_ballot_is_refused(hall):
     with pytest.raises(BallotDoesNotFit):
         set_agenda(meeting=here.meeting, assessments=here.assessments[:1], by=here.by)
     assert len(set_agenda(meeting=here.meeting, assessments=here.assessments, by=here.by)) == 2
+
+
+@pytest.mark.slow
+def test_grades_by_score_switch_off_the_rule_by_votes(clerk, people):
+    plan = create_plan(congress=people.town, scheme="town", year=2026, by=people.insider)
+    plan.parameters["scale"]["value"] = list(THREE)
+    plan.parameters["grading"]["value"] = KNOWN["majority"].facts(THREE)
+    plan.save()
+    typed = {"ballot_kind": "grade", "points": "100、70、40", "bands": "满意 85以上\n基本满意 70-85\n不满意 70以下"}
+    saved = clerk.post(reverse("edit_ballot", args=[plan.code]), typed | {"lock_version": plan.lock_version})
+    assert saved.status_code == 302
+    assert "只公布票数" not in page_text(clerk, "plan", plan.code)
+    assert "只报票数" not in page_text(clerk, "single_meeting", hold_with(clerk, None, 2, **typed).code)

@@ -96,7 +96,6 @@ class Round(Office):
     holding_group: str = ""  # who holds the paper's meetings, if not the organiser alone (松溪镇人大第一代表小组)
     at_session: bool = False  # that meeting is a session of the congress, and its presidium signs
     is_corrected: bool = False  # the paper's results follow from a corrected tally
-    directly_elected: bool = False  # the deputies have constituencies, not electing units
     scores: tuple[ScoresBehind, ...] = ()  # of the paper's results, where they are trimmed or weighted
 
     @property

@@ -135,7 +135,7 @@ def business(minutes: "OfMinutes") -> str:
     chair = f"会议由{minutes.host}主持。" if minutes.host else ""
     came = attendance(shared.voters.called, minutes.due, minutes.present_count)
     for box in minutes.further_boxes:
-        came += f"；{box.name}{attendance('', box.due, box.present)}" if box.due else ""
+        came += f"。{box.name}{attendance('', box.due, box.present)}" if box.due else ""
     return f"{'，'.join(filter(None, done))}。{chair}{came}。"
 
 

@@ -82,6 +82,7 @@ class Reader:
         of_own = "本会场" in sentence or "印制" in sentence
         ballots = own if of_own else self.box.heads
         people = own if self.text.kind in MINUTES or not self.text.counted else ballots
+        people = next((box.heads for box in record.boxes[1:] if sentence.startswith(f"{box.name}应到")), people)
         printed = own.due * (2 if self.own.way == "mixed" else 1)
         yield rf"(?:应到|参加..人员：)[^\d_]*{N}人", people.due
         yield rf"(?:实到|到会|^出席：[^\d应]*){N}人", people.present

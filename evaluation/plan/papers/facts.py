@@ -51,7 +51,6 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None, voter_group:
     return Round(
         **asdict(office),
         deputies=_subjects_word(plan, levels),
-        directly_elected=not {"province", "city"} & set(rules.reporting_level),
         subjects=plan.subjects,
         rates_again=plan.rates_again,
         decides=is_decision(plan.subjects, rules.ballot),

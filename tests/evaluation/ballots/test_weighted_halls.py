@@ -41,7 +41,7 @@ def test_a_further_group_of_a_plans_meeting_has_the_short_page_and_its_attendanc
     record(clerk, first, 10, [900])
     assert "没有您可以查看的结果" not in page_text(clerk, "results", first.code)
     record(clerk, second, 8, [720])
-    assert "实到10人；人大代表应到8人，实到8人。" in paper(clerk, first, "meeting_summary")
+    assert "实到10人。人大代表应到8人，实到8人。" in paper(clerk, first, "meeting_summary")
     Plan.objects.update(process="cycle")
     assert clerk.get(reverse("meeting", args=[second.code])).url == reverse("single_meeting", args=[second.code])
     assert "人大代表" in page_text(clerk, "single_meeting", second.code)

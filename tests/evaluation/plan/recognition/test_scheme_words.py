@@ -3,11 +3,9 @@
 import pytest
 from django.urls import reverse
 
-from documents.statements.plan import purpose
 from evaluation.plan.actions import read_plan
 from evaluation.plan.errors import NoScheme
 from evaluation.plan.forms.confirming import ConfirmForm
-from evaluation.plan.papers.facts import round_of
 from evaluation.plan.recognition import clean
 from evaluation.plan.schemes.from_text import read, scheme_in
 
@@ -67,10 +65,10 @@ def test_the_page_says_when_a_file_holds_two_schemes(people, signed_in):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("city", "level", "electors"),
-    [("云岭市", "county", "原选区"), ("市", "county", "原选区"), ("江州市", "city", "原选举")],
+    ("city", "level"),
+    [("云岭市", "county"), ("市", "county"), ("江州市", "city")],
 )
-def test_the_deputies_of_a_county_level_city_are_its_own(people, signed_in, city, level, electors):
+def test_the_deputies_of_a_county_level_city_are_its_own(people, signed_in, city, level):
     office = people.insider.congress
     office.name, office.level, office.parent, office.higher_body = (
         "云岭市人民代表大会",
@@ -83,7 +81,6 @@ def test_the_deputies_of_a_county_level_city_are_its_own(people, signed_in, city
     plan = read_plan(congress=office, text=text, year=2026, by=people.insider)
     assert plan.parameters["reporting_level"]["value"] == [level]
     assert ConfirmForm(plan=plan).found.rules["reporting_level"].value == [level]
-    assert electors in purpose(round_of(plan))
     page = signed_in(people.insider).get(reverse("choose_deputies", args=[plan.code])).text
     assert "前往修改规则" in page
     assert "已为您勾选" not in page

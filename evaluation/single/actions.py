@@ -259,7 +259,7 @@ def _list_people(meeting: Meeting, outline: Outline, by: Membership) -> None:
 
 def _invite_guests(meeting: Meeting, outline: Outline, by: Membership) -> None:
     """Add the guests whom the list does not have yet. Whoever reports is there already."""
-    listed = {person.name for person in (*meeting.attendees.all(), *outline.reporting)} if outline.guests else set()
+    listed = {*meeting.attendees.values_list("name", flat=True), *(person.name for person in outline.reporting)}
     if guests := [Invitee(name, post) for name, post in outline.guests if name not in listed]:
         _tell_apart(meeting, by, meeting_actions.invite_attendees(meeting=meeting, people=guests, by=by))
 

@@ -176,9 +176,9 @@ def session_presidium(congress: Congress, rules: Rules, title: str) -> str:
 
 
 def groups_hold_meetings(plan: Plan, rules: Rules) -> bool:
-    """As the plan says. Where voters hear deputies in a year's plan, that is usual."""
+    """As the plan says. Where voters hear deputies in a year's plan, and not by constituency, that is usual."""
     is_usual = rules.evaluators == "voters" and plan.is_about_deputies and not plan.is_single_meeting
-    return rules.held_by == "groups" or (rules.held_by == "usual" and is_usual)
+    return rules.held_by == "groups" or (rules.held_by == "usual" and is_usual and not rules.meets_by_constituency)
 
 
 def holding_group(plan: Plan, rules: Rules, group: DeputyGroup | None) -> str:

@@ -59,11 +59,16 @@ def test_by_our_default_alone_no_leader_is_named_who_has_no_account(people, has_
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("held_by", "holder"),
-    [("usual", "青禾镇人大第一代表小组"), ("groups", "青禾镇人大第一代表小组"), ("organiser", OFFICE)],
+    ("rules", "holder"),
+    [
+        ({"held_by": "usual"}, "青禾镇人大第一代表小组"),
+        ({"held_by": "groups"}, "青禾镇人大第一代表小组"),
+        ({"held_by": "organiser"}, OFFICE),
+        ({"held_by": "usual", "by_constituency": True}, OFFICE),
+    ],
 )
-def test_the_plan_says_whether_a_group_held_its_meeting(people, held_by, holder):
-    plan = make_plan(people.town, year=days_ago(0).year, held_by=held_by)
+def test_the_plan_says_whether_a_group_held_its_meeting(people, rules, holder):
+    plan = make_plan(people.town, year=days_ago(0).year, **rules)
     sheet = signed_sheet([make_assessment(plan, people.deputy_mandate)])
     meeting = record_held_meeting(plan=plan, sheet=sheet, by=people.insider).meeting
     assert met(meeting_summary(meeting).round) == met(presidium_report(plan).round) == f"{holder}召开述职评议会"

@@ -68,7 +68,7 @@ def discussion(brief: "NewsBrief") -> str:
     if brief.remarks:
         answered = f"，{shared.words.party}现场回答了提问" if brief.answered else ""
         referred = referred_among(brief.voiced_referred)
-        said += f"{discussing(shared)}中，到会人员发表意见{brief.remarks}条{referred}{answered}。"
+        said += f"{discussing(shared)}中，到会人员提出意见{brief.remarks}条{referred}{answered}。"
     return said
 
 

@@ -145,7 +145,7 @@ def _at_the_meeting(report: "PresidiumReport") -> str:
     scale = "" if shared.other_ballot else f"按{shared.grades_text}{NUMERALS[len(shared.grades) - 1]}个等次"
     secret = "无记名" * (shared.has_plan or not report.counted_by_hand)
     voted = f"{spoke}{shared.counted_voters.called}{scale.replace('二个', '两个')}进行{secret}{words.vote}。"
-    voiced = f"到会人员发表意见{report.voiced}条{referred_among(report.voiced_referred)}。" * bool(report.voiced)
+    voiced = f"到会人员提出意见{report.voiced}条{referred_among(report.voiced_referred)}。" * bool(report.voiced)
     return voted + voiced
 
 
@@ -306,7 +306,7 @@ def _pending(report: "PresidiumReport") -> str:
 
 def _deliveries(report: "PresidiumReport") -> str:
     words, said = report.round.words, ""
-    if report.oral and not report.all_spoke:
+    if report.oral and report.oral + len(report.written) >= report.deputy_count and not report.all_spoke:  # all known
         names = f"：{report.oral_names}" if report.oral_names else ""
         said = f"在会上口头{words.oral}的{report.oral}{words.counted}{names}。"
     if report.written:
@@ -361,13 +361,13 @@ def _told(report: "PresidiumReport") -> str:
         return ""
     if not report.all_told:
         whom = "本人" if report.lists_people else words.party
-        how = "公布" if shared.announced else f"告知{whom}"
+        how = "宣布" if shared.announced else f"告知{whom}"
         return f"{report.told}{words.counted}的结果已{how}。" if report.told else ""
     if report.all_told_in_hall:
         return announced(words, corrected=shared.is_corrected)
     if shared.is_corrected:
         return f"结果曾{'公布' if shared.announced else f'告知{concerned(shared)}'}，{AS_CORRECTED}。"
-    return "结果均已公布。" if report.counted_by_hand else announced(words, corrected=False)
+    return "结果均已宣布。" if report.counted_by_hand else announced(words, corrected=False)
 
 
 def _after_the_results(report: "PresidiumReport") -> str:

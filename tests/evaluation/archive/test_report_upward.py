@@ -53,6 +53,13 @@ def test_nothing_is_said_without_its_row(finished, people):
     assert "临江市人大常委会：" in text
 
 
+def test_those_who_spoke_are_not_counted_while_that_is_unknown_of_one(finished, people):
+    meeting = Meeting.objects.create(plan=finished.plan, title="述职大会", starts_at=timezone.now(), state="closed")
+    AgendaItem.objects.create(meeting=meeting, assessment=finished, order=1, clock="stopped")
+    make_result(make_assessment(finished.plan, people.other_mandate), ("优秀", 28))
+    assert (presidium_report(finished.plan).oral, "口头述职的1人" in said()) == (1, False)
+
+
 def test_everybody_is_named_for_what_happened_to_them(finished, people):
     plan, other = finished.plan, make_assessment(finished.plan, people.other_mandate)
     name = other.mandate.deputy.name

@@ -164,7 +164,7 @@ def test_a_session_needs_two_thirds_of_its_deputies(clerk):
 
 @pytest.mark.parametrize(
     ("typed", "words"),
-    [({}, "票决结果已当场宣布。"), ({"notified": "later"}, "结果均已公布。")],
+    [({}, "票决结果已当场宣布。"), ({"notified": "later"}, "结果均已宣布。")],
 )
 def test_the_report_says_how_a_recorded_result_was_told(clerk, typed, words):
     meeting = projects(clerk)

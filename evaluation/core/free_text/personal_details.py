@@ -54,7 +54,7 @@ NAMES = (
 )
 _BUILDING = "[0-9一二三四五六七八九十]{1,5}(?:号楼|号院|栋|幢|单元)"
 _FLAT = r"(?:-?(?:\d{1,2}-)?\d{3,4}(?![\d室弄组年元米户人个名])[号房]?)?"  # 3栋502
-ADDRESSES = (re.compile(rf"(?:(?<=[路街巷道村弄同])\d{{1,5}}号(?![楼院])|{_BUILDING}{_FLAT}|\d{{1,5}}[室弄组])+"),)
+ADDRESSES = (re.compile(rf"(?:(?<=[路街巷道村弄同组队])\d{{1,5}}号(?![楼院])|{_BUILDING}{_FLAT}|\d{{1,5}}[室弄组])+"),)
 # Proposed only in a text that comes from a voter, where they are likely to be about that voter.
 HEALTH = (
     re.compile(
@@ -101,6 +101,21 @@ SURE_NAMES = (
 # In a village, where somebody lives or what they do tells as much as a name.
 _REST = r"[^\s，。；！？,;!?]{1,16}"
 _WHERE = r"[\u4e00-\u9fff\d]{1,14}(?:隔壁|对面|旁边|附近|[后前]面|[桥村][头口]|[组队村]|小区)"  # a complaint may follow
+_LIVES = "(?<![记抓挡堵拦不得站稳忍顶保守管留困卡盖遮压封冻])住(?![院房户宅宿了的不得着]|建[局部厅委])[在址]?[是:：]?"
+_LOCALITY = "(?:[村庄屯寨湾镇乡路街巷苑]|小区|社区|家属院|花园|胡同)(?:[东西南北]?[头口边])?"
+_UNIT = "(?:号楼|号院|单元|楼(?![上下道梯])|[号栋幢层室弄组队社排])"
+_DOOR = rf"(?:第?[\d一二三四五六七八九十百零]{{1,5}}{_UNIT}|\d{{1,4}}(?:-\d{{1,4}})+)"
+_DOORS = rf"{_DOOR}(?:的?{_DOOR}|[A-Za-z东西南北]区)*{_FLAT}"
+_STREET = r"[\u4e00-\u9fffA-Za-z\d]{0,16}?"
+# Where somebody is said to live: all of it, from the village to the door.
+_OWN_ADDRESSES = (
+    re.compile(rf"(?:{_LIVES}|(?<![\u4e00-\u9fff])地址[是:：]?)\s?(?P<it>{_STREET}{_DOORS})"),
+    re.compile(
+        rf"(?:(?:[我俺]们?家?|本人)就?(?:是|来自)|(?:[我俺]们?|(?<![\u4e00-\u9fff]))家就?在)"
+        rf"(?!觉得|认为|[说想看听])(?P<it>(?:{_STREET}{_LOCALITY})?{_DOORS})"
+    ),
+    re.compile(rf"{_LIVES}(?P<it>{_STREET}(?:{_LOCALITY}|隔壁|对面|旁边|附近))(?![\u4e00-\u9fff\d])"),
+)
 _TRADE = "电工|木匠|司机|保安|门卫|保洁员|护林员|网格员|村医|护士|教师|干部|[低五]保户|贫困户|残疾人|退伍|退休"
 SELF_DESCRIPTIONS = (
     re.compile(rf"(?:[我俺]|本人)就?是[^\s，。；！？,;!?]{{1,16}}?的(?:{_CARER}|{_KIN})"),
@@ -224,7 +239,7 @@ def marks_in(text: str, names: Iterable[str] = (), spare: Collection[str] = ()) 
             *(Mark(*span, "number") for span in numbers),
             *(Mark(*span, "description") for span in _apart(spans_of(text, SELF_DESCRIPTIONS), [*people, *homes])),
             *(Mark(*span, "name") for span in people),
-            *(Mark(*span, "address") for span in homes),
+            *(Mark(*span, "address") for span in (*homes, *spans_of(text, _OWN_ADDRESSES))),
             *(Mark(*span, "health") for span in spans_of(text, HEALTH)),
         }
     )

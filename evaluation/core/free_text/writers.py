@@ -20,6 +20,7 @@ _FAMILY = re.compile(
     r"公公|婆婆|爷爷|奶奶|[爸妈爹娘哥姐弟妹娃])"
 )
 _WHO_ELSE = re.compile(r"家?住(?![院房户宅])|今年\d+岁|[在读上].{1,12}(?:[班住]|工作|年级|上学|读书)$|是.{1,12}的$")
+_RESIDES = re.compile(r"\s*(?:[家现就]?住|家在|地址)")
 _PLACE = r"[\u4e00-\u9fff\d]{0,7}?(?:[栋幢楼组村队区室院班]|单元)的?"
 _PERSON = "居民|村民|住户|业主|选民|群众|家长|党员"
 _CONTACT = rf"(?:{_PERSON}|(?:反映|投诉|举报|建议|联系)人|姓名|[我俺]的|联系(?:方式)?|电话|手机|微信|号码?|[是\s:：×])"
@@ -52,6 +53,8 @@ def _cuts(text: str, marks: Collection[Mark]) -> Iterator[_Cut]:
 def _introduction(text: str, clause: re.Match[str], inside: list[Mark], *, follows_cut: bool) -> _Cut | None:
     start, end = clause.span("words")
     said = _INTRODUCTION.search(text, start, end) or (_WHO_ELSE.match(text, start, end) if follows_cut else None)
+    if not said and any(mark.kind == "address" and mark.end >= end - 1 for mark in inside):
+        said = _RESIDES.match(text, start, end)
     family = _FAMILY.search(text, start, end) if inside else None
     if not (first := said or family):
         return None

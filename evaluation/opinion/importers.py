@@ -85,6 +85,8 @@ class OpinionsImporter(ReplacingImporter):
         begins = min(span[0] if span else date(self.plan.year, 12, 31), timezone.localdate())
         earliest = min(begins - LONG_BEFORE, date(begins.year, 1, 1))
         for opinion in rows:
+            if not (opinion.is_problem or opinion.is_no_problem):
+                records[opinion.row].values["is_problem"] = None  # the preview must not show 否 for an empty cell
             if opinion.heard_on and opinion.heard_on < earliest:
                 reading.findings.warn(
                     "day_early", opinion.row, reading.word("day"), value=str(opinion.heard_on), field="day"

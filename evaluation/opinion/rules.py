@@ -10,6 +10,7 @@ FLOOD = 60  # opinions over one poster on one day; from then on they are flagged
 
 _ADDRESS = re.compile(r"https?://|www\.", re.IGNORECASE)
 _LONG_RUN = re.compile(r"(.)\1{9,}")
+_NO_OPINION = re.compile("(?:暂时?|目前)?(?:无|没有?)(?:什么|啥|任何|其[他它]|别的)?(?:意见[和或与及]?)?(?:建议)?了?")
 _DOUBTS = {
     "accusation": re.compile(
         "[受行索]贿|贿[赂选]|贪[污了腐]|腐败|挪用|侵[占吞]|私[吞分]|克扣|截留|冒领|套取|回扣|好处费|[收送]了?[^，。；]{0,8}(?:红包|[烟酒]|礼)|"
@@ -24,6 +25,11 @@ _DOUBTS = {
         r"加(?:我)?(?:微信|[Vv微]|QQ|qq)|微信号|[Vv][Xx]|无抵押|[秒包]下款|放款|低息|代开|刷单|日[赚结]|博彩|优惠促销|详询|招代理"
     ),
 }
+
+
+def says_nothing(text: str) -> bool:
+    """Return whether the text only says that there is no opinion, however it is punctuated."""
+    return bool(_NO_OPINION.fullmatch("".join(filter(str.isalnum, text))))
 
 
 def doubts_about(text: str) -> list[str]:

@@ -72,6 +72,7 @@ class Layout:
     """A kind of table. Its first column says what a row is about: a person, unless `people` is false.
 
     content      a row in which this field is empty says nothing yet, and is skipped
+    says_nothing whether a text in that field is as good as none
     begun_by     fields that show that such a row was meant to say something
     one_of       fields of which the table must have at least one
     unique       fields that no two rows may share
@@ -88,6 +89,7 @@ class Layout:
     _: KW_ONLY
     people: bool = True
     content: str = ""
+    says_nothing: Callable[[str], bool] | None = None
     begun_by: tuple[str, ...] = ()
     one_of: tuple[str, ...] = ()
     unique: tuple[str, ...] = ()

@@ -364,12 +364,14 @@ class ListReader:
 
     def _record(self, line: Line) -> Record | None:
         self.findings.lines[line.row] = line
-        if (content := self.layout.content) and not squeezed(line.cells.get(content)):
+        content, says_nothing = self.layout.content, self.layout.says_nothing
+        written = text_of(line.cells.get(content))
+        if content and (not squeezed(written) or (says_nothing and says_nothing(written))):
             self.findings.skipped.append(SkippedRow(line.row, "no_content", text_of(line.cells["name"])))
             if self.layout.people or line.cells.keys() & {*self.layout.begun_by}:
                 word = self.header.word(content)
-                text = dict(line.cell_texts).get(word, "")
-                about = {"value": text} if text in NOTHING else {}
+                text = written or dict(line.cell_texts).get(word, "")
+                about = {"value": text} if squeezed(written) or text in NOTHING else {}
                 self.findings.warn(
                     "content_none" if about else "content_missing", line.row, word, field=content, **about
                 )

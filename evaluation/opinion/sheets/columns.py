@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import date
 
 from evaluation.opinion.actions import OpinionRow
+from evaluation.opinion.rules import says_nothing
 from evaluation.opinion.states import NATURE_WORDS, Channel, Nature
 from evaluation.opinion.topics.proposing import topic_list
 from evaluation.table_reader.cells import NOTHING, squeezed
@@ -93,6 +94,7 @@ OPINIONS = Layout(
         ),
     ),
     content="text",
+    says_nothing=says_nothing,
     carried=("name", "channel", "day", "place"),
     complete=_mark_problems,
 )

@@ -134,3 +134,16 @@ def test_one_correction_or_one_press_serves_the_same_slip_in_the_column(read, pe
         "cell:2:day": "1月5日", "cell:3:day": "1月5日", "cell:2:name": "甲", "cell:4:name": "乙",
     }  # fmt: skip
     assert answers_given(QueryDict("answer=cell:2:name="), reading) == {"cell:2:name": ""}
+
+
+def test_a_row_that_says_there_is_no_opinion_is_skipped_with_a_warning(read):
+    nothing, said = ["无", "无。", "没意见", "暂无意见。", "没有什么意见和建议"], ["没有路灯", "没意见，就是路不平"]
+    reading = read(";".join([HEAD, *(f"本人|走访|{timezone.localdate()}|{text}" for text in nothing + said)]))
+    assert [record.values["text"] for record in reading.records] == said
+    assert [warning.facts["value"] for warning in reading.warnings if warning.code == "content_none"] == nothing
+
+
+def test_the_preview_does_not_show_an_empty_cell_as_no_problem(read):
+    lines = (f"本人|走访|{timezone.localdate()}|报销慢{cell}|{cell}" for cell in ("是", "否", ""))
+    reading = read(";".join([f"{HEAD}|是否问题", *lines]))
+    assert [record.values["is_problem"] for record in reading.records] == [True, False, None]

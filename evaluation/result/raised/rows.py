@@ -20,7 +20,7 @@ from evaluation.opinion.collation.form import fingerprint
 from evaluation.opinion.collation.page import WHY_MARKED
 from evaluation.opinion.marking import Marking
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.rules import LONGEST, LONGEST_CELL
+from evaluation.opinion.rules import LONGEST, LONGEST_CELL, says_nothing
 from evaluation.opinion.sheets.columns import CHANNELS, NATURE, OPINIONS
 from evaluation.opinion.states import DECIDED, NATURE_WORDS, Channel, Nature
 from evaluation.plan.models import Assessment
@@ -130,6 +130,8 @@ class OpinionSheetRow(SheetRow):
             field.widget.attrs["placeholder"] = ""
         if raised.state == WAITING:
             self.fields["outcome"].widget.attrs["placeholder"] = WAITING.label
+        if proposal := self._proposed_nature:
+            self.fields["nature"].widget.attrs["placeholder"] = _("Proposed: %(nature)s") % {"nature": proposal.label}
         raw_words = origin.text if isinstance(origin, Remark) else origin.own_words
         stored = {"raw_words": raw_words if raw_words != text else "", "title": raised.wording != text and raised.title}
         if raised.state == WAITING or self._marking:
@@ -157,6 +159,17 @@ class OpinionSheetRow(SheetRow):
             self.show(channel=SOURCES[self.initial["channel"]])
         self.initial.update(own)
         self.show(**{name: "" for name in ("day", "place", "speaker", "answer") if name not in own})
+
+    @cached_property
+    def _proposed_nature(self) -> Nature | None:
+        """Return what the empty cell shows. Words are proposed as a problem, unless they only praise or say nothing."""
+        if self.item is None or self.item.nature in DECIDED:
+            return None
+        text = self.initial["text"]
+        if says_nothing(text):
+            return Nature.OTHER
+        topic = self.sheet.topics.topic_of(text)
+        return Nature.PRAISE if topic and topic.is_praise else Nature.PROBLEM
 
     @cached_property
     def _marking(self) -> Marking | None:
@@ -215,11 +228,13 @@ class OpinionSheetRow(SheetRow):
             self.add_error("text", _("This is too long. The most is %(longest)s characters.") % {"longest": longest})
 
     def _settlement(self) -> Settlement:
-        """What was said to the deputy's face, or read with all the others, is a general opinion unless stated."""
+        """A row that was read takes the proposed nature. What was said in the hall is general unless stated."""
         typed = self.cleaned_data
         state = RaisedState(typed.get("outcome") or PASSED_ON)
-        is_read = typed.get("channel") in IN_THE_HALL or "passes_all" in self.data or typed.get("outcome") == PASSED_ON
-        nature = typed["nature"] or (Nature.OTHER if is_read and state == PASSED_ON else "")
+        is_of_hall = typed.get("channel") in IN_THE_HALL
+        is_read = is_of_hall or "passes_all" in self.data or typed.get("outcome") == PASSED_ON or typed.get("wording")
+        unstated = self._proposed_nature or (Nature.OTHER if is_of_hall else "")
+        nature = typed["nature"] or (unstated if is_read and state == PASSED_ON else "")
         if state == PASSED_ON and (typed.get("is_held") or not nature):
             state = WAITING
         is_retyped = self.item and "text" in self.changed_data and not typed.get("is_held")
@@ -241,7 +256,7 @@ class OpinionSheetRow(SheetRow):
             self._add(typed, settlement, by)
             for part in typed["parts"]:
                 self._add(typed | {"text": part}, Settlement(WAITING), by)
-        if settlement.state == PASSED_ON and not typed["nature"]:
+        if settlement.state == PASSED_ON and not typed["nature"] and settlement.nature != Nature.PROBLEM:
             self.sheet.taken_as_general.append(settlement.wording or typed["text"])
         self.sheet.released += settlement.state == PASSED_ON and not (self.item and self.item.is_passed_on)
         self.sheet.left_waiting += (settlement.state == WAITING) + len(typed["parts"])

@@ -16,8 +16,9 @@ from evaluation.opinion.actions import release_opinions
 from evaluation.opinion.closing import close_all
 from evaluation.opinion.marking import Marker, markers_of
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.queries import collectable, read_by, reviewed_by, within_reach
+from evaluation.opinion.queries import collectable, read_by, reviewed_by, topics_of_office, within_reach
 from evaluation.opinion.states import Channel
+from evaluation.opinion.topics.proposing import TopicList
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of
 from evaluation.plan.sheets.forms import Sheet
@@ -39,7 +40,7 @@ class OpinionSheet(Sheet):
     """The office has a row for each thing that was raised; anybody else for each that they typed.
 
     `?about=` narrows it to one deputy, and `?source=` names the source of new rows.
-    `released` and `left_waiting` count what `save` did; `taken_as_general` has what it passed on without a nature.
+    `released` and `left_waiting` count what `save` did; `taken_as_general` has the blanks that became no problem.
     """
 
     row_class = OpinionSheetRow
@@ -47,7 +48,7 @@ class OpinionSheet(Sheet):
     channel = forms.ChoiceField(label=_("Source"))
     place = forms.CharField(label=_("Place"), required=False, max_length=80)
     passes_all = forms.BooleanField(
-        label=_("I have read all that waits: pass it on. Without a kind it is a general opinion"), required=False
+        label=_("I have read all that waits: pass it on. An empty kind is taken as proposed"), required=False
     )
     closes = forms.BooleanField(label=_("These are all: close the collection, and its posters"), required=False)
     closed_on = DayField(
@@ -138,6 +139,10 @@ class OpinionSheet(Sheet):
         """Whoever says when the collection ended has closed it."""
         if self.cleaned_data.get("closed_on"):
             self.cleaned_data["closes"] = True
+        if "passes_all" in self.fields and not self.is_filled:
+            raise forms.ValidationError(
+                _("Tick “I have read all that waits” below the table. A marked row needs its own tick.")
+            )
         return super().clean()
 
     def full_clean(self) -> None:
@@ -156,6 +161,10 @@ class OpinionSheet(Sheet):
         for marker in markers.values():
             marker.names |= names
         return markers
+
+    @cached_property
+    def topics(self) -> TopicList:
+        return topics_of_office(self.plan.congress_id)
 
     def is_known(self, about: Assessment, source: str | None, day: date | None, text: str) -> bool:
         """Return whether these words are stored already: of an opinion, for the same day."""

@@ -32,7 +32,9 @@ def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
             messages.success(request, _("Opinions saved: %(saved)s. Released: %(released)s.") % counts)
         if general := sheet.taken_as_general:
             named = join_words(f"“{Truncator(text).chars(_QUOTED)}”" for text in general[:_MOST_NAMED])
-            said = _("Without a kind, so released as general opinions and not as problems (%(count)s): %(named)s")
+            said = _(
+                "Without a kind, so released as general opinions or praise, not as problems (%(count)s): %(named)s"
+            )
             messages.warning(
                 request, said % {"count": len(general), "named": named + "…" * (len(general) > _MOST_NAMED)}
             )
@@ -45,7 +47,8 @@ def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
         if sheet.cleaned_data.get("closes"):
             messages.success(request, _("Collection closed."))
         if sheet.left_waiting:
-            messages.warning(request, _("Opinions waiting: %(count)s") % {"count": sheet.left_waiting})
+            said = _("Opinions waiting: %(count)s. Each needs a kind and, if marked, a checked wording.")
+            messages.warning(request, said % {"count": sheet.left_waiting})
         if sheet.left_waiting or sheet.only:
             return redirect(request.get_full_path())
         return redirect("telling_sheet" if request.GET.get("then") == "telling" else "year_of", code)

@@ -203,3 +203,27 @@ def test_the_minutes_print_no_telephone_number_of_a_remark(town):
     asked.enter("new0-wording", "增加夜间门诊").press()
     minutes = meeting_record(Meeting.objects.get()).what_was_said
     assert ("增加夜间门诊" in minutes, "1390" in minutes, "方阿姨" in minutes) == (True, False, False)
+
+
+def test_a_blank_kind_takes_the_proposal_that_the_sheet_showed(town):
+    here = town()
+    for text in ("降压药老缺货", "医保报销慢", "工作扎实，很满意", "没意见"):
+        posted(here, text)
+    tab = here.sheet((TANG, "药价贵"), source="visit")
+    shown = [tab.controls(cell(raised, "nature"))[0].get("placeholder") for raised in here.raised()]
+    assert shown == ["拟：问题或建议", "拟：问题或建议", "拟：表扬", "拟：一般意见"]
+    tab.enter("passes_all", "on").press()
+    assert [raised.nature for raised in here.raised()] == ["problem", "problem", "praise", "other", "undecided"]
+
+
+def test_a_save_without_any_tick_points_to_the_tick(town):
+    here = town()
+    posted(here, "路灯不亮")
+    assert "请勾选表格下方的“待审核的意见我都已读过”" in here.sheet().press().text
+
+
+def test_a_comment_is_released_by_its_own_tick(town):
+    here = town().meets()
+    VoterRemark.objects.create(assessment=here.tang, text="路不平，电话13900000000")
+    here.sheet().enter(cell(here.raised()[0], "looked"), "on").press()
+    assert here.states() == [("ballot", "problem", "passed_on", "路不平")]

@@ -5,7 +5,7 @@ from functools import partial
 from itertools import accumulate
 
 from django.contrib import messages
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, OuterRef, QuerySet
 from django.http import HttpResponse, QueryDict
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -25,10 +25,12 @@ from evaluation.opinion.collation.page import REASONS, CollationPage, StoredText
 from evaluation.opinion.collation.saving import Collating
 from evaluation.opinion.forms import OwnTopicForm
 from evaluation.opinion.models import OwnTopic
-from evaluation.opinion.queries import next_after, topics_of_office, waiting_for, with_heard
+from evaluation.opinion.queries import next_after, released, topics_of_office, waiting_for, with_heard
 from evaluation.opinion.topics.proposing import topic_list
 from evaluation.opinion.transitions import ADD_WORDS, RELEASE
 from evaluation.opinion.views.opinions import reviewed_assessment, reviewed_plan
+from evaluation.plan.models import Assessment
+from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 
 _MOST_ON_SCREEN = 400  # opinions; the deputies after that follow once these are done
@@ -45,10 +47,11 @@ def collate_opinions(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_http_methods(["GET", "POST"])
 def collate_plan_opinions(request: MemberRequest, code: str) -> HttpResponse:
-    """The same screen for all deputies about whom opinions wait. When none is left, it returns to the year."""
+    """The same screen for all deputies with waiting opinions or groups. When none is left, it returns to the year."""
     by, plan = request.membership, reviewed_plan(request, code)
     has_unread = Exists(waiting_for(by).filter(assessment=OuterRef("pk")))
-    unread = list(with_heard(RELEASE.open_to(by).filter(has_unread, plan=plan)))
+    deputies = with_heard(RELEASE.open_to(by).filter(plan=plan))
+    unread = list(deputies.filter(has_unread)) or _with_proposed_groups(deputies, by)
     if not unread:
         if not messages.get_messages(request):
             messages.info(request, _("No opinion is waiting."))
@@ -57,6 +60,13 @@ def collate_plan_opinions(request: MemberRequest, code: str) -> HttpResponse:
     sizes = accumulate((vars(about)["heard"] + vars(about)["unread"] for about in unread), initial=0)
     chosen = [about for about, before in zip(unread, sizes, strict=False) if before < _MOST_ON_SCREEN]
     return _collate(request, lambda: (JointCollation(chosen, by), {"further": len(unread) - len(chosen)}))
+
+
+def _with_proposed_groups(deputies: QuerySet[Assessment], by: Membership) -> list[Assessment]:
+    ungrouped = released().filter(assessment=OuterRef("pk"), topic=None, stands_alone=False)
+    candidates = list(deputies.filter(Exists(ungrouped)))
+    parts = JointCollation(candidates, by).parts if candidates else []
+    return [part.assessment for part in parts if any(group.awaits_acceptance for group in part.groups)]
 
 
 def _collate(request: MemberRequest, read: Callable[[], _Shown]) -> HttpResponse:

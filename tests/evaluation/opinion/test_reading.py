@@ -164,3 +164,14 @@ def test_the_letter_gives_the_released_wordings_with_a_groups_title(about, clerk
     arrive(about, "路灯坏了半年。", "夜里摸黑")
     Screen(clerk, about).press("release_all")
     assert feedback_letter(make_result(about, ("满意", 28))).problems == (f"{LAMPS}（路灯坏了半年；夜里摸黑）",)
+
+
+def test_the_screen_stays_while_a_proposed_group_waits(about, clerk, people):
+    lamps = arrive(about, "路灯不亮", "夜里摸黑")
+    actions.release_opinions(assessment=about, opinions=lamps, by=people.insider, with_wordings=True)
+    (advert,) = arrive(about, "代开发票加微信abc888")
+    screen = Screen(clerk, about.plan).press(f"set_aside:{advert.pk}")
+    assert screen.answer.request["PATH_INFO"] == screen.address
+    screen.press("accept")
+    assert summary(about) == [(LAMPS, 2)]
+    assert screen.answer.redirect_chain[-1][0] == reverse("year_of", args=[about.plan.code])

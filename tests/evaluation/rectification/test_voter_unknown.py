@@ -113,3 +113,12 @@ def test_a_submitted_item_that_is_found_resolved_is_signed_off_with_the_answer(r
     assert (item.state, Dispute.objects.get().state) == ("closed", "upheld")
     assert "经核实已解决，同意销号</button>" in page
     assert "继续整改" not in Client().post(reverse("look_up"), {"code": CODES[ROAD]}).text
+
+
+def test_after_a_second_sign_off_the_voter_reads_the_ruling_as_past(road, people):
+    item = solved(road, people.insider)
+    actions.accept_dispute(dispute=says_no(people), reason="属实", by=people.insider)
+    item.refresh_from_db()
+    actions.sign_off_item(item=handed_in(item, people.deputy), remarks="已回访", by=people.insider)
+    page = Client().post(reverse("look_up"), {"code": CODES[ROAD]}).text
+    assert ("经核实，继续整改" in page, "此后已继续整改，现已办结" in page) == (False, True)

@@ -4,6 +4,7 @@ from django.contrib.auth.decorators import login_not_required
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
+from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
@@ -27,7 +28,7 @@ from evaluation.opinion.states import Channel
 from evaluation.opinion.transitions import SHOW_REPORTS
 from evaluation.opinion.views.opinions import reviewed_assessment, reviewed_plan
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import rules_of, schedule_of, taking_part
+from evaluation.plan.queries import due_on, rules_of, schedule_of, taking_part
 from evaluation.plan.states import Stage
 from evaluation.roster.office import organiser_of
 from evaluation.roster.queries import system_membership
@@ -122,6 +123,7 @@ def post_opinion(request: HttpRequest, code: str) -> HttpResponse:
         return render(request, "opinion/poster_closed.html", {"text": request.POST.get("text", "")}, status=410)
     name_office(request, poster.plan.congress)
     speak_of(poster.plan.subjects)
+    last_day = due_on(poster.plan, Stage.OPINIONS)
     return answer_form(
         request,
         lambda **typed: actions.post_opinion(poster=poster, by=system_membership(poster.plan.congress), **typed),
@@ -130,6 +132,7 @@ def post_opinion(request: HttpRequest, code: str) -> HttpResponse:
         facts=lambda: {
             "poster": poster,
             "about": about,
+            "passed_day": last_day if last_day and last_day < timezone.localdate() else None,
             "reporting": with_public_report(poster).select_related("mandate__deputy"),
             "others": other_posters(poster),
         },

@@ -1,8 +1,11 @@
 """One poster serves all deputies; its form leads to their reports only where the office has chosen so."""
 
+from datetime import timedelta
+
 import pytest
 from django.test import Client
 from django.urls import reverse
+from django.utils import timezone
 
 from evaluation.opinion import actions
 from evaluation.opinion.models import Opinion, OpinionPoster
@@ -77,3 +80,11 @@ def test_an_accepted_report_is_shown_while_the_office_wants_and_opinions_are_tak
     press("向扫码的群众公开")
     actions.close_collection(assessment=deputies[0], by=people.insider)
     assert offered() == [(False, 404)] * 2
+
+
+@pytest.mark.parametrize(("days_ago", "is_told"), [(0, False), (1, True)])
+def test_a_voter_is_told_that_the_day_on_the_poster_has_passed(deputies, people, days_ago, is_told):
+    plan, day = deputies[0].plan, timezone.localdate() - timedelta(days=days_ago)
+    plan.schedule.filter(stage="opinions").update(starts_on=day, due_on=day)
+    page = Client().get(form_of(actions.make_poster(plan=plan, by=people.insider))).text
+    assert ("截止日期" in page, 'name="text"' in page) == (is_told, True)

@@ -40,7 +40,7 @@ class _Condition:
 def grading(text: SchemeText) -> Iterator[Finding]:
     """The complete rule. An ambiguous base or treatment of exactly half gives one finding per interpretation."""
     scale = scale_of(text)
-    sentences = tuple(sentence for sentence in text.sentences if _gives_grades(sentence.text, scale))
+    sentences = tuple(sentence for sentence in text.sentences if _gives_grades(after_scale(sentence.text), scale))
     if not sentences:
         return
     found = list(_rules(_steps(sentences, scale), _bases(sentences), scale))

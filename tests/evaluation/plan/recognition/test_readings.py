@@ -81,7 +81,8 @@ READINGS = [
     (SCALE + "不称职的，三个月内再次述职。", {"after_poor": ASKED}),
     (SCALE + "连续两年不称职的予以约谈。", {"after_poor": SILENT}),
     (SCALE + "不称职票超过收回票数1/3的约谈。", {"poor_votes": {"op": ">", "share": "1/3", "base": "returned"}}),
-    (SCALE[:-1] + "，不称职票超过收回票数1/3的，由主席团约谈。", {"poor_grades": "lowest", "warnings": [
+    ("测评分为称职、基本称职、不称职三个等次，不称职票超过收回票数1/3的，由主席团约谈。", {
+        "grading": SILENT, "poor_votes": {"op": ">", "share": "1/3", "base": "returned"}, "warnings": [
         {"counts": ["不称职"], "op": ">", "share": "1/3", "base": "returned", "words": "由主席团约谈"}]}),
 ]  # fmt: skip
 

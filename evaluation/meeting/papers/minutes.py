@@ -10,7 +10,7 @@ from documents.finals import lines_of_draft
 from documents.papers import render
 from documents.speaking import in_chinese
 from documents.statements.speeches import comment_on, paragraphs_of
-from evaluation.core.free_text.personal_details import without_numbers
+from evaluation.core.free_text.personal_details import marks_in, without_marks, without_numbers
 from evaluation.meeting import steps
 from evaluation.meeting.count.boxes import joint_boxes
 from evaluation.meeting.count.corrections import with_meetings_aftermath
@@ -191,6 +191,7 @@ def meeting_summary(meeting: Meeting) -> MeetingSummary:
 
 
 def _for_the_record(remark: Remark) -> str:
-    """Return its words. Those with somebody's number give way to the office's wording, or else are masked."""
-    masked = without_numbers(remark.text)
+    """Return its words. Those with somebody's number or address give way to the office's wording, or are masked."""
+    homes = [mark for mark in marks_in(remark.text) if mark.kind == "address"]
+    masked = without_numbers(without_marks(remark.text, homes))
     return remark.text if masked == remark.text else remark.wording or masked

@@ -197,9 +197,10 @@ def test_each_link_of_the_telling_sheet_presets_the_source_that_it_names(town, l
     assert [raised.source for raised in here.raised()] == [source]
 
 
-def test_the_minutes_print_no_telephone_number_of_a_remark(town):
+@pytest.mark.parametrize("said", ["增加夜间门诊 方阿姨13900000000", "我家住东山村三组1390号，增加夜间门诊"])
+def test_the_minutes_print_no_telephone_number_or_address_of_a_remark(town, said):
     here = town().meets()
-    asked = here.sheet((TANG, "增加夜间门诊 方阿姨13900000000", "问题"), source="comment").press()
+    asked = here.sheet((TANG, said, "问题"), source="comment").press()
     asked.enter("new0-wording", "增加夜间门诊").press()
     minutes = meeting_record(Meeting.objects.get()).what_was_said
     assert ("增加夜间门诊" in minutes, "1390" in minutes, "方阿姨" in minutes) == (True, False, False)

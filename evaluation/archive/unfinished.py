@@ -110,7 +110,10 @@ def _of_plan(plan: Plan, *, stored: bool) -> Unfinished:
     names: dict[str, dict[str, date | None]] = defaultdict(dict)
     closings = ListClosing.objects.filter(assessment__plan=plan, reopened_at=None)
     closed = set(closings.values_list("assessment", flat=True))  # what they left open goes on by itself
+    late: dict[str, str] = {}  # problems that came after the closing cannot be decided once that is sealed
     for kind_name, about, expires_on in todos:
+        if about in closed and about in reporting and kind_name == rectification.DECIDE.name:
+            late[reporting[about]] = codes[reporting[about]]
         goes_on = about in closed and kind_name.startswith("rectification.") and kind_name != rectification.WORD.name
         if about in reporting and not goes_on:
             names[kind_name][reporting[about]] = expires_on
@@ -119,6 +122,8 @@ def _of_plan(plan: Plan, *, stored: bool) -> Unfinished:
         for kind in FIRST
         if kind.name in names
     }
+    if late:
+        pages[_line(rectification.DECIDE.title, dict.fromkeys(late))] = _links(rectification.DECIDE.page, late)
     if missing := sum(row[1] for row in active):
         line = _("Deputies without a result: %(count)s") % {"count": missing}
         pages[line] = [(plan.title, reverse("plan", args=[plan.code]))]

@@ -150,6 +150,15 @@ def test_a_late_problem_takes_nobody_from_those_who_have_drawn_up_measures(town)
     assert ("1名代表已于" in methods, "制定整改措施，另有1项问题尚待制定措施。" in methods) == (True, True)
 
 
+def test_a_problem_that_came_after_the_closing_is_decided_before_the_seal(town):
+    actions.close_list(assessment=town.tang, by=town.by)
+    town.sheet((TANG, "垃圾池没人清理", "问题"), source="comment").press()
+    for stored in (False, True):
+        assert [TANG in line for line in unfinished(town.plan, stored=stored).first if str(DECIDE.title) in line] == [
+            True
+        ]
+
+
 @pytest.mark.parametrize("stage_ended", [-90, -2, 3])
 def test_a_late_problem_has_the_days_of_the_scheme_from_its_notice(town, stage_ended):
     town.plan.schedule.filter(stage="rectification").update(due_on=days_ago(stage_ended))

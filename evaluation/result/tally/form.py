@@ -1,7 +1,7 @@
 """The form of a signed tally sheet: the meeting, its totals, a row for each deputy, and who signed."""
 
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -298,11 +298,22 @@ class TallyForm(DetailFields):
         chosen = self.cleaned_data.get(f"{assessment.code}-row") or assessment.delivery
         return chosen == Delivery.WRITTEN and not self.rules.written_on_ballot
 
+    def _writes_beside(self, assessment: Assessment, rated: Iterable[Assessment]) -> bool:
+        """Whether an unrated written report belongs to this meeting, which has no agenda, by who else was heard."""
+
+        def place(about: Assessment) -> int | None:
+            if self.rules.meets_by_constituency:
+                return about.mandate.constituency_id if about.mandate else None
+            return about.group_id if self.rules.evaluators == "voters" else None
+
+        return not self.expected and self._is_unrated(assessment) and place(assessment) in map(place, rated)
+
     def _sheet(self, rated: Mapping[Assessment, list[Counted]]) -> SignedSheet:
         data = self.cleaned_data
         at_meeting = data["notified"] == AT_MEETING
         figures: dict[str, Any] = {name: data[name] or 0 for name in TOTALS}
         totals = sheet_of_lines(figures, [line for lines in rated.values() for line in lines])
+        others = (deputy for deputy in self.deputies if deputy not in rated)
         return SignedSheet(
             **{name: data[name] for name in ("title", "held_on", "held_at", "place", "chief")},
             **self.cleaned_details,
@@ -311,7 +322,7 @@ class TallyForm(DetailFields):
             ),
             totals=totals,
             times_typed=self._times_typed(totals),
-            unrated=tuple(deputy for deputy in self.deputies if deputy not in rated and self._is_named(deputy)),
+            unrated=tuple(one for one in others if self._is_named(one) or self._writes_beside(one, rated)),
             electorate=data.get("electorate", 0),
             scrutineers=names_in(data["scrutineers"]),
             tellers=names_in(data["tellers"]),

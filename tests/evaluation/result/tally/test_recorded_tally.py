@@ -277,6 +277,16 @@ def test_a_written_report_needs_no_row_where_the_plan_has_no_vote_on_it(people, 
         assert "唐小西，原误作“唐小溪”" in "".join(lines_of(render(paper(tally.meeting))))
 
 
+def test_an_unrated_written_report_belongs_to_the_meeting_of_its_own_group(people, signed_in):
+    plan = make_plan(people.town, written_on_ballot=False)
+    mandates = people.deputy_mandate, people.leader_mandate, people.other_mandate
+    ours, beside, elsewhere = (make_assessment(plan, mandate) for mandate in mandates)
+    plan.assessments.exclude(pk=ours.pk).update(delivery="written")
+    as_shown = {f"{about.code}-row": "written" for about in (beside, elsewhere)}
+    signed_in(people.insider).post(HELD, typed({ours: (29,)}, **as_shown))
+    assert sheet_of(tally_of(Meeting.objects.get())).unrated == (beside,)
+
+
 def test_a_resignation_entered_first_does_not_keep_an_earlier_meeting_from_being_entered(trio, people):
     plan, mandate = trio[0].plan, people.deputy_mandate
     end_mandate(mandate=mandate, ended_on=days_ago(3), reason="辞职", by=people.insider)

@@ -18,6 +18,7 @@ from evaluation.core import todos
 from evaluation.core.undoing.reversals import REVERSALS
 from evaluation.core.undoing.way_back import Undo
 from evaluation.plan.models import Assessment
+from evaluation.rectification.models import Item
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from tests.walker.arguments import Action
@@ -152,7 +153,8 @@ class Undoer(Walker):
         self.states.add(state_of(row))
         if todos.has_todos(self.model):  # the world makes some rows without an action
             todos.refresh(self.model, [row.pk])
-        restart(plans_of(row))
+        if not isinstance(row, Item):  # it would carry the other rows over to this one's year
+            restart(plans_of(row))
         before: dict[str, str] = {}
         for action in self.actions:
             transition = transition_of(action)

@@ -75,6 +75,7 @@ class Turn:
 class Year:
     number: int
     is_held_late: bool = False
+    left_open: list[Remark] = field(default_factory=list)  # by the year before
     turns: list[Turn] = field(default_factory=list)
     is_approved: bool = False
     is_published: bool = False
@@ -127,7 +128,7 @@ class Office:
 
     def begin_year(self):
         is_late = not self.years and (self.story.start, self.story.accounts) == ("late", "yes")
-        self.years.append(Year(FIRST_YEAR + len(self.years), is_late))
+        self.years.append(Year(FIRST_YEAR + len(self.years), is_late, self.open_measures))
 
     def named_in(self, words, among=None):
         """Return the deputies whom these words name. A namesake is known by unit, group or constituency."""
@@ -226,7 +227,7 @@ class Office:
     def raised(self, turn):
         """Return how many problems the turn has: its own, and last year's whose measures were still open."""
         before = None if self.is_first_year else self.years[0].turn_of(turn.deputy)
-        carried = before.problems if before and self.story.measures == "left_open" else []
+        carried = [problem for problem in before.problems if problem in self.year.left_open] if before else []
         return len(turn.problems) + len(carried)
 
     def may_finish(self, problem):

@@ -207,6 +207,8 @@ def test_a_deputy_ticked_by_mistake_leaves_no_trace_in_the_plan(people, clerk):
 
 def test_the_report_upward_is_questioned_and_corrected_and_the_bundle_stays(people, clerk):
     plan = make_plan(people.town)
+    plan.on_paper = dict.fromkeys(("drafting", "review"), "2026-11-20")
+    plan.save()
     make_result(
         make_assessment(plan, people.deputy_mandate),
         ("优秀", 28),

@@ -18,6 +18,7 @@ from evaluation.rectification.todos import follow_mandates
 from evaluation.result.models import Result
 from evaluation.roster.actions import end_mandate, resume_mandate
 from evaluation.roster.models import Mandate, Term
+from tests.evaluation.roster.taking import TANG, roster, take
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import sign_in
 from tests.workflows import play
@@ -122,6 +123,19 @@ def test_a_poor_result_is_the_offices_next_step_once_the_deputy_is_told(town_pla
     play.notified(ours)
     lines = sign_in(people.insider).get("/").context["home"].todos
     assert [line.about for line in lines if "列出整改事项" in line.title] == ["唐小溪"]
+
+
+def test_the_roster_of_a_new_term_keeps_the_items_of_the_re_elected_at_once(people):
+    about = make_assessment(make_plan(people.town), people.deputy_mandate)
+    planned(about, people, "走访偏少")
+    Plan.objects.update(state="finished")
+    about.plan.assessments.update(reviewer=people.insider)
+    Term.objects.update(ended_on=timezone.localdate() - timedelta(1))
+    Term.objects.create(congress=people.town, number=99, started_on=timezone.localdate())
+    follow_mandates()
+    assert play.waiting(about.plan) == ["rectification.end_items"]
+    take(people, roster(TANG))
+    assert play.waiting(about.plan) == ["rectification.carry_out"]
 
 
 def test_an_ended_mandate_leaves_no_item_stranded(people):

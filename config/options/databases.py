@@ -57,10 +57,14 @@ def database(env: environ.Env, data: Path) -> dict[str, Any]:
     return chosen
 
 
-def without_jit(connection: Any, **_signal: object) -> None:
-    """Keep PostgreSQL from compiling queries, which can take far longer than to run them. For `connection_created`."""
+def tune_planner(connection: Any, **_signal: object) -> None:
+    """For `connection_created`, as PgBouncer refuses these among the options of the address.
+
+    To compile a query can take far longer than to run it. And PostgreSQL's default cost of a page, that of a
+    spinning disk, makes it read a whole city's rows for those of one office.
+    """
     if connection.vendor == "postgresql":
-        connection.connection.execute("SET jit = off")  # not among the options of the address: PgBouncer refuses those
+        connection.connection.execute("SET jit = off; SET random_page_cost = 1.1", prepare=False)
 
 
 def _fetch_misplaced(file: Path) -> None:

@@ -1,6 +1,6 @@
 """Archives and their background jobs as the rest of the code asks for them."""
 
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, QuerySet
 from django.utils.translation import gettext as _
 
 from evaluation.archive.models import Bundle, Supplement
@@ -68,7 +68,7 @@ def off_the_ballot() -> QuerySet[Assessment]:
 def without_result() -> QuerySet[Assessment]:
     """Deputies who take part and are still to be rated."""
     waiting = Assessment.objects.filter(participation=Participation.ACTIVE, result=None)
-    return waiting.exclude(pk__in=off_the_ballot().values("pk"))
+    return waiting.filter(~Exists(off_the_ballot().filter(pk=OuterRef("pk"))))
 
 
 def is_sealed(plan: Plan) -> bool:

@@ -37,7 +37,7 @@ of_congress = partial(Transition, rows=Congress.objects.all, who=staff(Role.ORGA
 
 def with_own_untold(by: Membership) -> Q:
     """Sealing would end a colleague's chance to tell them, and a report would name what they may not read."""
-    return Q(pk__in=own_untold(by).values("assessment__plan"))
+    return Q(pk__in=own_untold(by).filter(assessment__plan__congress=by.congress_id).values("assessment__plan"))
 
 
 closing = partial(of_year, never=with_own_untold)

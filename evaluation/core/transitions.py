@@ -241,10 +241,11 @@ def who_may(accounts: Sequence[Membership], transition: Transition[M], row: M) -
 
 
 def _open(choices: Sequence[T], of: Transition[M], row: M, conditions: Sequence[Sequence[Condition]]) -> list[T]:
-    """The choices whose conditions are all true of the row."""
-    columns = [_all_of(_holds(needed)) for needed in conditions]
-    rows = of.rows().filter(pk=row.pk).order_by().values_list(*columns)[:1] if choices else ()
-    return [choice for flags in rows for choice, may in zip(choices, flags, strict=True) if may]
+    """The choices whose conditions are all true of the row. One that they share is asked once."""
+    asked = list(dict.fromkeys(one.holds for needed in conditions for one in needed))
+    rows = of.rows().filter(pk=row.pk).order_by().values_list(*(_all_of([holds]) for holds in asked))
+    met = {holds for flags in (rows[:1] if choices else ()) for holds, flag in zip(asked, flags, strict=True) if flag}
+    return [choice for choice, needed in zip(choices, conditions, strict=True) if met.issuperset(_holds(needed))]
 
 
 def _holds(conditions: Sequence[Condition]) -> tuple[Q, ...]:

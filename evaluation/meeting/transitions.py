@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.core.audit import log_event
 from evaluation.core.errors import NotYourself
+from evaluation.core.pages.per_page import once_per_page
 from evaluation.core.transitions import NOBODY, Condition, Facts, Transition, who_may
 from evaluation.core.undoing.way_back import NO_CHANGE, REPEAT, Correction, Undo
 from evaluation.core.wording import join_words
@@ -45,6 +46,7 @@ def helper(by: Membership) -> Q:
     return open_to_teller(by) if by.role == Role.TELLER else leader(by)
 
 
+@once_per_page
 def evaluated(by: Membership) -> Q:
     """The meetings on whose agenda this person stands, in whatever role they are here now."""
     return Q(Exists(AgendaItem.objects.filter(of(oneself)(by), meeting=OuterRef("pk"))))

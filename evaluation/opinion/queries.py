@@ -93,7 +93,7 @@ def read_by(by: Membership) -> QuerySet[Assessment]:
 
 def in_raw_words(by: Membership, typed: str) -> Q:
     """Select the reworded opinions whose own words hold these, as far as this person reads raw words."""
-    return word_filter("original__icontains", typed) & Q(assessment__in=read_by(by))
+    return word_filter("original__icontains", typed) & Q(Exists(read_by(by).filter(pk=OuterRef("assessment"))))
 
 
 def reviewed_by(by: Membership) -> QuerySet[Assessment]:

@@ -8,6 +8,7 @@ from django.utils import timezone
 from django.utils.translation import gettext
 
 from evaluation.core.calendar import last_day_as_told
+from evaluation.core.pages.per_page import once_per_page
 from evaluation.core.transitions import NOBODY
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.tellers import open_to_teller
@@ -46,8 +47,8 @@ def visible_to(member: Membership) -> QuerySet[Result]:
     """
     near = inside = Q(assessment__plan__congress=member.congress_id)
     if member.role in RECEIVING:
-        congresses = Congress.objects.filter(Q(pk=member.congress_id) | Q(parent=member.congress_id))
-        near = Q(assessment__plan__in=Plan.objects.filter(congress__in=congresses))
+        congresses = _with_those_below(member.congress_id)
+        near = Q(assessment__plan__congress__in=congresses)
         readable = inside if member.role == Role.SYSTEM else inside | _public(congresses)
     elif member.role in IN_THE_HALL:
         readable = _announced(Plan.objects.filter(congress=member.congress_id))
@@ -67,6 +68,12 @@ def visible_to(member: Membership) -> QuerySet[Result]:
     if member.role != Role.SYSTEM:
         readable &= told | ~_about(member)
     return results().filter(near, readable | (_answered_for(member) & inside & told))
+
+
+@once_per_page
+def _with_those_below(congress_id: int) -> list[int]:
+    """As a list: with a subquery the database reads the plans and results of the whole city."""
+    return list(Congress.objects.filter(Q(pk=congress_id) | Q(parent=congress_id)).values_list("pk", flat=True))
 
 
 def own_told(member: Membership) -> QuerySet[Result]:
@@ -108,7 +115,7 @@ def _announced(plans: QuerySet[Plan]) -> Q:
     return Q(publication__isnull=False) | (on_the_spot & ~Q(state=ResultState.GRADED))
 
 
-def _public(congresses: QuerySet[Congress]) -> Q:
+def _public(congresses: list[int]) -> Q:
     plans = Plan.objects.filter(congress__in=congresses)
     return _announced(plans.exclude(pk__in=plans.filter(PUBLISHES_LATER)))
 

@@ -15,6 +15,7 @@ from evaluation.station.concerns.naming import OF_DEPUTY, OF_STAFF, pattern_of, 
 from evaluation.station.models import Station
 
 
+@once_per_page
 def own_stations(by: Membership) -> QuerySet[Station]:
     """Stations where the member is the liaison officer or an assigned deputy who holds a seat today."""
     if by.role == Role.KEEPER:

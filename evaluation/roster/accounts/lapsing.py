@@ -5,7 +5,8 @@ Whoever holds such a role without ever having been a deputy keeps it until it is
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
-from datetime import datetime
+from datetime import date, datetime
+from functools import lru_cache
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
@@ -22,8 +23,13 @@ ENDED = "roster.end_role"
 
 def lapsed() -> Q:
     """Selects the roles of deputies who lost their seat, or were re-elected and no longer lead that group."""
+    return _lapsed_on(timezone.localdate())
+
+
+@lru_cache(maxsize=1)  # the query, never its answer: it is slow to build
+def _lapsed_on(day: date) -> Q:
     mandates = Mandate.objects.filter(deputy__memberships__user=OuterRef("user"), deputy__congress=OuterRef("congress"))
-    running, of_group = mandates.filter(not_ended()), Q(group=OuterRef("group"))
+    running, of_group = mandates.filter(not_ended(day)), Q(group=OuterRef("group"))
     has_led = Exists(mandates.filter(of_group, group_role=GroupRole.LEADER))
     leads = Exists(running.filter(of_group, group_role__in=(GroupRole.LEADER, GroupRole.DEPUTY_LEADER)))
     unseated, replaced = Q(Exists(mandates), ~Exists(running)), Q(has_led, ~leads, role=Role.GROUP_LEADER)

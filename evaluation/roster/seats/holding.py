@@ -7,6 +7,7 @@ ends with its term. A term that another follows keeps its seats through its last
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
+from functools import cache
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
@@ -18,6 +19,7 @@ KEPT = ("Continued on the next term's roster.", "继续任职，转入下一届�
 TERM_ENDED = ("The term ended.", "届满。", *KEPT)
 
 
+@cache  # the query, never its answer
 def _followed() -> QuerySet[Term]:
     return Term.objects.filter(
         Exists(Term.objects.filter(congress=OuterRef("congress"), started_on__gt=OuterRef("ended_on")))

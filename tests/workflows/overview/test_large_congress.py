@@ -46,10 +46,10 @@ OF_PLAN = ("year_of", "year_charts", "plan", "archive", "list_papers", "choose_d
 
 @pytest.mark.skipif(connection.vendor != "postgresql", reason="SQLite compiles nothing")
 @pytest.mark.django_db
-def test_postgresql_does_not_compile_queries() -> None:
+def test_postgresql_compiles_no_queries_and_trusts_its_indexes() -> None:
     with connection.cursor() as cursor:
-        cursor.execute("SHOW jit")
-        assert cursor.fetchone() == ("off",)
+        cursor.execute("SELECT current_setting('jit'), current_setting('random_page_cost')")
+        assert cursor.fetchone() == ("off", "1.1")
 
 
 @pytest.mark.once

@@ -64,7 +64,7 @@ def test_the_wheel_works_outside_the_source_folder(tmp_path):
 
     assert run("--version") == f"duty-evaluation {VERSION}\n"
     assert not home.exists()
-    run("rehearse", "--scheme", "town", "--out", "year")
+    assert "qinghe-organiser" in run("rehearse", "--scheme", "town", "--out", "year"), "it says how to sign in"
     assert (home / ".local/share/duty-evaluation/secret.key").exists()
     assert list((desk / "year").glob("*.zip"))
     assert list((desk / "year" / "papers").iterdir())

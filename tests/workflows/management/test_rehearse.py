@@ -32,6 +32,12 @@ def test_a_folder_with_other_things_is_left_alone(tmp_path: Path) -> None:
     assert (tmp_path / "letter.txt").exists()
 
 
+def test_a_mistyped_table_is_named_before_anything_is_made(tmp_path: Path) -> None:
+    with pytest.raises(CommandError, match=r"nope\.xlsx"):
+        call_command("rehearse", scheme="county", deputies=tmp_path / "nope.xlsx", out=tmp_path / "out")
+    assert not list(tmp_path.iterdir())
+
+
 def shows_all_that_it_promises():
     assert len(demo_accounts()) == len(SEES)
     county = Congress.objects.get(code="yunlan")

@@ -7,7 +7,7 @@
 #   make gate, make slice SLICE=3                            what .ci/run adds to make test
 #   make simulate OFFICES=200 [SHRINK=120]                   drawn offices live through two years; STORY=… repeats one
 #   make setup [WHEELS=folder]                               environment and assets only (offline: from wheels)
-#   make packages                                            the installer and zip for Windows and two .deb, in dist/
+#   make packages [ONLY=amd64]                               the installer and zip for Windows and two .deb, in dist/
 #   make try-packages, make windows                          installs and uses them all, or only that for Windows
 #   make folder PYTHON=python-3.11.9-embed-amd64.zip         a portable folder with a Python of your own
 #   make bench, make screenshots                             figures, pictures
@@ -49,7 +49,7 @@ wheelhouse:  # on a machine with internet: a folder to carry to one without
 	@echo "Carry the folder wheelhouse/ beside the source; there: make run WHEELS=wheelhouse"
 
 packages: setup  # wants micromamba and nsis; build/ keeps what the next build can use again
-	@$(PY) -m config.installers $(if $(WHEELS),--wheels $(WHEELS))
+	@$(PY) -m config.installers $(if $(WHEELS),--wheels $(WHEELS)) $(if $(ONLY),--only $(ONLY))
 
 # PYTHON: python.org's embeddable package for Windows, or an archive of a Python for Linux that runs from any folder
 FOLDER ?= dist/$(if $(filter %.zip,$(PYTHON)),windows,linux)

@@ -6,6 +6,7 @@ import shutil
 import subprocess
 import sys
 from argparse import ArgumentParser
+from collections.abc import Collection
 from concurrent.futures import Future, ThreadPoolExecutor
 from pathlib import Path
 from typing import Final
@@ -23,6 +24,7 @@ TOOLS: Final = {
     "makensis": "apt install nsis",
     "dpkg-deb": "apt install dpkg",
 }
+_SYSTEMS: Final = {"windows": WINDOWS} | {name: platform for platform, name in debian.ARCHITECTURES.items()}
 _GUIDE: Final = ROOT / "docs" / "operate" / "start-by-double-click.zh-CN.md"
 _PAGE: Final = """<!doctype html>
 <html lang="zh-Hans"><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
@@ -42,15 +44,19 @@ def install_page() -> str:
     return _PAGE.format(title=f"{TITLE} {VERSION}", text=text)
 
 
-def build(out: Path, work: Path, wheels: Path | None = None) -> list[Path]:
+def build(out: Path, work: Path, wheels: Path | None = None, systems: Collection[str] = ()) -> list[Path]:
     """Return the files, which reach `out` only when all are made. Raises CannotBuild, CalledProcessError."""
-    if missing := [f"{tool} is missing: {advice}" for tool, advice in TOOLS.items() if not shutil.which(tool)]:
+    platforms = [platform for name, platform in _SYSTEMS.items() if name in (systems or _SYSTEMS)]
+    tools = [tool for tool in TOOLS if tool != "makensis" or WINDOWS in platforms]
+    if missing := [f"{tool} is missing: {TOOLS[tool]}" for tool in tools if not shutil.which(tool)]:
         raise CannotBuild("\n".join(missing))
     stage = work / "stage"
     shutil.rmtree(stage, ignore_errors=True)
     made = stage / "made"
     made.mkdir(parents=True)
-    folders = {WINDOWS: stage / NAME} | {platform: stage / platform / debian.HOME for platform in debian.ARCHITECTURES}
+    folders = {
+        platform: stage / NAME if platform == WINDOWS else stage / platform / debian.HOME for platform in platforms
+    }
     with ThreadPoolExecutor() as pool:  # packing takes minutes, and NSIS uses one core
         packing: list[Future[object]] = []
         for platform, folder in folders.items():
@@ -74,9 +80,10 @@ def build(out: Path, work: Path, wheels: Path | None = None) -> list[Path]:
 def main() -> None:
     parser = ArgumentParser(description=__doc__)
     parser.add_argument("--wheels", type=Path, help="take the libraries from this folder")
+    parser.add_argument("--only", nargs="+", choices=_SYSTEMS, default=(), help="build only for these")
     asked = parser.parse_args()
     try:
-        files = build(ROOT / "dist", ROOT / "build", asked.wheels)
+        files = build(ROOT / "dist", ROOT / "build", asked.wheels, asked.only)
     except CannotBuild as error:
         parser.exit(1, f"{error}\n")
     except subprocess.CalledProcessError as error:

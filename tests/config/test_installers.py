@@ -35,6 +35,14 @@ def test_missing_tools_are_named_before_anything_is_made(tmp_path, monkeypatch):
     assert not list(tmp_path.iterdir())
 
 
+def test_one_package_is_built_alone_without_the_tools_of_the_others(tmp_path, monkeypatch):
+    monkeypatch.setattr(installers.shutil, "which", lambda tool: tool != "makensis")
+    monkeypatch.setattr(installers.contents, "fill", lambda *_arguments: None)
+    monkeypatch.setattr(installers.debian, "pack", lambda _folder, name, made: (made / f"{name}.deb").touch())
+    files = installers.build(tmp_path / "dist", tmp_path / "build", systems=["arm64"])
+    assert [file.name for file in files if file.suffix in {".deb", ".exe", ".zip"}] == ["arm64.deb"]
+
+
 def test_trimming_keeps_the_two_languages_and_the_licences(tmp_path):
     packages = tmp_path / "Lib" / "site-packages"
     kept = ["django/conf/locale/zh_Hans/LC_MESSAGES/django.mo", "viewflow/fsm/base.py", "babel-2.dist-info/LICENSE"]

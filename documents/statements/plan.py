@@ -17,7 +17,7 @@ def purpose(shared: "Round") -> str:
         return "为发扬民主，使确定的项目符合群众意愿"
     if not shared.about_deputies:
         return "为加强和改进人大监督工作，促进依法履职"
-    electors = "原选区选民" if shared.by_voters else "原选举单位和人民群众"
+    electors = "原选区选民" if shared.by_voters else "人民群众"  # a county deputy has no 选举单位
     return f"为进一步增强人大代表履职意识和自觉接受监督意识，密切代表同{electors}的联系"
 
 

@@ -8,7 +8,7 @@ from evaluation.appraisal.sheets.year_columns import years_side_by_side
 from evaluation.table_reader.cells import NOTHING, in_digits, squeezed
 from evaluation.table_reader.days import in_year, may_lack_nought, read_first_date
 from evaluation.table_reader.findings import SkippedRow
-from evaluation.table_reader.headers import SEARCHED_LINES, plain_word
+from evaluation.table_reader.headers import FIELDS, LIKE, SEARCHED_LINES, plain_word
 from evaluation.table_reader.layouts import POSTS, Column, Layout, read_number, read_text, read_yes
 from evaluation.table_reader.namesakes import WHEREABOUTS
 from evaluation.table_reader.records import ListReader, Record
@@ -125,6 +125,38 @@ def _with_problem_column(line: list[object]) -> list[object]:
     ]
 
 
+def _note_constituency(reader: ListReader, record: Record) -> None:
+    """Keep it for a deputy who is not on the roster."""
+    for word, text in reader.line_of(record).cell_texts:
+        if re.fullmatch(WHEREABOUTS, word) and "选区" in word and text not in NOTHING:
+            record.values["constituency"] = text[:60]
+
+
+def _is_remark(reader: ListReader, word: str) -> bool:
+    """Return whether a column is not read here, and holds neither a roster's details nor voters' opinions."""
+    detail = FIELDS.get(plain_word(word)) or next((field for field, like in LIKE if like.search(word)), "remark")
+    is_known = reader.fields.get(word) or re.search(reader.layout.passed_over, word) or re.fullmatch(_OPINIONS, word)
+    return detail == "remark" and not is_known
+
+
+def _has_reported(reader: ListReader, record: Record) -> bool | None:
+    """Return whether a row without a result stands for a report. None: the office is asked.
+
+    A year alone says so only in the row's own cell, and not beside a remark.
+    """
+    line = reader.line_of(record)
+    if any(squeezed(line.cells.get(key)) for key in ("day", "voters", "grade", "reported")):
+        return True
+    remarks = {word: text for word, text in line.cell_texts if text not in NOTHING and _is_remark(reader, word)}
+    if not remarks and squeezed(line.cells.get("year")):
+        return True
+    text = "；".join(remarks.values())
+    if answer := _grade(reader.answer("reported", text) or ""):
+        return answer != NOT_REPORTED
+    reader.ask(record.row, "reported", "、".join(remarks) or "是否述职", text)
+    return None
+
+
 def _complete(reader: ListReader) -> None:
     """Read what depends on several cells, and leave out the rows of those who did not report."""
     reports = []
@@ -132,12 +164,15 @@ def _complete(reader: ListReader) -> None:
         values, cells = record.values, reader.line_of(record).cells
         _settle_day(reader, record)
         values["votes"] = _votes(reader, record)
-        for word, text in reader.line_of(record).cell_texts:  # for a deputy who is not on the roster
-            if re.fullmatch(WHEREABOUTS, word) and "选区" in word and text not in NOTHING:
-                values["constituency"] = text[:60]
+        _note_constituency(reader, record)
         has_year = any(squeezed(cells.get(key)) for key in ("year", "day")) or values["year"]
         has_result = values["votes"] or values["problem"] or values["grade"] not in {"", NOT_REPORTED}
-        has_no_report = values["year"] == 0 or NOT_REPORTED in {values["grade"], values["reported"]}
+        is_denied = NOT_REPORTED in {values["grade"], values["reported"]}
+        has_no_report = is_denied or 0 in {values["year"], _year(cells.get("day"))}
+        if has_year and not (has_result or has_no_report):
+            if (has_reported := _has_reported(reader, record)) is None:
+                continue
+            has_no_report = not has_reported
         if has_no_report and has_result:
             reader.findings.error("report_denied", record.row, reader.header.word("name"))
         elif has_no_report or (not has_year and not has_result and reader.header.fields & {"year", "day"}):

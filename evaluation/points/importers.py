@@ -33,7 +33,7 @@ from evaluation.points.appraised import too_late_for_appraisal
 from evaluation.points.counting import ALL_SO_FAR, CENT, WORTHLESS
 from evaluation.points.errors import NoTable
 from evaluation.points.importing.corrections import LedgerComparison, changed_points, replaced_by, stored_rows
-from evaluation.points.importing.kept_files import BALANCES, kept_ledger_layout
+from evaluation.points.importing.kept_files import BALANCES, balances_layout, kept_ledger_layout
 from evaluation.points.importing.near_days import put_on_activity_days
 from evaluation.points.importing.own_totals import OwnTotals, ScoredRow, Stored
 from evaluation.points.ledger.entering import LedgerRow, Meaning, meaning_of, records_of
@@ -47,6 +47,7 @@ from evaluation.roster.importing.differences import Row
 from evaluation.roster.importing.importer import ISSUED_SINCE, Saved, check_not_built_on, year_of_most
 from evaluation.roster.importing.replacing import ISSUED, History, Replacement, ReplacingImporter
 from evaluation.roster.models import Congress, Mandate, Membership, TableImport
+from evaluation.table_reader.cells import NOTHING
 from evaluation.table_reader.layouts import Layout
 from evaluation.table_reader.records import Reading, Record
 from voting.count.scoring import decimal_text
@@ -84,7 +85,7 @@ class LedgerImporter(ReplacingImporter):
         IMPORT_LEDGER.permit(by, by.congress)
         self.year, self.today = int(target[:4]), timezone.localdate()
         self.rules = rules_of(by.congress, self.year)
-        if self.rules is TOTALS_ALONE and self.layout is not BALANCES:
+        if self.rules is TOTALS_ALONE and self.kind != BALANCES.kind:
             raise NoTable(year=self.year)
         self.rows: list[ScoredRow] = []
         self._corrected: list[ScoredRow] = []  # as a replacement saves them
@@ -133,7 +134,7 @@ class LedgerImporter(ReplacingImporter):
         """Where the earlier ledger's own scores counted, the corrected one's do, unless the office says otherwise."""
         comparison = LedgerComparison(self.by.congress_id, self.rules, self._key)
         years = {self.year, *(int(each.row.day[:4]) for each in self.rows)}
-        records = stored_rows(self.by.congress_id, history, years, balances=self.layout is BALANCES)
+        records = stored_rows(self.by.congress_id, history, years, balances=self.kind == BALANCES.kind)
         stored, self._corrected = [comparison.stored(record) for record in records], self.rows
         checked = {row.key for row in stored if row.source.row.checked}
         if WHOSE_FIGURES not in reading.findings.answers and any(self._key(each.row) in checked for each in self.rows):
@@ -306,11 +307,28 @@ class BalancesImporter(LedgerImporter):
 
     @property
     def layout(self) -> Layout:
-        return BALANCES
+        return balances_layout(self.year)
 
     @property
     def memory(self) -> str:
         return self.kind
+
+    def remembers(self, question: str) -> bool:
+        """A column that is headed by a year means something else when another year is imported."""
+        return not re.match(r"column:.*20\d\d", question)
+
+    @property
+    def _span(self) -> tuple[date, date]:
+        until = date.fromisoformat(self.target) if "-" in self.target else None
+        return date(self.year, 1, 1), until or min(date(self.year, 12, 31), self.today)
+
+    def _rows_in(self, reading: Reading) -> list[ScoredRow]:
+        """A list of several years has blank cells for those who were no deputies in this one."""
+        for record in list(reading.records):
+            name, is_blank = record.values["name"], reading.cell(f"cell:{record.row}:points") in {"", *NOTHING}
+            if name and is_blank and not self.people.serving(str(name), *self._span):
+                reading.skip(record, "no_content")
+        return super()._rows_in(reading)
 
     def _scored(self, reading: Reading, record: Record, row: LedgerRow) -> ScoredRow:  # noqa: ARG002 - as inherited
         return ScoredRow(record.row, str(record.values["name"]), row, Decimal(row.quantity))
@@ -337,8 +355,7 @@ class BalancesImporter(LedgerImporter):
         return [each.row for each in rows]
 
     def _row(self, reading: Reading, record: Record) -> LedgerRow | None:
-        until = date.fromisoformat(self.target) if "-" in self.target else None
-        first, last = date(self.year, 1, 1), until or min(date(self.year, 12, 31), self.today)
+        (first, last), until = self._span, "-" in self.target
         mandate = self._mandate(reading, record, first, last, "name") if record.values["name"] else None
         if mandate is None or record.values["points"] is None:
             return None

@@ -39,16 +39,29 @@ def _points(value: object) -> Decimal | None:
     return points
 
 
-def _take_balance(reader: ListReader) -> None:
-    """Of several totals, the one that somebody chose, else the checked one. Another to its right is a question."""
+def _of_year(year: object) -> str:
+    """Return a pattern for the heading of a year's total: 2025年, 2025年度积分."""
+    return rf"{year}(?:年度?)?(?:{_ANY_CHECKED}|(?:{_SUM})?{_SCORE}|[合总]计)?"
+
+
+def _take_balance(reader: ListReader, year: int = 0) -> None:
+    """Take the year's own total, else the one that somebody chose, else the checked one.
+
+    Another total to the right of one that is not certain is a question.
+    """
     header, findings = reader.header, reader.findings
     said = {word: reader.answers.get(f"column:{plain_word(word)}") for word in header.words}
-    patterns = (_CHECKED_SUM, _ANY_CHECKED, rf"{_ANY_CHECKED}|(?:{_SUM})?{_SCORE}|[合总]计")
-    checked_sums, checked, totals = (
+    any_total = rf"{_ANY_CHECKED}|(?:{_SUM})?{_SCORE}|[合总]计"
+    patterns = (_CHECKED_SUM, _ANY_CHECKED, any_total, _of_year(year), _of_year(r"20\d\d"))
+    checked_sums, checked, totals, of_year, dated = (
         [at for at, word in enumerate(header.words) if re.fullmatch(pattern, word) and said[word] != ""]
         for pattern in patterns
     )
     chosen = [at for at, word in enumerate(header.words) if said[word] == "points"]
+    if of_year and (dated != of_year or not checked):
+        told = [at for at in chosen if at in dated]
+        chosen = told or [at for at in of_year if re.search(_CHECK, header.words[at])] or of_year
+        totals = [*totals, *dated, header.column_of("points")]
     place = (chosen or checked_sums or checked or [header.column_of("points")])[-1]
     word, others = header.words[place], [at for at in totals if at != place]
     if header.words.count(word) > 1:
@@ -87,6 +100,13 @@ BALANCES = Layout(
     rearrange=partial(with_upper_headings, names=NAME.words, partial=rf"(?:{_CHECK}|自评|申报){_SCORE}?"),
     complete=_take_balance,
 )
+
+
+def balances_layout(year: int) -> Layout:
+    """Return the layout of a year's totals, which may stand in a column headed by that year."""
+    name, points = BALANCES.columns
+    columns = name, replace(points, like=rf"{points.like}|^{_of_year(year)}$")
+    return replace(BALANCES, columns=columns, complete=partial(_take_balance, year=year))
 
 
 def year_of_totals(data: bytes) -> int | None:

@@ -51,6 +51,7 @@ def keep_answers(importer: Importer, table: TableImport, answers: Mapping[str, s
     """Answers about columns and values are remembered for the office's later tables; the others are for this one."""
     # an empty cell ("value:FIELD:") means something else in every table
     lasting = {key for key in answers if key.startswith(("column:", "value:")) and not key.endswith(":")}
+    lasting = set(filter(importer.remembers, lasting))
     remember(table.congress_id, importer.memory, {key: answers[key] for key in lasting}, undone)
     own = table.answers | {key: answer for key, answer in answers.items() if key not in lasting}
     table.answers = {question: answer for question, answer in own.items() if question not in undone}

@@ -78,6 +78,10 @@ class Importer(ABC):
         """Tables with the same memory share the answers about columns and values."""
         return self.kind
 
+    def remembers(self, question: str) -> bool:  # noqa: ARG002 - for subclasses
+        """Return whether the answer about this column or value holds for later tables too."""
+        return True
+
     def target_of(self, reading: Reading) -> str:  # noqa: ARG002 - for subclasses
         """Return the target that an unchecked upload is meant for, which need not be that of the page."""
         return self.target
@@ -123,7 +127,7 @@ class Importer(ABC):
 
     def remembered(self) -> dict[str, str]:
         known = KnownAnswer.objects.filter(congress=self.by.congress_id, memory=self.memory)
-        return dict(known.values_list("question", "answer"))
+        return {key: answer for key, answer in known.values_list("question", "answer") if self.remembers(key)}
 
     def read(self, data: bytes, answers: dict[str, str] | None = None, *, checked: bool = True) -> Reading:
         """Read a file, with what this office answered before. Only a `checked` one may be shown or saved.

@@ -177,7 +177,7 @@ class SeatedDeputy(_Elected):
 
     @property
     def post(self) -> str:
-        return self._mandate.deputy.employer_title
+        return self._mandate.post
 
     @property
     def category(self) -> str:

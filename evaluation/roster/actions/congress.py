@@ -8,7 +8,7 @@ from types import MappingProxyType
 from typing import Any
 
 from django.db import transaction
-from django.db.models import Case, F, Max, ProtectedError, Q, Value, When
+from django.db.models import Case, F, Max, OuterRef, ProtectedError, Q, Subquery, Value, When
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext
@@ -251,6 +251,9 @@ def _set_end(term: Term, day: date | None) -> int:
     with_term = term.mandates.filter(Q(ended_on=None) | Q(ended_on=term.ended_on, end_reason__in=TERM_ENDED))
     reason = Case(When(end_reason__in=KEPT, then=F("end_reason")), default=Value(gettext("The term ended.")))
     count = with_term.update(ended_on=day, end_reason=reason if day else "")
+    if day is None or term.ended_on is None:
+        post = Deputy.objects.filter(pk=OuterRef("deputy")).values("employer_title")
+        term.mandates.update(last_post=Subquery(post) if day else None)
     term.ended_on = day
     term.save(update_fields=["ended_on"])
     return count

@@ -95,6 +95,8 @@ class Mandate(models.Model):
     # on leave: deferred when the year's list is proposed; without a last day until it is taken back
     leave_reason = models.CharField(_("reason for leave"), max_length=200, blank=True)
     leave_until = models.DateField(_("on leave until"), null=True, blank=True)
+    # the deputy's `employer_title` when the term ended; NULL while it runs, and where that was not kept
+    last_post = models.CharField(max_length=120, null=True, blank=True, editable=False)  # noqa: DJ001 - blank is a value
 
     class Meta:
         ordering = ["pk"]
@@ -104,6 +106,11 @@ class Mandate(models.Model):
 
     def __str__(self) -> str:
         return f"{self.deputy} ({self.get_level_display()})"
+
+    @property
+    def post(self) -> str:
+        """Return the deputy's employer and job title in this term, whatever a later roster says."""
+        return self.deputy.employer_title if self.last_post is None else self.last_post
 
     @property
     def has_last_day(self) -> bool:

@@ -21,12 +21,14 @@ class Rule:
     """`every_years`: within how many years (0: only the term counts). `share` of a group is a year's target.
 
     `term_last_year` is the last year of the term in which anybody can report; 0 when it is not known.
+    `at_least`: the share is a minimum, not an approximate figure.
     """
 
     every_years: int = 3
     once_a_term: bool = True
     share: Fraction = Fraction(1, 3)
     term_last_year: int = 0
+    at_least: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -144,7 +146,7 @@ def _propose_group(name: str, people: list[Candidate], year: int, rule: Rule) ->
     owed.sort(key=lambda pair: (pair[0] > year, bool(pair[1].reported), pair[0]))
     free = [(last, c) for last, c in owed if not c.leave and (last <= year or not _reported(c, year))]
     target = _ceil(rule.share * len(people))
-    chosen = [c.key for _last, c in free[: _quota(owed, free, year, rule, target)]]
+    chosen = [c.key for _last, c in free[: _quota(owed, year, rule, len(people))]]
     later = [(max(last, year + 1), c) for last, c in owed if c.key not in chosen]
     return GroupProposal(
         group=name,
@@ -164,12 +166,11 @@ def _reported(candidate: Candidate, year: int) -> bool:
     return any(y < year for y in candidate.reported)
 
 
-def _quota(
-    owed: list[tuple[int, Candidate]], free: list[tuple[int, Candidate]], year: int, rule: Rule, target: int
-) -> int:
-    """How many this year: the even pace that still meets every deadline; without deadlines, the share."""
-    needed = _pace([last for last, _c in owed], year)
-    return min(max(needed, target) if rule.every_years <= 0 else needed, len(free))
+def _quota(owed: list[tuple[int, Candidate]], year: int, rule: Rule, size: int) -> int:
+    """Return how many report this year: the group's share, or more where the deadlines need a faster pace."""
+    share = rule.share * size
+    target = _ceil(share) if rule.at_least or rule.every_years <= 0 else round(share)
+    return max(_pace([last for last, _c in owed], year), target)
 
 
 def _pace(deadlines: list[int], year: int) -> int:

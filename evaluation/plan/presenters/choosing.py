@@ -45,7 +45,7 @@ class Choosing:
     """A page of those who may report. What is ticked on other pages stays as it is."""
 
     def __init__(self, plan: Plan, by: Membership, number: str = "1") -> None:
-        self.plan, self.number = plan, number
+        self.plan, self.by, self.number = plan, by, number
         self.group_id = by.group_id if by.role == Role.GROUP_LEADER else None
         self.proposal = proposal(plan, self.group_id)
 
@@ -71,7 +71,7 @@ class Choosing:
     def chosen(self) -> set[int]:
         """The mandates on the saved list, or the proposed ones if it is empty."""
         listed = set(self.plan.assessments.values_list("mandate_id", flat=True))
-        return listed or self.named or {mandate.pk for mandate in proposed_mandates(self.plan, self.group_id)}
+        return listed or self.named or {seat.pk for seat in proposed_mandates(self.plan, self.group_id, self.by)}
 
     @cached_property
     def named(self) -> set[int]:
@@ -139,7 +139,7 @@ class Choosing:
 
     @cached_property
     def again(self) -> set[int]:
-        return reporting_again(self.plan)
+        return reporting_again(self.plan, self.by)
 
     @cached_property
     def deferred(self) -> set[int]:
@@ -208,7 +208,7 @@ def _about(group: GroupProposal | None) -> str:
     if group is None:
         return ""
     figures = {"size": group.size, "reported": group.reported, "chosen": len(group.chosen), "share": group.target}
-    if len(group.chosen) <= group.target:
+    if not group.target or len(group.chosen) <= group.target:
         return _("Deputies: %(size)s; reported this term: %(reported)s; proposed this year: %(chosen)s") % figures
     words = _(
         "Deputies: %(size)s; reported this term: %(reported)s. The plan's share is %(share)s a year, but %(chosen)s "

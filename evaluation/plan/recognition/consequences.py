@@ -60,12 +60,13 @@ def after_poor(text: SchemeText) -> Iterator[Finding]:
 
 
 def poor_grades(text: SchemeText) -> Iterator[Finding]:
+    """A rate of the good votes is left to people together with `poor_votes`, which means nothing without this."""
     scale = scale_of(text)
     for consequence in _consequences(text):
         named = set(re.findall(GRADE, consequence.condition)) & set(scale)
         if named and named <= set(scale[1:][-2:]):
             yield Finding("lowest" if named == {scale[-1]} else "two_lowest", (consequence.sentence,))
-        elif not consequence.by_votes:
+        elif not consequence.by_votes or (bounds(consequence.condition)[0].below and not any(grading(text))):
             yield Finding(None, (consequence.sentence,))
 
 

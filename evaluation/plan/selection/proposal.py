@@ -13,7 +13,7 @@ from evaluation.plan.queries import rules_of, schedule_of
 from evaluation.plan.selection.reporting_again import reporting_again
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.roster.coverage import Candidate, Proposal, Rule, deadline, propose, review
-from evaluation.roster.models import Mandate
+from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.queries import coverage_candidates, report_years
 from evaluation.roster.seats.holding import not_ended
 from evaluation.roster.seats.levels import one_to_report
@@ -72,16 +72,17 @@ def _asked(plan: Plan, group_id: int | None, on: date | None = None) -> tuple[li
     rule = Rule(
         every_years=rules.coverage.every_years,
         once_a_term=rules.coverage.once_a_term,
-        share=rules.coverage.share_a_year or Fraction(1),
+        share=rules.coverage.share_a_year or Fraction(0),
+        at_least=rules.coverage.at_least,
         term_last_year=report_years(plan.term)[1],
     )
     return candidates, rule
 
 
-def proposed_mandates(plan: Plan, group_id: int | None = None) -> list[Mandate]:
+def proposed_mandates(plan: Plan, group_id: int | None = None, reader: Membership | None = None) -> list[Mandate]:
     """The proposal's mandates in the order of the roster; where no coverage is stated, who has not reported yet.
 
-    Deputies who report again after a poor result come on top.
+    Deputies who report again after a poor result come on top, as far as `reader` may know.
     """
     mandates = list(eligible(plan, group_id))
     found = proposal(plan, group_id)
@@ -90,7 +91,7 @@ def proposed_mandates(plan: Plan, group_id: int | None = None) -> list[Mandate]:
         chosen = {mandate.pk for mandate in mandates if not any(year <= plan.year for year in reported[mandate.pk])}
     else:
         chosen = set(found.chosen)
-    again = reporting_again(plan)
+    again = reporting_again(plan, reader)
     return [mandate for mandate in mandates if mandate.pk in chosen or mandate.deputy_id in again]
 
 

@@ -79,6 +79,7 @@ READINGS = [
     (SCALE + "评为不称职的，由主任约谈，次年重新述职。", {"after_poor": ["talk", "report_again"]}),
     (SCALE + "对基本称职及以下的代表进行谈话提醒。", {"after_poor": ["talk"], "poor_grades": "two_lowest"}),
     (SCALE + "不称职的，三个月内再次述职。", {"after_poor": ASKED}),
+    (SCALE + "优秀和称职票合计低于70%的，次年再次述职。", {"poor_votes": ASKED, "poor_grades": ASKED}),
     (SCALE + "连续两年不称职的予以约谈。", {"after_poor": SILENT}),
     (SCALE + "不称职票超过收回票数1/3的约谈。", {"poor_votes": {"op": ">", "share": "1/3", "base": "returned"}}),
     ("测评分为称职、基本称职、不称职三个等次，不称职票超过收回票数1/3的，由主席团约谈。", {

@@ -266,6 +266,15 @@ def test_a_typed_problem_has_no_source_until_the_office_states_or_corrects_it(pe
     assert "其中自查1项" in report_of(about.plan)
 
 
+def test_rectification_is_not_called_done_without_an_item_or_with_an_open_one(people):
+    plan, office = year_of(people), sign_in(people.insider)
+    about = after_the_meeting(plan)
+    assert "未列整改事项" in office.get(reverse("year_of", args=[plan.code])).text
+    measure(about, "走访偏少", people.insider)
+    stage = office.get("/").text.partition("<b>整改</b>")[2].partition("</li>")[0]
+    assert ("尚有1项未办结" in stage, "已完成" in stage) == (True, False)
+
+
 def test_the_years_page_says_that_measures_are_open_although_the_stage_is_over(people):
     plan, clerk = year_of(people), people.insider
     item = measure(after_the_meeting(plan), "走访偏少", clerk)

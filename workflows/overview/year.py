@@ -71,6 +71,7 @@ def _dated_steps() -> QuerySet[PlanStep]:
         still_collects=still_collects(),
         next_measure_due=Subquery(rectifying.exclude(due_on=None).order_by("due_on").values("due_on")[:1]),
         open_items=Case(When(stage=Stage.RECTIFICATION, then=open_items), default=0),
+        has_items=Exists(Item.objects.filter(assessment__plan=OuterRef("plan"))),
         has_undated_measure=Exists(rectifying.filter(due_on=None)),
     )
 
@@ -159,10 +160,16 @@ class Year:
         ]
 
     def _still_open(self) -> str:
-        """Return what stands in place of “done” while items outlast their stage."""
+        """Return what stands in place of “done” while items outlast their stage, or where there never was one."""
+        if self.inside and Stage.RECTIFICATION not in self.plan.on_paper and not self._has_items:
+            return _("No items listed")
         count = max((step.open_items for step in self._dated_steps), default=0) if self.inside else 0
         words = _("Stage over; items still open: %d") if self.rules.sign_off else _("Measures drawn up; still open: %d")
         return words % count if count else ""
+
+    @property
+    def _has_items(self) -> bool:
+        return any(step.has_items for step in self._dated_steps)
 
     def _done_on(self, stage: Stage) -> date | None:
         """Never the planned day: where nothing is on record, none."""

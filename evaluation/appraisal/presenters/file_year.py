@@ -126,6 +126,18 @@ class FileYear:
         return next(filter(None, reversed(grades)), "")
 
     @property
+    def votes_without_grade(self) -> list[str]:
+        """Return the votes in words, grade by grade, of a report that has no overall grade to tell it by."""
+        if self.grade:
+            return []
+        if self.result is not None:
+            votes = [(count.grade, count.count) for count in self.result.grades.all()]
+        else:
+            sources = [self.imported.votes if self.imported else [], *(report.votes for report in self.elsewhere)]
+            votes = next(filter(None, reversed(sources)), [])
+        return [_votes_in_words([(grade, count)]) for grade, count in votes if count]
+
+    @property
     def outcome(self) -> str:
         """Return the year's report in a word: its grade, or what became of it. Empty if none was made or planned."""
         if self.result is not None:

@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from django.db.models import Q, Value
+from django.db.models import Q, Value, prefetch_related_objects
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
@@ -97,7 +97,8 @@ class DeputyTerm:
         if told is None or not (outcome := told.outcome):
             return "—" if told else _("Not in office")
         outcome, origin = outcome + mark_of(told), origin_of(told)
-        return _("%(outcome)s (%(origin)s)") % {"outcome": outcome, "origin": origin} if origin else outcome
+        words = _("%(outcome)s (%(origin)s)") % {"outcome": outcome, "origin": origin} if origin else outcome
+        return "\n".join([words, *told.votes_without_grade])
 
 
 def origin_of(year: FileYear) -> str:
@@ -153,6 +154,8 @@ class TermAccount:
         years = years_of([row.mandate for row in empty], self.reader, left_out=False)
         for row in empty:
             row.years = years[row.mandate.pk]
+        ungraded = [told.result for row in empty for told in row.years.values() if told.result and not told.grade]
+        prefetch_related_objects(ungraded, "grades")
 
     @cached_property
     def _measured(self) -> set[tuple[int, str]]:

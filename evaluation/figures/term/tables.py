@@ -34,6 +34,7 @@ class _YearColumn(Column):
             return SafeString("<br>".join(["—", *lines]))
         if origin := origin_of(told):
             lines[0] += format_html(' <small class="soft nowrap">{}</small>', origin)
+        lines[1:1] = [format_html('<small class="nowrap">{}</small>', votes) for votes in told.votes_without_grade]
         return SafeString("<br>".join(lines))
 
     def _links(self, record: DeputyTerm, told: FileYear) -> Iterator[tuple[str, str]]:

@@ -1,7 +1,7 @@
 """When each stage of the year begins and ends. Pure: no Django.
 
 A day belongs to the stages that its part of the sentence names. A stage without a day of its own takes that of the
-phase in whose clause it stands.
+phase in whose clause it stands. A day in a sentence beats the period in the title above it.
 """
 
 import re
@@ -18,6 +18,8 @@ from evaluation.plan.recognition.vocabulary import OFFICES, REPORTED, plain
 
 _REPORT = r"(?:述职\w{0,4}(?:报告|材料|稿)|书面报告)"
 _HAND_IN = r"发至|发送|上交|报送|提交|上报|交|报|送"
+_BREAKS = "，、\t。："
+_LIMIT = rf"(?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)[之以]?内"
 _BODY = r"(?:主席团|常委会|主任会议)"
 # in the order of the year
 STAGES: Mapping[str, str] = {
@@ -61,6 +63,7 @@ class _Days:
     sentence: Sentence
     own: bool  # not the phase's
     for_measures: bool  # the day for planning rectification, which does not say when it ends
+    title: str  # of the clause, if the days stand in it
 
 
 def schedule(text: SchemeText, year: int) -> dict[str, StageDays]:
@@ -89,16 +92,17 @@ def _dated(sentence: Sentence, year: int) -> Iterator[tuple[str, _Days]]:
     phase = _phase(sentence, year)
     for part, own in _parts(plain(sentence), year):
         span = own or phase
-        if own and own.first is None and phase:
+        if own and own.first is None and phase and phase.first and phase.first <= own.last:
             span = replace(own, first=phase.first)
         if span is None or from_meeting(part):
             continue
         words = _OTHERS.sub("", part)
         only_plans = bool(own and own.first is None) and "整改" not in re.sub(PLANS_MEASURES, "", part)
+        title = next((title for title in sentence.titles[-1:] if title in part), "")
         for stage, pattern in STAGES.items():
             if re.search(pattern, words if stage in ("meeting", "feedback") else part):
                 for_measures = only_plans and stage == "rectification"
-                yield stage, _Days(span.first, span.last, sentence, own is not None, for_measures)
+                yield stage, _Days(span.first, span.last, sentence, own is not None, for_measures, title)
 
 
 def _phase(sentence: Sentence, year: int) -> Span | None:
@@ -116,17 +120,19 @@ def _parts(words: str, year: int) -> Iterator[tuple[str, Span | None]]:
         if len(found) < 2:  # noqa: PLR2004 - nothing to cut
             yield piece, found[0] if found else None
             continue
-        starts = [0] + [max(piece.rfind(sign, 0, span.at) for sign in "，、\t。") + 1 or span.at for span in found[1:]]
+        starts = [0] + [max(piece.rfind(sign, 0, span.at) for sign in _BREAKS) + 1 or span.at for span in found[1:]]
         for start, end, span in zip(starts, [*starts[1:], len(piece)], found, strict=True):
             yield piece[start:end], span
 
 
 def _together(found: Sequence[_Days], before: Mapping[str, StageDays]) -> StageDays:
     """One period of all that is said of a stage: its own days before the phase's, the narrower before the wider."""
-    own = [days for days in found if days.own] or list(found)
-    periods = [days for days in own if days.first] or [days for days in found if days.first]
-    first = max((days.first for days in periods if days.first), default=None)
+    stated = [days for days in found if days.own]
+    overruled = {title for days in stated for title in days.sentence.titles if title != days.title}
+    own = [days for days in stated if days.title not in overruled] or list(found)
     last = min(days.last for days in own)
+    periods = [days for days in own if days.first] or [days for days in found if days.first and days.first <= last]
+    first = max((days.first for days in periods if days.first), default=None)
     opening = first or next((days.first for days in reversed(list(before.values())) if days.first <= last), last)
     sentences = tuple(dict.fromkeys(days.sentence for days in own))
     if opening > last:
@@ -167,8 +173,13 @@ def _end_of_work(part: str, named: FromMeeting) -> FromMeeting | None:
     planning = re.search(rf"内[^。；]{{0,20}}?{PLANS_MEASURES}", part)
     if planning is None or re.search("整改", re.sub(PLANS_MEASURES, "", planning[0])):
         return named
-    later = re.search(
-        rf"((?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)[之以]?内)[^，]*(?:整改|完成)", part[planning.end() :]
-    )
+    later = re.search(rf"({_LIMIT})[^，]*(?:整改|完成)", part[planning.end() :])
     away = from_meeting(f"会后{later[1]}") if later else None
     return replace(away, sure=False) if away else None
+
+
+def limit_words(days: StageDays) -> str:
+    """Return the words that end a stage so long after the meeting (会后两个月内完成整改); empty if a day ends it."""
+    words = plain(days.sentences[0])
+    named, limits = from_meeting(words), list(re.finditer(rf"{_LIMIT}[^，。；]*(?:整改|完成)[^，。；]*", words))
+    return f"会后{limits[-1][0]}" if limits and named and named.side == "after" else ""

@@ -150,3 +150,13 @@ def test_the_day_for_planning_measures_is_not_the_end_of_rectification(sentence,
     found = recognise(clean(f"代表述职方案\n一、时间安排\n10月20日至10月25日召开述职评议会。\n{sentence}"), 2026)
     stage = found.schedule.get("rectification")
     assert (stage and f"{stage.last}{'' if stage.sure else '?'}") == last  # "?": the office is asked
+
+
+@pytest.mark.parametrize("between", ["\n1.", "。", "："])
+@pytest.mark.parametrize(("day", "first"), [("12-05", "12-01"), ("12-20", "12-01"), ("11-28", "11-28")])
+def test_a_day_in_a_sentence_beats_the_period_of_its_heading(between, day, first):
+    sentence = f"各乡镇于{int(day[:2])}月{int(day[3:])}日前将述职情况统计表报县人大常委会代表工委。"
+    text = f"代表述职方案\n一、具体步骤\n（三）整改总结阶段（12月上旬）{between}{sentence}"
+    days = recognise(clean(text), 2026).schedule
+    assert (f"{days['reporting'].first:%m-%d}", f"{days['reporting'].last:%m-%d}") == (first, day)
+    assert f"{days['rectification'].last}" == "2026-12-10"

@@ -13,9 +13,9 @@ from evaluation.plan.parties import upward_addressee
 from evaluation.plan.queries import open_term, schedule_of
 from evaluation.plan.schemes.from_text import read
 from evaluation.plan.schemes.of_record import citing, is_standing_rule
-from evaluation.plan.schemes.rescheduling import years_later
+from evaluation.plan.schemes.rescheduling import Days, years_later
 from evaluation.plan.schemes.shipped import preset_named
-from evaluation.plan.states import Source
+from evaluation.plan.states import PlanState, Source, Stage
 from evaluation.plan.transitions import COPY, CREATE
 from evaluation.plan.wording import default_title
 from evaluation.roster.models import Congress, Membership
@@ -73,8 +73,19 @@ def copy_plan(*, plan: Plan, year: int, by: Membership) -> Logged[Plan]:
         copied_from=plan,
     )
     replace_items(copy, [item.text for item in plan.content_items.all()])
-    replace_schedule(copy, years_later(schedule_of(plan), year - plan.year))
+    replace_schedule(copy, years_later(_as_carried_out(plan), year - plan.year))
     return Logged(copy, {"copied_from": plan.pk, "year": year}, about=copy)
+
+
+def _as_carried_out(plan: Plan) -> dict[str, Days]:
+    """Return the schedule; where the plan went down, reporting ends on the day that was set for the returns."""
+    schedule = dict(schedule_of(plan))
+    set_for_returns = Congress.objects.filter(pk=plan.congress_id, returns_due__year=plan.year)
+    due = set_for_returns.values_list("returns_due__due_on", flat=True).first()
+    if due and plan.state == PlanState.SENT_DOWN:
+        first, _last = schedule.get(Stage.REPORTING, (due, due))
+        schedule[Stage.REPORTING] = min(first, due), due
+    return schedule
 
 
 def _cited_anew(plan: Plan, usual: Mapping[str, Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:

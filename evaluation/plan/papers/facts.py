@@ -28,7 +28,7 @@ from evaluation.plan.states import Participation, Source, Stage
 from evaluation.plan.steps import listed_stages
 from evaluation.roster.models import DeputyGroup, Membership
 from evaluation.roster.office import facts_of_office, presidium_of, staff_office_of
-from evaluation.roster.states import Role
+from evaluation.roster.states import Level, Role
 
 LEVEL_WORDS = parties.LEVEL_WORDS
 
@@ -127,7 +127,8 @@ def ballot_facts(rules: Rules) -> dict[str, Any]:
 
 
 def level_word(level: str, plan: Plan) -> str:
-    return parties.level_word(level, plan.congress)
+    """Above the towns, their deputies are those of 乡 and 镇 alike."""
+    return "乡镇" if level == Level.TOWN != plan.congress.level else parties.level_word(level, plan.congress)
 
 
 def period_words(rules: Rules, year: int, subjects: str = DEPUTY) -> str:

@@ -91,9 +91,10 @@ def reported_to(body: str, words: Words = USUAL) -> str:
     return f"{words.vote}结果和{words.debate}情况向{body}书面报告。"
 
 
-def for_towns(levels: list[str]) -> str:
-    """`levels`: 县, 乡镇."""
-    return f"各乡镇人大参照本方案组织{'、'.join(levels)}人大代表述职，并报送述职评议情况统计表。"
+def for_towns(levels: list[str], due: str = "", office: str = "") -> str:
+    """`levels`: 县, 乡镇. `due`: the last day for the returns. `office`: who takes them in."""
+    sends = f"将述职评议情况统计表报送{office}" if office else "报送述职评议情况统计表"
+    return f"各乡镇人大参照本方案组织{'、'.join(levels)}人大代表述职，并{f'于{due}前' * bool(due)}{sends}。"
 
 
 def taking_effect(rules: Rules, organiser: str, approved_by: str = "") -> str:

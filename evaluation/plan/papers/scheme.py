@@ -1,8 +1,9 @@
 """A plan's own papers: the scheme (实施方案), the notices that issue and launch it, and a deferral."""
 
 from collections import Counter
+from collections.abc import Mapping
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 from django.db.models import Min
@@ -24,7 +25,7 @@ from documents.speaking import in_chinese, speaking_of
 from documents.statements.count import day_words
 from documents.statements.plan import concerned
 from evaluation.plan import parties
-from evaluation.plan.from_above import is_for_towns, is_left_to_towns
+from evaluation.plan.from_above import can_go_down, is_for_towns, is_left_to_towns
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.papers import rule_sentences
@@ -41,12 +42,15 @@ from evaluation.plan.papers.facts import (
 )
 from evaluation.plan.parameters import Rules, with_defaults
 from evaluation.plan.queries import approval_of, due_on, list_fingerprint, rules_of, schedule_of, taking_part
+from evaluation.plan.recognition.schedule import limit_words
+from evaluation.plan.schemes.from_text import read
 from evaluation.plan.schemes.of_record import own_scheme
+from evaluation.plan.schemes.rescheduling import Days
 from evaluation.plan.states import OPTIONAL, Delivery, Participation, PlanState, Source, Stage
 from evaluation.plan.wording import default_title, how_decided, own_line_words, warnings_words
-from evaluation.roster.office import organiser_of
-from evaluation.roster.states import Level
+from evaluation.roster.office import organiser_of, staff_office_of
 
+_DAYS_OFF = timedelta(days=9)  # the most by which a holiday moves a copied day
 STAGE_WORDS = {
     Stage.DEPLOYMENT: ("动员部署", "制定并印发方案，部署{w.review}有关工作。"),
     Stage.INVESTIGATION: ("调查研究", "组织调查，形成调查报告。"),
@@ -97,9 +101,7 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         period=period_words(rules, plan.year, plan.subjects),
         items=tuple(plan.content_items.values_list("text", flat=True)),
         reporting=reporting,
-        schedule=tuple(
-            schedule_row(Stage(stage), _period(stage, *span, year=plan.year), shared) for stage, span in dates.items()
-        ),
+        schedule=tuple(_dated_row(plan, Stage(stage), dates, shared) for stage in dates),
         composition=_composition(reporting),
         selection=rule_sentences.selection(rules, has_groups=of_plan["by_groups"])
         + "述职按选区进行。" * rules.by_constituency,
@@ -123,11 +125,31 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         measures_days=rules.measures_days if _is_stated(plan, "measures_days") else 0,
         measures_from_meeting=rules.measures_from_meeting,
         says_what_is_void=_is_stated(plan, "blank_is") or _is_stated(plan, "void_scope"),
-        reported_to=rule_sentences.reported_to(parties.addressee_in_plan(plan), shared.words) * reports_upward
+        reported_to=rule_sentences.reported_to(_addressee(plan), shared.words) * reports_upward
         + _for_towns(plan, rules),
         taking_effect=rule_sentences.taking_effect(rules, shared.organiser, approval.body if approval else "")
         * _is_stated(plan, "approved_by"),
     )
+
+
+def _dated_row(plan: Plan, stage: Stage, dates: Mapping[str, Days], shared: Round) -> ScheduleRow:
+    row = schedule_row(stage, _period(stage, *dates[stage], year=plan.year), shared)
+    limit = _limit_for_rectifying(plan, dates) if stage == Stage.RECTIFICATION else ""
+    return replace(row, work=f"{row.work.removesuffix('。')}，{limit}。") if limit else row
+
+
+def _limit_for_rectifying(plan: Plan, dates: Mapping[str, Days]) -> str:
+    """Quote the scheme that the plan or its model was read from, as long as the plan's days keep to it."""
+    while not hasattr(plan, "scheme_text"):
+        if plan.copied_from is None:
+            return ""
+        plan = plan.copied_from
+    stated = read(plan.scheme_text.text).schedule
+    if not {Stage.MEETING, Stage.RECTIFICATION} <= stated.keys() & dates.keys():
+        return ""
+    allowed = stated[Stage.RECTIFICATION].last - stated[Stage.MEETING].last
+    planned = dates[Stage.RECTIFICATION][1] - dates[Stage.MEETING][1]
+    return limit_words(stated[Stage.RECTIFICATION]) if abs(planned - allowed) <= _DAYS_OFF else ""
 
 
 def _period(stage: str, first: date, last: date, year: int) -> str:
@@ -139,9 +161,16 @@ def _for_towns(plan: Plan, rules: Rules) -> str:
     """A retold scheme gets no sentence of ours."""
     if not (is_for_towns(plan) or plan.state == PlanState.SENT_DOWN) or own_scheme(plan):
         return ""
-    return rule_sentences.for_towns(
-        ["乡镇" if level == Level.TOWN else level_word(level, plan) for level in rules.reporting_level]
-    )
+    levels, due = [level_word(level, plan) for level in rules.reporting_level], due_on(plan, Stage.REPORTING)
+    day = span_words(due, due, plan.year) if due else ""
+    return rule_sentences.for_towns(levels, day, staff_office_of(plan.congress))
+
+
+def _addressee(plan: Plan) -> str:
+    """A county has no standing presidium: in a plan that its towns carry out, it is theirs."""
+    rules = rules_of(plan)
+    is_of_towns = rules.report_to == "presidium" and not rules.report_to_name and can_go_down(plan)
+    return "乡镇人大主席团" if is_of_towns else parties.addressee_in_plan(plan)
 
 
 def _has_quorum(plan: Plan, rules: Rules) -> bool:

@@ -185,11 +185,13 @@ class PlanPage:
 
     @cached_property
     def goes_down(self) -> bool:
-        """Whether sending the draft down is proposed: it lists nobody, and its rules or its text turn to the towns."""
+        """Whether to propose sending it down: it lists nobody, and its rules, text or model turn to the towns."""
         if not (self.can["edit_plan"] and is_left_to_towns(self.plan)):
             return False
         text = self.plan.scheme_text.text if hasattr(self.plan, "scheme_text") else ""
-        return is_for_towns(self.plan) or bool(re.search("各(?:乡|镇|街道)", text))
+        if is_for_towns(self.plan) or re.search("各(?:乡|镇|街道)", text):
+            return True
+        return self.plan.copied_from is not None and self.plan.copied_from.state == PlanState.SENT_DOWN
 
     @cached_property
     def own_scheme(self) -> SchemeText | None:

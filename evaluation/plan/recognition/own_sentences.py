@@ -79,6 +79,7 @@ def _review(match: re.Match[str]) -> _Rules:
 
 def _reported_to(match: re.Match[str]) -> _Rules:
     body, usual = match["body"], {"常委会": "committee", "主席团": "presidium", "上一级人大常委会": "higher"}
+    usual["乡镇人大主席团"] = "presidium"
     if body in usual or body.startswith("代表所属的"):
         return {"report_to": usual.get(body, "own_congress"), "report_to_name": ""}
     return {"report_to": "higher" if body.endswith(("常委会", "常务委员会")) else "named", "report_to_name": body}

@@ -29,7 +29,7 @@ from evaluation.plan.presenters.plan import PlanPage
 from evaluation.plan.queries import draft_fingerprint, reviewers, rules_of, schedule_of
 from evaluation.plan.schemes.rescheduling import reschedule
 from evaluation.plan.schemes.shipped import usual_preset
-from evaluation.plan.states import Stage
+from evaluation.plan.states import PlanState, Stage
 from evaluation.plan.subjects import applying
 from evaluation.plan.transitions import AMEND, CANCEL, CHOOSE, COPY, CREATE, EDIT, PUBLISH
 from evaluation.plan.validation import possible_stages, stages_of
@@ -264,7 +264,16 @@ def copy_plan(request: MemberRequest, code: str) -> HttpResponse:
         YearForm(posted(request), initial={"year": max(page.plan.year + 1, timezone.localdate().year)}, alike=alike),
         template="plan/copy_plan.html",
         facts={"page": page},
-        message=_("The new plan has last year's rules and updated dates. Now choose the deputies."),
-        then=lambda copy: redirect(PlanPage(copy, request.membership).open_step, copy.code),
+        then=partial(_copied, request, page.plan),
         edits=False,
     )
+
+
+def _copied(request: MemberRequest, plan: Plan, copy: Plan) -> HttpResponse:
+    """Go on as last year: to sending down, or to the deputies."""
+    step = PlanPage(copy, request.membership).open_step
+    if plan.state == PlanState.SENT_DOWN and step == "choose_deputies":
+        messages.success(request, _("The new plan has last year's rules and updated dates."))
+        return redirect(reverse("send_down", query={"year": copy.year}))
+    messages.success(request, _("The new plan has last year's rules and updated dates. Now choose the deputies."))
+    return redirect(step, copy.code)

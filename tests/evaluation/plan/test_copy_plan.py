@@ -2,8 +2,9 @@ from datetime import date
 
 from django.utils import timezone
 
-from evaluation.plan.actions import amend_plan, copy_plan, create_plan, edit_plan
+from evaluation.plan.actions import amend_plan, copy_plan, create_plan, edit_plan, read_plan
 from evaluation.plan.models import Plan
+from evaluation.plan.papers.scheme import implementation_plan
 from evaluation.plan.presenters.plan import PlanPage
 from evaluation.plan.queries import schedule_of
 from evaluation.plan.states import PlanState
@@ -49,3 +50,17 @@ def test_the_line_of_a_copied_plan_goes_on_to_what_comes_next(plan: Plan, people
     make_assessment(copy, people.deputy_mandate)
     states = [str(step["state"]) for step in PlanPage(copy, people.insider).steps]
     assert states == ["done", "done", "done", "done", "now"]
+
+
+def test_copies_quote_the_schemes_time_for_rectifying_until_their_days_depart_from_it(people: People) -> None:
+    text = (
+        "代表述职评议方案\n一、时间安排\n9月10日至20日召开述职评议会。测评结果当场宣布。每位代表届内述职一次。\n"
+        "二、整改\n代表应当在会后15日内提出整改措施，两个月内完成整改。"
+    )
+    plan = read_plan(congress=people.town, text=text, year=2026, by=people.insider)
+    for year in (2027, 2028):
+        Plan.objects.filter(pk=plan.pk).update(state=PlanState.RUNNING)
+        plan = copy_plan(plan=plan, year=year, by=people.insider)
+        assert implementation_plan(plan).schedule[-1].work.endswith("，会后两个月内完成整改。")
+    plan.schedule.filter(stage="rectification").update(due_on=date(2028, 12, 20))
+    assert "两个月" not in implementation_plan(plan).schedule[-1].work

@@ -1,6 +1,7 @@
 """A county's plan that its towns carry out."""
 
 import re
+from datetime import date
 from html import unescape
 
 import pytest
@@ -10,11 +11,12 @@ from django.utils import timezone
 
 from evaluation.core.models import Todo
 from evaluation.figures.county.offices import list_offices
-from evaluation.figures.returns.actions import confirm_deputies, store_return, withdraw_return
+from evaluation.figures.returns.actions import confirm_deputies, set_returns_due, store_return, withdraw_return
 from evaluation.figures.returns.contents import Contents, NamedResult
 from evaluation.plan.actions import (
     choose_deputies,
     create_plan,
+    edit_plan,
     publish_plan,
     record_approval,
     send_plan_down,
@@ -22,7 +24,7 @@ from evaluation.plan.actions import (
 )
 from evaluation.plan.errors import NotForTowns
 from evaluation.plan.models import Plan
-from evaluation.plan.queries import rules_of, taking_part
+from evaluation.plan.queries import rules_of, schedule_of, taking_part
 from evaluation.plan.selection.proposal import eligible
 from tests.evaluation.figures.county import story
 from tests.evaluation.single.typed import words_in
@@ -71,7 +73,7 @@ def test_the_voters_scheme_takes_the_countys_level_and_bodies_and_speaks_to_its_
     word = county.approves()
     text = words_in(word)
     assert "本方案经主任会议通过后施行。" in text
-    assert "各乡镇人大参照本方案组织县、乡镇人大代表述职，并报送述职评议情况统计表。" in text
+    assert "各乡镇人大参照本方案组织县、乡镇人大代表述职，并于12月10日前将述职评议情况统计表报送" in text
     assert "主席团" not in text
     clerk, town = story.office("qinghe", "青禾镇人大", "town")
     town.post(reverse("read_plan"), {"file": SimpleUploadedFile("方案.docx", word.content), "year": county.plan.year})
@@ -150,3 +152,21 @@ def test_each_of_two_schemes_has_a_report_that_cites_it(county):
     reports = [words_in(county.browser.get(unescape(link))) for link in (*links, reverse("county_report"))]
     cited = [("向选民述职的实施意见》" in text, "向常委会述职的实施方案》" in text) for text in reports]
     assert cited == [(True, False), (False, True), (True, True)]
+
+
+def test_the_copy_of_a_plan_that_went_down_goes_down_with_the_day_that_was_set(county):
+    plan, year = county.plan, county.plan.year
+    edit_plan(
+        plan=plan, lock_version=plan.lock_version, parameters={"report_to": {"value": "presidium"}}, by=county.clerk
+    )
+    county.approves()
+    send_plan_down(plan=plan, by=county.clerk)
+    set_returns_due(congress=county.congress, year=year, due_on=date(year, 12, 20), by=county.clerk)
+    answer = county.browser.post(reverse("copy_plan", args=[plan.code]), {"year": year + 1})
+    copy = Plan.objects.get(copied_from=plan)
+    assert answer.url == f"{reverse('send_down')}?year={year + 1}"
+    due = schedule_of(copy)["reporting"][1]
+    assert date(year + 1, 12, 20) <= due <= date(year + 1, 12, 22)  # a working day
+    text = words_in(county.browser.get(reverse("paper", args=[copy.code, "plan"])))
+    assert f"于12月{due.day}日前将述职评议情况统计表报送云岚县人大常委会办公室。" in text
+    assert ("向乡镇人大主席团书面报告" in text, "县、镇人大代表" in text) == (True, False)

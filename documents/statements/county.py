@@ -72,6 +72,8 @@ class YearSum:
     under_share: tuple[str, ...] = ()  # the offices under `least_share`, each with its own
     levels_missing: tuple[tuple[str, str], ...] = ()  # an office, and the deputies of whom it gave no figure
     term_of: str = "代表"  # the deputies of whom `coverage` and `complete` are
+    in_term: int = 0  # have reported in the term; `coverage` says so too, unless an office left its deputies blank
+    deputies: int = 0  # as far as the offices state them
 
 
 def _basis(figure: Figure | Share) -> str:
@@ -124,16 +126,17 @@ def _this_year(figures: YearSum) -> str:
 
 
 def _so_far(report: "CountyReport") -> str:
-    coverage, complete = report.figures.coverage, report.figures.complete
-    if not (coverage and coverage.part):
+    figures = report.figures
+    coverage, least, deputies = figures.coverage, "至少" * figures.is_least, figures.term_of
+    if coverage and coverage.part:
+        said = f"本届以来，{coverage.whole}名{deputies}中累计已有{least}{coverage.part}名述职，"
+        said += f"{least}占{coverage.percent}{_basis(coverage)}。"
+    elif figures.in_term > figures.reported.value:
+        said = f"本届以来，累计已有{least}{figures.in_term}名{deputies}述职。"
+    else:
         return ""
-    least = "至少" * report.figures.is_least
-    said = f"本届以来，{coverage.whole}名{report.figures.term_of}中累计已有{least}{coverage.part}名述职，"
-    is_mixed = report.figures.by_roster and coverage.stated_by
-    basis = "（名册所列代表按名册统计，其余只计已报送的）" if is_mixed else _basis(coverage)
-    said += f"{least}占{coverage.percent}{basis}。"
-    is_news = complete and coverage.part < coverage.whole
-    return said + (f"{_listed(complete, report.units)}的{report.figures.term_of}已全部述职。" if is_news else "")
+    is_news = figures.complete and not (coverage and coverage.part == coverage.whole)
+    return said + (f"{_listed(figures.complete, report.units)}的{deputies}已全部述职。" if is_news else "")
 
 
 def _not_in(report: "CountyReport") -> str:
@@ -192,16 +195,17 @@ def _next_steps(report: "CountyReport") -> str:
         steps.append(f"督促{_listed(figures.missing, report.units)}尽快报送情况")
     if (solved := figures.solved) and solved.part < solved.whole:
         steps.append(f"跟踪尚未解决的{_rest(solved, '项')}问题")
-    if (coverage := figures.coverage) and coverage.part < coverage.whole:
-        steps.append(f"安排其余{'' if figures.is_least or figures.missing else _rest(coverage, '名')}代表述职")
+    coverage = figures.coverage
+    if coverage.part < coverage.whole if coverage else 0 < figures.in_term < figures.deputies:
+        rest = _rest(coverage, "名") if coverage and not (figures.is_least or figures.missing) else ""
+        steps.append(f"安排其余{rest}代表述职")
     numerals = [f"{numeral}是" for numeral in NUMERALS] if steps[1:] else [""]
     return "".join(f"{numeral}{step}。" for numeral, step in zip(numerals, steps, strict=False))
 
 
 def table_note(report: "CountyReport") -> str:
     cells = {cell for row in report.offices for cell in astuple(row)}
-    method = "" if report.figures.by_roster else "，不计入合计；覆盖率按两项数字都已填报的单位计算"
-    notes = [f"“—”表示未报送或未填报{method}。"] * ("—" in cells)
+    notes = ["“—”表示未报送、未填报或无法计算。"] * ("—" in cells)
     notes += ["带*的数字有单位或层级未填报，只含已知部分。"] * any(cell.endswith("*") for cell in cells)
     notes += filter(None, [report.figures.coverage_note])
     return f"注：{''.join(notes)}" if notes else ""

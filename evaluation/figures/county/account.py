@@ -190,14 +190,14 @@ def _is_rated(row: NamedResult) -> bool:
     return bool(row.votes or row.grade)
 
 
-def account_of(congress: Congress, year: int) -> Account:
+def account_of(congress: Congress, year: int, reader: Membership | None = None) -> Account:
     """A town's year is its own meetings. A county's has the returns of its towns too, and no deputy twice."""
     received = {stored.sender_id: stored for stored in current_returns(congress, year)}
     offices, sent = list(lower_offices(congress)), traces_of(congress, year)
     if not offices:
-        return Account(congress, year, (), own_year(congress, year), None, sent=sent)
+        return Account(congress, year, (), own_year(congress, year, reader=reader), None, sent=sent)
     below = (LevelFigures(congress.level), *levels_stated([stored.contents for stored in received.values()]))
-    own = own_year(congress, year, below)
+    own = own_year(congress, year, below, reader)
     answers = ReturnedDeputy.objects.filter(
         office_return__congress=congress, office_return__year__lte=year, office_return__replaced_at=None
     ).exclude(mandate=None)

@@ -69,6 +69,11 @@ def rate_of(pairs: Iterable[Pair]) -> Rate | None:
     return rate if rate.whole and rate.part <= rate.whole else None
 
 
+def share_of_all(pairs: Sequence[Pair]) -> Rate | None:
+    """Return the share of all deputies. There is none unless every part and every whole is known."""
+    return None if any(None in pair for pair in pairs) else rate_of(pairs)
+
+
 def _whole_sum(figures: Iterable[int | None]) -> int | None:
     """None unless all of them are stated."""
     listed = list(figures)
@@ -80,12 +85,20 @@ def level_figure(row: LevelFigures, field: str) -> int | None:
     figure = cast("int | None", getattr(row, field))
     if figure is None and row.deputies == 0 and not row.reported:
         return 0
+    if figure is None and field == "reported_in_term" and row.reported == row.deputies:
+        return row.reported
     if field not in {"orally", "in_writing"} or row.reported is None:
         return figure
     other = row.in_writing if field == "orally" else row.orally
     if figure is None and other is not None and other <= row.reported:
         return row.reported - other
     return figure if row.reported else 0
+
+
+def least_in_term(row: LevelFigures) -> int | None:
+    """Return how many are known to have reported in the term: this year's, where the term is left blank."""
+    in_term = level_figure(row, "reported_in_term")
+    return (row.reported or None) if in_term is None else in_term
 
 
 def with_levels(contents: Contents, levels: Iterable[str]) -> Contents:

@@ -1,6 +1,7 @@
 """What a congress did itself in a year, by its plans and its single meetings."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections import Counter
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 
@@ -8,7 +9,7 @@ from django.db.models import Q, QuerySet
 
 from evaluation.archive.papers.year_results import ballots_in_all, meetings_with
 from evaluation.archive.queries import off_the_ballot
-from evaluation.figures.county.disclosure import Results, with_results
+from evaluation.figures.county.disclosure import Results, with_results, without_result
 from evaluation.figures.county.seats import Roster, Seat, level_figures, roster_of
 from evaluation.figures.county.stated import as_stated, figures_stated
 from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, LevelFigures, NamedResult
@@ -22,7 +23,8 @@ from evaluation.plan.states import IN_FORCE, Delivery, Stage, SubjectKind
 from evaluation.rectification.problems.account import accounts_of, counts_of
 from evaluation.result.models import Result
 from evaluation.result.queries import public_results
-from evaluation.roster.models import Congress
+from evaluation.roster.models import Congress, Membership, PriorReport
+from evaluation.roster.queries.people import deputies_behind
 
 _NO_VOTERS = {"committee", "deputies", "colleagues"}  # values of the rule `evaluators`
 
@@ -46,6 +48,13 @@ class OwnYear:
         return replace(self.figures, named=with_results(self.figures.named, results))
 
     @property
+    def with_two_seats(self) -> int:
+        """How many deputies have a seat at several of the levels whose deputies are counted from the roster."""
+        levels = {row.level for row in self.figures.levels if f"{row.level}_deputies" not in self.stated}
+        seats = Counter(deputy for deputy, level in {*self.roster.seats.values()} if level in levels)
+        return sum(count > 1 for count in seats.values())
+
+    @property
     def is_empty(self) -> bool:
         return not (self.results.public or self.results.private or any(row.reported for row in self.figures.levels))
 
@@ -55,8 +64,13 @@ def plans_of_year(congress: Congress, year: int) -> QuerySet[Plan]:
     return Plan.objects.filter(congress=congress, year=year, subjects=SubjectKind.DEPUTY, state__in=IN_FORCE)
 
 
-def own_year(congress: Congress, year: int, below: Sequence[LevelFigures] = ()) -> OwnYear:
-    """Gather the year. `below`: the levels that lower offices hear too, whose term is counted in the sum."""
+def own_year(
+    congress: Congress, year: int, below: Sequence[LevelFigures] = (), reader: Membership | None = None
+) -> OwnYear:
+    """Gather the year. `below`: the levels that lower offices hear too, whose term is counted in the sum.
+
+    `reader`: gets none of the year's imported results if their own is among them.
+    """
     plans = list(plans_of_year(congress, year))
     results = Result.objects.filter(assessment__plan__in=plans)
     rows = results.select_related("assessment__mandate__deputy", "assessment__mandate__constituency")
@@ -65,22 +79,27 @@ def own_year(congress: Congress, year: int, below: Sequence[LevelFigures] = ()) 
     days = _days(meetings)
     roster, reporting = roster_of(congress, year), _who_reported(rated, meetings)
     listed = {_person(about): _reporter_row(congress.name, about, days.get(about.pk)) for about in reporting}
+    levels_below = {row.level for row in below}
+    imported = _imported(congress, year, levels_below, reader)
+    imported = {seat: row for seat, row in imported.items() if seat not in listed}
     recorded = Contents(
         congress.name,
         year,
         meetings=len(meetings),
         voters=_voters(plans, rated),
-        levels=level_figures(roster, plans, reporting, {row.level for row in below}),
-        named=tuple(listed.values()),
+        levels=level_figures(roster, plans, reporting, levels_below, imported),
+        named=(*listed.values(), *map(without_result, imported.values())),
     )
     recorded = _with_problems(recorded, plans)
-    if _met_off_the_record(plans, rated):
+    if imported:  # a list of reports does not say at how many meetings they were heard
+        recorded = replace(recorded, meetings=None, voters=None)
+    elif _met_off_the_record(plans, rated):
         levels = tuple(LevelFigures(row.level, row.deputies) for row in recorded.levels)
         recorded = replace(recorded, meetings=None, voters=None, levels=levels)
 
     published = set(results.filter(public_results()).values_list("pk", flat=True)) if rated else set()
     public: list[NamedResult] = []
-    private: list[NamedResult] = []
+    private = [row for row in imported.values() if row.votes or row.grade]
     for result in latest_results(rated):
         row = listed[_person(result.assessment)] = result_row(congress.name, result, days.get(result.assessment_id))
         (public if result.pk in published else private).append(row)
@@ -88,6 +107,31 @@ def own_year(congress: Congress, year: int, below: Sequence[LevelFigures] = ()) 
     stated, reporters = figures_stated(congress, year), {seat: listed[seat] for seat in seats}
     rating = [plan for plan in plans if any(result.assessment.plan_id == plan.pk for result in rated)]
     return OwnYear(as_stated(recorded, stated), Results(public, private), recorded, stated, roster, reporters, rating)
+
+
+def _imported(
+    congress: Congress, year: int, below: Collection[str], reader: Membership | None
+) -> dict[Seat, NamedResult]:
+    """Return the year's reports from the roster and the list of earlier reports, but for those of lower offices."""
+    reports = PriorReport.objects.filter(mandate__deputy__congress=congress, year=year)
+    reports = reports.exclude(mandate__level__in=below).select_related("mandate__deputy", "mandate__constituency")
+    rows = {
+        (report.mandate.deputy_id, report.mandate.level): _imported_row(congress.name, report)
+        for report in reports.order_by("pk")
+    }
+    rated = {deputy for (deputy, _level), row in rows.items() if row.votes or row.grade}
+    if reader and rated and not rated.isdisjoint(deputies_behind(reader.user)):
+        return {seat: without_result(row) for seat, row in rows.items()}
+    return rows
+
+
+def _imported_row(office: str, report: PriorReport) -> NamedResult:
+    mandate, counts = report.mandate, dict(report.votes)
+    abstained, _invalid = counts.pop("弃权", None), counts.pop("无效", None)
+    row = NamedResult(office, mandate.deputy.name, mandate.level, str(mandate.constituency or ""), day=report.day)
+    if not (counts or report.grade):
+        return row
+    return replace(row, voters=report.voters, votes=tuple(counts.items()), abstained=abstained, grade=report.grade)
 
 
 def latest_results(rated: Iterable[Result]) -> list[Result]:

@@ -25,7 +25,6 @@ from evaluation.figures.county.tables import (
     Figures,
     coverage_notes,
     figures_by_level,
-    figures_of,
     figures_of_row,
     gaps_in,
     offices_under_share,
@@ -89,8 +88,6 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
 
     def stated_by(name: str) -> int:
         count = sum(getattr(figures, name) is not None for figures in stated)
-        if name == "coverage":  # an office without a rate of its own may give that of one level
-            count = sum(figures_of([contents]).coverage is not None for contents in account.returns)
         return count if name in total.partial else 0
 
     def figure(name: str) -> Figure:
@@ -101,7 +98,6 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
     scales = results_by_scale("", leaving).values()
     graded = sum(count for scale in scales for _grade, count in scale.grades)
     ungraded = sum(scale.deputies or 0 for scale in scales) - graded if graded else 0
-    is_roster_alone = all(same.seats for same in levels)  # its coverage is over all offices, whatever they left blank
     return YearSum(
         received=len(account.lower) - len(account.missing),
         missing=tuple(name for name, figures in lower if figures is None),
@@ -116,7 +112,9 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         ),
         orally=total.orally or 0,
         in_writing=total.in_writing or 0,
-        coverage=_share(total.coverage, 0 if is_roster_alone else stated_by("coverage")),
+        coverage=_share(total.coverage),
+        in_term=total.in_term or 0,
+        deputies=total.deputies or 0,
         complete=tuple(name for name, figures in lower if figures and _is_complete(figures)),
         scales=tuple(map(_scale_sum, scales)),
         withheld=withheld_in(leaving),
@@ -124,7 +122,7 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         solved=_share(total.solved_rate, stated_by("solved_rate")),
         solved_in_all=figure("solved"),
         grades_left_out=max(ungraded, disclosure.grades_left_out),
-        year_share=_share(total.year_share, stated_by("year_share")),
+        year_share=_share(total.year_share),
         least_share=share_words(account.least_share) if account.least_share else "",
         coverage_note="".join([*gaps_in(account), *coverage_notes(account)]),
         is_least=total.is_least,
@@ -144,7 +142,7 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
 
 def _term_of(account: Account) -> str:
     """Name the deputies whom the coverage is about, unless it has those of the congress and those of the towns."""
-    levels = [level for level, figures in figures_by_level(account).items() if figures.coverage]
+    levels = [level for level, figures in figures_by_level(account).items() if figures.deputies or figures.in_term]
     is_all = "" in levels or {account.congress.level, Level.TOWN} <= {*levels}
     return "代表" if is_all else "、".join(_deputies_called(level, account.congress) for level in levels)
 
@@ -166,7 +164,7 @@ def _deputies_called(level: str, congress: Congress) -> str:
     return f"{'乡镇' if level == Level.TOWN else level_word(level, congress)}人大代表"
 
 
-def _share(rate: Rate | None, stated_by: int) -> Share | None:
+def _share(rate: Rate | None, stated_by: int = 0) -> Share | None:
     return Share(rate.part, rate.whole, percent_text(rate.part, rate.whole), stated_by) if rate else None
 
 

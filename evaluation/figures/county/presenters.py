@@ -22,7 +22,7 @@ from evaluation.figures.models import OfficeReturn
 from evaluation.figures.returns.contents import Scale, UnnamedTotal
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import rules_of
-from evaluation.plan.states import IN_FORCE, Stage, SubjectKind
+from evaluation.plan.states import IN_FORCE, PlanState, Stage, SubjectKind
 from evaluation.plan.validation import stages_of
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.requests import MemberRequest
@@ -35,7 +35,8 @@ def years_of(request: HttpRequest, congress: Congress) -> tuple[int, list[int]]:
     """The year that is asked for, else the latest one with a plan or a return; and the years to choose from."""
     this_year = timezone.localdate().year
     near = Q(congress=congress) | Q(congress__parent=congress)
-    plans = Plan.objects.filter(near, subjects=SubjectKind.DEPUTY, state__in=IN_FORCE).order_by().values_list("year")
+    under_way = Plan.objects.filter(near, subjects=SubjectKind.DEPUTY, state__in=(*IN_FORCE, PlanState.SENT_DOWN))
+    plans = under_way.order_by().values_list("year")
     returns = OfficeReturn.objects.filter(congress=congress).order_by().values_list("year")
     used = {year for (year,) in plans.union(returns)}
     latest = max((year for year in used if year <= this_year), default=this_year)
@@ -80,7 +81,7 @@ class SumPage:
 
     @cached_property
     def _whole(self) -> Account:
-        account = account_of(self.reader.congress, self.year)
+        account = account_of(self.reader.congress, self.year, self.reader)
         return account.afresh() if self.is_afresh else account
 
     @cached_property
@@ -158,11 +159,19 @@ class SumPage:
     @property
     def coverage_chart(self) -> dict[str, Any] | None:
         account = self.account
-        rates = [(row, tables.figures_of_row(account, row).coverage) for row in account.rows]
-        rows = [(tables.office_name(account, row), [rate.part, rate.whole - rate.part]) for row, rate in rates if rate]
-        series = [_("Reported this term"), _("Still to report")]
-        chart = {"title": _("Coverage this term"), "head": _("Reporting office"), "series": series, "whole": True}
-        return {**chart, "patterns": ["g1", "sand"], "rows": rows} if rows else None
+        by_office = [(tables.office_name(account, row), tables.figures_of_row(account, row)) for row in account.rows]
+        rates = [(name, figures, rate) for name, figures in by_office if (rate := figures.coverage)]
+        is_least = any(figures.is_least for _name, figures, _rate in rates)
+        chart = {
+            "title": _("Coverage this term"),
+            "head": _("Reporting office"),
+            "series": [_("Reported this term"), _("Not known to have reported") if is_least else _("Still to report")],
+            "whole": True,
+            "patterns": ["g1", "sand"],
+            "rows": [(name, [rate.part, rate.whole - rate.part]) for name, _figures, rate in rates],
+            "values": [figures.marked("coverage", f"{rate.part}/{rate.whole}") for _name, figures, rate in rates],
+        }
+        return chart if rates else None
 
 
 def _votes_chart(scale: Scale, totals: Sequence[UnnamedTotal]) -> dict[str, Any] | None:

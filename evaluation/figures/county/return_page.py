@@ -87,6 +87,8 @@ class ReturnPage:
         blank = _("The exact figure is not known, so it is left blank.")
         notes = [term_note(level, same) + blank for level, same in self.account.by_level.items() if same.is_least]
         notes += known_parts(self.account)
+        if (own := self.account.own) and not self.account.lower and (count := own.with_two_seats):
+            notes.append(_("Deputies of two levels, who are counted at one of them only: %s.") % count)
         if len(totals := self.leaving.contents.unnamed) > 1 and not all(total.level for total in totals):
             notes.append(_("In part four, 不分层级 holds deputies of several levels, who are in no other row."))
         return [*notes, *filter(None, [withheld_note(self.account, with_names=self.names == _RESULTS)])]

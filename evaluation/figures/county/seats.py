@@ -29,14 +29,19 @@ class Roster:
 
 
 def level_figures(
-    roster: Roster, plans: Sequence[Plan], reporting: Sequence[Assessment], below: Collection[str]
+    roster: Roster,
+    plans: Sequence[Plan],
+    reporting: Sequence[Assessment],
+    below: Collection[str],
+    imported: Collection[Seat] = (),
 ) -> tuple[LevelFigures, ...]:
     """Return a row for each level that the plans cover or that has reported.
 
     `reporting`: who reported this year. `below`: the levels that lower offices hear too, of which a row says only who
-    reported here.
+    reported here. `imported`: who else reported this year, in a way that is not known.
     """
     heard_this_year = {(about.mandate.deputy_id, about.mandate.level) for about in reporting if about.mandate}
+    heard_this_year.update(imported)
     heard_in_term = heard_this_year | roster.heard_so_far
     levels_in_use = {level for plan in plans if plan.is_year for level in rules_of(plan).reporting_level}
     levels_in_use |= {level for _deputy, level in heard_in_term}
@@ -53,13 +58,15 @@ def level_figures(
         ways = Counter(about.delivery for about in reporting if (about.mandate.level if about.mandate else "") == level)
         deputies: int | None = seated_by_level[level]
         in_term: int | None = heard_by_level[level]
-        if not ways and (not deputies or level in below):
+        others = sum(seat[1] == level for seat in imported)
+        if not (ways or others) and (not deputies or level in below):
             continue  # the congress has no such deputies, or leaves them all to its lower offices
         if not deputies or level in below:
             deputies = in_term = None
         elif in_term != deputies and not knows_who_is_left:
             in_term = None
-        rows.append(LevelFigures(level, deputies, ways.total(), ways[Delivery.ORAL], ways[Delivery.WRITTEN], in_term))
+        orally, in_writing = (None, None) if others else (ways[Delivery.ORAL], ways[Delivery.WRITTEN])
+        rows.append(LevelFigures(level, deputies, ways.total() + others, orally, in_writing, in_term))
     return tuple(rows) or (LevelFigures("", reported=0),)
 
 

@@ -1,9 +1,9 @@
 """The tables of the sum, for its page and for the 汇总表 in Excel. An empty cell is a figure that nobody stated."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
-from itertools import chain
 
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
@@ -24,12 +24,14 @@ from evaluation.figures.county.adding import (
     Rate,
     better_grades,
     better_share,
+    least_in_term,
     level_figure,
     levels_unknown,
     office_figures,
     rate_of,
     results_by_scale,
     rows_for,
+    share_of_all,
     stated_sum,
     withheld_in,
 )
@@ -86,9 +88,6 @@ def figures_of_row(account: Account, row: OfficeRow) -> Figures:
     """The congress's own meetings have no deputies of their own: those belong to the towns."""
     figures = figures_of([row.contents] if row.contents else [])
     figures = _with_share_asked(account, figures, row.contents.levels if row.contents else ())
-    if row.contents and levels_unknown(row.contents):  # the rate of one level is not the office's
-        share = None if "year_share" in figures.partial else figures.year_share
-        figures = replace(figures, coverage=None, year_share=share)
     is_own = bool(account.lower) and row.office == account.congress
     return replace(figures, deputies=None, in_term=None, coverage=None, year_share=None) if is_own else figures
 
@@ -98,9 +97,7 @@ def _with_share_asked(account: Account, figures: Figures, rows: Sequence[LevelFi
     if not (levels := account.share_levels):
         return figures
     pairs = [(row.reported, row.deputies) for row in rows if row.level in levels]
-    is_partial = None in chain(*pairs) or any(not row.level for row in rows)
-    partial = figures.partial | {"year_share"} if is_partial else figures.partial - {"year_share"}
-    return replace(figures, year_share=rate_of(pairs), partial=partial)
+    return replace(figures, year_share=share_of_all(pairs) if all(row.level for row in rows) else None)
 
 
 def _of_share_levels(account: Account, words: str) -> str:
@@ -112,7 +109,7 @@ def _of_share_levels(account: Account, words: str) -> str:
 def _counts_without_level(account: Account) -> bool:
     """Whether an office's deputies include some of the roster's, without saying how many."""
     rows = [each for row in account.lower if row.contents for each in row.contents.levels]
-    return any(each.deputies and not each.level for each in rows)
+    return any((each.deputies or least_in_term(each)) and not each.level for each in rows)
 
 
 def total_of(account: Account) -> Figures:
@@ -127,7 +124,7 @@ def total_of(account: Account) -> Figures:
 def _of_levels(returns: Sequence[Contents], levels: Collection[LevelRows], own: str = "") -> Figures:
     figures = _figures(returns, [row for same in levels for row in same.counted], own)
     partial = figures.partial | _OF_TERM if any(same.has_blank for same in levels) else figures.partial
-    return replace(figures, partial=partial, is_least=any(same.is_least for same in levels))
+    return replace(figures, partial=partial, is_least=figures.is_least or any(same.is_least for same in levels))
 
 
 def _figures(returns: Sequence[Contents], rows: Sequence[LevelFigures], own: str = "") -> Figures:
@@ -138,18 +135,23 @@ def _figures(returns: Sequence[Contents], rows: Sequence[LevelFigures], own: str
         "raised": office_figures(returns, "problems_raised", own),
         "solved": office_figures(returns, "problems_solved", own),
     }
-    covered = list(zip(counts["in_term"], counts["deputies"], strict=True))
     with_problems = [each for each in returns if office_figures([each], "problems_raised", own)]
     solved = [(each.problems_solved, each.problems_raised) for each in with_problems]
     partial = {name for name, figures in counts.items() if None in figures}
-    this_year = list(zip(counts["reported"], counts["deputies"], strict=True))
-    rates = {"coverage": covered, "solved_rate": solved, "year_share": this_year}
-    partial |= {name for name, pairs in rates.items() if None in chain(*pairs)}
+    if is_least := "in_term" in partial:
+        partial.add("coverage")
+        counts["in_term"] = [least_in_term(row) for row in rows]
+    if any(None in pair for pair in solved):
+        partial.add("solved_rate")
     sums = {name: stated_sum(figures) for name, figures in counts.items()}
     return Figures(
-        **sums, coverage=rate_of(covered), solved_rate=rate_of(solved), year_share=rate_of(this_year),
-        partial=frozenset(partial), is_least=False,
-    )  # fmt: skip
+        **sums,
+        coverage=None if "deputies" in partial else rate_of([(sums["in_term"], sums["deputies"])]),
+        solved_rate=rate_of(solved),
+        year_share=share_of_all(list(zip(counts["reported"], counts["deputies"], strict=True))),
+        partial=frozenset(partial),
+        is_least=is_least,
+    )
 
 
 def figures_by_level(account: Account) -> dict[str, Figures]:
@@ -187,22 +189,30 @@ def coverage_notes(account: Account) -> Iterator[str]:
 
 def gaps_in(account: Account) -> list[str]:
     """Name each office with the figures that it left out, and that the sum therefore lacks."""
-    by_level, gaps = account.by_level, []
-    words = {column.field: column.words[0] for column in (*columns.OFFICE_FIGURES, *columns.LEVEL_FIGURES)}
+    by_level = account.by_level
+    offices: dict[str, list[str]] = defaultdict(list)
     for row in account.lower:
-        if row.contents is None:
-            continue
-        left_out = [column.words[0] for column in columns.OFFICE_FIGURES if getattr(row.contents, column.field) is None]
-        for level, same in by_level.items():
-            fields = [field for field in LEVEL_FIELDS if any(level_figure(each, field) is None for each in same.rows)]
-            rows = rows_for(row.contents, level)
-            lacking = [words[field] for field in fields if any(level_figure(each, field) is None for each in rows)]
-            lacking = ["各项数字"] if len(lacking) == len(LEVEL_FIELDS) else lacking
-            left_out += [f"{'、'.join(lacking)}（{columns.LEVEL_WORDS[level]}）"] * bool(lacking)
-        if left_out:
-            facts = {"office": office_name(account, row), "figures": "、".join(left_out)}
-            gaps.append(_("%(office)s did not state: %(figures)s.") % facts)
-    return gaps
+        if row.contents and (left_out := "、".join(_left_out(row.contents, by_level))):
+            offices[left_out].append(office_name(account, row))
+    words = _("%(office)s did not state: %(figures)s.")
+    return [words % {"office": "、".join(names), "figures": left_out} for left_out, names in offices.items()]
+
+
+def _left_out(contents: Contents, by_level: Mapping[str, LevelRows]) -> Iterator[str]:
+    """Name each blank figure once, with its levels unless it is blank at all of them."""
+    yield from (column.words[0] for column in columns.OFFICE_FIGURES if getattr(contents, column.field) is None)
+    unknown = levels_unknown(contents)
+    rows = [row for level in by_level if level not in unknown for row in rows_for(contents, level)]
+    for column in (columns.DEPUTIES, columns.REPORTED, columns.IN_TERM):
+        blank = [row.level for row in rows if level_figure(row, column.field) is None]
+        if any(level_figure(row, column.field) is None for level in blank for row in by_level[level].rows):
+            yield column.words[0] + _levels_named(blank) * (len(blank) < len(rows))
+    if unknown:
+        yield f"各项数字{_levels_named(unknown)}"
+
+
+def _levels_named(levels: Sequence[str]) -> str:
+    return f"（{'、'.join(columns.LEVEL_WORDS[level] for level in levels)}）"
 
 
 def known_parts(account: Account) -> Iterator[str]:

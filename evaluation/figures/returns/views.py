@@ -17,7 +17,8 @@ from documents.downloads import download
 from documents.forms.answering import posted
 from documents.forms.fields import LONGEST_REASON
 from evaluation.archive.errors import OwnCase
-from evaluation.core.views import answer, only_who_may, year_asked
+from evaluation.core.views import answer, only_who_may
+from evaluation.figures.county.presenters import years_of
 from evaluation.figures.returns import actions
 from evaluation.figures.returns.dropping import FileQuestion, Preview, forget_files, keep_files
 from evaluation.figures.returns.forms import REASON_HELP, DropForm, MatchesForm, ReceivedForm, TypedForm
@@ -31,6 +32,11 @@ from evaluation.roster.requests import MemberRequest
 _SUM = "subordinates"
 
 
+def _year(request: MemberRequest) -> int:
+    """Return `?year=`, else the year that the sum shows."""
+    return years_of(request, request.membership.congress)[0]
+
+
 def _address(name: str, year: int) -> str:
     return f"{reverse(name)}?year={year}"
 
@@ -39,7 +45,7 @@ def _address(name: str, year: int) -> str:
 @only_who_may(STORE_RETURN)
 def returns_in(request: MemberRequest) -> HttpResponse:
     """Drop the files for `?year=`."""
-    congress, year = request.membership.congress, year_asked(request)
+    congress, year = request.membership.congress, _year(request)
 
     def keep(*, returns: list[Any], **more: Any) -> None:
         keep_files(uploads=[(file.name, file.read()) for file in returns], year=year, **more)
@@ -115,7 +121,7 @@ def _after_saving(request: MemberRequest, year: int) -> str:
 @only_who_may(STORE_RETURN)
 def return_typed(request: MemberRequest) -> HttpResponse:
     """Type the totals for `?year=`. `?office=` chooses the office by its code, with the return that counts now."""
-    congress, year, office = request.membership.congress, year_asked(request), request.GET.get("office", "")
+    congress, year, office = request.membership.congress, _year(request), request.GET.get("office", "")
     offices = lower_offices(congress)
     if request.method == "GET" and not offices.filter(code=office).exists():
         return render(request, "figures/returns/typed.html", {"year": year, "offices": offices})
@@ -135,7 +141,7 @@ def return_typed(request: MemberRequest) -> HttpResponse:
 @only_who_may(CONFIRM_DEPUTIES)
 def returned_deputies(request: MemberRequest) -> HttpResponse:
     """Say who the named rows of `?year=` are."""
-    congress, year = request.membership.congress, year_asked(request)
+    congress, year = request.membership.congress, _year(request)
     return answer(
         request,
         partial(actions.confirm_deputies, congress=congress),

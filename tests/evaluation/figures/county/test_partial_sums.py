@@ -63,8 +63,7 @@ def test_page_workbook_and_annex_mark_the_same_sums(county):
         90,
         "49*",
         10,
-        "至少24*",
-        "至少49*",
+        "至少26*",
         "17*",
         21,
         "64.7*",
@@ -72,9 +71,9 @@ def test_page_workbook_and_annex_mark_the_same_sums(county):
     of_district = next(row for row in rows if row[0] == Level.DISTRICT.label)
     assert of_district[1:5] == [9, 4, "至少4*", "至少44.4*"]
     by_office, by_level = [row for row in rows if row[0] == "合计"][:2]
-    assert by_office[4:8] == by_level[1:5]
+    assert by_office[4:7] == by_level[1:4]
     for words in (page, report):
-        assert all(marked in words for marked in ("49*", "24*", "17*"))
+        assert all(marked in words for marked in ("49*", "26*", "17*"))
     assert all("带*的" in words for words in (page, report, str(rows)))
 
 
@@ -92,7 +91,7 @@ def test_deputies_whom_only_the_roster_counts_have_a_row_and_are_not_ascribed_to
     assert next(row for row in sheet.values if row[0] == "名册中其余代表")[4] == 5
     assert "名册中其余代表" in county.get(reverse("subordinates")).text
     report = words_in(county.get(reverse("county_report")))
-    assert "至少占49%（名册所列代表按名册统计，其余只计已报送的）。" in report
+    assert "本届以来，累计已有至少26名代表述职。" in report
     assert "北山镇尚未报送，除按名册统计的人数外，未计入本报告。" in report
 
 

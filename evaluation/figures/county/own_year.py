@@ -12,7 +12,7 @@ from evaluation.archive.queries import off_the_ballot
 from evaluation.figures.county.disclosure import Results, with_results, without_result
 from evaluation.figures.county.seats import Roster, Seat, level_figures, roster_of
 from evaluation.figures.county.stated import as_stated, figures_stated
-from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, LevelFigures, NamedResult
+from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, LevelFigures, NamedResult, Scale
 from evaluation.meeting.models import AgendaItem, Attendee, Meeting, StepDone
 from evaluation.meeting.proceedings.course import silent_at
 from evaluation.meeting.states import Presence
@@ -122,7 +122,16 @@ def _imported(
     rated = {deputy for (deputy, _level), row in rows.items() if row.votes or row.grade}
     if reader and rated and not rated.isdisjoint(deputies_behind(reader.user)):
         return {seat: without_result(row) for seat, row in rows.items()}
-    return rows
+    scale = max((row.scale for row in rows.values()), key=len, default=())
+    return {seat: _on_scale(row, scale) for seat, row in rows.items()}
+
+
+def _on_scale(row: NamedResult, scale: Scale) -> NamedResult:
+    """Give a row the grades whose cells the list left empty beside its other votes."""
+    votes = dict(row.votes)
+    if not votes or votes.keys() - scale:
+        return row
+    return replace(row, votes=tuple((grade, votes.get(grade, 0)) for grade in scale))
 
 
 def _imported_row(office: str, report: PriorReport) -> NamedResult:

@@ -99,7 +99,9 @@ class ReturnPage:
 
     @cached_property
     def scale(self) -> Scale:
-        return scale_of_year(self.account.congress, self.account.year)
+        own = self.account.own
+        of_results = own.in_full.scales if own and not (own.plans or self.account.lower) else ()  # imported ones
+        return of_results[0] if of_results else scale_of_year(self.account.congress, self.account.year)
 
     def _query(self, names: str) -> str:
         afresh = "&afresh=yes" if self.request.GET.get("afresh") == "yes" else ""

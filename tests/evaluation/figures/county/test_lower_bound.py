@@ -115,3 +115,15 @@ def test_a_county_does_not_count_imported_reports_as_its_own_meetings(county, pe
     PriorReport.objects.create(mandate=county.seats[3], year=county.year)
     county.gets(people.town, LevelFigures("district", 2, 1, 1, 0, 1), names=(3,))
     assert total_of(county.account).reported == 4
+
+
+def test_an_empty_cell_of_an_imported_list_makes_no_scale_of_its_own(people, history):
+    PriorReport.objects.filter(year=history, mandate__deputy__name="代表0").update(votes=[["优秀", 30]])
+    (total,) = account_of(people.town, history).as_return().unnamed
+    assert total.votes == (("优秀", 70), ("称职", 14))
+
+
+def test_withheld_imported_results_still_head_the_return_with_their_grades(people, history):
+    PriorReport.objects.filter(year=history, mandate__deputy__name="代表0").delete()
+    page = sign_in(people.insider).get(reverse("own_return"), {"year": history}).text
+    assert (">称职</th>" in page, "基本满意" in page) == (True, False)

@@ -265,7 +265,7 @@ class Preview:
                 label = _("%(question)s The answer also holds for row %(rows)s.") % {"question": label, "rows": further}
             too_long = self.files[number].answers.get(question) if "conflict" in first.facts else ""
             questions.append(
-                FileQuestion(key, label, _choices(first), too_long or self._earlier_reason(reading, first))
+                FileQuestion(key, label, _choices(first), answer=too_long or self._earlier_reason(reading, first))
             )
         return questions
 

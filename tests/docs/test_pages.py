@@ -22,6 +22,7 @@ LINK = re.compile(r"!?\[[^\]]*\]\(([^)\s]+)\)")
 READ = re.compile(r"""(?:env(?:\.\w+)?|environ\.get)\(\s*"([A-Z_]+)\"""")
 OF_THE_MAKEFILE = {
     "OFFICES",
+    "ONLY",
     "STORY",
     "SHRINK",
     "FOLDER",

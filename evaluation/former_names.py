@@ -390,6 +390,9 @@ keep_names(
         ),
         "evaluation.suggestion.deadlines": now_in("evaluation.cases.deadlines", "months_after"),
         "evaluation.suggestion.forms.fields": now_in("evaluation.former.fields", "DAY"),
+        "evaluation.suggestion.intake.corrections": now_in(
+            "evaluation.former.functions", "earlier_version", "is_addition"
+        ),
         "evaluation.suggestion.papers": now_in("evaluation.suggestion.papers.yearly_report", "handling_report"),
         "evaluation.suggestion.sheet": now_in("evaluation.former.readers", "read_answers"),
     }

@@ -1,6 +1,7 @@
 """Functions, classes and lists that nothing of today needs."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
+from difflib import SequenceMatcher
 from typing import NamedTuple
 
 from django.db.models import Model, QuerySet
@@ -16,8 +17,11 @@ from evaluation.rectification.models import Item
 from evaluation.rectification.queries import DONE, items
 from evaluation.result.models import Result
 from evaluation.result.transitions import FEED_BACK
+from evaluation.roster.importing.differences import Row
 from evaluation.roster.importing.importer import ISSUED_SINCE
 from evaluation.roster.models import Membership, TableImport
+from evaluation.suggestion.intake.checking import ListedSuggestion
+from evaluation.suggestion.intake.corrections import ALIKE, StoredSuggestion
 
 # Lists said which event outdates which kinds of paper. Papers are now compared with the facts.
 NO_KINDS: tuple[str, ...] = ()
@@ -61,3 +65,16 @@ def permit_informer(by: Membership, act: str, result: Result) -> None:  # noqa: 
 def settled_after_sealing(plan: Plan) -> QuerySet[Item]:
     """Items that were signed off, discontinued or carried over after the year was sealed."""
     return items().filter(assessment__plan=plan, after_sealing=True, state__in=DONE)
+
+
+def is_addition(before: Row, after: Row) -> bool:
+    """Whether a row of suggestions only adds a reply, a rating or the mark as a key suggestion."""
+    return bool(before.values[:2] == after.values[:2])  # type: ignore[index]
+
+
+def earlier_version(row: ListedSuggestion, outgoing: Collection[StoredSuggestion]) -> StoredSuggestion | None:
+    """The suggestion with the row's title, or with its number and a title like it."""
+    same = (each for each in outgoing if each.particulars.title == row.title)
+    numbered = (each for each in outgoing if each.suggestion.number == row.number)
+    alike = (each for each in numbered if SequenceMatcher(None, each.particulars.title, row.title).ratio() >= ALIKE)
+    return min(same, key=lambda each: each.suggestion.number != row.number, default=None) or next(alike, None)

@@ -13,7 +13,6 @@ from django.utils.translation import gettext_lazy, ngettext
 from documents.errors import Refusal
 from evaluation.core import todos
 from evaluation.core.errors import DayInFuture, DayTooEarly
-from evaluation.core.forms.scans import ScannedFile
 from evaluation.core.recording import recording
 from evaluation.roster.errors import PreviewGone
 from evaluation.roster.importing.differences import Row
@@ -22,19 +21,18 @@ from evaluation.roster.importing.replacing import History, Replacement, Replacin
 from evaluation.roster.models import Membership, TableImport
 from evaluation.roster.saving.removals import Removal
 from evaluation.suggestion import actions
-from evaluation.suggestion.actions.importing import check_list_untouched, remove_listed, undo_list
+from evaluation.suggestion.actions.correcting import (
+    check_corrections_untouched,
+    last_steps,
+    remove_added,
+    save_corrections,
+)
+from evaluation.suggestion.actions.importing import check_list_untouched, remove_listed, remove_unused_units, undo_list
 from evaluation.suggestion.actions.undoing import before_reply, reply_step, undo_reply
 from evaluation.suggestion.forms.moves import AnswerForm
 from evaluation.suggestion.intake.checking import ListCheck, ListedSuggestion
 from evaluation.suggestion.intake.columns import WHOLE_LIST, read_raisers
-from evaluation.suggestion.intake.corrections import (
-    ListComparison,
-    Particulars,
-    StoredSuggestion,
-    earlier_versions,
-    is_addition,
-)
-from evaluation.suggestion.intake.differences import Differences
+from evaluation.suggestion.intake.corrections import Correction, ListComparison, account_of, correction_of, pair_rows
 from evaluation.suggestion.intake.outcomes import Outcome, outcome_columns
 from evaluation.suggestion.models import Intake, Suggestion
 from evaluation.suggestion.queries import RuleBook
@@ -172,8 +170,10 @@ class SuggestionsImporter(ReplacingImporter):
         self._keys: list[tuple[Suggestion, str, str]] = []
         self._checking: ListCheck | None = None
         self._as_read: list[Finding] = []
-        self._outgoing: list[StoredSuggestion] = []
-        self._versions: list[tuple[StoredSuggestion, ListedSuggestion]] = []
+        self._gone: list[int] = []
+        self._corrections: list[Correction] = []
+        self._years: set[int] = set()
+        self._added_steps: list[int] = []
 
     @property
     def layout(self) -> Layout:
@@ -204,42 +204,53 @@ class SuggestionsImporter(ReplacingImporter):
         return ListComparison(cast("ListCheck", self._checking), history).rows()
 
     def check_replacement(self, replacement: Replacement) -> None:
-        """A changed suggestion is saved anew, with what its row leaves empty. So the list is checked again."""
-        differences, reading = replacement.differences, replacement.reading
-        additions = [(old, new) for old, new in differences.staying if new and is_addition(old, new)]
-        differences.changed += additions
-        differences.staying = [pair for pair in differences.staying if pair not in additions]
-        rewritten = [(old, new) for old, new in differences.changed if not is_addition(old, new)]
-        self._outgoing = [row.source for row in (*differences.gone, *(old for old, _new in rewritten))]
-        said = {new.source.record.row: cast("Any", new.values)[0] for _old, new in rewritten}
-        reading.records[:] = [_filled_in(record, said.get(record.row)) for record in reading.records]
+        """Check the list again, each row beside the suggestion that it corrects."""
+        chosen, reading = {done.pk for done in replacement.replaced}, replacement.reading
+        replaced = [row for row in replacement.stored if row.imported in chosen]
+        pairs = pair_rows(cast("ListCheck", self._checking), [row.source for row in replaced])
+        paired = {row: stored.suggestion for row, stored in pairs.items()}
+        kept = set(paired.values())
+        lacking = [row for row in replaced if row.source.suggestion not in kept]
+        self._gone = [row.source.suggestion.pk for row in lacking if not row.stays]
         reading.findings.keep_only(self._as_read)
-        chosen = {done.pk for done in replacement.replaced}
-        compared = {row.source.suggestion.pk for row in replacement.stored if row.imported in chosen}
-        without = {each.suggestion.pk for each in self._outgoing}
-        accepted = {row: particulars.accepted_on for row, particulars in said.items()}
-        self._run(ListCheck(reading, self.intake, without, compared, accepted))
-        self._versions = earlier_versions(self.listed, self._outgoing)
-        recorded = Differences(reading, [each.suggestion for each in self._outgoing], ())
-        for earlier, row in self._versions:
-            row.corrects = earlier.suggestion
-            if row.outcome:
-                row.outcome = recorded.with_earlier_replies(earlier.suggestion, row.outcome)
-        days = (*(row.raised_on for row in self.listed), *(each.particulars.raised_on for each in self._outgoing))
-        replacement.notes = self.issued({day.year for day in days})
+        checking = ListCheck(reading, self.intake, self._gone, paired=paired)
+        self._run(checking)
+        compared = [
+            correction_of(known, pairs[known.record.row], checking)
+            for known in checking.known
+            if paired.get(known.record.row) == known.suggestion
+        ]
+        self._corrections = [correction for correction in compared if correction.changes_anything]
+        replacement.differences = account_of(checking, compared, lacking)
+        replacement.totals = replacement.differences.totals(replaced)
+        versions = [row.source.particulars for row in replacement.differences.gone]
+        versions += [version for each in self._corrections for version in (each.stored.particulars, each.saved)]
+        self._years = {version.raised_on.year for version in versions}
+        replacement.notes = self.issued(self._years | {row.raised_on.year for row in self.listed})
+
+    @property
+    def _corrected(self) -> list[int]:
+        return [correction.stored.suggestion.pk for correction in self._corrections]
 
     def lock(self) -> None:
         IMPORT.lock(self.by, self.by.congress)
         taken = [each.pk for each in self._checking.taken.values()] if self._checking else []
         list(Suggestion.objects.filter(pk__in=taken).select_for_update(of=("self",)).values_list("pk"))
 
-    def remove(self, replacement: Replacement, removal: Removal) -> None:
-        says_key = any(use.field == "is_key" for use in replacement.reading.findings.columns)
-        for earlier, row in self._versions:
-            _carry_over(earlier, row, says_key=says_key)
-        removal.facts["suggestions"] = [each.suggestion.pk for each in self._outgoing]
-        removal.facts["years"] = sorted({each.particulars.raised_on.year for each in self._outgoing})
-        remove_listed(removal.facts["suggestions"], removal, self.listed)
+    def remove(self, replacement: Replacement, removal: Removal) -> None:  # noqa: ARG002 - `check_replacement` has read it
+        removal.facts |= {"suggestions": [*self._gone, *self._corrected], "years": sorted(self._years)}
+        remove_listed(self._gone, removal)
+        if self._corrections:
+            added = save_corrections(self._corrections, removal, self.by)
+            removal.facts |= {"corrected": self._corrected, "added": added}
+            self._added_steps = added["steps"]
+
+    def put_back(self, done: TableImport) -> None:
+        facts = (done.removed or {}).get("facts", {})
+        if "added" in facts:
+            remove_added(facts["corrected"], facts["added"])
+        super().put_back(done)
+        remove_unused_units(facts.get("added", {}).get("units", ()))
 
     def recount(self, facts: dict[str, Any]) -> None:
         todos.refresh(Suggestion, facts["suggestions"])
@@ -261,36 +272,21 @@ class SuggestionsImporter(ReplacingImporter):
         message = _("Suggestions imported: %(made)s. Already recorded: %(known)s.") % counts
         if count := len(self.updates) + sum(bool(row.outcome) for row in self.listed):
             message += _(" Replies or ratings were recorded for %(count)s.") % {"count": count}
-        return Saved(message, undo if self.listed or self.updates or self._keys else None)
+        if self._corrections:
+            undo |= {"steps": self._added_steps, "corrected": last_steps(self._corrected)}
+        return Saved(message, undo if self.listed or self.updates or self._keys or self._corrections else None)
 
     def check_undo(self, done: TableImport) -> None:
         check_not_built_on(done, *done.undo["years"])
         check_list_untouched(done.undo)
+        check_corrections_untouched(done.undo.get("corrected", {}))
 
     def undo(self, done: TableImport) -> None:
         check_not_built_on(done, *done.undo["years"])
+        corrected = done.undo.get("corrected", {})
+        list(Suggestion.objects.filter(pk__in=corrected).select_for_update(of=("self",)).values_list("pk"))
+        check_corrections_untouched(corrected)
         undo_list(done.undo, self.by)
-
-
-def _filled_in(record: Record, said: Particulars | None) -> Record:
-    values = dict(record.values)
-    if said:
-        if not values["unit"] and said.units:
-            values |= {"unit": said.units[0], "supporting": "、".join(said.units[1:])}
-        values |= {"handed_over_on": said.handed_over_on, "area": said.area, "reply_by": said.reply_by}
-    return Record(record.row, values)
-
-
-def _carry_over(earlier: StoredSuggestion, row: ListedSuggestion, *, says_key: bool) -> None:
-    """What the corrected list does not bring again: the text, its Word files, and who supervises."""
-    suggestion = earlier.suggestion
-    if not row.files:
-        row.parts = earlier.particulars.parts if earlier.scans or not row.text else None
-        for scan in earlier.scans:
-            with scan.file.open() as file:
-                row.scans.append(ScannedFile(scan.name, file.read()))
-    if suggestion.supervision and (row.supervision or not says_key):
-        row.supervision, row.supervisor = suggestion.supervision, row.supervisor or suggestion.supervisor
 
 
 def confirmation(count: int) -> str:

@@ -84,7 +84,7 @@ def import_list(
     todos.refresh(Suggestion, ids)
     if outcomes := [(suggestion, row.outcome) for suggestion, row in saved if row.outcome]:
         last_step = save_outcomes(outcomes, by)[-1]["steps"][-1]
-    _tell(saved, units, by)
+    tell_listed(saved, units, by)
     undo: dict[str, Any] = {"suggestions": ids, "units": [unit.pk for unit in added], "last_step": last_step}
     undo["updates"] = save_outcomes(updates, by) if updates else []
     new_keys = [(suggestion, row.supervision, row.supervisor) for suggestion, row in saved if row.supervision]
@@ -95,7 +95,6 @@ def import_list(
 def _suggestion(congress: Congress, series: str, row: ListedSuggestion) -> Suggestion:
     texts = IntakeFile.objects.filter(pk__in=row.files).exclude(text="").values_list("text", flat=True)
     situation, proposal = row.parts or parts_of("\n".join(texts) or row.text, row.title)
-    identity = {"id": row.corrects.pk, "code": row.corrects.code} if row.corrects else {}
     try:
         return Suggestion.objects.create(
             congress=congress, term=row.mandates[0].term, title=clean_text(row.title, 100), situation=situation,
@@ -103,7 +102,7 @@ def _suggestion(congress: Congress, series: str, row: ListedSuggestion) -> Sugge
             number=row.number, accepted_on=row.accepted_on, field=row.area, reply_by=row.reply_by,
             state=State.HANDED_OVER if row.handed_over_on else State.NUMBERED,
             clock_from=row.handed_over_on or row.raised_on,
-            listed_units="" if row.handed_over_on else "\n".join(row.units), **identity,
+            listed_units="" if row.handed_over_on else "\n".join(row.units),
         )  # fmt: skip
     except IntegrityError:  # a colleague took it since the preview
         raise NumberTaken(number=row.number) from None
@@ -184,13 +183,17 @@ def _write_history(saved: Saved, by: Membership) -> int:
     Step.objects.bulk_create(steps)
     for entry, row in sheets:
         save_scans(entry, row.scans)
-        for file in IntakeFile.objects.filter(pk__in=row.files):
-            with suppress(ValidationError):  # neither a document nor a picture, as the preview said
-                save_scans(entry, [read_scan(ContentFile(bytes(file.data), file.name))])
+        save_files(entry, row.files)
     return max((step.pk for step in steps), default=0)
 
 
-def _tell(saved: Saved, units: dict[str, Department], by: Membership) -> None:
+def save_files(entry: Recording, files: Sequence[int]) -> None:
+    for file in IntakeFile.objects.filter(pk__in=files):
+        with suppress(ValidationError):  # neither a document nor a picture, as the preview said
+            save_scans(entry, [read_scan(ContentFile(bytes(file.data), file.name))])
+
+
+def tell_listed(saved: Saved, units: dict[str, Department], by: Membership) -> None:
     """Not outward: these things happened long ago, and calls about them would cost more than entering them."""
     if not saved:
         return
@@ -234,26 +237,21 @@ def undo_list(undo: dict[str, Any], by: Membership) -> None:
     Notice.objects.filter(congress=by.congress_id, about=f"suggestion:{ids[0]}:listed").delete()
     made.delete()
     todos.refresh(Suggestion, ids)
-    for unit in Department.objects.filter(pk__in=undo["units"], memberships=None):
+    remove_unused_units(undo["units"])
+
+
+def remove_unused_units(ids: Sequence[int]) -> None:
+    for unit in Department.objects.filter(pk__in=ids, memberships=None):
         with suppress(ProtectedError):  # it has other work by now
             unit.delete()
 
 
-def remove_listed(ids: Sequence[int], removal: Removal, corrected: Sequence[ListedSuggestion] = ()) -> None:
-    """As `undo_list`, for the rows that a corrected list changes or lacks. Raises StillReferredTo.
-
-    Those who still sign one of the `corrected` rows keep their duty records.
-    """
+def remove_listed(ids: Sequence[int], removal: Removal) -> None:
+    """As `undo_list`, for the rows that a corrected list lacks. Raises StillReferredTo."""
     listed = Suggestion.objects.filter(pk__in=ids)
     sources = [source(signer) + mark for signer in Signer.objects.filter(suggestion__in=ids) for mark in ("", ":key")]
-    signing = {
-        source(Signer(suggestion=row.corrects, mandate=mandate))
-        for row in corrected
-        if row.corrects
-        for mandate in row.mandates
-    }
     removal.keep(Record.objects.filter(source__in=sources))
-    records.take_back(set(sources) - signing)
+    records.take_back(sources)
     recordings = Recording.objects.filter(about_rows(listed), withdrawn_at=None)
     removal.delete(Scan.objects.filter(recording__in=recordings))
     removal.update(recordings, withdrawn_at=timezone.now())

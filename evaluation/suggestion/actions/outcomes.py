@@ -43,17 +43,28 @@ def save_outcomes(outcomes: Sequence[tuple[Suggestion, Outcome]], by: Membership
         before = {"state": suggestion.state, "turn": suggestion.turn, "clock_from": str(suggestion.clock_from)}
         promises = dict(suggestion.promises.values_list("pk", "outcome")) if suggestion.turn else {}
         steps: list[Step] = []
-        for each in (*outcome.earlier, outcome):
-            steps += _reply(suggestion, each, each.replied_on, book, by) if each.replied_on else []
-            steps += _rate(suggestion, each, each.rated_on, by) if each.rated_on else []
+        steps += _reply(suggestion, outcome, outcome.replied_on, book, by) if outcome.replied_on else []
+        steps += _rate(suggestion, outcome, outcome.rated_on, by) if outcome.rated_on else []
         step_ids = [step.pk for step in steps]
         undo.append({"suggestion": suggestion.pk, "before": before, "steps": step_ids, "promises": promises})
     todos.refresh(Suggestion, [suggestion.pk for suggestion, _outcome in outcomes])
     return undo
 
 
+def reply_values(outcome: Outcome) -> dict[str, Any]:
+    """Return the fields of a `Reply` that a row states."""
+    category = outcome.category
+    return {
+        "text": outcome.text, "contact": clean_text(outcome.contact, 80),
+        "document_number": clean_text(outcome.document_number, 60),
+        "answer_class": category.key if category else "", "letter": category.letter if category else "",
+        "class_words": category.words if category else "", "is_done": bool(category and category.is_done),
+        "promise": clean_text(outcome.promise, 200), "promised_on": outcome.due_on,
+    }  # fmt: skip
+
+
 def _reply(suggestion: Suggestion, outcome: Outcome, day: date, book: RuleBook, by: Membership) -> list[Step]:
-    category, recorder = outcome.category, recording(by, on=day)
+    recorder = recording(by, on=day)
     unit = suggestion.handlings.select_related("department").get(leads=True).department
     last = suggestion.missed_on or reply_due(suggestion, book.on(suggestion.clock_from))
     steps, is_further = [], suggestion.turn > 0
@@ -67,12 +78,8 @@ def _reply(suggestion: Suggestion, outcome: Outcome, day: date, book: RuleBook, 
         end_open_promise(suggestion.pk, PromiseOutcome.REPLACED, day)
     next_turn(suggestion, recorder)
     reply = Reply.objects.create(
-        suggestion=suggestion, turn=suggestion.turn, text=outcome.text, contact=clean_text(outcome.contact, 80), by=by,
-        document_number=clean_text(outcome.document_number, 60), due_on=last, department=unit,
-        answer_class=category.key if category else "", letter=category.letter if category else "",
-        class_words=category.words if category else "", is_done=bool(category and category.is_done),
-        promise=clean_text(outcome.promise, 200), promised_on=outcome.due_on,
-    )  # fmt: skip
+        suggestion=suggestion, turn=suggestion.turn, by=by, due_on=last, department=unit, **reply_values(outcome)
+    )
     backdate(reply, recorder)
     changes.append(Change("suggestion.reply", reply.pk, None, {}))
     if outcome.due_on:

@@ -56,11 +56,10 @@ class ListedSuggestion:
     as_written: str = ""  # the raisers, where the list does not name them all: “柳承安等12人”
     supervision: str = ""  # of a key suggestion
     supervisor: str = ""
-    parts: tuple[str, str] | None = None  # these two from the suggestion that it corrects
+    parts: tuple[str, str] | None = None  # the text, if it is divided already
     scans: list[ScannedFile] = field(default_factory=list)
     reply_by: date | None = None
     is_between_sessions: bool = False
-    corrects: Suggestion | None = None  # it takes that one's ID and code, and so all that refers to them
 
 
 @dataclass(slots=True)
@@ -74,13 +73,15 @@ class KnownRow:
     is_key: bool | None  # None: the list has no such column
     files: list[int] = field(default_factory=list)
     differing: list[str] = field(default_factory=list)
+    as_written: str = ""
 
 
 class ListCheck:
     """Adds its findings to the reading, and collects the good rows in `listed`. Queries do not grow with rows.
 
     For a corrected list, `without` are the IDs of the suggestions that go, `compared` those that its preview shows
-    anyway, and `accepted` the day of acceptance by row, where the upload gives none.
+    anyway, and `accepted` the day of acceptance by row, where the upload gives none. `paired` has, by row, the
+    suggestion that the row corrects: such a row is only collected in `known`.
     """
 
     def __init__(
@@ -90,9 +91,13 @@ class ListCheck:
         without: Collection[int] = (),
         compared: Collection[int] = (),
         accepted: Mapping[int, date] | None = None,
+        paired: Mapping[int, Suggestion] | None = None,
     ) -> None:
         self.reading, self.intake, by = reading, intake, intake.by
         self._compared, self._accepted = compared, accepted or {}
+        self._paired = paired or {}
+        self._paired_ids = {suggestion.pk for suggestion in self._paired.values()}
+        self.leads: dict[int, Mandate] = {}  # by row
         self.known: list[KnownRow] = []
         self.keys: list[tuple[Suggestion, str, str]] = []  # stored ones that become key: supervision and supervisor
         self.mandates: dict[str, list[Mandate]] = defaultdict(list)
@@ -122,7 +127,7 @@ class ListCheck:
                     self._warn(record, "name", _("No file belongs to this suggestion. It is saved without its text."))
                 self.listed.append(listed)
         for known in self.known if files else ():
-            known.files = (files or {}).get(known.suggestion.number or 0, [])
+            known.files = (files or {}).get(cast("int", known.record.values["number"]), [])
         self._question_far_days()
         return self.listed
 
@@ -151,7 +156,7 @@ class ListCheck:
         own, other = (self.taken.get((term_id, number, between)) for between in (is_between, not is_between))
         return own or (other if other and squeezed(other.title) == squeezed(record.values["title"]) else None)
 
-    def _reply_by(self, record: Record, since: date) -> date | None:
+    def reply_by(self, record: Record, since: date) -> date | None:
         written = record.values.get("reply_by")
         if isinstance(written, date) and since <= written:
             return written
@@ -177,46 +182,54 @@ class ListCheck:
             return None
         accepted_on = self.intake.accepted_on or self._accepted.get(record.row, raised_on)
         mandates = (
-            self._raisers(record, raised_on) if self._in_order(record, "raised_on", raised_on, accepted_on) else []
+            self._raisers(record, raised_on) if self.in_order(record, "raised_on", raised_on, accepted_on) else []
         )
         if not mandates:
             return None
         is_between = self.reading.findings.answers.get(self._when_raised(raised_on)) == _BETWEEN_SESSIONS
-        if earlier := self._stored(record, mandates[0].term_id, is_between=is_between):
-            self._again(KnownRow(record, earlier, mandates, raised_on, self._is_key(record)))
+        self.leads[record.row] = mandates[0]
+        cells = [self.reading.cell(f"cell:{record.row}:{key}") for key in ("raisers", "co_signers")]
+        as_written = "；".join(filter(None, cells)) if any(map(leaves_unnamed, cells)) else ""
+        holder = self._stored(record, mandates[0].term_id, is_between=is_between)
+        if earlier := (holder if holder and holder.pk not in self._paired_ids else self._paired.get(record.row)):
+            self._again(KnownRow(record, earlier, mandates, raised_on, self._is_key(record), as_written=as_written))
             return None
         units = self.units.of(record)
         own_day = cast("date | None", values["handed_over_on"])
         handed_over_on = (own_day or self.intake.handed_over_on) if units else None
         if not units and (own_day or self.intake.handed_over_on):
             self._warn(record, "unit", _("No unit is named, so this suggestion awaits assignment."))
-        if handed_over_on and not self._in_order(record, "handed_over_on", accepted_on, handed_over_on):
+        if handed_over_on and not self.in_order(record, "handed_over_on", accepted_on, handed_over_on):
             return None
-        if not handed_over_on and self.outcomes.says_any(record):
-            reason = _(
-                "A reply needs its unit and the day of assignment. One day for all can be given with the upload."
-            )
-            self._error(record, "handed_over_on" if units else "unit", reason)
+        if not handed_over_on:
+            self.refuse_reply(record, has_units=bool(units))
         outcome = self.outcomes.of(record, handed_over_on, self.rules.on().classes) if handed_over_on else None
         area, text = str(values["area"] or ""), str(values["text"] or "")
-        cells = [self.reading.cell(f"cell:{record.row}:{key}") for key in ("raisers", "co_signers")]
-        as_written = "；".join(filter(None, cells)) if any(map(leaves_unnamed, cells)) else ""
         return ListedSuggestion(
             number, title, mandates, raised_on, accepted_on, handed_over_on, units, area, text, outcome=outcome,
             as_written=as_written, supervision=self._supervision() if values.get("is_key") else "",
             supervisor=str(values.get("supervisor") or "") if values.get("is_key") else "",
-            reply_by=self._reply_by(record, handed_over_on or raised_on), is_between_sessions=is_between,
+            reply_by=self.reply_by(record, handed_over_on or raised_on), is_between_sessions=is_between,
         )  # fmt: skip
+
+    def refuse_reply(self, record: Record, *, has_units: bool) -> None:
+        """Add an error if the row of a suggestion that is not assigned has a reply."""
+        if self.outcomes.says_any(record):
+            reason = _(
+                "A reply needs its unit and the day of assignment. One day for all can be given with the upload."
+            )
+            self._error(record, "handed_over_on" if has_units else "unit", reason)
 
     def _again(self, known: KnownRow) -> None:
         record, suggestion = known.record, known.suggestion
         self.known.append(known)
-        if squeezed(suggestion.title) == squeezed(record.values["title"]):
+        is_paired = suggestion.pk in self._paired_ids
+        if is_paired or squeezed(suggestion.title) == squeezed(record.values["title"]):
             is_marked = known.is_key and not suggestion.supervision and suggestion.state in ACCEPTED
             if is_marked and (supervision := self._supervision()):
                 self.keys.append((suggestion, supervision, str(record.values.get("supervisor") or "")))
                 self._warn(record, "name", _("This suggestion is there already, and is marked as a key suggestion."))
-            known.differing = self._update(record, suggestion, is_said=bool(is_marked))
+            known.differing = [] if is_paired else self._update(record, suggestion, is_said=bool(is_marked))
         elif suggestion.pk not in self._compared:
             self._error(record, "name", _("This session already has a suggestion with this number."), adding=1)
 
@@ -257,16 +270,20 @@ class ListCheck:
                 "record the further handling or take the wrong step back."
             )
             self._warn(record, "name", reason % join_clauses(differing))
-        if outcome and suggestion.pk in self.own_suggestions:
-            self._error(record, "name", _("You signed this suggestion, and cannot record its reply or rating."))
-        elif outcome:
+        if outcome and self.may_record(record, suggestion):
             self.updates.append((suggestion, outcome))
             self._warn(
                 record, "name", _("This suggestion is there already. The reply or rating that it lacks is added.")
             )
-        elif not differing and not is_said and suggestion.pk not in self._compared:
+        elif not outcome and not differing and not is_said and suggestion.pk not in self._compared:
             self._warn(record, "name", _("This suggestion is there already, and is left as it is."))
         return differing
+
+    def may_record(self, record: Record, suggestion: Suggestion) -> bool:
+        """Return whether the importing person may record its reply or rating. Adds an error if not."""
+        if suggestion.pk in self.own_suggestions:
+            self._error(record, "name", _("You signed this suggestion, and cannot record its reply or rating."))
+        return suggestion.pk not in self.own_suggestions
 
     @cached_property
     def differences(self) -> Differences:
@@ -282,7 +299,7 @@ class ListCheck:
     def own_suggestions(self) -> set[int]:
         return set(Signer.objects.filter(mandate__in=self.own).values_list("suggestion", flat=True))
 
-    def _in_order(self, record: Record, key: str, first: date, then: date) -> bool:
+    def in_order(self, record: Record, key: str, first: date, then: date) -> bool:
         if wrong := next(filter(event_day_error, (first, then)), None):
             day = date_format(wrong)
             self._error(record, key, _("%(day)s is in the future or too long ago.") % {"day": day})

@@ -1,7 +1,6 @@
 """Where an overview says something else than the latest reply and rating that are recorded."""
 
 from collections.abc import Collection, Iterator
-from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -10,7 +9,6 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from evaluation.core.wording import labelled
-from evaluation.suggestion.intake.outcomes import Outcome
 from evaluation.suggestion.models import Rating, Reply, Suggestion
 from evaluation.suggestion.rules import AnswerClass
 from evaluation.suggestion.states import Satisfaction, State
@@ -51,45 +49,41 @@ class Differences:
             findings.warn("refused", 0, reason=reason, question=question, choices=f"{_FURTHER}\n{_REDATED}", doubt=1)
         return findings.answers.get(question) == _FURTHER
 
-    def with_earlier_replies(self, suggestion: Suggestion, outcome: Outcome) -> Outcome:
-        """Return a corrected row's outcome with the recorded replies before it, for which a row has no cells."""
-        is_further = self.is_further_reply(suggestion, outcome.replied_on, (outcome.process, outcome.result))
-        replies = suggestion.replies.filter(turn__lt=suggestion.turn + is_further).order_by("turn")
-        return replace(outcome, earlier=tuple(map(_outcome_of, replies.filter(made_at__date__lt=outcome.replied_on))))
-
     def of(self, record: Record, suggestion: Suggestion, *, rating_added: bool) -> Iterator[str]:
-        """An empty cell says nothing."""
+        yield from self.by_column(record, suggestion, rating_added=rating_added).values()
+
+    def by_column(self, record: Record, suggestion: Suggestion, *, rating_added: bool = False) -> dict[str, str]:
+        """Return each difference in words. An empty cell says nothing."""
         reply, rating = self.replies.get(suggestion.pk), self.ratings.get(suggestion.pk)
         recorded: dict[str, Any] = dict.fromkeys(("replied_on", "answer_class", "reply"))
         if reply:
-            recorded = {
-                "replied_on": timezone.localdate(reply.made_at), "answer_class": reply.answer_class,
-                "reply": reply.text, "document_number": reply.document_number, "due_on": reply.promised_on,
-            }  # fmt: skip
+            recorded = cells_of_reply(reply)
             if reply.is_done and not reply.promised_on:  # then the column has the day by which it was done
                 del recorded["due_on"]
         if not rating_added:
-            recorded |= {key: getattr(rating, key, "") for key in ("process", "result")}
+            recorded |= cells_of_rating(rating) if rating else {"process": "", "result": ""}
+        differing = {}
         for key, ours in recorded.items():
             if (theirs := record.values.get(key)) and squeezed(theirs) != squeezed(ours):
                 about = {"theirs": _shown(key, theirs), "ours": _shown(key, ours)}
                 if key == "answer_class":
                     about["theirs"] = self.classes.get(str(theirs), about["theirs"])
                     about["ours"] = (reply and (reply.letter or reply.class_words)) or _shown(key, "")
-                yield labelled(self.reading.word(key), _("%(theirs)s in the table, %(ours)s here") % about)
+                differing[key] = labelled(self.reading.word(key), _("%(theirs)s in the table, %(ours)s here") % about)
+        return differing
 
 
-def _outcome_of(reply: Reply) -> Outcome:
-    category = AnswerClass(reply.answer_class, reply.class_words, reply.letter, needs_date=not reply.is_done)
-    outcome = Outcome(
-        timezone.localdate(reply.made_at), category, reply.text, reply.contact, reply.document_number, reply.promise,
-        reply.promised_on,
-    )  # fmt: skip
-    rating = Rating.objects.filter(signer__suggestion=reply.suggestion_id, signer__leads=True, turn=reply.turn).first()
-    if rating is None:
-        return outcome
+def cells_of_reply(reply: Reply) -> dict[str, Any]:
+    return {
+        "replied_on": timezone.localdate(reply.made_at), "answer_class": reply.answer_class, "reply": reply.text,
+        "document_number": reply.document_number, "contact": reply.contact, "promise": reply.promise,
+        "due_on": reply.promised_on,
+    }  # fmt: skip
+
+
+def cells_of_rating(rating: Rating) -> dict[str, Any]:
     rated_on = timezone.localdate(rating.made_at)
-    return replace(outcome, process=rating.process, result=rating.result, reason=rating.reason, rated_on=rated_on)
+    return {"process": rating.process, "result": rating.result, "reason": rating.reason, "rated_on": rated_on}
 
 
 def _shown(key: str, value: object) -> str:

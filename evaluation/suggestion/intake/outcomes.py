@@ -43,7 +43,6 @@ class Outcome:
     result: str = ""
     reason: str = ""
     rated_on: date | None = None
-    earlier: tuple["Outcome", ...] = ()  # the replies before it, of a suggestion that is saved anew
 
 
 def _read_rating(value: object) -> str | None:
@@ -99,7 +98,7 @@ class OutcomeCheck:
         if not self.says_any(record):
             return None
         replied_on = values["replied_on"] or self._day_for_all(record)
-        if replied_on is None or not self._follows(record, "replied_on", replied_on, assigned_on):
+        if replied_on is None or not self.follows(record, "replied_on", replied_on, assigned_on):
             return None
         category = next((each for each in classes if each.key == values["answer_class"]), None)
         promise, due_on = values["promise"], values["due_on"]
@@ -125,7 +124,7 @@ class OutcomeCheck:
         values: dict[str, Any] = record.values
         process, result = values["process"], values["result"]
         rated_on = values["rated_on"] or replied_on
-        if not (process or result) or not self._follows(record, "rated_on", rated_on, replied_on):
+        if not (process or result) or not self.follows(record, "rated_on", rated_on, replied_on):
             return {}
         reason = _("Each rating is recorded as the lead deputy's, and the co-signers' are not waited for.")
         self.findings.warn("refused", 0, reason=reason)
@@ -153,7 +152,7 @@ class OutcomeCheck:
             self.findings.error("refused", row, "答复日期", reason=reason, field="replied_on", for_column=1)
         return day
 
-    def _follows(self, record: Record, key: str, day: date, earlier: date) -> bool:
+    def follows(self, record: Record, key: str, day: date, earlier: date) -> bool:
         reason = event_day_error(day)
         if not reason and day < earlier:
             reason = _("A suggestion is assigned, answered and rated in that order, but %(first)s is after %(then)s.")

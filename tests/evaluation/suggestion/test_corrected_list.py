@@ -1,4 +1,6 @@
-"""A corrected list of suggestions replaces the earlier one, as far as their handling has not gone on."""
+"""A corrected list of suggestions changes what differs, and leaves alone what was recorded by hand."""
+
+from datetime import date
 
 import pytest
 import time_machine
@@ -6,13 +8,14 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from evaluation.cases.models import Promise, Step
-from evaluation.core.models import Scan
+from evaluation.core.models import Recording, Scan
+from evaluation.core.recording import recording
 from evaluation.duty.models import Record
 from evaluation.roster.models import Department
 from evaluation.suggestion import actions
 from evaluation.suggestion.figures.yearly import IN_TIME
 from evaluation.suggestion.importers import SuggestionsImporter
-from evaluation.suggestion.models import Rating, Reply, Suggestion
+from evaluation.suggestion.models import Handling, Rating, Reply, Signer, Suggestion
 from tests.evaluation.suggestion.test_intake import word_file
 from tests.factories import make_department
 from tests.people import sign_in
@@ -42,14 +45,14 @@ def titles():
     return list(Suggestion.objects.order_by("number").values_list("title", flat=True))
 
 
-def test_a_suggestion_that_has_gone_on_is_neither_deleted_nor_changed(people, clerk):
+def test_a_suggestion_that_has_gone_on_is_corrected_but_not_deleted(people, clerk):
     upload(clerk, LAMPS, BUS, CANAL).add()
     for suggestion in Suggestion.objects.filter(number__lt=3):
         actions.name_key(suggestion=suggestion, by=people.insider, supervision="chair", supervisor="何清")
     preview = upload(clerk, (1, "关于路灯的建议", *LAMPS[2:]))
-    assert preview.changes == [("删除", "第3号"), ("保持不变", "第1号"), ("保持不变", "第2号")]
+    assert preview.changes == [("删除", "第3号"), ("修改", "第1号"), ("保持不变", "第2号")]
     preview.replace()
-    assert titles() == [LAMPS[1], BUS[1]]
+    assert titles() == ["关于路灯的建议", BUS[1]]
 
 
 def test_another_session_s_list_is_not_offered(clerk):
@@ -179,3 +182,125 @@ def test_an_imported_second_reply_can_be_taken_back_step_by_step_and_sent_again(
     assert (rounds(), Promise.objects.get().outcome) == ((["B"], ["not"]), "open")
     overview(clerk, *SATISFIED).add()
     assert rounds() == BOTH
+
+
+WHOLE = {
+    "编号": 1, "案由": LAMPS[1], "领衔代表": "唐小溪", "联名代表": "苏映荷",
+    "承办单位": "交通运输局", "交办日期": "2026-02-02",
+    "答复日期": "2026-04-01", "办理结果": "A", "答复内容": "已修", "完成时限": "", "代表意见": "满意",
+}  # fmt: skip
+UNANSWERED = dict.fromkeys(("答复日期", "办理结果", "答复内容", "代表意见"), "")
+
+
+def send(clerk, cells=None, **sent):
+    return upload(clerk, tuple((WHOLE | (cells or {})).values()), head=tuple(WHOLE), **sent)
+
+
+def receive(people):
+    actions.receive(suggestion=Suggestion.objects.get(), by=recording(people.insider, on=date(2026, 2, 3)))
+
+
+def entries():
+    return dict(Step.objects.values_list("action", "recording"))
+
+
+def credited():
+    return set(Record.objects.filter(state="verified").values_list("mandate__deputy__name", "part", "title"))
+
+
+def everything():
+    tables = (Suggestion, Signer, Handling, Reply, Rating, Promise, Step)
+    rows = [list(table.objects.order_by("pk").values()) for table in tables]
+    for row in (row for table in rows for row in table):  # a kept copy has milliseconds
+        row |= {key: row[key].replace(microsecond=0) for key in ("at", "made_at") if key in row}
+    return rows, credited(), set(Recording.objects.filter(withdrawn_at=None))
+
+
+@pytest.mark.parametrize(
+    "cells", [{"案由": "请把灯修好"}, {"联名代表": "温向阳"}, {"领衔代表": "苏映荷", "联名代表": "唐小溪"}]
+)
+def test_title_and_names_are_corrected_and_the_reply_is_added_after_a_step_by_hand(people, clerk, cells):
+    send(clerk, UNANSWERED).add()
+    receive(people)
+    before, receipt, row = everything(), entries()["suggestion.receive"], WHOLE | cells
+    preview = send(clerk, cells)
+    assert preview.changes == [("修改", "第1号")]
+    done = preview.replace()
+    assert (titles(), Suggestion.objects.get().state, "修改1条" in done.summary) == ([row["案由"]], "solved", True)
+    assert credited() == {(row["领衔代表"], "lead", row["案由"]), (row["联名代表"], "co_signer", row["案由"])}
+    assert entries()["suggestion.receive"] == receipt
+    assert not send(clerk, cells).changes
+    assert (undo(clerk, done), everything()) == (302, before)
+
+
+def test_what_a_step_by_hand_rests_on_stays_and_the_rest_of_the_row_is_saved(people, clerk):
+    send(clerk, UNANSWERED).add()
+    receive(people)
+    preview = send(clerk, {"承办单位": "教育局"})
+    assert preview.changes == [("修改", "第1号"), ("保持不变", "第1号")]
+    assert preview.page.changes.rows[1].after == [("教育局", True)]
+    assert "修改1条" in preview.replace().summary
+    assert Reply.objects.get().department.name == "交通运输局"
+
+
+@pytest.mark.parametrize(
+    ("cells", "steps", "state"),
+    [
+        ({"案由": "关于修路灯的建议"}, set(), "solved"),
+        ({"联名代表": "温向阳"}, {"sign"}, "solved"),
+        ({"联名代表": "苏映荷、温向阳"}, set(), "solved"),
+        ({"领衔代表": "温向阳"}, {"submit", "rate"}, "solved"),
+        ({"交办日期": "2026-02-05"}, {"hand_over"}, "solved"),
+        ({"承办单位": "市政局"}, {"hand_over", "answer"}, "solved"),
+        ({"答复内容": "已全部修复"}, {"answer"}, "solved"),
+        ({"办理结果": "B", "完成时限": "2027-03-01"}, {"answer"}, "promised"),
+        ({"答复日期": "2026-04-03"}, {"answer", "rate", "close_rating"}, "solved"),
+        ({"代表意见": "不满意"}, {"rate"}, "not_satisfied"),
+    ],
+)
+def test_only_the_steps_that_differ_are_recorded_anew(clerk, cells, steps, state):
+    send(clerk).add()
+    before, recorded = everything(), entries()
+    done = send(clerk, cells).replace()
+    assert {name.partition(".")[2] for name, entry in entries().items() if entry != recorded[name]} == steps
+    assert (Suggestion.objects.get().state, send(clerk, cells).changes) == (state, [])
+    assert (undo(clerk, done), everything()) == (302, before)
+
+
+def test_the_corrected_day_of_a_second_reply_leaves_the_first_round_alone(clerk):
+    overview(clerk, *UNSATISFIED).add()
+    first = list(Step.objects.values())
+    overview(clerk, *SATISFIED).replace()
+    overview(clerk, "2026-09-22", *SATISFIED[1:]).replace()
+    assert list(Step.objects.values())[: len(first)] == first
+    assert {step.at.day for step in Step.objects.all()[len(first) :]} == {22}
+    assert overview(clerk, *UNSATISFIED).changes == [("保持不变", "第1号")]
+
+
+def test_a_list_adds_the_assignment_and_the_reply_at_once(clerk):
+    send(clerk, UNANSWERED | {"交办日期": ""}).add()
+    before = everything()
+    done = send(clerk).replace()
+    assert Suggestion.objects.get().state == "solved"
+    assert send(clerk, {"交办日期": "2026-02-05"}).changes == [("修改", "第1号")]
+    assert (undo(clerk, done), everything()) == (302, before)
+
+
+def test_a_corrected_day_out_of_order_is_refused(clerk):
+    send(clerk).add()
+    assert not send(clerk, {"交办日期": "2026-04-02"}).page.replacement.is_ready
+    assert not send(clerk, raised_on="2026-02-03").page.replacement.is_ready
+
+
+def test_a_correction_is_not_undone_under_a_later_step(people, clerk):
+    send(clerk, UNANSWERED).add()
+    done = send(clerk, UNANSWERED | {"联名代表": "温向阳"}).replace()
+    receive(people)
+    undo(clerk, done)
+    assert (Suggestion.objects.get().state, Signer.objects.last().mandate.deputy.name) == ("handling", "温向阳")
+
+
+def test_no_row_takes_the_number_of_a_suggestion_that_stays(people, clerk):
+    upload(clerk, LAMPS, BUS).add()
+    actions.name_key(suggestion=Suggestion.objects.get(number=1), by=people.insider, supervision="chair", supervisor="")
+    assert not upload(clerk, (1, *BUS[1:])).page.replacement.is_ready

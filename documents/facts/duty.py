@@ -54,6 +54,11 @@ class PointsSheet(Paper):
     order: Annotated[str, P("排列说明", "how deputies are sorted")] = "按名册顺序排列，不按积分排名"
     digest: Annotated[str, P("台账校验码", "ledger checksum; may be empty")] = ""
     band_heading: Annotated[str, P("等次栏名", "heading of the last column: 等次, 名次 or both")] = "等次"
+    left: Annotated[str, P("资格终止说明", "who had left by the cut-off date; may be empty")] = ""
+
+    @property
+    def last_column(self) -> Annotated[tuple[str, ...], P("末栏", "the last column, if anybody has a band or rank")]:
+        return (self.band_heading,) if any(row.band for row in self.rows) else ()
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -127,7 +127,7 @@ def next_quarter() -> dict[str, object]:
 
 
 def lines_of(quarter: Quarter) -> QuerySet[QuarterLine]:
-    """The published sheet: in the order of the roster, or by rank where the office's table has ranks."""
+    """The published sheet: by group and name, or by rank where the office's table has ranks."""
     lines = quarter.lines.select_related("mandate__deputy", "mandate__group")
     return lines.order_by("rank", "mandate__group__order", name_key("mandate__deputy__"), "pk")
 

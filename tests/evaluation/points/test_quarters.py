@@ -123,3 +123,18 @@ def test_a_band_needs_six_months_of_service(quarter, people, began, has_band):
     last = publish_quarter(quarter=show(people, 4), by=people.insider)
     assert bool(YearScore.objects.get(mandate=people.deputy_mandate, year=YEAR).band) is has_band
     assert bool(last.lines.get(mandate=people.deputy_mandate).band) is has_band
+
+
+@pytest.mark.parametrize(("name_order", "words"), [("pinyin", "姓名拼音"), ("strokes", "姓氏笔画")])
+def test_the_sheet_names_its_order_and_has_no_empty_column(quarter, people, name_order, words):
+    quarter = publish_quarter(quarter=quarter, by=people.insider)
+    quarter.congress.name_order = name_order
+    sheet = points_sheet(quarter)
+    assert (sheet.order, sheet.last_column) == (f"按代表小组和{words}排列，不按积分排名", ())
+
+
+@pytest.mark.parametrize(("day", "is_named"), [((3, 30), True), ((3, 31), True), ((4, 1), False)])
+def test_the_sheet_says_who_had_left_by_the_end_of_the_quarter(quarter, people, day, is_named):
+    Mandate.objects.filter(pk=people.deputy_mandate.pk).update(ended_on=date(YEAR, *day))
+    sheet = points_sheet(publish_quarter(quarter=quarter, by=people.insider))
+    assert sheet.left == f"唐小溪的代表资格已于2025年{day[0]}月{day[1]}日终止。" * is_named

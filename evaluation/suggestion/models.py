@@ -1,11 +1,15 @@
 from django.db import models
 from django.db.models import Q
+from django.utils.functional import cached_property
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.cases.models import Case
 from evaluation.core.rule_books import RulesVersion
 from evaluation.roster.models import Department, DeputyGroup, Mandate, Membership, Term
 from evaluation.suggestion.states import Kind, Satisfaction, State, Supervision
+
+# Of replies: the category says that work goes on, and the imported overview gave no day to follow up.
+GOES_ON = Q(promised_on=None, is_done=False, class_words__regex="正在(着手)?解决|(已经|或者)列入(工作)?计划")
 
 
 class Suggestion(Case):
@@ -94,6 +98,14 @@ class Suggestion(Case):
                 name="suggestion_number_once",
             ),
         ]
+
+    def get_state_display(self) -> str:  # type: ignore[no-redef]  # Django lets a model define it
+        return str(_("Being solved or planned") if self.is_planned else State(self.state).label)
+
+    @cached_property
+    def is_planned(self) -> bool:
+        """Whether it is `queries.PLANNED_WITHOUT_DAY`, which a list annotates instead."""
+        return self.state == State.CLOSED and self.replies.filter(GOES_ON, turn=self.turn).exists()
 
 
 class Signer(models.Model):

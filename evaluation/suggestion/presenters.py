@@ -92,7 +92,7 @@ class SuggestionPage:
 
     @property
     def mark(self) -> str:
-        return "late" if self.is_late else MARKS[self.suggestion.state]
+        return "late" if self.is_late else "now" if self.suggestion.is_planned else MARKS[self.suggestion.state]
 
     @cached_property
     def due_on(self) -> date | None:

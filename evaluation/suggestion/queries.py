@@ -11,14 +11,19 @@ from evaluation.core.rule_books import BaseRuleBook
 from evaluation.roster.models import Congress, Mandate, Membership, Term
 from evaluation.roster.seats.holding import not_ended
 from evaluation.roster.states import Role
-from evaluation.suggestion.models import Handling, LocalRules, Reply, Signer, Suggestion
+from evaluation.suggestion.models import GOES_ON, Handling, LocalRules, Reply, Signer, Suggestion
 from evaluation.suggestion.relations import delegation_leader, department
 from evaluation.suggestion.rules import Rules
 from evaluation.suggestion.schemes import USUAL, presets, rules_from
-from evaluation.suggestion.states import ACCEPTED, FOLLOWING_PROMISE, Kind, State
+from evaluation.suggestion.states import ACCEPTED, FOLLOWING_PROMISE, UNDER_WAY, Kind, State
 
 # Suggestions that people who are not involved can also read.
 PUBLIC = Q(state__in=ACCEPTED, is_confidential=False)
+PLANNED_WITHOUT_DAY = Q(state=State.CLOSED) & Exists(
+    Reply.objects.filter(GOES_ON, suggestion=OuterRef("pk"), turn=OuterRef("turn"))
+)
+# Suggestions whose work is not done.
+STILL_OPEN = Q(state__in=UNDER_WAY) | PLANNED_WITHOUT_DAY
 # Roles that can read congress-wide statistics.
 READERS = {Role.ORGANISER, Role.PRESIDIUM, Role.GROUP_LEADER, Role.DEPUTY}
 
@@ -76,11 +81,14 @@ def listed(found: QuerySet[Suggestion]) -> QuerySet[Suggestion]:
     """Annotate with the lead signer's name, the lead unit and the open promise's due date."""
     of = OuterRef("pk")
     promises = Promise.objects.filter(case=of, outcome=Outcome.OPEN, case__suggestion__state__in=FOLLOWING_PROMISE)
-    return found.defer("situation", "proposal").annotate(
+    return found.defer(
+        "situation", "proposal"
+    ).annotate(  # type: ignore[no-redef]  # it fills the cached property
         first_signer=Subquery(Signer.objects.filter(suggestion=of, leads=True).values("mandate__deputy__name")[:1]),
         signer_mark=Subquery(Signer.objects.filter(suggestion=of, leads=True).values("mandate__deputy__mark")[:1]),
         lead=Subquery(Handling.objects.filter(suggestion=of, leads=True).values("department__name")[:1]),
         replied_in=Subquery(Reply.objects.filter(suggestion=of).order_by("-turn").values("turn")[:1]),
+        is_planned=PLANNED_WITHOUT_DAY,
         promised_on=Subquery(promises.values("due_on")[:1]),
     )
 

@@ -71,13 +71,13 @@ class SuggestionsTable(Table):
 
     def render_state(self, record: Suggestion, value: str) -> SafeString:
         due = self.render_due(record)
-        mark = "late" if due and due < timezone.localdate() else MARKS[record.state]
+        mark = "late" if due and due < timezone.localdate() else "now" if record.is_planned else MARKS[record.state]
         return format_html('<span class="state {}">{}</span>', mark, self.value_state(record, value))
 
     @former_call("evaluation.former.calls.plain_value")
     def value_state(self, record: Suggestion, value: str) -> str:
         is_delivered = record.state == State.ANSWERED and (vars(record)["replied_in"] or record.turn) < record.turn
-        return str(DELIVERED) if is_delivered else value
+        return str(DELIVERED) if is_delivered else record.get_state_display() if record.is_planned else value
 
 
 class PromisesTable(Table):

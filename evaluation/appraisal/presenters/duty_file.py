@@ -29,6 +29,7 @@ from evaluation.rectification.states import ItemState
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.seats.levels import held_with
 from evaluation.roster.states import Role
+from evaluation.suggestion.queries import PLANNED_WITHOUT_DAY
 from evaluation.suggestion.queries import visible_to as suggestions_visible_to
 from evaluation.suggestion.states import State as SuggestionState
 
@@ -94,13 +95,15 @@ class DutyFile:
             held_with(self.mandate, "signers__mandate"), clock_from__isnull=False
         )
         once = raised.exclude(state=SuggestionState.MERGED)  # its signers are on the one that it joined
-        for accepted_on, clock_from, state, title in once.values_list("accepted_on", "clock_from", "state", "title"):
-            begun = accepted_on or clock_from
+        once = once.select_related(None).only("accepted_on", "clock_from", "state", "title")
+        for suggestion in once.annotate(is_planned=PLANNED_WITHOUT_DAY):  # type: ignore[no-redef]  # as in `listed`
+            begun, title = suggestion.accepted_on or suggestion.clock_from, suggestion.title
+            state = SuggestionState.HANDLING if suggestion.is_planned else suggestion.state
             if begun and begun.year in years and state in {SuggestionState.DRAFT, SuggestionState.SUBMITTED}:
-                years[begun.year].submitted.append((title, str(SuggestionState(state).label)))
+                years[begun.year].submitted.append((title, suggestion.get_state_display()))
             elif begun and begun.year in years:
                 years[begun.year].followed += 1
-                years[begun.year].handled[title] = str(SuggestionState(state).label)
+                years[begun.year].handled[title] = suggestion.get_state_display()
                 years[begun.year].solved += state == SuggestionState.SOLVED
                 years[begun.year].unsolved |= {state} - {SuggestionState.SOLVED}
 

@@ -10,7 +10,6 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from documents.names import marked
 from documents.tables import Value
 from evaluation.appraisal.queries import without_mandate
 from evaluation.core.models import Todo
@@ -28,9 +27,8 @@ from evaluation.roster.seats.holding import KEPT, not_ended
 from evaluation.station import queries as station_queries
 from evaluation.station.models import Concern
 from evaluation.station.states import WAITING
-from evaluation.suggestion.figures.yearly import PLANNED_WITHOUT_DAY
 from evaluation.suggestion.models import Suggestion
-from evaluation.suggestion.queries import RuleBook, listed
+from evaluation.suggestion.queries import STILL_OPEN, RuleBook, listed
 from evaluation.suggestion.queries import visible_to as suggestions_visible_to
 from evaluation.suggestion.states import OVER, Kind, State
 from evaluation.suggestion.tables import SuggestionsTable
@@ -61,7 +59,7 @@ class TermChange:
 
     @cached_property
     def suggestions(self) -> QuerySet[Suggestion]:
-        return suggestions_visible_to(self.by).filter(Q(state__in=UNDER_WAY) | PLANNED_WITHOUT_DAY).order_by("pk")
+        return suggestions_visible_to(self.by).filter(STILL_OPEN).exclude(state=State.DRAFT).order_by("pk")
 
     @cached_property
     def concerns(self) -> QuerySet[Concern]:
@@ -144,7 +142,7 @@ class TermChange:
                 table.render_first_signer(case, case.first_signer),
                 str(Kind(case.kind).label),
                 case.title,
-                marked(state, planned) if case.state == State.CLOSED else state,
+                planned if case.is_planned else state,
                 due,
                 _days_overdue(due),
                 "",

@@ -17,6 +17,7 @@ from evaluation.cases.promises import count_promises
 from evaluation.core.rounding import half_up
 from evaluation.roster.models import Congress, Department
 from evaluation.suggestion.models import Handling, Rating, Reply, Signer, Suggestion
+from evaluation.suggestion.queries import PLANNED_WITHOUT_DAY
 from evaluation.suggestion.series import BETWEEN_MARK
 from evaluation.suggestion.states import Kind, Satisfaction, State, Supervision
 from evaluation.suggestion.wording import SYSTEM_WORDS
@@ -30,11 +31,6 @@ SECTIONS = {
     "promises": pgettext_lazy("section of figures", "Promises"),
 }
 UNSOLVED = (State.CLOSED, State.EXPLAINED)
-# Of replies: the category says that work goes on, and the imported overview gave no day to follow up.
-_GOES_ON = Q(promised_on=None, is_done=False, class_words__regex="正在(着手)?解决|(已经|或者)列入(工作)?计划")
-PLANNED_WITHOUT_DAY = Q(state=State.CLOSED) & Exists(
-    Reply.objects.filter(_GOES_ON, suggestion=OuterRef("pk"), turn=OuterRef("turn"))
-)
 BETWEEN_SESSIONS = Q(series__contains=BETWEEN_MARK)
 # Of steps. A submission has words only where an imported list left raisers unnamed: “柳承安等12人”.
 WITH_UNNAMED = Q(action="suggestion.submit") & ~Q(words="")

@@ -19,9 +19,9 @@ from evaluation.roster.models import Congress
 from evaluation.roster.office import facts_of_office
 from evaluation.suggestion.deadlines import reply_deadline
 from evaluation.suggestion.figures.units import UnitFigures, sum_of, unit_figures
-from evaluation.suggestion.figures.yearly import BETWEEN_SESSIONS, JOINTLY, PLANNED_WITHOUT_DAY, UNSOLVED, Figures
+from evaluation.suggestion.figures.yearly import BETWEEN_SESSIONS, JOINTLY, UNSOLVED, Figures
 from evaluation.suggestion.models import Reply
-from evaluation.suggestion.queries import RuleBook
+from evaluation.suggestion.queries import PLANNED_WITHOUT_DAY, RuleBook
 from evaluation.suggestion.states import UNDER_WAY, Satisfaction, State
 
 MOST_NAMED = 3

@@ -25,14 +25,23 @@ from evaluation.suggestion.forms.writing import SuggestionForm
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.presenters import SuggestionPage
 from evaluation.suggestion.privacy import say_who_reads
-from evaluation.suggestion.queries import READERS, RuleBook, listed, mandates_of, own, returned_papers, visible_to
+from evaluation.suggestion.queries import (
+    READERS,
+    STILL_OPEN,
+    RuleBook,
+    listed,
+    mandates_of,
+    own,
+    returned_papers,
+    visible_to,
+)
 from evaluation.suggestion.recording import readers, reply_before_receipt
-from evaluation.suggestion.states import OVER, UNDER_WAY, Kind
+from evaluation.suggestion.states import Kind
 from evaluation.suggestion.tables import SuggestionsTable
 from evaluation.suggestion.transitions import ANSWER, EDIT, HAND_OVER, IMPORT, WRITE
 from evaluation.suggestion.views.moves import moves_for, offered
 
-TABS = {"over": Q(state__in=OVER), "key": ~Q(supervision=""), "motions": Q(kind=Kind.MOTION), "all": Q()}
+TABS = {"over": ~STILL_OPEN, "key": ~Q(supervision=""), "motions": Q(kind=Kind.MOTION), "all": Q()}
 
 
 @require_safe
@@ -42,7 +51,7 @@ def suggestions(request: MemberRequest) -> HttpResponse:
     writes = by.role == Role.DEPUTY
     if writes and not show and "q" not in request.GET:
         show = "own"
-    which = own(by) if show == "own" else TABS.get(show, Q(state__in=UNDER_WAY))
+    which = own(by) if show == "own" else TABS.get(show, STILL_OPEN)
     if show == "late":
         which = Q(pk__in=overdue_at_units(by.congress_id).values("subject_id"))
     found = listed(visible_to(by).select_related(None).filter(which if "q" not in request.GET else Q()))

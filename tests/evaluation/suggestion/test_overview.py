@@ -8,6 +8,7 @@ import time_machine
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
+from evaluation.appraisal.presenters.duty_file import DutyFile
 from evaluation.appraisal.presenters.term_change import TermChange
 from evaluation.cases.models import Promise
 from evaluation.core.errors import DayTooEarly
@@ -236,5 +237,17 @@ def test_a_reply_that_plans_without_a_day_is_not_reported_as_unsolved_and_is_han
     assert (counts["已办结但未解决"], counts["正在解决或列入计划，未登记完成时限"]) == (1, 1)
     handover = TermChange(people.insider)
     assert (handover.counts["suggestions"], handover.counts["planned"]) == (0, 1)
-    state = "已办结（正在解决或列入计划，未登记完成时限）"
+    state = "正在解决或列入计划，未登记完成时限"
     assert [row[2:5] for row in handover.sheet()[1]] == [["关于校车的建议", state, None]]
+
+
+@pytest.mark.slow
+def test_a_reply_that_plans_without_a_day_is_open_wherever_it_is_shown(people, clerk):
+    confirm(clerk, upload(clerk, [ROWS[0], (*ROWS[1][:-2], None, "基本满意"), (*ROWS[2][:-1], "满意")]))
+    planned, state = Suggestion.objects.get(title="关于校车的建议"), "正在解决或列入计划"
+    under_way, over = (clerk.get(reverse("suggestions"), {"show": show}).text for show in ("", "over"))
+    assert (planned.title in under_way, state in under_way) == (True, True)
+    assert (planned.title in over, "已办结" in over) == (False, True)
+    assert f'now">{state}<' in clerk.get(reverse("suggestion", args=[planned.code])).text
+    years = DutyFile(planned.signers.get(leads=True).mandate, people.insider).years
+    assert [year.handled[planned.title] for year in years if year.handled] == [state]

@@ -139,7 +139,7 @@ class Reopening(models.Model):
     made_at = models.DateTimeField(auto_now_add=True)
     made_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
     finalised_at = models.DateTimeField(null=True)
-    results = models.JSONField()  # mandate ID → [total, band]
+    results = models.JSONField()  # mandate ID → [total, band], then any honour
 
     class Meta:
         ordering = ["pk"]

@@ -13,6 +13,7 @@ from evaluation.points import queries as points
 from evaluation.points.appraised import APPRAISALS, Appraised
 from evaluation.points.ledger.posting import counts_quickly
 from evaluation.points.models import Entry
+from evaluation.points.wording import number
 from evaluation.roster.accounts.audiences import READ_APPRAISALS
 from evaluation.roster.accounts.lapsing import lapsed
 from evaluation.roster.models import Congress, Mandate, Membership, Term
@@ -81,6 +82,11 @@ def awaiting_decision(appraisal: Appraisal) -> QuerySet[DeputyAppraisal]:
     return deputy_appraisals(appraisal).filter(Q(unreported=Unreported.OPEN) | Q(honour=Honour.TIED))
 
 
+def result_in_words(row: DeputyAppraisal) -> list[str]:
+    """Return total, band and any honour, as a reopening keeps them: in the language of the papers."""
+    return ["" if row.total is None else number(row.total), row.band, *["先进推荐"] * (row.honour in COMMENDED)]
+
+
 def has_left(mandate: Mandate, day: date | None = None) -> bool:
     """Before the end of the term."""
     return mandate.ended_on != mandate.term.ended_on and has_ended(mandate, day)
@@ -96,7 +102,7 @@ def deputy_appraisals(appraisal: Appraisal, show: str = "") -> QuerySet[DeputyAp
     """In the order of the roster. `show`: “best” for the quota or else the highest band (先进推荐), “talk” where a
     talk is due, “exempt” for those who are not appraised.
     """
-    found = appraisal.deputy_appraisals.select_related("mandate__deputy", "mandate__group")
+    found = appraisal.deputy_appraisals.select_related("mandate__deputy", "mandate__group", "mandate__term")
     if show == "best" and appraisal.scheme.quota:
         found = found.filter(honour__in=COMMENDED)
     elif show == "best":

@@ -5,11 +5,14 @@ from __future__ import annotations
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
+from django.utils import timezone
+from django.utils.formats import date_format
 from django.utils.html import format_html
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
+from evaluation.appraisal.queries import has_left
 from evaluation.appraisal.rules import RECORDS, RESULT
 from evaluation.appraisal.wording import conversion_in_words
 from evaluation.core.rounding import figure_text, half_up, percent_text
@@ -74,6 +77,7 @@ class DeputyAppraisalsTable(Table):
 
     def __init__(self, rows: QuerySet[DeputyAppraisal], appraisal: Appraisal) -> None:
         self.scheme, self.title = appraisal.scheme, gettext("%(year)s appraisal") % {"year": appraisal.year}
+        self._day = timezone.localdate(appraisal.finalised_at)  # today, until it is final
         sources: list[tuple[str, NumberColumn]] = []
         for source in self.scheme.sources:
             sources.append((f"source_{source.key}", SourceColumn(source)))
@@ -101,9 +105,14 @@ class DeputyAppraisalsTable(Table):
         return self._why(record)
 
     def _why(self, record: DeputyAppraisal) -> str:
-        cases = record.get_honour_display(), record.get_unreported_display()
+        cases = self._left(record), record.get_honour_display(), record.get_unreported_display()
         remarks = *cases, self._reason(record), conversion_in_words(record.scores), *self._cut_off(record)
         return join_clauses([remark for remark in remarks if remark])
+
+    def _left(self, record: DeputyAppraisal) -> str:
+        if (day := record.mandate.ended_on) and has_left(record.mandate, self._day):
+            return gettext("Mandate ended on %(day)s") % {"day": date_format(day)}
+        return ""
 
     def _cut_off(self, record: DeputyAppraisal) -> Iterator[str]:
         """Scores above the scale that no column shows as they count."""

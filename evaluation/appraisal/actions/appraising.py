@@ -17,7 +17,7 @@ from evaluation.appraisal.errors import (
     Undecided,
 )
 from evaluation.appraisal.models import Appraisal, Reopening, YearOutcome
-from evaluation.appraisal.queries import awaiting_decision, left_without_score, without_score
+from evaluation.appraisal.queries import awaiting_decision, left_without_score, result_in_words, without_score
 from evaluation.appraisal.rules import Scheme, with_bands_of
 from evaluation.appraisal.schemes import AS_BEFORE, presets, scheme_data
 from evaluation.appraisal.states import Unreported
@@ -38,7 +38,6 @@ from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_words
 from evaluation.points.ledger.posting import count_year, counts_quickly
 from evaluation.points.queries import table_of
-from evaluation.points.wording import number
 from evaluation.roster.models import Congress, Membership, Term
 from evaluation.roster.seats.terms import terms_in
 
@@ -176,10 +175,9 @@ def reopen_appraisal(*, appraisal: Appraisal, reason: str, by: Membership) -> Lo
     later = YearOutcome.objects.filter(mandate__in=mandates, year=appraisal.year + 1, appraisal__isnull=False)
     if later.exists():
         raise BuiltOn(year=appraisal.year + 1)
-    rows = appraisal.deputy_appraisals.values_list("mandate", "total", "band")
     reopening = Reopening.objects.create(
         appraisal=appraisal, reason=clean_text(reason, 300), made_by=by, finalised_at=appraisal.finalised_at,
-        results={mandate: ["" if total is None else number(total), band] for mandate, total, band in rows},
+        results={row.mandate_id: result_in_words(row) for row in appraisal.deputy_appraisals.all()},
     )  # fmt: skip
     tell_deputies(appraisal, REOPENED, f"reopened:{reopening.pk}")
     appraisal.outcomes.all().delete()

@@ -6,12 +6,13 @@ from decimal import Decimal
 
 from django.db.models import Count, Q, QuerySet, Sum
 from django.utils import timezone
+from django.utils.formats import date_format
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
 from documents.names import marked
 from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, Reopening
-from evaluation.appraisal.queries import awaiting_decision, has_left, left_without_score
+from evaluation.appraisal.queries import awaiting_decision, has_left, left_without_score, result_in_words
 from evaluation.appraisal.rules import CONVERTED, HUNDRED, NOT_APPRAISED, RECORDS, RESULT, VETOED, shares_of
 from evaluation.appraisal.schemes import true_note
 from evaluation.appraisal.wording import conversion_in_words
@@ -39,19 +40,29 @@ def title_of(appraisal: Appraisal, *, with_term: bool | None = None) -> str:
     return _("%(year)s appraisal") % {"year": appraisal.year}
 
 
-def _result(total: Decimal | None, band: str | None) -> str:
-    return f"{'' if total is None else number(total)} {band or ''}".strip() or "—"
+def _result(total: Decimal | None, band: str | None) -> list[str]:
+    return ["" if total is None else number(total), band or ""]
 
 
-def _before_and_after(converted: list[DeputyAppraisal]) -> str:
+def _before_and_after(changes: list[tuple[DeputyAppraisal, list[str], list[str]]]) -> str:
+    """Name those whose result differs, first those where more than the figure does."""
+    changed = sorted((each for each in changes if each[1] != each[2]), key=lambda each: each[1][1:] == each[2][1:])
+    return _named(changed)
+
+
+def _named(changes: list[tuple[DeputyAppraisal, list[str], list[str]]]) -> str:
     names = [
         _("%(name)s (%(before)s → %(now)s)") % {
-            "name": row.mandate.deputy.distinct_name, "before": number(Decimal(row.scores[CONVERTED]["earned"])),
-            "now": figure_text(Decimal(row.scores[RECORDS])),
+            "name": row.mandate.deputy.distinct_name, "before": " ".join(filter(None, before)) or "—",
+            "now": " ".join(filter(None, now)) or "—",
         }
-        for row in converted[:MOST_CHANGES]
+        for row, before, now in changes[:MOST_CHANGES]
     ]  # fmt: skip
-    return join_words(names) + "…" * (len(converted) > MOST_CHANGES)
+    return join_words(names) + "…" * (len(changes) > MOST_CHANGES)
+
+
+def _conversion(row: DeputyAppraisal) -> tuple[DeputyAppraisal, list[str], list[str]]:
+    return row, [number(Decimal(row.scores[CONVERTED]["earned"]))], [figure_text(Decimal(row.scores[RECORDS]))]
 
 
 class AppraisalPage:
@@ -167,30 +178,35 @@ class AppraisalPage:
         rows = self.appraisal.deputy_appraisals.select_related("mandate__deputy")
         if not rows.exclude(checked_band=None).exists():
             return ""
-        changed = [row for row in rows if (row.checked_total, row.checked_band) != (row.total, row.band)]
-        changed.sort(key=lambda row: row.checked_band == row.band)
-        words = _("%(name)s (%(before)s → %(now)s)")
-        names = [
-            words % {
-                "name": row.mandate.deputy.distinct_name, "before": _result(row.checked_total, row.checked_band),
-                "now": _result(row.total, row.band),
-            }
-            for row in changed[:MOST_CHANGES]
-        ]  # fmt: skip
-        return join_words(names) + "…" * (len(changed) > MOST_CHANGES)
+        return _before_and_after(
+            [(row, _result(row.checked_total, row.checked_band), _result(row.total, row.band)) for row in rows]
+        )
+
+    def _changed_since_final(self) -> Iterator[str]:
+        """Compare with the result that was last final. A reopening of an earlier release kept no honours."""
+        reopening = self.appraisal.reopenings.exclude(finalised_at=None).last()
+        if reopening is None or reopening.finalised_at is None:
+            return
+        kept = max(map(len, reopening.results.values()), default=None)
+        rows = self.appraisal.deputy_appraisals.select_related("mandate__deputy")
+        results = [(row, reopening.results.get(str(row.mandate_id), []), result_in_words(row)[:kept]) for row in rows]
+        if names := _before_and_after(results):
+            day = date_format(timezone.localdate(reopening.finalised_at))
+            yield _("Changed since the result of %(day)s: %(names)s.") % {"day": day, "names": names}
 
     @property
     def cautions(self) -> Iterator[str]:
         """What the office should know before it finalises. None of it forbids that."""
         appraisal, year = self.appraisal, self.appraisal.year
         mandates, term = appraisal.deputy_appraisals.values("mandate"), appraisal.term
+        yield from self._changed_since_final()
         if timezone.localdate() <= min(date(year, 12, 31), (term and term.ended_on) or date.max):
             yield _("The year is not over. What deputies do from now on will not be in this appraisal.")
         in_part = Q(mandate__ended_on__isnull=False) | Q(scores__has_key=CONVERTED)
         rows = appraisal.deputy_appraisals.filter(in_part, exempt="").select_related("mandate__deputy", "mandate__term")
         if converted := [row for row in rows if CONVERTED in row.scores]:
             yield _("Points were converted to a whole year by days of service: %(names)s.") % {
-                "names": _before_and_after(converted)
+                "names": _named([_conversion(row) for row in converted])
             }
         if left := [row.mandate.deputy.distinct_name for row in rows if row.mandate.ended_on and has_left(row.mandate)]:
             yield _("These are deputies no more, and are appraised unless you exempt them: %(names)s.") % {

@@ -8,10 +8,12 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.appraisal.actions import decide_cases, take_ratings
+from evaluation.appraisal.actions import decide_cases, reopen_appraisal, set_exemption, take_ratings
 from evaluation.appraisal.errors import Undecided
 from evaluation.appraisal.forms.scheme import SchemeForm
 from evaluation.appraisal.models import Appraisal
+from evaluation.appraisal.papers.results import appraisal_sheet
+from evaluation.appraisal.presenters.appraisal import AppraisalPage
 from evaluation.appraisal.queries import awaiting_decision, deputy_appraisals
 from evaluation.appraisal.rules import RECORDS, Source, best_of
 from evaluation.appraisal.schemes import AS_BEFORE, presets
@@ -148,3 +150,22 @@ def test_a_stored_appraisal_keeps_its_average_and_the_next_does_not_inherit_it(o
     assert (row_of(office, stored).total, row_of(office, stored).averaged) == (85, True)
     following = begin(office, AS_BEFORE, year=2026).scheme
     assert (following.without_turn, following.asks_if_due) == ("others", True)
+
+
+def test_confirming_again_names_whose_result_or_honour_differs_from_the_confirmed_one(office):
+    appraisal = with_quota(office, quota=1)
+    rate(office, appraisal, 90, 80, 70, 60)
+    first, second, *others = (row.mandate.deputy.name for row in deputy_appraisals(appraisal))
+    appraisal = reopen_appraisal(appraisal=finalise(office, appraisal), reason="漏记", by=office.insider)
+    assert not [caution for caution in AppraisalPage(appraisal).cautions if "→" in caution]
+    set_exemption(row=deputy_appraisals(appraisal)[0], is_exempt=True, reason="已辞职", by=office.insider)
+    [changed] = [caution for caution in AppraisalPage(appraisal).cautions if "→" in caution]
+    assert [name in changed for name in (first, second, *others)] == [True, True, False, False]
+    assert changed.count("先进推荐") == 2
+
+
+@pytest.mark.parametrize(("day", "is_marked"), [(date(2025, 7, 15), True), (date(2099, 1, 1), False)])
+def test_the_results_mark_a_deputy_who_has_left(office, day, is_marked):
+    Mandate.objects.filter(pk=office.deputy_mandate.pk).update(ended_on=day)
+    remarks = {row.name: row.remark for row in appraisal_sheet(begin(office, "halves")).rows}
+    assert [name for name, remark in remarks.items() if "日代表资格终止" in remark] == ["唐小溪"] * is_marked

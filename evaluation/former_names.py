@@ -311,6 +311,7 @@ keep_names(
         | now_in("evaluation.former.functions", "Line"),
         "evaluation.duty.attendance_text": now_in("evaluation.former.pure_readers", "mark_in"),
         "evaluation.duty.forms": {"DateTimeInput": "documents.forms.fields.DayAndTimeInput"},
+        "evaluation.figures.county.presenters": now_in("evaluation.figures.returns.years", "years_of"),
         "evaluation.ground.audit": {"record": "evaluation.core.audit.log_event"},
         "evaluation.meeting.presenters.changes": {
             "LETTERS": "evaluation.former.functions.NO_KINDS",

@@ -18,7 +18,8 @@ from evaluation.core.drawings.pictures import as_picture
 from evaluation.core.lists.long_exports import leave_to_worker
 from evaluation.core.tables import render_list, rows_as_excel
 from evaluation.core.views import only_for
-from evaluation.figures.county.presenters import READERS_OF_RETURNS, sum_asked, years_of
+from evaluation.figures.county.presenters import READERS_OF_RETURNS, sum_asked
+from evaluation.figures.returns.years import years_of
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import has_joined, plans_seen_by, running_plan
 from evaluation.plan.states import NO_YEAR, PlanState

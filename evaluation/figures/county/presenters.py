@@ -5,43 +5,25 @@ from dataclasses import dataclass, replace
 from functools import cached_property, partial
 from typing import Any
 
-from django.db.models import Q
-from django.http import HttpRequest
-from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from documents.tables import Sheet, Value
 from evaluation.core.drawings.patterns import patterns_of
 from evaluation.core.rounding import percent_text
-from evaluation.core.views import year_asked
 from evaluation.figures.county import tables
 from evaluation.figures.county.account import Account, OfficeRow, account_of, as_read_by
 from evaluation.figures.county.adding import better_share
 from evaluation.figures.county.left_out import withheld_note
-from evaluation.figures.models import OfficeReturn
 from evaluation.figures.returns.contents import Scale, UnnamedTotal
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import rules_of
-from evaluation.plan.states import IN_FORCE, PlanState, Stage, SubjectKind
+from evaluation.plan.states import Stage
 from evaluation.plan.validation import stages_of
-from evaluation.roster.models import Congress, Membership
+from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 
 READERS_OF_RETURNS = (Role.ORGANISER, Role.PRESIDIUM)  # as of a private result
-
-
-def years_of(request: HttpRequest, congress: Congress) -> tuple[int, list[int]]:
-    """The year that is asked for, else the latest one with a plan or a return; and the years to choose from."""
-    this_year = timezone.localdate().year
-    near = Q(congress=congress) | Q(congress__parent=congress)
-    under_way = Plan.objects.filter(near, subjects=SubjectKind.DEPUTY, state__in=(*IN_FORCE, PlanState.SENT_DOWN))
-    plans = under_way.order_by().values_list("year")
-    returns = OfficeReturn.objects.filter(congress=congress).order_by().values_list("year")
-    used = {year for (year,) in plans.union(returns)}
-    latest = max((year for year in used if year <= this_year), default=this_year)
-    year = year_asked(request) if "year" in request.GET else latest
-    return year, sorted(used | {year, this_year, this_year - 1}, reverse=True)
 
 
 def sum_asked(request: MemberRequest, year: int) -> "SumPage":

@@ -27,7 +27,7 @@ from evaluation.figures.county.account import Account, note_sent, returns_due
 from evaluation.figures.county.forms import ReleaseForm, SendDownForm
 from evaluation.figures.county.offices import LIST_OFFICES, list_offices
 from evaluation.figures.county.papers import report_of
-from evaluation.figures.county.presenters import READERS_OF_RETURNS, sum_asked, years_of
+from evaluation.figures.county.presenters import READERS_OF_RETURNS, sum_asked
 from evaluation.figures.county.return_page import ReturnPage
 from evaluation.figures.county.stated import STATE_FIGURES, state_figures
 from evaluation.figures.county.tables import summary_name, summary_workbook
@@ -35,6 +35,7 @@ from evaluation.figures.returns.actions import release_return, set_returns_due
 from evaluation.figures.returns.queries import lower_offices, scale_of_year
 from evaluation.figures.returns.transitions import RELEASE_RETURN
 from evaluation.figures.returns.workbook import blank_workbook, filled_workbook, workbook_name
+from evaluation.figures.returns.years import years_of
 from evaluation.plan.actions import send_plan_down
 from evaluation.plan.from_above import can_go_down, plans_to_hand_down
 from evaluation.plan.queries import draft_fingerprint, lacks_approval, rules_of, taking_part

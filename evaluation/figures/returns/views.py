@@ -18,7 +18,6 @@ from documents.forms.answering import posted
 from documents.forms.fields import LONGEST_REASON
 from evaluation.archive.errors import OwnCase
 from evaluation.core.views import answer, only_who_may
-from evaluation.figures.county.presenters import years_of
 from evaluation.figures.returns import actions
 from evaluation.figures.returns.dropping import FileQuestion, Preview, forget_files, keep_files
 from evaluation.figures.returns.forms import REASON_HELP, DropForm, MatchesForm, ReceivedForm, TypedForm
@@ -27,6 +26,7 @@ from evaluation.figures.returns.own_deputies import matches_in, rows_about
 from evaluation.figures.returns.presenters import shown_parts
 from evaluation.figures.returns.queries import current_returns, lower_offices, scale_of_year, visible_to
 from evaluation.figures.returns.transitions import CONFIRM_DEPUTIES, STORE_RETURN
+from evaluation.figures.returns.years import years_of
 from evaluation.roster.requests import MemberRequest
 
 _SUM = "subordinates"

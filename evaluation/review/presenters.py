@@ -16,6 +16,7 @@ from evaluation.core.todos import title_of, todos_in
 from evaluation.core.transitions import allowed
 from evaluation.opinion.queries import reviewed_by, summary, waiting
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.queries import schedule_of, scheme_of
 from evaluation.plan.states import Participation, Stage
 from evaluation.plan.steps import has_step
@@ -140,6 +141,10 @@ class SubjectPage(ReviewPage):
     @cached_property
     def recorded(self) -> dict[str, RecordedStep]:
         return {row.step: row for row in visible_to(self.reader).filter(assessment=self.assessment)}
+
+    @cached_property
+    def on_paper(self) -> dict[str, date]:
+        return stages_on_paper(self.plan)
 
     @cached_property
     def steps(self) -> list[Step]:

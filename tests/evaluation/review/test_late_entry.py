@@ -16,6 +16,7 @@ from evaluation.archive.forms.upward import UpwardEntryForm
 from evaluation.archive.letters.issuing import dispatch_sheet, framed
 from evaluation.archive.models import Letter
 from evaluation.core.recording import recording
+from evaluation.plan.actions import record_paper_stages
 from evaluation.plan.queries import due_on
 from evaluation.rectification.actions import add_item
 from evaluation.report.actions import submit_report
@@ -183,3 +184,13 @@ def test_reporting_upward_asks_about_a_report_that_was_never_accepted(insider):
     [(tick, asks)] = form.fields["confirmed"].choices
     assert (about.name in asks, other.name in asks) == (True, False)
     assert UpwardEntryForm(typed | {"confirmed": [tick]}, plan=plan, initial={}).is_valid()
+
+
+def test_a_subjects_page_shows_the_stages_that_were_done_on_paper(insider, signed_in):
+    plan = running_review(insider)
+    client, address = signed_in(insider), reverse("review_subject", args=[plan.assessments.first().code])
+    assert "本环节线下完成" not in client.get(address).text
+    stages = ("investigation", "opinions", "drafting", "review", "circulation")
+    record_paper_stages(plan=plan, on_paper=dict.fromkeys(stages, days_ago(0)), by=insider)
+    page = client.get(address).text
+    assert (page.count("本环节线下完成"), page.count("（可不补录）")) == (6, 3)

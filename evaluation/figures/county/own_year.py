@@ -26,7 +26,7 @@ from evaluation.result.queries import public_results
 from evaluation.roster.models import Congress, Membership, PriorReport
 from evaluation.roster.queries.people import deputies_behind
 
-_NO_VOTERS = {"committee", "deputies", "colleagues"}  # values of the rule `evaluators`
+_VOTERS = {"voters", "public"}  # values of the rule `evaluators`
 
 
 @dataclass(frozen=True, slots=True)
@@ -163,8 +163,9 @@ def _who_reported(rated: Sequence[Result], meetings: Sequence[Meeting]) -> list[
 
 
 def _voters(plans: Sequence[Plan], rated: Sequence[Result]) -> int:
-    """Count the attendances of voters. The members of a committee or a congress who evaluate are none."""
-    by_voters = {plan.pk for plan in plans if rules_of(plan).evaluators not in _NO_VOTERS}
+    """Count the attendances of voters. Other people who evaluate are none, unless the office calls them so."""
+    rules = {plan.pk: rules_of(plan) for plan in plans}
+    by_voters = {pk for pk, own in rules.items() if own.evaluators in _VOTERS or "选民" in own.voters_name}
     return ballots_in_all([result for result in rated if result.assessment.plan_id in by_voters])["present"]
 
 

@@ -89,6 +89,8 @@ class ReturnPage:
         notes += known_parts(self.account)
         if (own := self.account.own) and not self.account.lower and (count := own.with_two_seats):
             notes.append(_("Deputies of two levels, who are counted at one of them only: %s.") % count)
+        if any(row.uncounted for row in self.leaving.contents.named):
+            notes.append(_("In part three, 参评人数 beyond a row's votes are those who cast none or an invalid one."))
         if len(totals := self.leaving.contents.unnamed) > 1 and not all(total.level for total in totals):
             notes.append(_("In part four, 不分层级 holds deputies of several levels, who are in no other row."))
         return [*notes, *filter(None, [withheld_note(self.account, with_names=self.names == _RESULTS)])]

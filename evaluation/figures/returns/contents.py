@@ -44,6 +44,12 @@ class NamedResult:
     grade: str = ""
 
     @property
+    def uncounted(self) -> int:
+        """How many of its voters are in none of its columns of votes."""
+        cast = sum(count for _grade, count in self.votes) + (self.abstained or 0)
+        return max(self.voters - cast, 0) if self.voters and self.votes else 0
+
+    @property
     def scale(self) -> Scale:
         return tuple(grade for grade, _count in self.votes)
 

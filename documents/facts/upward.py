@@ -132,6 +132,7 @@ class OfYear(OfRound):
     title: Annotated[str, P("会议名称", "name of a single meeting; empty for a year's plan")] = ""
     correction: Annotated[str, P("更正说明", "note on corrections and run-offs; may be empty")] = ""
     unnamed: int = 0  # results that are counted, but are private and so not among `results`
+    rate_base: tuple[int, str] = (0, "")  # what a rate of the votes is a share of, and its name; 0: the valid votes
 
     @property
     def deputy_count(self) -> Annotated[int, P("代表人数", "number of deputies who reported")]:

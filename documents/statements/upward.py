@@ -349,7 +349,9 @@ def _votes_in_all(report: "PresidiumReport") -> str:
     )
     top, rest = ("、".join(f"{name}{votes[name]}票次" for name in names) for names in (better, others))
     if top and rest:
-        top += f"，{'合计' * (len(better) > 1)}占{_percent(sum(votes[name] for name in better), votes.total())}"
+        of, base = report.rate_base
+        rate = _percent(sum(votes[name] for name in better), of or votes.total())
+        top += f"，{'合计' * (len(better) > 1)}占{base and f'{base}的'}{rate}"
     without = "（不含无效票）" * any(row.invalid_rows for row in report.results)
     return f"总计{votes.total()}票次{without}：{'；'.join(filter(None, (top, rest)))}。" if votes.total() else ""
 

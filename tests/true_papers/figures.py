@@ -115,7 +115,9 @@ class Reader:
         total, better = sum(votes.values()), sum(list(votes.values())[: len(self.record.grades) // 2])
         yield rf"总计{N}票次", total
         yield from ((rf"(?:^|[：、]){name}{N}票次", count) for name, count in votes.items())
-        yield rf"票次，(?:合计)?占{N}%", rounded(Fraction(100 * better, total), 1).removesuffix(".0")
+        of = self.box.heads.returned * len(self.box.rows) if self.record.has_rule else total
+        base = "收回票数的" * (of != total)
+        yield rf"票次，(?:合计)?占{base}{N}%", rounded(Fraction(100 * better, of), 1).removesuffix(".0")
 
     def _scores_given(self, box: Box, sentence: str) -> object:
         """Of the subjects that the sentence names, or else of all that the text is about."""

@@ -79,7 +79,7 @@ class YearCharts:
         seen = results.visible_to(self.reader).filter(shown_here).select_related(None)
         seen = seen.select_related("assessment__group", "assessment__mandate__deputy")
         shown = "grade", "standing_json", "base", "returned", "abstained", "invalid_rows", "tally"
-        seen = seen.only(*shown, "assessment__group__name", *subject_columns("assessment__"))
+        seen = seen.only(*shown, "assessment__plan", "assessment__group__name", *subject_columns("assessment__"))
         seen = results.noting_own(seen, self.reader, shown_here)
         found = list(
             seen.order_by(
@@ -103,6 +103,9 @@ class YearCharts:
     def grades(self) -> Chart | None:
         """The ballots of each deputy in the order of the agenda; of many deputies the grades of each group."""
         if len(self.results) <= MOST_BARS:
+            for result in self.results:  # the headline reads the plan's rule
+                if result.assessment.plan_id == self.plan.pk:
+                    result.assessment.plan = self.plan
             return self._noted(chart_of(self.results))
         by_group: dict[str, Counter[str]] = defaultdict(Counter)
         for result in self.results:

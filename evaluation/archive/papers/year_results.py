@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from documents.facts import DeferredRow, GradeCell, ReportedRow
 from documents.facts.words import words_of
+from documents.speaking import in_chinese
 from documents.statements.count import BY_TIMES_TYPED, counting_of, how_counted, how_meetings_counted
 from evaluation.archive.queries import off_the_ballot
 from evaluation.meeting.count.boxes import joint_boxes
@@ -25,6 +26,7 @@ from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Delivery
 from evaluation.rectification.problems.account import accounts_of
 from evaluation.result.models import Result
+from evaluation.result.presenters.result import base_of_rate
 from evaluation.result.presenters.standings import named_standings
 from evaluation.result.queries import paper_moved
 
@@ -47,6 +49,8 @@ def year_results(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
         shared = replace(shared, holding_group=next(iter(holders)))
     elif "" in holders:
         shared = replace(shared, holding_group=f"{shared.organiser}和有关代表小组")
+    with in_chinese():
+        rate_base = base_of_rate(rated)
     return {
         "round": shared,
         "meetings": len(meetings),
@@ -56,6 +60,7 @@ def year_results(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
         **ballots_in_all(rated),
         **_deliveries(plan, meetings, rated),
         "results": _rows(plan, rated),
+        "rate_base": rate_base,
         "grade_summary": grades_in_words(plan, graded, shared.words.counted),
         "grid": results_grid(named_standings(rated), in_order=True),
         "counted_by_hand": len({result.tally_id for result in rated} - {None}),

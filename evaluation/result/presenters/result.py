@@ -49,14 +49,24 @@ def votes_sentence(results: list[Result]) -> str:
         words = _("%(count)s of %(of)s ballots marked “%(grade)s”")
         return words % {"count": most.count, "of": results[0].returned, "grade": glossed(most.grade)}
     best = sum(count.count for count in given)
-    is_of_people = any(result.base > result.returned for result in results)  # not the papers' rate, so it is named
-    if is_of_people and (grading := Rules.of(results[0].assessment.plan.parameters).grading):
-        share = {"share": percent(best, sum(result.base for result in results) or 1), "base": base_words(grading.base)}
-        return _("“%(grade)s” has %(share)s%% of %(base)s") % {**share, "grade": glossed(given[0].grade)}
-    # as in the papers: among the valid votes, abstentions included
-    of = sum(result.abstained + sum(count.count for count in result.grades.all()) for result in results)
-    words = _("%(share)s%% of votes are for “%(grade)s”")
-    return words % {"share": percent(best, of or 1), "grade": glossed(given[0].grade)}
+    of, base = base_of_rate(results)
+    words = _("“%(grade)s” has %(share)s%% of %(base)s") if base else _("%(share)s%% of votes are for “%(grade)s”")
+    return words % {"share": percent(best, of or 1), "grade": glossed(given[0].grade), "base": base}
+
+
+def base_of_rate(results: list[Result]) -> tuple[int, str]:
+    """Return what a rate over a plan's results is a share of, on pages and in papers: the base of its rule, by name.
+
+    Without one such base it is the valid votes with abstentions. A base that equals them needs no name.
+    """
+    valid = sum(result.abstained + sum(count.count for count in result.grades.all()) for result in results)
+    of = sum(result.base for result in results)
+    if of in {0, valid}:
+        return valid, ""
+    one_of_each_plan = {result.assessment.plan_id: result.assessment for result in results}.values()
+    gradings = (Rules.of(about.plan.parameters).grading for about in one_of_each_plan)
+    base, *others = {grading.base if grading else None for grading in gradings}
+    return (of, base_words(base)) if base and not others else (valid, "")
 
 
 def chart_of(results: list[Result]) -> dict[str, Any] | None:

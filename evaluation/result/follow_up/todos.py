@@ -13,7 +13,7 @@ from evaluation.core.todos import Kind
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Participation, PlanState, Stage
-from evaluation.plan.steps import all_steps
+from evaluation.plan.steps import has_step
 from evaluation.plan.todos import about_deputies, ask_office
 from evaluation.result.follow_up.transitions import RECORD_TALK
 from evaluation.result.grading.poor_results import with_poor_result
@@ -33,10 +33,10 @@ def follow_up_todos(assessments: Sequence[Assessment]) -> Iterator[Todo]:
             continue
         if "talk" in rules.after_poor:
             yield ask_office(TALK, about, None)
-        elif about.plan.state != PlanState.FINISHED and not _may_rectify(about.plan):
+        elif about.plan.state != PlanState.FINISHED and not _is_followed_up(about.plan):
             yield ask_office(DECIDE, about, None)
 
 
-def _may_rectify(plan: Plan) -> bool:
-    """Where rectification is one button away, nobody is chased to decide."""
-    return any(step.stage == Stage.RECTIFICATION for step in all_steps(plan))
+def _is_followed_up(plan: Plan) -> bool:
+    """Rectification has its own to-dos, and so has the review to which a further rating belongs."""
+    return has_step(plan, Stage.RECTIFICATION) or plan.rates_again

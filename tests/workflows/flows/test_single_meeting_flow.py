@@ -72,8 +72,8 @@ def test_it_asks_only_for_the_meeting(people):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("announce", "told"), [("on_the_spot", True), ("on_the_spot", False), ("private", False)])
-def test_with_the_result_nothing_is_pending_however_poor_it_is(people, signed_in, announce, told):
-    plan = held(people.insider, announce=announce, told=told, best=2)
+def test_with_the_result_nothing_is_pending_unless_a_poor_one_is_known(people, signed_in, announce, told):
+    plan = held(people.insider, announce=announce, told=told, best=20 if told else 2)
     assert not Todo.objects.exists()
     assert not papers(plan) & {"implementation_plan", "mobilisation_notice", "feedback_letter", "presidium_report"}
     with time_machine.travel(timezone.now() + timedelta(days=40)):

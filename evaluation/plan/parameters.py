@@ -35,7 +35,7 @@ class Rules:
             "deputies": _("The congress's deputies"),
             "colleagues": _("Colleagues"),
             "public": _("Members of the public"),
-            "others": _("Other people, named below"),
+            "others": _("Other or mixed people, named below"),
         },
         frozen=True,
     )

@@ -29,14 +29,17 @@ from evaluation.meeting.transitions import SET_AGENDA
 from evaluation.plan import actions as plan_actions
 from evaluation.plan.actions.bare_names import TypedName, add_name, rename
 from evaluation.plan.actions.choose_deputies import report_in_year
-from evaluation.plan.actions.choose_subjects import list_subjects
+from evaluation.plan.actions.choose_subjects import list_subjects, rename_thing
+from evaluation.plan.actions.tie_names import tie_names
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import FROZEN
 from evaluation.plan.queries import rules_of
 from evaluation.plan.selection.matching import Matching, reporting_elsewhere
-from evaluation.plan.states import PlanState
+from evaluation.plan.states import Delivery, PlanState
 from evaluation.plan.transitions import ADD_ASSESSMENT, JOIN_YEAR
 from evaluation.roster.models import Congress, Membership
+from evaluation.roster.pinyin import initials_of, pinyin_of
+from evaluation.single.corrections import corrected_names
 from evaluation.single.errors import FixedByReview, NotInThisYear, NotSeated
 from evaluation.single.outline import Outline, outline_of
 from evaluation.single.year_list import speakers_in
@@ -55,6 +58,7 @@ def hold_meeting(*, congress: Congress, outline: Outline, by: Membership, from_r
     )
     assessments = _list_names(plan, outline.reporting, from_roster=from_roster)
     plan = plan_actions.publish_plan(plan=plan, by=by)
+    _set_deliveries(assessments, outline, by)
     meeting = meeting_actions.create_meeting(plan=plan, **_details(outline), by=by)
     meeting_actions.set_agenda(meeting=meeting, assessments=assessments, by=by)
     _list_people(meeting, outline, by)
@@ -84,6 +88,7 @@ def revise_meeting(*, meeting: Meeting, outline: Outline, by: Membership, from_r
         _tell_apart(meeting, by)
         Meeting.objects.filter(pk=meeting.pk).update(voters_expected=outline.voter_count)
         before = replace(before, voters=outline.voters, voter_count=outline.voter_count)
+    _correct_names(meeting, outline.reporting, by, from_roster=from_roster)
     if not meeting.plan.is_single_meeting:
         return _revise_in_year(meeting, outline, before, by)
     plan = plan_actions.revise_meeting_plan(plan=meeting.plan, title=outline.title, day=day, rules=rules, by=by)
@@ -94,6 +99,7 @@ def revise_meeting(*, meeting: Meeting, outline: Outline, by: Membership, from_r
         for dropped in plan.assessments.exclude(pk__in=[about.pk for about in assessments]):
             meeting.attendees.filter(assessment=dropped).delete()
             plan_actions.remove_assessment(assessment=dropped, by=by)
+    _set_deliveries([item.assessment for item in agenda_of(meeting)], outline, by)
     if outline.people != before.people:
         _list_people(meeting, outline, by)
     _invite_guests(meeting, outline, by)
@@ -110,6 +116,7 @@ def hold_in_year(*, year: Plan, outline: Outline, by: Membership) -> Meeting:
     """
     year, _same = ADD_ASSESSMENT.lock(by, year)
     assessments = _in_year(year, outline.reporting, None, by)
+    _set_deliveries(assessments, outline, by, keep_written=True)
     meeting = meeting_actions.create_meeting(
         plan=year, **_details(outline), group=group_holding(year, assessments), by=by
     )
@@ -150,6 +157,7 @@ def _revise_in_year(meeting: Meeting, outline: Outline, before: Outline, by: Mem
             meeting.group = group_holding(meeting.plan, assessments)
             meeting.save(update_fields=["group"])
         meeting_actions.set_agenda(meeting=meeting, assessments=assessments, by=by)
+    _set_deliveries([item.assessment for item in agenda_of(meeting)], outline, by)
     if outline.voters and outline.voters == before.voters:
         Meeting.objects.filter(pk=meeting.pk).update(voting_by=outline.voting_by)
     elif outline.people != before.people:
@@ -213,6 +221,32 @@ def call_off(*, meeting: Meeting, reason: str, by: Membership) -> None:
 
 def _details(outline: Outline) -> dict[str, Any]:
     return {name: getattr(outline, name) for name in ("title", "place", "starts_at", *DETAIL_NAMES)}
+
+
+def _correct_names(meeting: Meeting, names: Sequence[TypedName], by: Membership, *, from_roster: bool) -> None:
+    """A corrected name keeps its row, with all that was entered about it. It may now be a deputy's of the roster."""
+    plan = meeting.plan
+    for name, about in corrected_names(meeting, names).items():
+        lines = meeting.attendees.filter(assessment=about, name=about.name, votes=False)
+        lines.update(name=name, pinyin=pinyin_of(name), initials=initials_of(name))
+        (rename if plan.is_about_deputies else rename_thing)(about, name)
+        is_bare = from_roster and plan.is_about_deputies and about.mandate_id is None
+        mandate = Matching(plan).proposed(name) if is_bare else None
+        if mandate and not reporting_elsewhere(plan, [mandate]):
+            tie_names(plan=plan, ties={about: mandate}, by=by)
+
+
+def _set_deliveries(
+    assessments: Sequence[Assessment], outline: Outline, by: Membership, *, keep_written: bool = False
+) -> None:
+    """Follow the marks on the outline's names. `keep_written`: its page did not show who reports in writing."""
+    if outline.written is None:
+        return
+    for about, person in zip(assessments, outline.reporting, strict=True):
+        delivery = Delivery.WRITTEN if person.name in outline.written else Delivery.ORAL
+        if delivery != about.delivery and not (keep_written and delivery == Delivery.ORAL):
+            plan_actions.set_delivery(assessment=about, delivery=delivery, reason=None, by=by)
+            about.refresh_from_db(fields=["delivery", "delivery_reason"])
 
 
 def _list_names(plan: Plan, names: Sequence[TypedName], *, from_roster: bool) -> list[Assessment]:

@@ -18,7 +18,7 @@ from evaluation.plan.parameters import PARAMETERS
 from evaluation.plan.schemes.shipped import usual_preset
 from evaluation.plan.states import IN_FORCE, PlanState
 from evaluation.roster.models import Congress
-from evaluation.single.forms import OWN_SCALE, OWN_SHARE, USUAL_SCALES, usual_title
+from evaluation.single.forms import OWN_SCALE, OWN_SHARE, USUAL_SCALES, are_people, usual_title
 from evaluation.single.outline import AS_IN_THE_PLAN, Outline, outline_under
 from voting.count.rules import Threshold
 
@@ -56,6 +56,7 @@ def answers_by_plan(congress: Congress) -> dict[str, Any]:
 def answers_of(outline: Outline) -> dict[str, Any]:
     """The initial values that show this meeting."""
     scale = "、".join(USUAL_SCALE if outline.ballot.has_own_grades else outline.scale)
+    written = (outline.written or ()) if are_people(outline.subjects) else ()
     return {
         **outline.ballot.typed,
         **{name: getattr(outline, name) for name in ("title", "place", *DETAIL_NAMES, "voting_by", "rule")},
@@ -64,7 +65,7 @@ def answers_of(outline: Outline) -> dict[str, Any]:
         "day": outline.starts_at.date(),
         "hour": outline.starts_at.time(),
         "subjects": outline.subjects,
-        "reporting": as_typed(outline.reporting),
+        "reporting": as_typed(outline.reporting, written),
         "voters": as_typed(outline.voters) or str(outline.voter_count),
         "scale": scale if scale in USUAL_SCALES else OWN_SCALE,
         "own_scale": "" if scale in USUAL_SCALES else scale,

@@ -19,14 +19,22 @@ from evaluation.core.forms.doubts import question
 from evaluation.core.lists.name_order import without_strokes
 from evaluation.core.wording import join_words
 from evaluation.meeting.forms.meeting import DetailFields
-from evaluation.meeting.models import DETAIL_NAMES
+from evaluation.meeting.models import DETAIL_NAMES, Meeting
 from evaluation.meeting.states import VotingBy
 from evaluation.plan.actions.bare_names import TypedName, name_errors
 from evaluation.plan.ballots.known_rules import CARDS, KNOWN, OWN, VOTES_ONLY
 from evaluation.plan.ballots.words import is_decision
 from evaluation.plan.forms.ballot import ELECTIONS, USUAL_SCALE, BallotFields
 from evaluation.plan.forms.parameter_fields import ShareField
-from evaluation.plan.forms.people import guests_apart, number_in, people_in, perhaps_guests, perhaps_posts, told_apart
+from evaluation.plan.forms.people import (
+    guests_apart,
+    number_in,
+    people_in,
+    perhaps_guests,
+    perhaps_posts,
+    told_apart,
+    written_apart,
+)
 from evaluation.plan.forms.subjects import HELP, checked_subjects
 from evaluation.plan.kinds import BASES, OPERATORS
 from evaluation.plan.parameters import PARAMETERS
@@ -34,6 +42,7 @@ from evaluation.plan.parties import evaluators_under, is_session, seated_deputie
 from evaluation.plan.states import SUBJECTS, SubjectKind
 from evaluation.plan.validation import LONGEST_GRADE
 from evaluation.roster.models import Congress
+from evaluation.single.corrections import correction_doubts
 from evaluation.single.doubts import (
     BY_ITS_NAME,
     holder_doubts,
@@ -55,8 +64,6 @@ MOST_REPORTING, MOST_VOTERS = 60, 1000
 FEWEST_VOTERS: int = PARAMETERS["smallest_group"].default
 LONGEST_LIST = 30_000  # characters
 FOLDED = (
-    "evaluators",
-    "voters_name",
     "held_by",
     "minutes_limit",
     "blank_is",
@@ -81,6 +88,11 @@ def _as_in_plan(name: str, widget: type[forms.Widget] = forms.Select) -> forms.C
     return forms.ChoiceField(label=_label(name), choices=list(PARAMETERS[name].choices.items()), widget=widget)
 
 
+def are_people(subjects: str) -> bool:
+    """Tell whether the names of this kind of subject are read as those of people."""
+    return subjects not in HELP or subjects == SubjectKind.OFFICIAL
+
+
 class DetailsForm(DetailFields):
     """When, where and who: what every meeting asks, whoever sets its rules."""
 
@@ -102,6 +114,7 @@ class DetailsForm(DetailFields):
     )
     voting_by = forms.ChoiceField(label=_("Way of voting"), choices=VotingBy.choices, widget=forms.RadioSelect)
     guests: tuple[TypedName, ...] = ()  # those among the pasted voters who are marked 列席
+    written: frozenset[str] | None = None  # the names that are marked 书面述职
 
     @property
     def subject_kind(self) -> str:
@@ -110,7 +123,10 @@ class DetailsForm(DetailFields):
 
     def clean_reporting(self) -> tuple[TypedName, ...]:
         typed, subjects = self.cleaned_data["reporting"], self.subject_kind
+        typed, places = written_apart(typed) if are_people(subjects) else (typed, None)
         people = checked_subjects(typed, subjects) if subjects in HELP else self._people(typed, beside="voters")
+        if places is not None:
+            self.written = frozenset(person.name for at, person in enumerate(people) if at in places)
         if len(people) > MOST_REPORTING:
             words = _("These are %(count)s names. One meeting takes up to %(most)s: hold two.")
             raise forms.ValidationError(words % {"count": len(people), "most": MOST_REPORTING})
@@ -129,16 +145,16 @@ class DetailsForm(DetailFields):
             "voters": () if isinstance(voters, int) else voters,
             "voter_count": voters if isinstance(voters, int) else 0,
             "guests": self.guests,
+            "written": self.written,
         }
 
     def post_doubts(self) -> list[str]:
         """What must be confirmed of each word that is taken for a person and may be a post, and of a doubtful 列席."""
-        are_people = self.subject_kind not in HELP or self.subject_kind == SubjectKind.OFFICIAL
         words = gettext("“%(word)s” is another person, not the post of %(name)s. (For a post, put a colon before it.)")
         reporting, voters = (self.data.get(field, "")[:LONGEST_LIST] for field in ("reporting", "voters"))
         doubts = [
             words % {"name": name, "word": word}
-            for typed in (reporting if are_people else "", guests_apart(voters)[0])
+            for typed in (written_apart(reporting)[0] if are_people(self.subject_kind) else "", guests_apart(voters)[0])
             for name, word in perhaps_posts(typed)
         ]
         if names := join_words(perhaps_guests(voters)):
@@ -146,7 +162,8 @@ class DetailsForm(DetailFields):
         return doubts
 
     def _people(self, typed: str, *, beside: str) -> tuple[TypedName, ...]:
-        return _checked(told_apart(people_in(typed, beside=self.data.get(beside, "")[:LONGEST_LIST])))
+        others, _written = written_apart(self.data.get(beside, "")[:LONGEST_LIST])
+        return _checked(told_apart(people_in(typed, beside=others)))
 
     def _counted(self, typed: str) -> int | tuple[TypedName, ...]:
         number = number_in(typed)
@@ -217,11 +234,12 @@ class OutlineForm(DetailsForm, BallotFields):
         printed: bool = False,
         congress: Congress | None = None,
         decides: bool = False,
+        meeting: Meeting | None = None,
         **kwargs: Any,
     ) -> None:
-        """`before`: the meeting that is being changed. `printed`: its slips are. `decides`: it is to be a 票决."""
+        """`before`: the `meeting` that is being changed. `printed`: its slips are. `decides`: it is to be a 票决."""
         super().__init__(*args, **kwargs)
-        self.before, self.printed, self.congress = before, printed, congress
+        self.before, self.printed, self.congress, self.meeting = before, printed, congress, meeting
         self.level = congress.level if congress else ""
         if congress:
             self._offer_roster(congress)
@@ -292,7 +310,7 @@ class OutlineForm(DetailsForm, BallotFields):
 
     @property
     def folded(self) -> list[forms.BoundField]:
-        return [self[name] for name in FOLDED if not (self.decides and name in ("held_by", "evaluators"))]
+        return [self[name] for name in FOLDED if not (self.decides and name == "held_by")]
 
     @property
     def is_unfolded(self) -> bool:
@@ -345,6 +363,7 @@ class OutlineForm(DetailsForm, BallotFields):
             self.add_error("held_by", _("The name reads like a session of the congress. Choose who holds the meeting."))
             return data
         doubts = self.post_doubts() + new_doubts(outline, self.before, printed=self.printed)
+        doubts += correction_doubts(self.meeting, outline.reporting)
         doubts += organisers_namesakes(self.congress.pk, outline, self.before) if self.congress else ()
         names = [person.name for person in (*outline.reporting, *outline.voters)]
         if data["by_strokes"] and (unplaced := without_strokes(names)):

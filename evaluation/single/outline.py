@@ -23,7 +23,9 @@ AS_IN_THE_PLAN = (
     "announce", "evaluators", "minutes_limit", "leadership_remarks", "ballot_remarks", "blank_is", "void_scope",
     "voters_name", "held_by", "objections", "sign_off",
 )  # fmt: skip
-NOT_ON_SLIPS = ("starts_at", "place", "voters_name", "held_by", "objections", "sign_off", "guests", *DETAIL_NAMES)
+NOT_ON_SLIPS = (
+    "starts_at", "place", "voters_name", "held_by", "objections", "sign_off", "guests", "written", *DETAIL_NAMES,
+)  # fmt: skip
 NO_QUORUM = {"op": ">=", "share": "0", "base": "due"}
 
 
@@ -39,6 +41,7 @@ class Outline(Details):
     place: str
     subjects: str = SubjectKind.DEPUTY.value
     reporting: tuple[TypedName, ...]
+    written: frozenset[str] | None = None  # the names of those who report in writing; None changes nobody's way
     voters: tuple[TypedName, ...] = ()
     voter_count: int = 0
     guests: tuple[TypedName, ...] = ()  # to be added to those whom the meeting has
@@ -108,14 +111,15 @@ class Outline(Details):
 
 def outline_of(meeting: Meeting) -> Outline:
     rules = rules_of(meeting.adds_to or meeting)
-    voters = list(meeting.attendees.filter(votes=True))
+    voters, agenda = list(meeting.attendees.filter(votes=True)), list(agenda_of(meeting))
     return Outline(
         title=meeting.title,
         starts_at=timezone.localtime(meeting.starts_at),
         place=meeting.place,
         **details_of(meeting),
         subjects=meeting.plan.subjects,
-        reporting=tuple(TypedName(item.subject.name, item.subject.post) for item in agenda_of(meeting)),
+        reporting=tuple(TypedName(item.subject.name, item.subject.post) for item in agenda),
+        written=frozenset(item.subject.name for item in agenda if item.written),
         voters=() if meeting.voters_expected else tuple(TypedName(person.name, person.title) for person in voters),
         voter_count=meeting.voters_expected and attendance_of(meeting).due,
         voting_by=meeting.voting_by or VotingBy.PAPER,

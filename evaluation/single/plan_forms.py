@@ -26,6 +26,7 @@ from evaluation.plan.queries import reviewers, rules_of, schedule_of
 from evaluation.plan.selection.proposal import eligible
 from evaluation.plan.states import MAY_RETURN, Stage
 from evaluation.roster.models import DeputyGroup
+from evaluation.single.corrections import correction_doubts
 from evaluation.single.doubts import new_doubts, organisers_namesakes
 from evaluation.single.forms import DetailsForm, OutlineForm
 from evaluation.single.outline import outline_of, outline_under
@@ -87,7 +88,10 @@ class UnderPlanForm(DetailsForm):
         speakers = speakers_in(self.plan, outline.reporting, self.meeting) if not self.plan.is_single_meeting else []
         if speakers:
             known = tuple(speaker.typed for speaker in speakers)
-            outline = replace(outline, reporting=known, voters=as_known(outline.voters, (each.name for each in known)))
+            renamed = {typed.name: listed.name for typed, listed in zip(outline.reporting, known, strict=True)}
+            written = outline.written and frozenset(renamed[name] for name in outline.written)
+            voters = as_known(outline.voters, renamed.values())
+            outline = replace(outline, reporting=known, written=written, voters=voters)
         if not self.meeting and outline.title == self.initial.get("title"):  # left as proposed, it follows the names
             heard = [each.assessment for each in speakers if each.assessment]
             outline = replace(outline, title=title_for(self.plan, group_holding(self.plan, heard), heard))
@@ -95,7 +99,7 @@ class UnderPlanForm(DetailsForm):
         is_planned = not self.plan.is_single_meeting and first <= data["day"] <= last
         printed = bool(self.meeting and slips_printed(self.meeting))
         doubts = new_doubts(outline, before, printed=printed, is_planned=is_planned)
-        doubts += self.post_doubts()
+        doubts += [*self.post_doubts(), *correction_doubts(self.meeting, outline.reporting)]
         doubts += organisers_namesakes(self.plan.congress_id, outline, before)
         for speaker in speakers:
             if speaker.error:

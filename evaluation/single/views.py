@@ -134,7 +134,7 @@ def revise_meeting(request: MemberRequest, code: str) -> HttpResponse:
     own_rules = None
     if plan.is_single_meeting and not plan.rates_again:
         own_rules = OutlineForm(
-            posted(request), initial=initial, before=before, printed=printed, congress=plan.congress
+            posted(request), initial=initial, before=before, printed=printed, congress=plan.congress, meeting=meeting
         )
     form = own_rules or UnderPlanForm(posted(request), initial=initial, plan=plan, meeting=meeting)
 

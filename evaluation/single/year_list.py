@@ -13,6 +13,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.selection.proposal import eligible
 from evaluation.plan.states import MAY_RETURN, Participation
 from evaluation.roster.models import Mandate
+from evaluation.single.corrections import corrected_names
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +47,7 @@ def speakers_in(year: Plan, names: Sequence[TypedName], meeting: Meeting | None 
     unplaced = deputies_without_meeting(Meeting(pk=meeting.pk if meeting else 0, plan=year), date.min)
     free = set(unplaced.values_list("pk", flat=True))
     known = as_known(names, [*seated, *listed])
+    listed |= corrected_names(meeting, known)
     speakers, named = [], {typed.name for typed in known}
     for typed in known:
         about, error = listed.get(typed.name), ""

@@ -3,7 +3,7 @@
 import re
 import unicodedata
 from collections import Counter
-from collections.abc import Container, Iterable, Iterator
+from collections.abc import Callable, Container, Iterable, Iterator
 
 from evaluation.plan.actions.bare_names import TypedName
 from evaluation.roster.queries.same_person import plain
@@ -36,11 +36,15 @@ _LONGEST_HAN_NAME = 4
 _REMARK = re.compile(
     r"(?:特邀|应邀)?(?:[不非]?[列出]席|旁听|(?:不?参[加与]|不|无)(?:测评|评议|投票|表决)权?)(?:人员|会议|代表)?"
 )
+_NUMBERING = r"\s*(?:[(（]?[一二三四五六\d][、.)）])?\s*"
+_END_OF_HEADING = r"(?:名单)?\s*(?:[(（]?共?\d+[人名][)）]?)?\s*(?:[:：]|$)"
 _SECTION = re.compile(
-    rf"\s*(?:[(（]?[一二三四五六\d][、.)）])?\s*(?:{_REMARK.pattern}(?:的?(?:人员|领导|同志|单位))?"
-    r"|\w*组成人员|\w*(?:[委成]员|代表)(?=名单|[:：]))"
-    r"(?:名单)?\s*(?:[(（]?共?\d+[人名][)）]?)?\s*(?:[:：]|$)"
+    rf"{_NUMBERING}(?:{_REMARK.pattern}(?:的?(?:人员|领导|同志|单位))?"
+    rf"|\w*组成人员|\w*(?:[委成]员|代表)(?=名单|[:：])){_END_OF_HEADING}"
 )
+# what says how somebody reports, in the same two places
+_DELIVERY = re.compile(r"(?:书面|口头)(?:述职|汇报|报告)|(?<!\w)(?:书面|口头)(?!\w)")
+_DELIVERY_SECTION = re.compile(rf"{_NUMBERING}(?:{_DELIVERY.pattern})(?:的?(?:代表|人员))?{_END_OF_HEADING}")
 
 
 def number_in(text: str) -> int | None:
@@ -61,22 +65,33 @@ def people_in(text: str, *, beside: str = "") -> list[TypedName]:
 
 def guests_apart(text: str) -> tuple[str, set[int]]:
     """Return a list of voters without its remarks and headings on who votes, and the places of its guests (列席)."""
+    return _marked_apart(text, _REMARK, _SECTION, lambda words: meanings(words) == {False})
+
+
+def written_apart(text: str) -> tuple[str, set[int]]:
+    """Return a list without its remarks and headings on how people report, and the places of those who write."""
+    return _marked_apart(text, _DELIVERY, _DELIVERY_SECTION, lambda words: "书面" in words)
+
+
+def _marked_apart(
+    text: str, remarks: re.Pattern[str], section: re.Pattern[str], is_mark: Callable[[str], bool]
+) -> tuple[str, set[int]]:
     lines: list[str] = []
-    guests: set[int] = set()
-    count, are_guests = 0, False
+    marked: set[int] = set()
+    count, are_marked = 0, False
     for typed in text.splitlines():
-        if heading := _SECTION.match(typed):
-            are_guests = meanings(heading[0]) == {False}
+        if heading := section.match(typed):
+            are_marked = is_mark(heading[0])
         line = typed[heading.end() :] if heading else typed
-        lines.append(_without_remarks(line))
+        lines.append(_without(remarks, line))
         end = count + len(_people(lines[-1]))
-        guests.update(range(count, end) if are_guests else ())
-        for remark in _REMARK.finditer(line) if end > count else ():
-            if meanings(remark[0]) == {False}:
-                before = _people(_without_remarks(re.sub(r"[(（][^)）]*$", "", line[: remark.start()])))
-                guests.add(min(count + max(len(before), 1), end) - 1)
+        marked.update(range(count, end) if are_marked else ())
+        for remark in remarks.finditer(line) if end > count else ():
+            if is_mark(remark[0]):
+                before = _people(_without(remarks, re.sub(r"[(（][^)）]*$", "", line[: remark.start()])))
+                marked.add(min(count + max(len(before), 1), end) - 1)
         count = end
-    return "\n".join(lines), guests
+    return "\n".join(lines), marked
 
 
 def perhaps_guests(text: str) -> Iterator[str]:
@@ -87,10 +102,10 @@ def perhaps_guests(text: str) -> Iterator[str]:
             yield from (person.name for at, person in enumerate(_people(names)) if at not in guests)
 
 
-def _without_remarks(line: str) -> str:
-    bare, remarks = _REMARK.subn("", line)
+def _without(remarks: re.Pattern[str], line: str) -> str:
+    bare, count = remarks.subn("", line)
     emptied = r"[(（][\s,，、]*(?:[)）]|$)|[\s,，、]+(?=[)）])|(?<=[(（])[\s,，、]+"
-    return re.sub(emptied, "", bare).strip(" :：") if remarks else line
+    return re.sub(emptied, "", bare).strip(" :：") if count else line
 
 
 def told_apart(people: list[TypedName]) -> list[TypedName]:
@@ -146,9 +161,9 @@ def _lines(text: str) -> list[str]:
     return [without_serials(line.strip()) for line in lines]
 
 
-def as_typed(people: Iterable[TypedName]) -> str:
-    """The text that `people_in` reads as these people."""
-    return "\n".join(f"{name}：{post}" if post else name for name, post in people)
+def as_typed(people: Iterable[TypedName], written: Container[str] = ()) -> str:
+    """The text that `people_in` reads as these people, with a mark for `written_apart` on the `written` names."""
+    return "\n".join(name + f"：{post}" * bool(post) + "（书面述职）" * (name in written) for name, post in people)
 
 
 def _in_line(line: str, namesakes: Container[str]) -> list[TypedName]:

@@ -21,7 +21,7 @@ from evaluation.result.models import RemarkState, Result, VoterRemark
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.relations import while_in_office
-from evaluation.roster.states import Role
+from evaluation.roster.states import Level, Role
 from voting.models import Officer, Poll
 
 PUBLISHES_LATER = Q(parameters__published_later__value=True)  # over plans
@@ -47,7 +47,7 @@ def visible_to(member: Membership) -> QuerySet[Result]:
     """
     near = inside = Q(assessment__plan__congress=member.congress_id)
     if member.role in RECEIVING:
-        congresses = _with_those_below(member.congress_id)
+        congresses = [member.congress_id] if member.congress.level == Level.TOWN else _and_below(member.congress_id)
         near = Q(assessment__plan__congress__in=congresses)
         readable = inside if member.role == Role.SYSTEM else inside | _public(congresses)
     elif member.role in IN_THE_HALL:
@@ -71,7 +71,7 @@ def visible_to(member: Membership) -> QuerySet[Result]:
 
 
 @once_per_page
-def _with_those_below(congress_id: int) -> list[int]:
+def _and_below(congress_id: int) -> list[int]:
     """As a list: with a subquery the database reads the plans and results of the whole city."""
     return list(Congress.objects.filter(Q(pk=congress_id) | Q(parent=congress_id)).values_list("pk", flat=True))
 

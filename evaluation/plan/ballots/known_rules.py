@@ -89,6 +89,13 @@ KNOWN = {
         MAJORITY,
         repeated=True,
     ),
+    "pass_mark": KnownRule(
+        pgettext_lazy("a known rule", "Two thirds to pass"),
+        _("The votes above the worst grade need two thirds; whoever fails gets the worst grade"),
+        "returned",
+        (Condition(alone=False, op=">=", share="2/3"),),
+        repeated=True,
+    ),
     "dawu": KnownRule(
         pgettext_lazy("a known rule", "Eighty per cent"),
         _("The best grade from 80%, the next from 50%"),

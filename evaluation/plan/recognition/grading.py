@@ -19,6 +19,7 @@ from voting.count.rules import Base, GradingRule, Operator
 
 _GIVEN = r"(?:评定|评|确定|认定|定|列|视|即|均|等次|结果|档次)?(?:为|是)"
 _OTHERS = re.compile(r"其他|其余|否则|除此|以上(?:条件|情形)以外|未达到(?:上述|以上)")
+_PASSES = re.compile(rf"(?P<condition>[^，；]+?)，?[视即方]?{_GIVEN}(?:测评|评议)?“?(?:通过|合格)")
 _HALF = r"(?:50%|半数|一半|二分之一|五成)"
 _ASKED_BASES: tuple[Base, ...] = ("returned", "valid", "present")
 
@@ -42,11 +43,29 @@ def grading(text: SchemeText) -> Iterator[Finding]:
     scale = scale_of(text)
     sentences = tuple(sentence for sentence in text.sentences if _gives_grades(after_scale(sentence.text), scale))
     if not sentences:
+        yield from _pass_marks(text, scale)
         return
-    found = list(_rules(_steps(sentences, scale), _bases(sentences), scale))
+    found = list(_rules(_steps(sentences, scale), _bases(_joined(sentences)), scale))
     yield from (Finding(rule, sentences, sure=len(found) == 1) for rule in found)
     if not found:
         yield Finding(None, sentences)
+
+
+def _pass_marks(text: SchemeText, scale: Sequence[str]) -> Iterator[Finding]:
+    """Propose a rule for 满意和基本满意票达到三分之二的为通过: whoever misses the mark gets the worst grade.
+
+    The text does not say which grade a pass has. We propose the best that reaches the same mark, so none is sure.
+    """
+    for sentence in text.sentences if scale else ():
+        for part in after_scale(sentence.text).split("；"):
+            passes, limits = _PASSES.search(part), bounds(part, half_included=_half_included(sentence.text))
+            if not passes or len(limits) != 1 or limits[0].below or not re.search(SHARE, passes["condition"]):
+                continue
+            passing = [name for name in scale[:-1] if name in _votes(passes["condition"], scale)]
+            if passing and passing == list(scale[: len(passing)]):
+                steps = [(name, _Condition(tuple(passing[:end]), limits[0])) for end, name in enumerate(passing, 1)]
+                rules = _rules([*steps, (scale[-1], _Condition((), None))], _bases(passes["condition"]), scale)
+                yield from (Finding(rule, (sentence,), sure=False) for rule in rules)
 
 
 def _gives_grades(words: str, scale: Sequence[str]) -> bool:
@@ -92,9 +111,12 @@ def _half_included(text: str) -> bool | None:
     return True if re.search(rf"(?:含|包括)本数|(?:不足|低于|少于|不到|未达到?){_HALF}", text) else None
 
 
-def _bases(sentences: Sequence[Sentence]) -> tuple[Base, ...]:
+def _joined(sentences: Sequence[Sentence]) -> str:
+    return "".join(sentence.text for sentence in sentences)
+
+
+def _bases(words: str) -> tuple[Base, ...]:
     """The base (denominator) of the shares; several candidates if the text names none."""
-    words = "".join(sentence.text for sentence in sentences)
     found = [base for base, pattern in BASES if re.search(pattern, words)]
     return (found[0],) if found else _ASKED_BASES
 
@@ -154,7 +176,7 @@ def warnings(text: SchemeText) -> Iterator[Finding]:
     if not found:
         yield from (Finding(None, (sentence,)) for sentence in text.sentences if _RATED.search(sentence.text))
         return
-    interpretations = list(_interpretations([condition for condition, _words in found], _bases(sentences)))
+    interpretations = list(_interpretations([condition for condition, _words in found], _bases(_joined(sentences))))
     for base, half in interpretations:
         value = [{**condition.facts(half), "base": base, "words": words} for condition, words in found]
         yield Finding(value, tuple(dict.fromkeys(sentences)), sure=len(interpretations) == 1)

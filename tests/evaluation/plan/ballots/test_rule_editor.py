@@ -249,3 +249,10 @@ def test_a_missing_share_is_named_and_never_blocks_the_button(editor: Editor) ->
     editor.save(grading__known="dawu")
     refused = editor.client.post(editor.address, editor.shown).context["grading"]
     assert [line.name for line in refused.parts if line.open] == ["steps"]
+
+
+def test_a_pass_mark_of_two_thirds_is_a_card(editor: Editor) -> None:
+    assert editor.save(scale=SATISFIED, grading__known="pass_mark") == ["__all__"], "shown before it is saved"
+    assert editor.save() == []
+    grades = [graded(editor.plan, *counts) for counts in ((8, 0, 4), (5, 4, 3), (5, 3, 4), (7, 0, 5))]
+    assert grades == ["满意", "基本满意", "基本满意", "不满意"]

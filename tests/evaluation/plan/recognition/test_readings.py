@@ -3,6 +3,7 @@
 import pytest
 
 from evaluation.plan.recognition import clean, recognise
+from voting.count.rules import GradingRule, grade
 
 ASKED, SILENT = "asked", "silent"
 SCALE = "测评分称职、基本称职、不称职三个等次。"
@@ -160,3 +161,41 @@ def test_a_day_in_a_sentence_beats_the_period_of_its_heading(between, day, first
     days = recognise(clean(text), 2026).schedule
     assert (f"{days['reporting'].first:%m-%d}", f"{days['reporting'].last:%m-%d}") == (first, day)
     assert f"{days['rectification'].last}" == "2026-12-10"
+
+
+@pytest.mark.parametrize(
+    ("sentence", "bases", "grades"),
+    [
+        ("称职和基本称职票达到三分之二以上的为通过。", 3, ["称职", "基本称职", "基本称职", "不称职"]),
+        (
+            "到会投票，基本称职以上票超过有效票三分之二的，视为合格。",
+            1,
+            ["称职", "基本称职", "不称职", "不称职"],
+        ),
+        ("称职票超过收回票数半数为通过，未通过的重新述职。", 1, ["称职", "不称职", "不称职", "不称职"]),
+    ],
+)
+def test_a_pass_mark_is_proposed_as_the_line_above_the_worst_grade(sentence, bases, grades):
+    found = recognise(clean(SCALE + sentence), 2026)
+    fact = found.rules["grading"]
+    assert (fact.is_certain, len(fact.findings), found.unread) == (False, bases, ())
+    rule = GradingRule.of(fact.findings[0].value)
+    assert rule.base != "present"
+    counted = ((9, 0, 3), (5, 4, 3), (5, 3, 4), (6, 1, 5))
+    votes = (dict(zip(("称职", "基本称职", "不称职"), counts, strict=True)) for counts in counted)
+    assert [grade(counts, {rule.base: 12}, rule).grade for counts in votes] == grades
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "不称职票低于三分之一的为通过。",
+        "不称职票超过三分之一的为未通过。",
+        "监票人名单经半数以上同意为通过。",
+        "称职票超过半数且不称职票不超过10%的为通过。",
+        "不称职票不超过10%，称职票超过半数的为通过。",
+    ],
+)
+def test_any_other_condition_for_passing_gives_no_grading_rule(sentence):
+    fact = recognise(clean(SCALE + sentence), 2026).rules.get("grading")
+    assert not (fact and any(finding.value for finding in fact.findings))

@@ -211,6 +211,11 @@ def test_a_poster_that_is_gone_says_so(people: People) -> None:
     assert Client().get(reverse("post_opinion", args=["NOSUCH"])).status_code == 410
 
 
+def test_the_address_on_a_poster_leads_to_the_look_up_open_or_closed(assessment: Assessment, people: People) -> None:
+    for code in (make_poster(plan=assessment.plan, assessment=assessment, by=people.insider).code, "NOSUCH"):
+        assert f'href="{reverse("look_up")}"' in Client().get(reverse("post_opinion", args=[code])).text
+
+
 @pytest.mark.slow
 def test_moderating(assessment: Assessment, people: People, signed_in: SignIn) -> None:
     alike = [heard(assessment, people.collector, text) for text in ("路灯坏了没人修", "路灯坏了一直没人修")]

@@ -25,6 +25,7 @@ class NewsBrief(OfMeeting):
     written: int = 0  # those who reported in writing instead
     rated: int = 0
     remarks: int = 0  # questions and comments, in the hall and on ballots
+    on_ballots: int = 0  # of the remarks
     answered: bool = False
     grades: tuple[tuple[str, int], ...] = ()  # how many got each; only if all results are public and none is poor
     chosen: tuple[str, ...] = ()  # projects, once that is public

@@ -237,6 +237,7 @@ class PresidiumReport(OfYear):
     praise: int = 0  # of the opinions
     complaints: int = 0
     voiced: int = 0  # in the hall and on ballots
+    on_ballots: int = 0  # of those
     referred: int = 0  # of the opinions, those that went to another body
     voiced_referred: int = 0
     has_late_opinion: bool = False  # not all opinions were heard before the day of their subject's meeting

@@ -136,6 +136,11 @@ def referred_among(count: int, set_aside: int = 0) -> str:
     return ends and f"（其中{ends}）"
 
 
+def written_on_ballots(shared: "Round", count: int, *, spoken: int) -> str:
+    """Return the sentence that counts comments on ballots apart from the `spoken` ones; empty without any."""
+    return f"{shared.words.ballot}上{'另' * bool(spoken)}写有意见{count}条。" if count else ""
+
+
 def comments_listed(summary: "CommentSummary") -> str:
     """Above the table. A reader must know where the words are not the voter's own."""
     raised = f"{day_words(summary.on)}会上提出和{summary.round.words.ballot}上写明的意见建议"

@@ -4,7 +4,7 @@ import re
 from typing import TYPE_CHECKING
 
 from documents.statements.count import days_words
-from documents.statements.feedback import referred_among, referred_opinions
+from documents.statements.feedback import referred_among, referred_opinions, written_on_ballots
 from documents.statements.parts import in_a_row, paragraphs
 from documents.statements.proceedings import discussing, hearing_of, in_writing, met, voting_on
 from documents.statements.result import recipient
@@ -65,11 +65,11 @@ def discussion(brief: "NewsBrief") -> str:
         said = "" if brief.has_late_opinion else "会前，"
         said += f"通过{brief.channels}收集{'选民' * shared.by_voters}意见{brief.opinions}条{topics}。"
         said += referred_opinions(brief.referred)
-    if brief.remarks:
+    if spoken := brief.remarks - brief.on_ballots:
         answered = f"，{shared.words.party}现场回答了提问" if brief.answered else ""
         referred = referred_among(brief.voiced_referred)
-        said += f"{discussing(shared)}中，到会人员提出意见{brief.remarks}条{referred}{answered}。"
-    return said
+        said += f"{discussing(shared)}中，到会人员提出意见{spoken}条{referred}{answered}。"
+    return said + written_on_ballots(shared, brief.on_ballots, spoken=spoken)
 
 
 def next_steps(brief: "NewsBrief") -> str:

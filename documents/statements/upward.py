@@ -7,7 +7,7 @@ from fractions import Fraction
 from typing import TYPE_CHECKING, NamedTuple
 
 from documents.statements.count import day_words, session_fell_short
-from documents.statements.feedback import referred_among, referred_opinions
+from documents.statements.feedback import referred_among, referred_opinions, written_on_ballots
 from documents.statements.notices import counted
 from documents.statements.parts import NUMERALS, PartRow, in_a_row, numbered, paragraphs
 from documents.statements.plan import concerned
@@ -145,8 +145,9 @@ def _at_the_meeting(report: "PresidiumReport") -> str:
     scale = "" if shared.other_ballot else f"按{shared.grades_text}{NUMERALS[len(shared.grades) - 1]}个等次"
     secret = "无记名" * (shared.has_plan or not report.counted_by_hand)
     voted = f"{spoke}{shared.counted_voters.called}{scale.replace('二个', '两个')}进行{secret}{words.vote}。"
-    voiced = f"到会人员提出意见{report.voiced}条{referred_among(report.voiced_referred)}。" * bool(report.voiced)
-    return voted + voiced
+    spoken = report.voiced - report.on_ballots
+    voiced = f"到会人员提出意见{spoken}条{referred_among(report.voiced_referred)}。" * bool(spoken)
+    return voted + voiced + written_on_ballots(shared, report.on_ballots, spoken=spoken)
 
 
 def _is_fed_back(report: "PresidiumReport") -> bool:

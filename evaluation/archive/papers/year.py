@@ -271,6 +271,7 @@ def _opinions(counts: RaisedCounts) -> dict[str, Any]:
         "complaints": counts.natures[Nature.PROBLEM],
         "channels_used": channels_of(counts.collected),
         "voiced": counts.voiced,
+        "on_ballots": counts.on_ballots,
         "referred": counts.referred,
         "voiced_referred": counts.voiced_referred,
         "has_late_opinion": counts.has_late_opinion,

@@ -93,6 +93,7 @@ def _raised(meetings: Sequence[Meeting]) -> dict[str, Any]:
         "opinions": len(counts.collected),
         "has_late_opinion": counts.has_late_opinion,
         "remarks": counts.voiced,
+        "on_ballots": counts.on_ballots,
         "referred": counts.referred,
         "voiced_referred": counts.voiced_referred,
         "channels": channels_of(counts.collected),

@@ -17,7 +17,7 @@ from evaluation.opinion.states import Nature
 from evaluation.plan.models import Assessment
 from evaluation.plan.papers.days import span_words
 from evaluation.plan.papers.facts import about, round_of
-from evaluation.result.raised.gathering import Assessments, Raised, RaisedState, bare
+from evaluation.result.raised.gathering import BALLOT, Assessments, Raised, RaisedState, bare
 from evaluation.result.raised.settling import turns_in_the_hall
 from evaluation.result.raised_counts import as_told, is_counted
 
@@ -37,6 +37,7 @@ class RaisedCounts:
     has_problem: bool
     problems: Counter[RaisedState] = field(default_factory=Counter)  # collected and voiced ones
     has_late_opinion: bool = False  # one was heard on the day of its subject's meeting, or after it
+    on_ballots: int = 0  # of the voiced ones
 
 
 def count_raised(assessments: Assessments) -> RaisedCounts:
@@ -53,6 +54,7 @@ def count_raised(assessments: Assessments) -> RaisedCounts:
         has_problem=any(raised.is_problem for raised in entries),
         problems=Counter(raised.state for raised in entries if raised.is_problem),
         has_late_opinion=bool(collected) and _has_late(collected, assessments),
+        on_ballots=sum(raised.source == BALLOT for raised in entries),
     )
 
 

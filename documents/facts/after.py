@@ -53,7 +53,7 @@ class FeedbackLetter(OfDeputy, Deadlines):
     plan_days: int = 0  # stated in place of `plan_due` while the day from which they run is unknown
     number: int = 1  # a further letter gives only what was passed on after the earlier ones
     as_handed_over: tuple[tuple[str, tuple[str, ...]], ...] = ()  # the fields for what was said, as on its day
-    leads_group: bool = False  # so the group does not sign it
+    by_office: bool = False  # no leader of a group tells the result, so no group signs
 
     def without_progress(self) -> "FeedbackLetter":
         """The office may read, word or withdraw an opinion after the letter went out."""
@@ -106,9 +106,11 @@ class FeedbackLetter(OfDeputy, Deadlines):
         return self.number == 1 and bool(self.comments or self.opinions)
 
     @property
-    def sender(self) -> Annotated[str, P("反馈单位", "the group that held the meeting; otherwise the organiser")]:
+    def sender(
+        self,
+    ) -> Annotated[str, P("反馈单位", "the group if its leader tells; otherwise the organiser")]:
         """Under a letterhead it is the body whose letterhead that is."""
-        return (not (self.letter.masthead or self.leads_group) and self.round.holding_group) or self.round.issuer
+        return (not (self.letter.masthead or self.by_office) and self.round.holding_group) or self.round.issuer
 
     @property
     def told(self) -> Annotated[str, P("结果告知", "how the result is made known")]:

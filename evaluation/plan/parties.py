@@ -30,6 +30,7 @@ from evaluation.roster.states import GroupRole, Level, Role, SigningBody
 from voting.count.kinds import BallotSpec
 from voting.count.rules import Threshold
 
+GROUP_LEADER = "代表小组组长"
 LEVEL_WORDS = {Level.PROVINCE: "省", Level.CITY: "市", Level.DISTRICT: "区", Level.COUNTY: "县", Level.TOWN: "镇"}
 BY_LEVEL = {level: f"{word}人大常委会" for level, word in LEVEL_WORDS.items() if level != Level.TOWN}
 USUAL_NAMES = {
@@ -199,9 +200,7 @@ def leader_stands_aside(rules: Rules, *, own_only: bool = False) -> Q:
         heard = heard.filter(pk=OuterRef(OuterRef("pk")))
     elif rules.evaluators == "voters":
         heard = heard.filter(group=OuterRef(OuterRef("group")))
-    of_group = {"group": OuterRef("group")}
-    listed = Mandate.objects.filter(**of_group, term=OuterRef("mandate__term"), group_role=GroupRole.LEADER)
-    accounts = Membership.objects.filter(**of_group, role=Role.GROUP_LEADER, ended_at=None)
+    listed, accounts = _listed_leaders(), _leaders_accounts()
     is_heard = Exists(heard.filter(mandate__deputy=OuterRef("deputy")))
     is_named = Exists(heard.filter(mandate__deputy__name=OuterRef("user__name")))
     is_free = Exists(listed.filter(~is_heard, ended_on=None)) | Exists(accounts.filter(~is_heard, ~is_named))
@@ -210,8 +209,25 @@ def leader_stands_aside(rules: Rules, *, own_only: bool = False) -> Q:
 
 def leader_is_barred(rules: Rules) -> Q:
     """Over assessments: the leaders stand aside, and work with accounts, so their part went to somebody else."""
-    accounts = Membership.objects.filter(group=OuterRef("group"), role=Role.GROUP_LEADER, ended_at=None)
-    return Q(Exists(accounts)) & leader_stands_aside(rules)
+    return Q(Exists(_leaders_accounts())) & leader_stands_aside(rules)
+
+
+def group_signs(about: Assessment, rules: Rules, told_by: str) -> bool:
+    """Return whether a group signs this deputy's letter: only where it has a leader, who tells the result.
+
+    `told_by`: `Round.notified_by` for this deputy alone. No group writes to its only leader.
+    """
+    has_leader = Exists(_listed_leaders()) | Exists(_leaders_accounts())
+    led = Assessment.objects.filter(has_leader, ~leader_stands_aside(rules, own_only=True), pk=about.pk)
+    return told_by == GROUP_LEADER and led.exists()
+
+
+def _listed_leaders() -> QuerySet[Mandate]:
+    return Mandate.objects.filter(group=OuterRef("group"), term=OuterRef("mandate__term"), group_role=GroupRole.LEADER)
+
+
+def _leaders_accounts() -> QuerySet[Membership]:
+    return Membership.objects.filter(group=OuterRef("group"), role=Role.GROUP_LEADER, ended_at=None)
 
 
 def announcing_body(congress: Congress) -> str:

@@ -5,6 +5,8 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any, NamedTuple
 
+from django.db.models import Count
+
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Process, Stage
@@ -84,6 +86,22 @@ def letters_to_hand_over(results: Iterable[Result]) -> dict[int, int]:
             last = letters_of(result, entries[result.assessment_id])[-1]
             awaited[result.assessment_id] = 0 if last.handover else last.number
     return {about: number for about, number in awaited.items() if number}
+
+
+def letters_delivered(plan: Plan) -> dict[int, int]:
+    """Return, by the ID of its assessment, how many letters about each result reached their addressee.
+
+    Empty where the plan keeps no record of that.
+    """
+    if not has_step(plan, Stage.FEEDBACK) or Stage.FEEDBACK in plan.on_paper:
+        return {}
+    results = Result.objects.filter(assessment__plan=plan)
+    if plan.is_review:
+        sent = set(results.filter(assessment__review_steps__step="letter").values_list("assessment", flat=True))
+        return {about: int(about in sent) for about in results.values_list("assessment", flat=True)}
+    goes_with_telling = not awaits_first_letter(plan)
+    counted = results.annotate(handed=Count("handovers")).values_list("assessment", "handed", "notified_at")
+    return {about: handed or int(goes_with_telling and told is not None) for about, handed, told in counted}
 
 
 def asks_for_plan(result: Result, letter: Letter, day: date | None) -> bool:

@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Callable, Container, Iterator, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -11,6 +11,7 @@ from django.utils.timezone import localdate
 from documents.bundle import IndexRow, archive_code
 from documents.bundle.pdf import pages_of
 from documents.facts import KINDS, ArchiveIndex, ArchiveRow
+from documents.finals import lines_of_draft
 from documents.papers import title_of
 from evaluation.archive.bundles.attachments import Attachment, attachments, review_remarks
 from evaluation.archive.bundles.of_record import (
@@ -31,9 +32,11 @@ from evaluation.archive.filing.use import DELIVERED, SENT_AHEAD
 from evaluation.archive.models import DeletedPlan, FinalVersion, KeptCopy, Paper, UpwardReport
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.facts import round_of
-from evaluation.plan.parties import covering_body, session_presidium, upward_parties
+from evaluation.plan.parameters import Rules
+from evaluation.plan.parties import covering_body, holding_group, session_presidium, upward_parties
 from evaluation.plan.queries import approval_of, rules_of
 from evaluation.rectification.models import Item
+from evaluation.result.letters import letters_delivered
 from evaluation.roster.office import signature_of
 
 OF_ITEMS = frozenset({"rectify_plan", "rectify_report"})
@@ -44,6 +47,7 @@ BODY = "RD"  # 机构代码 in a 档号. Added with a number: H single meeting, 
 MADE_AFTERWARDS = "无留存件，归档时据记录补制"
 MADE_AS_IT_STANDS = "归档时据变动后的记录补制"
 FINAL_COUNTS = "以定稿为准"
+UNDELIVERED = "未登记送达"
 
 
 def _versions(plan: Plan) -> dict[int, str]:
@@ -118,7 +122,7 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
     author_of, finals = _authors(plan, sent), current_finals(plan)
     issued = plan.letters.filter(number__isnull=False, withdrawn_because="").select_related("number")
     letters = {letter.key: letter for letter in issued}
-    versions, unreviewed = _versions(plan), review_remarks(plan)
+    versions, unreviewed, delivered = _versions(plan), review_remarks(plan), letters_delivered(plan)
     files_of, listed = Counter(paper.final_id for paper in filed), set[int]()
     copies = {copy.paper_id: copy for copy in plan.copies_kept.filter(is_form=False).defer("lines")}
     signed = [copies[paper.pk] for paper in filed if paper.final_id and paper.pk in copies]
@@ -158,7 +162,8 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
         copy = copies.get(paper.pk)
         of_review = unreviewed.get(paper.assessment_id, "") if paper.kind == "duty_report" and not final else ""
         of_copy = beside_final.get(copy.pk) if copy and not final else None
-        remark = "；".join(filter(None, (remark, of_review, of_copy or _copy_remark(copy, paper, overtaken))))
+        of_copy = of_copy or _copy_remark(copy, paper, overtaken)
+        remark = "；".join(filter(None, (remark, of_review, of_copy, _delivery_remark(paper, delivered))))
         if sent and paper.kind == "presidium_report":
             day, number = day or sent.reported_on, sent.document_number
         yield (
@@ -194,9 +199,18 @@ def _authors(plan: Plan, sent: UpwardReport | None) -> Callable[[Paper], str]:
         calls_it = paper.kind in {*SENT_AHEAD, "reply_slip"}
         issuer = ("" if calls_it else presidiums.get(paper.meeting_code)) or shared.issuer
         of_report = paper.final.key == "sheet-upward" if paper.final else stem_of(paper) in sheets
-        return reporter if of_report else by_kind.get(paper.kind, issuer)
+        return reporter if of_report else _signing_group(paper, rules) or by_kind.get(paper.kind, issuer)
 
     return author_of
+
+
+def _signing_group(paper: Paper, rules: Rules) -> str:
+    """Return the group whose name stands under a feedback letter, as its file has it; else nothing."""
+    about = paper.assessment
+    if paper.kind != "feedback_letter" or about is None or paper.final_id or paper.uploaded:
+        return ""
+    group = holding_group(about.plan, rules, about.group)
+    return group if group and group in lines_of_draft(content_of(paper)) else ""
 
 
 def _gives_way(copy: KeptCopy, finals: Container[str], overtaken: set[str]) -> bool:
@@ -217,6 +231,14 @@ def _copy_remark(copy: KeptCopy | None, paper: Paper, overtaken: set[str]) -> st
     if not (copy.outdated_digest or copy.key in overtaken):
         return ""
     return "定稿后情况有变，与现有记录不符" if paper.final_id else "印出后情况有变"
+
+
+def _delivery_remark(paper: Paper, delivered: Mapping[int, int]) -> str:
+    """Return the note on a letter whose delivery nobody recorded. `delivered`: see `letters_delivered`."""
+    if paper.kind not in DELIVERED or (count := delivered.get(paper.assessment_id or 0)) is None:
+        return ""
+    *_place, number = place_of(paper)
+    return UNDELIVERED if int(number or 1) > count else ""
 
 
 def _replaced_remark(sent: KeptCopy, paper: Paper) -> str:

@@ -4,15 +4,13 @@ from django.db.models import Exists, OuterRef, Q
 
 from evaluation.core.recording import recordings_of
 from evaluation.plan.models import Plan
-from evaluation.plan.parties import leader_is_barred
+from evaluation.plan.parties import GROUP_LEADER, leader_is_barred
 from evaluation.plan.queries import rules_of
 from evaluation.result.models import Result
 from evaluation.result.transitions import FEED_BACK
 from evaluation.roster.models import Mandate
 from evaluation.roster.office import staff_office_of
 from evaluation.roster.states import GroupRole, Role
-
-_LEADER = "代表小组组长"
 
 
 def who_told(plan: Plan, planned: str) -> str:
@@ -21,7 +19,7 @@ def who_told(plan: Plan, planned: str) -> str:
     What a leader without an account did, the office enters as its own.
     """
     told = Result.objects.filter(assessment__plan=plan).exclude(notified_at=None)
-    if _LEADER not in planned or not told.exists():
+    if GROUP_LEADER not in planned or not told.exists():
         return planned
     recorded = recordings_of(told).filter(action=FEED_BACK.name, member__role=Role.GROUP_LEADER)
     leaders = Mandate.objects.filter(
@@ -31,5 +29,5 @@ def who_told(plan: Plan, planned: str) -> str:
     barred = plan.assessments.filter(leader_is_barred(rules_of(plan))).values("pk")
     by_leader |= Q(Exists(leaders), ~Q(assessment__in=barred), assessment__reviewer=None)
     of_leaders = told.filter(by_leader).count()
-    parties = [_LEADER] * bool(of_leaders) + [staff_office_of(plan.congress)] * (of_leaders < told.count())
+    parties = [GROUP_LEADER] * bool(of_leaders) + [staff_office_of(plan.congress)] * (of_leaders < told.count())
     return "、".join(parties)

@@ -196,7 +196,7 @@ def _stated_reviewers(plan: Plan, rules: Rules, about: Iterable[Assessment] | No
     if rules.reviewed_by != "group_leader":
         return "指定的审阅人员" if rules.reviewed_by == "person" else office
     chosen = taking_part(plan) if about is None else Assessment.objects.filter(pk__in=[deputy.pk for deputy in about])
-    leader, by_rule = "代表小组组长", Q(reviewer=None, group__isnull=False)
+    leader, by_rule = parties.GROUP_LEADER, Q(reviewer=None, group__isnull=False)
     if with_defaults(plan.parameters)["reviewed_by"]["source"] == Source.DEFAULT:  # then only an account says so
         by_rule &= Q(group__in=Membership.objects.filter(role=Role.GROUP_LEADER, ended_at=None).values("group"))
     who = Case(

@@ -57,9 +57,8 @@ from evaluation.plan.models import Assessment
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.papers.facts import about, at_meeting, round_of, vocabulary_of
 from evaluation.plan.parameters import Rules
-from evaluation.plan.parties import leader_stands_aside
+from evaluation.plan.parties import group_signs
 from evaluation.plan.queries import due_on
-from evaluation.plan.relations import stands_to
 from evaluation.plan.states import Delivery, Stage
 from evaluation.result.grading.from_count import corrections_for, counts_from_letter, time_to_plan_from
 from evaluation.result.grading.joint import own_figures
@@ -349,7 +348,7 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
         round=at_meeting(shared, assessment.plan, meeting.title, meeting.group) if meeting else shared,
         made_on=day,
         number=number,
-        leads_group=bool(assessment.group_id) and stands_to(assessment, leader_stands_aside(rules, own_only=True)),
+        by_office=not group_signs(assessment, rules, shared.notified_by),
         written=assessment.delivery == Delivery.WRITTEN,
         silent=meeting is not None and assessment.subject.name in silent_at(meeting),
         way="" if result.tally_id else how_counted(shared.words, (meeting and joint_boxes(meeting)) or own),

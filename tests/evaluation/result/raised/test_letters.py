@@ -6,6 +6,8 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from documents.statements.count import day_words
+from evaluation.archive.bundles.index import index_rows
 from evaluation.archive.bundles.of_record import papers
 from evaluation.archive.catalogue import find
 from evaluation.archive.comparing.outdated import outdated_among
@@ -29,6 +31,8 @@ from evaluation.result.raised.actions import reword_raised
 from evaluation.result.raised.gathering import RaisedState
 from evaluation.result.raised.settling import Settlement, settle
 from evaluation.result.telling.actions import hand_over_letter, take_back_handover
+from evaluation.roster.models import Mandate, Membership
+from evaluation.roster.states import Role
 from tests.evaluation.archive.comparing.test_kept_copies import sealed
 from tests.evaluation.result.raised.town import MET, TANG
 from tests.evaluation.result.sheets import days_ago
@@ -196,3 +200,49 @@ def test_a_letter_of_an_earlier_release_stays_outdated_only_by_its_figures_or_it
     follow_release()
     assert bool(copies.get().outdated_digest) == (since != "a remark")
     assert (here.facts().problems, here.facts(number=2).problems) == (("路不平",), ("常停水",))
+
+
+@pytest.mark.parametrize("sign_off", [True, False])
+def test_the_feedback_page_says_of_the_letter_only_what_the_letter_says(town, signed_in, sign_off):
+    here = town(sign_off=sign_off, measures_days=0)
+    here.plan.schedule.filter(stage="rectification").update(starts_on=days_ago(MET), due_on=days_ago(-30))
+    here.meets()
+    here.sheet((TANG, "路不平", "问题", "会上")).press()
+    page = signed_in(here.by).get(reverse("telling_sheet", args=[here.plan.code])).text
+    day = day_words(measures_due(here.plan, None))
+    assert f"于{day}前{'完成整改' if sign_off else '送'}" in here.letter()
+    assert (f"意见书以整改阶段结束日（{day}）为期限" in page, "前报送整改方案" in page) == (True, False)
+
+
+def test_the_index_notes_a_letter_that_was_printed_and_never_delivered(town, signed_in):
+    here = town().meets()
+    hand_over_letter(result=Result.objects.get(assessment=here.tang), day=days_ago(5), by=here.by)
+    here.sheet((TANG, "路不平", "问题", "会上")).press()
+    for key in (here.tang.code, f"{here.tang.code}-2", here.other.code):
+        signed_in(here.by).get(reverse("paper", args=[here.plan.code, f"feedback_letter-{key}"]))
+
+    def remarks():
+        return [row.remark for row in index_rows(here.plan) if "反馈意见书" in row.title]
+
+    assert remarks() == ["", "未登记送达", "未登记送达"]
+    for result in Result.objects.all():
+        hand_over_letter(result=result, day=days_ago(0), by=here.by)
+    assert not [remark for remark in remarks() if "未登记送达" in remark]
+
+
+@pytest.mark.parametrize("acts", ["the leader", "the office by rule", "the office by default", "nobody leads"])
+def test_a_group_signs_only_what_its_leader_tells_and_the_index_names_who_signs(town, people, signed_in, acts):
+    here = town(reviewed_by="office" if acts == "the office by rule" else "group_leader")
+    if acts in {"the office by default", "nobody leads"}:
+        Assessment.objects.update(reviewer=None)
+        Membership.objects.filter(role=Role.GROUP_LEADER).delete()
+    if acts == "nobody leads":
+        Mandate.objects.update(group_role="member")
+    if acts == "the office by default":
+        here.plan.parameters["reviewed_by"]["source"] = "default"
+        here.plan.save()
+    here.meets().plan.meetings.update(group=people.first_group)
+    signed_in(here.by).get(reverse("paper", args=[here.plan.code, f"feedback_letter-{here.tang.code}"]))
+    signer = "青禾镇人大第一代表小组" if acts == "the leader" else here.facts().round.issuer
+    assert here.facts().sender == signer
+    assert [row.author for row in index_rows(here.plan) if "反馈意见书" in row.title] == [signer]

@@ -85,7 +85,8 @@ def test_what_is_taken_back_after_its_letter_is_marked_and_no_report_names_it(to
     assert not [words for words in ("倒卖", "虚报", "某局") if words in report + next_report(town)]
 
 
-def test_a_group_does_not_sign_the_letter_to_its_own_leader(town, people):
+def test_a_group_does_not_sign_the_letter_to_its_own_leader(people, signed_in):
+    town = Town(people, signed_in, peers_review=True)  # else the office tells every member
     town.other.delete()
     town.other = make_assessment(town.plan, people.leader_mandate)
     town.meets().plan.meetings.update(group=people.first_group)
@@ -101,3 +102,9 @@ def test_the_report_says_that_a_deputy_with_open_measures_has_left(town, people)
     Mandate.objects.filter(pk=people.deputy_mandate.pk).update(ended_on=days_ago(2), end_reason="辞职")
     assert [row.name for row in presidium_report(town.plan).still_open] == [f"{TANG}（已不再担任代表）"]
     assert f"{TANG}（已不再担任代表）“路不平”" in next_report(town)
+
+
+def test_a_comment_on_a_ballot_is_not_said_to_have_been_spoken(town):
+    town.meets().sheet((TANG, "常停水", "问题", "票面")).press()
+    for paper in map(text_of, (news_brief(town.plan.meetings.get()), presidium_report(town.plan))):
+        assert ("测评票上写有意见1条。" in paper, "到会人员提出" in paper) == (True, False)

@@ -3,15 +3,17 @@
 import re
 from datetime import date
 from typing import NamedTuple
+from zlib import crc32
 
 from evaluation.appraisal.sheets.year_columns import years_side_by_side
 from evaluation.table_reader.cells import NOTHING, in_digits, squeezed
 from evaluation.table_reader.days import in_year, may_lack_nought, read_first_date
 from evaluation.table_reader.findings import SkippedRow
-from evaluation.table_reader.headers import FIELDS, LIKE, SEARCHED_LINES, plain_word
+from evaluation.table_reader.headers import FIELDS, SEARCHED_LINES, plain_word
 from evaluation.table_reader.layouts import POSTS, Column, Layout, read_number, read_text, read_yes
 from evaluation.table_reader.namesakes import WHEREABOUTS
 from evaluation.table_reader.records import ListReader, Record
+from evaluation.table_reader.rows import PERSONAL_COLUMNS
 from evaluation.table_reader.sheets import Cells
 
 REPORTED, NOT_REPORTED, DONE, OPEN = "已述职", "未述职", "已完成", "未完成"
@@ -24,6 +26,7 @@ _NO_REPORT = (
 _PROBLEM = r"^(?!.*(?:情况|数|是否)).*(?:问题|不足)$|^整改事项$"
 _STATE = r"^(?:问题)?(?:整改|落实|完成)+(?:情况|状态|结果|进展)$|^是否.*(?:整改|完成|销号)"
 _OPINIONS = r"(?:选民|群众|评议|主要)*(?:提出?的?)?(?:意见[和及与、]?建议|意见|建议)"
+_ABOUT_PERSON = {*PERSONAL_COLUMNS, "group", "group_role", "constituency", "level", "re_elected", "started_on"}
 
 
 class Votes(NamedTuple):
@@ -53,7 +56,7 @@ def _count(value: object) -> int | None:
 def _grade(value: object) -> str | None:
     """Read a grade or a score. A tick or a day says only that there was a report."""
     text = squeezed(value)
-    is_ticked = read_yes(value, "(?:书面|口头)?述职|完成")
+    is_ticked = read_yes("0" if text == "0分" else value, "(?:书面|口头)?述职|完成")
     if re.fullmatch(_GRADE, text):
         return text
     if is_ticked is False or re.fullmatch(_NO_REPORT, text):
@@ -73,15 +76,30 @@ def _state(value: object) -> str | None:
     return DONE if is_done or read_yes(text) else None
 
 
+def _vote_cells(reader: ListReader, record: Record) -> dict[str, str]:
+    """Return the filled cells of the votes by their headings, as corrected in the preview."""
+    line, cells = reader.line_of(record), {}
+    for word, written in line.cell_texts:
+        if reader.fields.get(word) == "votes" and written not in NOTHING:
+            reader.findings.placed[_votes_field(word)] = word
+            cells[word] = squeezed(line.cells.setdefault(_votes_field(word), written))
+    return {word: text for word, text in cells.items() if text and text not in NOTHING}
+
+
+def _votes_field(word: str) -> str:
+    """Return the name under which a column of votes is corrected. Its place may differ from sheet to sheet."""
+    return f"votes_{crc32(word.encode())}"
+
+
 def _votes(reader: ListReader, record: Record) -> tuple[Votes, ...]:
-    votes = []
-    for word, text in reader.line_of(record).cell_texts:
-        if reader.fields.get(word) != "votes" or text in NOTHING:
-            continue
-        if (count := _count(text)) is None:
-            reader.findings.error("count_unreadable", record.row, word, value=text[:40])
-        else:
+    """Read the votes. Words in a row without a figure or a grade, such as 缺席, are left to `_has_reported`."""
+    votes, cells = [], _vote_cells(reader, record)
+    is_counted = any(_count(text) or re.search("[1-9]", text) for text in cells.values())
+    for word, text in cells.items():
+        if (count := _count(text)) is not None:
             votes.append(Votes(re.sub(r"[(（].*|得?票数?$|人数$", "", word)[:20], count))
+        elif is_counted or record.values["grade"] not in {"", NOT_REPORTED}:
+            reader.findings.error("count_unreadable", record.row, word, value=text[:40], field=_votes_field(word))
     cast, voters = sum(each.number for each in votes), record.values["voters"]
     if isinstance(voters, int) and cast > voters:
         word = reader.header.word("voters")
@@ -132,25 +150,44 @@ def _note_constituency(reader: ListReader, record: Record) -> None:
             record.values["constituency"] = text[:60]
 
 
-def _is_remark(reader: ListReader, word: str) -> bool:
-    """Return whether a column is not read here, and holds neither a roster's details nor voters' opinions."""
-    detail = FIELDS.get(plain_word(word)) or next((field for field, like in LIKE if like.search(word)), "remark")
-    is_known = reader.fields.get(word) or re.search(reader.layout.passed_over, word) or re.fullmatch(_OPINIONS, word)
-    return detail == "remark" and not is_known
+def _is_unread(reader: ListReader, record: Record, word: str, text: str) -> bool:
+    """Return whether a cell holds words that nothing has read. Figures above nought and a roster's details are none."""
+    if text in NOTHING or read_number(text, "%分人"):
+        return False
+    match reader.fields.get(word) or "":
+        case "name":  # its mark in brackets
+            return text not in str(record.values["name"] or text)
+        case "day":
+            cell = reader.line_of(record).cells.get("day")
+            return bool(cell) and not (record.values["day"] or _year(in_year(cell, 2024) or cell))
+        case "problem" | "state":
+            return bool(re.fullmatch(_NO_REPORT, text))
+        case "":
+            return not (FIELDS.get(plain_word(word)) in _ABOUT_PERSON or re.search(f"{POSTS}|{WHEREABOUTS}", word))
+    return False
+
+
+def _unread_texts(reader: ListReader, record: Record) -> dict[str, str]:
+    """Return a row's unread texts by their headings. One that stands above the row counts, unless it names a group."""
+    line = reader.line_of(record)
+    texts = {word: text for word, text in _vote_cells(reader, record).items() if _count(text) is None}
+    texts |= {word: text for word, text in line.cell_texts if _is_unread(reader, record, word, text)}
+    if above := [heading for heading in line.sections if heading not in line.cells.values()]:
+        texts["是否述职"] = above[-1]
+    return texts
 
 
 def _has_reported(reader: ListReader, record: Record) -> bool | None:
     """Return whether a row without a result stands for a report. None: the office is asked.
 
-    A year alone says so only in the row's own cell, and not beside a remark.
+    It is asked beside any unread text, and where the row gives nothing but a name.
     """
-    line = reader.line_of(record)
-    if any(squeezed(line.cells.get(key)) for key in ("day", "voters", "grade", "reported")):
+    cells, remarks = reader.line_of(record).cells, _unread_texts(reader, record)
+    if any(squeezed(cells.get(key)) for key in ("grade", "reported")):
         return True
-    remarks = {word: text for word, text in line.cell_texts if text not in NOTHING and _is_remark(reader, word)}
-    if not remarks and squeezed(line.cells.get("year")):
+    if not remarks and any(squeezed(cells.get(key)) for key in ("year", "day", "voters", "problem")):
         return True
-    text = "；".join(remarks.values())
+    text = "；".join(dict.fromkeys(remarks.values()))
     if answer := _grade(reader.answer("reported", text) or ""):
         return answer != NOT_REPORTED
     reader.ask(record.row, "reported", "、".join(remarks) or "是否述职", text)
@@ -163,13 +200,14 @@ def _complete(reader: ListReader) -> None:
     for record in reader.records:
         values, cells = record.values, reader.line_of(record).cells
         _settle_day(reader, record)
-        values["votes"] = _votes(reader, record)
+        values["votes"] = counted = _votes(reader, record)
         _note_constituency(reader, record)
         has_year = any(squeezed(cells.get(key)) for key in ("year", "day")) or values["year"]
-        has_result = values["votes"] or values["problem"] or values["grade"] not in {"", NOT_REPORTED}
+        is_rated = any(votes.number for votes in counted) or values["grade"] not in {"", NOT_REPORTED}
+        has_result = is_rated or values["problem"]
         is_denied = NOT_REPORTED in {values["grade"], values["reported"]}
         has_no_report = is_denied or 0 in {values["year"], _year(cells.get("day"))}
-        if has_year and not (has_result or has_no_report):
+        if has_year and not (is_rated or has_no_report):
             if (has_reported := _has_reported(reader, record)) is None:
                 continue
             has_no_report = not has_reported

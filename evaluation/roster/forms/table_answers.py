@@ -8,7 +8,9 @@ from django.http import QueryDict
 from evaluation.table_reader.records import Reading
 
 LONGEST = 5_000  # a corrected cell may hold a whole reply
-QUESTION = re.compile(r"sheet:\d{1,3}|column:[^\x00]{1,60}|value:[a-z_]{1,20}:[^\x00]{0,60}|cell:\d{1,17}:[a-z_]{1,20}")
+QUESTION = re.compile(
+    r"sheet:\d{1,3}|column:[^\x00]{1,60}|value:[a-z_]{1,20}:[^\x00]{0,60}|cell:\d{1,17}:[a-z_][a-z_0-9]{0,19}"
+)
 UNDECIDED = "-"
 
 

@@ -55,6 +55,11 @@ class CellLine:
     leave: str = ""
     is_header: bool = False
     suggested: tuple[str, ...] = ()
+    is_listed: bool = False  # the row is one of the list, also where no single cell of it is at fault
+
+    @property
+    def can_skip(self) -> bool:
+        return bool(self.key or self.name or self.is_listed) and not self.is_header
 
 
 @dataclass(frozen=True, slots=True)

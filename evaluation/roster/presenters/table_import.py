@@ -170,10 +170,11 @@ class ImportPage:
             place, leave = f"{row_label(finding.row, self.reading.findings)}…", str(finding.facts["leave"])
             return CellLine(finding.row, place, finding.column, reason.replace("。 ", "。"), "", "", leave=leave)
         key = f"cell:{finding.row}:{field}" if field else ""
-        name = self.reading.cell(f"cell:{finding.row}:name") if self.reading.layout.people and field else ""
+        name = self.reading.cell(f"cell:{finding.row}:name")
         return CellLine(
             finding.row, row_label(finding.row, self.reading.findings), finding.column, reason_of(finding), key,
-            self.reading.cell(key) if key else "", name=name, leave=str(finding.facts.get("leave", "")),
+            self.reading.cell(key) if key else "", name=name if self.reading.layout.people else "",
+            leave=str(finding.facts.get("leave", "")), is_listed=bool(name),
             is_header=finding.code == "column_unsaid" or "for_column" in finding.facts,
             suggested=tuple(str(finding.facts.get("suggested", "")).splitlines()),
         )  # fmt: skip

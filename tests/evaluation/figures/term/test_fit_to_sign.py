@@ -123,7 +123,7 @@ def test_a_namesake_of_an_earlier_term_gets_no_number(office, people):
 @pytest.mark.parametrize("word", ["选民意见", "意见建议", "选民意见建议"])
 def test_opinions_beside_their_state_are_the_problem(word):
     def problem(heading, cells):
-        (record,) = read_records(f"姓名,年度,{heading}\n柳承安,2024,{cells}".encode(), REPORTS).records
+        (record,) = read_records(f"姓名,年度,结果,{heading}\n柳承安,2024,满意,{cells}".encode(), REPORTS).records
         return record.values["problem"]
 
     assert problem(f"{word},整改情况", "路灯不亮,正在整改") == "路灯不亮"

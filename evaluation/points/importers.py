@@ -313,6 +313,18 @@ class BalancesImporter(LedgerImporter):
     def memory(self) -> str:
         return self.kind
 
+    def check(self, reading: Reading) -> None:
+        """Say how to import a list that has the totals of other years only."""
+        super().check(reading)
+        unread = " ".join(use.word for use in reading.findings.columns if use.field is None)
+        years = sorted(set(re.findall(r"20\d\d", unread)) - {str(self.year)})
+        if years and any(error.code == "columns_lacking" for error in reading.errors):
+            reason = _(
+                "This import is for %(year)s, but the list has points for %(years)s only. Cancel, choose the year on "
+                "the page of points, and send the same file once for each year."
+            )
+            reading.findings.error("refused", 0, reason=reason % {"year": self.year, "years": join_words(years)})
+
     def remembers(self, question: str) -> bool:
         """A column that is headed by a year means something else when another year is imported."""
         return not re.match(r"column:.*20\d\d", question)

@@ -5,6 +5,7 @@ from operator import or_
 
 from django.http import Http404, HttpResponse
 from django.shortcuts import render
+from django.utils import timezone
 from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
@@ -24,6 +25,7 @@ from evaluation.figures.term.tables import TermTable
 from evaluation.figures.term.transitions import IMPORT_REPORTS
 from evaluation.roster.models import Term
 from evaluation.roster.requests import MemberRequest
+from evaluation.roster.seats.terms import term_on, terms_of
 from evaluation.roster.states import Role
 from evaluation.roster.views.table_imports import receive_table
 
@@ -77,11 +79,13 @@ class _Selection:
 @require_safe
 @only_for(Role.ORGANISER, Role.PRESIDIUM)
 def term_table(request: MemberRequest) -> HttpResponse:
-    """Show a term's table, by default the latest term's. Export with `?format=xlsx`, `?as=word` or `?as=pdf`."""
-    terms = list(Term.objects.filter(congress=request.membership.congress_id).order_by("-number"))
+    """Show a term's table, by default today's. Export with `?format=xlsx`, `?as=word` or `?as=pdf`."""
+    congress_id, asked = request.membership.congress_id, request.GET.get("term")
+    terms = terms_of(congress_id)
     if not terms:
         return render(request, "figures/term.html")
-    term = next((term for term in terms if request.GET.get("term", "") in {"", str(term.number)}), None)
+    named = (term for term in terms if str(term.number) == asked)
+    term = next(named, None) if asked else term_on(congress_id, timezone.localdate())
     if term is None:
         raise Http404
     selection = _Selection(request, term)

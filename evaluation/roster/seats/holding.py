@@ -90,6 +90,11 @@ def has_ended(mandate: Mandate, day: date | None = None) -> bool:
     return end is not None and end <= day
 
 
+def is_over(term: Term) -> bool:
+    """Return whether the seats of a term are held no more."""
+    return has_ended(Mandate(term=term))
+
+
 def runs_on(mandate: Mandate) -> bool:
     """It has no end of its own, and its term is not over, although the next may have been entered ahead."""
     return mandate.ended_on is None or (mandate.end_reason in TERM_ENDED and not has_ended(mandate))

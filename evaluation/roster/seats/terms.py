@@ -13,13 +13,14 @@ from evaluation.roster.seats.holding import seated
 
 
 @once_per_page
-def _terms_of(congress_id: int) -> list[Term]:
+def terms_of(congress_id: int) -> list[Term]:
+    """Return the terms of a congress, the latest first."""
     return list(Term.objects.filter(congress=congress_id))
 
 
 def terms_between(congress_id: int, first: date, last: date, *, since: date | None = None) -> list[Term]:
     """The terms that ran on any of these days. The one with most days (from `since`, if given) comes first."""
-    return _longest_first(_terms_of(congress_id), first, last, since)
+    return _longest_first(terms_of(congress_id), first, last, since)
 
 
 def _longest_first(terms: Iterable[Term], first: date, last: date, since: date | None = None) -> list[Term]:
@@ -41,7 +42,7 @@ def term_before(term: Term) -> Term | None:
 
 def term_on(congress_id: int, day: date) -> Term | None:
     """The term of that day. Before the first term it is the first, and after a closed one the last."""
-    terms = sorted(_terms_of(congress_id), key=lambda term: term.number)
+    terms = sorted(terms_of(congress_id), key=lambda term: term.number)
     return next((term for term in reversed(terms) if term.started_on <= day), next(iter(terms), None))
 
 

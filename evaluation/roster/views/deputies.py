@@ -26,11 +26,11 @@ from evaluation.roster.models import Deputy, Mandate, Membership, Term
 from evaluation.roster.office import deputies_level
 from evaluation.roster.presenters.composition import parts_of
 from evaluation.roster.requests import MemberRequest
-from evaluation.roster.seats.holding import has_ended, in_open_term, not_ended, runs_on
+from evaluation.roster.seats.holding import has_ended, in_open_term, is_over, not_ended, running, runs_on
 from evaluation.roster.seats.levels import OWN_LEVEL_FIRST
 from evaluation.roster.seats.re_election import with_re_election
 from evaluation.roster.seats.reported import reported_years
-from evaluation.roster.seats.terms import term_on
+from evaluation.roster.seats.terms import term_on, terms_of
 from evaluation.roster.states import Role
 from evaluation.roster.tables import DeputiesTable
 
@@ -39,16 +39,15 @@ from evaluation.roster.tables import DeputiesTable
 def deputies(request: MemberRequest) -> HttpResponse:
     """The deputies of today's term, or of `?term=`, by group. For a running term the file has those who serve."""
     by = request.membership
-    terms = list(Term.objects.filter(congress=by.congress_id).order_by("-number"))
-    begun = next((term for term in terms if term.started_on <= timezone.localdate()), next(iter(terms), None))
+    terms, begun = terms_of(by.congress_id), term_on(by.congress_id, timezone.localdate())
     term = next((term for term in terms if str(term.number) == request.GET.get("term")), begun)
     group = request.GET.get("group", "")
     mandates = queries.listed_mandates(by, term, group=group)
-    is_running = term and (term.ended_on or date.max) > timezone.localdate()
+    is_running = term and not is_over(term)
     if wants_excel(request):  # a row for each mandate, as an import reads it
         rows = with_re_election(mandates.filter(not_ended()) if is_running else mandates)
     else:
-        rows = queries.by_person(mandates)
+        rows = queries.by_person(mandates).annotate(runs_on=running(), is_held=not_ended())
     if by.congress.name_order == NameOrder.STROKES:
         rows = rows.order_by("group__order", name_key("deputy__"), "pk")
     table = DeputiesTable(rows)
@@ -67,6 +66,7 @@ def deputies(request: MemberRequest) -> HttpResponse:
     facts = {
         "term": term,
         "terms": terms,
+        "is_running": is_running,
         **({} if request.GET.get("q") else queries.by_person(mandates).aggregate(**counts)),
         "groups": queries.groups_visible_to(by),
         "group": group,
@@ -94,6 +94,7 @@ def deputy(request: MemberRequest, number: int) -> HttpResponse:
         "missing": [what for what, value in known if not value],
         "mandates": held,
         "running": [mandate for mandate in held if runs_on(mandate)],
+        "ended": [mandate for mandate in held if has_ended(mandate)],
         "in_open_term": mandates.filter(in_open_term()),
         "reported": [(mandate, sorted(years[mandate.pk])) for mandate in held],
         "may_change": transitions.EDIT_DEPUTY.role_may(request.membership),

@@ -140,9 +140,7 @@ class FileYear:
     @property
     def outcome(self) -> str:
         """Return the year's report in a word: its grade, or what became of it. Empty if none was made or planned."""
-        if self.result is not None:
-            return self.grade or _("Counted")
-        if self.reports:
+        if self.result is not None or self.reports:
             return self.grade or _("Reported that year")
         if self.participation == Participation.DEFERRED:
             return pgettext("duty file", "Deferred")

@@ -49,7 +49,7 @@ from evaluation.result.papers.outgoing import chosen_projects
 from evaluation.result.papers.raised import RaisedCounts, count_raised
 from evaluation.result.queries import meeting_of, public_results
 from evaluation.result.raised.gathering import RaisedState
-from evaluation.roster.seats.holding import not_ended
+from evaluation.roster.seats.holding import TERM_ENDED, not_ended
 
 QUOTED = 120  # characters of the answer to an objection; a longer one stands in its own letter only
 RAISING = (Stage.OPINIONS, Stage.MEETING, Stage.RECTIFICATION)  # the stages in which problems are written down
@@ -122,7 +122,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         on_paper=on_paper,
         rated_again=_rated_again(plan, _further_results(plan)) if plan.is_review else "",
         joined=joined_meetings(plan),
-        next_steps=_reporting_again(plan, results),
+        next_steps=_reporting_again(plan, results, sent.reported_on if sent else None),
         archived=all(sealed and not (sent and _was_sent_before(sent, sealed)) for sealed in bundles),
     )
     report = replace(report, chosen=_chosen(plan)) if report.round.decides else replace(report, rule="")
@@ -223,11 +223,13 @@ def _rated_again(plan: Plan, further: QuerySet[Result]) -> str:
     return "".join(sentences)
 
 
-def _reporting_again(plan: Plan, results: QuerySet[Result]) -> tuple[str, ...]:
+def _reporting_again(plan: Plan, results: QuerySet[Result], day: date | None) -> tuple[str, ...]:
+    """Name those with a poor result, unless they had left early by the report's day."""
     rules = rules_of(plan)
     if "report_again" not in rules.after_poor or not plan.is_about_deputies:
         return ()
-    seated = results.filter(not_ended(mandate="assessment__mandate")).order_by("assessment__order", "pk")
+    stayed = not_ended(day, "assessment__mandate") | Q(assessment__mandate__end_reason__in=TERM_ENDED)
+    seated = results.filter(stayed).order_by("assessment__order", "pk")
     rated = seated.select_related("assessment__mandate__deputy").prefetch_related("grades")
     names = "、".join(result.assessment.subject.name for result in rated if is_poor_result(result, rules))
     return (f"按照实施方案，安排{names}代表于次年再次述职",) if names else ()

@@ -17,6 +17,7 @@ from evaluation.appraisal.presenters.term_years import marginal_years, scores_of
 from evaluation.appraisal.queries import has_left
 from evaluation.core.lists.name_order import name_key
 from evaluation.core.wording import join_clauses
+from evaluation.plan.selection.reporting_again import plans_with_the_rule, years_to_repeat
 from evaluation.points.queries import years_touched
 from evaluation.roster.models import Mandate, Membership, Term
 from evaluation.roster.presenters.composition import Line, Part, per_cent
@@ -38,6 +39,7 @@ class DeputyTerm:
     has_left: bool
     years: dict[int, FileYear] = field(default_factory=dict)
     has_namesake: bool = False  # in this term
+    repeats: set[int] = field(default_factory=set)  # the years whose result brings a new report
 
     @property
     def name(self) -> str:
@@ -98,7 +100,11 @@ class DeputyTerm:
             return "—" if told else _("Not in office")
         outcome, origin = outcome + mark_of(told), origin_of(told)
         words = _("%(outcome)s (%(origin)s)") % {"outcome": outcome, "origin": origin} if origin else outcome
-        return "\n".join([words, *told.votes_without_grade])
+        return "\n".join([words, *told.votes_without_grade, *self.order_in(year)])
+
+    def order_in(self, year: int) -> list[str]:
+        """Return the order to report again that the year's result brought, if any."""
+        return [_("Must report again the next year")] if year in self.repeats else []
 
 
 def origin_of(year: FileYear) -> str:
@@ -154,14 +160,22 @@ class TermAccount:
         years = years_of([row.mandate for row in empty], self.reader, left_out=False)
         for row in empty:
             row.years = years[row.mandate.pk]
+            shown = (year for year, told in row.years.items() if told.result or told.grade or told.votes_without_grade)
+            row.repeats = {year for year in shown if (row.mandate.deputy_id, year) in self._repeated}
         ungraded = [told.result for row in empty for told in row.years.values() if told.result and not told.grade]
         prefetch_related_objects(ungraded, "grades")
+
+    @cached_property
+    def _repeated(self) -> set[tuple[int, int]]:
+        has_rule = any(measure == "again" for _year, measure in self._measured)
+        return years_to_repeat(self.term.congress_id, years_touched(self.term)) if has_rule else set()
 
     @cached_property
     def _measured(self) -> set[tuple[int, str]]:
         scores = scores_of(self.term).filter(Q(is_told=True)).values_list("year", Value("points"))
         bands = YearOutcome.objects.filter(mandate__term=self.term).order_by().values_list("year", Value("band"))
-        return set(scores.union(bands))
+        rules = plans_with_the_rule(self.term.congress_id).values_list("year", Value("again"))  # spares a query
+        return set(scores.union(bands, rules))
 
     def has(self, measure: str, year: int) -> bool:
         """Return whether the office has "points", or a "band" from an appraisal, for a year."""
@@ -171,7 +185,8 @@ class TermAccount:
     def years(self) -> list[int]:
         """Return the term's years so far. One that it only touches is left out unless something is known of it."""
         touched, marginal = years_touched(self.term), marginal_years(self.term)
-        known = {year for row in self.rows for year in row.reported} | {year for year, _measure in self._measured}
+        known = {year for row in self.rows for year in row.reported}
+        known |= {year for year, measure in self._measured if measure != "again"}
         return [year for year in touched if year not in marginal or year in known] or list(touched)
 
     @cached_property

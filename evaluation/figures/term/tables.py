@@ -34,7 +34,9 @@ class _YearColumn(Column):
             return SafeString("<br>".join(["—", *lines]))
         if origin := origin_of(told):
             lines[0] += format_html(' <small class="soft nowrap">{}</small>', origin)
-        lines[1:1] = [format_html('<small class="nowrap">{}</small>', votes) for votes in told.votes_without_grade]
+        details = [format_html('<small class="nowrap">{}</small>', votes) for votes in told.votes_without_grade]
+        details += [format_html('<span class="state wait">{}</span>', order) for order in record.order_in(self.year)]
+        lines[1:1] = details
         return SafeString("<br>".join(lines))
 
     def _links(self, record: DeputyTerm, told: FileYear) -> Iterator[tuple[str, str]]:

@@ -3,6 +3,8 @@
 from collections.abc import Iterator
 from typing import Any
 
+from django.db.models import QuerySet
+
 from evaluation.plan.ballots.poor_results import is_poor
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import Rules
@@ -15,20 +17,40 @@ from evaluation.roster.queries.reported import result_is_readable
 def reporting_again(plan: Plan, reader: Membership | None = None) -> set[int]:
     """Return the IDs of the deputies.
 
-    Last year's plan decides. This plan does for results from the office's list, and must agree after a change of term.
+    Last year's plan decides, also after a change of term. This plan does for results from the office's list.
     A result is not given away here before its deputy was told, nor one from the list that `reader` may not see.
     """
-    rules = rules_of(plan)
     earlier = Plan.objects.filter(congress=plan.congress_id, year=plan.year - 1).exclude(state=PlanState.CANCELLED)
-    deputies: set[int] = set()
-    if "report_again" in rules.after_poor:
-        listed = PriorReport.objects.filter(mandate__term__congress=plan.congress_id, year=plan.year - 1)
-        listed = listed.filter(result_is_readable(reader)) if reader else listed
-        reports = listed.filter(is_listed=True).select_related("mandate")
-        deputies = {report.mandate.deputy_id for report in reports if _is_listed_as_poor(report, rules)}
-    elif plan.term:
-        earlier = earlier.exclude(term__number__lt=plan.term.number)
-    return deputies.union(*map(_told_to_report_again, earlier))
+    return set(_listed_as_poor(plan, reader)).union(*map(_told_to_report_again, earlier))
+
+
+def plans_with_the_rule(congress_id: int) -> QuerySet[Plan]:
+    """Return the plans by which a poor result brings a new report."""
+    plans = Plan.objects.filter(congress=congress_id, parameters__after_poor__value__icontains="report_again")
+    return plans.exclude(state=PlanState.CANCELLED).order_by()
+
+
+def years_to_repeat(congress_id: int, years: range) -> set[tuple[int, int]]:
+    """Return deputy ID and year of the results after which `reporting_again` names the deputy.
+
+    Show one only to somebody who may read that result.
+    """
+    ordered: set[tuple[int, int]] = set()
+    for plan in plans_with_the_rule(congress_id).filter(year__range=(years.start, years.stop)):
+        ordered.update((deputy, plan.year) for deputy in _told_to_report_again(plan))
+        ordered.update((deputy, plan.year - 1) for deputy in _listed_as_poor(plan))
+    return ordered
+
+
+def _listed_as_poor(plan: Plan, reader: Membership | None = None) -> Iterator[int]:
+    rules = rules_of(plan)
+    if "report_again" not in rules.after_poor:
+        return
+    listed = PriorReport.objects.filter(mandate__term__congress=plan.congress_id, year=plan.year - 1, is_listed=True)
+    listed = listed.filter(result_is_readable(reader)) if reader else listed
+    for report in listed.select_related("mandate"):
+        if _is_listed_as_poor(report, rules):
+            yield report.mandate.deputy_id
 
 
 def _told_to_report_again(former: Plan) -> Iterator[int]:

@@ -119,14 +119,14 @@ def re_elect(people):
 
 
 @pytest.mark.parametrize("follows", [[], ["report_again"]])
-def test_a_poor_result_passes_into_a_new_term_only_by_that_terms_rule(people, follows):
+def test_an_order_to_report_again_stands_in_a_new_term_whatever_its_rule(people, follows):
     about = make_assessment(make_plan(people.town, year=2025, **AGAIN), people.deputy_mandate)
     make_result(about, ("不称职", 28), notified_at=timezone.now())
     Plan.objects.update(term=people.term)
     term = re_elect(people).term
     plan = make_plan(people.town, after_poor=follows)
     plan.term = term
-    assert bool(reporting_again(plan)) == bool(follows)
+    assert reporting_again(plan) == {people.deputy_mandate.deputy_id}
 
 
 @pytest.mark.parametrize(("share", "at_least", "proposed"), [("1/3", False, 3), ("1/3", True, 4), ("", False, 2)])

@@ -1,0 +1,114 @@
+"""Who was absent is not counted as heard, and a change of term loses no order and ends no seat early."""
+
+from datetime import date, timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from evaluation.archive.papers.year import presidium_report
+from evaluation.figures.term.columns import REPORTS
+from evaluation.roster.models import Mandate, PriorReport
+from evaluation.succession.actions.seats import change_term
+from evaluation.table_reader.records import read_records
+from tests.evaluation.figures.term.test_earlier_reports import send
+from tests.evaluation.figures.term.test_fit_to_sign import excel, printed
+from tests.evaluation.figures.term.test_offices_own_history import AGAIN, VOTES, re_elect
+from tests.evaluation.roster.importing.test_table_imports import confirm, upload
+from tests.factories import make_assessment, make_plan, make_result
+
+HEAD = "2024年述职\n姓名,性别,选区,日期,应到,参评人数,满意,不满意,满意率,选民意见,小组意见,备注\n"
+MARK = "须于次年再次述职"
+
+
+@pytest.mark.parametrize(
+    ("row", "asked"),
+    [
+        ("柳承安,男,东河村,2024.10.20,45,40,,,,,,缺席", "缺席"),
+        ("柳承安,男,东河村,2024年10月,45,33,—,—,,,,请假未述职", "请假未述职"),
+        ("柳承安,男,东河村,2024.10.20,45,40,0,0,0%,,,住院", "0%；住院"),
+        ("柳承安,男,东河村,2024.10.20,45,40,因公出差,,,,,", "因公出差"),
+        ("柳承安,男,东河村,2024.10.20,45,40,,,未测评,,,", "未测评"),
+        ("柳承安,男,东河村,2024.10.20,45,40,,,,本人未到会,,", "本人未到会"),
+        ("柳承安,男,东河村,2024.10.20,45,40,,,,,改到明年,", "改到明年"),
+        ("柳承安（列席）,男,东河村,2024.10.20,45,40,,,,,,", "列席"),
+        ("柳承安,男,东河村,10月20日请假,45,40,,,,,,", "10月20日请假"),
+        ("未述职人员\n柳承安,男,东河村,2024.10.20,45,40,,,,,,", "未述职人员"),
+        ("第一小组\n柳承安,男,东河村,10月,45,40,,,,,,", None),
+        ("柳承安,男,东河村,2024.10.20,45,40,,,,,,,外出务工", "外出务工"),
+        ("柳承安,男,东河村,2024年10月20日上午,45,40,/,/,,,,无", None),
+        ("柳承安,男,东河村,2024.10.20,45,40,38,2,95%,路灯不亮,,书面述职", None),
+    ],
+)
+def test_a_row_without_a_result_and_with_unread_text_is_asked_about(row, asked):
+    reading = read_records((HEAD + row).encode(), REPORTS)
+    questions = [error.facts.get("question") for error in reading.errors]
+    assert (questions, len(reading.records)) == (([f"value:reported:{asked}"], 0) if asked else ([], 1))
+
+
+def test_a_problem_is_no_result():
+    reading = read_records("姓名,年度,存在问题,备注\n柳承安,2024,联系选民少,缺席".encode(), REPORTS)
+    assert [error.facts["value"] for error in reading.errors] == ["缺席"]
+
+
+def test_a_vote_is_corrected_and_any_wrong_row_skipped_in_the_preview(people, signed_in):
+    office = signed_in(people.insider)
+    table = "年度,姓名,满意,不满意,结果\n2025,唐小溪,2O,3,\n2025,苏映荷,20,3,未述职"
+    preview = upload(office, reverse("import_reports"), "table", table)
+    page = office.get(preview)
+    assert ['value="cell:2:name="' in page.text, 'value="cell:3:name="' in page.text] == [True, True]
+    slip = page.context["page"].errors[0]
+    assert slip.value == "2O"
+    office.post(preview, {slip.key: "20", "answer": "cell:3:name="})
+    assert office.get(preview).context["page"].corrected[0].column == "满意"
+    confirm(office, preview)
+    assert PriorReport.objects.get().votes == [["满意", 20], ["不满意", 3]]
+
+
+def poor_result(people, **values):
+    plan = make_plan(people.town, year=2025, **AGAIN)
+    make_result(make_assessment(plan, people.deputy_mandate), ("称职", 8), ("不称职", 20), **values)
+    return plan
+
+
+def test_the_report_keeps_the_order_to_report_again_when_the_term_changes(people):
+    plan = poor_result(people, notified_at=timezone.now())
+    before = presidium_report(plan).next_steps
+    re_elect(people)
+    assert presidium_report(plan).next_steps == before == ("按照实施方案，安排唐小溪代表于次年再次述职",)
+    Mandate.objects.filter(pk=people.deputy_mandate.pk).update(ended_on=date(2025, 12, 1), end_reason="辞职")
+    assert presidium_report(plan).next_steps == ()
+
+
+@pytest.mark.parametrize("is_told", [True, False])
+def test_the_terms_table_marks_who_was_told_to_report_again(people, signed_in, is_told):
+    poor_result(people, notified_at=timezone.now() if is_told else None)
+    office, address = signed_in(people.insider), reverse("term_table")
+    for text in (office.get(address).text, printed(office, address), excel(office, address)):
+        assert (MARK in text, "已计票" in text) == (is_told, False)
+
+
+def test_the_mark_gives_no_imported_result_away(people, signed_in):
+    office, address = signed_in(people.insider), reverse("term_table")
+    send(office, f"{VOTES}2025,唐小溪,,,,,,不称职")
+    make_plan(people.town, **AGAIN)
+    assert MARK in office.get(address).text
+    people.insider.user.memberships.create(congress=people.town, role="deputy", deputy=people.deputy_mandate.deputy)
+    assert MARK not in office.get(address).text
+
+
+@pytest.mark.parametrize(("days_ahead", "has_ended"), [(12, False), (1, False), (0, True)])
+def test_a_term_that_is_entered_ahead_ends_nothing_yet(people, signed_in, days_ahead, has_ended):
+    first_day = timezone.localdate() + timedelta(days=days_ahead)
+    change_term(congress=people.town, number=16, started_on=first_day, by=people.insider)
+    office = signed_in(people.insider)
+    roster = office.get(reverse("deputies"), {"term": people.term.number}).text
+    person = office.get(reverse("deputy", args=[people.deputy_mandate.deputy_id])).text
+    assert ["本届已结束" in roster, "已终止" in roster, "已终止" in person] == [has_ended] * 3
+    assert (office.get(reverse("term_table")).context["term"].number == 16) == has_ended
+
+
+def test_totals_of_other_years_say_how_to_import_them(people, signed_in):
+    office = signed_in(people.insider)
+    preview = upload(office, reverse("import_balances"), "table", "姓名,2024年,2025年,合计\n唐小溪,60,70,130")
+    assert "只有2024、2025年的" in office.get(preview).text

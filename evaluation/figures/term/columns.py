@@ -77,13 +77,19 @@ def _state(value: object) -> str | None:
 
 
 def _vote_cells(reader: ListReader, record: Record) -> dict[str, str]:
-    """Return the filled cells of the votes by their headings, as corrected in the preview."""
-    line, cells = reader.line_of(record), {}
+    """Return the filled cells of the votes by their headings, as corrected in the preview.
+
+    Words that were only rubbed out still stand in a row without votes: they may be all that tells of an absence.
+    """
+    line, cells, cleared = reader.line_of(record), {}, {}
     for word, written in line.cell_texts:
         if reader.fields.get(word) == "votes" and written not in NOTHING:
             reader.findings.placed[_votes_field(word)] = word
             cells[word] = squeezed(line.cells.setdefault(_votes_field(word), written))
-    return {word: text for word, text in cells.items() if text and text not in NOTHING}
+            if not cells[word] and _count(written) is None:
+                cleared[word] = written
+    filled = {word: text for word, text in cells.items() if text and text not in NOTHING}
+    return filled if filled or record.values["grade"] else cleared
 
 
 def _votes_field(word: str) -> str:
@@ -94,7 +100,7 @@ def _votes_field(word: str) -> str:
 def _votes(reader: ListReader, record: Record) -> tuple[Votes, ...]:
     """Read the votes. Words in a row without a figure or a grade, such as 缺席, are left to `_has_reported`."""
     votes, cells = [], _vote_cells(reader, record)
-    is_counted = any(_count(text) or re.search("[1-9]", text) for text in cells.values())
+    is_counted = any(map(_count, cells.values()))
     for word, text in cells.items():
         if (count := _count(text)) is not None:
             votes.append(Votes(re.sub(r"[(（].*|得?票数?$|人数$", "", word)[:20], count))
@@ -156,7 +162,7 @@ def _is_unread(reader: ListReader, record: Record, word: str, text: str) -> bool
         return False
     match reader.fields.get(word) or "":
         case "name":  # its mark in brackets
-            return text not in str(record.values["name"] or text)
+            return record.values["name"] not in reader.layout.printed
         case "day":
             cell = reader.line_of(record).cells.get("day")
             return bool(cell) and not (record.values["day"] or _year(in_year(cell, 2024) or cell))
@@ -190,7 +196,11 @@ def _has_reported(reader: ListReader, record: Record) -> bool | None:
     text = "；".join(dict.fromkeys(remarks.values()))
     if answer := _grade(reader.answer("reported", text) or ""):
         return answer != NOT_REPORTED
-    reader.ask(record.row, "reported", "、".join(remarks) or "是否述职", text)
+    if word := next((word for word in remarks if reader.fields.get(word) == "votes"), ""):  # a figure may be typed
+        asked = {"question": f"value:reported:{text[:60]}", "choices": f"{REPORTED}\n{NOT_REPORTED}"}
+        reader.findings.error("value_unknown", record.row, word, value=text[:60], field=_votes_field(word), **asked)
+    else:
+        reader.ask(record.row, "reported", "、".join(remarks) or "是否述职", text)
     return None
 
 

@@ -31,7 +31,7 @@ MARK = "须于次年再次述职"
         ("柳承安,男,东河村,2024.10.20,45,40,,,未测评,,,", "未测评"),
         ("柳承安,男,东河村,2024.10.20,45,40,,,,本人未到会,,", "本人未到会"),
         ("柳承安,男,东河村,2024.10.20,45,40,,,,,改到明年,", "改到明年"),
-        ("柳承安（列席）,男,东河村,2024.10.20,45,40,,,,,,", "列席"),
+        ("柳承安（请假）,男,东河村,2024.10.20,45,40,,,,,,", "请假"),
         ("柳承安,男,东河村,10月20日请假,45,40,,,,,,", "10月20日请假"),
         ("未述职人员\n柳承安,男,东河村,2024.10.20,45,40,,,,,,", "未述职人员"),
         ("第一小组\n柳承安,男,东河村,10月,45,40,,,,,,", None),
@@ -63,6 +63,14 @@ def test_a_vote_is_corrected_and_any_wrong_row_skipped_in_the_preview(people, si
     assert office.get(preview).context["page"].corrected[0].column == "满意"
     confirm(office, preview)
     assert PriorReport.objects.get().votes == [["满意", 20], ["不满意", 3]]
+
+
+@pytest.mark.parametrize(("typed", "votes"), [("30", [(("满意", 30),)]), ("", [])])
+def test_a_word_in_place_of_the_votes_can_be_replaced_but_not_rubbed_out(typed, votes):
+    table = "姓名,日期,满意\n柳承安,2024.10.20,缺席".encode()
+    (error,) = read_records(table, REPORTS).errors
+    reading = read_records(table, REPORTS, {f"cell:2:{error.facts['field']}": typed})
+    assert [record.values["votes"] for record in reading.records] == votes
 
 
 def poor_result(people, **values):

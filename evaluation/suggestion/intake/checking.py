@@ -113,6 +113,10 @@ class ListCheck:
             for each in same.defer("situation", "proposal")
             if each.pk not in without
         }
+        others = Suggestion.objects.filter(congress=by.congress_id, kind=Kind.SUGGESTION).exclude(series__in=series)
+        others = others.filter(title__in=[str(record.values["title"]) for record in reading.records])
+        stored = others.values_list("number", "title", "made_at__year", "series")
+        self._in_other_series = {(number, title, year): name for number, title, year, name in stored if number}
         self.rules, self.outcomes = RuleBook(by.congress_id), OutcomeCheck(reading)
         self.updates: list[tuple[Suggestion, Outcome]] = []  # for suggestions that the system has already
         self.listed: list[ListedSuggestion] = []
@@ -193,6 +197,10 @@ class ListCheck:
         holder = self._stored(record, mandates[0].term_id, is_between=is_between)
         if earlier := (holder if holder and holder.pk not in self._paired_ids else self._paired.get(record.row)):
             self._again(KnownRow(record, earlier, mandates, raised_on, self._is_key(record), as_written=as_written))
+            return None
+        if series := self._in_other_series.get((number, title, raised_on.year)):
+            reason = _("This suggestion is recorded under the session “%s”. Upload the list again with that name.")
+            self._error(record, "title", reason % series)
             return None
         units = self.units.of(record)
         own_day = cast("date | None", values["handed_over_on"])

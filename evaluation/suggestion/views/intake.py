@@ -3,6 +3,7 @@
 from typing import Any
 
 from django.db import transaction
+from django.db.models import Max
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
@@ -17,7 +18,7 @@ from evaluation.roster.views.table_imports import receive_table
 from evaluation.suggestion.forms.intake import IntakeForm
 from evaluation.suggestion.importers import SuggestionsImporter
 from evaluation.suggestion.intake.files import keep_intake
-from evaluation.suggestion.models import Intake
+from evaluation.suggestion.models import Intake, Suggestion
 from evaluation.suggestion.transitions import IMPORT
 
 
@@ -37,7 +38,9 @@ def import_suggestions(request: MemberRequest) -> HttpResponse:
         return redirect("reading_suggestions")
 
     form = IntakeForm(posted(request), request.FILES or None)
-    return answer_form(request, receive, form, template="suggestion/import.html", then=lambda response: response)
+    sessions = Suggestion.objects.filter(congress=by.congress_id).exclude(series="").values("series")
+    facts = {"sessions": sessions.annotate(last=Max("pk")).order_by("-last")}
+    return answer_form(request, receive, form, template="suggestion/import.html", facts=facts, then=lambda page: page)
 
 
 @never_cache

@@ -60,6 +60,14 @@ def test_another_session_s_list_is_not_offered(clerk):
     assert upload(clerk, LAMPS, series="四次会议").page.replacement is None
 
 
+def test_a_session_in_other_words_does_not_double_its_list(clerk):
+    upload(clerk, LAMPS).add()
+    assert '<option value="三次会议">' in clerk.get(reverse("import_suggestions")).text
+    (error,) = upload(clerk, LAMPS, BUS, series="第三次会议").page.reading.errors
+    assert "“三次会议”" in error.facts["reason"]
+    assert not upload(clerk, LAMPS, series="四次会议", raised_on="2025-01-12").page.reading.errors
+
+
 def test_a_renumbered_suggestion_keeps_its_text_its_file_and_its_assignment(clerk):
     texts = [SimpleUploadedFile("2.docx", word_file("校车不够。"))]
     sent = {"file": SimpleUploadedFile("表.csv", csv_of(HEAD, LAMPS, BUS)), "texts": texts, "preview": "yes"}

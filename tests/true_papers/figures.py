@@ -117,6 +117,7 @@ class Reader:
         yield from ((rf"(?:^|[：、]){name}{N}票次", count) for name, count in votes.items())
         of = self.box.heads.returned * len(self.box.rows) if self.record.has_rule else total
         base = "收回票数的" * (of != total)
+        yield rf"（基数{N}）", of
         yield rf"票次，(?:合计)?占{base}{N}%", rounded(Fraction(100 * better, of), 1).removesuffix(".0")
 
     def _scores_given(self, box: Box, sentence: str) -> object:

@@ -162,10 +162,12 @@ def _who_reported(rated: Sequence[Result], meetings: Sequence[Meeting]) -> list[
     return list({_person(about): about for about in reported}.values())
 
 
-def _voters(plans: Sequence[Plan], rated: Sequence[Result]) -> int:
-    """Count the attendances of voters. Other people who evaluate are none, unless the office calls them so."""
+def _voters(plans: Sequence[Plan], rated: Sequence[Result]) -> int | None:
+    """Count the attendances of voters. The figure is unknown where they evaluated together with other people."""
     rules = {plan.pk: rules_of(plan) for plan in plans}
-    by_voters = {pk for pk, own in rules.items() if own.evaluators in _VOTERS or "选民" in own.voters_name}
+    by_voters = {pk for pk, own in rules.items() if own.evaluators in _VOTERS}
+    if any("选民" in rules[pk].voters_name for pk in {result.assessment.plan_id for result in rated} - by_voters):
+        return None
     return ballots_in_all([result for result in rated if result.assessment.plan_id in by_voters])["present"]
 
 

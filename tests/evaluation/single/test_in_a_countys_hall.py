@@ -111,7 +111,7 @@ def test_who_votes_is_asked_outside_the_folds(clerk):
     assert 'name="voters_name"' in above_the_folds
 
 
-@pytest.mark.parametrize(("called", "voters"), [("常委会组成人员和部分区人大代表", 0), ("", 0), ("选民和村干部", 31)])
+@pytest.mark.parametrize(("called", "voters"), [("常委会组成人员和部分区人大代表", 0), ("", 0), ("选民和村干部", None)])
 def test_other_people_are_not_returned_as_voters(clerk, people, called, voters):
     counted(clerk, people.insider, evaluators="others", voters_name=called)
     assert account_of(people.town, day(0).year).as_return().voters == voters
@@ -134,7 +134,9 @@ def test_page_and_report_give_one_rate_on_the_base_of_the_rule(clerk, people, ba
     plan = counted(clerk, people.insider, rule="share", share="1/2", share_base=base).plan
     add_step(plan=plan, name="report_upward", by=people.insider)
     assert rate in votes_sentence(list(Result.objects.all()))
-    assert rate in words_in(clerk.get(reverse("paper", args=[plan.code, "upward"])))
+    report = words_in(clerk.get(reverse("paper", args=[plan.code, "upward"])))
+    assert rate in report
+    assert ("（基数" in report) == (base != "valid")
 
 
 @pytest.mark.parametrize(("best", "poor"), [(20, 0), (2, 2)])

@@ -20,6 +20,8 @@ def uploads(clerk, data):
 
 def test_the_signed_report_is_sent_sealed_and_supplemented(people, desk, phone):
     plan = make_plan(people.town)
+    plan.on_paper = dict.fromkeys(("drafting", "review"), str(timezone.localdate()))
+    plan.save()
     about = make_assessment(plan, people.deputy_mandate)
     votes = ("优秀", 20), ("称职", 8), ("基本称职", 0), ("不称职", 0)
     make_result(about, *votes, grade="优秀", state="fed_back", notified_at=timezone.now())

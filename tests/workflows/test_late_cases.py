@@ -85,5 +85,5 @@ def test_a_rectification_item_that_is_not_escalated(people, is_handed_in, days):
     type(item).objects.update(state="handed_in" if is_handed_in else "under_way", due_on=last)
     refresh_todos(using="default", plan=[object()])
     with on(last + days * DAY):
-        assert ("督办逾期整改事项" in late_at_home(people.insider)) == (days > 0)
+        assert ("督办逾期整改事项" in late_at_home(people.insider)) == (days > 0 and not is_handed_in)
     assert Todo.objects.get(kind__in=("rectification.sign_off", "rectification.carry_out")).due_on == last

@@ -22,7 +22,16 @@ TEXT = f"""青禾镇2026年人大代表述职评议方案
 """
 
 
-@pytest.mark.parametrize("heading", ["（二）述职评议（%s）。", "2.民主测评：%s。", "（二）会议述职与评议（%s）"])
+@pytest.mark.parametrize(
+    "heading",
+    [
+        "（二）述职评议（%s）。",
+        "2.民主测评：%s。",
+        "（二）会议述职与评议（%s）",
+        "第三阶段是述职评议（%s）。",
+        "第三步，民主测评（%s）。",
+    ],
+)
 def test_a_heading_dates_the_meeting(heading):
     days = recognise(clean("方案\n" + heading % "11月1日至11月30日"), 2026).schedule["meeting"]
     assert (days.first, days.last) == (date(2026, 11, 1), date(2026, 11, 30))

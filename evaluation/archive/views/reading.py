@@ -60,7 +60,8 @@ def list_archives(request: MemberRequest) -> HttpResponse:
         .order_by("-year", "pk", "bundles__pk")
         .values("code", *fields)
     )
-    return render_list(request, ArchivesTable(rows), "archive/list_archives.html")
+    sent_down = Plan.objects.filter(congress=request.membership.congress_id, state=PlanState.SENT_DOWN)
+    return render_list(request, ArchivesTable(rows), "archive/list_archives.html", {"sent_down": sent_down})
 
 
 def plan_of(request: MemberRequest, code: str) -> Plan:

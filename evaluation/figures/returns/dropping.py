@@ -27,6 +27,7 @@ from evaluation.figures.returns.reading.tables import VOTES
 from evaluation.roster.actions.tables import RETENTION
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.presenters.account import Question
+from evaluation.roster.states import Level
 from evaluation.roster.wording import reason_of
 from evaluation.table_reader.findings import Finding, Severity
 from evaluation.table_reader.headers import plain_word
@@ -141,7 +142,8 @@ class Preview:
             for office, each in self._counting.items()
         }
         dropped = [Dropped(file.name, bytes(file.data), file.refusal, file.answers) for file in files]
-        self._batch = Batch(dropped, Offices(self._senders), self.year, stored)
+        levels = (by.congress.level, *(office.level for office in self._senders.values()), Level.TOWN)
+        self._batch = Batch(dropped, Offices(self._senders, levels), self.year, stored)
 
     @cached_property
     def rows(self) -> list[PreviewRow]:

@@ -74,7 +74,7 @@ def read_returns(
         others = _other_offices(key[0], own, offices, file_name if len(grouped) == 1 else "")
         if office := _office(key[0], own[0], others, offices, findings):
             office = "" if office == _UNSTATED else office
-            returns[key] = _read_return(own, office, _year(key[1], own[0], year, findings), findings, faulty)
+            returns[key] = _read_return(own, office, _year(key[1], own[0], year, findings), findings, faulty, offices)
         own_findings |= dict.fromkeys(range(before, len(findings.all)), key)
     for row_number, concerned in tables.about.items():
         if len(keys := {owners[row.row] for row in concerned}) == 1:
@@ -105,10 +105,12 @@ def _without_empty(reading: ReadFile) -> ReadFile:
     return reading
 
 
-def _read_return(rows: Sequence[Row], office: str, year: int, findings: Findings, faulty: set[int]) -> ReadReturn:
+def _read_return(
+    rows: Sequence[Row], office: str, year: int, findings: Findings, faulty: set[int], offices: Offices
+) -> ReadReturn:
     """Each conflict is an error that asks for a reason, until the answers give one."""
     before, reader = len(findings.all), OfficeRows(rows, findings, faulty)
-    contents, named_rows = reader.contents(office, year)
+    contents, named_rows = reader.contents(office, year, offices.levels)
     filled_on = next(filter(None, (row.part.filled_on for row in rows)), None)
     read = ReadReturn(contents, rows[0].row, named_rows, filled_on=filled_on)
     if any(each.severity is Severity.ERROR and "question" not in each.facts for each in findings.all[before:]):

@@ -38,10 +38,13 @@ def is_town(name: str) -> bool:
 
 
 class Offices:
-    """The receiver's lower offices. A text that names one of them gives its name; any other, the place's."""
+    """The receiver's lower offices. A text that names one of them gives its name; any other, the place's.
 
-    def __init__(self, names: Iterable[str] = ()) -> None:
-        self.names = tuple(names)
+    `levels`: of the deputies that they may report on. With them, a person is there to say what a file leaves open.
+    """
+
+    def __init__(self, names: Iterable[str] = (), levels: Iterable[str] = ()) -> None:
+        self.names, self.levels = tuple(names), tuple(dict.fromkeys(levels))
         self._exact = {squeezed(name): name for name in self.names}
         spellings = defaultdict(set)
         for name in self.names:

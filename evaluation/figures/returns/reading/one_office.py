@@ -17,10 +17,12 @@ from evaluation.result.sheets.grade_order import GRADE
 from evaluation.result.sheets.questions import ask
 from evaluation.table_reader.cells import squeezed
 from evaluation.table_reader.findings import Findings
+from evaluation.table_reader.names import names_in
 from evaluation.table_reader.rows import SHEET
 
 _ONCE, _ADDED = "只算一次", "相加"
 _ZERO, _UNKNOWN = "没有，按0计", "不掌握，留空"
+_SEVERAL, _ONE = "是几名代表，分开计", "是一名代表"
 _A_GRADE, _NO_GRADE = "是等次", "不是等次，该格不读取"
 FIGURES = {
     column.field: column
@@ -42,8 +44,8 @@ class OfficeRows:
         self._others = [row for row in rows if not row.is_named]
         self._parts = list({id(row.part): row.part for row in rows}.values())
 
-    def contents(self, office: str, year: int) -> tuple[Contents, tuple[int, ...]]:
-        """With the row of each named result."""
+    def contents(self, office: str, year: int, levels_asked: Sequence[str] = ()) -> tuple[Contents, tuple[int, ...]]:
+        """With the row of each named result. A return without a level is asked which of `levels_asked` it has."""
         figures, self.rows_of_figures = self._figures()
         voters = figures.get(("", "voters"))
         named = self._named_results(office, voters)
@@ -54,18 +56,39 @@ class OfficeRows:
         unnamed += self._withhold(named)
         self._name_remarks()
         self._name_earlier_ratings(named)
+        listed = [(row, replace(each, name=name)) for row, each in named.items() for name in self._names(row, each)]
+        results = tuple(result for _row, result in listed)
         levels = [
             LevelFigures(level, **{key: figures.get((level, key)) for key in _OF_LEVEL})
             for level in dict.fromkeys(level for level, key in figures if key in _OF_LEVEL)
         ]
         contents = Contents(
             office, year, meetings=figures.get(("", "meetings")), voters=voters,
-            levels=tuple(levels) or _counted(list(named.values()), unnamed), named=tuple(named.values()),
+            levels=tuple(levels) or _counted(results, unnamed), named=results,
             unnamed=unnamed, problems_raised=figures.get(("", "problems_raised")),
             problems_solved=figures.get(("", "problems_solved")),
             missing=tuple(name for part in self._parts for name in part.missing),
         )  # fmt: skip
-        return contents, tuple(named)
+        rows = (*self._named, *self._others)
+        is_stated = all(row.level for row in contents.levels) or any("level" in row.values for row in rows)
+        if levels_asked and not is_stated:
+            choices = {columns.LEVEL_WORDS[level]: level for level in (*levels_asked, "")}
+            reason = _("The return has figures without a level. Of which level are these deputies?")
+            if answer := ask(self._findings, "level", office, list(choices), at=(rows[0].row, ""), reason=reason):
+                contents = _at_level(contents, choices[answer])
+        return contents, tuple(row for row, _result in listed)
+
+    def _names(self, row: int, result: NamedResult) -> Sequence[str]:
+        """Return the names in the row's cell, once somebody has said that they are several."""
+        if not (names := names_in(result.name))[1:]:
+            return [result.name]
+        if result.votes or result.grade:
+            reason = _("“%s” holds several names beside one result. Give each deputy a row.") % result.name
+            self._findings.error("refused", row, columns.NAME.words[0], reason=reason)
+            return [result.name]
+        reason, at = _("“%s” stands in one cell. Are these several deputies?") % result.name, (row, "")
+        answer = ask(self._findings, "names", result.name, (_SEVERAL, _ONE), at=at, reason=reason)
+        return names if answer == _SEVERAL else [result.name]
 
     def _withhold(self, named: dict[int, NamedResult]) -> tuple[UnnamedTotal, ...]:
         """Take the result from each named row that says 不予公开, and return how many they are at each level."""
@@ -235,6 +258,18 @@ class OfficeRows:
             if (added := sum(dict(each.votes).get(grade, 0) for each in listed)) != stated:
                 reason = _("The figures add up to %(added)s, but the total says %(stated)s. Check them on the sheet.")
                 self._findings.error("refused", row.row, grade, reason=reason % {"added": added, "stated": stated})
+
+
+def _at_level(contents: Contents, level: str) -> Contents:
+    """Put the figures without a level at this one, and the names and results too unless the return has another."""
+    same = [row for row in contents.levels if row.level in {"", level}]
+    stated = {key: [figure for row in same if (figure := getattr(row, key)) is not None] for key in _OF_LEVEL}
+    merged = LevelFigures(level, **{key: sum(figures) for key, figures in stated.items() if figures})
+    if others := [row for row in contents.levels if row not in same]:
+        return replace(contents, levels=(*others, merged))
+    named = tuple(replace(row, level=level) for row in contents.named)
+    unnamed = tuple(replace(row, level=level) for row in contents.unnamed)
+    return replace(contents, levels=(merged,), named=named, unnamed=unnamed)
 
 
 def _with_dashes_read(rows: Sequence[Row], findings: Findings) -> Sequence[Row]:

@@ -18,7 +18,7 @@ from evaluation.table_reader.findings import Findings
 from evaluation.table_reader.headers import plain_word
 from evaluation.table_reader.layouts import Column, Layout
 from evaluation.table_reader.lines import NOTE_WORDS
-from evaluation.table_reader.names import looks_like_name
+from evaluation.table_reader.names import looks_like_name, names_in
 from evaluation.table_reader.rows import SHEET
 from evaluation.table_reader.sheets import Cells
 
@@ -121,7 +121,7 @@ class Parts:
             if blocks:
                 blocks[-1].parts[number] = self.all[-1]
                 self.all[-1].has_rows |= bool(line) and not layout and not is_said and len(_texts(line)) > 1
-        return blocks
+        return [table for block in blocks for table in _names_apart(block)]
 
     def _note_figures(self, line: Sequence[object], row: int) -> None:
         """A number at the start of a line may be a serial, as in the blank's empty rows."""
@@ -222,6 +222,30 @@ class Parts:
         elif is_label and could_send(part.office):
             part.titled = part.office
         self.all[-1].office, self.all[-1].row = office, row
+
+
+def _names_apart(block: Block) -> list[Block]:
+    """Divide a table whose rows are offices, each with its figures and a cell of names, into one of each kind."""
+    first = min(block.parts)
+    header, lines = block.cells[first - 1], block.cells[first:]
+    words = [plain_word(cell) for cell in header]
+    at = next((place for place, word in enumerate(words) if _column_for(word, [columns.NAME])), len(words))
+    cells = [squeezed(line[at]) if at < min(len(line), len(words)) else "" for line in lines]
+    names = [cell for cell in cells if cell and cell not in NOTHING and columns.read_figure(cell) is None]
+    counts = any(_column_for(word, (columns.DEPUTIES, columns.REPORTED, *columns.OF_ONE_LEVEL)) for word in words)
+    has_results = any(GRADE.fullmatch(word) or _column_for(word, [columns.GRADE_GIVEN]) for word in words)
+    is_list = block.layout is columns.NAMED_LIST and names[1:] and not any(names_in(cell)[1:] for cell in names)
+    if not (names and counts) or has_results or is_list:
+        return [block]
+    shared = {place for place, word in enumerate(words) if _OFFICE_LABEL.search(word) or word in columns.LEVEL.words}
+    named = [header, *(line if cell in names else [] for line, cell in zip(lines, cells, strict=True))]
+    named = [[cell if place in {at, *shared} else "" for place, cell in enumerate(line)] for line in named]
+    figures = [["" if place == at else cell for place, cell in enumerate(line)] for line in (header, *lines)]
+    above = block.cells[: first - 1]
+    return [
+        Block(columns.NAMED_LIST, above + named, block.parts),
+        Block(columns.FIGURES_LIST, above + figures, block.parts),
+    ]
 
 
 def _is_own_note(text: str) -> bool:

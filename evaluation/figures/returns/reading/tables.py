@@ -13,7 +13,7 @@ from evaluation.figures.returns.reading.offices import Offices
 from evaluation.figures.returns.reading.parts import Block, Part
 from evaluation.result.sheets.columns import PASSED, UNCLEAR, cells_below, counted_places, field_at, read_columns
 from evaluation.result.sheets.grade_order import GRADE, best_first, out_of_order
-from evaluation.result.sheets.questions import UNKNOWN
+from evaluation.result.sheets.questions import UNKNOWN, ask
 from evaluation.result.sheets.totals_header import count_column, prepared, read_count, roles_in
 from evaluation.table_reader.cells import DASHES, NONE_WORDS, NOTHING, read_level, squeezed, text_of
 from evaluation.table_reader.findings import Finding, Findings, Severity
@@ -163,8 +163,7 @@ class Tables:
         )
         for place, role in roles.items():
             if not has_grades and (place in counted or role == UNCLEAR):
-                roles[place] = PASSED
-                findings.warn("column_unread", header.row, header.word_at(place), word=header.word_at(place))
+                roles[place] = self._figure_meant(listed, place, layout, roles.values())
             elif place in counted and [roles[other] for other in counted].count(role) > 1:
                 reason = _("Each grade must have one column, and the best grade must come first.")
                 findings.error("refused", header.row, header.word_at(place), reason=reason)
@@ -173,6 +172,18 @@ class Tables:
             grades = "、".join(roles[place] for place in counted)
             findings.warn("refused", header.row, reason=_("Read as grades, best first: %s") % grades)
         return roles
+
+    def _figure_meant(self, listed: SheetList, place: int, layout: Layout, taken: Collection[str]) -> str:
+        """Ask which of the return's figures a column holds that is not recognised."""
+        row, word = listed.header.row, listed.header.word_at(place)
+        if word and layout is columns.FIGURES_LIST and self._offices.levels:
+            figures = (*columns.OFFICE_FIGURES, *columns.LEVEL_FIGURES)
+            choices = {column.words[0]: column.field for column in figures if column.field not in taken}
+            reason = _("The column “%s” is not recognised. Which figure does it hold?") % word
+            answer = ask(self._findings, "figure", word, [*choices, "不导入"], at=(row, word), reason=reason)
+            return choices.get(answer or "", PASSED)
+        self._findings.warn("column_unread", row, word, word=word)
+        return PASSED
 
     def _holds_offices(self, listed: SheetList, place: int) -> bool:
         """单位 may as well be where a deputy works."""

@@ -85,7 +85,7 @@ def test_a_town_on_the_same_site_has_the_same_checks_and_gives_its_reason_once(p
 
 def test_a_file_is_kept_from_a_reader_whom_it_names_even_if_no_result_was_read(people, seat, year):
     client = sign_in(people.superior)
-    rows = [[f"青禾镇{year}年统计表"], ["姓名", "满意", "不满意", "备注"], ["石晚晴", 9, 8, "不予公开"]]
+    rows = [[f"青禾镇{year}年统计表"], ["姓名", "层级", "满意", "不满意", "备注"], ["石晚晴", "区级", 9, 8, "不予公开"]]
     save(client, upload(client, "青禾.xlsx", xlsx(rows)))
     address = reverse("office_return", args=[OfficeReturn.objects.get().code])
     herself = sign_in(join(make_user("shiwanqing", "石晚晴"), people.district, Role.ORGANISER))

@@ -1,0 +1,54 @@
+"""What an office's own table leaves open is put before the clerk."""
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
+
+from evaluation.figures.models import OfficeReturn
+from evaluation.figures.returns.contents import LevelFigures
+from tests.evaluation.figures.returns.test_days_and_calls import days_ago, save, xlsx
+from tests.people import sign_in
+
+pytestmark = pytest.mark.slow
+ANSWERS = {"层级": "区级", "梁文、谢芬": "是几名代表，分开计", "开了几次": "评议会场次"}
+
+
+def drop(browser, *lines):
+    data = xlsx([[f"青禾镇{days_ago(0).year}年代表述职情况统计表"], *lines])
+    return browser.post(reverse("returns_in"), {"returns": [SimpleUploadedFile("青禾.xlsx", data)]}, follow=True)
+
+
+def answer(browser, shown, answers):
+    questions = shown.context["page"].questions
+    save(browser, shown, **{each.key: answers[word] for each in questions for word in answers if word in each.label})
+    if (again := browser.get(reverse("returns_preview"))).status_code == 200:
+        save(browser, again)
+    return OfficeReturn.objects.get().contents
+
+
+@pytest.mark.parametrize(
+    "headings",
+    [
+        ["单位", "区代表总数", "今年述职人数", "开了几次", "参会选民数", "述职代表"],
+        ["单位", "代表总数", "本年述职人数", "评议会场次", "参加选民人次", "述职代表姓名"],
+    ],
+)
+def test_one_row_with_figures_and_names_is_read_whole_once_its_questions_are_answered(people, headings):
+    browser = sign_in(people.superior)
+    shown = drop(browser, headings, ["青禾镇", 6, 2, 1, 36, "梁文、谢芬"])
+    assert shown.context["page"].to_save == 0
+    contents = answer(browser, shown, ANSWERS)
+    assert (contents.meetings, contents.voters, contents.levels) == (1, 36, (LevelFigures("district", 6, 2),))
+    assert [(row.name, row.level) for row in contents.named] == [("梁文", "district"), ("谢芬", "district")]
+
+
+def test_the_clerk_may_leave_the_level_open_and_a_column_out(people):
+    browser = sign_in(people.superior)
+    shown = drop(browser, ["单位", "代表总数", "本年述职人数", "开了几次"], ["青禾镇", 6, 2, 1])
+    contents = answer(browser, shown, {"层级": "不分层级", "开了几次": "不导入"})
+    assert (contents.meetings, contents.levels) == (None, (LevelFigures("", 6, 2),))
+
+
+def test_two_names_cannot_share_one_result(people):
+    shown = drop(sign_in(people.superior), ["姓名", "层级", "满意", "不满意"], ["梁文、谢芬", "区级", 30, 1])
+    assert (shown.context["page"].to_save, "每名代表各占一行" in shown.text) == (0, True)

@@ -45,6 +45,7 @@ class ScaleSum:
 @dataclass(frozen=True, kw_only=True, slots=True)
 class YearSum:
     received: int  # lower offices that have reported
+    idle: int = 0  # of `received`: those that say that they held no meeting or heard nobody
     missing: tuple[str, ...] = ()
     own_level: str = ""  # 县本级, if the congress heard deputies itself
     meetings: Figure = Figure()
@@ -86,7 +87,8 @@ def _listed(names: tuple[str, ...], units: str) -> str:
 
 def opening(report: "CountyReport") -> str:
     year, figures = report.round.year, report.figures
-    offices = [f"{figures.received}个{report.units}"] * bool(figures.received)
+    count = figures.received - figures.idle * bool(figures.meetings.value or figures.reported.value)
+    offices = [f"{count}个{report.units}"] * bool(count)
     who = "和".join([*offices, *[figures.own_level] * bool(figures.own_level)])
     deeds = [f"召开代表述职会议{figures.meetings.value}场{_basis(figures.meetings)}"] * bool(figures.meetings.value)
     deeds += [f"组织{figures.reported.value}名人大代表述职{_basis(figures.reported)}"] * bool(figures.reported.value)

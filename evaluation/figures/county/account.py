@@ -1,6 +1,6 @@
 """A congress's year with those of its lower offices: the sum that it reads, and the return that it sends up."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
@@ -14,6 +14,7 @@ from evaluation.figures.county.adding import (
     LevelRows,
     fewer,
     figures_added,
+    least_in_term,
     levels_stated,
     rows_by_level,
     with_levels,
@@ -38,6 +39,7 @@ from evaluation.plan.states import PlanState, Stage
 from evaluation.result.queries import own_untold
 from evaluation.roster.lower_offices import place_of
 from evaluation.roster.models import Congress, Mandate, Membership
+from evaluation.roster.seats.terms import years_before
 from evaluation.roster.states import Level
 
 
@@ -50,6 +52,11 @@ class OfficeRow:
     received: OfficeReturn | None = None
     first_on: date | None = None  # of its first return: a correction makes nobody late
     is_dated: bool = True  # False: `first_on` is only the day on which a file without a day was taken in
+    known: Mapping[str, int] = field(default_factory=dict)  # by level: have reported there in the term for certain
+
+    @property
+    def levels(self) -> tuple[LevelFigures, ...]:
+        return self.contents.levels if self.contents else ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,6 +81,12 @@ class Account:
     listed_again: tuple[NamedResult, ...] = ()  # the rows that show the next office who was rated twice
     sent_down: Plan | None = None  # the plan that the lower offices carry out
     heard_apart: Mapping[str, int] = field(default_factory=dict)  # by level: in the term, and of no lower office
+    roster_names: Mapping[tuple[str, str, str], str] = field(default_factory=dict)  # by office, name and constituency
+
+    def absent_from(self, row: OfficeRow) -> Counter[str]:
+        """Return, by level of the roster, what is known of the office's term and has no row in this year's return."""
+        stated, seats = {each.level for each in row.levels}, {self.congress.level: self.seats, **self.seats_above}
+        return Counter({key: count for key, count in row.known.items() if seats.get(key) and not stated & {key, ""}})
 
     @property
     def counts_ratings(self) -> bool:
@@ -137,7 +150,8 @@ class Account:
         own = replace(own, levels=tuple(levels.values()))
         apart = {level: stated[key] for level in Level.values if (key := f"{level}_{APART}") in stated}
         further = self.heard_further - apart.keys()
-        return rows_by_level(lower, own, seats, self.heard, settled, further, {**self.heard_apart, **apart})
+        absent = sum(map(self.absent_from, self.lower), Counter[str]())
+        return rows_by_level(lower, own, seats, self.heard, settled, further, {**self.heard_apart, **apart}, absent)
 
     def leaving(self, *, with_names: bool = False, with_list: bool = True) -> Disclosure:
         """Return what may leave the office, in whichever paper.
@@ -154,7 +168,14 @@ class Account:
         figures = figures_added(self.congress.name, self.year, self.returns, self.by_level)
         missing = (*(office.name for office in self.missing), *figures.missing)
         figures = replace(figures, named=tuple(reported) if with_list else (), missing=missing)
-        return disclosure(figures, self.results, above if with_names else (), self.sent, above)
+        leaving = disclosure(figures, self.results, above if with_names else (), self.sent, above)
+        # only now, since the traces of earlier papers know a deputy by the name in the return
+        named = tuple(map(self._as_on_roster, leaving.contents.named))
+        return replace(leaving, contents=replace(leaving.contents, named=named))
+
+    def _as_on_roster(self, row: NamedResult) -> NamedResult:
+        name = self.roster_names.get((row.office, row.name, row.constituency), row.name).partition("（")[0]
+        return row if name == row.name.partition("（")[0] else replace(row, name=name)
 
     def as_return(self, *, with_names: bool = False) -> Contents:
         return self.leaving(with_names=with_names).contents
@@ -202,6 +223,7 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
         office_return__congress=congress, office_return__year__lte=year, office_return__replaced_at=None
     ).exclude(mandate=None)
     rows = list(answers.values_list("office_return", "position", "mandate", "mandate__deputy", "mandate__level"))
+    names = dict(answers.values_list("mandate__deputy", "mandate__deputy__name"))
     by_key = {stored.pk: stored for stored in received.values()}
     named = [
         _Confirmed((deputy, level), pk, at, by_key[pk].contents.named[at], by_key[pk].sender.name)
@@ -224,9 +246,16 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
         if office.pk in received
     }
     first = _first_days(congress, year) if received else {}
+    known, homes = _known_in_term(congress, year, own, counting), _homes(congress, own)
+    for office in (each.sender for each in received.values()):
+        place = short_name(place_of(office.name, congress))
+        seated = homes[place] * (sum(place in home for home in homes) == 1)  # a joint delegation tells nothing
+        counted[office.pk] = _with_known(counted[office.pk], known[office.name], {congress.level: seated})
     lower = tuple(
-        OfficeRow(office, counted.get(office.pk), received.get(office.pk), *first.get(office.pk, (None, True)))
-        for office in offices
+        OfficeRow(
+            each, counted.get(each.pk), received.get(each.pk), *first.get(each.pk, (None, True)), known[each.name]
+        )
+        for each in offices
     )
     seats, heard = _on_roster(own, {row[2] for row in rows})
     further = {*own.roster.heard_here, *own.reporters} - {(deputy, level) for *_row, deputy, level in rows}
@@ -252,7 +281,52 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
         listed_again=tuple(second_rows), sent_down=plan,
         heard_further=frozenset(level for _deputy, level in further - apart),
         heard_apart=Counter(level for _deputy, level in apart),
+        roster_names={(each.office, each.row.name, each.row.constituency): names[each.seat[0]] for each in named},
     )  # fmt: skip
+
+
+def _known_in_term(
+    congress: Congress, year: int, own: OwnYear, counting: Mapping[Seat, _Confirmed]
+) -> dict[str, Counter[str]]:
+    """Count by office and level the more of its confirmed names and of what it stated in the term's earlier years.
+
+    A deputy whom several offices have named counts for the last of them alone.
+    """
+    returns = OfficeReturn.objects.filter(congress=congress, year__in=years_before(congress.pk, year), replaced_at=None)
+    earlier = list(returns.select_related("sender").order_by("year", "pk"))
+    seats: dict[int, set[Seat]] = defaultdict(set)
+    answers = ReturnedDeputy.objects.filter(office_return__in=earlier, mandate__in=own.roster.seats)
+    for pk, mandate in answers.values_list("office_return", "mandate"):
+        seats[pk].add(own.roster.seats[mandate])
+    heard_by = {seat: stored.sender.name for stored in earlier for seat in seats[stored.pk]}
+    heard_by |= {seat: each.office for seat, each in counting.items()}
+    known: dict[str, Counter[str]] = defaultdict(Counter)
+    for (_deputy, level), office in heard_by.items():
+        known[office][level] += 1
+    for stored in earlier:
+        moved = Counter(seat[1] for seat in seats[stored.pk] if heard_by[seat] != stored.sender.name)
+        stated = Counter({row.level: least_in_term(row) or 0 for row in stored.contents.levels})
+        known[stored.sender.name] |= stated - moved
+    return known
+
+
+def _with_known(contents: Contents, known: Counter[str], seated: Mapping[str, int]) -> Contents:
+    """Give each row what is known of its term, and the roster's number of deputies where the office left that blank."""
+    levels = []
+    for row in contents.levels:
+        of_all = max(known[""], known.total() - known[""]) if len(contents.levels) == 1 else known[""]
+        deputies = seated.get(row.level, 0)
+        fits = row.deputies is None and deputies >= (least_in_term(row) or 1)
+        in_term = max(known[row.level] if row.level else of_all, row.reported or 0)
+        levels.append(replace(row, deputies=deputies if fits else row.deputies, known_in_term=in_term))
+    return replace(contents, levels=tuple(levels))
+
+
+def _homes(congress: Congress, own: OwnYear) -> Counter[str]:
+    """Count the congress's own deputies by their town, else their delegation, if the roster places all of them."""
+    seats = Mandate.objects.filter(pk__in=own.roster.seats, level=congress.level)
+    homes = [town or group or "" for town, group in seats.values_list("deputy__township", "group__name")]
+    return Counter(home.removesuffix("代表团") for home in homes if all(homes))
 
 
 def _asked(congress: Congress, office: Congress, in_use: Collection[str]) -> list[str]:

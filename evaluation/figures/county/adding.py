@@ -53,7 +53,7 @@ class LevelRows:
         if not self.seats:
             return self.rows
         of_roster = LevelFigures(self.rows[0].level, self.seats, 0, 0, 0, self.in_term)
-        return (of_roster, *(replace(row, deputies=0, reported_in_term=0) for row in self.rows))
+        return (of_roster, *(replace(row, deputies=0, reported_in_term=0, known_in_term=0) for row in self.rows))
 
 
 def stated_sum(figures: Iterable[int | None]) -> int | None:
@@ -96,9 +96,16 @@ def level_figure(row: LevelFigures, field: str) -> int | None:
 
 
 def least_in_term(row: LevelFigures) -> int | None:
-    """Return how many are known to have reported in the term: this year's, where the term is left blank."""
+    """Return how many are known to have reported in the term: the stated figure, unless more are known."""
+    known = row.known_in_term if row.deputies is None else min(row.known_in_term, row.deputies)
     in_term = level_figure(row, "reported_in_term")
-    return (row.reported or None) if in_term is None else in_term
+    return max(in_term or 0, row.reported or 0, known) or in_term
+
+
+def is_term_open(row: LevelFigures) -> bool:
+    """Tell whether the row has no figure for the term, or one below what earlier years and names show."""
+    in_term = level_figure(row, "reported_in_term")
+    return in_term is None or (in_term < row.known_in_term and in_term != row.deputies)
 
 
 def with_levels(contents: Contents, levels: Iterable[str]) -> Contents:
@@ -156,11 +163,13 @@ def rows_by_level(
     settled: Mapping[str, int] | None = None,
     further: Collection[str] = (),
     apart: Mapping[str, int] | None = None,
+    absent: Mapping[str, int] | None = None,
 ) -> dict[str, LevelRows]:
     """`roster`: the seats by level. `heard`: how many of their holders are known by name to have reported.
 
     `settled`: how many have, as the congress states. `further`: the levels of which it heard some whom no office named.
-    `apart`: how many have reported in the term whom no office counts.
+    `apart`: how many have reported in the term whom no office counts. `absent`: how many have, by earlier years, at
+    the offices that have no row this year.
     """
     own_rows = {row.level: row for row in own.levels} if own else {}
     below = [row.level for row in levels_stated(lower)]
@@ -170,10 +179,12 @@ def rows_by_level(
         seats, persons = (roster or {}).get(level, 0), (heard or {}).get(level, 0)
         if rows or seats:
             here, given = own_rows.get(level, LevelFigures(level)), (settled or {}).get(level)
-            added = (apart or {}).get(level, 0)
-            by_level[level] = _with_own(rows, here, seats, persons, given, heard_further=level in further, apart=added)
+            more = {"apart": (apart or {}).get(level, 0), "absent": (absent or {}).get(level, 0) * bool(seats)}
+            by_level[level] = _with_own(rows, here, seats, persons, given, heard_further=level in further, **more)
         else:
-            by_level[level] = LevelRows((own_rows[level],))
+            row = own_rows[level]
+            is_least = is_term_open(row) and row.known_in_term > (row.reported or 0)
+            by_level[level] = LevelRows((row,), in_term=(least_in_term(row) or 0) * is_least, has_blank=is_least)
     if "" in by_level and any(level.seats for level in by_level.values()):  # some of these are on the roster too
         by_level[""] = LevelRows(tuple(replace(row, deputies=None) for row in by_level[""].rows))
     return by_level
@@ -188,18 +199,19 @@ def _with_own(
     *,
     heard_further: bool,
     apart: int,
+    absent: int,
 ) -> LevelRows:
     """Count one level's term. The offices may have counted those whom the congress heard, so only `apart` are added.
 
     A roster with fewer deputies than the offices say have reported is not the whole roster.
     `given`, the congress's own figure, holds until more are known to have reported.
     """
-    stated = sum(max(row.reported_in_term or 0, row.reported or 0) for row in rows)
+    stated = sum(least_in_term(row) or 0 for row in rows)
     seats = seats if seats >= stated else 0
     below, own = sum(row.reported or 0 for row in rows), replace(own, reported=own.reported or 0)
     counts = {
         PERSONS: max(persons, own.reported_in_term or 0),
-        STATED: stated + apart,
+        STATED: stated + apart + absent,
         THIS_YEAR: below + (own.reported or 0),
     }
     if most := seats or _whole_sum(row.deputies for row in rows):
@@ -209,19 +221,20 @@ def _with_own(
     known = min(max(persons, counts[THIS_YEAR]), counts[basis])
     if given is not None and given >= known:
         basis, counts[SETTLED] = SETTLED, min(given, most or given)
-        rows, stated = [replace(row, reported_in_term=0) for row in rows], 0
+        rows, stated = [replace(row, reported_in_term=0, known_in_term=0) for row in rows], 0
     is_open = basis != SETTLED and counts[basis] != most
     own = replace(own, deputies=0, reported_in_term=counts[basis] - stated)
     return LevelRows(
         (*rows, *[own] * bool(own.reported or own.reported_in_term or not rows)), seats, counts[basis], basis, known,
         may_overlap=is_open and heard_further and stated + apart > persons, apart=apart * (basis == STATED),
-        has_blank=is_open and bool(seats) and any(row.reported_in_term is None and row.deputies != 0 for row in rows),
+        has_blank=is_open and bool(seats) and (absent > 0 or any(map(is_term_open, rows))),
     )  # fmt: skip
 
 
 def _level_added(level: str, same: LevelRows) -> LevelFigures:
     sums = {field: _whole_sum(level_figure(row, field) for row in same.counted) for field in LEVEL_FIELDS}
-    return LevelFigures(level, **sums | ({"reported_in_term": None} if same.is_least else {}))
+    is_least = same.is_least or (not same.seats and any(map(is_term_open, same.rows)))
+    return LevelFigures(level, **sums | ({"reported_in_term": None} if is_least else {}))
 
 
 def figures_added(

@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from documents.forms.fields import DayField, NumberField
 from documents.forms.limits import LongTextField
 from evaluation.core.forms.doubts import question
-from evaluation.figures.county.adding import LevelRows, stated_sum
+from evaluation.figures.county.adding import LevelRows, least_in_term, stated_sum
 from evaluation.figures.county.offices import names_in
 from evaluation.figures.county.stated import APART, NOBODY_REPORTED, OF_LEVEL, OF_OFFICE, as_stated
 from evaluation.figures.returns.checks import doubts_about
@@ -93,7 +93,7 @@ class StatedForm(forms.Form):
                     self.fields[name].label = gettext("%s, with the lower offices") % _LABELS[field]
                     self.fields[name].help_text = gettext("Stated earlier. Clear it to have it added up.")
             if same:
-                in_term = sum(max(each.reported_in_term or 0, each.reported or 0) for each in below)
+                in_term = sum(least_in_term(each) or 0 for each in below)
                 self._add(f"{level}_{APART}", APART, same.apart or None, in_term)
 
     def _add(self, name: str, field: str, recorded: int | None, below: int | None) -> None:

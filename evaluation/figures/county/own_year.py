@@ -11,7 +11,7 @@ from evaluation.archive.papers.year_results import ballots_in_all, meetings_with
 from evaluation.archive.queries import off_the_ballot
 from evaluation.figures.county.disclosure import Results, with_results, without_result
 from evaluation.figures.county.seats import Roster, Seat, level_figures, roster_of
-from evaluation.figures.county.stated import as_stated, figures_stated
+from evaluation.figures.county.stated import as_stated, figures_stated, with_earlier_totals
 from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, LevelFigures, NamedResult, Scale
 from evaluation.meeting.models import AgendaItem, Attendee, Meeting, StepDone
 from evaluation.meeting.proceedings.course import silent_at
@@ -94,7 +94,9 @@ def own_year(
     if imported:  # a list of reports does not say at how many meetings they were heard
         recorded = replace(recorded, meetings=None, voters=None)
     elif _met_off_the_record(plans, rated):
-        levels = tuple(LevelFigures(row.level, row.deputies) for row in recorded.levels)
+        levels = tuple(
+            LevelFigures(row.level, row.deputies, known_in_term=row.known_in_term) for row in recorded.levels
+        )
         recorded = replace(recorded, meetings=None, voters=None, levels=levels)
 
     published = set(results.filter(public_results()).values_list("pk", flat=True)) if rated else set()
@@ -106,7 +108,9 @@ def own_year(
     seats = [(about.mandate.deputy_id, about.mandate.level) for about in reporting if about.mandate]
     stated, reporters = figures_stated(congress, year), {seat: listed[seat] for seat in seats}
     rating = [plan for plan in plans if any(result.assessment.plan_id == plan.pk for result in rated)]
-    return OwnYear(as_stated(recorded, stated), Results(public, private), recorded, stated, roster, reporters, rating)
+    figures = as_stated(recorded, stated)
+    figures = figures if below else with_earlier_totals(congress, figures, stated)
+    return OwnYear(figures, Results(public, private), recorded, stated, roster, reporters, rating)
 
 
 def _imported(

@@ -61,7 +61,11 @@ def report_of(account: Account) -> CountyReport:
         figures = _year_sum(account, by_office)
         rest = {key: str(count) for key, count in rest_of_roster(account).items()}
         of_roster = [OfficeFiguresRow(office=str(REST_OF_ROSTER), **rest)] if rest else []
-        offices = (*(_row(*office) for office in by_office), *of_roster, _row("合计", total_of(account)))
+        rows = (
+            _row(name + "（未报送）" * (not row.contents), figures_of_row(account, row))
+            for name, row in zip(names, account.rows, strict=True)
+        )
+        offices = (*rows, *of_roster, _row("合计", total_of(account)))
     return CountyReport(
         round=facts_of_office(congress, account.year),
         made_on=timezone.localdate(),
@@ -100,6 +104,11 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
     ungraded = sum(scale.deputies or 0 for scale in scales) - graded if graded else 0
     return YearSum(
         received=len(account.lower) - len(account.missing),
+        idle=sum(
+            not (each.meetings or each.reported) and 0 in {each.meetings, each.reported}
+            for _name, each in lower
+            if each
+        ),
         missing=tuple(name for name, figures in lower if figures is None),
         own_level=by_office[-1][0] if account.own else "",
         meetings=figure("meetings"),
@@ -180,9 +189,7 @@ def _scale_sum(total: UnnamedTotal) -> ScaleSum:
     )
 
 
-def _row(name: str, figures: Figures | None) -> OfficeFiguresRow:
-    if figures is None:
-        return OfficeFiguresRow(office=f"{name}（未报送）")
+def _row(name: str, figures: Figures) -> OfficeFiguresRow:
     counts = {key: figures.marked(key) for key in ("meetings", "deputies", "reported", "in_term", "raised", "solved")}
     cells = {key: str(count) for key, count in counts.items() if count is not None}
     if figures.coverage:

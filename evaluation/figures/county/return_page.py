@@ -130,8 +130,9 @@ class ReturnPage:
     def has_unknown(self) -> bool:
         """Whether the office's own figures have a gap that it could fill."""
         figures = self.account.own.figures if self.account.own and not self.account.lower else None
-        if figures is None:
-            return any(same.is_least for same in self.account.by_level.values())
+        is_least = any(same.is_least for same in self.account.by_level.values())
+        if figures is None or is_least:
+            return is_least
         of_levels = [figure for row in figures.levels for figure in astuple(row)]
         return None in (*(getattr(figures, field) for field in OF_OFFICE), *of_levels)
 
@@ -143,7 +144,8 @@ class ReturnPage:
         if not (own and own.recorded and STATE_FIGURES.role_may(self.request.membership)):
             return None
         usual = dict.fromkeys([*levels_above(congress)[:1], deputies_level(congress).value])
-        summed = {level: same for level, same in self.account.by_level.items() if same.seats or same.is_least}
+        by_level = self.account.by_level if self.account.lower else {}
+        summed = {level: same for level, same in by_level.items() if same.seats or same.is_least}
         lower = [row.contents for row in self.account.lower if row.contents]
         return StatedForm(
             data, recorded=own.recorded, stated=own.stated, usual_levels=list(usual), summed=summed, lower=lower

@@ -58,15 +58,15 @@ def level_figures(
         ways = Counter(about.delivery for about in reporting if (about.mandate.level if about.mandate else "") == level)
         deputies: int | None = seated_by_level[level]
         in_term: int | None = heard_by_level[level]
-        others = sum(seat[1] == level for seat in imported)
+        others, known = sum(seat[1] == level for seat in imported), 0
         if not (ways or others) and (not deputies or level in below):
             continue  # the congress has no such deputies, or leaves them all to its lower offices
         if not deputies or level in below:
             deputies = in_term = None
         elif in_term != deputies and not knows_who_is_left:
-            in_term = None
+            in_term, known = None, heard_by_level[level]
         orally, in_writing = (None, None) if others else (ways[Delivery.ORAL], ways[Delivery.WRITTEN])
-        rows.append(LevelFigures(level, deputies, ways.total() + others, orally, in_writing, in_term))
+        rows.append(LevelFigures(level, deputies, ways.total() + others, orally, in_writing, in_term, known))
     return tuple(rows) or (LevelFigures("", reported=0),)
 
 

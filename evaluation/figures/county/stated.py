@@ -9,6 +9,7 @@ from evaluation.figures.models import StatedFigures
 from evaluation.figures.returns.contents import Contents, LevelFigures
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.relations import staff
+from evaluation.roster.seats.terms import years_before
 from evaluation.roster.states import Level, Role
 
 OF_OFFICE = ("meetings", "voters", "problems_raised", "problems_solved")
@@ -30,6 +31,17 @@ def state_figures(*, congress: Congress, year: int, figures: Mapping[str, int], 
 
 def figures_stated(congress: Congress, year: int) -> dict[str, int]:
     return StatedFigures.objects.filter(congress=congress, year=year).values_list("figures", flat=True).first() or {}
+
+
+def with_earlier_totals(congress: Congress, figures: Contents, stated: Mapping[str, int]) -> Contents:
+    """Give each level whose term the office has not stated this year the most that it stated earlier in the term."""
+    earlier = StatedFigures.objects.filter(congress=congress, year__in=years_before(congress.pk, figures.year))
+    levels = []
+    for row in figures.levels:
+        key = f"{row.level}_reported_in_term"
+        known = 0 if key in stated else max([row.known_in_term, *(each.figures.get(key, 0) for each in earlier)])
+        levels.append(replace(row, known_in_term=known))
+    return replace(figures, levels=tuple(levels))
 
 
 def as_stated(recorded: Contents, stated: Mapping[str, int]) -> Contents:

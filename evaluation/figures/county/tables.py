@@ -24,6 +24,7 @@ from evaluation.figures.county.adding import (
     Rate,
     better_grades,
     better_share,
+    is_term_open,
     least_in_term,
     level_figure,
     levels_unknown,
@@ -88,6 +89,8 @@ def figures_of_row(account: Account, row: OfficeRow) -> Figures:
     """The congress's own meetings have no deputies of their own: those belong to the towns."""
     figures = figures_of([row.contents] if row.contents else [])
     figures = _with_share_asked(account, figures, row.contents.levels if row.contents else ())
+    if absent := sum(account.absent_from(row).values()):
+        figures = replace(figures, in_term=(figures.in_term or 0) + absent, is_least=True)
     is_own = bool(account.lower) and row.office == account.congress
     return replace(figures, deputies=None, in_term=None, coverage=None, year_share=None) if is_own else figures
 
@@ -138,9 +141,13 @@ def _figures(returns: Sequence[Contents], rows: Sequence[LevelFigures], own: str
     with_problems = [each for each in returns if office_figures([each], "problems_raised", own)]
     solved = [(each.problems_solved, each.problems_raised) for each in with_problems]
     partial = {name for name, figures in counts.items() if None in figures}
-    if is_least := "in_term" in partial:
+    if "in_term" in partial:
         partial.add("coverage")
-        counts["in_term"] = [least_in_term(row) for row in rows]
+    if is_least := any(map(is_term_open, rows)):
+        counts["in_term"] = [
+            least_in_term(row) if is_term_open(row) else stated
+            for row, stated in zip(rows, counts["in_term"], strict=True)
+        ]
     if any(None in pair for pair in solved):
         partial.add("solved_rate")
     sums = {name: stated_sum(figures) for name, figures in counts.items()}
@@ -173,7 +180,9 @@ def term_note(level: str, same: LevelRows) -> str:
     said = words % {"level": Level(level).label, "seats": same.seats, "heard": heard}
     said += _("That includes %s who reported to this congress alone.") % same.apart * bool(same.apart)
     said += _("Those whom this congress heard may not all be among them.") * same.may_overlap
-    return said + _("Of an office that left the term blank, only known reports are counted.") * same.has_blank
+    return said + _("Of an office that left the term blank, only known reports are counted.") * (
+        same.has_blank and bool(same.seats)
+    )
 
 
 def coverage_notes(account: Account) -> Iterator[str]:
@@ -216,22 +225,31 @@ def _levels_named(levels: Sequence[str]) -> str:
 
 
 def known_parts(account: Account) -> Iterator[str]:
-    """Give what is known of each level's figures that a return leaves blank."""
+    """Give what is known of the figures that a return leaves blank."""
+    own = account.congress.name
+    parts = {"": {each.words[0]: office_figures(account.returns, each.field, own) for each in columns.OFFICE_FIGURES}}
     for level, same in account.by_level.items():
-        known = [
-            f"{column.words[0]}{stated_sum(figures)}"
-            for column in columns.LEVEL_FIGURES
-            if None in (figures := [level_figure(row, column.field) for row in same.counted]) and any(figures)
-        ]
+        parts[columns.LEVEL_WORDS[level]] = {
+            each.words[0]: [level_figure(row, each.field) for row in same.counted] for each in columns.LEVEL_FIGURES
+        }
+    for level, part in parts.items():
+        known = [f"{word}{stated_sum(figures)}" for word, figures in part.items() if None in figures and any(figures)]
         if known and account.lower:
-            facts = {"level": columns.LEVEL_WORDS[level], "figures": "，".join(known)}
-            yield _("%(level)s, of the offices that stated them: %(figures)s.") % facts
+            words = _("%(level)s, of the offices that stated them: %(figures)s.")
+            yield (words % {"level": level, "figures": "，".join(known)}).lstrip(", ")
+
+
+def _year_share(account: Account, row: OfficeRow) -> Rate | None:
+    """Return the office's share of this year. Where nobody reported it is 0, of however many deputies."""
+    levels = account.share_levels
+    rows = [each for each in row.levels if each.deputies != 0 and (not levels or each.level in {*levels, ""})]
+    return Rate(0, 1) if {each.reported for each in rows} == {0} else figures_of_row(account, row).year_share
 
 
 def offices_under_share(account: Account) -> list[str]:
     """Return the offices in which fewer reported this year than the plan asks for, each with its share."""
     least = account.least_share or 0
-    shares = [(office_name(account, row), figures_of_row(account, row).year_share) for row in account.lower]
+    shares = [(office_name(account, row), _year_share(account, row)) for row in account.lower]
     return [
         f"{name}（{percent_text(rate.part, rate.whole)}）"
         for name, rate in shares

@@ -5,7 +5,7 @@ several offices, and may use several scales.
 """
 
 from collections.abc import Mapping
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field
 from datetime import date
 from typing import Any, Self
 
@@ -26,6 +26,7 @@ class LevelFigures:
     orally: int | None = None
     in_writing: int | None = None
     reported_in_term: int | None = None  # this year included
+    known_in_term: int = field(default=0, compare=False)  # by earlier years and confirmed names; in no return
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,7 +100,8 @@ class Contents:
 
     def as_json(self) -> dict[str, Any]:
         named = [asdict(row) | {"day": row.day and row.day.isoformat()} for row in self.named]
-        return asdict(self) | {"named": named}
+        levels = tuple({k: v for k, v in asdict(row).items() if k != "known_in_term"} for row in self.levels)
+        return asdict(self) | {"named": named, "levels": levels}
 
     @classmethod
     def from_json(cls, stored: Mapping[str, Any]) -> Self:

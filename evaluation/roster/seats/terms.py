@@ -36,6 +36,13 @@ def term_of_year(congress_id: int, year: int) -> Term | None:
     return next(iter(terms_in(congress_id, year)), None)
 
 
+def years_before(congress_id: int, year: int) -> list[int]:
+    """Return the earlier years that count for the same term as this one."""
+    term = term_of_year(congress_id, year)
+    years = range(term.started_on.year, year) if term else ()
+    return [earlier for earlier in years if term_of_year(congress_id, earlier) == term]
+
+
 def term_before(term: Term) -> Term | None:
     return Term.objects.filter(congress=term.congress_id, number__lt=term.number).order_by("-number").first()
 

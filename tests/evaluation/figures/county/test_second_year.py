@@ -1,0 +1,119 @@
+"""What is known of an office's term stays in its row in later years, and the upward return loses nothing known."""
+
+from datetime import date
+
+import pytest
+from django.urls import reverse
+
+from evaluation.figures.county.account import account_of
+from evaluation.figures.county.papers import report_of
+from evaluation.figures.county.stated import state_figures
+from evaluation.figures.county.tables import gaps_in, offices_table, offices_under_share, total_of
+from evaluation.figures.returns.contents import LevelFigures, NamedResult
+from evaluation.plan.models import Plan
+from evaluation.plan.states import PlanState
+from evaluation.roster.models import Deputy, Term
+from tests.evaluation.figures.county.test_one_coverage import County
+from tests.evaluation.figures.county.test_what_leaves import votes
+from tests.factories import make_assessment, make_plan, make_result
+from tests.people import make_deputy, sign_in
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def county(people):
+    county = County(people)
+    Term.objects.update(started_on=date(county.year - 2, 1, 10))
+    return county
+
+
+def in_term(county):
+    return {row[0]: row[6] for row in offices_table(county.account).rows}
+
+
+def send_down(county):
+    coverage = {"every_years": 0, "once_a_term": False, "share_a_year": "1/3", "at_least": True}
+    plan = make_plan(county.people.district, year=county.year, coverage=coverage, reporting_level=["district"])
+    Plan.objects.filter(pk=plan.pk).update(state=PlanState.SENT_DOWN)
+
+
+def test_a_deputy_confirmed_last_year_stands_in_the_row_of_the_office_that_heard_them(county, people):
+    county.gets(people.town, LevelFigures("district", 6, 2), names=(3, 4), year=county.year - 1)
+    county.gets(people.town, LevelFigures("district", 6, 1), names=(5,))
+    rows = in_term(county)
+    assert (rows["青禾镇"], rows["名册中其余代表"], rows["合计"]) == ("至少3*", 3, "至少6*")
+
+
+def test_a_deputy_whom_two_offices_heard_in_different_years_counts_once(county, people):
+    county.gets(people.town, LevelFigures("district", 6, 2, 2, 0, 2), names=(3, 4), year=county.year - 1)
+    county.gets(people.town, LevelFigures("district", 6, 0))
+    county.gets(people.neighbour, LevelFigures("district", 3, 1), names=(4,))
+    assert [in_term(county)[name] for name in ("青禾镇", "白石镇")] == ["至少1*"] * 2
+
+
+@pytest.mark.parametrize(("stated", "shown"), [(None, "至少7*"), (6, "至少7"), (7, 7), (8, 8)])
+def test_an_earlier_total_of_the_term_is_a_floor(county, people, stated, shown):
+    county.gets(people.town, LevelFigures("district", 9, 2, 2, 0, 7), year=county.year - 1)
+    county.gets(people.town, LevelFigures("district", 9, 1, 1, 0, stated))
+    assert in_term(county)["青禾镇"] == shown
+    assert total_of(county.account).in_term >= max(7, stated or 0)
+    assert bool(gaps_in(county.account)) == (stated is None)
+
+
+def test_the_floor_holds_before_the_office_has_sent_this_years_return(county, people):
+    county.gets(people.town, LevelFigures("district", 9, 2, 2, 0, 7), year=county.year - 1)
+    county.gets(people.neighbour, LevelFigures("district", 3, 1, 1, 0, 1))
+    assert (in_term(county)["青禾镇"], total_of(county.account).in_term) == ("至少7", 8)
+    assert report_of(county.account).offices[0].in_term == "至少7"
+
+
+def test_a_total_of_the_term_before_is_no_floor(county, people):
+    Term.objects.update(started_on=date(county.year, 1, 1))
+    county.gets(people.town, LevelFigures("district", 9, 2, 2, 0, 7), year=county.year - 1)
+    county.gets(people.town, LevelFigures("district", 9, 1))
+    assert in_term(county)["青禾镇"] == "至少1*"
+
+
+def test_a_towns_own_return_recalls_the_total_that_it_stated_last_year(county, people):
+    seats = [make_deputy(people.town, people.term, f"镇代表{number}", level="town") for number in range(9)]
+    make_result(make_assessment(make_plan(people.town, year=county.year), seats[0]), *votes(20))
+    state_figures(congress=people.town, year=county.year - 1, figures={"town_reported_in_term": 8}, by=people.insider)
+    page = sign_in(people.insider).get(reverse("own_return"), {"year": county.year})
+    assert ("本届已述职至少8名" in page.text, "town_reported_in_term" in page.context["stated"].fields) == (True, True)
+
+
+def test_nobody_reported_is_under_any_share_and_held_no_meeting(county, people):
+    send_down(county)
+    county.gets(people.town, LevelFigures("district", None, 0), meetings=0)
+    county.gets(people.neighbour, LevelFigures("district", 3, 1))
+    assert offices_under_share(county.account) == ["青禾镇（0%）"]
+    assert "1个乡镇和区本级共召开" in report_of(county.account).opening
+
+
+@pytest.mark.parametrize(("elsewhere", "under"), [("白石镇", ["青禾镇（16.7%）"]), ("", [])])
+def test_a_roster_that_places_everybody_gives_the_deputies_that_an_office_left_blank(county, people, elsewhere, under):
+    send_down(county)
+    for number, seat in enumerate(county.seats):
+        Deputy.objects.filter(pk=seat.deputy_id).update(township="青禾镇" if number < 6 else elsewhere)
+    county.gets(people.town, LevelFigures("district", None, 1))
+    assert offices_under_share(county.account) == under
+
+
+def test_a_confirmed_deputy_leaves_under_the_rosters_name_and_without_the_result(county, people):
+    misheard = NamedResult(people.town.name, "代标3", "district", votes=votes(5))
+    county.gets(people.town, LevelFigures("district", 6, 1), names=(3,), named=(misheard,))
+    row = account_of(people.district, county.year).as_return().named[-1]
+    assert (row.name, row.votes, "代标" in county.file()) == ("代表3", (), False)
+
+
+def test_the_return_gives_the_known_part_of_the_voters_and_problems(county, people):
+    county.gets(people.town, LevelFigures("district", 6, 1), problems_raised=None, problems_solved=None)
+    county.gets(people.neighbour, LevelFigures("district", 3, 1))
+    assert "已填报单位的合计：提出问题数2，已解决问题数1。" in county.file()
+
+
+def test_the_empty_archive_says_where_the_papers_of_a_plan_that_went_down_are(people):
+    Plan.objects.filter(pk=make_plan(people.district).pk).update(state=PlanState.SENT_DOWN)
+    page = sign_in(people.superior).get(reverse("list_archives")).text
+    assert ("下发的方案不在此归档" in page, "方案发布后" in page) == (True, False)

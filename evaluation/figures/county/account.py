@@ -252,11 +252,10 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
         seated = homes[place] * (sum(place in home for home in homes) == 1)  # a joint delegation tells nothing
         counted[office.pk] = _with_known(counted[office.pk], known[office.name], {congress.level: seated})
     lower = tuple(
-        OfficeRow(
-            each, counted.get(each.pk), received.get(each.pk), *first.get(each.pk, (None, True)), known[each.name]
-        )
-        for each in offices
+        OfficeRow(office, counted.get(office.pk), received.get(office.pk), *first.get(office.pk, (None, True)))
+        for office in offices
     )
+    lower = tuple(replace(row, known=known[row.office.name]) for row in lower)
     seats, heard = _on_roster(own, {row[2] for row in rows})
     further = {*own.roster.heard_here, *own.reporters} - {(deputy, level) for *_row, deputy, level in rows}
     apart = further & _of_no_office(congress, own, lower) if further else set()

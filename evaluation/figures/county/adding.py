@@ -234,7 +234,7 @@ def _with_own(
 def _level_added(level: str, same: LevelRows) -> LevelFigures:
     sums = {field: _whole_sum(level_figure(row, field) for row in same.counted) for field in LEVEL_FIELDS}
     is_least = same.is_least or (not same.seats and any(map(is_term_open, same.rows)))
-    return LevelFigures(level, **sums | ({"reported_in_term": None} if is_least else {}))
+    return LevelFigures(level, **sums | ({"reported_in_term": None} if is_least else {}))  # type: ignore[arg-type]  # LEVEL_FIELDS
 
 
 def figures_added(

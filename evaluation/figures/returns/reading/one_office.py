@@ -59,7 +59,7 @@ class OfficeRows:
         listed = [(row, replace(each, name=name)) for row, each in named.items() for name in self._names(row, each)]
         results = tuple(result for _row, result in listed)
         levels = [
-            LevelFigures(level, **{key: figures.get((level, key)) for key in _OF_LEVEL})
+            LevelFigures(level, **{key: figures.get((level, key)) for key in _OF_LEVEL})  # type: ignore[arg-type]  # stated figures
             for level in dict.fromkeys(level for level, key in figures if key in _OF_LEVEL)
         ]
         contents = Contents(

@@ -151,7 +151,8 @@
     const isStored = keep(form);
     keepAll();
     const { entries, address: typedAt } = draftOf(form);
-    const isUntouched = says.membership && !Object.keys(entries).length; // signing in still leads back here
+    const hasUnkeptText = Array.from(form.querySelectorAll("textarea, input[type=text]")).some((box) => !isKept(box) && isChanged(box));
+    const isUntouched = says.membership && !Object.keys(entries).length && !hasUnkeptText; // signing in still leads back here
     if (!(isStored || isUntouched) || (submitter && "download" in submitter.dataset)) return;
     const id = isStored ? draftOf(form).id : "";
     const field = Object.assign(document.createElement("input"), { type: "hidden", name: "draft", value: `${id} ${typedAt}` });

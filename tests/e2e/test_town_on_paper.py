@@ -170,7 +170,7 @@ def counts(clerk: Visitor, town: Town) -> None:
         for each in town.of_group(group):
             fills(clerk, {f"{each.name} · {grade}": n for grade, n in zip(GRADES, each.votes, strict=True) if n})
         clerk.writes("签字的监票人", "简票 王兰").presses("录入计票结果")
-        assert town.of_group(group)[0].name in "".join(lines_of(downloads(clerk, "结果报告单")))
+        assert town.of_group(group)[0].name in "".join(lines_of(downloads(clerk, "测评结果报告单")))
         clerk.presses(way_on)
 
 

@@ -114,7 +114,7 @@ def test_marked_opinions_wait_until_each_is_checked(about: Assessment, opens: Op
     screen = opens().press("release_all").press("release", named, accusing)
     assert summary(about) == [("常停水", 1)]
     assert "有标记的须先逐条核对" in screen.answer.text
-    assert [mark.text for mark in screen.at("//mark")] == ["王桂兰", "13912345678"]
+    assert [mark.text for mark in screen.at("//mark")] == ["三组", "王桂兰", "13912345678"]
     screen.press(f"reword:{named.pk}", typed={f"stands-{named.pk}": "on"}).press(f"set_aside:{advert.pk}")
     screen.press(f"refer:{accusing.pk}", typed={f"note-{accusing.pk}": "镇纪委"}).press("release_all")
     assert summary(about) == [("多办讲座", 1), ("常停水", 1)]

@@ -239,7 +239,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         plan.read_plan: {"text": SCHEME},
         plan.record_paper_stages: {"on_paper": {"deployment": today}},
         plan.replace_assessment: {"mandate": Mandate.objects.get(deputy=people.other_leader.deputy_id)},
-        plan.set_delivery: {"delivery": "written"},
+        plan.set_delivery: {"delivery": "written", "reason": "住院"},
         plan.tie_names: {"ties": lambda row: dict(zip(bare_names(row), free_mandates(row), strict=False))},
         points.draw_up_table: {"rules": points_presets()["default"]},
         points.edit_table: {"rules": points_presets()["default"]},

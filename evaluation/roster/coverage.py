@@ -15,6 +15,8 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field
 from fractions import Fraction
 
+from evaluation.core.rounding import half_up
+
 
 @dataclass(frozen=True, slots=True)
 class Rule:
@@ -169,7 +171,7 @@ def _reported(candidate: Candidate, year: int) -> bool:
 def _quota(owed: list[tuple[int, Candidate]], year: int, rule: Rule, size: int) -> int:
     """Return how many report this year: the group's share, or more where the deadlines need a faster pace."""
     share = rule.share * size
-    target = _ceil(share) if rule.at_least or rule.every_years <= 0 else round(share)
+    target = _ceil(share) if rule.at_least or rule.every_years <= 0 else int(half_up(share, 0))
     return max(_pace([last for last, _c in owed], year), target)
 
 

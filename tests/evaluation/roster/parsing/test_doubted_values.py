@@ -64,7 +64,8 @@ def test_a_source_that_the_rules_do_not_import_is_explained():
 
 
 def test_a_total_without_the_voters_result_says_so():
-    table = DeputyAppraisalsTable(DeputyAppraisal.objects.none(), SimpleNamespace(scheme=WITH_RESULT, year=2026))
+    appraisal = SimpleNamespace(scheme=WITH_RESULT, year=2026, finalised_at=None)
+    table = DeputyAppraisalsTable(DeputyAppraisal.objects.none(), appraisal)
     scores = {source.key: "80" for source in WITH_RESULT.sources}
     without = {key: score for key, score in scores.items() if key != RESULT}
     for talk in (True, False):

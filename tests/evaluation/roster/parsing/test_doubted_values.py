@@ -13,6 +13,7 @@ from evaluation.appraisal.rules import RESULT
 from evaluation.appraisal.schemes import presets
 from evaluation.appraisal.sheets.columns import EARLIER_RESULTS, ratings_layout
 from evaluation.appraisal.tables import DeputyAppraisalsTable
+from evaluation.roster.models import Mandate
 from evaluation.table_reader.layouts import read_number
 from evaluation.table_reader.records import read_records
 from tests.evaluation.roster.parsing.test_office_tables import rows, values
@@ -69,8 +70,9 @@ def test_a_total_without_the_voters_result_says_so():
     scores = {source.key: "80" for source in WITH_RESULT.sources}
     without = {key: score for key, score in scores.items() if key != RESULT}
     for talk in (True, False):
-        assert "其余各项" in table.render_talk(DeputyAppraisal(scores=without, total=Decimal(80), talk=talk))
-        assert "其余各项" not in table.render_talk(DeputyAppraisal(scores=scores, total=Decimal(80), talk=talk))
+        row = {"mandate": Mandate(), "total": Decimal(80), "talk": talk}
+        assert "其余各项" in table.render_talk(DeputyAppraisal(scores=without, **row))
+        assert "其余各项" not in table.render_talk(DeputyAppraisal(scores=scores, **row))
 
 
 def test_a_row_that_was_left_out_is_called_so():

@@ -5,6 +5,7 @@ from functools import partial
 from django.db.models import Exists, OuterRef, Q
 from django.utils.translation import gettext_lazy as _
 
+from evaluation.archive.comparing.outdated import perhaps_unused
 from evaluation.archive.errors import (
     AlreadyReported,
     CopyStays,
@@ -134,10 +135,16 @@ of_copy = partial(
     Transition, rows=lambda: KeptCopy.objects.select_related("plan__congress"), who=office, locks=["plan"]
 )
 SENT = Condition(Q(is_sent=True, is_replaced=False, plan__state__in=OUT), NotOutdated)
-ACCEPT_OUTDATED = of_copy("archive.accept_outdated", needs=[SENT], back=Correction("archive.take_back_acceptance"))
+ACCEPT_OUTDATED = of_copy(
+    "archive.accept_outdated",
+    needs=[Condition(SENT.holds | Q(pk__in=perhaps_unused().values("pk")), NotOutdated)],
+    back=Correction("archive.take_back_acceptance"),
+)
 TAKE_BACK_ACCEPTANCE = of_copy(
     "archive.take_back_acceptance",
-    needs=[SENT, Condition(~Q(accepted_digest=""), NotOutdated)],
+    needs=[
+        Condition(~Q(accepted_digest="") & (SENT.holds | Q(is_sent=False, plan__state=PlanState.RUNNING)), NotOutdated)
+    ],
     back=Correction("archive.accept_outdated"),
 )
 DISCARD_COPY = of_copy(

@@ -253,14 +253,16 @@ def _follow_edition(copy: KeptCopy) -> None:
 def accept_outdated(*, copy: KeptCopy, reason: str, by: Membership, seen: str = "") -> Logged[KeptCopy]:
     """Leave a paper that was sent without a correction. `seen`: the digest of the text that the office compared.
 
-    Raises NotOutdated, ChangedAgain, ReasonMissing.
+    A print of `perhaps_unused` is kept as it was used in the hall. Raises NotOutdated, ChangedAgain, ReasonMissing.
     """
-    outdated = compare_copy(copy)
-    if outdated is None:
-        raise NotOutdated
-    if seen and seen != outdated.digest:
-        raise ChangedAgain
-    copy.outdated_digest = copy.accepted_digest = outdated.digest
+    if copy.is_sent:
+        outdated = compare_copy(copy)
+        if outdated is None:
+            raise NotOutdated
+        if seen and seen != outdated.digest:
+            raise ChangedAgain
+        copy.outdated_digest = outdated.digest
+    copy.accepted_digest = copy.outdated_digest
     copy.accepted_because, copy.accepted_at, copy.accepted_by = reason_given(reason)[:200], timezone.now(), by
     copy.save()
     return Logged(copy, {"kind": copy.kind})

@@ -224,7 +224,7 @@ def _copy_remark(copy: KeptCopy | None, paper: Paper, overtaken: set[str]) -> st
         return ""
     if copy.is_replaced:
         return _replaced_remark(copy, paper) if copy.is_sent else ""
-    if copy.is_accepted:
+    if copy.is_sent and copy.is_accepted:
         return f"发出后情况有变，不另更正：{copy.accepted_because}"
     if copy.is_sent:
         return "发出后情况有变，尚未更正" if copy.outdated_digest else ""

@@ -4,7 +4,7 @@ import hashlib
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-from django.db.models import Exists, OuterRef, Q, QuerySet, Value
+from django.db.models import Exists, F, OuterRef, Q, QuerySet, Value
 
 from documents.finals import Segment, changed_lines
 from documents.finals.changes import plain
@@ -73,7 +73,7 @@ def outdated_prints(plan: Plan) -> QuerySet[KeptCopy]:
 
 
 def perhaps_unused() -> QuerySet[KeptCopy]:
-    """Prints that were already outdated when their meeting began. Only the office knows whether the hall saw them."""
+    """Prints that were already outdated when their meeting began. The office has yet to say if the hall saw them."""
     begun = Meeting.objects.filter(
         code=OuterRef("meeting_code"), state__in=(MeetingState.UNDER_WAY, MeetingState.CLOSED)
     )
@@ -86,6 +86,7 @@ def perhaps_unused() -> QuerySet[KeptCopy]:
         outdated_digest__gt="",
     )  # fmt: skip
     doubted = doubted.filter(~Q(kind="host_script") | ~Q(Exists(has_figures)) | Q(Exists(others)))
+    doubted = doubted.exclude(accepted_digest=F("outdated_digest"))
     return doubted.annotate(is_perhaps_unused=Value(True))  # noqa: FBT003 - a constant column
 
 

@@ -3,6 +3,7 @@
 from functools import partial
 
 from django.contrib import messages
+from django.db.models import QuerySet
 from django.forms import BaseForm
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
@@ -19,7 +20,7 @@ from evaluation.archive.filing.register import handed_out
 from evaluation.archive.forms.archive import AcceptanceForm
 from evaluation.archive.letters.issuing import letter_of
 from evaluation.archive.models import KeptCopy
-from evaluation.archive.transitions import ACCEPT_OUTDATED, DISCARD_COPY
+from evaluation.archive.transitions import ACCEPT_OUTDATED, DISCARD_COPY, TAKE_BACK_ACCEPTANCE
 from evaluation.archive.views.papers import may_read_copy, plan_of
 from evaluation.core.transitions import allowed
 from evaluation.core.views import answer
@@ -36,6 +37,10 @@ def _copy(request: MemberRequest, code: str) -> KeptCopy:
     if not may_read_copy(request.membership, copy):
         raise Http404
     return copy
+
+
+def _doubted_with(copy: KeptCopy) -> QuerySet[KeptCopy]:
+    return perhaps_unused().filter(plan=copy.plan, meeting_code=copy.meeting_code).defer("lines")
 
 
 def _page(by: Membership, copy: KeptCopy, form: BaseForm) -> dict[str, object]:
@@ -55,7 +60,9 @@ def _page(by: Membership, copy: KeptCopy, form: BaseForm) -> dict[str, object]:
         "is_issued": bool(letter and letter.number),
         "was_letter": bool(copy.paper and hasattr(copy.paper, "letter")),
         "can_be_made": bool(outdated.lines) if outdated else bool((is_watched or is_doubted) and entry_of(copy)),
-        "decides": allowed(by, ACCEPT_OUTDATED, copy),
+        "also_doubted": _doubted_with(copy).exclude(pk=copy.pk) if is_doubted else (),
+        "decides": not is_doubted and allowed(by, ACCEPT_OUTDATED, copy),
+        "takes_back": bool(copy.accepted_digest) and allowed(by, TAKE_BACK_ACCEPTANCE, copy),
         "discards": allowed(by, DISCARD_COPY, copy),
         "others": copy.plan.copies_kept.filter(key=copy.key).exclude(pk=copy.pk).defer("lines").reverse(),
     }
@@ -63,10 +70,17 @@ def _page(by: Membership, copy: KeptCopy, form: BaseForm) -> dict[str, object]:
 
 @require_http_methods(["GET", "POST"])
 def kept_copy(request: MemberRequest, code: str) -> HttpResponse:
-    """POST keeps a paper that was sent as it is, with a reason."""
+    """POST keeps a paper that was sent as it is, with a reason, or prints as `used` at their meeting."""
     copy, form = _copy(request, code), AcceptanceForm(posted(request))
     if request.method == "POST":
         ACCEPT_OUTDATED.permit(request.membership, copy)
+    if "used" in request.POST and not copy.is_sent:
+        for used in _doubted_with(copy) if request.POST["used"] == "all" else [copy]:
+            actions.accept_outdated(copy=used, reason=_("Used at the meeting"), by=request.membership)
+        messages.success(request, _("Kept as used at the meeting."))
+        if has_step(copy.plan, Stage.ARCHIVE):  # it lists the others
+            return redirect("archive", copy.plan.code)
+        return redirect("meeting", copy.meeting_code)
     return answer(
         request,
         partial(actions.accept_outdated, copy=copy),
@@ -90,7 +104,7 @@ def kept_file(request: MemberRequest, code: str) -> HttpResponse:
 @require_POST
 def take_back_acceptance(request: MemberRequest, code: str) -> HttpResponse:
     actions.take_back_acceptance(copy=_copy(request, code), by=request.membership)
-    messages.success(request, _("Decision taken back. The document is on the to-do list again."))
+    messages.success(request, _("Decision taken back. The document needs an answer again."))
     return redirect("kept_copy", code)
 
 

@@ -1,5 +1,7 @@
 """Prints, to-dos and a year's figures follow what really happened at meetings of the one page."""
 
+from zipfile import ZipFile
+
 import pytest
 import time_machine
 from django.urls import reverse
@@ -66,6 +68,34 @@ def test_sealing_asks_about_a_print_that_was_outdated_before_its_meeting(people,
     assert address not in clerk.get(sealing).text
     assert "石晚晴" in "".join(lines_of(content_of(meeting.plan.papers.get(kind="agenda"))))
     assert not meeting.plan.papers.filter(kind="host_script").exists()
+
+
+def test_prints_with_a_former_spelling_are_answered_as_used_and_stay_in_the_archive(people, clerk):
+    by, meeting = people.insider, hold(clerk, reporting="柳承安、石晚晴", day=day(0))
+    pack(clerk, meeting)
+    meeting = revise(clerk, meeting, reporting="柳承安、石晚青", day=day(0))
+    count(meeting, by, announced_at_meeting=True, notified_on=day(0))
+    ballot, page = KeptCopy.objects.get(kind="ballot"), reverse("single_meeting", args=[meeting.code])
+    address = reverse("kept_copy", args=[ballot.code])
+
+    def warned():
+        return {copy.kind for copy in clerk.get(page).context["outdated"]}
+
+    five = warned()
+    assert (len(five), 'name="used" value="all"' in clerk.get(address).text) == (5, True)
+    clerk.post(address, {"used": "one"})
+    assert warned() == five - {"ballot"}
+    assert reverse("take_back_acceptance", args=[ballot.code]) in clerk.get(address).text
+    clerk.post(reverse("take_back_acceptance", args=[ballot.code]))
+    assert warned() == five
+    clerk.post(address, {"used": "all"})
+    actions.add_step(plan=meeting.plan, name="archive", by=by)
+    assert not warned()
+    assert not clerk.get(reverse("seal_bundle", args=[meeting.plan.code])).context["outdated"]
+    bundle = seal_bundle(plan=meeting.plan, by=by, cut_off=True)
+    with bundle.file.open() as file, ZipFile(file) as sealed:
+        index = next(name for name in sealed.namelist() if "目录" in name and name.endswith(".docx"))
+        assert "".join(lines_of(sealed.read(index))).count("印出后情况有变") == 5
 
 
 def test_a_print_that_was_right_at_its_meeting_is_not_asked_about(people, clerk):

@@ -8,6 +8,7 @@ from typing import Any
 from django.db import IntegrityError
 from django.db.models import Max, QuerySet
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from evaluation.cases.changes import Change
 from evaluation.cases.models import Case, CaseText, Promise, Step
@@ -22,6 +23,7 @@ from evaluation.duty.records import adding as records
 from evaluation.roster.models import Department, Mandate, Membership
 from evaluation.roster.saving.removals import Removal
 from evaluation.suggestion.actions.importing import save_files, tell_listed
+from evaluation.suggestion.actions.office import hand_over, take_back
 from evaluation.suggestion.actions.outcomes import reply_values
 from evaluation.suggestion.actions.raisers import go_on, source
 from evaluation.suggestion.actions.searching import update_search_index
@@ -113,7 +115,8 @@ class _Corrector:
         self._signers()
         self._duty_records()
         self._history()
-        self._assignment()
+        if not self.correction.reassigns:
+            self._assignment()
         if self.correction.reply:
             self._reply(self.correction.reply)
         if self.correction.rating:
@@ -122,13 +125,16 @@ class _Corrector:
             suggestion.save()
         except IntegrityError:  # a colleague took it since the preview
             raise NumberTaken(number=suggestion.number) from None
+        if self.correction.reassigns and saved.handed_over_on:
+            self._reassign(saved.handed_over_on)
         if (self.correction.reply or self.correction.rating) and suggestion.state != State.ANSWERED:
             go_on(suggestion)
         update_search_index(suggestion)
         units = [name for name in saved.units if name not in before.units or not before.handed_over_on]
+        is_told = suggestion.turn or self.correction.reassigns
         return suggestion, ListedSuggestion(
             self.correction.number, saved.title, [each for each in saved.mandates if each not in before.mandates],
-            saved.raised_on, saved.accepted_on, None if suggestion.turn else saved.handed_over_on, units,
+            saved.raised_on, saved.accepted_on, None if is_told else saved.handed_over_on, units,
         )  # fmt: skip
 
     def _at(self, day: date) -> datetime:
@@ -270,9 +276,17 @@ class _Corrector:
             assigned.clock_from, assigned.turn = day, 0
             suggestion.replies.filter(turn=1).update(due_on=reply_due(assigned, rules_of(assigned)))
 
+    def _departments(self) -> list[Department]:
+        congress = self.by.congress_id
+        return [Department.objects.get_or_create(congress_id=congress, name=name)[0] for name in self.saved.units]
+
+    def _reassign(self, day: date) -> None:
+        (lead, *others), by = self._departments(), recording(self.by, on=day)
+        take_back(suggestion=self.suggestion, by=by, reason=_("The corrected list names another unit."))
+        hand_over(suggestion=self.suggestion, by=by, lead=lead, others=others)
+
     def _units(self) -> None:
-        suggestion, known = self.suggestion, Department.objects.filter(congress=self.by.congress_id)
-        units = [known.get_or_create(congress_id=self.by.congress_id, name=name)[0] for name in self.saved.units]
+        suggestion, units = self.suggestion, self._departments()
         suggestion.handlings.all().delete()
         Handling.objects.bulk_create(
             Handling(suggestion=suggestion, department=unit, leads=unit is units[0]) for unit in units

@@ -1,7 +1,8 @@
 """The suggestions that earlier lists of a session left, beside a corrected list.
 
 A row is the suggestion with its number. Each field and step is compared by itself: what a list recorded is corrected,
-what was recorded by hand stays, and an empty cell says nothing. A `Correction` is both shown and saved.
+what was recorded by hand stays, and an empty cell says nothing. A unit that has begun but not replied has the
+suggestion recalled. A `Correction` is both shown and saved.
 """
 
 from collections import defaultdict
@@ -18,7 +19,7 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from evaluation.cases.models import Step
-from evaluation.cases.taking_back import standing_steps
+from evaluation.cases.taking_back import changes_of, standing_steps
 from evaluation.core.models import Recording, Scan
 from evaluation.core.recording import about_rows
 from evaluation.core.texts import clean_text
@@ -33,7 +34,7 @@ from evaluation.suggestion.intake.texts import parts_of
 from evaluation.suggestion.models import Handling, IntakeFile, Rating, Reply, Signer, Suggestion
 from evaluation.suggestion.rules import AnswerClass
 from evaluation.suggestion.states import ACCEPTED, State
-from evaluation.suggestion.transitions import ACCEPT, ANSWER, CONFINE, HAND_OVER, NAME_KEY, RATE, RECEIVE
+from evaluation.suggestion.transitions import ACCEPT, ANSWER, CONFINE, HAND_OVER, NAME_KEY, RATE, RECEIVE, TAKE_BACK
 from evaluation.suggestion.wording import STEPS
 from evaluation.table_reader.cells import squeezed
 from evaluation.table_reader.records import Record
@@ -84,6 +85,7 @@ class Correction:
     rating: Outcome | None = None
     corrected: list[str] = field(default_factory=list)
     left_out: list[str] = field(default_factory=list)
+    reassigns: bool = False
 
     @property
     def number(self) -> Any:
@@ -116,7 +118,7 @@ class ListComparison:
         recordings = Recording.objects.filter(about_rows(rows), withdrawn_at=None)
         for scan in Scan.objects.filter(recording__in=recordings).select_related("recording"):
             scans[scan.recording.target_id].append(scan)
-        for step in standing_steps().filter(case__in=rows.values("pk")).defer("changes"):
+        for step in standing_steps().filter(case__in=rows.values("pk")):
             steps[step.case_id].append(step)
         ratings = Rating.objects.filter(signer__suggestion__in=rows)
         for pk, mandate in ratings.values_list("signer__suggestion", "signer__mandate"):
@@ -191,8 +193,12 @@ def pair_rows(checking: ListCheck, stored: Collection[StoredSuggestion]) -> dict
 def correction_of(known: KnownRow, stored: StoredSuggestion, checking: ListCheck) -> Correction:
     """Compare a row with its suggestion. A reply or rating that the suggestion lacks joins `checking.updates`."""
     record, before, said = known.record, stored.particulars, _said(known, stored, checking)
-    saved = said._replace(**{name: getattr(before, name) for name in _staying(said, stored)})
-    correction, corrected = Correction(stored, known, said, saved), copy(stored.suggestion)
+    reassigns = _reassigns(said, stored) and stored.suggestion.pk not in checking.own_suggestions
+    saved = said._replace(**{name: getattr(before, name) for name in _staying(said, stored, reassigns=reassigns)})
+    correction, corrected = Correction(stored, known, said, saved, reassigns=reassigns), copy(stored.suggestion)
+    if reassigns:
+        corrected.state, words = State.HANDED_OVER, _("Recalled from %(old)s and assigned to %(new)s")
+        correction.corrected.append(words % {"old": join_words(before.units), "new": join_words(saved.units)})
     if saved.units != before.units or saved.handed_over_on != before.handed_over_on:
         checking.units.of(record)
     if saved.handed_over_on and saved.handed_over_on != before.handed_over_on and not corrected.turn:
@@ -226,7 +232,24 @@ def _said(known: KnownRow, stored: StoredSuggestion, checking: ListCheck) -> Par
     )  # fmt: skip
 
 
-def _staying(said: Particulars, stored: StoredSuggestion) -> Iterator[str]:
+def _reassigns(said: Particulars, stored: StoredSuggestion) -> bool:
+    """Return whether another unit is to lead, in place of one that a list named and that has begun but not replied."""
+    suggestion, handling = stored.suggestion, [step for step in stored.by_hand if step.action not in _MARKS]
+    if stored.is_fixed or suggestion.turn or suggestion.state not in TAKE_BACK.within:
+        return False
+    is_another = said.units[:1] != stored.particulars.units[:1]
+    return is_another and bool(handling) and not any(map(_overrules_list, handling))
+
+
+def _overrules_list(step: Step) -> bool:
+    """Return whether the step accepted the suggestion anew, or gave it to a unit that the list had not proposed."""
+    if step.action != HAND_OVER.name:
+        return step.action == ACCEPT.name
+    proposed = [(change.before or {}).get("listed_units") for change in changes_of(step)]
+    return not any(names and step.words.startswith(names.splitlines()[0]) for names in proposed)
+
+
+def _staying(said: Particulars, stored: StoredSuggestion, *, reassigns: bool) -> Iterator[str]:
     """Yield the fields that a step by hand has set, or rests on."""
     before, handling = stored.particulars, [step for step in stored.by_hand if step.action not in _MARKS]
     actions = {step.action for step in stored.by_hand}
@@ -236,10 +259,11 @@ def _staying(said: Particulars, stored: StoredSuggestion) -> Iterator[str]:
     leaving |= {before.mandates[0].pk, said.mandates[0].pk} if before.mandates[0] != said.mandates[0] else set()
     if stored.is_merged or (RATE.name in actions and leaving & set(stored.raters)):
         yield "mandates"
-    if handling:
+    if handling and not reassigns:
         yield "units"
     day = said.handed_over_on or date.min
-    if any(step.action != RECEIVE.name or timezone.localdate(step.at) < day for step in handling):
+    is_day_used = any(step.action != RECEIVE.name or timezone.localdate(step.at) < day for step in handling)
+    if day < (before.handed_over_on or day) if reassigns else is_day_used:
         yield from ("handed_over_on", "reply_by")
     if NAME_KEY.name in actions:
         yield "is_key"
@@ -370,7 +394,11 @@ def _left_out(correction: Correction) -> tuple[Row, Row] | None:
     differing = [(ours, theirs) for ours, theirs in cells if ours != theirs]
     differing += [("", words) for words in correction.left_out]
     ours, theirs = (tuple(pair[side] for pair in differing) for side in (0, 1))
-    number, why = correction.number, _("Its handling has gone on")
+    keeps_unit = correction.stored.suggestion.turn and correction.said.units != correction.saved.units
+    number, why = (
+        correction.number,
+        _("Already answered: the unit stays") if keeps_unit else _("Its handling has gone on"),
+    )
     return Row(number, ours, _name(number), ours, stays=why), Row(number, theirs, _name(number), theirs)
 
 

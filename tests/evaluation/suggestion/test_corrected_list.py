@@ -241,14 +241,48 @@ def test_title_and_names_are_corrected_and_the_reply_is_added_after_a_step_by_ha
     assert (undo(clerk, done), everything()) == (302, before)
 
 
-def test_what_a_step_by_hand_rests_on_stays_and_the_rest_of_the_row_is_saved(people, clerk):
+def units():
+    return list(Handling.objects.values_list("department__name", flat=True))
+
+
+@pytest.mark.parametrize(("cells", "state"), [(UNANSWERED, "handed_over"), ({}, "solved")])
+@pytest.mark.parametrize("assigned_on", ["2026-02-02", ""])
+def test_another_unit_after_the_receipt_recalls_and_reassigns(people, clerk, cells, state, assigned_on):
+    send(clerk, UNANSWERED | {"交办日期": assigned_on}).add()
+    if not assigned_on:
+        by, lead = recording(people.insider, on=date(2026, 2, 2)), Department.objects.get()
+        actions.hand_over(suggestion=Suggestion.objects.get(), by=by, lead=lead)
+    receive(people)
+    before, cells = everything(), cells | {"承办单位": "教育局", "交办日期": assigned_on}
+    preview = send(clerk, cells)
+    assert preview.changes == [("修改", "第1号")]
+    assert "从交通运输局收回，改交教育局" in str(preview.page.changes.rows[0].after)
+    done = preview.replace()
+    steps = [name.partition(".")[2] for name in Step.objects.values_list("action", flat=True)]
+    assert (units(), Suggestion.objects.get().state) == (["教育局"], state)
+    assert steps[3:7] == ["hand_over", "receive", "take_back", "hand_over"]
+    assert not send(clerk, cells).changes
+    assert (undo(clerk, done), everything()) == (302, before)
+
+
+def test_a_list_does_not_undo_a_reassignment_by_hand(people, clerk):
+    send(clerk, UNANSWERED).add()
+    actions.take_back(suggestion=Suggestion.objects.get(), by=people.insider, reason="不属其职责")
+    lead = make_department(people.insider, "市政局").department
+    actions.hand_over(suggestion=Suggestion.objects.get(), by=people.insider, lead=lead)
+    assert send(clerk, UNANSWERED).changes == [("保持不变", "第1号")]
+
+
+def test_the_unit_that_has_replied_stays_and_the_rest_of_the_row_is_saved(people, clerk):
     send(clerk, UNANSWERED).add()
     receive(people)
-    preview = send(clerk, {"承办单位": "教育局"})
+    send(clerk).replace()
+    preview = send(clerk, {"承办单位": "教育局", "案由": "请把灯修好"})
     assert preview.changes == [("修改", "第1号"), ("保持不变", "第1号")]
     assert preview.page.changes.rows[1].after == [("教育局", True)]
+    assert "已答复，承办单位不变" in str(preview.page.changes.rows[1])
     assert "修改1条" in preview.replace().summary
-    assert Reply.objects.get().department.name == "交通运输局"
+    assert (units(), Reply.objects.get().department.name) == (["交通运输局"], "交通运输局")
 
 
 @pytest.mark.parametrize(

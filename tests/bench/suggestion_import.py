@@ -30,7 +30,7 @@ def seconds_for(clerk, names, count):
     rows = [
         (
             n,
-            f"关于修复第{n}村路灯的建议",
+            f"关于修复第{n}村{count}盏路灯的建议",
             "、".join(names[(n + k) % DEPUTIES] for k in range(1 + n % 3)),
             f"第{n % UNITS}局",
         )

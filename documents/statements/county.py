@@ -40,6 +40,7 @@ class ScaleSum:
     deputies: int = 0
     better: tuple[str, ...] = ()
     share: str = ""
+    of_voters: bool = False  # `share` is of those present, not of the valid votes
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -157,7 +158,10 @@ def _on_one_scale(scale: ScaleSum, unit: str) -> str:
         counts = (*scale.votes, ("弃权", scale.abstained))
         better = [f"{grade}{count}票次" for grade, count in counts if count and grade in scale.better]
         others = "，".join(f"{grade}{count}票次" for grade, count in counts if count and grade not in scale.better)
-        top = "、".join(better) + (f"，{'合计' * (len(better) > 1)}占{scale.share}" if better and others else "")
+        share = (
+            f"，{'合计' * (len(better) > 1)}占{'参评人数' if scale.of_voters else '有效票（含弃权）'}的{scale.share}"
+        )
+        top = "、".join(better) + (share if better and others and scale.share else "")
         grades = "、".join(grade for grade, _count in scale.votes)
         whom = f"的代表{scale.deputies}{unit}" if scale.deputies else "的"
         said = f"按{grades}等次测评{whom}，计{cast}票次：{'；'.join(filter(None, (top, others)))}。"

@@ -28,7 +28,7 @@ from evaluation.figures.county.stated import APART
 from evaluation.figures.county.traces import Trace
 from evaluation.figures.models import OfficeReturn, ReturnedDeputy, ReturnWay
 from evaluation.figures.returns.checks import earlier_ratings, totals_count_ratings
-from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, LevelFigures, NamedResult
+from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, LevelFigures, NamedResult, UnnamedTotal
 from evaluation.figures.returns.own_deputies import rows_about
 from evaluation.figures.returns.queries import current_returns, day_due, lower_offices
 from evaluation.figures.returns.reading.offices import short_name
@@ -92,6 +92,11 @@ class Account:
     def counts_ratings(self) -> bool:
         """Whether a deputy may be twice among the results, which are then so many 人次."""
         return any(row.office.name in self.rated_again for row in self.rows)
+
+    def divides_by_voters(self, total: UnnamedTotal) -> bool:
+        """Whether the rates of one scale's sum are of those present: by the plan's rule, if every result has them."""
+        grading = rules_of(self.sent_down).grading if self.sent_down else None
+        return grading is not None and grading.base == "present" and bool(total.voters)
 
     @property
     def share_levels(self) -> tuple[str, ...]:

@@ -255,7 +255,7 @@ def figures_added(
 
 def as_total(result: NamedResult) -> UnnamedTotal:
     grades = ((result.grade, 1),) if result.grade else ()
-    return UnnamedTotal(result.office, result.level, 1, result.votes, result.abstained, grades)
+    return UnnamedTotal(result.office, result.level, 1, result.votes, result.abstained, grades, voters=result.voters)
 
 
 def scale_of(total: UnnamedTotal) -> Scale:
@@ -273,6 +273,7 @@ def total_added(office: str, level: str, totals: Sequence[UnnamedTotal]) -> Unna
         votes=_counts_added(scale, [total.votes for total in totals]),
         abstained=stated_sum(total.abstained for total in totals),
         grades=_counts_added(scale, [total.grades for total in totals]),
+        voters=_whole_sum(total.voters for total in totals),
     )
 
 
@@ -303,8 +304,9 @@ def better_grades(scale: Scale) -> Scale:
     return scale[: len(scale) // 2]
 
 
-def better_share(total: UnnamedTotal) -> Rate | None:
-    """The votes for `better_grades` among all, abstentions included."""
+def better_share(total: UnnamedTotal, *, of_voters: bool = False) -> Rate | None:
+    """The votes for `better_grades` among all, abstentions included. `of_voters`: among those present instead."""
     votes = dict(total.votes)
     better = sum(votes[grade] for grade in better_grades(total.scale))
-    return rate_of([(better, sum(votes.values()) + (total.abstained or 0))]) if votes else None
+    whole = total.voters if of_voters else sum(votes.values()) + (total.abstained or 0)
+    return rate_of([(better, whole)]) if votes else None

@@ -125,7 +125,7 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         in_term=total.in_term or 0,
         deputies=total.deputies or 0,
         complete=tuple(name for name, figures in lower if figures and _is_complete(figures)),
-        scales=tuple(map(_scale_sum, scales)),
+        scales=tuple(_scale_sum(scale, of_voters=account.divides_by_voters(scale)) for scale in scales),
         withheld=withheld_in(leaving),
         raised=figure("raised"),
         solved=_share(total.solved_rate, stated_by("solved_rate")),
@@ -177,8 +177,8 @@ def _share(rate: Rate | None, stated_by: int = 0) -> Share | None:
     return Share(rate.part, rate.whole, percent_text(rate.part, rate.whole), stated_by) if rate else None
 
 
-def _scale_sum(total: UnnamedTotal) -> ScaleSum:
-    share = better_share(total)
+def _scale_sum(total: UnnamedTotal, *, of_voters: bool) -> ScaleSum:
+    share = better_share(total, of_voters=of_voters)
     return ScaleSum(
         votes=total.votes,
         grades=total.grades,
@@ -186,6 +186,7 @@ def _scale_sum(total: UnnamedTotal) -> ScaleSum:
         deputies=total.deputies or 0,
         better=better_grades(total.scale),
         share=percent_text(share.part, share.whole) if share else "",
+        of_voters=of_voters,
     )
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property, partial
+from functools import cached_property
 from typing import Any
 
 from django.utils.translation import gettext as _
@@ -134,9 +134,12 @@ class SumPage:
 
     @cached_property
     def results(self) -> list[tuple[ShownTable, dict[str, Any] | None]]:
-        by_scale = tables.results_by_office(self.account).items()
-        table = partial(tables.results_table, of_ratings=self.account.counts_ratings)
-        return [(_shown(table(scale, rows)), _votes_chart(scale, rows)) for scale, rows in by_scale]
+        account, results = self.account, []
+        for scale, rows in tables.results_by_office(account).items():
+            of_voters = account.divides_by_voters(rows[-1])
+            table = tables.results_table(scale, rows, of_ratings=account.counts_ratings, of_voters=of_voters)
+            results.append((_shown(table), _votes_chart(scale, rows, of_voters=of_voters)))
+        return results
 
     @property
     def coverage_chart(self) -> dict[str, Any] | None:
@@ -156,12 +159,12 @@ class SumPage:
         return chart if rates else None
 
 
-def _votes_chart(scale: Scale, totals: Sequence[UnnamedTotal]) -> dict[str, Any] | None:
-    shares = [(total, share) for total in totals if (share := better_share(total))]
+def _votes_chart(scale: Scale, totals: Sequence[UnnamedTotal], *, of_voters: bool) -> dict[str, Any] | None:
+    shares = [(total, share) for total in totals if (share := better_share(total, of_voters=of_voters))]
     chart = {
         "title": _("Votes by office"),
         "head": _("Reporting office"),
-        "column": tables.share_heading(scale),
+        "column": tables.share_heading(scale, of_voters=of_voters),
         "series": scale,
         "patterns": patterns_of(len(scale)),
         "rows": [(total.office, [count for _grade, count in total.votes]) for total, _share in shares],

@@ -1,5 +1,6 @@
 """The tables of the sum, for its page and for the 汇总表 in Excel. An empty cell is a figure that nobody stated."""
 
+import functools
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -375,23 +376,28 @@ def results_by_office(account: Account) -> dict[Scale, list[UnnamedTotal]]:
     return rows
 
 
-def share_heading(scale: Scale) -> str:
-    return _("Share of %(grades)s") % {"grades": join_words(better_grades(scale))}
+def share_heading(scale: Scale, *, of_voters: bool = False) -> str:
+    of_valid = _("%(grades)s as a share of valid votes and abstentions")
+    words = _("%(grades)s as a share of those present") if of_voters else of_valid
+    return words % {"grades": join_words(better_grades(scale))}
 
 
-def results_table(scale: Scale, totals: Sequence[UnnamedTotal], *, of_ratings: bool = False) -> Sheet:
+def results_table(
+    scale: Scale, totals: Sequence[UnnamedTotal], *, of_ratings: bool = False, of_voters: bool = False
+) -> Sheet:
     """`totals` end with their sum, which tells the columns."""
+    share_of = functools.partial(better_share, of_voters=of_voters)
     voted, graded = totals[-1].scale, [grade for grade, count in totals[-1].grades if count]
     heading = [_("Reporting office"), _("Ratings of deputies") if of_ratings else _("Deputies rated")]
     if voted:
-        share = f"{share_heading(voted)} (%)"
+        share = f"{share_heading(voted, of_voters=of_voters)} (%)"
         heading += [*(_("Votes: %(grade)s") % {"grade": grade} for grade in voted), _("Abstentions"), share]
     heading += [_("Graded %(grade)s") % {"grade": grade} for grade in graded]
     rows: list[list[Value]] = [
         [
             total.office,
             total.deputies,
-            *([*map(dict(total.votes).get, voted), total.abstained, _percent(better_share(total))] if voted else ()),
+            *([*map(dict(total.votes).get, voted), total.abstained, _percent(share_of(total))] if voted else ()),
             *map(dict(total.grades).get, graded),
         ]
         for total in totals
@@ -421,7 +427,12 @@ def summary_workbook(account: Account) -> bytes:
     """The 汇总表, to be printed. It is a paper, so it is Chinese."""
     with in_chinese():
         by_scale = results_by_office(account).items()
-        results = [results_table(scale, totals, of_ratings=account.counts_ratings) for scale, totals in by_scale]
+        results = [
+            results_table(
+                scale, totals, of_ratings=account.counts_ratings, of_voters=account.divides_by_voters(totals[-1])
+            )
+            for scale, totals in by_scale
+        ]
         sums = [offices_table(account), levels_table(account)]
         withheld = [*filter(None, [withheld_table(account)])]
         notes = [partial_note(*sums), *gaps_in(account), *coverage_notes(account), under_least_share(account)]

@@ -66,6 +66,7 @@ class UnnamedTotal:
     abstained: int | None = None
     grades: Counts = ()  # how many deputies were given each grade
     is_withheld: bool = False
+    voters: int | None = field(default=None, compare=False)  # of the named rows that were added up; in no return
 
     def __post_init__(self) -> None:
         if self.is_withheld and (self.votes or self.grades or self.abstained is not None):
@@ -101,7 +102,8 @@ class Contents:
     def as_json(self) -> dict[str, Any]:
         named = [asdict(row) | {"day": row.day and row.day.isoformat()} for row in self.named]
         levels = tuple({k: v for k, v in asdict(row).items() if k != "known_in_term"} for row in self.levels)
-        return asdict(self) | {"named": named, "levels": levels}
+        unnamed = tuple({k: v for k, v in asdict(row).items() if k != "voters"} for row in self.unnamed)
+        return asdict(self) | {"named": named, "levels": levels, "unnamed": unnamed}
 
     @classmethod
     def from_json(cls, stored: Mapping[str, Any]) -> Self:

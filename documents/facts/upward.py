@@ -180,6 +180,20 @@ class JoinedMeeting:
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
+class StatedYear:
+    """The figures of the office's return that stand in place of the recorded ones."""
+
+    meetings: int | None = None
+    voters: int | None = None
+    levels: tuple[tuple[str, int | None, int | None, int | None], ...] = ()  # congress; seated, reported, in the term
+    problems: tuple[int | None, int | None] | None = None  # raised and solved
+
+    @property
+    def reported(self) -> int:
+        return sum(reported or 0 for _congress, _seated, reported, _in_term in self.levels)
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
 class PresidiumReport(OfYear):
     """报主席团（常委会）报告: the whole round, reported upward."""
 
@@ -255,6 +269,7 @@ class PresidiumReport(OfYear):
     overdue: int = 0  # open problems whose deadline lies before the report's day
     measures_due: date | None = None  # the last deadline of the others, if each has one
     measures: Annotated[tuple[MeasureRow, ...], P("整改清单", "problems and measures; empty for an outside body")] = ()
+    stated: StatedYear = StatedYear()
 
     def sections(self) -> tuple[Section, ...]:
         return (
@@ -296,7 +311,8 @@ class PresidiumReport(OfYear):
 
     @property
     def joined_note(self) -> Annotated[str, P("并入会议情况", "single meetings that count in the year; may be empty")]:
-        return upward.joined_said(self.joined, self.deputy_count)
+        others = self.stated.reported - sum(len(meeting.rows) for meeting in self.joined)
+        return upward.joined_said(self.joined, max(self.deputy_count, others))
 
     def without_progress(self) -> "PresidiumReport":
         """What became of the problems, the talks, the roster and the archive. The problems that it names stay."""
@@ -306,6 +322,7 @@ class PresidiumReport(OfYear):
             table_note="", opinions_apart=0, opinions_waiting=0, measured=0, planned=0, self_found=0,
             measures_due=None, measures=(), coverage=None, planned_on=None, brought=0, earlier=None, reopened=0,
             overdue=0, unplanned=0, problems_raised=0, problems_referred=0, problems_set_aside=0,
+            stated=replace(self.stated, levels=(), problems=None),
         )  # fmt: skip
 
     @property
@@ -344,6 +361,8 @@ class PresidiumReport(OfYear):
 
     @property
     def account(self) -> Annotated[str, P("问题办理情况", "what became of all problems raised, in a sentence")]:
+        if self.stated.problems:
+            return upward.problems_stated(*self.stated.problems)
         names = ("disputed", "upheld", "merged", "not_taken_up", "undecided", "carried", "ended")
         counts = ProblemCounts(
             solved=self.closed, still_open=self.in_hand, **{name: getattr(self, name) for name in names}

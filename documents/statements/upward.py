@@ -42,8 +42,10 @@ def parts(report: "PresidiumReport", *, with_head_counts: bool = False) -> tuple
     # "the problems above" are all kinds only if the draft stands and names them all
     is_partial = "problems" in dict(report.typed_sections) or _named_problems(report) != report.main_problems
     account = (replace(report, kinds=0) if is_partial else report).account
-    account += "详见附件2。" * bool(report.measures)
-    basics = _who_reported(report) + came + _so_far(report) + _deliveries(report) + _pending(report)
+    account += ("已登记的问题见附件2。" if report.stated.problems else "详见附件2。") * bool(report.measures)
+    basics = (
+        _who_reported(report) + came + _whole_year(report) + _so_far(report) + _deliveries(report) + _pending(report)
+    )
     return numbered(
         (
             ("基本情况", paragraphs(basics, _changes_to_the_list(report))),
@@ -85,6 +87,26 @@ def _who_reported(report: "PresidiumReport") -> str:
         share = f"，占代表总数的{SHARES.get(Fraction(count, coverage.seated)) or _percent(count, coverage.seated)}"
     when = "本次" if report.joined or report.title else "今年"
     return f"{seated}{when}述职{count}名{share}{levels and '，其中'}{levels}。"
+
+
+def _whole_year(report: "PresidiumReport") -> str:
+    stated = report.stated
+    held = _counted((("召开代表述职会议{}场", stated.meetings), ("参加评议的选民{}人次", stated.voters)))
+    said = held and f"全年{held}。"
+    for congress, seated, reported, in_term in stated.levels:
+        share = f"，占{_percent(in_term, seated)}" if in_term and seated and in_term <= seated else ""
+        counts = _counted((("共{}名", seated), ("全年述职{}名", reported), ("本届以来累计已有{}名述职", in_term)))
+        said += counts and f"{congress}代表{counts}{share}。"
+    return said
+
+
+def problems_stated(raised: int | None, solved: int | None) -> str:
+    counts = _counted((("共提出问题{}项", raised), ("已解决{}项" if raised else "已解决问题{}项", solved)))
+    return counts and f"全年{counts}。"
+
+
+def _counted(figures: tuple[tuple[str, int | None], ...]) -> str:
+    return "，".join(words.format(count) for words, count in figures if count)
 
 
 def _so_far(report: "PresidiumReport") -> str:
@@ -176,7 +198,14 @@ def _in_the_year(report: "PresidiumReport", day: date) -> str:
 
 def effects(report: "PresidiumReport") -> str:
     """Only what was signed off is known to be an effect."""
-    return "评议中提出的问题，已全部整改到位。" if report.closed == report.problems > report.brought else ""
+    return "评议中提出的问题，已全部整改到位。" * _all_solved(report)
+
+
+def _all_solved(report: "PresidiumReport") -> bool:
+    if report.stated.problems:
+        raised, solved = report.stated.problems
+        return bool(raised) and solved == raised
+    return report.closed == report.problems > report.brought
 
 
 def _named_problems(report: "PresidiumReport") -> tuple[str, ...]:
@@ -192,9 +221,12 @@ def next_steps(report: "PresidiumReport") -> str:
     """The stock intent follows private results whatever they are, so that it gives no poor one away."""
     words, coverage = report.round.words, report.coverage
     steps = [*report.next_steps]
-    steps += [f"跟踪{report.measured}项整改措施的落实"] * bool(report.measured)
+    measured, is_open = report.measured, report.in_hand > report.measured
+    if problems := report.stated.problems:
+        measured, is_open = 0, bool(problems[0]) and not _all_solved(report)
+    steps += [f"跟踪{measured}项整改措施的落实"] * bool(measured)
     has_earlier = bool(report.earlier and report.earlier.counts.still_open)
-    steps += ["继续督办尚未办结的整改事项"] * (report.in_hand > report.measured or has_earlier)
+    steps += ["继续督办尚未办结的整改事项"] * (is_open or has_earlier)
     if not steps and (report.poor or report.unnamed) and not report.round.decides:
         steps.append(f"用好{words.vote}结果，督促{words.party}改进{words.duty}")
     can_schedule = coverage and coverage.knows_the_term and coverage.has_years_left
@@ -221,6 +253,8 @@ def meetings_held(report: "PresidiumReport") -> str:
 def occasion(report: "PresidiumReport") -> str:
     """Who held which meetings, and what for."""
     shared, words = report.round, report.round.words
+    if not report.rated_count and report.stated.reported:
+        return f"本年度组织开展了代表{words.review}工作。"
     if not report.rated_count and report.joined:
         return f"本年度共{_joined_count(report)}名代表述职并接受{words.vote}。"
     if not report.rated_count:
@@ -302,7 +336,8 @@ def _prepared(report: "PresidiumReport") -> str:
 
 def _pending(report: "PresidiumReport") -> str:
     words, pending = report.round.words, "票决" if report.round.decides else "评议"
-    return f"尚有{report.waiting}{words.measure}{words.noun}待{pending}。" if report.waiting else ""
+    is_known = report.waiting and report.stated.reported < report.deputy_count + report.waiting
+    return f"尚有{report.waiting}{words.measure}{words.noun}待{pending}。" if is_known else ""
 
 
 def _deliveries(report: "PresidiumReport") -> str:
@@ -399,7 +434,7 @@ def _changes_to_the_list(report: "PresidiumReport") -> str:
         f"调整出{'本年度述职' if shared.about_deputies else ''}名单": replaced,
     }
     left = (f"{what}的有：{names}。" for what, names in lists.items() if names)
-    return paragraphs(joined_said(report.joined, report.deputy_count), *left)
+    return paragraphs(report.joined_note, *left)
 
 
 def joined_said(meetings: "tuple[JoinedMeeting, ...]", others: int) -> str:

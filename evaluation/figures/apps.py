@@ -6,12 +6,13 @@ class FiguresConfig(AppConfig):
     label = "figures"
 
     def ready(self) -> None:
-        from evaluation.archive.papers import private_grades  # noqa: PLC0415
+        from evaluation.archive.papers import private_grades, stated_year  # noqa: PLC0415
         from evaluation.figures.county import report_upward  # noqa: PLC0415
         from evaluation.figures.county import reversals as of_offices  # noqa: F401, PLC0415
         from evaluation.figures.returns import own_deputies, reversals  # noqa: F401, PLC0415 - they need the models
         from evaluation.roster.seats import reported  # noqa: PLC0415
 
         private_grades.leaving = report_upward.grades_leaving
+        stated_year.of_plan = report_upward.stated_year
         reported.SOURCES.append(own_deputies.years_returned)
         reported.RETURNED.append(own_deputies.returned_about)

@@ -17,7 +17,7 @@ from documents.statements.unnamed import FEWEST_UNNAMED, leaving_out
 from documents.statements.upward import PoorResult
 from documents.vocabulary import word_for
 from evaluation.archive.models import Bundle, UpwardReport
-from evaluation.archive.papers import private_grades
+from evaluation.archive.papers import private_grades, stated_year
 from evaluation.archive.papers.joined import joined_meetings, joined_plans
 from evaluation.archive.papers.names_upward import named_by_choice
 from evaluation.archive.papers.who_reported import all_on_time, who_reported
@@ -120,12 +120,15 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         objections=_objections(results),
         talks=Talk.objects.filter(result__in=results, held=True).values("result").distinct().count(),
         on_paper=on_paper,
+        stated=stated_year.of_plan(plan),
         rated_again=_rated_again(plan, _further_results(plan)) if plan.is_review else "",
         joined=joined_meetings(plan),
         next_steps=_reporting_again(plan, results, sent.reported_on if sent else None),
         archived=all(sealed and not (sent and _was_sent_before(sent, sealed)) for sealed in bundles),
     )
     report = replace(report, chosen=_chosen(plan)) if report.round.decides else replace(report, rule="")
+    report = replace(report, coverage=None, levels=()) if report.stated.levels else report
+    report = replace(report, none_raised=False) if report.stated.problems else report
     report = report if report.results else replace(report, measures=())
     if is_within_the_office(parties.addressee, plan.congress):
         return with_occasion(replace(report, poor=() if report.round.decides else _poor(plan, results)), results)

@@ -1,4 +1,4 @@
-"""Passes the results of a plan's report to another office through the rule for all that leaves."""
+"""Makes a plan's report agree with the office's return: in the results that leave, and in what was stated."""
 
 from collections import Counter
 from dataclasses import replace
@@ -6,13 +6,17 @@ from functools import partial
 
 from django.db.models import Q
 
+from documents.facts.upward import StatedYear
 from evaluation.archive.papers.names_upward import levels_above
 from evaluation.archive.papers.private_grades import CountedGrades
 from evaluation.figures.county.disclosure import Results, disclosure
-from evaluation.figures.county.own_year import latest_results, plans_of_year, result_row
+from evaluation.figures.county.own_year import latest_results, own_year, plans_of_year, result_row
 from evaluation.figures.county.sent import keep_trace, traces_of
+from evaluation.figures.county.stated import figures_stated
 from evaluation.figures.returns.contents import Contents, NamedResult
+from evaluation.figures.returns.queries import lower_offices
 from evaluation.plan.models import Plan
+from evaluation.plan.papers.facts import level_word
 from evaluation.result.models import Result
 
 
@@ -26,6 +30,28 @@ def grades_leaving(plan: Plan, named: Q) -> CountedGrades:
         grades += Counter(dict(total.grades))
     withheld = sum(bool(result.grade) for result in results.private) - grades.total()
     return CountedGrades(grades, withheld, partial(keep_trace, congress, plan.year, leaving.trace, earlier))
+
+
+def stated_year(plan: Plan) -> StatedYear:
+    """Return the figures of the return that a statement has changed. An office with lower ones reports in its sum."""
+    congress = plan.congress
+    if not (plan.is_year and plan.is_about_deputies and figures_stated(congress, plan.year)):
+        return StatedYear()
+    own = own_year(congress, plan.year)
+    figures, recorded = own.figures, own.recorded
+    if recorded is None or lower_offices(congress).exists():
+        return StatedYear()
+    levels = tuple(
+        (row.level and f"{level_word(row.level, plan)}人大", row.deputies, row.reported, row.reported_in_term)
+        for row in figures.levels
+    )
+    problems = figures.problems_raised, figures.problems_solved
+    return StatedYear(
+        meetings=figures.meetings if figures.meetings != recorded.meetings else None,
+        voters=figures.voters if figures.voters != recorded.voters else None,
+        levels=levels if figures.levels != recorded.levels else (),
+        problems=problems if problems != (recorded.problems_raised, recorded.problems_solved) else None,
+    )
 
 
 def _results(plan: Plan, named: Q) -> Results:

@@ -1,0 +1,8 @@
+"""Asks what an office has stated of its year. `evaluation.figures` answers with the figures of its return."""
+
+from collections.abc import Callable
+
+from documents.facts.upward import StatedYear
+from evaluation.plan.models import Plan
+
+of_plan: Callable[[Plan], StatedYear]  # set by `evaluation.figures` when the site starts

@@ -1,6 +1,7 @@
 """What the page of an office's own return shows."""
 
 import json
+from collections.abc import Sequence
 from dataclasses import astuple, dataclass
 from functools import cached_property
 from hashlib import sha256
@@ -11,13 +12,15 @@ from django.utils.translation import gettext as _
 
 from documents.form_sheets import RuledTable
 from evaluation.archive.papers.names_upward import levels_above
-from evaluation.figures.county.account import Account
+from evaluation.figures.county.account import Account, note_sent
 from evaluation.figures.county.disclosure import Disclosure, without_result
 from evaluation.figures.county.forms import StatedForm
 from evaluation.figures.county.left_out import withheld_note
 from evaluation.figures.county.own_year import plans_of_year
+from evaluation.figures.county.sent import keep_trace, traces_of
 from evaluation.figures.county.stated import OF_OFFICE, STATE_FIGURES
 from evaluation.figures.county.tables import gaps_in, known_parts, term_note
+from evaluation.figures.county.traces import Trace
 from evaluation.figures.models import OfficeReturn, ReturnWay
 from evaluation.figures.returns.checks import conflicts_in
 from evaluation.figures.returns.contents import Contents, Scale
@@ -62,7 +65,15 @@ class ReturnPage:
     @property
     def names(self) -> str:
         asked = self.request.GET.get("names", "")
-        return asked if asked in self._choices else self._released_as or _LIST
+        return asked if asked in self._choices else self._released_as or _last_choice(self.account.sent)
+
+    def note_sent(self) -> None:
+        """Keep the trace of the return as it leaves. A correction is then offered with the same choice of names."""
+        account, trace = self.account, self.leaving.trace
+        if self.names == _last_choice(traces_of(account.congress, account.year)):
+            note_sent(account, self.leaving)
+        else:
+            keep_trace(account.congress, account.year, {**trace, "names": self.names}, ())
 
     @property
     def leaving(self) -> Disclosure:
@@ -172,6 +183,10 @@ class ReturnPage:
             "is_outdated": self._released is not None and not self._released_as,
             "untied": untied if is_clerk and congress.deputies.exists() else (),
         }
+
+
+def _last_choice(sent: Sequence[Trace]) -> str:
+    return next((trace["names"] for trace in reversed(sent) if "names" in trace), _LIST)
 
 
 def _results_in(contents: Contents) -> int:

@@ -30,6 +30,7 @@ class Trace(TypedDict):
 
     named: list[str]
     sums: list[_Sum]
+    names: NotRequired[str]  # the choice of names with which a return left, where the office changed it
 
 
 @dataclass(frozen=True, slots=True)

@@ -155,7 +155,7 @@ def own_return(request: MemberRequest) -> HttpResponse:
     page = _return_page(request)
     account, leaving = page.account, page.leaving
     if wants_excel(request) and (not page.needs_warning or "warned" in request.GET):
-        note_sent(account, leaving)
+        page.note_sent()
         with in_chinese():
             notes = [*page.gaps, *page.notes]
         data = filled_workbook(leaving.contents, page.scale, filled_on=timezone.localdate(), notes=notes)
@@ -166,7 +166,7 @@ def own_return(request: MemberRequest) -> HttpResponse:
         if seen != page.checksum:
             raise ChangedMeanwhile
         release_return(sender=congress, contents=leaving.contents, reasons=reasons, by=by)
-        note_sent(account, leaving)
+        page.note_sent()
 
     def facts() -> dict[str, object]:
         form = page.stated_form(None)

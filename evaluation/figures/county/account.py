@@ -29,7 +29,7 @@ from evaluation.figures.county.traces import Trace
 from evaluation.figures.models import OfficeReturn, ReturnedDeputy, ReturnWay
 from evaluation.figures.returns.checks import earlier_ratings, totals_count_ratings
 from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, LevelFigures, NamedResult, UnnamedTotal
-from evaluation.figures.returns.own_deputies import rows_about
+from evaluation.figures.returns.own_deputies import rows_about, unconfirmed_names
 from evaluation.figures.returns.queries import current_returns, day_due, lower_offices
 from evaluation.figures.returns.reading.offices import short_name
 from evaluation.plan.from_above import plans_to_hand_down
@@ -116,6 +116,11 @@ class Account:
     @property
     def missing(self) -> list[Congress]:
         return [row.office for row in self.lower if row.contents is None]
+
+    def unconfirmed(self) -> list[str]:
+        """Return the names from below that count in no coverage and no list upward until they are confirmed."""
+        is_any = any(row not in self.confirmed and row.level != Level.TOWN for row in self._named_below())
+        return unconfirmed_names(self.congress, self.year) if is_any else []
 
     @property
     def accepted(self) -> list[str]:

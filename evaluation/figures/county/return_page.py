@@ -84,9 +84,13 @@ class ReturnPage:
         """What the receiver's checks will stop at."""
         return [conflict.sentence for conflict in conflicts_in(self.leaving.contents)]
 
+    @cached_property
+    def unconfirmed(self) -> list[str]:
+        return [] if self.names == _NONE else self.account.unconfirmed()
+
     @property
     def needs_warning(self) -> bool:
-        return self.leaving.is_telling or bool(self.conflicts)
+        return self.leaving.is_telling or bool(self.conflicts or self.unconfirmed)
 
     @property
     def gaps(self) -> list[str]:

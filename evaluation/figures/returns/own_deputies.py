@@ -7,10 +7,12 @@ from difflib import get_close_matches
 
 from django.db.models import Q, QuerySet
 
+from evaluation.archive.papers.names_upward import levels_above
 from evaluation.figures.returns.contents import NamedResult
 from evaluation.figures.returns.models import OfficeReturn, ReturnedDeputy
 from evaluation.figures.returns.queries import current_returns
 from evaluation.figures.returns.reading.offices import short_name
+from evaluation.roster.lower_offices import place_of
 from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.queries.people import deputies_behind
 from evaluation.roster.queries.reported import result_is_readable
@@ -64,6 +66,17 @@ def matches_in(congress: Congress, year: int) -> list[Match]:
             proposed = _proposed(seats, result) if namesakes else None
             matches.append(Match(stored, position, seats, proposed, answer))
     return matches
+
+
+def unconfirmed_names(congress: Congress, year: int) -> list[str]:
+    """Return the names, each with its office, that a return gives and nobody has matched with the roster yet."""
+    waiting = [match for match in matches_in(congress, year) if match.answer is None]
+    above = levels_above(congress)  # their deputies are passed on as they came
+    return [
+        f"{match.result.name}（{place_of(match.office_return.sender.name, congress)}）"
+        for match in waiting
+        if match.result.level not in above
+    ]
 
 
 def _seats_of_year(congress: Congress, year: int) -> QuerySet[Mandate]:

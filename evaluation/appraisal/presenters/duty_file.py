@@ -20,7 +20,7 @@ from evaluation.appraisal.presenters.file_year import Summary as Summary  # noqa
 from evaluation.appraisal.presenters.term_years import marginal_years, service_of, years_of
 from evaluation.appraisal.queries import rows_visible_to
 from evaluation.duty.kinds import OPENING_ITEM, Kind
-from evaluation.duty.models import Attendance, DutyYear, Record
+from evaluation.duty.models import Attendance, Record
 from evaluation.duty.states import THERE, ActivityState, Answer, Origin, Presence
 from evaluation.points.ledger.work import APART, WorkRow, repeated_in_ledger, verified_records, work_by_year
 from evaluation.points.models import Entry
@@ -48,7 +48,7 @@ class DutyFile:
         """The years of the mandate, up to the current year."""
         years = years_of([self.mandate], self.reader)[self.mandate.pk]
         prefetch_related_objects([year.result for year in years.values() if year.result], "grades")
-        for fill in (self._attendance, self._records, self._handling, self._commendations):
+        for fill in (self._records, self._handling, self._commendations):
             fill(years)
         marginal = marginal_years(self.mandate.term)
         told = [year for year in years.values() if year.year not in marginal or not year.is_blank]
@@ -58,13 +58,6 @@ class DutyFile:
     def has_not_reported(self) -> bool:
         """本届未述职."""
         return not any(year.reports and not year.other_term for year in self.years)
-
-    def _attendance(self, years: dict[int, FileYear]) -> None:
-        for known in DutyYear.objects.filter(held_with(self.mandate), year__in=years):
-            one = years[known.year]
-            one.invited += known.invited
-            one.came += known.came
-            one.excused += known.excused
 
     @cached_property
     def _verified(self) -> list[tuple[int, str, date, str, str, str]]:

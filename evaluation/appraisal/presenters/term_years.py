@@ -1,4 +1,4 @@
-"""Deputies' years, for the duty file and the term's table: report, result, problems, points and appraisal."""
+"""Deputies' years, for the duty file and the term's table: report, result, problems, attendance, points, appraisal."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -15,6 +15,7 @@ from evaluation.appraisal.presenters.file_year import FileYear
 from evaluation.appraisal.queries import has_left, rows_visible_to
 from evaluation.appraisal.states import COMMENDED, AppraisalState
 from evaluation.core.wording import join_clauses
+from evaluation.duty.models import DutyYear
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Assessment, Plan
@@ -54,6 +55,7 @@ def years_of(
     years = _Years(mandates, reader)
     if mandates:
         years.add_points()
+        years.add_attendance()
         years.add_assessments(left_out=left_out)
         years.add_imported()
     return {mandate.pk: years.by_deputy[mandate.deputy_id] for mandate in mandates}
@@ -152,6 +154,15 @@ class _Years:
                 if code and total not in {"", told.points}:  # the band is not that of the points
                     words = _("Appraised at %(total)s: %(band)s") if band else _("Appraised at %(total)s")
                     told.band = words % {"total": total, "band": band}
+
+    def add_attendance(self) -> None:
+        seats = [pk for pk, seat in self.seats.items() if not self._is_of_other_term(seat)]
+        totals = DutyYear.objects.filter(mandate__in=seats).values_list("mandate", "year", "invited", "came", "excused")
+        for mandate, year, invited, came, excused in totals:
+            if told := self.by_deputy[self.seats[mandate].deputy].get(year):
+                told.invited += invited
+                told.came += came
+                told.excused += excused
 
     def add_assessments(self, *, left_out: bool) -> None:
         congress_id = next(iter(self.mandates.values())).term.congress_id

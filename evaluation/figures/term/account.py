@@ -17,6 +17,7 @@ from evaluation.appraisal.presenters.term_years import marginal_years, scores_of
 from evaluation.appraisal.queries import has_left
 from evaluation.core.lists.name_order import name_key
 from evaluation.core.wording import join_clauses
+from evaluation.duty.models import DutyYear
 from evaluation.plan.selection.reporting_again import plans_with_the_rule, years_to_repeat
 from evaluation.points.queries import years_touched
 from evaluation.roster.models import Mandate, Membership, Term
@@ -175,10 +176,11 @@ class TermAccount:
         scores = scores_of(self.term).filter(Q(is_told=True)).values_list("year", Value("points"))
         bands = YearOutcome.objects.filter(mandate__term=self.term).order_by().values_list("year", Value("band"))
         rules = plans_with_the_rule(self.term.congress_id).values_list("year", Value("again"))  # spares a query
-        return set(scores.union(bands, rules))
+        invited = DutyYear.objects.filter(mandate__term=self.term, invited__gt=0).order_by()
+        return set(scores.union(bands, rules, invited.values_list("year", Value("attendance"))))
 
     def has(self, measure: str, year: int) -> bool:
-        """Return whether the office has "points", or a "band" from an appraisal, for a year."""
+        """Return whether the office has "attendance", "points", or a "band" from an appraisal, for a year."""
         return (year, measure) in self._measured
 
     @cached_property

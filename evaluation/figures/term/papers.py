@@ -50,5 +50,7 @@ def _row(row: DeputyTerm, years: Sequence[int]) -> TermRow:
 
 def _cell(row: DeputyTerm, year: int) -> str:
     told = row.years.get(year)
-    measures = [told.points and f"积分{told.points}", told.band_in_words] if told else []
+    if told is None:
+        return row.report_in(year)
+    measures = [told.attended * bool(told.invited), told.points and f"积分{told.points}", told.band_in_words]
     return "\n".join(filter(None, [row.report_in(year), *measures]))

@@ -44,6 +44,8 @@ class _YearColumn(Column):
         in_duty_file = f"{record.duty_file_address}#year-{self.year}"
         if outcome := told.outcome and told.outcome + mark_of(told):
             yield reverse("result", args=[told.assessment_code]) if told.result else in_duty_file, outcome
+        if told.invited:
+            yield in_duty_file, told.attended
         if told.points:
             yield f"{record.points_address}?year={self.year}", _("Duty points: %(points)s") % {"points": told.points}
         if told.appraisal_code and told.band_in_words:
@@ -53,6 +55,12 @@ class _YearColumn(Column):
 
     def value(self, record: DeputyTerm) -> object:
         return record.report_in(self.year)
+
+
+class _AttendanceColumn(_YearColumn):
+    def value(self, record: DeputyTerm) -> object:
+        told = record.years.get(self.year)
+        return told.attended if told and told.invited else ""
 
 
 class _PointsColumn(_YearColumn):
@@ -126,6 +134,8 @@ def _year_columns(account: TermAccount) -> Iterator[tuple[str, Column]]:
     for year in account.years:
         named = {"year": year}
         yield f"year_{year}", _YearColumn(_("Year %(year)s") % named, year, order_by=f"order_by_year__{year}")
+        if account.has("attendance", year):
+            yield f"attendance_{year}", _AttendanceColumn(_("Attendance in %(year)s") % named, year, visible=False)
         if account.has("points", year):
             yield f"points_{year}", _PointsColumn(_("Points in %(year)s") % named, year, visible=False)
         if account.has("band", year):

@@ -13,6 +13,7 @@ from openpyxl import load_workbook
 from evaluation.appraisal.models import YearOutcome
 from evaluation.appraisal.papers.duty_files import duty_file
 from evaluation.appraisal.presenters.duty_file import DutyFile
+from evaluation.duty.models import DutyYear
 from evaluation.figures.importers import ReportsImporter
 from evaluation.figures.term.columns import REPORTS
 from evaluation.meeting.models import Meeting
@@ -152,3 +153,14 @@ def test_the_page_keeps_to_its_queries_with_points(people, signed_in):
     with CaptureQueriesContext(connection) as asked:
         assert "积分" in office.get(reverse("term_table")).text
     assert len(asked) <= 25
+
+
+@pytest.mark.slow
+def test_the_table_tells_attendance_as_the_duty_file_does(people, signed_in):
+    office, year = signed_in(people.insider), timezone.localdate().year - 1
+    assert "受邀" not in printed(office, reverse("term_table"))
+    DutyYear.objects.create(congress=people.town, mandate=people.deputy_mandate, year=year, invited=4, came=3)
+    words, address = "受邀4次，参加3次", reverse("term_table")
+    assert words in [told.attended for told in DutyFile(people.deputy_mandate, people.insider).years]
+    for text in (office.get(address).text, printed(office, address), excel(office, address)):
+        assert text.count(words) == 1

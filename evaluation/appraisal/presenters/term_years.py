@@ -15,7 +15,6 @@ from evaluation.appraisal.presenters.file_year import FileYear
 from evaluation.appraisal.queries import has_left, rows_visible_to
 from evaluation.appraisal.states import COMMENDED, AppraisalState
 from evaluation.core.wording import join_clauses
-from evaluation.duty.models import DutyYear
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Assessment, Plan
@@ -55,7 +54,6 @@ def years_of(
     years = _Years(mandates, reader)
     if mandates:
         years.add_points()
-        years.add_attendance()
         years.add_assessments(left_out=left_out)
         years.add_imported()
     return {mandate.pk: years.by_deputy[mandate.deputy_id] for mandate in mandates}
@@ -101,8 +99,17 @@ class _Years:
         self.reader = reader
         self.mandates = {mandate.deputy_id: mandate for mandate in mandates}
         self.by_deputy = {mandate.deputy_id: _empty_years(mandate) for mandate in mandates}
-        seats = Mandate.objects.filter(deputy__in=self.mandates).values_list("pk", "deputy", "term__number", "level")
-        self.seats = {pk: _Seat(deputy, number, level) for pk, deputy, number, level in seats}  # of any term and level
+        self.seats: dict[int, _Seat] = {}  # of any term and level
+        seats = Mandate.objects.filter(deputy__in=self.mandates)
+        attendance = (f"duty_years__{name}" for name in ("year", "invited", "came", "excused"))  # spares a query
+        for pk, deputy, term, level, year, invited, came, excused in seats.values_list(
+            "pk", "deputy", "term__number", "level", *attendance
+        ):
+            seat = self.seats[pk] = _Seat(deputy, term, level)
+            if not self._is_of_other_term(seat) and (told := self.by_deputy[deputy].get(year)):
+                told.invited += invited
+                told.came += came
+                told.excused += excused
 
     def _year(self, seat: _Seat, year: int) -> FileYear | None:
         """Return the year in which a report made in this seat is told, if any.
@@ -154,15 +161,6 @@ class _Years:
                 if code and total not in {"", told.points}:  # the band is not that of the points
                     words = _("Appraised at %(total)s: %(band)s") if band else _("Appraised at %(total)s")
                     told.band = words % {"total": total, "band": band}
-
-    def add_attendance(self) -> None:
-        seats = [pk for pk, seat in self.seats.items() if not self._is_of_other_term(seat)]
-        totals = DutyYear.objects.filter(mandate__in=seats).values_list("mandate", "year", "invited", "came", "excused")
-        for mandate, year, invited, came, excused in totals:
-            if told := self.by_deputy[self.seats[mandate].deputy].get(year):
-                told.invited += invited
-                told.came += came
-                told.excused += excused
 
     def add_assessments(self, *, left_out: bool) -> None:
         congress_id = next(iter(self.mandates.values())).term.congress_id

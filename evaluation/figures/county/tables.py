@@ -1,6 +1,5 @@
 """The tables of the sum, for its page and for the 汇总表 in Excel. An empty cell is a figure that nobody stated."""
 
-import functools
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -386,7 +385,6 @@ def results_table(
     scale: Scale, totals: Sequence[UnnamedTotal], *, of_ratings: bool = False, of_voters: bool = False
 ) -> Sheet:
     """`totals` end with their sum, which tells the columns."""
-    share_of = functools.partial(better_share, of_voters=of_voters)
     voted, graded = totals[-1].scale, [grade for grade, count in totals[-1].grades if count]
     heading = [_("Reporting office"), _("Ratings of deputies") if of_ratings else _("Deputies rated")]
     if voted:
@@ -397,7 +395,8 @@ def results_table(
         [
             total.office,
             total.deputies,
-            *([*map(dict(total.votes).get, voted), total.abstained, _percent(share_of(total))] if voted else ()),
+            *[*map(dict(total.votes).get, voted), total.abstained] * bool(voted),
+            *[_percent(better_share(total, of_voters=of_voters))] * bool(voted),
             *map(dict(total.grades).get, graded),
         ]
         for total in totals

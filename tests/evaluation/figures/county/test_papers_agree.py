@@ -1,0 +1,136 @@
+"""A town's report, its return and the county's sum tell the same, and say what they leave out."""
+
+import html
+import io
+import re
+from dataclasses import replace
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+from openpyxl import load_workbook
+
+from evaluation.figures.county.account import account_of
+from evaluation.figures.models import OfficeReturn
+from evaluation.figures.returns.actions import confirm_deputies, store_return
+from evaluation.figures.returns.contents import LevelFigures, NamedResult, UnnamedTotal
+from evaluation.plan.models import Plan
+from evaluation.plan.states import PlanState
+from evaluation.rectification.actions import add_item
+from evaluation.result.models import GradeCount, Result
+from evaluation.roster.models import Term
+from tests.evaluation.figures.county.test_what_leaves import hears, sends, summary_rows, votes
+from tests.evaluation.single.typed import words_in
+from tests.factories import make_plan
+from tests.people import make_deputy, sign_in
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def year():
+    return timezone.localdate().year
+
+
+def report_of(browser, plan):
+    return words_in(browser.get(reverse("paper", args=[plan.code, "upward"])))
+
+
+def download_offered(browser, **asked):
+    link = re.search(r'href="([^"]*format=xlsx[^"]*)"', browser.get(reverse("own_return"), asked).text)[1]
+    sheet = load_workbook(io.BytesIO(browser.get(html.unescape(link)).content)).active
+    return [[cell for cell in row if cell is not None] for row in sheet.values]
+
+
+def test_the_sum_divides_by_those_present_as_the_towns_report_does_or_names_its_base(people, year):
+    grading = {
+        "base": "present",
+        "steps": [{"grade": "满意", "counts": ["满意"], "op": ">", "share": "1/2"}],
+        "otherwise": "不满意",
+    }
+    plan, scheme = (
+        make_plan(office, "county", year, grading=grading, report_to="presidium")
+        for office in (people.town, people.district)
+    )
+    Plan.objects.filter(pk=scheme.pk).update(state=PlanState.SENT_DOWN)
+    hears(plan, people.term, "town", 20, 21, 22, grade="满意")
+    GradeCount.objects.filter(grade="优秀").update(grade="满意")
+    GradeCount.objects.filter(grade="称职").update(grade="基本满意")
+    Result.objects.update(due=35, present=35, base=35)
+    assert "的60%（基数105）" in report_of(sign_in(people.insider), plan)
+    contents, county = account_of(people.town, year).own.in_full, sign_in(people.superior)
+    store_return(sender=people.town, contents=contents, by=people.superior)
+    assert "满意63票次，占参评人数的60%" in words_in(county.get(reverse("county_report")))
+    assert ["合计", 3, 63, 21, 0, 60, 3] in summary_rows(county)
+    assert "满意占参评人数比例" in county.get(reverse("subordinates")).text
+    total = UnnamedTotal("白石镇", "town", 3, (("满意", 63), ("基本满意", 21)))
+    sends(people, people.neighbour, year, unnamed=(total,))
+    assert "满意126票次，占有效票（含弃权）的75%" in words_in(county.get(reverse("county_report")))
+    rows = summary_rows(county)
+    assert "满意占有效票（含弃权）比例" in str(rows)
+    assert ["青禾镇", 3, 63, 21, 0, 75, 3] in rows
+
+
+def test_the_towns_report_gives_the_figures_stated_for_its_return(people, year):
+    plan, town = make_plan(people.town, year=year, report_to="higher"), sign_in(people.insider)
+    hears(plan, people.term, "town", 20, 21, 22)
+    add_item(assessment=plan.assessments.first(), source="question", problem="调研不深", by=people.insider)
+    assert "全年" not in report_of(town, plan)
+    stated = {"meetings": 2, "voters": 61, "problems_raised": 7, "problems_solved": 5}
+    stated |= {"town_deputies": 40, "town_reported": 8, "town_reported_in_term": 30}
+    assert town.post(reverse("own_figures"), stated).status_code == 302
+    report = report_of(town, plan)
+    assert "全年召开代表述职会议2场，参加评议的选民61人次。" in report
+    assert "镇人大代表共40名，全年述职8名，本届以来累计已有30名述职，占75%。" in report
+    assert "今年述职3名" not in report
+    assert "全年共提出问题7项，已解决5项。" in report
+    assert "共1项" not in report
+    town.post(reverse("own_figures"), {"problems_raised": 7})
+    report = report_of(town, plan)
+    assert ("全年共提出问题7项" in report, "全年述职" in report, "全年召开" in report) == (True, False, False)
+
+
+def test_a_corrected_return_names_those_whom_the_first_one_named(people, year):
+    town = sign_in(people.insider)
+    hears(make_plan(people.town, year=year), people.term, "district", 20, 21)
+    assert [row for row in download_offered(town, names="yes") if "代表20" in row and 20 in row]
+    GradeCount.objects.filter(count=20).update(count=19)
+    assert [row for row in download_offered(town) if "代表20" in row and 19 in row]
+    for names in ("no", "yes", "none"):
+        download_offered(town, names=names)
+        assert town.get(reverse("own_return")).context["page"].names == names
+
+
+def test_a_return_that_is_released_again_keeps_its_named_results(people, year):
+    town = sign_in(people.insider)
+    hears(make_plan(people.town, year=year), people.term, "district", 20, 21)
+    for asked in ({"names": "yes"}, {}):
+        shown = town.get(reverse("own_return"), asked).context
+        town.post(shown["page"].address, {"seen": shown["seen"]})
+        GradeCount.objects.filter(count=20).update(count=19)
+    assert [row.votes[0][1] for row in OfficeReturn.objects.last().contents.named] == [19, 21]
+
+
+def test_the_county_keeps_named_results_through_a_correction(people, year):
+    rows = [NamedResult("青禾镇", f"代表{best}", "district", votes=votes(best)) for best in (20, 21, 22)]
+    county = sign_in(people.superior)
+    for first in (rows[0], replace(rows[0], votes=votes(19))):
+        sends(people, people.town, year, named=(first, *rows[1:]))
+        assert ["青禾镇", 3, first.votes[0][1] + 43] in [row[:3] for row in summary_rows(county)]
+
+
+def test_names_that_are_not_confirmed_are_told_before_the_return_leaves_without_them(people, year):
+    term = Term.objects.create(
+        congress=people.district, number=5, started_on=timezone.localdate().replace(month=1, day=1)
+    )
+    seat, county = make_deputy(people.district, term, "闻书远", level="district"), sign_in(people.superior)
+    named = tuple(NamedResult("青禾镇", name, "district") for name in ("闻书远", "霍青"))
+    sends(people, people.town, year, levels=(LevelFigures("district", reported=2),), named=named)
+    for page in (county.get(reverse("subordinates")), county.get(reverse("own_return"), {"format": "xlsx"})):
+        assert "闻书远（青禾镇）、霍青（青禾镇）" in page.text
+        assert reverse("returned_deputies") in page.text
+    assert "闻书远" not in str(download_offered(county))
+    stored = OfficeReturn.objects.get().pk
+    confirm_deputies(congress=people.district, answers={(stored, 0): seat.pk, (stored, 1): None}, by=people.superior)
+    assert "尚未确认" not in county.get(reverse("own_return")).text
+    assert "闻书远" in str(download_offered(county))

@@ -52,5 +52,6 @@ def _cell(row: DeputyTerm, year: int) -> str:
     told = row.years.get(year)
     if told is None:
         return row.report_in(year)
-    measures = [told.attended * bool(told.invited), told.points and f"积分{told.points}", told.band_in_words]
+    attended = told.attended.replace("，", "\n") * bool(told.invited)  # a year's column is narrow
+    measures = [attended, told.points and f"积分{told.points}", told.band_in_words]
     return "\n".join(filter(None, [row.report_in(year), *measures]))

@@ -162,5 +162,6 @@ def test_the_table_tells_attendance_as_the_duty_file_does(people, signed_in):
     DutyYear.objects.create(congress=people.town, mandate=people.deputy_mandate, year=year, invited=4, came=3)
     words, address = "受邀4次，参加3次", reverse("term_table")
     assert words in [told.attended for told in DutyFile(people.deputy_mandate, people.insider).years]
-    for text in (office.get(address).text, printed(office, address), excel(office, address)):
+    for text in (office.get(address).text, excel(office, address)):
         assert text.count(words) == 1
+    assert "受邀4次 参加3次" in printed(office, address)

@@ -26,6 +26,7 @@ def test_results_are_announced_from_the_run_sheet(hall: Make, signed_in: SignedI
     assert told.headers["Location"] == reverse("run_sheet", args=[here.meeting.code])
     said = browser.get(sheet).content.decode()
     assert "83.3%" in said
+    assert "data-print>打印这一页<" in said, "the browser prints the page, not the sheet that is signed"
     assert here.poll.book_sha256 in said
     wall = Client().get(reverse("wall", args=[here.meeting.code])).content.decode()
     assert "url(#wall-g1)" in wall

@@ -6,15 +6,18 @@ Both check the `lock_version` that the writer saw: two clerks never overwrite ea
 from collections.abc import Mapping
 from typing import Any
 
+from django.utils import timezone
+
 from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_words
 from evaluation.plan.actions.common import LONG_REASON, reason_given, replace_items, replace_schedule, with_changes
 from evaluation.plan.errors import FrozenRule, InvalidPlan, NothingAmended, VoteFixesRules
-from evaluation.plan.models import Amendment, Plan
+from evaluation.plan.models import Amendment, Plan, SchemeText
 from evaluation.plan.parameters import FROZEN, OF_THE_BALLOT, PARAMETERS, Rules
 from evaluation.plan.parties import lawful_ballot
 from evaluation.plan.queries import has_printed_ballots, schedule_of
+from evaluation.plan.recognition import clean
 from evaluation.plan.transitions import AMEND, EDIT
 from evaluation.plan.validation import Schedule, find_errors
 from evaluation.roster.models import Membership
@@ -33,10 +36,12 @@ def edit_plan(
     schedule: Schedule | None = None,
     title: str | None = None,
     step: str = "",
+    own_text: str | None = None,
 ) -> Logged[Plan]:
     """Save the given parts; None leaves a part unchanged. `step` is the drafting page to mark as done.
 
     `parameters` maps a key to {"value": …, "basis": where the local rule stands}. Raises ChangedMeanwhile, InvalidPlan.
+    `own_text`: of a copied plan, the text that stands in the place of the composed one; empty for none.
     """
     if plan.lock_version != lock_version:
         raise ChangedMeanwhile
@@ -49,6 +54,12 @@ def edit_plan(
         replace_items(plan, items)
     if schedule is not None:
         replace_schedule(plan, dates)
+    if own_text is not None and plan.copied_from_id:
+        SchemeText.objects.filter(plan=plan).delete()
+        if text := clean(own_text):
+            SchemeText.objects.create(
+                plan=plan, text=text, pasted=own_text, is_of_record=True, confirmed_at=timezone.now()
+            )
     plan.parameters = _with_lawful_majority(plan, merged)
     plan.title = (title or "").strip() or plan.title
     if step and step not in plan.steps_done:

@@ -1,21 +1,26 @@
 """The plan as running text, with fields for the parts that vary between plans."""
 
+import re
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any, NamedTuple
 
-from django.forms import Textarea, TextInput
+from django.forms import Textarea, TextInput, ValidationError
 from django.forms.boundfield import BoundField
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
+from documents.forms.limits import WHOLE_TEXT, LongTextField
 from documents.templates.blanks import Blank, Line, text_with_blanks
 from evaluation.plan.forms.drawing_up import DetailsForm
-from evaluation.plan.forms.rules import RulesForm
+from evaluation.plan.forms.rules import RulesForm, VersionForm
 from evaluation.plan.kinds import Kind
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.scheme import implementation_plan, schedule_row
 from evaluation.plan.parameters import PARAMETERS
 from evaluation.plan.queries import rules_of, schedule_of
+from evaluation.plan.recognition.text import SchemeText, clean
+from evaluation.plan.schemes.of_record import former_text, own_scheme
 from evaluation.plan.validation import stages_of
 
 ITEMS, DAYS = "述职内容", "时间"
@@ -32,6 +37,7 @@ RULES = {  # by the placeholder of the paper
 DEPUTIES = "代表人数"  # chosen after the text
 SHORTEST = 8
 IN_A_LINE = 30  # characters; a longer text gets several lines
+_DATED = re.compile(r"[\d〇○零一二三四五六七八九十]\s*[年月日届]|20\d\d")
 
 
 class WithoutBasis(RulesForm):
@@ -113,6 +119,37 @@ class WritingForm(DetailsForm, WithoutBasis):
             return part.words
         seen.add(part.name)
         return [self["items" if part.name == ITEMS else RULES[part.name]]]
+
+
+class OwnTextForm(VersionForm):
+    """The office's text of the plan that this one was copied from. It is only proposed until it is saved."""
+
+    own_text = LongTextField(
+        label=gettext_lazy("Plan text"),
+        help_text=gettext_lazy("Leave it empty to have the plan composed from its rules."),
+        required=False,
+        longest=WHOLE_TEXT,
+        widget=Textarea({"rows": 30, "lang": "zh-Hans"}),
+    )
+
+    def __init__(self, data: Any = None, *, plan: Plan) -> None:
+        self.plan, self.former, saved = plan, former_text(plan), own_scheme(plan)
+        text = saved.pasted if saved else self.former
+        super().__init__(data, initial={"lock_version": plan.lock_version, "own_text": text})
+
+    def clean_own_text(self) -> str:
+        text: str = self.cleaned_data["own_text"]
+        year = SchemeText(clean(text)).title_year
+        if year and year != self.plan.year and year == SchemeText(clean(self.former)).title_year:
+            raise ValidationError(_("The title still says %(year)s. Change it and the other dates.") % {"year": year})
+        return text
+
+    def to_check(self) -> list[str]:
+        """Return the paragraphs that are as they were, and hold a date or the name of somebody on the former list."""
+        listed = self.plan.copied_from.assessments.select_related("mandate__deputy") if self.plan.copied_from else ()
+        names, former = [about.subject.plain_name for about in listed], set(self.former.splitlines())
+        kept = (line for line in (self["own_text"].value() or "").splitlines() if line in former)
+        return [line for line in kept if _DATED.search(line) or any(name in line for name in names)]
 
 
 def _text(plan: Plan) -> list[Line]:

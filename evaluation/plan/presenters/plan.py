@@ -38,7 +38,7 @@ from evaluation.plan.queries import (
     taking_part,
 )
 from evaluation.plan.schemes.from_text import read
-from evaluation.plan.schemes.of_record import own_scheme
+from evaluation.plan.schemes.of_record import has_former_text, own_scheme
 from evaluation.plan.selection.proposal import left_off
 from evaluation.plan.selection.reviewers import Reviewing
 from evaluation.plan.states import Delivery, Participation, PlanState, Source, Stage
@@ -196,6 +196,10 @@ class PlanPage:
     @cached_property
     def own_scheme(self) -> SchemeText | None:
         return own_scheme(self.plan)
+
+    @cached_property
+    def has_former_text(self) -> bool:
+        return self.can["edit_plan"] and has_former_text(self.plan)
 
     @property
     def sets_delivery(self) -> bool:

@@ -8,10 +8,14 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from django.db.models import QuerySet
+
+from documents.finals import read_upload
+from documents.finals.changes import LABELS
 from documents.layout.plain_text import text_as_word
 from evaluation.plan.models import Plan, SchemeText
 from evaluation.plan.recognition import text as recognition
-from evaluation.plan.states import Source
+from evaluation.plan.states import PlanState, Source
 
 FILE_NAME = "实施方案.docx"
 
@@ -58,3 +62,27 @@ def scheme_of_record(plan: Plan) -> SchemeFile | None:
         return SchemeFile(FILE_NAME, text_as_word(scheme.pasted or scheme.text))
     with scheme.file.open("rb") as file:
         return SchemeFile(scheme.file_name, file.read())
+
+
+def has_former_text(plan: Plan) -> bool:
+    """Return whether the plan that this one was copied from had a text of the office's own."""
+    former = plan.copied_from if plan.state == PlanState.DRAFT else None
+    return former is not None and (own_scheme(former) is not None or _read_finals(former).exists())
+
+
+def former_text(plan: Plan) -> str:
+    """Return that text: the last final version that is no scan, else the office's own scheme, else nothing."""
+    if plan.copied_from is None:
+        return ""
+    if final := _read_finals(plan.copied_from).last():
+        paper = final.files.get()
+        with paper.file.open("rb") as file:
+            lines = read_upload([(paper.file_name, file.read())]).lines or ()
+        return "\n".join(line for line in lines if not line.startswith(tuple(LABELS.values())))
+    scheme = own_scheme(plan.copied_from)
+    return scheme.pasted or scheme.text if scheme else ""
+
+
+def _read_finals(plan: Plan) -> QuerySet[Any]:
+    """The archive comes later, and is reached by its relation only."""
+    return plan.final_versions.filter(key="plan", withdrawn_because="", comparison__isnull=False, files__isnull=False)

@@ -271,9 +271,12 @@ def copy_plan(request: MemberRequest, code: str) -> HttpResponse:
 
 def _copied(request: MemberRequest, plan: Plan, copy: Plan) -> HttpResponse:
     """Go on as last year: to sending down, or to the deputies."""
-    step = PlanPage(copy, request.membership).open_step
+    page = PlanPage(copy, request.membership)
+    step = page.open_step
     if plan.state == PlanState.SENT_DOWN and step == "choose_deputies":
         messages.success(request, _("The new plan has last year's rules and updated dates."))
+        if page.has_former_text:  # the page that sends it down does not offer the text
+            return redirect("plan", copy.code)
         return redirect(reverse("send_down", query={"year": copy.year}))
     messages.success(request, _("The new plan has last year's rules and updated dates. Now choose the deputies."))
     return redirect(step, copy.code)

@@ -54,6 +54,7 @@ class FeedbackLetter(OfDeputy, Deadlines):
     number: int = 1  # a further letter gives only what was passed on after the earlier ones
     as_handed_over: tuple[tuple[str, tuple[str, ...]], ...] = ()  # the fields for what was said, as on its day
     by_office: bool = False  # no leader of a group tells the result, so no group signs
+    unrated: bool = False  # the deputy reported in writing, and the plan has no vote on that
 
     def without_progress(self) -> "FeedbackLetter":
         """The office may read, word or withdraw an opinion after the letter went out."""
@@ -81,11 +82,11 @@ class FeedbackLetter(OfDeputy, Deadlines):
 
     @property
     def occasion(self) -> Annotated[str, P("反馈缘由", "which meeting, and who voted on what")]:
-        return feedback.occasion(self)
+        return feedback.without_a_vote(self.round) if self.unrated else feedback.occasion(self)
 
     @property
     def result(self) -> Annotated[str, P("结果表述", "the votes and the grade, as a sentence")]:
-        return feedback.your_result(self.round, self.counts, self.grade)
+        return "" if self.unrated else feedback.your_result(self.round, self.counts, self.grade)
 
     @property
     def your_votes(self) -> Annotated[str, P("得票情况", "the ballots, the votes that were given, and the grade")]:
@@ -93,7 +94,7 @@ class FeedbackLetter(OfDeputy, Deadlines):
 
     @property
     def corrected(self) -> Annotated[str, P("计票更正", "corrections of these figures; may be empty")]:
-        if self.number > 1:
+        if self.number > 1 or self.unrated:
             return ""
         return self.corrections + self.told * (self.round.is_corrected and bool(self.recorded or self.round.announced))
 
@@ -103,7 +104,7 @@ class FeedbackLetter(OfDeputy, Deadlines):
 
     @property
     def has_parts(self) -> Annotated[bool, P("分节", "the letter gives more than the result")]:
-        return self.number == 1 and bool(self.comments or self.opinions)
+        return self.number == 1 and not self.unrated and bool(self.comments or self.opinions)
 
     @property
     def sender(
@@ -114,7 +115,7 @@ class FeedbackLetter(OfDeputy, Deadlines):
 
     @property
     def told(self) -> Annotated[str, P("结果告知", "how the result is made known")]:
-        return self.announcement if self.recorded else was_told_to_you(self.round)
+        return self.announcement if self.recorded or self.unrated else was_told_to_you(self.round)
 
     @property
     def other_comments(

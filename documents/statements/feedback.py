@@ -29,6 +29,12 @@ def title(letter: "FeedbackLetter") -> str:
             assert_never(kind)
 
 
+def without_a_vote(shared: "Round") -> str:
+    """What stands in the place of `occasion` for a deputy who is not rated."""
+    words = hall_words(shared)
+    return f"{words.you}以书面形式{words.speak}，按照实施方案不参加{words.vote}。现将有关意见反馈如下。"
+
+
 def occasion(letter: "FeedbackLetter") -> str:
     """Which meeting, how the subject reported there, and who voted."""
     shared, words = letter.round, hall_words(letter.round)
@@ -92,7 +98,7 @@ def opinions(letter: "FeedbackLetter") -> tuple[PartRow, ...]:
         (f"{who}提出的问题和建议", _listed(letter.problems)),
         (f"{who}提出的其他意见", _listed(tuple(others))),
     )
-    return numbered(parts, after=(letter.number == 1) + bool(letter.comments))
+    return numbered(parts, after=(letter.number == 1 and not letter.unrated) + bool(letter.comments))
 
 
 def with_wordings(title: str, wordings: Collection[str]) -> str:
@@ -152,7 +158,7 @@ def other_comments(letter: "FeedbackLetter") -> str:
     words = letter.round.words
     if others := _not_given(letter.withheld, letter.unread):
         return f"{'另有' if letter.remarks else f'{words.ballot}上有'}{others}。"
-    if letter.heard:
+    if letter.heard or letter.unrated:
         return ""
     return f"除{words.vote}结果外，没有其他意见向{words.you}反馈。"
 

@@ -13,6 +13,7 @@ from evaluation.core.wording import join_words
 from evaluation.meeting.models import Meeting
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.registry import Entry
+from evaluation.plan.queries import is_unrated
 from evaluation.plan.relations import oneself
 from evaluation.result.queries import own_untold, with_readable_words
 from evaluation.roster.accounts.lapsing import in_force
@@ -31,7 +32,7 @@ def may_read(by: Membership, plan: Plan | None, entry: Entry | KeptCopy) -> bool
     """
     if entry.meeting_code:
         return _reads_meeting((by, entry.meeting_code))
-    if entry.kind in ABOUT_A_RESULT:
+    if entry.kind in ABOUT_A_RESULT and not _has_no_vote(entry.assessment):
         return _reads_result((by, entry.assessment))
     if entry.assessment:
         in_charge = by.role == Role.ORGANISER or entry.assessment.group_id == by.group_id
@@ -42,6 +43,11 @@ def may_read(by: Membership, plan: Plan | None, entry: Entry | KeptCopy) -> bool
         own = own_untold(by).filter(assessment__plan__congress=by.congress_id)
         return by.role == Role.ORGANISER and not (entry.kind == "county_report" and own.exists())
     return _is_disinterested(by, plan, entry.kind)
+
+
+def _has_no_vote(about: Assessment | None) -> bool:
+    """Its letter holds opinions alone, and has the readers of their summary."""
+    return about is not None and is_unrated(about) and not hasattr(about, "result")
 
 
 @once_per_page

@@ -13,7 +13,7 @@ from django.utils.formats import date_format
 from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 
-from evaluation.archive.queries import open_further_ratings, without_result
+from evaluation.archive.queries import off_the_ballot, open_further_ratings, without_result
 from evaluation.core.todos import title_of, todos_in, wanted
 from evaluation.core.wording import join_words, labelled
 from evaluation.meeting.states import MeetingState
@@ -33,6 +33,7 @@ from evaluation.rectification.queries import open_items
 from evaluation.report import todos as report
 from evaluation.report.states import ReportState
 from evaluation.result import todos as result
+from evaluation.result.letters import unrated_with_letter
 from evaluation.result.models import Result
 from evaluation.result.queries import last_day_to_object
 from evaluation.result.states import ResultState
@@ -189,11 +190,13 @@ def still_heard(plan: Plan) -> list[str]:
 
 
 def without_letter(plan: Plan) -> list[Assessment]:
-    """Who only heard their result in the hall, where the plan gives feedback: the archive makes no letter for them."""
+    """Who only heard their result in the hall, or has opinions but no vote: the archive makes no letter for them."""
     if Stage.FEEDBACK in plan.on_paper or not has_step(plan, Stage.FEEDBACK):
         return []
+    unrated = unrated_with_letter(taking_part(plan).filter(pk__in=off_the_ballot()))
     heard = taking_part(plan).filter(
-        result__state=ResultState.ANNOUNCED, result__notified_at__isnull=False, result__feedback_text=""
+        Q(result__state=ResultState.ANNOUNCED, result__notified_at__isnull=False, result__feedback_text="")
+        | Q(pk__in=[about.pk for about in unrated])
     )
     kept = plan.papers.filter(kind="feedback_letter", assessment__isnull=False, is_obsolete=False)
     lacking = heard.exclude(pk__in=kept.values("assessment")).exclude(review_steps__step="letter")

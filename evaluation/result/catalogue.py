@@ -16,7 +16,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.facts import vocabulary_of
 from evaluation.plan.papers.registry import Entry, Offer, departed_papers, deputy_papers, meeting_papers, plan_papers
 from evaluation.plan.states import Stage
-from evaluation.result.letters import letters_of
+from evaluation.result.letters import letters_of, unrated_with_letter
 from evaluation.result.models import Result, VoterRemark
 from evaluation.result.papers.outgoing import (
     chosen_projects,
@@ -32,6 +32,7 @@ from evaluation.result.papers.results import (
     objection_answer,
     result_sheet,
     tally_sheet,
+    unrated_letter,
 )
 from evaluation.result.queries import has_letter, results_of
 from evaluation.result.raised_counts import has_worded_opinion
@@ -88,6 +89,8 @@ def feedback(assessment: Assessment) -> Iterator[Offer]:
     answered = Count("objections", filter=Q(objections__answered_at__isnull=False))
     result = Result.objects.filter(assessment=assessment).annotate(answered=answered).order_by("pk").first()
     if result is None:
+        if unrated_with_letter([assessment]):
+            yield Offer("feedback_letter", partial(unrated_letter, assessment))
         return
     result.assessment = assessment  # with its plan, which is read already
     if not has_letter(result):

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from django.db.models import Count
 
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import rules_of
+from evaluation.plan.queries import is_unrated, rules_of
 from evaluation.plan.states import Process, Stage
 from evaluation.plan.steps import has_step
 from evaluation.result.grading.from_count import corrections_for
@@ -71,6 +71,13 @@ def awaits_first_letter(plan: Plan) -> bool:
     rules = rules_of(plan)
     is_asked = rules.hands_over_letters and rules.announce == "on_the_spot" and Stage.FEEDBACK in rules.stages
     return is_asked and plan.process == Process.CYCLE and Stage.FEEDBACK not in plan.on_paper
+
+
+def unrated_with_letter(assessments: Iterable[Assessment]) -> list[Assessment]:
+    """Return those of these, who have no result, that get none by the plan's rule but have something to be told."""
+    unrated = [about for about in assessments if is_unrated(about)]
+    entries = passed_on([about.pk for about in unrated]) if unrated else {}
+    return [about for about in unrated if entries[about.pk]]
 
 
 def letters_to_hand_over(results: Iterable[Result]) -> dict[int, int]:

@@ -35,6 +35,8 @@ def as_delivered(assessment: Assessment, make: Callable[[], Paper], going_out_on
 
 def _dated(assessment: Assessment, letter: FeedbackLetter, going_out_on: date | None) -> FeedbackLetter:
     """Figures that were corrected since are not those that were delivered: they keep the day of the correction."""
+    if letter.unrated:
+        return replace(letter, made_on=going_out_on)
     if letter.made_on is None and going_out_on:
         return feedback_letter(Result.objects.get(assessment=assessment), to_tell_on=going_out_on, number=letter.number)
     if letter.made_on is None or letter.round.is_corrected or corrections_for(assessment.result):

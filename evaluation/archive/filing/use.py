@@ -65,7 +65,7 @@ def may_have_been_used(entry: Entry) -> bool:
 
 def had_feedback(about: Assessment) -> bool:
     """More than hearing the result in the hall."""
-    if about.result.notified_at is None:
+    if not hasattr(about, "result") or about.result.notified_at is None:
         return False
     is_on_paper = Stage.FEEDBACK in about.plan.on_paper or about.review_steps.filter(step="letter").exists()
     is_written = bool(about.result.feedback_text) or about.result.handovers.exists()

@@ -79,7 +79,7 @@ from evaluation.result.queries import (
     results_of,
     time_to_object_from,
 )
-from evaluation.result.raised.gathering import BALLOT, Raised, RaisedState
+from evaluation.result.raised.gathering import BALLOT, Raised, RaisedState, passed_on
 from evaluation.result.raised_counts import as_told
 from evaluation.result.states import ResultState
 from evaluation.result.transitions import ANSWER
@@ -381,6 +381,17 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
     letter = replace(letter.without_result(), comments=sent.evaluation) if number > 1 else letter
     letter = with_kept_facts(letter, sent.handover.facts, len(corrections)) if sent.handover else letter
     return letter.as_signed_on(letter.made_on) if letter.made_on else replace(letter, **letter.deadlines_on(None))
+
+
+def unrated_letter(assessment: Assessment) -> FeedbackLetter:
+    """反馈意见书 of a deputy who reported in writing and is not rated: all that was passed on. No day is on record."""
+    shared = round_of(assessment.plan, [assessment])
+    entries = passed_on([assessment.pk])[assessment.pk]
+    told = [Told(raised.key, raised.source, raised.nature, raised.title, raised.wording) for raised in entries]
+    return FeedbackLetter(
+        round=shared, made_on=None, met_on=None, counts="", grade="", comments="", written=True, unrated=True,
+        by_office=True, **about(assessment), **_said(told, in_office_words(assessment)),
+    )  # fmt: skip
 
 
 @FACTS_TO_KEEP.append

@@ -7,6 +7,7 @@ from django.db.models.functions import Cast, Concat
 
 from evaluation.core import jobs
 from evaluation.core.models import Job
+from evaluation.opinion.actions import carry_over_opinions
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import taking_part
 from evaluation.plan.states import Stage
@@ -60,3 +61,5 @@ def deploy_some(assessments: Sequence[Assessment], system: Membership) -> None:
         open_reports(assessments=assessments, by=system)
     if Stage.DEPLOYMENT in stages:
         carry_over_items(assessments=assessments, by=system)
+    if Stage.OPINIONS in stages and assessments[0].plan.is_year:
+        carry_over_opinions(assessments=assessments, by=system)

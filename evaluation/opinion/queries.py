@@ -25,6 +25,7 @@ from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
 ARCHIVED = (PlanState.SEALED, PlanState.FINISHED)
+CARRIED = Q(is_imported=True, collector=None)  # copied from the year in which the deputy did not report
 ALSO_COUNTED: list[Callable[[], Q]] = []
 """Letters come later, and register here: which opinions count although they are not released."""
 
@@ -219,8 +220,8 @@ def closing_of(assessment: Assessment) -> CollectionClosing | None:
 
 
 def last_heard(*assessments: Assessment) -> date | None:
-    """The day of the last opinion about any of them. One that is set aside does not count."""
-    heard = Opinion.objects.filter(assessment__in=assessments).exclude(state=OpinionState.SET_ASIDE)
+    """The day of the last opinion about any of them. One that is set aside or carried over does not count."""
+    heard = Opinion.objects.filter(~CARRIED, assessment__in=assessments).exclude(state=OpinionState.SET_ASIDE)
     day: date | None = heard.aggregate(last=Max("heard_on"))["last"]
     return day
 

@@ -1,5 +1,6 @@
 from evaluation.opinion.actions.add_opinion import add_opinion
 from evaluation.opinion.actions.arrange_opinions import Placing, arrange_opinions
+from evaluation.opinion.actions.carry_over import carry_over_opinions
 from evaluation.opinion.actions.close_collection import close_collection, reopen_collection
 from evaluation.opinion.actions.correct_opinion import correct_opinion
 from evaluation.opinion.actions.import_opinions import OpinionRow, import_opinions
@@ -25,6 +26,7 @@ __all__ = [
     "add_opinion",
     "add_topic_words",
     "arrange_opinions",
+    "carry_over_opinions",
     "close_collection",
     "close_poster",
     "correct_opinion",

@@ -56,7 +56,8 @@ def entries_about(assessment: Assessment) -> Iterator[str]:
     entered = {
         _("a duty report"): Q(report__versions__submitted=True)
         | Q(report__draft__gt="", report__saved_by__role__in=SUBJECT_ROLES),
-        _("opinions from voters"): Q(opinions__isnull=False),
+        _("opinions from voters"): Q(opinions__is_imported=False)
+        | Q(opinions__collector__isnull=False),  # not those that were carried over
         _("a place on a meeting's agenda"): Q(agenda_items__isnull=False, agenda_items__left_at=None),
         _("rectification items"): Q(items__isnull=False),
         _("an issued or uploaded document"): Q(papers__letter__isnull=False) | Q(papers__uploaded=True),
@@ -75,6 +76,7 @@ def delete_assessment(assessment: Assessment) -> None:
 def clear_assessment(assessment: Assessment) -> None:
     """Delete what the plan's launch and the steps for all deputies made for each."""
     delete_files(assessment.papers.all())
+    assessment.opinions.filter(is_imported=True, collector=None).delete()
     assessment.topics.all().delete()
     assessment.posters.all().delete()
     assessment.collectionclosings.all().delete()

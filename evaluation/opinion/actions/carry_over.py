@@ -1,0 +1,47 @@
+"""Opinions follow a deputy who did not report in the year in which they were collected."""
+
+from collections.abc import Sequence
+
+from django.db.models import F
+
+from evaluation.core.actions import atomic_action
+from evaluation.core.audit import log_events
+from evaluation.core.todos import refresh
+from evaluation.opinion.models import Opinion
+from evaluation.opinion.queries import CARRIED
+from evaluation.opinion.states import TO_BE_READ, OpinionState
+from evaluation.opinion.transitions import ADD
+from evaluation.plan.models import Assessment
+from evaluation.plan.states import IN_FORCE, Participation
+from evaluation.roster.models import Membership
+
+_COPIED = ("channel", "heard_on", "place", "text", "original", "tags", "is_problem", "is_praise")
+
+
+@atomic_action
+def carry_over_opinions(*, assessments: Sequence[Assessment], by: Membership) -> list[Opinion]:
+    """Copy the standing opinions about each of these who was deferred or replaced when last listed; return the copies.
+
+    The earlier year stays as it is. The copies keep their days, and wait to be read.
+    """
+    plan = assessments[0].plan
+    done = set(Opinion.objects.filter(CARRIED, assessment__in=assessments).values_list("assessment", flat=True))
+    coming = {about.subject.deputy_id: about for about in assessments if about.pk not in done}
+    earlier = Assessment.objects.filter(
+        plan__congress=plan.congress_id, plan__year__lt=plan.year, plan__state__in=IN_FORCE,
+        plan__subjects=plan.subjects, mandate__deputy__in=coming,
+    )  # fmt: skip
+    last = dict(earlier.order_by("plan__year", "pk").values_list("mandate__deputy", "pk"))
+    left = Opinion.objects.filter(
+        assessment__in=last.values(),
+        assessment__participation__in=(Participation.DEFERRED, Participation.REPLACED),
+        state__in=(OpinionState.KEPT, *TO_BE_READ),
+    )
+    copies = Opinion.objects.bulk_create(
+        Opinion(assessment=coming[row.pop("deputy")], state=OpinionState.UNREAD, is_imported=True, **row)
+        for row in left.values(*_COPIED, deputy=F("assessment__mandate__deputy"))
+    )
+    if copies:
+        log_events(by, ADD.name, copies)
+        refresh(Assessment, {copy.assessment_id for copy in copies})
+    return copies

@@ -1,6 +1,6 @@
 """Archives and their background jobs as the rest of the code asks for them."""
 
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.translation import gettext as _
 
 from evaluation.archive.models import Bundle, Supplement
@@ -32,7 +32,14 @@ OF_WORDS = OF_A_MEETING | frozenset(
 
 def plans_visible_to(by: Membership) -> QuerySet[Plan]:
     """Years whose archive a person may look into: the office and the presidium of the congress."""
-    return plans().filter(reader(by)).exclude(state__in=(PlanState.DRAFT, PlanState.SENT_DOWN))
+    return plans().filter(reader(by)).exclude(state=PlanState.DRAFT)
+
+
+def holding_own_untold(by: Membership) -> QuerySet[Plan]:
+    """The plans whose papers give away a result that this person has not been told. A county's report sums its year."""
+    own = own_untold(by).filter(assessment__plan__congress=by.congress_id)
+    summing = Q(state=PlanState.SENT_DOWN, year__in=own.values("assessment__plan__year"))
+    return Plan.objects.filter(Q(pk__in=own.values("assessment__plan")) | summing)
 
 
 def bundles() -> QuerySet[Bundle]:
@@ -41,7 +48,7 @@ def bundles() -> QuerySet[Bundle]:
 
 def bundles_visible_to(by: Membership) -> QuerySet[Bundle]:
     """Not those that hold one's own result while it is untold, as it may be after a correction."""
-    return bundles().filter(plan__in=plans_visible_to(by)).exclude(plan__in=own_untold(by).values("assessment__plan"))
+    return bundles().filter(plan__in=plans_visible_to(by)).exclude(plan__in=holding_own_untold(by))
 
 
 def current_bundle(plan: Plan) -> Bundle | None:
@@ -72,7 +79,8 @@ def without_result() -> QuerySet[Assessment]:
 
 
 def is_sealed(plan: Plan) -> bool:
-    return plan.state in SEALED
+    """A plan that was sent down keeps its state, by which the sum of the returns knows it."""
+    return plan.state in SEALED or (plan.state == PlanState.SENT_DOWN and plan.bundles.exists())
 
 
 def open_further_ratings(plan: Plan) -> list[Plan]:

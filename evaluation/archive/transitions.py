@@ -15,8 +15,8 @@ from evaluation.archive.errors import (
     NotReportedYet,
     Sealed,
 )
-from evaluation.archive.models import KeptCopy, Supplement
-from evaluation.archive.queries import SEALED, bundles, without_result
+from evaluation.archive.models import Bundle, KeptCopy, Supplement
+from evaluation.archive.queries import SEALED, bundles, holding_own_untold, without_result
 from evaluation.core.transitions import Condition, Transition
 from evaluation.core.undoing.way_back import NO_CHANGE, REPEAT, Correction, Ground, Irreversible
 from evaluation.meeting import transitions as meeting
@@ -27,7 +27,6 @@ from evaluation.plan.queries import plans
 from evaluation.plan.relations import office
 from evaluation.plan.states import PlanState, Stage
 from evaluation.plan.steps import in_plan, in_turn
-from evaluation.result.queries import own_untold
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.relations import staff
 from evaluation.roster.states import Role
@@ -38,7 +37,7 @@ of_congress = partial(Transition, rows=Congress.objects.all, who=staff(Role.ORGA
 
 def with_own_untold(by: Membership) -> Q:
     """Sealing would end a colleague's chance to tell them, and a report would name what they may not read."""
-    return Q(pk__in=own_untold(by).filter(assessment__plan__congress=by.congress_id).values("assessment__plan"))
+    return Q(pk__in=holding_own_untold(by))
 
 
 closing = partial(of_year, never=with_own_untold)
@@ -47,20 +46,23 @@ ARCHIVED = [in_plan(Stage.ARCHIVE, "pk"), in_turn(Stage.ARCHIVE, "pk", None)]
 BY_CORRECTION = Correction("archive.correct_bundle")
 
 FILE_PAPER = of_year("archive.file_paper", back=REPEAT)
-ASK_TO_SEAL = closing(
-    "archive.ask_for_sealing", within={PlanState.RUNNING}, not_now=Sealed, needs=ARCHIVED, back=BY_CORRECTION
-)
-SEAL = closing(
-    "archive.seal_bundle",
-    within={PlanState.RUNNING},
+
+_WENT_DOWN = Q(state=PlanState.SENT_DOWN)  # it has no steps
+_sealing = partial(
+    closing,
+    within={PlanState.RUNNING, PlanState.SENT_DOWN},
     not_now=Sealed,
-    needs=ARCHIVED,
-    to=PlanState.SEALED,
+    needs=[
+        *(Condition(needed.holds | _WENT_DOWN, needed.refusal) for needed in ARCHIVED),
+        Condition(~(_WENT_DOWN & Q(pk__in=Bundle.objects.values("plan"))), Sealed),
+    ],
     back=BY_CORRECTION,
 )
+ASK_TO_SEAL = _sealing("archive.ask_for_sealing")
+SEAL = _sealing("archive.seal_bundle", to=PlanState.SEALED, keeps={PlanState.SENT_DOWN})  # see `is_sealed`
 SUPPLEMENT = of_year(
     "archive.file_supplement",
-    within=SEALED,
+    within={PlanState.SENT_DOWN, *SEALED},
     not_now=NothingToSupplement,
     back=Correction("archive.withdraw_supplement"),
 )

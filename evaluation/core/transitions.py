@@ -78,7 +78,7 @@ class Transition(Generic[M]):
     rows      returns the base queryset
     who       who may do it; `never` excludes people even if `who` matches
     within    the allowed source states (empty: any); other states raise `not_now`
-    to        the target state; None leaves it unchanged
+    to        the target state; None leaves it unchanged, and so it is for the states in `keeps`
     needs     further preconditions
     locks     related rows to lock as well, from the plan down; other actions that lock them will wait
     recorded  who may enter it for its owner, or later with its real day (`recording.py`); None: nobody
@@ -93,6 +93,7 @@ class Transition(Generic[M]):
     within: Collection[str] = ()
     not_now: type[Refusal] = NotAllowed
     to: str | None = None
+    keeps: Collection[str] = ()
     needs: Sequence[Condition] = ()
     locks: Sequence[str] = ()
     recorded: recording.Recordable | None = None
@@ -288,7 +289,7 @@ def action(transition: Transition[M]) -> Callable[[Callable[P, Logged[R]]], Call
                     records = True
                     by = given["by"] = recording.begin(transition.name, transition.recorded, row, by, entry)
                 result, facts, about = function(*args, **kwargs)
-                if transition.to is not None:
+                if transition.to is not None and cast("Any", row).state not in transition.keeps:
                     cast("Any", row).state = transition.to
                     row.save(update_fields=["state"])
                 if records:

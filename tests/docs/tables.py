@@ -119,6 +119,7 @@ def _moves() -> Iterator[tuple[type[Model], list[Arrow]]]:
             if isinstance(item, Transition) and item.to is not None:
                 model = item.rows().model
                 states: Iterable[str] = item.within or [value for value, _label in _state_of(model).choices or ()]
+                states = [state for state in states if state not in item.keeps]
                 found.setdefault(model, []).append((item.name.split(".")[1], states, item.to))
     yield from found.items()
 

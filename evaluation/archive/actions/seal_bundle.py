@@ -1,9 +1,11 @@
 """Sealing a year, correcting what was sealed, and reporting the year upward."""
 
+from dataclasses import replace
 from datetime import date
 
 from django.utils import timezone
 
+from documents.facts import CountyReport
 from evaluation.archive.actions.copies import compare_copies, keep_sent, make_way
 from evaluation.archive.actions.filing import file_paper, file_papers
 from evaluation.archive.actions.storing import free_name
@@ -15,7 +17,8 @@ from evaluation.archive.comparing.outdated import watched
 from evaluation.archive.errors import JobRunning, NotFinished, NothingToCorrect, StillRunning
 from evaluation.archive.filing.finals import current_final
 from evaluation.archive.filing.register import lock_plan
-from evaluation.archive.letters.issuing import draft_of, letter_of
+from evaluation.archive.letters.issuing import draft_of, fixed_record, letter_of, record_of
+from evaluation.archive.letters.outgoing import find_paper
 from evaluation.archive.models import Bundle, UpwardReport
 from evaluation.archive.papers.year import addressee_of
 from evaluation.archive.queries import is_running, job_label, last_job, open_further_ratings
@@ -26,6 +29,7 @@ from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_clauses
 from evaluation.plan.actions.common import reason_given
 from evaluation.plan.models import Plan
+from evaluation.plan.papers.registry import ready_made
 from evaluation.plan.states import PlanState
 from evaluation.roster.models import Membership
 
@@ -86,6 +90,8 @@ def correct_bundle(*, bundle: Bundle, reason: str, by: Membership) -> Logged[Bun
 
 def _write(plan: Plan, by: Membership, corrects: Bundle | None = None, reason: str = "") -> Bundle:
     compare_copies(watched().filter(plan=plan))
+    if plan.state == PlanState.SENT_DOWN:
+        _file_sum(plan, by)
     if corrects and is_same(corrects, bundle_entries(plan), index_rows(plan)):
         raise NothingToCorrect
     bundle = Bundle(plan=plan, corrects=corrects, reason=reason, sealed_by=by)
@@ -93,6 +99,22 @@ def _write(plan: Plan, by: Membership, corrects: Bundle | None = None, reason: s
     write_to(bundle, plan, entries, rows, corrects=corrects.sha256 if corrects else None)
     plan.papers.filter(pending=True).update(pending=False)
     return bundle
+
+
+def _file_sum(plan: Plan, by: Membership) -> None:
+    """File the report on the towns' returns as it was signed or issued; else as they stand now, and undated."""
+    entry = find_paper(plan.congress, None, f"county_report-{plan.year}")
+    facts = entry.facts() if entry else None
+    if not (entry and isinstance(facts, CountyReport)):
+        return
+    record = fixed_record(plan.congress, None, entry)
+    if record is None and not facts.figures.received:
+        return
+    name, data, uploaded = record or record_of(
+        plan.congress, None, replace(entry, facts=ready_made(replace(facts, made_on=None)))
+    )
+    paper = file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, uploaded=uploaded, by=by)
+    plan.papers.filter(kind=entry.kind, pk__lt=paper.pk).update(is_obsolete=True)
 
 
 @action(REPORT)

@@ -11,13 +11,15 @@ from django.db.models import Q, QuerySet
 
 from evaluation.archive.actions.destroying import delete_with_files
 from evaluation.archive.comparing.editions import edition
-from evaluation.archive.models import Paper, UpwardReport
+from evaluation.archive.models import Bundle, Paper, UpwardReport
 from evaluation.archive.queries import SEALED, is_sealed
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.registry import Entry
+from evaluation.plan.states import PlanState
 from evaluation.roster.models import Membership
 
-UNSEALED = Q(pending=True) | ~Q(plan__state__in=SEALED)
+_SEALED_SENT_DOWN = Bundle.objects.filter(plan__state=PlanState.SENT_DOWN).values("plan")
+UNSEALED = Q(pending=True) | ~(Q(plan__state__in=SEALED) | Q(plan__in=_SEALED_SENT_DOWN))
 
 
 def store_paper(*, data: bytes, file_name: str, by: Membership, **facts: Any) -> Paper:

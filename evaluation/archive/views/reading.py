@@ -53,15 +53,14 @@ from evaluation.roster.requests import MemberRequest
 @require_safe
 def list_archives(request: MemberRequest) -> HttpResponse:
     fields = [str(column.accessor or name) for name, column in ArchivesTable.base_columns.items()]
-    archived = with_step(Stage.ARCHIVE, "pk") | with_step(Stage.REPORTING, "pk")
+    archived = with_step(Stage.ARCHIVE, "pk") | with_step(Stage.REPORTING, "pk") | Q(state=PlanState.SENT_DOWN)
     rows = (
         plans_visible_to(request.membership)
         .filter(archived)
         .order_by("-year", "pk", "bundles__pk")
         .values("code", *fields)
     )
-    sent_down = Plan.objects.filter(congress=request.membership.congress_id, state=PlanState.SENT_DOWN)
-    return render_list(request, ArchivesTable(rows), "archive/list_archives.html", {"sent_down": sent_down})
+    return render_list(request, ArchivesTable(rows), "archive/list_archives.html")
 
 
 def plan_of(request: MemberRequest, code: str) -> Plan:

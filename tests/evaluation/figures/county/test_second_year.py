@@ -111,9 +111,3 @@ def test_the_return_gives_the_known_part_of_the_voters_and_problems(county, peop
     county.gets(people.town, LevelFigures("district", 6, 1), problems_raised=None, problems_solved=None)
     county.gets(people.neighbour, LevelFigures("district", 3, 1))
     assert "已填报单位的合计：提出问题数2，已解决问题数1。" in county.file()
-
-
-def test_the_empty_archive_says_where_the_papers_of_a_plan_that_went_down_are(people):
-    Plan.objects.filter(pk=make_plan(people.district).pk).update(state=PlanState.SENT_DOWN)
-    page = sign_in(people.superior).get(reverse("list_archives")).text
-    assert ("下发的方案不在此归档" in page, "方案发布后" in page) == (True, False)

@@ -1,0 +1,92 @@
+"""A county seals the plan that its towns carried out, with its report on their returns."""
+
+import zipfile
+
+import pytest
+from django.urls import reverse
+
+from documents.finals import lines_of_draft
+from documents.layout.plain_text import text_as_word
+from evaluation.archive.actions import correct_bundle, file_papers, seal_bundle, upload_final
+from evaluation.archive.errors import NothingToCorrect, Sealed
+from evaluation.archive.models import Supplement
+from evaluation.archive.queries import bundles_visible_to
+from evaluation.figures.returns.contents import LevelFigures
+from evaluation.plan.actions import copy_plan, unpublish_plan
+from evaluation.plan.errors import InUse
+from evaluation.plan.models import Plan
+from evaluation.plan.states import PlanState
+from evaluation.roster.models import Membership
+from tests.evaluation.figures.county.test_one_coverage import County
+from tests.factories import make_plan
+from tests.tabs import Tab
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def county(people, settings, tmp_path):
+    settings.MEDIA_ROOT = tmp_path
+    county = County(people)
+    county.plan = make_plan(people.district, year=county.year)
+    county.plan.steps.all().delete()
+    Plan.objects.filter(pk=county.plan.pk).update(state=PlanState.SENT_DOWN)
+    county.plan.refresh_from_db()
+    county.gets(people.town, LevelFigures("district", 6, 2))
+    return county
+
+
+def seal(county):
+    file_papers(plan=county.plan, by=county.people.superior, pdf=False)
+    return seal_bundle(plan=county.plan, by=county.people.superior)
+
+
+def text_in(bundle, word):
+    with zipfile.ZipFile(bundle.file.path) as sealed:
+        (name,) = (name for name in sealed.namelist() if word in name.rpartition("/")[2])
+        return "".join(lines_of_draft(sealed.read(name)))
+
+
+def test_the_pages_lead_from_the_plan_to_sealing(county):
+    archive, sealing = (reverse(name, args=[county.plan.code]) for name in ("archive", "seal_bundle"))
+    for page in (reverse("plan", args=[county.plan.code]), reverse("list_archives")):
+        assert archive in county.browser.get(page).text
+    assert sealing in county.browser.get(archive).text
+    Tab(county.browser, sealing).press("封存")
+    assert "seal_bundle" in county.browser.get(archive).context["job"].kind
+
+
+def test_the_bundle_holds_plan_and_report_and_the_sum_still_knows_the_plan(county, people):
+    bundle = seal(county)
+    assert "青禾镇" in text_in(bundle, "汇总报告")
+    assert text_in(bundle, "实施方案")
+    assert county.account.sent_down == county.plan
+    page = county.browser.get(reverse("archive", args=[county.plan.code]))
+    assert (page.context["seals"], reverse("bundle", args=[bundle.pk]) in page.text) == (False, True)
+    with pytest.raises(Sealed):
+        seal(county)
+    with pytest.raises(InUse):
+        unpublish_plan(plan=county.plan, reason="误发", by=people.superior)
+    assert county.plan.papers.filter(kind="county_report").exists()
+    assert copy_plan(plan=county.plan, year=county.year + 1, by=people.superior)
+
+
+def test_a_late_return_makes_a_correction_and_a_late_final_version_a_supplement(county, people):
+    bundle, by = seal(county), people.superior
+    with pytest.raises(NothingToCorrect):
+        correct_bundle(bundle=bundle, reason="补报", by=by)
+    county.gets(people.neighbour, LevelFigures("district", 3, 1))
+    correction = correct_bundle(bundle=bundle, reason="补报", by=by)
+    assert text_in(correction, "汇总报告") != text_in(bundle, "汇总报告")
+    files = [("定稿.docx", text_as_word("实施方案\n定稿。"))]
+    upload_final(congress=people.district, plan=county.plan, key="plan", files=files, by=by)
+    assert Supplement.objects.get().bundle == correction
+    upload_final(congress=people.district, key=f"county_report-{county.year}", files=files, by=by)
+    assert text_in(correct_bundle(bundle=correction, reason="定稿", by=by), "汇总报告") == "实施方案定稿。"
+
+
+def test_the_bundle_is_kept_from_a_clerk_whose_own_result_is_untold(county, people):
+    bundle = seal(county)
+    assert bundle in bundles_visible_to(people.superior)
+    Membership.objects.filter(pk=people.superior.pk).update(deputy=county.seats[0].deputy)
+    assert bundle not in bundles_visible_to(Membership.objects.get(pk=people.superior.pk))

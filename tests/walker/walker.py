@@ -200,7 +200,9 @@ class Sweep(Walker):
         is_new = state_of(row) not in self.states
         self.states.add(state_of(row))
         for action in self.actions:
-            if is_new or (action not in self.done and is_within(action, row)):
+            transition = transition_of(action)  # one that kept a row's state has still to lead to its own
+            is_due = action not in self.done or (transition.keeps and transition.to not in self.states)
+            if is_new or (is_due and is_within(action, row)):
                 for by, offered in self.choose(action, row):
                     if is_new or offered:
                         self.step(action, row, by, offered=offered)
@@ -208,7 +210,8 @@ class Sweep(Walker):
     def step(self, action: Action, row: Model, by: Membership, *, offered: bool) -> None:
         with undone():
             after = reload(row) if self.attempt(action, row, by, offered=offered) and state_of(row) else None
-            assert not after or transition_of(action).to in {None, state_of(after)}, name_of(action)
+            leads_to = state_of(row) if state_of(row) in transition_of(action).keeps else transition_of(action).to
+            assert not after or leads_to in {None, state_of(after)}, name_of(action)
             if after and state_of(after) not in self.states:
                 self.visit(after)
 

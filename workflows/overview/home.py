@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import cache
 from typing import Any
 
 from django.db.models import CharField, Count, Exists, Expression, Min, OuterRef, Q, QuerySet, Value
@@ -356,20 +357,23 @@ def _plans(*, congresses: frozenset[int], reminds: Expression, awaited: Q) -> Qu
 
     Each with `reminds`, whether the reader may, and `asked`, how many reports the reader waits for in all.
     """
+    late = overdue(timezone.localdate()).filter(assessment__plan=OuterRef("pk")).exclude(ESCALATED)
+    plans = _open_plans().filter(congress__in=congresses).prefetch_related(steps_with_days())
+    return plans.annotate(
+        has_overdue_items=Exists(late), reminds=reminds, asked=number_of(Assessment.objects.filter(awaited), "plan")
+    )
+
+
+@cache  # the query, never its answer: it is slow to build
+def _open_plans() -> QuerySet[Plan]:
     items = Item.objects.filter(assessment__plan=OuterRef("pk"), escalated_at__isnull=False)
     outlived = Todo.objects.filter(period=Concat(Value("plan:"), Cast(OuterRef("pk"), CharField())))
-    own = Plan.objects.filter(congress__in=congresses).exclude(state__in=(PlanState.SENT_DOWN, PlanState.CANCELLED))
+    own = Plan.objects.exclude(state__in=(PlanState.SENT_DOWN, PlanState.CANCELLED))
     own = own.annotate(to_publish=Exists(publishable().filter(assessment__plan=OuterRef("pk"))))
     is_open_year = ~Q(state=PlanState.FINISHED) & ~Q(process__in=NO_YEAR)
     plans = own.filter(is_open_year | Exists(outlived) | Q(to_publish=True)).order_by("year", "pk")
-    plans = plans.prefetch_related(steps_with_days())
     return plans.annotate(
         has_escalations=Exists(items),
-        has_overdue_items=Exists(
-            overdue(timezone.localdate()).filter(assessment__plan=OuterRef("pk")).exclude(ESCALATED)
-        ),
         has_subordinates=Exists(Congress.objects.filter(parent=OuterRef("congress"), withdrawn_at=None)),
         has_joined=has_joined(),
-        reminds=reminds,
-        asked=number_of(Assessment.objects.filter(awaited), "plan"),
     )

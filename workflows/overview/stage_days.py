@@ -1,6 +1,5 @@
 """The day on which each stage of a plan was last worked on, from the rows that say so."""
 
-from functools import cache
 from typing import Any
 
 from django.db.models import Case, DateField, Exists, F, OuterRef, Q, QuerySet, Subquery, When
@@ -12,7 +11,7 @@ from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import MeetingState
 from evaluation.opinion.models import CollectionClosing
 from evaluation.opinion.outstanding import with_open_poster
-from evaluation.plan.models import Assessment
+from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import Participation, Stage
 from evaluation.rectification.models import ListClosing
 from evaluation.rectification.transitions import PLAN as PLAN_ITEM
@@ -37,10 +36,10 @@ def _recorded(step: Step) -> Subquery:
     return _latest(RecordedStep.objects.filter(assessment__plan=PLAN, step=step), "day")
 
 
-@cache  # slow to build
 def done_on() -> Case:
     """For a query of steps. Empty where nothing is on record; the last day so far while the stage goes on."""
     held = Meeting.objects.filter(state=MeetingState.CLOSED)
+    with_joined = Plan.objects.filter(Q(pk=OuterRef(PLAN)) | Q(part_of=OuterRef(PLAN)))  # a join would read the city's
     days = {
         Stage.INVESTIGATION: _recorded(Step.INVESTIGATION),
         Stage.DRAFTING: _last_day(
@@ -53,7 +52,7 @@ def done_on() -> Case:
             CollectionClosing.objects.filter(assessment__plan=PLAN, reopened_at=None), "closed_at"
         ),
         Stage.CIRCULATION: _recorded(Step.CIRCULATION),
-        Stage.MEETING: _last_day(held.filter(Q(plan=PLAN) | Q(plan__part_of=PLAN)), "starts_at"),
+        Stage.MEETING: _last_day(held.filter(plan__in=with_joined), "starts_at"),
         Stage.FEEDBACK: Coalesce(
             _latest(Handover.objects.filter(result__assessment__plan=PLAN), "day"),
             _last_day(Result.objects.filter(assessment__plan=PLAN), "notified_at"),
@@ -75,8 +74,7 @@ def done_on() -> Case:
     )
 
 
-@cache
 def still_collects() -> Case:
     """For a query of steps: it is that of the opinions, and a poster still takes some."""
     listed = Assessment.objects.filter(plan=PLAN, participation=Participation.ACTIVE)
-    return Case(When(Exists(with_open_poster(listed)), stage=Stage.OPINIONS, then=True), default=False)
+    return Case(When(stage=Stage.OPINIONS, then=Exists(with_open_poster(listed))), default=False)

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import date
+from functools import cache
 from typing import Any
 
 from django.db.models import Case, CharField, Count, Exists, OuterRef, Prefetch, Q, QuerySet, Subquery, Value, When
@@ -56,12 +57,15 @@ def steps_with_days() -> "Prefetch[Any]":
 
 
 def _dated_steps() -> QuerySet[PlanStep]:
+    return _steps_asking(*(name for name, kind in kinds().items() if kind[1] == Stage.RECTIFICATION)).all()
+
+
+@cache  # the query, never its answer: it is slow to build
+def _steps_asking(*to_rectify: str) -> QuerySet[PlanStep]:
     days = ScheduleEntry.objects.filter(plan=OuterRef("plan"), stage=OuterRef("stage"))
     dated = PlanStep.objects.annotate(**{day: Subquery(days.values(day)[:1]) for day in ("starts_on", "due_on")})
-    rectifying = Todo.objects.filter(
-        period=Concat(Value("plan:"), Cast(OuterRef("plan"), CharField())),
-        kind__in=[name for name, kind in kinds().items() if kind[1] == Stage.RECTIFICATION],
-    )
+    period = Concat(Value("plan:"), Cast(OuterRef("plan"), CharField()))
+    rectifying = Todo.objects.filter(period=period, kind__in=to_rectify)
     tasks = tasks_of(OuterRef(OuterRef("plan"))).filter(flow_task__endswith=Concat(Value("."), OuterRef("name")))
     open_items = number_of(Item.objects.exclude(state__in=DONE), "assessment__plan", "plan")
     return dated.annotate(

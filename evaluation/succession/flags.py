@@ -12,9 +12,9 @@ from evaluation.appraisal.states import AppraisalState
 from evaluation.duty.kinds import Kind
 from evaluation.duty.models import Attendance
 from evaluation.duty.states import ActivityState, Answer, Presence
-from evaluation.plan.models import Assessment
+from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import Participation, PlanState
-from evaluation.result.grading.poor_results import with_poor_result
+from evaluation.result.grading.poor_results import perhaps_poor, with_poor_result
 from evaluation.roster.models import Mandate
 from evaluation.succession.grounds import ABSENT, APPRAISAL, POOR_RESULT, POOR_YEARS, Ground, Grounds
 from evaluation.succession.models import ExitCase
@@ -74,8 +74,9 @@ def _appraisals(mandates: QuerySet[Mandate]) -> Iterator[Sign]:
 def _poor_results(mandates: QuerySet[Mandate]) -> Iterator[Sign]:
     """Only results that their deputy has been told."""
     graded = Assessment.objects.filter(mandate__in=mandates, participation=Participation.ACTIVE, result__isnull=False)
-    kept = graded.exclude(plan__state=PlanState.CANCELLED).select_related("result").prefetch_related("plan")
-    for about in with_poor_result(kept):
+    kept = graded.exclude(plan__state=PlanState.CANCELLED)
+    plans = Plan.objects.filter(pk__in=mandates.values("assessments__plan"))
+    for about in with_poor_result(kept.filter(perhaps_poor(plans)).select_related("result").prefetch_related("plan")):
         yield about.mandate_id or 0, about.pk, "，".join(filter(None, (f"{about.plan.year}年", about.result.grade)))
 
 

@@ -30,7 +30,7 @@ def choose_delivery(request: MemberRequest, code: str) -> HttpResponse:
     everybody = list(changeable)
     listed = Paginator(everybody, A_PAGE).get_page(request.GET.get("page"))
     reason = _("As the plan provides") if page.is_draft else ""
-    elsewhere = [about for about in everybody if about not in listed.object_list]
+    elsewhere = everybody[: max(listed.start_index() - 1, 0)] + everybody[listed.end_index() :]
     form = WrittenForm(posted(request), assessments=list(listed), reason=reason, elsewhere=elsewhere)
 
     def save(*, written: list[str], shown: str, reason: str, by: Membership) -> None:

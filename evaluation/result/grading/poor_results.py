@@ -2,10 +2,10 @@
 
 from collections.abc import Iterable
 
-from django.db.models import prefetch_related_objects
+from django.db.models import Q, prefetch_related_objects
 
-from evaluation.plan.ballots.poor_results import is_poor
-from evaluation.plan.models import Assessment
+from evaluation.plan.ballots.poor_results import is_poor, poor_grades
+from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import Rules
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import PlanState, Stage
@@ -19,6 +19,12 @@ def is_poor_result(result: Result, rules: Rules) -> bool:
         rules, result.grade, counts, abstained=result.abstained, invalid=result.invalid_rows, due=result.due,
         present=result.present, last=result.is_last,
     )  # fmt: skip
+
+
+def perhaps_poor(plans: Iterable[Plan]) -> Q:
+    """Selects, of these plans' assessments, all but those whose plain grade is good: few are left to be read."""
+    poor = {grade for plan in plans for grade in poor_grades(rules_of(plan))}
+    return Q(result__grade__in=["", *sorted(poor)]) | Q(result__standing_json__isnull=False)
 
 
 def told_result(about: Assessment) -> Result | None:

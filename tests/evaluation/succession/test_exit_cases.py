@@ -150,6 +150,21 @@ def test_a_final_appraisal_asks_the_office_until_a_case_is_opened(people):
     assert list(asked.all()) == ["succession.look"]
 
 
+@pytest.mark.parametrize(
+    ("facts", "evidence"),
+    [
+        ({"grade": ""}, ["2026年"]),
+        ({"grade": "称职", "standing_json": {"last": True}}, ["2026年，称职"]),
+        ({"grade": "称职", "standing_json": {"last": False}}, []),
+        ({"grade": "称职"}, []),
+    ],
+)
+def test_a_result_is_also_poor_by_its_votes_or_its_place(people, facts, evidence):
+    about = make_assessment(make_plan(people.town), people.deputy_mandate)
+    make_result(about, ("优秀", 3), ("称职", 5), ("不称职", 20), state="fed_back", **facts)
+    assert flags(people) == [("poor_result", words) for words in evidence]
+
+
 def test_a_talk_after_a_poor_result_is_not_typed_twice(people, signed_in):
     about = make_assessment(make_plan(people.town), people.deputy_mandate)
     result = make_result(about, ("优秀", 3), ("称职", 5), ("不称职", 20), state="fed_back", grade="不称职")

@@ -78,7 +78,8 @@ class FileYear:
         if not self.invited:
             return _("No invitations") if self.work else _("No activities recorded")
         words = _("Invitations: %(invited)s, attended: %(present)s")
-        return words % {"invited": self.invited, "present": self.came}
+        leave = _(", excused from %(count)s") % {"count": self.excused} if self.excused else ""
+        return words % {"invited": self.invited, "present": self.came} + leave
 
     @property
     def evaluation(self) -> Summary:

@@ -53,5 +53,5 @@ def _cell(row: DeputyTerm, year: int) -> str:
     if told is None:
         return row.report_in(year)
     attended = told.attended.replace("，", "\n") * bool(told.invited)  # a year's column is narrow
-    measures = [attended, told.points and f"积分{told.points}", told.band_in_words]
-    return "\n".join(filter(None, [row.report_in(year), *measures]))
+    lines = [told.outcome and row.report_in(year), attended, told.points and f"积分{told.points}", told.band_in_words]
+    return "\n".join(filter(None, lines)) or row.report_in(year)

@@ -165,3 +165,16 @@ def test_the_table_tells_attendance_as_the_duty_file_does(people, signed_in):
     for text in (office.get(address).text, excel(office, address)):
         assert text.count(words) == 1
     assert "受邀4次 参加3次" in printed(office, address)
+
+
+@pytest.mark.slow
+def test_the_table_tells_leave_from_absence(people, signed_in):
+    office, year, address = signed_in(people.insider), timezone.localdate().year - 1, reverse("term_table")
+    for mandate, excused in ((people.deputy_mandate, 3), (people.other_mandate, 0)):
+        DutyYear.objects.create(congress=people.town, mandate=mandate, year=year, invited=4, came=1, excused=excused)
+    for text in (office.get(address).text, excel(office, address)):
+        assert (text.count("受邀4次，参加1次，请假3次"), text.count("请假")) == (1, 1)
+    paper = printed(office, address)
+    assert "| 受邀4次 参加1次 请假3次 |" in paper
+    assert "| 受邀4次 参加1次 |" in paper
+    assert "| — |" in paper

@@ -237,7 +237,10 @@ class TableForm(forms.Form):
 
 class GridForm(TableForm):
     year = NumberField(
-        label=_("Year"), min_value=2000, max_value=2099, help_text=_("For days that the spreadsheet gives without one.")
+        label=_("Year"),
+        min_value=2000,
+        max_value=2099,
+        help_text=_("For days without a year. Of a file with a sheet for each year, only this one is imported."),
     )
 
 

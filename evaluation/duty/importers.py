@@ -126,7 +126,7 @@ class GridImporter(ReplacingImporter):
 
     @property
     def layout(self) -> Layout:
-        return grid_layout(self.year)
+        return replace(grid_layout(self.year), year=self.year)
 
     @property
     def back(self) -> str:

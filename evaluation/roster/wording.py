@@ -19,6 +19,10 @@ REASONS: dict[str, Promise] = {
     "columns_lacking": _("This list has no column for %(columns)s. The usual columns are %(usual)s."),
     "no_rows": _("Nothing is filled in below the header row."),
     "sheet_hidden": _("The “%(sheet)s” sheet was skipped because it is hidden."),
+    "sheets_of_other_years": _(
+        "This import is for %(year)s only. These sheets are of other years and were left: %(sheets)s. "
+        "For each of them, choose its year and send the same file again."
+    ),
     "list_unread": _("The list that begins here was skipped because it has other columns."),
     "cells_stray": _("These cells are far from the table and were not read: %(cells)s."),
     "names_alone": _("There is no header row, so the text was read as a list of names."),
@@ -153,6 +157,7 @@ SKIPPED: dict[str, Promise] = {
     "guest": _("A guest who is not a deputy"),
     "left_out": _("Skipped by you"),
     "other_hall": _("Belongs to another hall or group"),
+    "other_year": _("Belongs to another year"),
     "hidden": _("Hidden in the file"),
     "no_list": _("No list of this kind"),
 }

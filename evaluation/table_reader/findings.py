@@ -27,7 +27,7 @@ class Finding:
 
 @dataclass(frozen=True, slots=True)
 class SheetUse:
-    """What became of a sheet with `rows` filled rows. `why` it was skipped: no_list, hidden, left_out; else empty."""
+    """What became of a sheet with `rows` filled rows. `why` it was skipped: no_list, hidden, left_out and so on."""
 
     key: str
     name: str

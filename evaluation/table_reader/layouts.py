@@ -82,6 +82,7 @@ class Layout:
     complete     reads what depends on several cells, and changes the values of a list's records
     printed      the roster's names with marks, which are accepted whatever signs they hold
     namesakes    what the roster knows of those who share a name
+    year         the one year that is imported; of a file with sheets for several, the others are left
     """
 
     kind: str
@@ -99,6 +100,7 @@ class Layout:
     complete: Callable[["ListReader"], None] | None = None
     printed: tuple[str, ...] = ()
     namesakes: Namesakes = field(default_factory=dict)
+    year: int = 0
 
     def key_of(self, column: Column) -> str:
         """What headers, corrections and answers call a column. The first is always "name"."""

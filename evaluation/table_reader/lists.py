@@ -18,6 +18,7 @@ EXPLANATION = "类别说明"  # the sheet that our own templates add
 MOST_LISTS = 50  # below each other on one sheet
 _CONFIRMED = re.compile(r"(?:确认|^|。)((?:(?!确认)[^。])+?)(?:等?\d+[人名位](?:代表|同志)?|同志)?的?代表资格有效")
 OTHER_HALL = "other_hall"  # a reader's own answer about a sheet, and why it is skipped
+_OTHER_YEAR = "other_year"
 _ENDING = re.compile(r"[^。]*(?:终止|罢免|辞去|辞职|无效)[^。]*")
 
 
@@ -34,6 +35,7 @@ class Lists:
     """The lists of a file. The reader takes some; `account` then says what became of each sheet.
 
     `answers` may choose sheets: {"sheet:1": "no"}. With `names_alone`, a file without a header may be a list of names.
+    With `year`, sheets that are headed by other years are left out, unless all are headed alike.
     """
 
     def __init__(
@@ -45,6 +47,7 @@ class Lists:
         answers: Mapping[str, str],
         file_name: str = "",
         names_alone: bool = False,
+        year: int = 0,
     ) -> None:
         self._sheets, self._answers = sheets, answers
         on_sheets = [list(_lists_on(sheet.cells, names, like)) for sheet in sheets]
@@ -63,6 +66,14 @@ class Lists:
                 )  # fmt: skip
                 self.all.append(SheetList(number, cells, placed))
             first_row += SHEET * max((across + 1 for across, _cells, _header in lists), default=0)
+        self._year, self.of_other_years = year, self._headed_otherwise(year) if year else set()
+
+    def _headed_otherwise(self, year: int) -> set[int]:
+        years: dict[int, frozenset[int]] = {}
+        for each in self.all:
+            if each.header.years and (self._sheets[each.sheet].visible or self.is_chosen(each.sheet)):
+                years[each.sheet] = years.get(each.sheet, frozenset()) | each.header.years
+        return {sheet for sheet in years if year not in years[sheet]} if len(set(years.values())) > 1 else set()
 
     @property
     def offered(self) -> list[SheetList]:
@@ -85,6 +96,8 @@ class Lists:
                 findings.warn("sheet_unread" if why == "no_list" else "sheet_hidden", 0, sheet=name)
             if not why and sheet.strays:
                 findings.warn("cells_stray", 0, cells="、".join(sheet.strays))
+        if others := "、".join(use.name for use in findings.sheets if use.why == _OTHER_YEAR):
+            (findings.warn if taken else findings.error)("sheets_of_other_years", 0, year=self._year, sheets=others)
         for each in self.offered:
             if each.sheet in read and not any(each is other for other in taken):
                 findings.warn("list_unread", each.header.row)
@@ -102,6 +115,8 @@ class Lists:
                 findings.warn("remark_unread", row, words=sentence[:120])
 
     def _why_left_out(self, sheet: int) -> str:
+        if sheet in self.of_other_years:
+            return _OTHER_YEAR
         if (answer := self._answers.get(f"sheet:{sheet}")) in {"no", OTHER_HALL}:
             return "left_out" if answer == "no" else OTHER_HALL
         return "" if self._sheets[sheet].visible or self.is_chosen(sheet) else "hidden"

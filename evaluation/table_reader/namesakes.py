@@ -17,10 +17,14 @@ _NUMBERED = re.compile(r"第?([0-9一二三四五六七八九十]{1,3})(?:代表
 
 @dataclass(frozen=True, slots=True)
 class Namesake:
-    """`printed` is the name with its mark. `traits`: group, unit and so on → what the roster has for this person."""
+    """`printed` is the name with its mark. `traits`: group, unit and so on → what the roster has for this person.
+
+    `years` has the first and the last year of each mandate.
+    """
 
     printed: str
     traits: Mapping[str, Sequence[str]]
+    years: Sequence[tuple[int, int]] = ()
 
 
 Namesakes = Mapping[str, Sequence[Namesake]]  # by bare name

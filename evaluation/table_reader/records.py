@@ -4,6 +4,7 @@ import hashlib
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import date
 from itertools import chain
 
 from evaluation.table_reader.cells import DITTO, NOTHING, is_formula, squeezed, text_of
@@ -14,7 +15,7 @@ from evaluation.table_reader.layouts import Column, Layout, may_be_thousands
 from evaluation.table_reader.lines import Body
 from evaluation.table_reader.lists import Lists, SheetList
 from evaluation.table_reader.names import as_printed, meant_by, person_in, why_no_name
-from evaluation.table_reader.namesakes import ROW_BY_ROW, WHEREABOUTS, question_about, told_apart
+from evaluation.table_reader.namesakes import ROW_BY_ROW, WHEREABOUTS, Namesake, question_about, told_apart
 from evaluation.table_reader.rows import FURTHER_CELL, FURTHER_NAME, SHEET, Line, in_order, typed_cells
 from evaluation.table_reader.sheets import Sheet, open_file
 
@@ -89,6 +90,8 @@ class Reading:
         """Say why a record is about no single person of the roster's `names`, and who may be meant."""
         name = str(record.values["name"])
         namesakes, similar = meant_by(name, names)
+        seated = [person.printed for person in _namesakes_then(record, self.layout)]
+        similar = [other for other in similar if other in seated] or similar
         code = "person_several" if namesakes else "person_similar" if similar else "person_absent"
         self.findings.error(
             code,
@@ -98,7 +101,7 @@ class Reading:
             names="、".join(similar),
             field="name",
             suggested="\n".join(similar),
-            **self.whom_to_ask(name, record.row),
+            **self.whom_to_ask(name, record.row, seated),
             **({"may_have_left": "yes"} if may_have_left and not namesakes else {}),
         )
 
@@ -117,12 +120,13 @@ class Reading:
             )
         return first != record.row
 
-    def whom_to_ask(self, name: str, row: int) -> dict[str, str]:
+    def whom_to_ask(self, name: str, row: int, among: Sequence[str] = ()) -> dict[str, str]:
         """The facts that make an error about a namesake a question, with one answer for all such rows of the file."""
         people, question = self.layout.namesakes.get(name, ()), question_about(name, row, self.findings)
         if not people or self.layout.unique == ("name",) or self.findings.answers.get(question) == ROW_BY_ROW:
             return {}
-        return {"question": question, "choices": "\n".join([*(person.printed for person in people), ROW_BY_ROW])}
+        choices = among or [person.printed for person in people]
+        return {"question": question, "choices": "\n".join([*choices, ROW_BY_ROW])}
 
     def same_slips(self, key: str) -> list[str]:
         """The cells of the column that were refused for the same words as this one."""
@@ -138,6 +142,15 @@ class Reading:
         """What the file calls a column, else its usual word."""
         words = (use.word for use in self.findings.columns if use.field == key)
         return next(words, self.layout.by_key[key].words[0] if key in self.layout.by_key else "")
+
+
+def _namesakes_then(record: Record, layout: Layout) -> Sequence[Namesake]:
+    """Return the namesakes who held a seat in the row's year; all of them if none did, or the year is unknown."""
+    people, day = layout.namesakes.get(str(record.values.get("name")), ()), record.values.get("day")
+    year = record.values.get("year") or (day.year if isinstance(day, date) else layout.year)
+    if not isinstance(year, int):
+        return people
+    return [person for person in people if any(first <= year <= last for first, last in person.years)] or people
 
 
 def _is_slip(error: Finding) -> bool:
@@ -162,7 +175,8 @@ def records_of(sheets: Sequence[Sheet], layout: Layout, answers: Mapping[str, st
     if layout.rearrange:
         sheets = [replace(sheet, cells=layout.rearrange(sheet.cells)) for sheet in sheets]
     needed = {key for key, column in layout.by_key.items() if column.needed} - {"name"}
-    lists = Lists(sheets, names, layout.like, answers=answers, names_alone=not needed and not layout.one_of)
+    names_alone = not needed and not layout.one_of
+    lists = Lists(sheets, names, layout.like, answers=answers, names_alone=names_alone, year=layout.year)
     # a sheet with names and none of the other columns is some other list, unless there is nothing else
     telling = {*needed, *layout.one_of}
     taken = [
@@ -172,7 +186,7 @@ def records_of(sheets: Sequence[Sheet], layout: Layout, answers: Mapping[str, st
     lists.account(taken, reading.findings)
     for each in taken:
         reading.records.extend(ListReader(each, layout, answers, reading.findings).read())
-    if not taken:
+    if not taken and not lists.of_other_years:
         _ask_for_header(sheets, layout, answers, reading.findings)
     elif not reading.records and not reading.errors:
         reading.findings.error("no_rows", 0)
@@ -205,9 +219,10 @@ def drop_repeats(reading: Reading) -> None:
     for record in reading.records:
         key = tuple(record.values[name] for name in reading.layout.unique)
         earlier = record if None in key else first.setdefault(key, record)
-        if earlier is not record and key[0] in reading.layout.namesakes:  # two people, until somebody says which
+        people = _namesakes_then(record, reading.layout)
+        if earlier is not record and len(people) > 1:  # two people, until somebody says which
             for each in (earlier, record):
-                reading.refuse_name(each, [person.printed for person in reading.layout.namesakes[str(key[0])]])
+                reading.refuse_name(each, [person.printed for person in people])
                 each.values["name"] = None
             first[key] = replace(earlier, values=earlier.values | {"name": key[0]})
             earlier = record
@@ -258,8 +273,16 @@ class ListReader:
             self.records = [record for line in self._lines() if (record := self._record(line))]
             if self.layout.complete:
                 self.layout.complete(self)
+            self._tell_apart_in_their_years()
         self._account_for_columns()
         return self.records
+
+    def _tell_apart_in_their_years(self) -> None:
+        """Try again among those who held a seat then. A row's year is known only after `complete`."""
+        for record in self.records:
+            if len(people := _namesakes_then(record, self.layout)) > 1:
+                name = str(record.values["name"])
+                record.values["name"] = told_apart(name, record.row, self.findings, {name: people})
 
     def line_of(self, record: Record) -> Line:
         return self.findings.lines[record.row]

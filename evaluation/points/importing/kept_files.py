@@ -106,7 +106,7 @@ def balances_layout(year: int) -> Layout:
     """Return the layout of a year's totals, which may stand in a column headed by that year."""
     name, points = BALANCES.columns
     columns = name, replace(points, like=rf"{points.like}|^{_of_year(year)}$")
-    return replace(BALANCES, columns=columns, complete=partial(_take_balance, year=year))
+    return replace(BALANCES, columns=columns, complete=partial(_take_balance, year=year), year=year)
 
 
 def year_of_totals(data: bytes) -> int | None:

@@ -117,13 +117,16 @@ class Importer(ABC):
     def namesakes(self) -> Namesakes:
         """What the roster knows of each, over all terms."""
         traits = ("mark", "employer_title", "township", "mandates__group__name", "mandates__constituency__name")
-        rows = Deputy.objects.filter(congress=self.by.congress_id).exclude(mark="").values_list("name", *traits)
-        people: dict[str, dict[str, dict[str, list[str]]]] = defaultdict(dict)
-        for name, *values in rows:
-            known = people[name].setdefault(marked(name, values[0]), {trait: [] for trait in traits})
+        days = ("mandates__started_on", "mandates__term__started_on", "mandates__ended_on", "mandates__term__ended_on")
+        rows = Deputy.objects.filter(congress=self.by.congress_id).exclude(mark="").values_list("name", *days, *traits)
+        people: dict[str, dict[str, tuple[dict[str, list[str]], list[tuple[int, int]]]]] = defaultdict(dict)
+        for name, started, opened, ended, closed, *values in rows:
+            known, years = people[name].setdefault(marked(name, values[0]), ({trait: [] for trait in traits}, []))
+            if opened:
+                years.append((max(started or opened, opened).year, min(ended or date.max, closed or date.max).year))
             for trait, value in zip(traits, values, strict=True):
                 known[trait] += [value] if value else []
-        return {name: [Namesake(*person) for person in same.items()] for name, same in people.items()}
+        return {name: [Namesake(printed, *same[printed]) for printed in same] for name, same in people.items()}
 
     def remembered(self) -> dict[str, str]:
         known = KnownAnswer.objects.filter(congress=self.by.congress_id, memory=self.memory)

@@ -21,14 +21,25 @@ _REPORTS = (
 
 
 def reporting_level(text: SchemeText) -> Iterator[Finding]:
-    """Deputies of which congresses report: all that are named together with 述职."""
+    """Deputies of which congresses report. A title that names only some of the 两级 or 三级 in the text gives way."""
+    named = list(_levels_named(text))
+    counted = [set(finding.value) for finding, is_counted in named if is_counted]
+    for finding, _is_counted in named:
+        is_title = text.title and text.title in finding.sentences[0].text
+        if not (is_title and any(set(finding.value) < levels for levels in counted)):
+            yield finding
+
+
+def _levels_named(text: SchemeText) -> Iterator[tuple[Finding, bool]]:
+    """Yield the levels that are named with 述职 or under 述职对象, and whether the text says how many they are."""
     order = list(dict.fromkeys(_LEVELS.values()))
     for sentence in text.sentences:
         words = re.sub(r"邀请[^。；]*", "", plain(sentence))
         words = re.sub(r"[辖选地社片园城市]区", "", words)
+        words = "述职对象：" * bool(re.search("(?:述职|评议)的?(?:对象|范围)$", sentence.title)) + words
         for found in (match for pattern in _REPORTS for match in pattern.finditer(words)):
             levels = {_LEVELS[sign] for sign in re.sub(r"第\w+?届", "", found["levels"]) if sign in _LEVELS}
-            yield Finding(sorted(levels, key=order.index), (sentence,))
+            yield Finding(sorted(levels, key=order.index), (sentence,)), found["levels"].endswith(("两级", "三级"))
 
 
 _INVITED = re.compile(

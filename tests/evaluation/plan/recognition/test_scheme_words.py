@@ -84,3 +84,16 @@ def test_the_deputies_of_a_county_level_city_are_its_own(people, signed_in, city
     page = signed_in(people.insider).get(reverse("choose_deputies", args=[plan.code])).text
     assert "前往修改规则" in page
     assert "已为您勾选" not in page
+
+
+@pytest.mark.parametrize(
+    ("words", "levels"),
+    [
+        ("一、述职对象\n区、镇两级人大代表，任期内至少向原选区选民述职一次。", ["district", "town"]),
+        ("一、述职对象\n市、区、镇三级人大代表。", ["city", "district", "town"]),
+        ("组织区乡两级人大代表向选民述职。", ["district", "town"]),
+    ],
+)
+def test_levels_that_the_text_counts_hold_though_the_title_names_one(words, levels):
+    level = read(clean(f"云岚区人大常委会关于区人大代表向选民述职评议工作的实施方案\n{words}")).rules["reporting_level"]
+    assert (level.is_certain, level.value) == (True, levels)

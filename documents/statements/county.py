@@ -76,6 +76,7 @@ class YearSum:
     term_of: str = "代表"  # the deputies of whom `coverage` and `complete` are
     in_term: int = 0  # have reported in the term; `coverage` says so too, unless an office left its deputies blank
     deputies: int = 0  # as far as the offices state them
+    has_rest: bool = False  # at some level, fewer are known to have reported in the term than there are
 
 
 def _basis(figure: Figure | Share) -> str:
@@ -202,7 +203,7 @@ def _next_steps(report: "CountyReport") -> str:
     if (solved := figures.solved) and solved.part < solved.whole:
         steps.append(f"跟踪尚未解决的{_rest(solved, '项')}问题")
     coverage = figures.coverage
-    if coverage.part < coverage.whole if coverage else 0 < figures.in_term < figures.deputies:
+    if coverage.part < coverage.whole if coverage else figures.has_rest or 0 < figures.in_term < figures.deputies:
         rest = _rest(coverage, "名") if coverage and not (figures.is_least or figures.missing) else ""
         steps.append(f"安排其余{rest}代表述职")
     numerals = [f"{numeral}是" for numeral in NUMERALS] if steps[1:] else [""]

@@ -363,7 +363,10 @@ def _results(report: "PresidiumReport", ballots: str = "") -> str:
     if not report.rated_count:
         return ""
     words, annex = report.round.words, f"附件{'1' * bool(report.measures)}"
-    said = f"{words.vote}结果为{report.grade_summary}。" if report.grade_summary else ""
+    said = ""
+    if (stated := report.stated.reported) > report.deputy_count + _joined_count(report):
+        said = f"全年述职的{stated}名代表中，以下只统计已登记{words.vote}结果的{report.rated_count}名。"
+    said += f"{words.vote}结果为{report.grade_summary}。" if report.grade_summary else ""
     said += f"确定的项目是：{'；'.join(report.chosen)}。" if report.chosen else ""
     said += _poor(report) + ballots + _votes_in_all(report) + the_rule(report.round, report.rule) + _told(report)
     if not report.unnamed:

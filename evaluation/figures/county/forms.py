@@ -58,7 +58,8 @@ class StatedForm(forms.Form):
 
     Each is the office's own share, to which the returns in `lower` are added. `usual_levels` are offered where the
     records have no deputies. `summed`: the levels that the roster or the lower offices count. A figure for all of
-    them together is offered only where one is stored, so that it can be changed or cleared.
+    them together is offered only where one is stored, so that it can be changed or cleared. `own_levels` are offered
+    whatever the plans cover.
     """
 
     def __init__(
@@ -70,6 +71,7 @@ class StatedForm(forms.Form):
         usual_levels: Sequence[str],
         summed: Mapping[str, LevelRows] | None = None,
         lower: Sequence[Contents] = (),
+        own_levels: Sequence[str] = (),
     ) -> None:
         super().__init__(data, initial=dict(stated))
         self._shares: dict[str, tuple[int, int]] = {}  # field → the own share on record, and the lower offices' sum
@@ -78,7 +80,7 @@ class StatedForm(forms.Form):
         self._rows = {row.level: LevelFigures(row.level) for row in as_stated(recorded, stated).levels if row.level}
         self._rows |= {level: LevelFigures(level) for level, same in self._summed.items() if same.is_least}
         self._rows |= {row.level: row for row in rows}
-        self._rows |= {level: LevelFigures(level) for level in self._summed if level not in self._rows}
+        self._rows |= {level: LevelFigures(level) for level in (*self._summed, *own_levels) if level not in self._rows}
         for field in OF_OFFICE:
             self._add(field, field, getattr(recorded, field), stated_sum(getattr(each, field) for each in lower))
         for level, row in self._rows.items():

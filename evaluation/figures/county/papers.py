@@ -124,6 +124,7 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         coverage=_share(total.coverage),
         in_term=total.in_term or 0,
         deputies=total.deputies or 0,
+        has_rest=any(0 < (each.in_term or 0) < (each.deputies or 0) for each in figures_by_level(account).values()),
         complete=tuple(name for name, figures in lower if figures and _is_complete(figures)),
         scales=tuple(_scale_sum(scale, of_voters=account.divides_by_voters(scale)) for scale in scales),
         withheld=withheld_in(leaving),

@@ -29,7 +29,7 @@ from evaluation.figures.returns.workbook import workbook_parts
 from evaluation.plan.states import SubjectKind
 from evaluation.roster.office import deputies_level
 from evaluation.roster.requests import MemberRequest
-from evaluation.roster.states import Role
+from evaluation.roster.states import Level, Role
 
 # values of `?names=`: who reported; that, with the private results of the receiver's deputies; neither
 _LIST, _RESULTS, _NONE = "no", "yes", "none"
@@ -162,9 +162,11 @@ class ReturnPage:
         by_level = self.account.by_level if self.account.lower else {}
         summed = {level: same for level, same in by_level.items() if same.seats or same.is_least}
         lower = [row.contents for row in self.account.lower if row.contents]
+        seated = {deputies_level(congress).value, *(level for _deputy, level in own.roster.seats.values())}
         return StatedForm(
-            data, recorded=own.recorded, stated=own.stated, usual_levels=list(usual), summed=summed, lower=lower
-        )
+            data, recorded=own.recorded, stated=own.stated, usual_levels=list(usual), summed=summed, lower=lower,
+            own_levels=() if self.account.lower else [level for level in Level.values if level in seated],
+        )  # fmt: skip
 
     @property
     def facts(self) -> dict[str, object]:

@@ -134,3 +134,27 @@ def test_names_that_are_not_confirmed_are_told_before_the_return_leaves_without_
     confirm_deputies(congress=people.district, answers={(stored, 0): seat.pk, (stored, 1): None}, by=people.superior)
     assert "尚未确认" not in county.get(reverse("own_return")).text
     assert "闻书远" in str(download_offered(county))
+
+
+def test_a_town_states_its_own_level_and_its_rosters_though_its_plan_covers_neither(people, year):
+    hears(make_plan(people.town, year=year, reporting_level=["district"]), people.term, "district", 20, 21, 22)
+    make_deputy(people.town, people.term, "闻书远", level="city")
+    assert sign_in(people.insider).post(reverse("own_figures"), {"town_reported": 4, "city_reported": 1}).url
+    reported = {row.level: row.reported for row in account_of(people.town, year).as_return().levels}
+    assert reported == {"city": 1, "district": 3, "town": 4}
+
+
+def test_the_towns_results_say_that_they_cover_fewer_than_were_stated(people, year):
+    plan, town = make_plan(people.town, year=year, report_to="higher"), sign_in(people.insider)
+    hears(plan, people.term, "town", 20, 21, 22)
+    town.post(reverse("own_figures"), {"town_deputies": 40, "town_reported": 8})
+    assert "全年述职的8名代表中，以下只统计已登记测评结果的3名。" in report_of(town, plan)
+    town.post(reverse("own_figures"), {"town_deputies": 40, "town_reported": 3})
+    assert "以下只统计" not in report_of(town, plan)
+
+
+@pytest.mark.parametrize(("in_term", "has_rest"), [(9, True), (12, False)])
+def test_the_county_plans_for_the_rest_of_one_level_while_anothers_total_is_unknown(people, year, in_term, has_rest):
+    levels = LevelFigures("district", 12, 9, reported_in_term=in_term), LevelFigures("town", reported=4)
+    sends(people, people.town, year, levels=levels)
+    assert ("安排其余代表述职" in words_in(sign_in(people.superior).get(reverse("county_report")))) == has_rest

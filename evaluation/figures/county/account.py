@@ -30,12 +30,12 @@ from evaluation.figures.models import OfficeReturn, ReturnedDeputy, ReturnWay
 from evaluation.figures.returns.checks import earlier_ratings, totals_count_ratings
 from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, LevelFigures, NamedResult, UnnamedTotal
 from evaluation.figures.returns.own_deputies import rows_about, unconfirmed_names
-from evaluation.figures.returns.queries import current_returns, day_due, lower_offices
+from evaluation.figures.returns.queries import current_returns, day_due, lower_offices, plan_sent_down
 from evaluation.figures.returns.reading.offices import short_name
 from evaluation.plan.from_above import plans_to_hand_down
 from evaluation.plan.models import Plan, ScheduleEntry
 from evaluation.plan.queries import rules_of
-from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.states import Stage
 from evaluation.result.queries import own_untold
 from evaluation.roster.lower_offices import place_of
 from evaluation.roster.models import Congress, Mandate, Membership
@@ -248,7 +248,7 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
     )
     repeated = [each for each in named if each.stored != counting[each.seat].stored]
     unlisted = [each for each in named if each.seat in twice and twice[each.seat] not in outdone]
-    plan = plans_to_hand_down().filter(congress=congress, year=year, state=PlanState.SENT_DOWN).order_by("pk").last()
+    plan = plan_sent_down(congress, year)
     in_use = {row.level for row in below[1:]} | {*(rules_of(plan).reporting_level if plan else ())}
     counted = {
         office.pk: with_levels(_without(received[office.pk], repeated, unlisted), _asked(congress, office, in_use))

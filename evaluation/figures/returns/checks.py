@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy
 
 from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult, Scale, UnnamedTotal
 from evaluation.roster.states import Level
+from voting.count.rules import Base, CountsMismatchError, GradingRule, grade
 
 _SENTENCES = {
     "solved": gettext_lazy(
@@ -74,6 +75,22 @@ def too_few_grades(total: UnnamedTotal) -> str:
         return ""
     said = str(_SENTENCES["graded"]) % {"part": graded, "whole": total.deputies}
     return said + _("The grades of the others count as unknown.")
+
+
+def grades_against(rule: GradingRule, contents: Contents) -> Iterator[str]:
+    """Name each grade that the rule does not give for its votes. A row that lacks the rule's base is passed over."""
+    words = _("%(name)s is graded “%(sent)s”, but the plan sent down gives “%(due)s”. Ask the office that sent it.")
+    for row in contents.named:
+        marks = sum(dict(row.votes).values())
+        bases: dict[Base, int] = {"marks": marks, "valid": marks + (row.abstained or 0)}
+        bases |= {"present": row.voters} if row.voters else {}
+        bases |= {} if row.uncounted else {"returned": bases["valid"]}
+        try:
+            due = grade(dict(row.votes), bases, rule).grade
+        except CountsMismatchError:
+            continue
+        if marks and row.grade not in {"", due}:
+            yield words % {"name": row.name, "sent": row.grade, "due": due}
 
 
 def with_reasons(contents: Contents, reasons: Mapping[str, str]) -> list[str]:

@@ -14,16 +14,17 @@ from django.utils.translation import gettext as _
 
 from documents.characters import one_line, printable
 from evaluation.figures.returns.actions import store_return
-from evaluation.figures.returns.checks import with_reasons
+from evaluation.figures.returns.checks import grades_against, with_reasons
 from evaluation.figures.returns.contents import Contents
 from evaluation.figures.returns.models import OfficeReturn, ReturnFile
 from evaluation.figures.returns.presenters import ShownPart, shown_parts
-from evaluation.figures.returns.queries import lower_offices
+from evaluation.figures.returns.queries import lower_offices, plan_sent_down
 from evaluation.figures.returns.reading.assembling import ReadFile
 from evaluation.figures.returns.reading.files import CHOSEN, Batch, Candidate, Dropped, Stored, findings_of, unpacked
 from evaluation.figures.returns.reading.offices import Offices
 from evaluation.figures.returns.reading.parts import row_in_words
 from evaluation.figures.returns.reading.tables import VOTES
+from evaluation.plan.queries import rules_of
 from evaluation.roster.actions.tables import RETENTION
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.presenters.account import Question
@@ -144,6 +145,11 @@ class Preview:
         dropped = [Dropped(file.name, bytes(file.data), file.refusal, file.answers) for file in files]
         levels = (by.congress.level, *(office.level for office in self._senders.values()), Level.TOWN)
         self._batch = Batch(dropped, Offices(self._senders, levels), self.year, stored)
+        plan = plan_sent_down(by.congress, self.year)
+        if grading := plan and rules_of(plan).grading:
+            for read in (read for reading in self._batch.readings for read in reading.returns):
+                for reason in grades_against(grading, read.contents):
+                    read.findings.append(Finding(Severity.WARNING, "refused", read.row, facts={"reason": reason}))
 
     @cached_property
     def rows(self) -> list[PreviewRow]:

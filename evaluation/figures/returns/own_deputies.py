@@ -43,14 +43,19 @@ class Match:
 
 
 def matches_in(congress: Congress, year: int) -> list[Match]:
-    """A town's own deputies are left out, and so are rows without a level whose name the roster does not have."""
+    """A town's own deputies are left out, and so are rows without a level whose name the roster does not have.
+
+    A name that the roster lacks may be misheard: after the similar ones, every deputy of its level is a candidate.
+    """
     returns = list(current_returns(congress, year))
     answers = {
         (answer.office_return_id, answer.position): answer
         for answer in ReturnedDeputy.objects.filter(office_return__in=returns).select_related("mandate__deputy")
     }
     by_name: dict[str, list[Mandate]] = defaultdict(list)
+    by_tier: dict[int | None, list[Mandate]] = defaultdict(list)
     for mandate in _seats_of_year(congress, year):
+        by_tier[_TIERS[mandate.level]].append(mandate)
         by_name[_bare(mandate.deputy.name)].append(mandate)
     matches = []
     for stored in returns:
@@ -61,6 +66,10 @@ def matches_in(congress: Congress, year: int) -> list[Match]:
                 continue
             similar = [] if namesakes else get_close_matches(_bare(result.name), list(by_name), cutoff=0.5)
             seats = _one_each([*namesakes, *(seat for name in similar for seat in by_name[name])], result, congress)
+            if not namesakes:
+                offered = {seat.deputy_id for seat in seats}
+                others = _one_each(by_tier[_TIERS.get(result.level)], result, congress)
+                seats += [seat for seat in others if seat.deputy_id not in offered]
             if answer and answer.mandate and answer.mandate not in seats:
                 seats.append(answer.mandate)
             proposed = _proposed(seats, result) if namesakes else None

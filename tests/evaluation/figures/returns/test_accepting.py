@@ -3,7 +3,7 @@
 import io
 import zipfile
 from dataclasses import replace
-from datetime import timedelta
+from datetime import date, timedelta
 
 import openpyxl
 import pytest
@@ -12,13 +12,17 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.figures.county.stated import state_figures
-from evaluation.figures.models import OfficeReturn, ReturnFile
+from evaluation.figures.models import OfficeReturn, ReturnedDeputy, ReturnFile
 from evaluation.figures.returns.actions import store_return, withdraw_return
-from evaluation.figures.returns.contents import Contents, LevelFigures
+from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult
 from evaluation.figures.returns.workbook import filled_workbook
+from evaluation.plan.models import Plan
+from evaluation.plan.states import PlanState
+from evaluation.roster.models import Term
 from evaluation.roster.states import Role
 from tests.evaluation.figures.returns.test_way_in import drop, meetings, naming, save, seat, year  # noqa: F401
-from tests.people import join, make_user, sign_in
+from tests.factories import make_plan
+from tests.people import join, make_deputy, make_user, sign_in
 from tests.table_habits import word_file, xlsx
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -121,7 +125,7 @@ def test_names_given_by_telephone_are_counted_and_matched_to_the_roster(people, 
     for names in ("石晚晴、石晚晴", "石晚晴、3人"):
         assert client.post(address, typed | {"district_names": names}).status_code == 422
     page = client.post(address, typed | {"district_names": "石晚晴，霍知远\n柳 承安"}, follow=True)
-    assert [field.value() for field in page.context["form"].open] == [str(seat.pk)]
+    assert [field.value() for field in page.context["form"].open] == [str(seat.pk), "", ""]
     contents = OfficeReturn.objects.get().contents
     assert (contents.levels, contents.unnamed[0].deputies) == ((LevelFigures("district", reported=3),), 3)
     shown = {field.name: field.value() for field in client.get(address).context["form"] if field.value() is not None}
@@ -149,3 +153,31 @@ def test_a_summary_is_kept_with_the_offices_returns_until_the_last_is_withdrawn(
     for left in (2, 0):
         withdraw_return(office_return=OfficeReturn.objects.last(), by=people.superior)
         assert ReturnFile.objects.count() == left
+
+
+def test_a_misheard_name_can_be_confirmed_as_any_deputy_of_its_level(people, year):
+    term = Term.objects.create(congress=people.district, number=9, started_on=date(year - 1, 1, 1))
+    meant = make_deputy(people.district, term, "郑庚峰", level="district")
+    named = NamedResult("青禾镇", "郑更丰", "district"), NamedResult("青禾镇", "闻书远", "city")
+    store_return(sender=people.town, contents=Contents("青禾镇", year, named=named), by=people.superior)
+    client = sign_in(people.superior)
+    form = client.get(reverse("returned_deputies")).context["form"]
+    (field,) = form.open
+    assert (field.value(), form.unknown) == ("", ["闻书远（青禾镇）"])
+    client.post(reverse("returned_deputies"), {field.name: meant.pk})
+    assert ReturnedDeputy.objects.get().mandate == meant
+
+
+def test_the_preview_queries_a_grade_that_the_rule_sent_down_does_not_give(people, year):
+    step = {"grade": "满意", "counts": ["满意", "基本满意"], "op": ">=", "share": "4/5"}
+    grading = {"base": "present", "steps": [step], "otherwise": "基本满意"}
+    plan = make_plan(people.district, "county", year, grading=grading)
+    row = NamedResult("青禾镇", "郑庚峰", "district", voters=50, grade="满意")
+    row = replace(row, votes=(("满意", 30), ("基本满意", 8), ("不满意", 12)))
+    others = replace(row, name="闻书远", grade="基本满意"), replace(row, name="陆青", voters=None)
+    contents = Contents("青禾镇", year, levels=(LevelFigures("district", 5, 3),), named=(row, *others))
+    client = sign_in(people.superior)
+    assert not drop(client, 青禾=contents).context["page"].warnings
+    Plan.objects.filter(pk=plan.pk).update(state=PlanState.SENT_DOWN)
+    ((_place, _column, reason),) = drop(client, 青禾=contents).context["page"].warnings
+    assert reason == "郑庚峰的等次报为“满意”，按下发方案的等次评定办法应为“基本满意”，请向报送单位核实。"

@@ -86,8 +86,10 @@ def rated_on(meeting: Meeting) -> QuerySet[AgendaItem]:
 
 
 def seat_day(meeting: Meeting) -> date:
-    """The day on which seats count for a meeting that is still to be held."""
-    return max(timezone.localdate(meeting.starts_at), timezone.localdate())
+    """The day on which seats count for a meeting without a result yet. A single one on paper is held when it says."""
+    day, today = timezone.localdate(meeting.starts_at), timezone.localdate()
+    on_paper = meeting.voting_by not in {VotingBy.PHONE, VotingBy.BOTH}
+    return day if day >= today or (on_paper and meeting.plan.is_single_meeting) else today
 
 
 def without_accepted_report(meeting: Meeting) -> QuerySet[AgendaItem]:

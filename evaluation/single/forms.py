@@ -376,6 +376,7 @@ class OutlineForm(DetailsForm, BallotFields):
         """One that was offered and left as it was follows the other answers."""
         data, title = self.cleaned_data, str(self.cleaned_data["title"])
         if title == usual_title():
+            title = title if self.before else usual_title(data["day"])
             return reword(title.replace("代表述职评议会", "票决会") if decides else title, data["subjects"])
         is_offered = not self.before and title == projects_title(timezone.localdate())
         return projects_title(data["day"]) if is_offered else title
@@ -451,5 +452,5 @@ def projects_title(day: date) -> str:
     return f"{day.year}年民生实事项目票决会"
 
 
-def usual_title() -> str:
-    return f"{timezone.localdate().year}年代表述职评议会"
+def usual_title(day: date | None = None) -> str:
+    return f"{(day or timezone.localdate()).year}年代表述职评议会"

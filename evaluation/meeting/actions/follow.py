@@ -27,12 +27,21 @@ from evaluation.meeting.attendees.departures import (
 )
 from evaluation.meeting.attendees.invitees import missing_from
 from evaluation.meeting.models import AgendaItem, Meeting
-from evaluation.meeting.queries import agenda_of, deputies_without_meeting, poll_of, rated_on, rules_of, slips_printed
+from evaluation.meeting.queries import (
+    agenda_of,
+    deputies_without_meeting,
+    poll_of,
+    rated_on,
+    rules_of,
+    seat_day,
+    slips_printed,
+)
 from evaluation.meeting.states import BEFORE, NOT_OVER, Presence
 from evaluation.meeting.transitions import CHANGE, SET_AGENDA
 from evaluation.plan.actions import rejoin_round, withdraw_assessment
 from evaluation.plan.models import Assessment
 from evaluation.plan.on_paper import stages_on_paper
+from evaluation.plan.selection.proposal import heard_on
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.queries import system_membership
@@ -67,7 +76,10 @@ def follow_seats(congress_id: int | None = None) -> None:
 
 
 def _withdraw(assessment: Assessment) -> None:
-    met_on = stages_on_paper(assessment.plan).get(Stage.MEETING)
+    plan = assessment.plan
+    met_on = stages_on_paper(plan).get(Stage.MEETING)
+    if plan.is_single_meeting:  # its plan is published before the meeting is made
+        met_on = max(map(seat_day, plan.meetings.filter(adds_to=None)), default=heard_on(plan))
     if met_on and not assessment.subject.has_left(met_on):
         return  # evaluated on paper; the tally is still to be entered
     reason = (assessment.mandate.end_reason if assessment.mandate else "") or SEAT_ENDED

@@ -137,7 +137,7 @@ JOIN_SITTINGS = leading_for_real("meeting.join_sittings", within=BEFORE, back=Co
 ADD_VOTE = leading_for_real("meeting.add_vote", within={*NOT_OVER, CLOSED}, back=Undo("meeting.delete_meeting"))
 SET_DELIVERY = leading_for_real("meeting.set_delivery", within=NOT_OVER, back=REPEAT)
 CORRECT_NAME = leading_for_real(
-    "meeting.correct_name", within={*NOT_OVER, CLOSED}, needs=[OPEN_OR_HELD, REAL], back=REPEAT
+    "meeting.correct_name", within={*NOT_OVER, CLOSED}, needs=[OPEN_OR_HELD, REAL], back=REPEAT, locks=["plan"]
 )
 MAKE_READY = leading(
     "meeting.make_ready", within={PREPARING}, to=READY, needs=[OPEN_YEAR, IN_TURN], back=Undo("meeting.reopen_meeting")

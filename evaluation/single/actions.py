@@ -30,7 +30,7 @@ from evaluation.plan import actions as plan_actions
 from evaluation.plan.actions.bare_names import TypedName, add_name, rename
 from evaluation.plan.actions.choose_deputies import report_in_year
 from evaluation.plan.actions.choose_subjects import list_subjects, rename_thing
-from evaluation.plan.actions.tie_names import tie_names
+from evaluation.plan.actions.tie_names import tie_corrected_name
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import FROZEN
 from evaluation.plan.queries import rules_of
@@ -230,10 +230,8 @@ def _correct_names(meeting: Meeting, names: Sequence[TypedName], by: Membership,
         lines = meeting.attendees.filter(assessment=about, name=about.name, votes=False)
         lines.update(name=name, pinyin=pinyin_of(name), initials=initials_of(name))
         (rename if plan.is_about_deputies else rename_thing)(about, name)
-        is_bare = from_roster and plan.is_about_deputies and about.mandate_id is None
-        mandate = Matching(plan).proposed(name) if is_bare else None
-        if mandate and not reporting_elsewhere(plan, [mandate]):
-            tie_names(plan=plan, ties={about: mandate}, by=by)
+        if from_roster:
+            tie_corrected_name(about, by)
 
 
 def _set_deliveries(
@@ -260,13 +258,17 @@ def _list_names(plan: Plan, names: Sequence[TypedName], *, from_roster: bool) ->
         if about := known.get(name):
             if about.subject.roster_entry is None and about.subject.post != post:
                 rename(about, name, post=post)
-        elif mandate and not reporting_elsewhere(plan, [mandate]):
-            about = Assessment.objects.create(plan=plan, mandate=mandate)
-        else:
+        elif not mandate or reporting_elsewhere(plan, [mandate]):
             about = add_name(plan, name, post=post)
+        elif mandate.deputy.distinct_name == name:
+            about = Assessment.objects.create(plan=plan, mandate=mandate)
+        else:  # the roster marks the name for a namesake who is out of office; the papers keep it as typed
+            about = add_name(plan, name, post=post)
+            is_listed = any(person.name == mandate.deputy.distinct_name for person in names)
+            about.mandate = None if is_listed else mandate
         about.order = order
         assessments.append(about)
-    Assessment.objects.bulk_update(assessments, ["order"])
+    Assessment.objects.bulk_update(assessments, ["order", "mandate"])
     if plan.state == PlanState.RUNNING:
         report_in_year(plan, assessments)
     return assessments

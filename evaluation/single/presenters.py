@@ -224,7 +224,7 @@ class MeetingPage:
 
     @cached_property
     def untied(self) -> list[str]:
-        return [] if self.is_off or not self.meeting.plan.is_single_meeting else why_untied(self.meeting.plan)
+        return [] if self.is_off else why_untied(self.meeting.plan, self.meeting.pk)
 
     @property
     def begins(self) -> date:

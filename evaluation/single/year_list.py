@@ -10,6 +10,7 @@ from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import deputies_without_meeting
 from evaluation.plan.actions.bare_names import TypedName
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.selection.matching import bearers_of
 from evaluation.plan.selection.proposal import eligible
 from evaluation.plan.states import MAY_RETURN, Participation
 from evaluation.roster.models import Mandate
@@ -40,6 +41,13 @@ def _letters(text: str) -> str:
     return "".join(filter(str.isalnum, text))
 
 
+def _as_on_roster(typed: TypedName, seated: Iterable[str], listed: set[str], others: Sequence[TypedName]) -> TypedName:
+    """Add the roster's mark to a name that only one deputy in office bears."""
+    bearers = bearers_of(typed.name, {*seated, *listed})
+    is_sure = len(bearers) == 1 and bearers[0] in seated and all(other.name != bearers[0] for other in others)
+    return typed._replace(name=bearers[0]) if is_sure else typed
+
+
 def speakers_in(year: Plan, names: Sequence[TypedName], meeting: Meeting | None = None) -> list[Speaker]:
     """`meeting`: the one that is being changed. Of namesakes, the only one who has still to report is meant."""
     listed = {about.subject.name: about for about in year.assessments.select_related("mandate__deputy", "group")}
@@ -47,11 +55,12 @@ def speakers_in(year: Plan, names: Sequence[TypedName], meeting: Meeting | None 
     unplaced = deputies_without_meeting(Meeting(pk=meeting.pk if meeting else 0, plan=year), date.min)
     free = set(unplaced.values_list("pk", flat=True))
     known = as_known(names, [*seated, *listed])
+    known = tuple(_as_on_roster(typed, seated, {*listed}, known) for typed in known)
     listed |= corrected_names(meeting, known)
     speakers, named = [], {typed.name for typed in known}
     for typed in known:
         about, error = listed.get(typed.name), ""
-        alike = [name for name in {*listed, *seated} if name != typed.name and name.partition("（")[0] == typed.name]
+        alike = bearers_of(typed.name, {*listed, *seated} - {typed.name})
         waiting = [listed[name] for name in alike if name in listed and listed[name].pk in free]
         if not about and not typed.post and len(waiting) == 1 and waiting[0].subject.name not in named:
             speakers.append(Speaker(TypedName(waiting[0].subject.name), waiting[0]))

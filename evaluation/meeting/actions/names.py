@@ -15,6 +15,7 @@ from evaluation.meeting.states import BEFORE, Changed, MeetingState
 from evaluation.meeting.transitions import CORRECT_NAME
 from evaluation.plan.actions.bare_names import rename
 from evaluation.plan.actions.choose_subjects import rename_thing
+from evaluation.plan.actions.tie_names import tie_corrected_name
 from evaluation.plan.subjects import named_by_roster
 from evaluation.roster.actions import edit_deputy, edit_listed_person
 from evaluation.roster.models import Deputy, Membership, NameCorrection
@@ -50,6 +51,8 @@ def correct_name(*, meeting: Meeting, was: str, now: str, by: Membership) -> Log
         edit_listed_person(person=listed, facts={"name": now}, by=by)
     if listed is None or listed.name == now:  # the roster has it right already, or does not have the person
         _rename(meeting, person, was=was, now=now, reports=reporting is not None, by=by)
+    if reporting:
+        tie_corrected_name(reporting, by)
     return Logged(None)
 
 

@@ -10,10 +10,10 @@ from django.utils.translation import gettext as _
 
 from evaluation.core import todos
 from evaluation.core.errors import ChangedMeanwhile
-from evaluation.core.transitions import Logged, action
+from evaluation.core.transitions import Logged, action, allowed
 from evaluation.plan.errors import ReportsTwice, WrongTies
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.selection.matching import bare_names, free_mandates, reporting_elsewhere
+from evaluation.plan.selection.matching import Matching, bare_names, free_mandates, reporting_elsewhere
 from evaluation.plan.selection.reviewers import Reviewing
 from evaluation.plan.states import PlanState
 from evaluation.plan.transitions import TIE_NAMES, UNTIE_NAME
@@ -43,6 +43,15 @@ def tie_names(*, plan: Plan, ties: Mapping[Assessment, Mandate], by: Membership)
         Reviewing(plan).assign([])  # a reviewer may turn out to be that deputy
     todos.refresh(Assessment, [assessment.pk for assessment in tied])
     return Logged(tied, {"tied": "；".join(_logged(assessment, ties[assessment]) for assessment in tied)})
+
+
+def tie_corrected_name(assessment: Assessment, by: Membership) -> None:
+    """Tie a corrected name if it now means one deputy and `by` may tie names. Raises what `tie_names` raises."""
+    plan = assessment.plan
+    if assessment.mandate_id is None and allowed(by, TIE_NAMES, plan):
+        mandate = Matching(plan).proposed(assessment.name)
+        if mandate and not reporting_elsewhere(plan, [mandate]):
+            tie_names(plan=plan, ties={assessment: mandate}, by=by)
 
 
 @action(UNTIE_NAME)

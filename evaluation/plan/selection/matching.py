@@ -1,9 +1,11 @@
 """Which deputies of the roster a bare name may stand for."""
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+from datetime import date
 
 from django.db.models import QuerySet
+from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
 from evaluation.core.lists.name_order import name_key
@@ -11,7 +13,7 @@ from evaluation.core.wording import join_words
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.selection.proposal import heard_on
 from evaluation.plan.states import IN_FORCE, SubjectKind
-from evaluation.roster.models import Mandate
+from evaluation.roster.models import Mandate, Term
 from evaluation.roster.seats.holding import seated
 
 
@@ -23,62 +25,89 @@ def bare_names(plan: Plan) -> QuerySet[Assessment]:
 def free_mandates(plan: Plan) -> QuerySet[Mandate]:
     """The seats held on the day of the meeting, without the deputies who are in the plan already."""
     listed = plan.assessments.exclude(mandate=None).values("mandate__deputy")
+    return _seats(plan).exclude(deputy__in=listed)
+
+
+def _seats(plan: Plan) -> QuerySet[Mandate]:
     held = Mandate.objects.filter(seated(heard_on(plan)), deputy__congress=plan.congress_id)
-    return held.exclude(deputy__in=listed).select_related("deputy", "group").order_by(name_key("deputy__"), "pk")
+    return held.select_related("deputy", "group").order_by(name_key("deputy__"), "pk")
+
+
+def bearers_of(name: str, distinct_names: Iterable[str]) -> list[str]:
+    """Return those of the deputies' distinct names that a typed name may mean. It means one only if there is one."""
+    return [other for other in distinct_names if name in (other, _without_mark(other))]
 
 
 class Matching:
-    """The proposals for one plan, from one query."""
+    """The proposals for one plan."""
 
     def __init__(self, plan: Plan) -> None:
-        self.mandates = list(free_mandates(plan))
+        self._plan, self.mandates = plan, list(free_mandates(plan))
         self._by_name: dict[str, list[Mandate]] = defaultdict(list)
         for mandate in self.mandates:
             self._by_name[_without_mark(mandate.deputy.name)].append(mandate)
+
+    @cached_property
+    def in_office(self) -> list[str]:
+        """The distinct name for each seat of that day, also of those who are in the plan already."""
+        return [mandate.deputy.distinct_name for mandate in _seats(self._plan)]
 
     def namesakes(self, name: str) -> list[Mandate]:
         """Every seat of a deputy with this name, whatever follows it in brackets."""
         return self._by_name.get(_without_mark(name), [])
 
     def proposed(self, name: str) -> Mandate | None:
-        """The one seat whose deputy the roster calls exactly so. Anything less is a question for the office."""
-        same = [mandate for mandate in self.namesakes(name) if mandate.deputy.distinct_name == name]
-        unmarked = name == _without_mark(name)
-        return same[0] if len(same) == 1 and not (unmarked and len(self.namesakes(name)) > 1) else None
+        """The free seat of the only deputy in office with this name. Anything less is a question for the office."""
+        bearers = bearers_of(name, self.in_office)
+        return next((seat for seat in self.namesakes(name) if bearers == [seat.deputy.distinct_name]), None)
 
 
 def _without_mark(name: str) -> str:
     return name.partition("（")[0]
 
 
-def why_untied(plan: Plan) -> list[str]:
-    """A sentence for each bare name that the roster knows, but that is not linked to a deputy."""
-    names = list(bare_names(plan).filter(mandate=None).values_list("name", flat=True))
-    if not names:
+def why_untied(plan: Plan, meeting_id: int | None = None) -> list[str]:
+    """Say why each bare name of the plan, or of one meeting, is linked to no deputy. Nothing without a roster."""
+    untied = bare_names(plan).filter(mandate=None)
+    names = [about.name for about in (untied.filter(agenda_items__meeting=meeting_id) if meeting_id else untied)]
+    if not names or not (matching := Matching(plan)).in_office:
         return []
-    matching = Matching(plan)
-    proposed = {name: matching.proposed(name) for name in names if matching.namesakes(name)}
+    known = set(map(_without_mark, matching.in_office))
+    proposed = {name: matching.proposed(name) for name in names if _without_mark(name) in known}
     unclear = _("The roster does not tell which deputy %(name)s is.")
     mandates = [mandate for mandate in proposed.values() if mandate]
     reasons = reporting_elsewhere(plan, mandates)
     elsewhere = set(_elsewhere(plan, mandates).values_list("mandate", flat=True))
     if free := join_words(name for name, mandate in proposed.items() if mandate and mandate.pk not in elsewhere):
         reasons.insert(0, _("On the roster, but not linked yet: %(names)s.") % {"names": free})
+    if unknown := join_words(name for name in names if name not in proposed):
+        reasons.append(_("Not on the roster for that day: %(names)s. Check the spelling.") % {"names": unknown})
     return reasons + [unclear % {"name": name} for name, mandate in proposed.items() if mandate is None]
 
 
 def untied_meetings(year: Plan) -> list[tuple[Plan, str]]:
-    """The single meetings of the same year with bare names that the roster knows, and those names."""
-    held = Plan.objects.single_meetings().filter(congress=year.congress_id, year=year.year, state__in=IN_FORCE)
+    """The single meetings of the same year with bare names that are linked to nobody, and those names."""
+    held = Plan.objects.single_meetings().filter(congress=year.congress_id, year=year.year)
+    return _untied_by_plan(Assessment.objects.filter(plan__in=held)) if _seats(year).exists() else []
+
+
+def untied_results(term: Term) -> list[tuple[Plan, str]]:
+    """The plans with results of the term's days that are linked to nobody, and their names."""
+    heard = Assessment.objects.filter(
+        plan__congress=term.congress_id,
+        result__isnull=False,
+        agenda_items__meeting__starts_at__date__gte=term.started_on,
+        agenda_items__meeting__starts_at__date__lte=term.ended_on or date.max,
+    )
+    return _untied_by_plan(heard.distinct())
+
+
+def _untied_by_plan(assessments: QuerySet[Assessment]) -> list[tuple[Plan, str]]:
+    untied = assessments.filter(kind=SubjectKind.NAME, mandate=None, plan__state__in=IN_FORCE)
     names: dict[Plan, list[str]] = defaultdict(list)
-    for about in Assessment.objects.filter(plan__in=held, kind=SubjectKind.NAME, mandate=None).select_related("plan"):
+    for about in untied.filter(plan__subjects=SubjectKind.DEPUTY).select_related("plan"):
         names[about.plan].append(about.name)
-    known = [(plan, _known_among(typed, Matching(plan))) for plan, typed in names.items()]
-    return [(plan, words) for plan, words in known if words]
-
-
-def _known_among(names: Sequence[str], matching: Matching) -> str:
-    return join_words(name for name in names if matching.namesakes(name))
+    return [(plan, join_words(typed)) for plan, typed in names.items()]
 
 
 def _elsewhere(plan: Plan, mandates: Sequence[Mandate]) -> QuerySet[Assessment]:

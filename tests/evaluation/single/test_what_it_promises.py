@@ -15,7 +15,7 @@ from tests.workflows.flows.test_single_meeting_flow import held, set_up
 @pytest.mark.slow
 def test_a_deputy_who_reports_elsewhere_is_not_left_unlinked_in_silence(clerk, people):
     name = people.deputy.deputy.name
-    meetings = [hold(clerk, reporting=f"{name}、林新雨", day=day(0)) for _twice in range(2)]
+    meetings = [hold(clerk, reporting=name, day=day(0)) for _twice in range(2)]
     first, second = (clerk.get(reverse("single_meeting", args=[meeting.code])) for meeting in meetings)
     assert "没有关联代表名册" not in first.text
     [reason] = second.context["page"].untied
@@ -27,8 +27,9 @@ def test_a_deputy_who_reports_elsewhere_is_not_left_unlinked_in_silence(clerk, p
 def test_names_that_the_roster_knows_and_that_are_not_linked_are_all_named(clerk, people):
     name = people.deputy.deputy.name
     meeting = hold(clerk, reporting=f"{name}、林新雨", day=day(0), from_roster="")
-    [reason] = clerk.get(reverse("single_meeting", args=[meeting.code])).context["page"].untied
-    assert name in reason
+    known, unknown = clerk.get(reverse("single_meeting", args=[meeting.code])).context["page"].untied
+    assert name in known
+    assert "林新雨" in unknown
     year = create_plan(congress=people.town, scheme="town", year=meeting.plan.year, by=people.insider)
     assert (
         reverse("tie_names", args=[meeting.plan.code]) in clerk.get(reverse("choose_deputies", args=[year.code])).text

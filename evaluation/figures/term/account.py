@@ -18,6 +18,8 @@ from evaluation.appraisal.queries import has_left
 from evaluation.core.lists.name_order import name_key
 from evaluation.core.wording import join_clauses
 from evaluation.duty.models import DutyYear
+from evaluation.plan.models import Plan
+from evaluation.plan.selection.matching import names_by_plan, untied_results
 from evaluation.plan.selection.reporting_again import plans_with_the_rule, years_to_repeat
 from evaluation.points.queries import years_touched
 from evaluation.roster.models import Mandate, Membership, Term
@@ -177,7 +179,14 @@ class TermAccount:
         bands = YearOutcome.objects.filter(mandate__term=self.term).order_by().values_list("year", Value("band"))
         rules = plans_with_the_rule(self.term.congress_id).values_list("year", Value("again"))  # spares a query
         invited = DutyYear.objects.filter(mandate__term=self.term, invited__gt=0).order_by()
-        return set(scores.union(bands, rules, invited.values_list("year", Value("attendance"))))
+        untied = untied_results(self.term).order_by().values_list("plan__year", Value("untied"))  # likewise
+        return set(scores.union(bands, rules, untied, invited.values_list("year", Value("attendance"))))
+
+    @property
+    def untied(self) -> list[tuple[Plan, str]]:
+        """Return the plans whose results count for nobody because a name is not linked, with those names."""
+        has_any = any(measure == "untied" for _year, measure in self._measured)
+        return names_by_plan(untied_results(self.term)) if has_any else []
 
     def has(self, measure: str, year: int) -> bool:
         """Return whether the office has "attendance", "points", or a "band" from an appraisal, for a year."""
@@ -188,7 +197,7 @@ class TermAccount:
         """Return the term's years so far. One that it only touches is left out unless something is known of it."""
         touched, marginal = years_touched(self.term), marginal_years(self.term)
         known = {year for row in self.rows for year in row.reported}
-        known |= {year for year, measure in self._measured if measure != "again"}
+        known |= {year for year, measure in self._measured if measure not in {"again", "untied"}}
         return [year for year in touched if year not in marginal or year in known] or list(touched)
 
     @cached_property

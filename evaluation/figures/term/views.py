@@ -23,7 +23,6 @@ from evaluation.figures.term.importer import ReportsImporter
 from evaluation.figures.term.papers import place_of, term_sheet
 from evaluation.figures.term.tables import TermTable
 from evaluation.figures.term.transitions import IMPORT_REPORTS
-from evaluation.plan.selection.matching import untied_results
 from evaluation.plan.transitions import TIE_NAMES
 from evaluation.roster.models import Term
 from evaluation.roster.requests import MemberRequest
@@ -95,7 +94,7 @@ def term_table(request: MemberRequest) -> HttpResponse:
         return _send_paper(request, selection)
     account = selection.account
     context = {"terms": terms, "term": term, "selection": selection, "account": account, "shown": _SHOWN}
-    context |= {"untied": untied_results(term), "may_tie": TIE_NAMES.role_may(request.membership)}
+    context |= {"untied": account.untied, "may_tie": TIE_NAMES.role_may(request.membership)}
     return render_list(request, selection.table(), "figures/term.html", context | {"figures": _figures(account)})
 
 

@@ -88,24 +88,29 @@ def why_untied(plan: Plan, meeting_id: int | None = None) -> list[str]:
 def untied_meetings(year: Plan) -> list[tuple[Plan, str]]:
     """The single meetings of the same year with bare names that are linked to nobody, and those names."""
     held = Plan.objects.single_meetings().filter(congress=year.congress_id, year=year.year)
-    return _untied_by_plan(Assessment.objects.filter(plan__in=held)) if _seats(year).exists() else []
+    return names_by_plan(_untied().filter(plan__in=held)) if _seats(year).exists() else []
 
 
-def untied_results(term: Term) -> list[tuple[Plan, str]]:
-    """The plans with results of the term's days that are linked to nobody, and their names."""
+def untied_results(term: Term) -> QuerySet[Assessment]:
+    """The bare names with a result from the term's days that are linked to nobody."""
     heard = Assessment.objects.filter(
         plan__congress=term.congress_id,
         result__isnull=False,
         agenda_items__meeting__starts_at__date__gte=term.started_on,
         agenda_items__meeting__starts_at__date__lte=term.ended_on or date.max,
     )
-    return _untied_by_plan(heard.distinct())
+    return _untied().filter(pk__in=heard.values("pk"))
 
 
-def _untied_by_plan(assessments: QuerySet[Assessment]) -> list[tuple[Plan, str]]:
-    untied = assessments.filter(kind=SubjectKind.NAME, mandate=None, plan__state__in=IN_FORCE)
+def _untied() -> QuerySet[Assessment]:
+    in_force = Assessment.objects.filter(plan__state__in=IN_FORCE, plan__subjects=SubjectKind.DEPUTY)
+    return in_force.filter(kind=SubjectKind.NAME, mandate=None)
+
+
+def names_by_plan(assessments: QuerySet[Assessment]) -> list[tuple[Plan, str]]:
+    """Return each plan of these bare names, with its names in words."""
     names: dict[Plan, list[str]] = defaultdict(list)
-    for about in untied.filter(plan__subjects=SubjectKind.DEPUTY).select_related("plan"):
+    for about in assessments.select_related("plan"):
         names[about.plan].append(about.name)
     return [(plan, join_words(typed)) for plan, typed in names.items()]
 

@@ -22,6 +22,7 @@ class Invitation(OfInvitation):
     invited: Annotated[tuple[str, ...], P("受邀人员", "names, one letter each")]
     deputy_count: Annotated[int, P("代表人数", "number of reporting deputies")]
     retention_years: Annotated[int, P("保存年限", "years the list of people is kept; 0 = permanently")]
+    unrated: int = 0  # how many of those who report are not on the ballot
 
     @property
     def reason(self) -> Annotated[str, P("邀请事由", "what the meeting is for and what the guest does there")]:

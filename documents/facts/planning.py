@@ -199,6 +199,7 @@ class MeetingNotice(OfMeeting, OralAndWritten):
     has_groups: Annotated[bool, P("设代表小组", "the congress has deputy groups")] = True
     by_phone: Annotated[bool, P("手机投票", "voters are asked to bring their phones")] = False
     paper_too: Annotated[bool, P("另有纸质票", "voters can take a paper ballot instead")] = False
+    unrated: int = 0  # how many of those who report are not on the ballot
 
     @property
     def business(self) -> Annotated[str, P("会议事由", "what the meeting is for, as a clause")]:

@@ -14,6 +14,7 @@ from documents.statements.proceedings import (
     hall_words,
     hearing_of,
     in_writing,
+    of_whom_rated,
     subjects_of,
     voting_on,
 )
@@ -184,11 +185,12 @@ def _opening(script: "HostScript") -> str:
 def _purpose(script: "HostScript") -> str:
     shared, words, count = script.round, hall_words(script.round), len(script.reporting)
     if script.votes_only or shared.decides or (are_things(shared) and script.written):
-        return voting_on(shared, count)
+        return voting_on(shared, script.rated_count)
+    some_rated = of_whom_rated(shared, count, count - script.rated_count)
     if shared.by_voters and shared.about_deputies:
-        return f"请{count}名{shared.deputies}向选民述职，由大家当面评议和测评"
+        return f"请{count}名{shared.deputies}向选民述职，由大家当面评议{some_rated or '和测评'}"
     if script.written:
-        return f"由{count}{words.measure}{shared.deputies}{words.speak}，并接受评议和民主测评"
+        return f"由{count}{words.measure}{shared.deputies}{words.speak}，并接受评议{some_rated or '和民主测评'}"
     return f"{hearing_of(shared, count, [row.name for row in script.reporting])}，并进行评议和民主测评"
 
 

@@ -50,7 +50,8 @@ def lead(brief: "NewsBrief") -> str:
     if shared.by_voters and shared.about_deputies and brief.heard:
         levels = brief.levels or ((shared.deputies, brief.heard + brief.written),)
         reported = "、".join(f"{count}名{level}" for level, count in levels) + "向选民报告履职情况"
-        reported += f"（其中{brief.written}名书面述职）" * bool(brief.written)
+        rated = f"，{brief.rated}名接受测评" * (0 < brief.rated < brief.heard + brief.written)
+        reported += f"（其中{brief.written}名书面述职{rated}）" * bool(brief.written)
         return f"为密切代表与选民的联系，{days}，{held}。{reported}{'，' if came else '。'}{came}{chair}"
     heard = f"，{hearing_of(shared, brief.heard, brief.names)}" if brief.heard else ""
     heard += f"，{in_writing(shared, f'{brief.written}名代表')}" if brief.written and shared.about_deputies else ""

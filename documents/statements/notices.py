@@ -3,6 +3,7 @@
 from typing import TYPE_CHECKING
 
 from documents.statements.parts import in_a_row
+from documents.statements.proceedings import of_whom_rated
 from documents.vocabulary import MATTER
 
 if TYPE_CHECKING:
@@ -24,7 +25,9 @@ def business(notice: "MeetingNotice") -> str:
     shared, words = notice.round, notice.round.words
     subjects = counted(shared, notice.deputy_count)
     if shared.subjects == MATTER:
-        return f"对{subjects}进行{words.vote}"
+        return f"对{counted(shared, notice.deputy_count - notice.unrated)}进行{words.vote}"
+    if notice.unrated:
+        return f"由{subjects}{words.speak}{of_whom_rated(shared, notice.deputy_count, notice.unrated)}"
     if notice.written:
         return f"由{subjects}{words.speak}并接受{words.vote}"
     return f"听取{subjects}{words.speak}并进行{words.vote}"
@@ -71,10 +74,11 @@ def invited_to(invitation: "Invitation") -> str:
     shared, words = invitation.round, invitation.round.words
     subjects = counted(shared, invitation.deputy_count)
     if shared.subjects == MATTER:
-        held = f"对{subjects}进行{words.vote}。"
+        held = f"对{counted(shared, invitation.deputy_count - invitation.unrated)}进行{words.vote}。"
     else:
         to_voters = shared.by_voters and shared.about_deputies
-        held = f"{subjects}向选民{words.speak}。" if to_voters else f"由{subjects}{words.speak}。"
+        held = f"{subjects}向选民{words.speak}" if to_voters else f"由{subjects}{words.speak}"
+        held += f"{of_whom_rated(shared, invitation.deputy_count, invitation.unrated)}。"
     if shared.voters.hold_office:
         return f"{held}诚邀您列席会议。"
     part = f"听取{words.oral}，提出意见建议，并进行无记名{words.secret_vote}"

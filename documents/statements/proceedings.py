@@ -86,6 +86,12 @@ def voting_on(shared: "Round", count: int) -> str:
     return f"对{_so_many(shared, count)}进行{shared.words.secret_vote}"
 
 
+def of_whom_rated(shared: "Round", count: int, unrated: int) -> str:
+    """Return the clause that follows the `count` of those who report, if some of them are not on the ballot."""
+    words = shared.words
+    return f"，其中{count - unrated}{words.measure}接受{words.vote}" if 0 < unrated < count else ""
+
+
 def hearing_of(shared: "Round", count: int, names: Sequence[str] = ()) -> str:
     """As a clause: 听取3名市人大代表述职. A few units are named, if `names` are all of them."""
     words = hall_words(shared)
@@ -214,7 +220,7 @@ def meetings_held(bulletin: "ResultBulletin") -> str:
         done = voting_on(shared, bulletin.rated_count)
     else:
         done = f"{bulletin.deputy_count}{words.measure}{shared.deputies}{words.speak}"
-        done += "" if bulletin.unrated else "并接受评议"
+        done += of_whom_rated(shared, bulletin.deputy_count, bulletin.unrated) if bulletin.unrated else "并接受评议"
     written, silent = (in_a_row(row.name for row in rows) for rows in (bulletin.written, bulletin.silent))
     unrated = f"，按实施方案不参加{words.vote}" if bulletin.unrated else ""
     return "".join(

@@ -12,7 +12,15 @@ from documents.statements.notices import counted
 from documents.statements.parts import NUMERALS, PartRow, in_a_row, numbered, paragraphs
 from documents.statements.plan import concerned
 from documents.statements.problems import earlier_measures
-from documents.statements.proceedings import are_things, attendance, met, subjects_of, voting_on, without_group
+from documents.statements.proceedings import (
+    are_things,
+    attendance,
+    met,
+    of_whom_rated,
+    subjects_of,
+    voting_on,
+    without_group,
+)
 from documents.statements.result import AS_CORRECTED, announced, the_rule
 from documents.vocabulary import MATTER
 
@@ -306,7 +314,8 @@ def _business(report: "PresidiumReport") -> str:
         return voting_on(shared, report.rated_count)
     subjects = counted(shared, report.deputy_count)
     to_whom = "向选民" * (shared.by_voters and shared.about_deputies)
-    return f"{subjects}{to_whom}{words.speak}{'并接受评议' * (not report.unrated)}"
+    rated = of_whom_rated(shared, report.deputy_count, report.unrated) if report.unrated else "并接受评议"
+    return f"{subjects}{to_whom}{words.speak}{rated}"
 
 
 def course(report: "PresidiumReport") -> str:

@@ -80,6 +80,11 @@ def rated_in(rules: Rules, assessment: str = "") -> Q:
     return Q() if rules.written_on_ballot else ~Q(**{f"{assessment}delivery": Delivery.WRITTEN})
 
 
+def count_unrated(meeting: Meeting) -> int:
+    """Return how many on the agenda are not on the ballot."""
+    return 0 if rules_of(meeting).written_on_ballot else agenda_of(meeting).count() - rated_on(meeting).count()
+
+
 def rated_on(meeting: Meeting) -> QuerySet[AgendaItem]:
     """Who is on the ballot: the agenda, without written reports where the plan does not rate them."""
     return agenda_of(meeting).filter(rated_in(rules_of(meeting), "assessment__"))

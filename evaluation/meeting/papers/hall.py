@@ -30,6 +30,7 @@ from evaluation.meeting.proceedings.spelling import correction_note
 from evaluation.meeting.queries import (
     agenda_of,
     attendance_of,
+    count_unrated,
     rules_of,
 )
 from evaluation.meeting.states import VotingBy
@@ -51,6 +52,7 @@ def meeting_notice(meeting: Meeting) -> MeetingNotice:
         attending=_attending(meeting, facts),
         invited=guests_words(meeting),
         written=in_writing(meeting),
+        unrated=count_unrated(meeting),
         has_groups=_has_groups(meeting),
         by_phone=meeting.voting_by in {VotingBy.PHONE, VotingBy.BOTH},
         paper_too=meeting.voting_by == VotingBy.BOTH,

@@ -27,6 +27,7 @@ from evaluation.meeting.proceedings.course import proceedings
 from evaluation.meeting.proceedings.spelling import correction_note, corrections_of, respelling
 from evaluation.meeting.queries import (
     agenda_of,
+    count_unrated,
     done_steps,
     poll_of,
     remarks_at,
@@ -59,6 +60,7 @@ def invitation(meeting: Meeting) -> Invitation:
         **_invitation(meeting),
         invited=to_be_invited(meeting),
         deputy_count=agenda_of(meeting).count(),
+        unrated=count_unrated(meeting),
         retention_years=rules.retention["notice"],
     )
 

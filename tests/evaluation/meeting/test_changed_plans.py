@@ -273,8 +273,10 @@ def test_a_written_report_has_no_clock_and_is_on_the_ballot_by_the_rule(hall, cl
     url = reverse("set_deliveries", args=[here.meeting.code])
     assert client.post(url, typed).status_code == 422
     client.post(url, typed | {f"reason-{first}": "在外学习"})
-    texts = papers(here, "host_script", "ballot")
+    texts = papers(here, "host_script", "ballot", "meeting_notice", "invitation")
     assert (writer in texts["ballot"], writer in on_ballot(here)) == (rated, rated)
+    for kind in ("host_script", "meeting_notice", "invitation"):
+        assert ("，其中1名接受测评。" in texts[kind]) != rated, kind
     assert (f"请{writer}代表述职" in texts["host_script"], f"请{speaker}代表述职" in texts["host_script"]) == (
         False,
         True,

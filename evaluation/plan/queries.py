@@ -190,6 +190,13 @@ def is_unrated(about: Assessment) -> bool:
     return about.delivery == Delivery.WRITTEN and not rules_of(about.plan).written_on_ballot
 
 
+def has_reported() -> Q:
+    """Select the assessments that count as reported: by a result, or if not rated, once another of the plan has one."""
+    unrated = Q(delivery=Delivery.WRITTEN, plan__parameters__written_on_ballot__value=False)
+    counted = Exists(Assessment.objects.filter(plan=OuterRef("plan"), result__isnull=False))
+    return Q(result__isnull=False) | Q(unrated, counted, participation=Participation.ACTIVE)
+
+
 def schedule_of(plan: Plan) -> dict[str, tuple[date, date]]:
     """Stage → (first day, last day), in the order of the stages."""
     days = {entry.stage: (entry.starts_on, entry.due_on) for entry in plan.schedule.all()}

@@ -19,6 +19,7 @@ from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.days import day_of
+from evaluation.plan.queries import has_reported
 from evaluation.plan.states import IN_FORCE, Participation, PlanState, Stage
 from evaluation.plan.steps import with_step
 from evaluation.points.ledger.posting import bring_up_to_date
@@ -171,8 +172,9 @@ class _Years:
             Q(mandate__in=self.seats) | Q(mandate=None, plan__in=[plan.pk for plan in plans]), plan__state__in=IN_FORCE
         )
         rectifies = ExpressionWrapper(with_step(Stage.RECTIFICATION), BooleanField())
-        rows = listed.annotate(rectifies=rectifies).order_by("pk").values_list(
-            "pk", "code", "name", "participation", "result", "rectifies", "plan__year", "plan__state", "mandate",
+        reported = ExpressionWrapper(has_reported() | ~Q(plan__state=PlanState.RUNNING), BooleanField())
+        rows = listed.annotate(rectifies=rectifies, reported=reported).order_by("pk").values_list(
+            "pk", "code", "name", "participation", "result", "rectifies", "plan__year", "reported", "mandate",
             named=True,
         )  # fmt: skip
         typed: dict[int, set[str]] = defaultdict(set)  # a name that is not tied to the roster may be a deputy's
@@ -188,9 +190,7 @@ class _Years:
                     own[year].reports = False
         told_in: dict[int, tuple[FileYear, str]] = {}
         for seat, row in sorted(of_seats, key=lambda pair: self._is_of_other_term(pair[0])):
-            is_heard = row.participation == Participation.ACTIVE and bool(
-                row.result or row.plan__state != PlanState.RUNNING
-            )
+            is_heard = row.participation == Participation.ACTIVE and bool(row.reported)
             if (is_heard or not self._is_of_other_term(seat)) and (told := self._year(seat, row.plan__year)):
                 told_in[row.pk] = told, row.code
                 told.reports = told.reports or is_heard

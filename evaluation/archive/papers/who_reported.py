@@ -8,13 +8,12 @@ from typing import Any
 from django.db.models import Min, Q
 
 from documents.facts.upward import Coverage
-from evaluation.archive.queries import off_the_ballot
 from evaluation.meeting.models import AgendaItem
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.papers.facts import level_word, mandate_words
-from evaluation.plan.queries import due_on, rules_of, taking_part
+from evaluation.plan.queries import due_on, has_reported, rules_of, taking_part
 from evaluation.plan.selection.proposal import deferred_in
 from evaluation.plan.states import Stage
 from evaluation.roster.models import Mandate, PriorReport, Term
@@ -26,8 +25,7 @@ def who_reported(plan: Plan, day: date | None, silent: Collection[str]) -> dict[
     """The fields of `PresidiumReport` on who reported. `day`: of the last meeting. `silent`: only rated."""
     if not plan.is_about_deputies or day is None:
         return {}
-    listed = plan.assessments.filter(Q(result__isnull=False) | Q(pk__in=off_the_ballot().values("pk")))
-    listed = listed.select_related("mandate__deputy").order_by("order", "pk")
+    listed = plan.assessments.filter(has_reported()).select_related("mandate__deputy").order_by("order", "pk")
     reporting = [about for about in listed if about.subject.name not in silent]
     levels = Counter(map(mandate_words, reporting))
     return {

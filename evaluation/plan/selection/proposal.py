@@ -9,7 +9,7 @@ from fractions import Fraction
 from django.db.models import Exists, Q, QuerySet
 
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import rules_of, schedule_of
+from evaluation.plan.queries import has_reported, rules_of, schedule_of
 from evaluation.plan.selection.reporting_again import reporting_again
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.roster.coverage import Candidate, Proposal, Rule, deadline, propose, review
@@ -140,7 +140,7 @@ def heard_on(plan: Plan) -> date:
 def heard_in_rounds(mandates: Sequence[Mandate] | QuerySet[Mandate]) -> dict[int, set[int]]:
     """Mandate → years in which a round of this product heard the deputy; next year is planned before this is sealed."""
     ended = Q(plan__state__in=(PlanState.SEALED, PlanState.FINISHED))
-    counted = Q(plan__state=PlanState.RUNNING, result__isnull=False)
+    counted = Q(has_reported(), plan__state=PlanState.RUNNING)
     heard = Assessment.objects.filter(
         ended | counted, participation=Participation.ACTIVE, mandate__in=mandates
     ).values_list("mandate_id", "plan__year")

@@ -9,6 +9,7 @@ from evaluation.duty.queries import Fact
 from evaluation.meeting.models import AgendaItem
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Assessment
+from evaluation.plan.queries import has_reported
 from evaluation.plan.states import Participation, PlanState
 from evaluation.result.models import Result
 
@@ -17,11 +18,11 @@ TITLE = "在述职评议会上述职"
 
 
 def reports_owed(year: int, mandates: Collection[int]) -> set[int]:
-    """The mandates whose turn it was to report in that year, and that have no result of it."""
+    """The mandates whose turn it was to report in that year, and that have not."""
     chosen = Assessment.objects.filter(
         plan__year=year, mandate__in=mandates, participation=Participation.ACTIVE, result=None
     ).exclude(plan__state__in=(PlanState.DRAFT, PlanState.CANCELLED))
-    return set(chosen.values_list("mandate", flat=True))
+    return set(chosen.exclude(pk__in=chosen.filter(has_reported())).values_list("mandate", flat=True))
 
 
 def reports_given(year: int, mandates: Collection[int]) -> Iterator[Fact]:

@@ -18,7 +18,12 @@ from evaluation.roster.models import Mandate, Membership
 
 
 class LeaveForm(forms.Form):
-    reason = ReasonField(help_text=_("The report to the higher level prints this. Leave out private details."))
+    reason = ReasonField(
+        help_text=_(
+            "Documents kept in the office, such as the minutes, may print this. A report to an outside body omits it. "
+            "Leave out private details."
+        )
+    )
 
 
 class ReplaceForm(LeaveForm):

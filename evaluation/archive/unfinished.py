@@ -13,6 +13,7 @@ from django.utils.formats import date_format
 from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 
+from evaluation.archive.filing.use import had_feedback
 from evaluation.archive.queries import off_the_ballot, open_further_ratings, without_result
 from evaluation.core.todos import title_of, todos_in, wanted
 from evaluation.core.wording import join_words, labelled
@@ -196,7 +197,7 @@ def without_letter(plan: Plan) -> list[Assessment]:
     unrated = unrated_with_letter(taking_part(plan).filter(pk__in=off_the_ballot()))
     heard = taking_part(plan).filter(
         Q(result__state=ResultState.ANNOUNCED, result__notified_at__isnull=False, result__feedback_text="")
-        | Q(pk__in=[about.pk for about in unrated])
+        | Q(pk__in=[about.pk for about in unrated if not had_feedback(about)])
     )
     kept = plan.papers.filter(kind="feedback_letter", assessment__isnull=False, is_obsolete=False)
     lacking = heard.exclude(pk__in=kept.values("assessment")).exclude(review_steps__step="letter")

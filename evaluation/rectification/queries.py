@@ -15,9 +15,9 @@ from evaluation.plan.states import IN_FORCE, PlanState, Process, Stage
 from evaluation.rectification.models import Decision, Dispute, Item, ListClosing
 from evaluation.rectification.states import DONE as DONE  # noqa: PLC0414 - other apps import it from here
 from evaluation.rectification.states import MAINTAINED, WITH_THE_DEPUTY, DisputeState, ItemState
-from evaluation.result.grading.from_count import time_to_plan_from
+from evaluation.result.grading.from_count import time_to_plan_from, unrated_time_to_plan_from
 from evaluation.result.models import Result
-from evaluation.result.queries import measures_due
+from evaluation.result.queries import measures_due, result_beside
 from evaluation.roster.models import Mandate, Membership, PriorReport
 from evaluation.roster.queries.reported import result_is_readable
 from evaluation.roster.seats.holding import not_ended
@@ -160,7 +160,8 @@ def closing_of(assessment: Assessment) -> ListClosing | None:
 def measures_due_on(assessment: Assessment, day: date | None = None) -> date | None:
     """The deadline for planning measures, now or as a paper of that day has it; None if the plan has no such stage."""
     result = Result.objects.filter(assessment=assessment).select_related("tally").first()
-    return measures_due(assessment.plan, time_to_plan_from(result, on=day) if result else None)
+    since = time_to_plan_from(result, on=day) if result else unrated_time_to_plan_from(result_beside(assessment))
+    return measures_due(assessment.plan, since)
 
 
 def due_if_late(assessment: Assessment, listed_on: date, due: date) -> date:

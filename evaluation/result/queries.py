@@ -3,7 +3,7 @@
 from collections.abc import Collection, Sequence
 from datetime import date, timedelta
 
-from django.db.models import Exists, Q, QuerySet
+from django.db.models import Exists, F, Min, Q, QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext
 
@@ -14,9 +14,9 @@ from evaluation.meeting.models import Meeting
 from evaluation.meeting.tellers import open_to_teller
 from evaluation.opinion.queries import read_by
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import due_on, rules_of
+from evaluation.plan.queries import due_on, is_unrated, rules_of, taking_part
 from evaluation.plan.relations import of, of_own_units, oneself, reviewer
-from evaluation.plan.states import Stage
+from evaluation.plan.states import Delivery, Stage
 from evaluation.result.models import RemarkState, Result, VoterRemark
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Congress, Mandate, Membership
@@ -204,6 +204,20 @@ def meeting_of(assessment: Assessment) -> Meeting | None:
     meetings = Meeting.objects.filter(deputies__assessment=assessment, adds_to=None).select_related("plan__congress")
     tally = getattr(assessment, "result", None) and assessment.result.tally_id
     return (meetings.filter(tallies=tally) if tally else meetings).last()
+
+
+def result_beside(about: Assessment) -> Result | None:
+    """Return the result whose day of feedback also holds for a deputy who is not rated; None for any other deputy.
+
+    It is the first to be given of their meeting, or of their plan if nobody is rated at that meeting.
+    """
+    if not is_unrated(about):
+        return None
+    rated, meeting = taking_part(about.plan).exclude(delivery=Delivery.WRITTEN), meeting_of(about)
+    if meeting and (together := rated.filter(agenda_items__meeting=meeting)).exists():
+        rated = together
+    others = Result.objects.filter(assessment__in=rated).annotate(handed_on=Min("handovers__day"))
+    return others.order_by(F("handed_on").asc(nulls_last=True), F("notified_at").asc(nulls_last=True), "pk").first()
 
 
 def way_of_counting(result: Result) -> str:

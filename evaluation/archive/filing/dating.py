@@ -18,7 +18,7 @@ from evaluation.plan.papers.registry import Entry
 from evaluation.plan.states import Stage
 from evaluation.result.grading.from_count import corrections_for
 from evaluation.result.models import Result
-from evaluation.result.papers.results import feedback_letter
+from evaluation.result.papers.results import feedback_letter, unrated_letter
 
 
 def as_delivered(assessment: Assessment, make: Callable[[], Paper], going_out_on: date | None = None) -> Paper:
@@ -35,11 +35,15 @@ def as_delivered(assessment: Assessment, make: Callable[[], Paper], going_out_on
 
 def _dated(assessment: Assessment, letter: FeedbackLetter, going_out_on: date | None) -> FeedbackLetter:
     """Figures that were corrected since are not those that were delivered: they keep the day of the correction."""
-    if letter.unrated:
-        return replace(letter, made_on=going_out_on)
+    if letter.made_on is None and letter.unrated:
+        return unrated_letter(assessment, to_tell_on=going_out_on)
     if letter.made_on is None and going_out_on:
         return feedback_letter(Result.objects.get(assessment=assessment), to_tell_on=going_out_on, number=letter.number)
-    if letter.made_on is None or letter.round.is_corrected or corrections_for(assessment.result):
+    if (
+        letter.made_on is None
+        or letter.round.is_corrected
+        or (not letter.unrated and corrections_for(assessment.result))
+    ):
         return letter
     plan = assessment.plan
     delivered = stages_on_paper(plan).get(Stage.FEEDBACK)

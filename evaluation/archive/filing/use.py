@@ -9,6 +9,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.registry import Entry
 from evaluation.plan.states import PlanState, Stage
 from evaluation.report.papers import original_of_record
+from evaluation.result.queries import result_beside
 from evaluation.result.states import ResultState
 
 ABOUT_A_RESULT = ("feedback_letter", "objection_answer", "cover_letter")
@@ -65,7 +66,10 @@ def may_have_been_used(entry: Entry) -> bool:
 
 def had_feedback(about: Assessment) -> bool:
     """More than hearing the result in the hall."""
-    if not hasattr(about, "result") or about.result.notified_at is None:
+    if not hasattr(about, "result"):
+        beside = result_beside(about)
+        return beside is not None and had_feedback(beside.assessment)
+    if about.result.notified_at is None:
         return False
     is_on_paper = Stage.FEEDBACK in about.plan.on_paper or about.review_steps.filter(step="letter").exists()
     is_written = bool(about.result.feedback_text) or about.result.handovers.exists()

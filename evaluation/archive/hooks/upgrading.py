@@ -82,7 +82,7 @@ def _note_handover(copy: KeptCopy) -> None:
     Only other figures, another name or another written evaluation still make it outdated.
     """
     about, text = copy.assessment, plain("".join(copy.lines))
-    if not (about and (copy.is_sent or had_feedback(about))):
+    if not (about and hasattr(about, "result") and (copy.is_sent or had_feedback(about))):
         return
     result = about.result
     day = notified_on(result) or timezone.localdate(copy.at)

@@ -26,6 +26,7 @@ from evaluation.core.recording import FIRST_DAY
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.registry import Entry
 from evaluation.result.models import Handover
+from evaluation.result.queries import result_beside
 from evaluation.roster.models import Membership
 from evaluation.roster.office import signature_of
 from evaluation.roster.requests import MemberRequest
@@ -89,7 +90,9 @@ def _entries(by: Membership, plan: Plan, kind: str, codes: list[str], day: date 
 def _is_handed_over(entry: Entry) -> bool:
     """The key of a further letter ends in its number."""
     _kind, _code, *number = entry.key.split("-")
-    return Handover.objects.filter(result__assessment=entry.assessment).count() >= int(number[0] if number else 1)
+    beside = entry.assessment and result_beside(entry.assessment)
+    about = beside.assessment if beside else entry.assessment
+    return Handover.objects.filter(result__assessment=about).count() >= int(number[0] if number else 1)
 
 
 def _zipped(records: list[Record]) -> bytes:

@@ -124,6 +124,11 @@ def time_to_plan_from(
     return max([since, *(day for day in days if on is None or day <= on)])
 
 
+def unrated_time_to_plan_from(beside: Result | None, letter_day: date | None = None) -> date | None:
+    """The same for a deputy who is not rated, by the `result_beside` them. Its corrections do not count."""
+    return _first_day_to_plan(beside, letter_day) if beside else letter_day
+
+
 def counts_from_letter(rules: Rules) -> bool:
     """Whether the days for planning measures begin with the letter that follows an announcement."""
     is_later = rules.hands_over_letters and rules.announce == IN_PUBLIC

@@ -60,7 +60,12 @@ from evaluation.plan.parameters import Rules
 from evaluation.plan.parties import group_signs
 from evaluation.plan.queries import due_on
 from evaluation.plan.states import Delivery, Stage
-from evaluation.result.grading.from_count import corrections_for, counts_from_letter, time_to_plan_from
+from evaluation.result.grading.from_count import (
+    corrections_for,
+    counts_from_letter,
+    time_to_plan_from,
+    unrated_time_to_plan_from,
+)
 from evaluation.result.grading.joint import own_figures
 from evaluation.result.grading.poor_results import is_poor_result
 from evaluation.result.letters import FACTS_TO_KEEP, Letter, Told, asks_for_plan, awaits_first_letter, letters_of
@@ -76,6 +81,7 @@ from evaluation.result.queries import (
     meeting_of,
     notified_on,
     paper_moved,
+    result_beside,
     results_of,
     time_to_object_from,
 )
@@ -319,15 +325,20 @@ def _day_of(result: Result, sent: Letter, to_tell_on: date | None) -> date | Non
     return to_tell_on if sent.number > 1 or (notified and awaits_first_letter(result.assessment.plan)) else notified
 
 
+def _as_if_told(result: Result, day: date | None) -> Result:
+    if day and result.notified_at is None:
+        result = copy(result)
+        result.notified_at = timezone.make_aware(datetime.combine(day, time(12)))
+        result.notified_entered_at = timezone.now()
+    return result
+
+
 def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: int = 1) -> FeedbackLetter:
     """反馈意见书: the result, and all that was passed on until it was handed over. A further letter gives the rest.
 
     `to_tell_on`: of a letter that has not gone out, the letter as it will read once that day is entered.
     """
-    if to_tell_on and result.notified_at is None:
-        result = copy(result)
-        result.notified_at = timezone.make_aware(datetime.combine(to_tell_on, time(12)))
-        result.notified_entered_at = timezone.now()
+    result = _as_if_told(result, to_tell_on)
     assessment = result.assessment
     meeting, notified = meeting_of(assessment), notified_on(result)
     entries = as_told([assessment.pk])[assessment.pk]
@@ -383,15 +394,28 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
     return letter.as_signed_on(letter.made_on) if letter.made_on else replace(letter, **letter.deadlines_on(None))
 
 
-def unrated_letter(assessment: Assessment) -> FeedbackLetter:
-    """反馈意见书 of a deputy who reported in writing and is not rated: all that was passed on. No day is on record."""
-    shared = round_of(assessment.plan, [assessment])
+def unrated_letter(assessment: Assessment, *, to_tell_on: date | None = None) -> FeedbackLetter:
+    """反馈意见书 of a deputy who reported in writing and is not rated: all that was passed on.
+
+    It has the day and the deadline of the others' letters: see `result_beside`.
+    """
+    plan, day, beside = assessment.plan, to_tell_on, result_beside(assessment)
+    if beside:
+        beside = _as_if_told(beside, to_tell_on)
+        day = _day_of(beside, Letter(1, [], beside.handovers.first()), to_tell_on)
+    rules, stage_ends = Rules.of(plan.parameters), due_on(plan, Stage.RECTIFICATION)
+    plan_due = measures_due(plan, unrated_time_to_plan_from(beside, day or timezone.localdate()))
     entries = passed_on([assessment.pk])[assessment.pk]
     told = [Told(raised.key, raised.source, raised.nature, raised.title, raised.wording) for raised in entries]
-    return FeedbackLetter(
-        round=shared, made_on=None, met_on=None, counts="", grade="", comments="", written=True, unrated=True,
-        by_office=True, **about(assessment), **_said(told, in_office_words(assessment)),
+    said = _said(told, in_office_words(assessment))
+    letter = FeedbackLetter(
+        round=round_of(plan, [assessment]), made_on=day, met_on=None, counts="", grade="", comments="", written=True,
+        unrated=True, by_office=True, measures_due=plan_due if said["problems"] else None,
+        stage_ends=stage_ends if rules.sign_off else None, is_due_by_its_day=counts_from_letter(rules),
+        plan_days=rules.measures_days if counts_from_letter(rules) and day is None and plan_due != stage_ends else 0,
+        **about(assessment), **said,
     )  # fmt: skip
+    return replace(letter, **letter.deadlines_on(day))
 
 
 @FACTS_TO_KEEP.append

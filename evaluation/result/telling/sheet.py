@@ -17,14 +17,15 @@ from documents.forms.merging import proposed
 from evaluation.core.forms.doubts import question
 from evaluation.core.recording import THE_OFFICE, Owner, recording
 from evaluation.opinion.queries import read_by
-from evaluation.plan.models import Plan
-from evaluation.plan.queries import acting_reviewers, rules_of
+from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.queries import acting_reviewers, own_part, rules_of, taking_part
+from evaluation.plan.relations import interested
 from evaluation.plan.sheets.cells import ChoiceCell, DayCell, KnownCell, TextCell
 from evaluation.plan.sheets.forms import Sheet, SheetRow
 from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
 from evaluation.result import actions
-from evaluation.result.letters import letters_to_hand_over
+from evaluation.result.letters import letters_to_hand_over, unrated_with_letter
 from evaluation.result.models import Result
 from evaluation.result.queries import results
 from evaluation.result.raised.gathering import RaisedState, everything_raised
@@ -74,6 +75,26 @@ def _awaited(plan: Plan, by: Membership) -> list[_Awaited]:
         )
         for result in rows.select_related("assessment__reviewer__user").order_by("assessment__order", "pk")
     ]
+
+
+def _unrated(plan: Plan, by: Membership, awaited: list[_Awaited]) -> list[Assessment]:
+    """Return who has a letter but no result, as long as the first letters of others are to go out."""
+    is_going_out = any(row.is_untold or row.letter == 1 for row in awaited)
+    if rules_of(plan).written_on_ballot or not (is_going_out and has_step(plan, Stage.FEEDBACK)):
+        return []
+    return unrated_with_letter(taking_part(plan).filter(own_part(by), ~interested(by), result=None))
+
+
+class _UnratedRow(SheetRow):
+    item: Assessment
+
+    def prepare(self) -> None:
+        letter = reverse("paper", args=[self.sheet.plan.code, f"feedback_letter-{self.item.code}"])
+        self.show(**dict.fromkeys(self.fields, ""))
+        self.show(about=format_html('<a href="{}">{}</a>', letter, self.item.subject.name))
+        self.below = gettext(
+            "Written report, not rated. Hand this letter over with the first ones: it takes their day."
+        )
 
 
 class _Row(SheetRow):
@@ -148,6 +169,8 @@ class TellingSheet(Sheet):
         self.is_recorded = request.membership.role == Role.ORGANISER
         self.only_prints = "letters" in request.POST
         super().__init__(request, plan, self.awaited)
+        unrated = _unrated(plan, request.membership, self.awaited)
+        self.rows += [_UnratedRow(self, f"row{about.pk}", about) for about in unrated]
 
     def prepare(self) -> None:
         untold = [row.result.assessment for row in self.awaited if row.is_untold]

@@ -20,7 +20,7 @@ from evaluation.meeting.models import Remark
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.states import Nature
 from evaluation.plan.models import Assessment
-from evaluation.plan.states import Process
+from evaluation.plan.states import Participation, Process
 from evaluation.plan.transitions import is_open
 from evaluation.rectification.models import Decision, Dispute, Item
 from evaluation.rectification.problems.points import Point, points_in
@@ -93,8 +93,13 @@ def with_topic(rows: QuerySet[Any]) -> QuerySet[Any]:
 
 
 def raised_about(assessments: Sequence[int] | QuerySet[Assessment]) -> dict[int, list[Candidate]]:
-    """Assessment → all that was raised, whether or not it is decided. Four queries, however many there are."""
-    return _joined([*_entries(passed_on(assessments, Q(is_problem=True))), *_points(assessments)])
+    """Assessment → all that was raised, whether or not it is decided. Four queries, however many there are.
+
+    Opinions about a deputy who was deferred or replaced count in the year to which they are carried.
+    """
+    put_off = (Participation.DEFERRED, Participation.REPLACED)
+    problems = Q(is_problem=True) & ~Q(assessment__participation__in=put_off, assessment__mandate__isnull=False)
+    return _joined([*_entries(passed_on(assessments, problems)), *_points(assessments)])
 
 
 def candidates_among(gathered: Mapping[int, Sequence[Raised]]) -> dict[int, list[Candidate]]:

@@ -7,6 +7,7 @@ import pytest
 from evaluation.opinion.queries import last_heard
 from evaluation.plan.actions import defer_assessment, unpublish_plan
 from evaluation.plan.models import Assessment
+from evaluation.rectification.problems.account import account_of
 from tests.factories import make_assessment, make_plan
 from workflows.deployment import deploy
 
@@ -50,3 +51,13 @@ def test_they_do_not_keep_a_publication_from_being_taken_back(earlier, people):
     assert about.opinions.count() == 2
     unpublish_plan(plan=about.plan, reason="误发", by=people.insider)
     assert (about.opinions.count(), earlier.opinions.count()) == (0, 4)
+
+
+@pytest.mark.parametrize("participation", ["deferred", "replaced"])
+def test_their_problems_count_only_in_the_year_of_the_report(earlier, people, participation):
+    earlier.opinions.update(is_problem=True)
+    assert account_of(earlier).counts.undecided == 1
+    Assessment.objects.update(participation=participation)
+    about = listed_in(2026, people)
+    about.opinions.filter(text="kept").update(state="kept")
+    assert [account_of(each).counts.undecided for each in (earlier, about)] == [0, 1]

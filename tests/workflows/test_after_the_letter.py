@@ -118,6 +118,16 @@ def test_a_further_letter_gives_its_own_days_and_its_to_do_leads_to_the_sheet(pe
     assert set(owed.values_list("due_on", flat=True)) == {due}
 
 
+@pytest.mark.parametrize(
+    ("days", "source", "is_proposed"), [(15, "scheme", True), (15, "default", False), (0, "local", False)]
+)
+def test_the_stages_end_is_proposed_for_the_work_where_measures_have_their_own_days(town, days, source, is_proposed):
+    rule = {"measures_days": {"value": days, "source": source, "basis": ""}}
+    Plan.objects.filter(pk=town.plan.pk).update(parameters=town.plan.parameters | rule)
+    sheet = Tab(town.signed_in(town.by), reverse("measures_sheet", args=[town.plan.code]), "due_on")
+    assert sheet["due_on"] == [str(days_ago(-90)) if is_proposed else ""]
+
+
 def test_later_measures_are_proposed_the_deadline_of_the_first(town):
     due_on = timezone.localdate() + timedelta(days=40)
     measure(town, "路不平", due_on)

@@ -34,7 +34,7 @@ from evaluation.plan.queries import assessments, due_on, is_unrated, rules_of
 from evaluation.plan.recording import recorder
 from evaluation.plan.sheets.cells import DayCell, DeadlineCell, SubjectCell, TextCell
 from evaluation.plan.sheets.forms import SheetRow
-from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.states import PlanState, Source, Stage
 from evaluation.plan.todos import period_of
 from evaluation.rectification import actions
 from evaluation.rectification.actions.deciding import LONGEST_PROBLEM
@@ -310,11 +310,16 @@ class MeasuresSheet(ClosingSheet):
         return join_words(about.subject.name for about in self.open_lists if about.pk in owing)
 
     def _usual_deadline(self) -> date | None:
-        """That of most of this year's measures; before any, the stage's last day if it is for the work itself."""
+        """That of most of this year's measures; before any, the stage's last day if it is for the work itself.
+
+        It is with sign-off, and where the office has given the measures days of their own.
+        """
         today = timezone.localdate()
         own = Item.objects.filter(assessment__plan=self.plan, came_from=None, proposed_due_on=None, due_on__gte=today)
         days = own.values("due_on").annotate(times=Count("pk")).order_by("-times", "-due_on")
-        last = self.stage_ends if self.needs_sign_off and self.stage_ends and self.stage_ends >= today else None
+        planning = self.plan.parameters.get("measures_days", {})
+        is_for_work = self.needs_sign_off or (planning.get("value") and planning["source"] != Source.DEFAULT)
+        last = self.stage_ends if is_for_work and self.stage_ends and self.stage_ends >= today else None
         return days.values_list("due_on", flat=True).first() or last
 
     @atomic_with_files()

@@ -12,6 +12,7 @@ from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_words
 from evaluation.plan.actions.common import LONG_REASON, reason_given, replace_items, replace_schedule, with_changes
+from evaluation.plan.actions.revision import revision_of
 from evaluation.plan.errors import FrozenRule, InvalidPlan, NothingAmended, VoteFixesRules
 from evaluation.plan.models import Amendment, Plan, SchemeText
 from evaluation.plan.parameters import FROZEN, OF_THE_BALLOT, PARAMETERS, Rules
@@ -42,13 +43,18 @@ def edit_plan(
 
     `parameters` maps a key to {"value": …, "basis": where the local rule stands}. Raises ChangedMeanwhile, InvalidPlan.
     `own_text`: of a copied plan, the text that stands in the place of the composed one; empty for none.
+    What it states is saved too, unless that part is given.
     """
     if plan.lock_version != lock_version:
         raise ChangedMeanwhile
+    dated, text = schedule is not None, clean(own_text or "")
+    if revision := revision_of(plan, text) if text and plan.copied_from_id else None:
+        parameters = {**revision.parameters, **(parameters or {})}
+        content_items, schedule = content_items or revision.items, schedule or revision.schedule
     merged = with_changes(plan, parameters or {})
     items = content_items if content_items is not None else [item.text for item in plan.content_items.all()]
     dates = schedule if schedule is not None else schedule_of(plan)
-    if errors := find_errors(merged, items, dates, dated=schedule is not None, process=plan.process):
+    if errors := find_errors(merged, items, dates, dated=dated, process=plan.process):
         raise InvalidPlan(errors)
     if content_items is not None:
         replace_items(plan, items)
@@ -56,9 +62,10 @@ def edit_plan(
         replace_schedule(plan, dates)
     if own_text is not None and plan.copied_from_id:
         SchemeText.objects.filter(plan=plan).delete()
-        if text := clean(own_text):
+        if revision:
+            confirmed_at = None if revision.asks else timezone.now()
             SchemeText.objects.create(
-                plan=plan, text=text, pasted=own_text, is_of_record=True, confirmed_at=timezone.now()
+                plan=plan, text=text, pasted=own_text, is_of_record=True, confirmed_at=confirmed_at
             )
     plan.parameters = _with_lawful_majority(plan, merged)
     plan.title = (title or "").strip() or plan.title
@@ -107,7 +114,7 @@ def amend_plan(
         raise ChangedMeanwhile
     merged = with_changes(plan, parameters or {})
     dates = {**schedule_of(plan), **(schedule or {})}
-    before, after = _difference(plan, merged, dates)
+    before, after = difference(plan, merged, dates)
     changed = set(after.get("parameters", ()))
     if frozen := sorted(changed & FROZEN - OF_THE_BALLOT):
         raise FrozenRule(names=join_words(PARAMETERS[key].label for key in frozen))
@@ -125,7 +132,7 @@ def amend_plan(
     return Logged(amendment, {"amendment": amendment.pk})
 
 
-def _difference(plan: Plan, parameters: Mapping[str, Facts], dates: Schedule) -> tuple[Facts, Facts]:
+def difference(plan: Plan, parameters: Mapping[str, Mapping[str, Any]], dates: Schedule) -> tuple[Facts, Facts]:
     """The old and new values of the changed parts."""
     before: Facts = {}
     after: Facts = {}

@@ -126,7 +126,9 @@ class OwnTextForm(VersionForm):
 
     own_text = LongTextField(
         label=gettext_lazy("Plan text"),
-        help_text=gettext_lazy("Leave it empty to have the plan composed from its rules."),
+        help_text=gettext_lazy(
+            "Its dates and rules are read when you save. Leave it empty to have the plan composed from its rules."
+        ),
         required=False,
         longest=WHOLE_TEXT,
         widget=Textarea({"rows": 30, "lang": "zh-Hans"}),

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from math import ceil
+from typing import Any
 
 from django.core.paginator import Page, Paginator
 from django.utils import timezone
@@ -21,7 +22,7 @@ from evaluation.plan.ballots.share_words import share_words
 from evaluation.plan.ballots.words import how_to_mark
 from evaluation.plan.from_above import is_for_towns, is_left_to_towns
 from evaluation.plan.kinds import SECTIONS
-from evaluation.plan.models import Amendment, Approval, Assessment, Closing, Plan, SchemeText
+from evaluation.plan.models import Approval, Assessment, Closing, Plan, SchemeText
 from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.parameters import PARAMETERS, Rules, with_defaults
 from evaluation.plan.presenters.choosing import LeftOffList, first_names
@@ -374,7 +375,7 @@ class PlanPage:
     @cached_property
     def amendments(self) -> list[dict[str, object]]:
         return [
-            {"at": a.at, "what": a.reason, "who": str(a.by.user), "note": join_clauses(_changes(a))}
+            {"at": a.at, "what": a.reason, "who": str(a.by.user), "note": join_clauses(change_lines(a.before, a.after))}
             for a in self.plan.amendments.select_related("by__user")
         ]
 
@@ -431,8 +432,8 @@ def history_of_closings(rows: Iterable[Closing]) -> list[dict[str, object]]:
     return events
 
 
-def _changes(amendment: Amendment) -> list[str]:
-    before, after = amendment.before, amendment.after
+def change_lines(before: dict[str, Any], after: dict[str, Any]) -> list[str]:
+    """Return a line for each date and rule that differs, from the values as an amendment keeps them."""
     changes: list[tuple[object, str, str]] = [
         (Stage(stage).label, _span(before["schedule"][stage]), _span(days))
         for stage, days in after.get("schedule", {}).items()

@@ -165,7 +165,9 @@ def test_what_is_counted_of_a_deputy_who_left_the_list_can_be_found(assessment, 
     Opinion.objects.filter(text__in=[LAMPS, EXIT]).update(assessment=other)
     Assessment.objects.filter(pk=other.pk).update(participation=participation)
     annex = text_of(presidium_report(assessment.plan)).partition("问题数")[2]
-    assert f"问题总数中另有2项未列入本表：{other.subject.name}2项。" in annex
+    is_counted = participation == "withdrawn"  # the opinions about the others are carried to a later year
+    assert (f"问题总数中另有2项未列入本表：{other.subject.name}2项。" in annex) == is_counted
+    assert presidium_report(assessment.plan).problems == (5 if is_counted else 3)
     (summary,) = (entry for entry in entries(assessment.plan) if entry.key == f"opinion_summary-{other.code}")
     assert LAMPS in text_of(summary.facts())
 

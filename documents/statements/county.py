@@ -77,6 +77,7 @@ class YearSum:
     in_term: int = 0  # have reported in the term; `coverage` says so too, unless an office left its deputies blank
     deputies: int = 0  # as far as the offices state them
     has_rest: bool = False  # at some level, fewer are known to have reported in the term than there are
+    without_result: int = 0  # of `reported`: neither in `scales` nor `withheld`; 0 if that is not known
 
 
 def _basis(figure: Figure | Share) -> str:
@@ -175,7 +176,9 @@ def _withheld(figures: YearSum) -> str:
     said = f"有{grades}{figures.unit}未计等次。" * bool(grades)
     also = "另有" * bool(figures.scales)
     said += f"{also}{results}名代表的测评结果不予公开，未计入。" * bool(results)
-    return said
+    others = "其余" * bool(figures.scales or results)
+    least = "至少" * bool(figures.reported.stated_by or figures.unit != "名")
+    return said + f"未收到{others}{least}{figures.without_result}名述职代表的测评结果。" * bool(figures.without_result)
 
 
 def _problems(figures: YearSum) -> str:

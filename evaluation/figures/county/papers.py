@@ -102,6 +102,8 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
     scales = results_by_scale("", leaving).values()
     graded = sum(count for scale in scales for _grade, count in scale.grades)
     ungraded = sum(scale.deputies or 0 for scale in scales) - graded if graded else 0
+    is_sized = all(each.deputies for each in account.results.totals)
+    with_result = sum(scale.deputies or 0 for scale in scales) + withheld_in(leaving)
     return YearSum(
         received=len(account.lower) - len(account.missing),
         idle=sum(
@@ -147,6 +149,7 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
             for level in (levels_unknown(row.contents) if row.contents else ())
         ),
         term_of=_term_of(account),
+        without_result=max((total.reported or 0) - with_result, 0) if is_sized else 0,
     )
 
 

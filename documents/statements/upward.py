@@ -298,7 +298,8 @@ def _came(report: "PresidiumReport") -> str:
     came = f"{voters}到会{report.present}{'人次' if report.meetings > 1 else '人'}"
     if shared.at_session and report.due:
         came = attendance(voters, report.due, report.present)
-    return f"{shared.counted_halls}{came}。{session_fell_short(shared, report.due, report.present)}"
+    scope = "上述已登记的会议中，" if report.stated.voters not in {None, 0, report.present} else ""
+    return f"{shared.counted_halls or scope}{came}。{session_fell_short(shared, report.due, report.present)}"
 
 
 def _cast(report: "PresidiumReport") -> str:

@@ -14,5 +14,6 @@ class FiguresConfig(AppConfig):
 
         private_grades.leaving = report_upward.grades_leaving
         stated_year.of_plan = report_upward.stated_year
+        stated_year.is_stale = report_upward.has_stale_figures
         reported.SOURCES.append(own_deputies.years_returned)
         reported.RETURNED.append(own_deputies.returned_about)

@@ -6,3 +6,4 @@ from documents.facts.upward import StatedYear
 from evaluation.plan.models import Plan
 
 of_plan: Callable[[Plan], StatedYear]  # set by `evaluation.figures` when the site starts
+is_stale: Callable[[Plan], bool]  # likewise: whether a result was recorded after the figures were stated

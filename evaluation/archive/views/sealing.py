@@ -18,6 +18,7 @@ from evaluation.archive.forms.archive import CorrectionForm, DestructionForm, Se
 from evaluation.archive.forms.upward import UpwardEntryForm, may_be_another_paper
 from evaluation.archive.letters.issuing import letter_of, stale_record
 from evaluation.archive.models import UpwardReport
+from evaluation.archive.papers import stated_year
 from evaluation.archive.papers.joined import meetings_apart, unsealed_meetings
 from evaluation.archive.papers.year import addressee_of
 from evaluation.archive.queries import bundles_visible_to
@@ -90,6 +91,7 @@ def report_upward(request: MemberRequest, code: str) -> HttpResponse:
             "to_word": stale.exclude(state=ItemState.CARRIED_OVER).select_related("assessment__mandate__deputy"),
             "word_them": WORD.title,
             "apart": meetings_apart(plan),
+            "has_stale_figures": stated_year.is_stale(plan),
             "addressee": proposed["addressee"],
             "is_issued": "document_number" in proposed,
         },

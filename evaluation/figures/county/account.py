@@ -21,7 +21,7 @@ from evaluation.figures.county.adding import (
     withheld_in,
 )
 from evaluation.figures.county.disclosure import Disclosure, Results, disclosure, without_result
-from evaluation.figures.county.own_year import OwnYear, own_year, plans_of_year
+from evaluation.figures.county.own_year import OwnYear, has_result_since_stated, own_year, plans_of_year
 from evaluation.figures.county.seats import Seat
 from evaluation.figures.county.sent import keep_trace, traces_of
 from evaluation.figures.county.stated import APART
@@ -121,6 +121,11 @@ class Account:
         """Return the names from below that count in no coverage and no list upward until they are confirmed."""
         is_any = any(row not in self.confirmed and row.level != Level.TOWN for row in self._named_below())
         return unconfirmed_names(self.congress, self.year) if is_any else []
+
+    def has_stale_figures(self) -> bool:
+        """Tell whether the figures that the congress stated itself are older than one of its results."""
+        own = self.own or self.own_records
+        return own is not None and has_result_since_stated(self.congress, self.year, own.stated)
 
     @property
     def accepted(self) -> list[str]:

@@ -9,9 +9,10 @@ from django.db.models import Q, QuerySet
 
 from evaluation.archive.papers.year_results import ballots_in_all, meetings_with
 from evaluation.archive.queries import off_the_ballot
+from evaluation.core.models import AuditEvent
 from evaluation.figures.county.disclosure import Results, with_results, without_result
 from evaluation.figures.county.seats import Roster, Seat, level_figures, roster_of
-from evaluation.figures.county.stated import as_stated, figures_stated, with_earlier_totals
+from evaluation.figures.county.stated import STATE_FIGURES, as_stated, figures_stated, with_earlier_totals
 from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, LevelFigures, NamedResult, Scale
 from evaluation.meeting.models import AgendaItem, Attendee, Meeting, StepDone
 from evaluation.meeting.proceedings.course import silent_at
@@ -111,6 +112,16 @@ def own_year(
     figures = as_stated(recorded, stated)
     figures = figures if below else with_earlier_totals(congress, figures, stated)
     return OwnYear(figures, Results(public, private), recorded, stated, roster, reporters, rating)
+
+
+def has_result_since_stated(congress: Congress, year: int, stated: Mapping[str, int]) -> bool:
+    """Tell whether a result was recorded after the figures were last saved, so that they may leave it out."""
+    if all(key.endswith("_deputies") for key in stated):  # no result changes these
+        return False
+    saves = AuditEvent.objects.filter(congress=congress, action=STATE_FIGURES.name, facts__year=year)
+    saved_at = saves.values_list("at", flat=True).last()  # None once that part of the log is archived
+    results = Result.objects.filter(assessment__plan__in=plans_of_year(congress, year))
+    return (results.filter(made_at__gt=saved_at) if saved_at else results).exists()
 
 
 def _imported(

@@ -10,7 +10,13 @@ from documents.facts.upward import StatedYear
 from evaluation.archive.papers.names_upward import levels_above
 from evaluation.archive.papers.private_grades import CountedGrades
 from evaluation.figures.county.disclosure import Results, disclosure
-from evaluation.figures.county.own_year import latest_results, own_year, plans_of_year, result_row
+from evaluation.figures.county.own_year import (
+    has_result_since_stated,
+    latest_results,
+    own_year,
+    plans_of_year,
+    result_row,
+)
 from evaluation.figures.county.sent import keep_trace, traces_of
 from evaluation.figures.county.stated import figures_stated
 from evaluation.figures.returns.contents import Contents, NamedResult
@@ -52,6 +58,12 @@ def stated_year(plan: Plan) -> StatedYear:
         levels=levels if figures.levels != recorded.levels else (),
         problems=problems if problems != (recorded.problems_raised, recorded.problems_solved) else None,
     )
+
+
+def has_stale_figures(plan: Plan) -> bool:
+    """Tell whether the figures stated for the plan's year are older than one of that year's results."""
+    stated = figures_stated(plan.congress, plan.year) if plan.is_year and plan.is_about_deputies else {}
+    return has_result_since_stated(plan.congress, plan.year, stated)
 
 
 def _results(plan: Plan, named: Q) -> Results:

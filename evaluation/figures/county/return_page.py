@@ -88,9 +88,13 @@ class ReturnPage:
     def unconfirmed(self) -> list[str]:
         return [] if self.names == _NONE else self.account.unconfirmed()
 
+    @cached_property
+    def has_stale_figures(self) -> bool:
+        return self.account.has_stale_figures()
+
     @property
     def needs_warning(self) -> bool:
-        return self.leaving.is_telling or bool(self.conflicts or self.unconfirmed)
+        return self.leaving.is_telling or self.has_stale_figures or bool(self.conflicts or self.unconfirmed)
 
     @property
     def gaps(self) -> list[str]:

@@ -11,6 +11,7 @@ from django.utils import timezone
 from openpyxl import load_workbook
 
 from evaluation.figures.county.account import account_of
+from evaluation.figures.county.stated import state_figures
 from evaluation.figures.models import OfficeReturn
 from evaluation.figures.returns.actions import confirm_deputies, store_return
 from evaluation.figures.returns.contents import LevelFigures, NamedResult, UnnamedTotal
@@ -158,3 +159,53 @@ def test_the_county_plans_for_the_rest_of_one_level_while_anothers_total_is_unkn
     levels = LevelFigures("district", 12, 9, reported_in_term=in_term), LevelFigures("town", reported=4)
     sends(people, people.town, year, levels=levels)
     assert ("安排其余代表述职" in words_in(sign_in(people.superior).get(reverse("county_report")))) == has_rest
+
+
+def test_stated_figures_are_asked_about_after_a_later_result_until_they_are_saved_again(people, year):
+    plan, town = make_plan(people.town, year=year, reporting_level=["town"]), sign_in(people.insider)
+    stated = {"meetings": 2, "voters": 58, "problems_raised": 7, "problems_solved": 5}
+    stated |= {"town_deputies": 40, "town_reported_in_term": 9}
+    pages = reverse("own_return"), reverse("report_upward", args=[plan.code])
+
+    def asked() -> list[bool]:
+        return ["请核对补填的数字" in town.get(address).text for address in pages]
+
+    hears(plan, people.term, "town", 20, 21)
+    assert town.post(reverse("own_figures"), stated).status_code == 302
+    assert asked() == [False, False]
+    assert '<details class="no-print">' in town.get(pages[0]).text
+    hears(plan, people.term, "town", 22)
+    state_figures(congress=people.town, year=year - 1, figures=stated, by=people.insider)
+    assert asked() == [True, True]
+    assert '<details class="no-print" open>' in town.get(pages[0], {"format": "xlsx"}).text
+    assert download_offered(town)
+    assert asked() == [True, True]
+    town.post(reverse("own_figures"), stated)
+    assert asked() == [False, False]
+    town.post(reverse("own_figures"), {"town_deputies": 40})  # no result changes it
+    hears(plan, people.term, "town", 23)
+    assert asked() == [False, False]
+
+
+def test_the_countys_sum_asks_about_its_own_stated_figures_too(people, year):
+    term = Term.objects.create(congress=people.district, number=5, started_on=timezone.localdate().replace(day=1))
+    state_figures(congress=people.district, year=year, figures={"meetings": 2}, by=people.superior)
+    hears(make_plan(people.district, year=year), term, "district", 20)
+    assert "请核对补填的数字" in sign_in(people.superior).get(reverse("subordinates")).text
+
+
+def test_the_report_says_which_of_two_totals_of_voters_is_of_the_recorded_meetings(people, year):
+    plan, town = make_plan(people.town, year=year, report_to="higher"), sign_in(people.insider)
+    hears(plan, people.term, "town", 20, 21, 22)
+    assert "已登记的会议" not in report_of(town, plan)
+    town.post(reverse("own_figures"), {"voters": 61})
+    assert re.search("上述已登记的会议中，选民代表到会.*全年参加评议的选民61人次", report_of(town, plan), re.DOTALL)
+
+
+@pytest.mark.parametrize(
+    ("reported", "withheld", "said"), [(15, 4, ["未收到其余11名述职代表的测评结果。"]), (4, 4, []), (15, None, [])]
+)
+def test_the_county_says_of_how_many_no_result_came(people, year, reported, withheld, said):
+    totals = (UnnamedTotal("青禾镇", "town", withheld, is_withheld=True),)
+    sends(people, people.town, year, levels=(LevelFigures("town", reported=reported),), unnamed=totals)
+    assert re.findall("未收到.*?。", words_in(sign_in(people.superior).get(reverse("county_report")))) == said

@@ -107,6 +107,8 @@ class ConfirmForm(DetailsForm, WithoutBasis):
             rules = replace(rules, stages=tuple(data.getlist("stages")))
         self.questions = {key: fact for key, fact in self.found.rules.items() if not fact.is_certain and fact.options}
         self.questions |= self._of_publicity(plan)
+        self.answered = self._answered_before(plan)
+        self.questions = {key: fact for key, fact in self.questions.items() if key not in self.answered}
         self.of_the_road = [key for key in applying(OF_THE_ROAD, plan.subjects) if key not in self.found.rules]
         stated, usual = schedule_of(plan), preset_named(plan.scheme, plan.congress.level)
         days = {stage: days.in_year(plan.year) for stage, days in usual.schedule.items()} if usual else {}
@@ -149,6 +151,16 @@ class ConfirmForm(DetailsForm, WithoutBasis):
             self.fields[f"ask__{key}"] = forms.ChoiceField(
                 label=str(PARAMETERS[key].label), choices=self._answers(key, fact), widget=forms.RadioSelect
             )
+
+    def _answered_before(self, plan: Plan) -> set[str]:
+        """Return the questions whose sentences are as in the confirmed text of the plan that this one is a copy of."""
+        former = getattr(plan.copied_from, "scheme_text", None)
+        if former is None or former.confirmed_at is None:
+            return set()
+        before = read_in(former.text, city_is_county=city_is_county(former.text, plan.congress)).rules
+        return {
+            key for key in self.questions.keys() & before.keys() if _texts(before[key]) == _texts(self.questions[key])
+        }
 
     def _of_publicity(self, plan: Plan) -> dict[str, Fact]:
         """Both answers to each rule that would make results public, whether by the text or by our default."""
@@ -200,7 +212,8 @@ class ConfirmForm(DetailsForm, WithoutBasis):
             names = [name for name in self.fields if name.partition("__")[0] == key and not name.endswith("__basis")]
             words = words_for(key, self.parameters[key]["value"])
             basis = fact.basis if fact and fact.is_certain else ""
-            fields, unclear = [self[name] for name in names], fact is not None and not fact.is_certain
+            fields = [self[name] for name in names]
+            unclear = fact is not None and not fact.is_certain and key not in self.answered
             line = Line(str(parameter.label), words, fields, _sentences(fact), basis, unclear=unclear)
             yield self._of_stages(line, fact) if key == "stages" else line
 
@@ -256,6 +269,10 @@ def _span(first: date | None, last: date | None) -> str:
 
 def _day(day: date) -> str:
     return date_format(day, "DATE_FORMAT")
+
+
+def _texts(fact: Fact) -> set[str]:
+    return {sentence.text for sentence in _sentences(fact)}
 
 
 def _sentences(fact: Fact | None) -> tuple[Sentence, ...]:

@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from documents.finals import lines_of_draft
 from documents.layout.plain_text import text_as_word
@@ -134,3 +135,16 @@ def test_a_new_sentence_that_is_ambiguous_or_makes_results_public_is_asked_about
         page, plan = save(next_year, f"{REVISED}\n{sentence}", people)
         assert page.request["PATH_INFO"] == reverse("confirm_scheme", args=[plan.code])
         assert (plan.scheme_text.confirmed_at, rules_of(plan)) == (None, rules_of(next_year))
+
+
+@pytest.mark.parametrize("was_answered", [True, False])
+def test_a_sentence_that_was_answered_last_year_is_not_asked_about_again(next_year, people, was_answered):
+    unclear = "不满意的，应当再次述职。"
+    SchemeText.objects.update(
+        text=f"{SCHEME}\n{unclear}", pasted="", confirmed_at=timezone.now() if was_answered else None
+    )
+    page, _plan = save(next_year, f"{REVISED}\n{unclear}\n测评结果会后向社会公布。", people)
+    form = page.context["form"]
+    asked = {sentence.text for line in form.asked() for sentence in line.sentences}
+    assert ("测评结果会后向社会公布。" in asked, unclear in asked) == (True, not was_answered)
+    assert [line.label for line in form.stated() if line.unclear] == ["属于结果较差的等次"]  # never a question

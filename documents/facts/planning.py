@@ -36,6 +36,11 @@ class OfPlan(OfRound):
     by_groups: Annotated[bool, P("分组述职", "the reporting deputies belong to groups")] = True
     word_minimum: Annotated[int, P("字数下限", "minimum report length in characters; 0 = none")] = 0
     delivery: Annotated[str, P("口头书面安排", "who speaks and who reports in writing; may be empty")] = ""
+    meets_apart: bool = True  # the plan rules that each group holds its own meeting, and no meeting differs
+
+    @property
+    def held_by_groups(self) -> Annotated[bool, P("分组召开", "the deputy groups held the meetings")]:
+        return self.by_groups and self.meets_apart
 
     @property
     def covered(self) -> Annotated[str, P("对象范围", "whom the plan covers (2026年参加述职的市人大代表)")]:
@@ -99,7 +104,7 @@ class ImplementationPlan(OfPlan, ReportingDeputies):
 
     @property
     def who_meets(self) -> Annotated[str, P("会议组织", "who holds the meeting and who votes")]:
-        return laid_down.who_meets(self.round)
+        return laid_down.who_meets(self.round, in_constituency=self.meets_apart)
 
     @property
     def how_to_vote(self) -> Annotated[str, P("投票办法", "how ballots are marked")]:

@@ -25,12 +25,12 @@ def whom_it_covers(shared: "Round") -> str:
     return f"{shared.year}年参加述职的{shared.deputies}" if shared.about_deputies else f"本次{shared.words.subject}"
 
 
-def who_meets(shared: "Round") -> str:
+def who_meets(shared: "Round", *, in_constituency: bool = True) -> str:
     """Who votes at the meeting. Only deputies have a constituency in which it is held."""
     vote = shared.words.vote
     if shared.by_voters:
         held = f"召开{shared.meeting_name}，"
-        held = f"在相应选区{held}代表向选民述职，" if shared.about_deputies else held
+        held = f"{'在相应选区' * in_constituency}{held}代表向选民述职，" if shared.about_deputies else held
         return f"{held}{shared.voters_called}当面提出意见建议并进行{vote}。"
     voters = "全体组成人员" if shared.voters_called == "组成人员" else shared.voters.name
     way, part = "采取会议述职的方式，" if shared.about_deputies else "", "" if shared.decides else "评议和"
@@ -90,7 +90,7 @@ def who_organises(plan: "ImplementationPlan") -> str:
     if shared.by_voters and shared.about_deputies:
         held = f"召开{shared.meeting_name}"
         groups = f"统筹协调{f'并{held}' * (not shared.groups_meet)}，各代表小组" if plan.by_groups else ""
-        work = f"负责指导撰写、确定{shared.voters_called}" + f"、{held}" * (shared.groups_meet or not plan.by_groups)
+        work = f"负责指导撰写、确定{shared.voters_called}" + f"、{held}" * (plan.held_by_groups or not plan.by_groups)
         return f"{office}{groups}{work}，如实记录选民意见，确保{words.review}不走过场。"
     record = "" if shared.decides else "如实记录评议意见，"
     return f"{office}负责会务、票务和材料工作，严格按程序办事，{record}确保{words.vote}客观公正。"
@@ -124,7 +124,7 @@ def use_of_results(plan: "ImplementationPlan") -> str:
         return heed
     since = "会后" if plan.measures_from_meeting else "得知结果之日起"
     when = f"在{since}{plan.measures_days}日内" if plan.measures_days else ""
-    follows = f"，整改情况{by_whom(shared)}跟踪了解" if shared.notified_by else ""
+    follows = f"，整改情况由{shared.notified_by}跟踪了解" if shared.notified_by else ""
     followed = f"，明确责任和时限{follows}，逐项销号" if shared.signs_off else ""
     return f"{words.party}应当{when}对照评议意见和自查问题制定整改措施{followed}。\n{heed}"
 
@@ -153,8 +153,6 @@ def meeting_ahead(notice: "MobilisationNotice") -> str:
     shared, words = notice.round, notice.round.words
     when = f"拟于{notice.meeting_when}" if notice.meeting_when else ""
     heard = f"由{shared.audience}听取{words.oral}并进行{words.vote}，具体时间、地点"
-    if not (shared.by_voters and shared.about_deputies):
-        return f"{shared.meeting_name}{when}{'召开，' if when else ''}{heard}另行通知。"
-    if notice.by_groups:
+    if shared.by_voters and shared.about_deputies and notice.held_by_groups:
         return f"{shared.meeting_name}{when}由各代表小组分别在选区召开，{heard}由代表小组通知。"
-    return f"{shared.meeting_name}{when}在选区召开，{heard}另行通知。"
+    return f"{shared.meeting_name}{when}{'召开，' if when else ''}{heard}另行通知。"

@@ -59,9 +59,14 @@ def recipient(subjects: str, words: "Words", *, in_letter: bool = False) -> str:
     return words.you if in_letter else words.party
 
 
+def who_tells(shared: "Round") -> str:
+    """Return who tells a result, or nothing where the office has a part: no rule says in which body's name it does."""
+    return "" if shared.work_office in shared.notified_by else shared.notified_by
+
+
 def by_whom(shared: "Round") -> str:
     """由代表小组组长; nothing where nobody has said who tells the result."""
-    return shared.notified_by and f"由{shared.notified_by}"
+    return who_tells(shared) and f"由{who_tells(shared)}"
 
 
 def _told_later(shared: "Round") -> str:
@@ -101,7 +106,7 @@ def was_told_to_you(shared: "Round") -> str:
         return announced(shared.words, corrected=True)
     if shared.announced:
         return "该结果已在会上宣布。"
-    return shared.notified_by and f"该结果{by_whom(shared)}向{you}反馈。"
+    return who_tells(shared) and f"该结果{by_whom(shared)}向{you}反馈。"
 
 
 def was_told_on(words: "Words", day: date | None, *, at_meeting: bool, to: str, corrected: bool = False) -> str:

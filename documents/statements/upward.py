@@ -21,7 +21,7 @@ from documents.statements.proceedings import (
     voting_on,
     without_group,
 )
-from documents.statements.result import AS_CORRECTED, announced, the_rule
+from documents.statements.result import AS_CORRECTED, announced, the_rule, who_tells
 from documents.vocabulary import MATTER
 
 if TYPE_CHECKING:
@@ -190,7 +190,7 @@ def _followed_up(report: "PresidiumReport") -> str:
     whom = words.measure + _speakers(report)
     if _is_fed_back(report):
         day = f"{_in_the_year(report, report.told_on)}，" if report.told_on else ""
-        said = f"{day}{shared.notified_by}向{concerned(shared)}反馈了{words.vote}结果。"
+        said = f"{day}{who_tells(shared)}向{concerned(shared)}反馈了{words.vote}结果。"
     if report.talks:
         said += f"会后约谈了{report.talks}{whom}。"
     if report.planned:

@@ -295,7 +295,8 @@ def test_no_paper_says_that_a_leader_who_was_barred_told_the_results(people, wit
     plan.assessments.update(reviewer=None)
     assert feedback_letter(Result.objects.get(assessment=about)).round.received_by == "青禾镇人大主席团"
     report = report_of(plan)
-    assert ("青禾镇人大主席团向代表本人反馈" in report, "代表小组组长" in report) == (True, with_other_group)
+    assert "，向代表本人反馈了" in report
+    assert "代表小组组长" not in report
 
 
 def test_the_years_table_does_not_count_what_was_carried_over_as_mended(people):

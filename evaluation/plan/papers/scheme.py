@@ -26,7 +26,7 @@ from documents.statements.count import day_words
 from documents.statements.plan import concerned
 from evaluation.plan import parties
 from evaluation.plan.from_above import can_go_down, is_for_towns, is_left_to_towns
-from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.models import Assessment, Plan, SchemeText
 from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.papers import rule_sentences
 from evaluation.plan.papers.days import day_of, span_words
@@ -46,6 +46,7 @@ from evaluation.plan.recognition.schedule import limit_words
 from evaluation.plan.schemes.from_text import read
 from evaluation.plan.schemes.of_record import own_scheme
 from evaluation.plan.schemes.rescheduling import Days
+from evaluation.plan.schemes.shipped import preset_named
 from evaluation.plan.states import OPTIONAL, Delivery, Participation, PlanState, Source, Stage
 from evaluation.plan.wording import default_title, how_decided, own_line_words, warnings_words
 from evaluation.roster.office import organiser_of, staff_office_of
@@ -138,13 +139,18 @@ def _dated_row(plan: Plan, stage: Stage, dates: Mapping[str, Days], shared: Roun
     return replace(row, work=f"{row.work.removesuffix('。')}，{limit}。") if limit else row
 
 
+def _read_from(plan: Plan) -> SchemeText | None:
+    """Return the scheme that the plan or its model was read from."""
+    if hasattr(plan, "scheme_text"):
+        return plan.scheme_text
+    return _read_from(plan.copied_from) if plan.copied_from else None
+
+
 def _limit_for_rectifying(plan: Plan, dates: Mapping[str, Days]) -> str:
     """Quote the scheme that the plan or its model was read from, as long as the plan's days keep to it."""
-    while not hasattr(plan, "scheme_text"):
-        if plan.copied_from is None:
-            return ""
-        plan = plan.copied_from
-    stated = read(plan.scheme_text.text).schedule
+    if (scheme := _read_from(plan)) is None:
+        return ""
+    stated = read(scheme.text).schedule
     if not {Stage.MEETING, Stage.RECTIFICATION} <= stated.keys() & dates.keys():
         return ""
     allowed = stated[Stage.RECTIFICATION].last - stated[Stage.MEETING].last
@@ -191,9 +197,21 @@ def _of_plan(plan: Plan, rules: Rules, listed: list[Assessment]) -> dict[str, An
         "made_on": _launched_on(plan),
         "own_title": _own_title(plan),
         "by_groups": any(about.group_id for about in listed) if listed else plan.congress.groups.exists(),
+        "meets_apart": _meets_apart(plan, rules),
         "word_minimum": rules.word_minimum,
         "delivery": rule_sentences.delivery(rules, written, words_of(vocabulary_of(plan))),
     }
+
+
+def _meets_apart(plan: Plan, rules: Rules) -> bool:
+    """Return whether a rule or the chosen preset has each group meet by itself, and no meeting was a joint one."""
+    if not parties.groups_hold_meetings(plan, rules):
+        return False
+    preset = preset_named(plan.scheme)
+    as_in_preset = preset is not None and preset.parameters["evaluators"] == plan.parameters["evaluators"]
+    is_ruled = rules.held_by == "groups" or (as_in_preset and _read_from(plan) is None)
+    joint = plan.meetings.filter(group=None, practice_of=None, adds_to=None).exclude(state="cancelled")
+    return is_ruled and not joint.exists()
 
 
 def _own_title(plan: Plan) -> str:

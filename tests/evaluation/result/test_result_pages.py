@@ -46,14 +46,14 @@ def test_results_kept_back_show_on_no_wall(hall: Make, signed_in: SignedIn) -> N
     assert "优秀" not in nothing
 
 
-def test_the_wall_names_the_office_too_where_it_tells_a_result(hall: Make, signed_in: SignedIn) -> None:
+def test_the_wall_names_nobody_where_the_office_too_tells_a_result(hall: Make, signed_in: SignedIn) -> None:
     """The office was named to tell the result of the group's own leader."""
     here = hall("town").to_certified(*["00"] * 6)
     here.assessments[1].reviewer = here.people.insider
     here.assessments[1].save()
     signed_in(here.people.insider).post(reverse("keep_results_private", args=[here.meeting.code]))
     wall = Client().get(reverse("wall", args=[here.meeting.code])).content.decode()
-    assert "会后由代表小组组长、青禾镇人大主席团向代表本人反馈" in wall
+    assert "会后向代表本人反馈" in wall
 
 
 def test_a_result_is_given_disputed_answered_and_acknowledged(hall: Make, signed_in: SignedIn) -> None:

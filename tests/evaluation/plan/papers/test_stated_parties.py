@@ -4,14 +4,16 @@ import pytest
 from django.urls import reverse
 
 from documents.facts.base import BLANK_NAME
+from documents.papers import render
 from documents.statements.proceedings import met
 from documents.statements.result import was_told_to_you, will_be_told
 from evaluation.archive.papers.year import presidium_report
 from evaluation.meeting.papers.minutes import meeting_summary
-from evaluation.plan.actions import edit_plan, record_approval
+from evaluation.plan.actions import copy_plan, edit_plan, record_approval
 from evaluation.plan.actions.bare_names import TypedName
-from evaluation.plan.models import Plan
+from evaluation.plan.models import Plan, SchemeText
 from evaluation.plan.papers.facts import round_of
+from evaluation.plan.papers.scheme import implementation_plan, mobilisation_notice
 from evaluation.plan.parties import OF_A_DECISION, announcing_body, session_presidium
 from evaluation.plan.queries import rules_of
 from evaluation.result.tally.actions import record_held_meeting
@@ -23,6 +25,7 @@ from evaluation.roster.states import Role
 from tests.evaluation.result.sheets import days_ago, signed_sheet
 from tests.evaluation.single.typed import answers, hold
 from tests.factories import make_assessment, make_plan
+from tests.golden.reading_back import lines_of
 from voting.count.kinds import CHOSEN_OR_NOT, BallotSpec
 
 LEADER, OFFICE = "代表小组组长", "青禾镇人大主席团"
@@ -55,6 +58,39 @@ def test_by_our_default_alone_no_leader_is_named_who_has_no_account(people, has_
     plan.parameters["reviewed_by"]["source"] = "default"
     make_assessment(plan, people.deputy_mandate)
     assert round_of(plan).notified_by == (LEADER if has_account else OFFICE)
+
+
+def test_an_office_that_reviews_the_reports_is_not_said_to_tell_the_results(people):
+    shared = round_of(make_plan(people.town, reviewed_by="office"))
+    assert will_be_told(shared) == "测评结果不在现场公布，会后向代表本人反馈。"
+    assert (was_told_to_you(shared), shared.received_by) == ("", OFFICE)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("held_by", "story", "by_groups"),
+    [
+        ("usual", "preset", True),
+        ("usual", "read", False),
+        ("usual", "read last year", False),
+        ("usual", "joint meeting", False),
+        ("groups", "read", True),
+        ("groups", "joint meeting", False),
+        ("organiser", "preset", False),
+    ],
+)
+def test_groups_are_told_to_meet_only_where_the_plan_rules_so_and_no_meeting_differs(people, held_by, story, by_groups):
+    plan = make_plan(people.town, year=days_ago(0).year, held_by=held_by)
+    heard = [make_assessment(plan, mandate) for mandate in (people.deputy_mandate, people.other_mandate)]
+    if story.startswith("read"):
+        SchemeText.objects.create(plan=plan, text="召开述职评议会。")
+    if story == "read last year":
+        plan = copy_plan(plan=plan, year=plan.year + 1, by=people.insider)
+    if story == "joint meeting":
+        record_held_meeting(plan=plan, sheet=signed_sheet(heard), by=people.insider)
+    notice, scheme = ("".join(lines_of(render(paper(plan)))) for paper in (mobilisation_notice, implementation_plan))
+    assert ["由各代表小组分别" in notice, "在选区召开" in notice, "另行通知" not in notice] == [by_groups] * 3
+    assert ["由各代表小组" in scheme, "在相应选区" in scheme, "确定选民代表、召开" in scheme] == [by_groups] * 3
 
 
 @pytest.mark.slow

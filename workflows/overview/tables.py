@@ -37,11 +37,11 @@ def report(assessment: Any, year: Year) -> tuple[object, str]:
     found = getattr(assessment, "report", None)
     if found is None:
         return None, ""
+    if {ReportState.DRAFTING: "drafting", ReportState.SUBMITTED: "review"}.get(found.state) in year.plan.on_paper:
+        return gettext("Stage done on paper"), "done"
     if found.state != "accepted" and getattr(getattr(assessment, "result", None), "tally_id", None):
         # the meeting was held on paper: nobody waits for the report
         return gettext("Not entered") if found.state == ReportState.DRAFTING else ReportState(found.state).label, ""
-    if {ReportState.DRAFTING: "drafting", ReportState.SUBMITTED: "review"}.get(found.state) in year.plan.on_paper:
-        return gettext("Stage done on paper"), "done"
     late = found.state != "accepted" and found.due_on and found.due_on < year.today
     return ReportState(found.state).label, "done" if found.state == "accepted" else "late" if late else "now"
 

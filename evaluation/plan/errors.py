@@ -140,6 +140,17 @@ class WrongTies(ListedErrors):
     now = _("Choose another deputy, or leave that name unlinked.")
 
 
+class NotMerged(Refusal):
+    code = "plan.not_merged"
+    what = _("%(name)s is on the plan's list already.")
+    why = _("What was entered for this deputy would be lost if the two entries became one.")
+    now = _(
+        "Withdraw the tally, if there is one. Under “Change the meeting”, enter %(name)s in place of %(typed)s. "
+        "Then open the page of %(typed)s: “Ticked by mistake?”, “Take off the list”. "
+        "A name that was ever in a tally stays on record: withdraw it under “The mandate has ended”, with the reason."
+    )
+
+
 class NothingToTie(Refusal):
     code = "plan.nothing_to_tie"
     what = _("No name was linked.")

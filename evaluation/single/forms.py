@@ -21,12 +21,13 @@ from evaluation.core.wording import join_words
 from evaluation.meeting.forms.meeting import DetailFields
 from evaluation.meeting.models import DETAIL_NAMES, Meeting
 from evaluation.meeting.states import VotingBy
-from evaluation.plan.actions.bare_names import TypedName, name_errors
+from evaluation.plan.actions.bare_names import TypedName, marked_names, name_errors
 from evaluation.plan.ballots.known_rules import CARDS, KNOWN, OWN, VOTES_ONLY
 from evaluation.plan.ballots.words import is_decision
 from evaluation.plan.forms.ballot import ELECTIONS, USUAL_SCALE, BallotFields
 from evaluation.plan.forms.parameter_fields import ShareField
 from evaluation.plan.forms.people import (
+    KnownNames,
     guests_apart,
     number_in,
     people_in,
@@ -115,6 +116,16 @@ class DetailsForm(DetailFields):
     voting_by = forms.ChoiceField(label=_("Way of voting"), choices=VotingBy.choices, widget=forms.RadioSelect)
     guests: tuple[TypedName, ...] = ()  # those among the pasted voters who are marked 列席
     written: frozenset[str] | None = None  # the names that are marked 书面述职
+    _known = KnownNames(())
+
+    def _know_names(self, congress_id: int | None, before: Outline | None) -> None:
+        """Have the marks read back that the roster, or the meeting that is being changed, gave to namesakes."""
+        if self.is_bound:
+            shown = [person.name for person in (*before.reporting, *before.voters)] if before else []
+            self._known = KnownNames([*shown, *(marked_names(congress_id) if congress_id else ())])
+
+    def _typed(self, field: str) -> str:
+        return self._known.hidden(self.data.get(field, "")[:LONGEST_LIST])
 
     @property
     def subject_kind(self) -> str:
@@ -123,6 +134,7 @@ class DetailsForm(DetailFields):
 
     def clean_reporting(self) -> tuple[TypedName, ...]:
         typed, subjects = self.cleaned_data["reporting"], self.subject_kind
+        typed = typed if subjects in HELP else self._known.hidden(typed)
         typed, places = written_apart(typed) if are_people(subjects) else (typed, None)
         people = checked_subjects(typed, subjects) if subjects in HELP else self._people(typed, beside="voters")
         if places is not None:
@@ -134,7 +146,7 @@ class DetailsForm(DetailFields):
 
     def clean_voters(self) -> int | tuple[TypedName, ...]:
         typed = self.cleaned_data["voters"]
-        return self._counted(typed) if typed else ()
+        return self._counted(self._known.hidden(typed)) if typed else ()
 
     def outline_fields(self, voters: int | tuple[TypedName, ...]) -> dict[str, Any]:
         """Its cleaned data as an `Outline` takes them, but for who reports."""
@@ -151,7 +163,7 @@ class DetailsForm(DetailFields):
     def post_doubts(self) -> list[str]:
         """What must be confirmed of each word that is taken for a person and may be a post, and of a doubtful 列席."""
         words = gettext("“%(word)s” is another person, not the post of %(name)s. (For a post, put a colon before it.)")
-        reporting, voters = (self.data.get(field, "")[:LONGEST_LIST] for field in ("reporting", "voters"))
+        reporting, voters = self._typed("reporting"), self._typed("voters")
         doubts = [
             words % {"name": name, "word": word}
             for typed in (written_apart(reporting)[0] if are_people(self.subject_kind) else "", guests_apart(voters)[0])
@@ -159,11 +171,12 @@ class DetailsForm(DetailFields):
         ]
         if names := join_words(perhaps_guests(voters)):
             doubts.append(gettext("These people vote: %s. (Put each guest on a line of their own.)") % names)
-        return doubts
+        return [self._known.restored(doubt) for doubt in doubts]
 
     def _people(self, typed: str, *, beside: str) -> tuple[TypedName, ...]:
-        others, _written = written_apart(self.data.get(beside, "")[:LONGEST_LIST])
-        return _checked(told_apart(people_in(typed, beside=others)))
+        others, _written = written_apart(self._typed(beside))
+        people = [TypedName(*map(self._known.restored, person)) for person in people_in(typed, beside=others)]
+        return _checked(told_apart(people), self._known.names)
 
     def _counted(self, typed: str) -> int | tuple[TypedName, ...]:
         number = number_in(typed)
@@ -240,6 +253,7 @@ class OutlineForm(DetailsForm, BallotFields):
         """`before`: the `meeting` that is being changed. `printed`: its slips are. `decides`: it is to be a 票决."""
         super().__init__(*args, **kwargs)
         self.before, self.printed, self.congress, self.meeting = before, printed, congress, meeting
+        self._know_names(congress.pk if congress else None, before)
         self.level = congress.level if congress else ""
         if congress:
             self._offer_roster(congress)
@@ -441,8 +455,8 @@ def _by_strokes(people: tuple[TypedName, ...]) -> tuple[TypedName, ...]:
     return tuple(sorted(people, key=lambda person: stroke_key(person.name)))
 
 
-def _checked(people: list[TypedName]) -> tuple[TypedName, ...]:
-    errors = list(name_errors(people, set())) if people else [gettext("No name was found here.")]
+def _checked(people: list[TypedName], known: list[str]) -> tuple[TypedName, ...]:
+    errors = list(name_errors(people, set(), known)) if people else [gettext("No name was found here.")]
     if errors:
         raise forms.ValidationError(errors)
     return tuple(people)

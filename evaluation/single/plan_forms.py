@@ -23,6 +23,7 @@ from evaluation.plan.actions.bare_names import LONGEST_POST
 from evaluation.plan.actions.choose_subjects import LONGEST_NAME
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import reviewers, rules_of, schedule_of
+from evaluation.plan.selection.matching import bearers_of
 from evaluation.plan.selection.proposal import eligible
 from evaluation.plan.states import MAY_RETURN, Stage
 from evaluation.roster.models import DeputyGroup
@@ -30,7 +31,7 @@ from evaluation.single.corrections import correction_doubts
 from evaluation.single.doubts import new_doubts, organisers_namesakes
 from evaluation.single.forms import DetailsForm, OutlineForm
 from evaluation.single.outline import outline_of, outline_under
-from evaluation.single.year_list import as_known, speakers_in
+from evaluation.single.year_list import as_known, misspelling_doubts, speakers_in
 
 ALONE = "none"
 
@@ -55,6 +56,7 @@ class UnderPlanForm(DetailsForm):
     ) -> None:
         super().__init__(*args, **kwargs)
         self.plan, self.meeting, self.before = plan, meeting, outline_of(meeting) if meeting else None
+        self._know_names(plan.congress_id, self.before)
         self.ask_leader_under(rules_of(plan))
         if plan.rates_again:
             del self.fields["reporting"]
@@ -111,7 +113,7 @@ class UnderPlanForm(DetailsForm):
                 gettext("Add to the year's list by name, although the roster does not have them: %s.") % names
             )
         if not self.errors:
-            question(self, doubts)
+            question(self, [*doubts, *misspelling_doubts(self.plan, speakers)])
         return {"outline": outline}
 
 
@@ -163,9 +165,10 @@ class NewcomerForm(forms.Form):
             del fields["meeting"]
 
     def clean(self) -> dict[str, Any]:
-        data = self.cleaned_data
+        data, name = self.cleaned_data, self.cleaned_data.get("name")
+        seated = (mandate.deputy.distinct_name for mandate in eligible(self.plan))
         if not self.errors and bool(data.get("mandate")) == bool(data["name"]):
             self.add_error("name", _("Choose a deputy or enter a name, but not both."))
-        elif data.get("name") and eligible(self.plan).filter(deputy__name=data["name"]).exists() and "mandate" in data:
+        elif name and "mandate" in data and bearers_of(name, seated):
             self.add_error("name", _("The roster has this name. Choose the deputy above, unless already on the list."))
         return data

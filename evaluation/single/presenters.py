@@ -38,7 +38,7 @@ from evaluation.plan.ballots.words import KIND_NAMES
 from evaluation.plan.models import Plan
 from evaluation.plan.parameters import PARAMETERS
 from evaluation.plan.parties import session_presidium
-from evaluation.plan.selection.matching import bare_names, free_mandates, why_untied
+from evaluation.plan.selection.matching import bare_names, free_mandates, still_to_report, why_untied
 from evaluation.plan.states import PlanState
 from evaluation.plan.transitions import CREATE
 from evaluation.plan.wording import how_decided
@@ -220,7 +220,8 @@ class MeetingPage:
     @property
     def may_tie(self) -> bool:
         plan = self.meeting.plan
-        return not self.is_off and bare_names(plan).exists() and free_mandates(plan).exists()
+        seats = free_mandates(plan), still_to_report(plan).exclude(mandate=None)
+        return not self.is_off and bare_names(plan).exists() and any(rows.exists() for rows in seats)
 
     @cached_property
     def untied(self) -> list[str]:

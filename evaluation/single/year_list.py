@@ -1,16 +1,17 @@
 """Who the names that were typed for a meeting are in its year."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 
 from django.utils.translation import gettext as _
 
+from documents.names import unmarked
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import deputies_without_meeting
 from evaluation.plan.actions.bare_names import TypedName
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.selection.matching import bearers_of
+from evaluation.plan.selection.matching import bearers_of, still_to_report
 from evaluation.plan.selection.proposal import eligible
 from evaluation.plan.states import MAY_RETURN, Participation
 from evaluation.roster.models import Mandate
@@ -46,6 +47,23 @@ def _as_on_roster(typed: TypedName, seated: Iterable[str], listed: set[str], oth
     bearers = bearers_of(typed.name, {*seated, *listed})
     is_sure = len(bearers) == 1 and bearers[0] in seated and all(other.name != bearers[0] for other in others)
     return typed._replace(name=bearers[0]) if is_sure else typed
+
+
+def misspelling_doubts(year: Plan, speakers: Sequence[Speaker]) -> Iterator[str]:
+    """Ask about each unknown name that differs by one character from that of a deputy who has still to report."""
+    words = _("%(name)s is not %(listed)s of the plan's list. (If the name is misspelt, correct it above.)")
+    unknown = [speaker.typed.name for speaker in speakers if not (speaker.assessment or speaker.mandate)]
+    named = {speaker.assessment for speaker in speakers}
+    for about in still_to_report(year) if unknown else ():
+        for name in unknown:
+            if about not in named and _is_one_apart(unmarked(name), about.subject.plain_name):
+                yield words % {"name": name, "listed": about.subject.name}
+
+
+def _is_one_apart(name: str, other: str) -> bool:
+    """Tell whether one character is changed, added or left out."""
+    places, cuts = range(len(name) + 1), ((0, 1), (1, 0), (1, 1))
+    return any(name[:at] + name[at + a :] == other[:at] + other[at + b :] for at in places for a, b in cuts)
 
 
 def speakers_in(year: Plan, names: Sequence[TypedName], meeting: Meeting | None = None) -> list[Speaker]:

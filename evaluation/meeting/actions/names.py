@@ -15,7 +15,7 @@ from evaluation.meeting.states import BEFORE, Changed, MeetingState
 from evaluation.meeting.transitions import CORRECT_NAME
 from evaluation.plan.actions.bare_names import rename
 from evaluation.plan.actions.choose_subjects import rename_thing
-from evaluation.plan.actions.tie_names import tie_corrected_name
+from evaluation.plan.actions.tie_names import merge_with_listed, tie_corrected_name
 from evaluation.plan.subjects import named_by_roster
 from evaluation.roster.actions import edit_deputy, edit_listed_person
 from evaluation.roster.models import Deputy, Membership, NameCorrection
@@ -30,7 +30,7 @@ from evaluation.table_reader.cells import LONGEST_NAME
 def correct_name(*, meeting: Meeting, was: str, now: str, by: Membership) -> Logged[None]:
     """Correct one of `names_at(meeting)`; for somebody on the roster it is corrected there, which needs the office.
 
-    Raises UnknownName, NameInUse, NotAllowed, WrongDeputies, WrongSubjects.
+    Raises UnknownName, NameInUse, NotAllowed, WrongDeputies, WrongSubjects, NotMerged.
     """
     names, now = names_at(meeting), now.strip()
     if was not in names:
@@ -44,6 +44,7 @@ def correct_name(*, meeting: Meeting, was: str, now: str, by: Membership) -> Log
     on_roster = reporting.subject.roster_entry if reporting else None
     listed = (person.deputy or person.member or person.voter) if person else on_roster
     if reporting and on_roster is None:
+        merge_with_listed(reporting, now, by)
         (rename if reporting.subject.is_person else rename_thing)(reporting, now)
     if isinstance(listed, Deputy):
         edit_deputy(deputy=listed, lock_version=listed.lock_version, facts={"name": now}, by=by)

@@ -47,6 +47,24 @@ _DELIVERY = re.compile(r"(?:书面|口头)(?:述职|汇报|报告)|(?<!\w)(?:书
 _DELIVERY_SECTION = re.compile(rf"{_NUMBERING}(?:{_DELIVERY.pattern})(?:的?(?:代表|人员))?{_END_OF_HEADING}")
 
 
+class KnownNames:
+    """Names with a namesake's mark, which may hold any sign. While a list is read, a plain mark stands in for it."""
+
+    def __init__(self, names: Iterable[str]) -> None:
+        self.names = sorted({name for name in names if name != plain(name)}, key=len, reverse=True)
+        self._stand_ins = {name: f"{plain(name)}（mark{at}）" for at, name in enumerate(self.names)}
+
+    def hidden(self, text: str) -> str:
+        for name, stand_in in self._stand_ins.items():
+            text = text.replace(name, stand_in).replace(name.replace("（", "(").replace("）", ")"), stand_in)
+        return text
+
+    def restored(self, text: str) -> str:
+        for name, stand_in in self._stand_ins.items():
+            text = text.replace(stand_in, name)
+        return text
+
+
 def number_in(text: str) -> int | None:
     """30 of “30” or “３０人”; None for anything else."""
     number = _NUMBER.fullmatch(unicodedata.normalize("NFKC", text).strip())

@@ -17,7 +17,7 @@ class TiesForm(forms.Form):
     def __init__(self, data: Any = None, *, names: Sequence[Assessment], matching: Matching) -> None:
         super().__init__(data)
         self.names = names
-        self.mandates = {str(mandate.pk): mandate for mandate in matching.mandates}
+        self.mandates = {str(mandate.pk): mandate for mandate in (*matching.mandates, *matching.waiting)}
         for assessment in names:
             self.fields[assessment.code] = _field(assessment, matching)
 
@@ -39,6 +39,9 @@ def _field(assessment: Assessment, matching: Matching) -> forms.ChoiceField:
     else:
         hint = _("Nobody on the roster has this name. If it is spelt differently there, choose the deputy.")
     offered = [(str(mandate.pk), _described(mandate)) for mandate in namesakes or matching.mandates]
+    if assessment.pk in matching.placed and not namesakes:
+        note = _("on the plan's list; the two entries become one")
+        offered[:0] = [(str(mandate.pk), f"{_described(mandate)} · {note}") for mandate in matching.waiting]
     nobody = ("", _("Do not link for now"))
     return forms.ChoiceField(
         label=f"{subject.name} {subject.post_beside_name}".strip(),

@@ -12,7 +12,7 @@ from evaluation.core.lists.name_order import name_key
 from evaluation.core.wording import join_words
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.selection.proposal import heard_on
-from evaluation.plan.states import IN_FORCE, SubjectKind
+from evaluation.plan.states import IN_FORCE, Participation, PlanState, SubjectKind
 from evaluation.roster.models import Mandate, Term
 from evaluation.roster.seats.holding import seated
 
@@ -26,6 +26,16 @@ def free_mandates(plan: Plan) -> QuerySet[Mandate]:
     """The seats held on the day of the meeting, without the deputies who are in the plan already."""
     listed = plan.assessments.exclude(mandate=None).values("mandate__deputy")
     return _seats(plan).exclude(deputy__in=listed)
+
+
+def still_to_report(plan: Plan) -> QuerySet[Assessment]:
+    """Those of a running plan who are on no agenda and have no result: a misspelt name may stand for one of them."""
+    active = plan.assessments.filter(plan__state=PlanState.RUNNING, participation=Participation.ACTIVE, result=None)
+    return active.exclude(pk__in=on_an_agenda(plan)).select_related("mandate__deputy", "mandate__group")
+
+
+def on_an_agenda(plan: Plan) -> QuerySet[Assessment]:
+    return plan.assessments.filter(agenda_items__isnull=False, agenda_items__left_at=None)
 
 
 def _seats(plan: Plan) -> QuerySet[Mandate]:
@@ -51,6 +61,16 @@ class Matching:
     def in_office(self) -> list[str]:
         """The distinct name for each seat of that day, also of those who are in the plan already."""
         return [mandate.deputy.distinct_name for mandate in _seats(self._plan)]
+
+    @cached_property
+    def waiting(self) -> list[Mandate]:
+        """The seats of the plan's own deputies who have still to report."""
+        return [about.mandate for about in still_to_report(self._plan) if about.mandate]
+
+    @cached_property
+    def placed(self) -> set[int]:
+        """The IDs of the plan's entries that are on an agenda."""
+        return set(on_an_agenda(self._plan).values_list("pk", flat=True))
 
     def namesakes(self, name: str) -> list[Mandate]:
         """Every seat of a deputy with this name, whatever follows it in brackets."""

@@ -26,12 +26,13 @@ def tie_names(request: MemberRequest, code: str) -> HttpResponse:
     names, matching = list(bare_names(plan)), Matching(plan)
     untied = [assessment for assessment in names if assessment.mandate_id is None]
     tied = [assessment for assessment in names if assessment.mandate_id]
+    has_deputies = bool(matching.mandates or (matching.waiting and matching.placed))
     return answer(
         request,
         partial(actions.tie_names, plan=plan),
         TiesForm(posted(request), names=untied, matching=matching),
         template="plan/tie_names.html",
-        facts={"plan": plan, "tied": tied, "has_deputies": bool(matching.mandates), "day": heard_on(plan)},
+        facts={"plan": plan, "tied": tied, "has_deputies": has_deputies, "day": heard_on(plan)},
         message=_("Linked. The meeting counts as these deputies' report for the term."),
         then=redirect("tie_names", code),
         edits=False,

@@ -190,6 +190,15 @@ def _opinions_from_the_poster(desk, person, page):
                 yield partial(desk.pass_on, turn, remark)
 
 
+@answers("passes_all")
+def _opinions_brought_along(desk, person, page):
+    for turn in desk.year.active:
+        for remark in [remark for remark in turn.brought if remark.text in page.words]:
+            page.fill("passes_all", "on")
+            yield partial(turn.brought.remove, remark)
+            yield partial(turn.remarks.append, remark)
+
+
 @answers(r"new\d+-nature")
 def _opinions(desk, person, page):
     where = "hall" if page["channel"] == ["comment"] else "visits"

@@ -30,6 +30,8 @@ def at_the_years_end(desk):
     page = desk.last_page = desk.clerk.opens(desk.year_address)
     for stage in ("撰写述职报告", "审阅报告", "述职评议会议", *filter(desk.office.stages.get, ["结果反馈"])):
         expect(desk.office.may_be_over(stage), f"the year ends though nobody was asked to finish {stage}")
+    lost = [remark.text for turn in desk.year.active for remark in turn.brought]
+    expect(not lost, "opinions about a deferred deputy do not come up in the next year", repr(lost))
     _coverage(desk, page)
     _report_upward(desk, page)
     if desk.story.feedback == "yes":

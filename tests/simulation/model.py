@@ -65,6 +65,7 @@ class Turn:
     is_told: bool = False
     has_letter: bool = False
     remarks: list[Remark] = field(default_factory=list)
+    brought: list[Remark] = field(default_factory=list)  # from the year of a deferral, until the office has read them
 
     @property
     def problems(self):
@@ -254,7 +255,11 @@ class Office:
         return not self.times_heard(deputy) or (self.story.after_poor == "report_again" and self.did_poorly(deputy))
 
     def put_on_list(self, deputies):
+        """What was said about a deferred deputy comes along."""
         self.year.turns = [Turn(deputy) for deputy in deputies]
+        for before in () if self.is_first_year else self.years[0].turns:
+            if not before.takes_part and (turn := self.year.turn_of(before.deputy)):
+                turn.brought, before.remarks = before.remarks, []
 
     @property
     def figures(self):

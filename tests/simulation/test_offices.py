@@ -23,6 +23,8 @@ FOUND = {  # stories of faults that drawn offices have met
     "who is not rated has problems too": "coverage=once_a_term,written=unrated,announce=on_the_spot,opinions=visits,"
     "feedback=no,rectification=yes,reviewed_by=group_leader,start=late,accounts=yes,deputies=5",
     "a poor result without a problem": "announce=on_the_spot,rectification=yes,hands_over_letters=no,grading=majority",
+    "opinions follow a deferred deputy": "opinions=visits,rectification=yes,reviewed_by=group_leader,accounts=yes,"
+    "deferral=yes",
     "a feedback is taken back": "objections=five_days,start=late,slip=feedback_taken_back",
 }
 pytestmark = pytest.mark.once

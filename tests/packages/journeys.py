@@ -6,14 +6,13 @@ import shutil
 import socket
 import sqlite3
 import subprocess
-import tarfile
 from contextlib import closing
 from functools import cache
 
 import docx
 
 from tests.packages.computer import WORK, outcome, wait_until
-from tests.upgrade.stored import RELEASES
+from tests.upgrade.running import unpack
 from tests.windows import clerk
 from voting.verify import verify
 
@@ -97,7 +96,7 @@ def upgrade(computer, meeting):
     computer.stop()
     assert "Traceback" not in computer.log()
 
-    _unpack("0.4.0", "running_year", computer.home / "earlier")
+    unpack("0.4.0", "running_year", computer.home / "earlier")
     shutil.rmtree(computer.data)
     (computer.home / "earlier" / "data").rename(computer.data)
     computer.hand_over(computer.data)
@@ -109,7 +108,7 @@ def upgrade(computer, meeting):
 def take_over(computer):
     """While the site runs."""
     portable = computer.home / "原来的 文件夹"
-    _unpack("0.5.0", "running_measures", portable)
+    unpack("0.5.0", "running_measures", portable)
     (portable / "start.sh").write_text('[ -n "$PORT" ] || export PORT=8123\n')
     computer.hand_over(portable)
     before = _contents(portable)
@@ -153,11 +152,6 @@ def _reports():
     command = ["soffice", f"-env:UserInstallation={(WORK / 'libreoffice').as_uri()}", "--convert-to", "doc", file]
     subprocess.run(command, cwd=WORK, check=True, capture_output=True)
     return file.read_bytes(), file.with_suffix(".doc").read_bytes()
-
-
-def _unpack(release, name, folder):
-    with tarfile.open(RELEASES / release / f"{name}.tar.xz") as packed:
-        packed.extractall(folder, filter="data")
 
 
 def _contents(folder):

@@ -9,6 +9,7 @@ from dataclasses import replace
 from fractions import Fraction
 from itertools import combinations
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from openpyxl import load_workbook
@@ -40,6 +41,7 @@ class County:
     def __init__(self):
         self.heard = {office.name: [] for office in OFFICES}
         self.in_totals, self.sent, self.count = {TOWNS[1].name}, [], 0
+        self.is_warned = False
 
     def change(self, what, office, level, count):
         if what == "strikes off":
@@ -76,6 +78,7 @@ class County:
             results = Results(private=own[1:], elsewhere=own[:1])
             leaving = disclosure(Contents(COUNTY.name, 2026), results, (), self.sent, ("city",))
         self.sent.append(leaving.trace)
+        self.is_warned = paper == "return with names" and leaving.is_telling
         if paper == "summary":
             return in_workbook(summary_workbook(account)), 0
         if paper in {"report", "report on the towns"}:
@@ -128,17 +131,64 @@ def test_the_search_finds_what_two_and_three_totals_give_away():
     assert found_by_subtraction([0b000_111, 0b111_111], 0, 6) == []
 
 
-@settings(max_examples=120, deadline=None)
-@given(YEAR)
-def test_no_subtraction_between_the_papers_of_a_year_finds_one_or_two_deputies(year):
+def gives_nothing_away(year):
     county, figures, named = County(), [], 0
     for changes, paper in year:
         for change in changes:
             county.change(*change)
         in_totals, by_name = county.sends(paper)
+        if county.is_warned:  # names that she asks for are not withheld: its page says what they would tell
+            break
         figures, named = [*figures, *in_totals], named | by_name
     for known in (0, named):
         assert found_by_subtraction(figures, known, county.count) == []
+
+
+@settings(max_examples=120, deadline=None)
+@given(YEAR)
+def test_no_subtraction_between_the_papers_of_a_year_finds_one_or_two_deputies(year):
+    gives_nothing_away(year)
+
+
+def hears(count, level):
+    return "hears", TOWNS[0], level, count
+
+
+STRIKES, SWITCHES = ("strikes off", TOWNS[0], "town", 1), ("lists otherwise", TOWNS[0], "town", 1)
+SWITCHED = {
+    "two earlier totals": [[hears(8, "town")], [STRIKES, hears(4, "county")], [SWITCHES]],
+    "levels that were together": [[hears(1, "county"), hears(4, "town")], [SWITCHES, hears(5, "city")]],
+    "names after a total": [[SWITCHES, hears(4, "city")], [STRIKES, SWITCHES], "names"],
+    "a total after names": [[hears(1, "city")], "names", [SWITCHES, hears(2, "city")]],
+    "as many as were named": [[hears(4, "city")], "names", [SWITCHES, STRIKES, hears(1, "city")]],
+    "there and back": [[hears(4, "town")], [STRIKES, hears(4, "county"), SWITCHES], [SWITCHES]],
+}
+
+
+@pytest.mark.parametrize("steps", SWITCHED.values(), ids=SWITCHED)
+def test_nor_when_a_town_changes_between_a_list_and_totals(steps):
+    gives_nothing_away([([], "return with names") if step == "names" else (step, "return") for step in steps])
+
+
+@pytest.mark.parametrize(("first", "later"), [([], [SWITCHES]), ([SWITCHES], [SWITCHES, hears(3, "county")])])
+def test_a_town_that_changes_between_them_still_counts_where_nothing_can_be_worked_out(first, later):
+    county = County()
+    for changes in ([hears(4, "town"), hears(3, "county"), *first], later):
+        for change in changes:
+            county.change(*change)
+        figures, _nobody = county.sends("return")
+        assert sum(figures) == bits_of(county.heard[TOWNS[0].name])
+
+
+@pytest.mark.parametrize(("struck_off", "found"), [(0, []), (1, [(0,)]), (2, [(0, 1)]), (3, [])])
+def test_the_clerk_is_warned_just_where_names_would_leave_one_or_two_of_an_earlier_total(struck_off, found):
+    county = County()
+    county.change("hears", COUNTY, "city", 6)
+    figures, _nobody = county.sends("summary")
+    for _deputy in range(struck_off):
+        county.change("strikes off", COUNTY, "city", 1)
+    _none, named = county.sends("return with names")
+    assert (found_by_subtraction(figures, named, county.count), county.is_warned) == (found, bool(found))
 
 
 @settings(max_examples=40, deadline=None)

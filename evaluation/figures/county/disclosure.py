@@ -110,8 +110,9 @@ def disclosure(
     by_office = (*totals, *_withheld(unnamed, blocks))
     added = tuple(without_false_zeros(total, by_office) for total in _added(figures.office, by_office))
     contents = replace(figures, named=with_results(figures.named, by_name), unnamed=added)
-    trace = trace_of(named, blocks)
-    return Disclosure(contents, trace, grades_left_out, is_telling(trace, earlier), by_office, too_few)
+    trace = trace_of(named, blocks, everybody)
+    tells = is_telling(trace, earlier) or any(of_votes.may_be_in_a_total(one) for one in everybody if one.who in named)
+    return Disclosure(contents, trace, grades_left_out, tells, by_office, too_few)
 
 
 def without_false_zeros(total: UnnamedTotal, beside: Iterable[UnnamedTotal]) -> UnnamedTotal:

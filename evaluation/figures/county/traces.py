@@ -7,6 +7,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
+from itertools import combinations
 from typing import NotRequired, TypedDict
 
 from documents.statements.unnamed import FEWEST_UNNAMED
@@ -31,6 +32,7 @@ class Trace(TypedDict):
     named: list[str]
     sums: list[_Sum]
     names: NotRequired[str]  # the choice of names with which a return left, where the office changed it
+    heard_by: NotRequired[dict[str, list[str]]]  # office and level of each of the named; 0.5.0 kept none
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,6 +44,7 @@ class Member:
 
 
 Block = Sequence[Member]  # of one office and scale, and added up
+_Part = tuple[set[str], int]  # the levels and the number of some deputies whose sum can be known
 
 
 def size_of(member: Member, of: str) -> int:
@@ -81,9 +84,12 @@ def members_of(
     return members
 
 
-def trace_of(named: Collection[str], pools: Sequence[Sequence[Member]]) -> Trace:
+def trace_of(named: Collection[str], pools: Sequence[Sequence[Member]], members: Sequence[Member] = ()) -> Trace:
     sums = [_sum_of(pool, of) for pool in pools for of in (VOTES, GRADES)]
-    return Trace(named=sorted(named), sums=[one for one in sums if one["figures"]])
+    trace = Trace(named=sorted(named), sums=[one for one in sums if one["figures"]])
+    if heard_by := {one.who: [one.total.office, one.total.level] for one in members if one.who in named}:
+        trace["heard_by"] = heard_by
+    return trace
 
 
 def _sum_of(block: Block, of: str) -> _Sum:
@@ -106,6 +112,7 @@ class History:
         self._papers = [[one for one in trace["sums"] if one["of"] == of] for trace in earlier]
         self._sizes_now = {member.who: size_of(member, of) for member in members}
         self._named = _named(earlier) | {*named}
+        self._heard_by = {who: place for trace in earlier for who, place in trace.get("heard_by", {}).items()}
         self._totals_of: dict[str, list[int]] = defaultdict(list)
         sizes: dict[str, int] = {}
         for number, one in enumerate(one for paper in self._papers for one in paper):
@@ -133,21 +140,75 @@ class History:
     def differs_by_few(self, blocks: Sequence[Block]) -> bool:
         """Tell whether an office's blocks hold one or two deputies more or fewer than before it corrected its return.
 
-        Who is in its totals is not known here, so only their sizes can be compared.
+        Who is in its totals is not known here, so only sizes can be compared: that of any of the blocks together, with
+        whatever the earlier papers let somebody work out.
         """
         sums = [_sum_of(block, self.of) for block in blocks]
         sent = [one["sizes"] for paper in self._papers for one in paper]
-        new = [one for one in sums if one["sizes"] not in sent]
-        if not new:
+        if all(one["sizes"] in sent for one in sums):
             return False
-        for paper in self._papers:
-            old = [one for one in paper if (one.get("office"), one["scale"]) == (new[0]["office"], new[0]["scale"])]
-            if all(self._sizes_now.get(who) == size for one in old for who, size in one["sizes"].items()):
-                continue
-            of_a_level = [([before], [now]) for before in old for now in new if before["levels"] == now["levels"]]
-            if any(0 < abs(_size(before) - _size(now)) < FEWEST_UNNAMED for before, now in [(old, sums), *of_a_level]):
-                return True
-        return False
+        kind = sums[0]["office"], sums[0]["scale"]
+        papers = [[one for one in paper if (one.get("office"), one["scale"]) == kind] for paper in self._papers]
+        outdated = [old for old in papers if not all(map(self._still_holds, old))]
+        named = self._named_within(sums)
+        if not outdated and not named:
+            return False
+        known = [
+            named + self._groups_of(papers),
+            *([_part_of(one) for one in old] for old in outdated),
+            *([part] for part in _differences([one for old in outdated for one in old])),
+        ]
+        pairs = [(_size(old), _size(sums)) for old in outdated]
+        for chosen in (chosen for count in range(len(sums)) for chosen in combinations(sums, count + 1)):
+            pairs += [(size, _size(chosen)) for parts in known for size in _sizes_from(parts, _levels(chosen))]
+        return any(0 < abs(before - now) < FEWEST_UNNAMED for before, now in pairs)
+
+    def may_be_in_a_total(self, member: Member) -> bool:
+        """Tell whether one who is named for the first time may be in a total that their office's list has replaced."""
+        return member.who not in self._heard_by and any(
+            size > 1 and who not in self._sizes_now
+            for paper in self._papers
+            for one in paper
+            if one.get("office") == member.total.office and member.total.level in _levels([one])
+            for who, size in one["sizes"].items()
+        )
+
+    def _still_holds(self, one: _Sum) -> bool:
+        return all(self._sizes_now.get(who) == size for who, size in one["sizes"].items())
+
+    def _named_within(self, sums: Sequence[_Sum]) -> list[_Part]:
+        """Return those who went by name, if their office has since replaced its list by totals."""
+        has_totals = any(size > 1 for one in sums for size in one["sizes"].values())
+        gone = (place for who, place in self._heard_by.items() if has_totals and who not in self._sizes_now)
+        return [({level}, 1) for office, level in gone if office == sums[0]["office"]]
+
+    def _groups_of(self, papers: Sequence[Sequence[_Sum]]) -> list[_Part]:
+        levels = {who: _levels([one]) for paper in papers for one in paper for who in one["sizes"]}
+        return [(levels[min(group)], sum(group.values())) for group in self._groups.values() if min(group) in levels]
+
+
+def _levels(sums: Sequence[_Sum]) -> set[str]:
+    return {level for one in sums for level in one["levels"].split("、")}
+
+
+def _part_of(one: _Sum) -> _Part:
+    return _levels([one]), _size([one])
+
+
+def _differences(sums: Sequence[_Sum]) -> Iterator[_Part]:
+    """Subtract totals that may hold the same people unseen: one was made from a list, the other by its office."""
+    for first, second in combinations(sums, 2):
+        if _levels([first]) & _levels([second]) and not _overlap(first, second):
+            yield _levels([first, second]), abs(_size([first]) - _size([second]))
+
+
+def _sizes_from(parts: Sequence[_Part], levels: set[str]) -> set[int]:
+    """Return every size that can be added up from the parts of these levels."""
+    sizes = {0}
+    for of_levels, size in parts:
+        if of_levels & levels:
+            sizes |= {size + other for other in sizes}
+    return sizes
 
 
 def _size(sums: Sequence[_Sum]) -> int:

@@ -1,6 +1,6 @@
 """A preview in words: what would be created, changed, left alone; what is wrong and where; what can be corrected."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -20,6 +20,7 @@ from evaluation.roster.wording import reason_of, row_label
 from evaluation.table_reader.cells import text_of
 from evaluation.table_reader.headers import WORDS, fields_of
 from evaluation.table_reader.remarks import first_day
+from evaluation.table_reader.rows import in_order, typed_cells
 
 SHOWN = 100  # lines of each list on the page; the Excel table of the preview has all
 # what a line says about somebody new, before the telephone and the years of earlier reports
@@ -60,6 +61,18 @@ class CellLine:
     @property
     def can_skip(self) -> bool:
         return bool(self.key or self.name or self.is_listed) and not self.is_header
+
+
+def corrected_lines(
+    answers: Mapping[str, str], labels: Mapping[str, object], place_of: Callable[[int], int | str]
+) -> list[CellLine]:
+    """List the corrected cells by their rows in the file: PostgreSQL does not keep the order of the answers."""
+    typed = typed_cells(answers)
+    return [
+        CellLine(row, place_of(row), str(labels.get(field, "")), "", f"cell:{row}:{field}", text)
+        for row in sorted(typed, key=in_order)
+        for field, text in sorted(typed[row].items())
+    ]
 
 
 @dataclass(frozen=True, slots=True)
@@ -151,12 +164,7 @@ class PreviewPage:
     @property
     def corrected(self) -> list[CellLine]:
         """The user's cell corrections, listed so that they can be undone."""
-        labels, typed = {**self.fields, **FROM_REMARKS}, []
-        for key, text in self.answers.items():
-            if key.startswith("cell:"):
-                _cell, row, field = key.split(":")
-                typed.append(CellLine(int(row), self._row_label(int(row)), str(labels.get(field, "")), "", key, text))
-        return typed
+        return corrected_lines(self.answers, {**self.fields, **FROM_REMARKS}, self._row_label)
 
     @property
     def from_remarks(self) -> list[CellLine]:

@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from evaluation.roster.importing.replacing import Replacement
 from evaluation.roster.parsing import Finding
 from evaluation.roster.presenters.account import FileAccount, Question
-from evaluation.roster.presenters.preview import SHOWN, CellLine
+from evaluation.roster.presenters.preview import SHOWN, CellLine, corrected_lines
 from evaluation.roster.presenters.replacement import ReplacementPage
 from evaluation.roster.wording import reason_of, reason_on_sheet, row_in_sentence, row_label
 from evaluation.table_reader.headers import plain_word
@@ -108,12 +108,8 @@ class ImportPage:
 
     @property
     def corrected(self) -> list[CellLine]:
-        typed = [(key, *key.split(":")[1:], text) for key, text in self._answers.items() if key.startswith("cell:")]
-        labels = self.reading.findings.placed | self.labels
-        return [
-            CellLine(int(row), row_in_sentence(int(row), self.reading.findings), labels.get(field, ""), "", key, text)
-            for key, row, field, text in typed
-        ]
+        findings = self.reading.findings
+        return corrected_lines(self._answers, findings.placed | self.labels, lambda row: row_in_sentence(row, findings))
 
     @property
     def answered(self) -> list[tuple[str, str, str]]:

@@ -59,8 +59,10 @@ def test_a_vote_is_corrected_and_any_wrong_row_skipped_in_the_preview(people, si
     assert ['value="cell:2:name="' in page.text, 'value="cell:3:name="' in page.text] == [True, True]
     slip = page.context["page"].errors[0]
     assert slip.value == "2O"
-    office.post(preview, {slip.key: "20", "answer": "cell:3:name="})
-    assert office.get(preview).context["page"].corrected[0].column == "满意"
+    office.post(preview, {"answer": "cell:3:name="})
+    office.post(preview, {slip.key: "20"})
+    corrected = office.get(preview).context["page"].corrected
+    assert [(cell.row, cell.column) for cell in corrected] == [(2, "满意"), (3, "姓名")]
     confirm(office, preview)
     assert PriorReport.objects.get().votes == [["满意", 20], ["不满意", 3]]
 

@@ -240,10 +240,19 @@ def test_a_remark_in_the_hall_has_one_wording_and_its_letter_stays_right(people,
 
 def test_a_general_remark_can_be_taken_up_on_the_measures_sheet_and_is_not_by_itself(people, signed_in):
     town = Town(people, signed_in, sign_off=False).meets()
-    town.sheet((TANG, "灌渠没人管"), (TANG, "低保怎么办"), source="comment").press()
+    town.sheet((TANG, "灌渠没人管", "一般"), (TANG, "低保怎么办"), source="comment").press()
     fill(sheet(signed_in(town.by), "measures", town.plan), "灌渠没人管", measure="清淤").press()
     assert list(Item.objects.values_list("problem", "source", "measure")) == [("灌渠没人管", "question", "清淤")]
-    assert [raised.nature for raised in town.raised()] == ["problem", "other"]
+    assert "灌渠没人管" in text_of(rectify_ledger(town.plan))
+
+
+@pytest.mark.parametrize("way_back", ["delete_item", "unlist_item"])
+def test_a_measure_that_is_deleted_leaves_a_general_remark_as_it_was(people, signed_in, way_back):
+    town, clerk = Town(people, signed_in, sign_off=False).meets(), signed_in(people.insider)
+    town.sheet((TANG, "常到村里义诊"), source="comment").press()
+    fill(sheet(clerk, "measures", town.plan), "常到村里义诊", measure="继续坚持").press()
+    clerk.post(reverse(way_back, args=[Item.objects.get().code]))
+    assert (Item.objects.count(), [raised.nature for raised in town.raised()]) == (0, ["other"])
 
 
 def test_what_was_listed_without_a_measure_can_still_be_declined_on_the_sheet(people, signed_in):

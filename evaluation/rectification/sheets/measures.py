@@ -25,10 +25,8 @@ from evaluation.core.models import Todo
 from evaluation.core.recording import recording
 from evaluation.core.transitions import allowed
 from evaluation.core.wording import join_words
-from evaluation.meeting.models import Remark
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import wordings_beside
-from evaluation.opinion.states import Nature
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import assessments, due_on, is_unrated, rules_of
 from evaluation.plan.recording import recorder
@@ -52,8 +50,6 @@ from evaluation.rectification.signers import OFFICE
 from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.todos import LIST
 from evaluation.rectification.transitions import ADD, PLAN, REOPEN_LIST
-from evaluation.result.raised.gathering import RaisedState
-from evaluation.result.raised.settling import Settlement, settle
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 
@@ -255,9 +251,6 @@ class _Row(SheetRow):
     def _add(self, by: Membership) -> Item:
         """The same words twice are one item, which has one measure."""
         typed, raised = self.cleaned_data, self.item.raised if self.item else None
-        if self.item and isinstance(raised, Candidate) and isinstance(raised.origin, Remark) and self.item.is_general:
-            as_problem = Settlement(RaisedState.PASSED_ON, Nature.PROBLEM)
-            settle(assessment=self.item.about, origin=raised.origin, settlement=as_problem, by=by)
         if self.item and self.item.reopens and closing_of(self.item.about):
             actions.reopen_list(assessment=self.item.about, reason="清单办结后又有问题提出", by=by)
         item = actions.add_item(

@@ -176,7 +176,8 @@ def request(letter: "FeedbackLetter") -> str:
         return f"请{you}{lead}认真查找不足，{_plan_asked(letter)}于{day_words(letter.finish_by)}前完成整改。"
     if letter.is_poor:
         return f"请{you}{lead}认真查找不足，切实整改。"
-    return f"请{you}认真研究上述意见，在今后的{shared.words.duty}中加以改进。" if letter.heard else ""
+    improve = f"，在今后的{shared.words.duty}中加以改进" if letter.problems else ""
+    return f"请{you}认真研究上述意见{improve}。" if letter.heard else ""
 
 
 def _plan_asked(letter: "FeedbackLetter | CoverLetter") -> str:

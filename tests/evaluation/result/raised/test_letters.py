@@ -1,5 +1,6 @@
 """All that was passed on is in one letter, and a letter that was handed over stays right."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -51,7 +52,7 @@ def test_the_letter_gives_all_that_was_passed_on_under_its_nature(town):
     rows = [
         ("热心", "表扬", "会上"),
         ("路不平", "问题", "票面"),
-        ("多关注校车", "", "会上"),
+        ("多关注校车", "一般", "会上"),
         ("低保怎么办", "", "提问"),
     ]
     here.sheet(*((TANG, *row) for row in rows)).press()
@@ -59,6 +60,15 @@ def test_the_letter_gives_all_that_was_passed_on_under_its_nature(town):
         "二、选民肯定的方面\n热心。\n三、选民提出的问题和建议\n路不平。\n四、选民提出的其他意见\n1.多关注校车；\n2.低保怎么办。"
         in here.letter()
     )
+
+
+@pytest.mark.parametrize(("nature", "asks"), [("表扬", False), ("一般", False), ("建议", True)])
+def test_a_letter_asks_for_improvement_only_after_a_problem_or_suggestion(town, nature, asks):
+    here = town().meets()
+    Result.objects.update(feedback_text="选民代表认为，您办事实在。")
+    here.sheet((TANG, "常到村里义诊", nature, "会上")).press()
+    without_plan = replace(here.facts(), plan_due=None, finish_by=None)
+    assert ("改进" in without_plan.request) == asks
 
 
 def test_announcing_leaves_the_feedback_open_until_the_letters_are_handed_over(town):

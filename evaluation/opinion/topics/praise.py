@@ -1,4 +1,4 @@
-"""Whether an opinion praises and does nothing else. Pure; it only proposes."""
+"""Whether an opinion only praises, or names a problem. Pure; it only proposes."""
 
 import re
 from collections.abc import Collection
@@ -25,7 +25,11 @@ _WISH = re.compile(
     "希望(?!继续|再接)|建议(?!办|都|提得)|(?<![申邀])请(?!继续)|但|不过|可是|就是|却|能不能|能否|要是|如果|应该|应当|盼|还是[没不]"
 )
 _COMPLAINT = re.compile("没人|坏了|太(?![好棒感谢辛方热不])|不了了之|全是|[就还]在?等|[还仍]然?[没不]|不[够行]")
-_TROUBLE = re.compile("不(?![错少用再怕愁])|没(?![有得话]?(?:架子|说))|[难坏差缺慢脏乱堵臭浑漏烂贵吵坑又]|[还仍][是有]")
+_TROUBLE = re.compile(
+    "不(?![错少用再怕愁辞])|没(?![有得话]?(?:架子|说))|(?<!解)难(?!户|群众|家庭|老人|学生|职工|党员)|"
+    "[坏差缺慢脏乱堵臭浑漏烂贵吵坑拖欠又]|[还仍][是有]"
+)
+_DEED_OR_QUESTION = re.compile("帮|看望|慰问|关心|常[来到](?!处)|怎么办")
 _PAST = re.compile("(?<![比和跟])(?:以前|过去|原来|原先|从前|之前)")
 
 
@@ -53,6 +57,13 @@ def only_praises(text: str, kind_words: Collection[Span], matters: Collection[Sp
             complains |= bool(_COMPLAINT.search(text, settled, inside.stop))
             complains |= has_matter and bool(_TROUBLE.search(text, praised, inside.stop))
     return praises and not complains
+
+
+def names_problem(text: str, *, has_matter: bool) -> bool:
+    """Return whether the text wishes or complains, or names a matter otherwise than in a good deed or a question."""
+    if any(words.search(text) for words in (_WISH, _COMPLAINT, _TROUBLE)):
+        return True
+    return has_matter and not _DEED_OR_QUESTION.search(text)
 
 
 def _meant(text: str, spans: Collection[Span]) -> list[Span]:

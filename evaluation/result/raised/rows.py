@@ -23,6 +23,7 @@ from evaluation.opinion.models import Opinion
 from evaluation.opinion.rules import LONGEST, LONGEST_CELL, says_nothing
 from evaluation.opinion.sheets.columns import CHANNELS, NATURE, OPINIONS
 from evaluation.opinion.states import DECIDED, NATURE_WORDS, Channel, Nature
+from evaluation.opinion.topics.praise import names_problem
 from evaluation.plan.models import Assessment
 from evaluation.plan.queries import rules_of
 from evaluation.plan.sheets.cells import ChoiceCell, DayCell, SubjectCell, TextCell
@@ -130,7 +131,8 @@ class OpinionSheetRow(SheetRow):
             field.widget.attrs["placeholder"] = ""
         if raised.state == WAITING:
             self.fields["outcome"].widget.attrs["placeholder"] = WAITING.label
-        if proposal := self._proposed_nature:
+        if raised.nature not in DECIDED:
+            proposal = self._proposed_nature(text)
             self.fields["nature"].widget.attrs["placeholder"] = _("Proposed: %(nature)s") % {"nature": proposal.label}
         raw_words = origin.text if isinstance(origin, Remark) else origin.own_words
         stored = {"raw_words": raw_words if raw_words != text else "", "title": raised.wording != text and raised.title}
@@ -160,16 +162,14 @@ class OpinionSheetRow(SheetRow):
         self.initial.update(own)
         self.show(**{name: "" for name in ("day", "place", "speaker", "answer") if name not in own})
 
-    @cached_property
-    def _proposed_nature(self) -> Nature | None:
-        """Return what the empty cell shows. Words are proposed as a problem, unless they only praise or say nothing."""
-        if self.item is None or self.item.nature in DECIDED:
-            return None
-        text = self.initial["text"]
+    def _proposed_nature(self, text: str) -> Nature:
+        """Return what an empty cell stands for, whatever the source."""
         if says_nothing(text):
             return Nature.OTHER
         topic = self.sheet.topics.topic_of(text)
-        return Nature.PRAISE if topic and topic.is_praise else Nature.PROBLEM
+        if topic and topic.is_praise:
+            return Nature.PRAISE
+        return Nature.PROBLEM if names_problem(text, has_matter=bool(topic)) else Nature.OTHER
 
     @cached_property
     def _marking(self) -> Marking | None:
@@ -228,13 +228,12 @@ class OpinionSheetRow(SheetRow):
             self.add_error("text", _("This is too long. The most is %(longest)s characters.") % {"longest": longest})
 
     def _settlement(self) -> Settlement:
-        """A row that was read takes the proposed nature. What was said in the hall is general unless stated."""
+        """A stored row that was read takes the proposed nature, and so does any that was said in the hall."""
         typed = self.cleaned_data
         state = RaisedState(typed.get("outcome") or PASSED_ON)
-        is_of_hall = typed.get("channel") in IN_THE_HALL
-        is_read = is_of_hall or "passes_all" in self.data or typed.get("outcome") == PASSED_ON or typed.get("wording")
-        unstated = self._proposed_nature or (Nature.OTHER if is_of_hall else "")
-        nature = typed["nature"] or (unstated if is_read and state == PASSED_ON else "")
+        is_confirmed = "passes_all" in self.data or typed.get("outcome") == PASSED_ON or typed.get("wording")
+        is_read = typed.get("channel") in IN_THE_HALL or (self.item and is_confirmed)
+        nature = typed["nature"] or (self._proposed_nature(typed["text"]) if is_read and state == PASSED_ON else "")
         if state == PASSED_ON and (typed.get("is_held") or not nature):
             state = WAITING
         is_retyped = self.item and "text" in self.changed_data and not typed.get("is_held")
@@ -256,8 +255,8 @@ class OpinionSheetRow(SheetRow):
             self._add(typed, settlement, by)
             for part in typed["parts"]:
                 self._add(typed | {"text": part}, Settlement(WAITING), by)
-        if settlement.state == PASSED_ON and not typed["nature"] and settlement.nature != Nature.PROBLEM:
-            self.sheet.taken_as_general.append(settlement.wording or typed["text"])
+        if settlement.state == PASSED_ON and not typed["nature"]:
+            self.sheet.taken_as[Nature(settlement.nature)].append(settlement.wording or typed["text"])
         self.sheet.released += settlement.state == PASSED_ON and not (self.item and self.item.is_passed_on)
         self.sheet.left_waiting += (settlement.state == WAITING) + len(typed["parts"])
 

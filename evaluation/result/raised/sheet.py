@@ -17,7 +17,7 @@ from evaluation.opinion.closing import close_all
 from evaluation.opinion.marking import Marker, markers_of
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import collectable, read_by, reviewed_by, topics_of_office, within_reach
-from evaluation.opinion.states import Channel
+from evaluation.opinion.states import Channel, Nature
 from evaluation.opinion.topics.proposing import TopicList
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of
@@ -40,7 +40,7 @@ class OpinionSheet(Sheet):
     """The office has a row for each thing that was raised; anybody else for each that they typed.
 
     `?about=` narrows it to one deputy, and `?source=` names the source of new rows.
-    `released` and `left_waiting` count what `save` did; `taken_as_general` has the blanks that became no problem.
+    `released` and `left_waiting` count what `save` did; `taken_as` has the blanks, by the nature that they got.
     """
 
     row_class = OpinionSheetRow
@@ -72,7 +72,7 @@ class OpinionSheet(Sheet):
         self.decided: dict[Assessment, list[Opinion]] = defaultdict(list)
         self.comments: dict[Assessment, list[VoterRemark]] = defaultdict(list)
         self.released = self.left_waiting = 0
-        self.taken_as_general: list[str] = []
+        self.taken_as: dict[Nature, list[str]] = defaultdict(list)
         self.still_listed = 0  # things that were referred or set aside, and have an open item
         super().__init__(request, plan, self.shown)
 

@@ -30,14 +30,11 @@ def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
         if saved:
             counts = {"saved": saved, "released": sheet.released}
             messages.success(request, _("Opinions saved: %(saved)s. Released: %(released)s.") % counts)
-        if general := sheet.taken_as_general:
-            named = join_words(f"“{Truncator(text).chars(_QUOTED)}”" for text in general[:_MOST_NAMED])
-            said = _(
-                "Without a kind, so released as general opinions or praise, not as problems (%(count)s): %(named)s"
-            )
-            messages.warning(
-                request, said % {"count": len(general), "named": named + "…" * (len(general) > _MOST_NAMED)}
-            )
+        for nature, texts in sheet.taken_as.items():
+            named = join_words(f"“{Truncator(text).chars(_QUOTED)}”" for text in texts[:_MOST_NAMED])
+            named += "…" * (len(texts) > _MOST_NAMED)
+            said = _("Without a kind, so released as “%(nature)s”. Check these (%(count)s): %(named)s")
+            messages.warning(request, said % {"nature": nature.label, "count": len(texts), "named": named})
         if sheet.still_listed:
             said = _(
                 "Referred or set aside, but still on the rectification list: %(count)s. "

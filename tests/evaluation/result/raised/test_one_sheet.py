@@ -11,7 +11,9 @@ from evaluation.meeting.models import Meeting
 from evaluation.meeting.papers.minutes import meeting_record
 from evaluation.opinion import actions
 from evaluation.opinion.models import OpinionPoster
+from evaluation.opinion.states import Nature
 from evaluation.rectification.models import Item
+from evaluation.rectification.problems.account import account_of
 from evaluation.result.models import Result, VoterRemark
 from evaluation.result.raised.actions import reword_raised
 from evaluation.result.raised.gathering import RaisedState
@@ -38,7 +40,7 @@ def test_one_save_takes_all_three_ways_and_the_minutes_have_the_remark(town):
     here = town().meets()
     tab = here.sheet(
         (TANG, "路灯不亮", "问题", "走访"),
-        (TANG, "多关注校车", "", "会上"),
+        (TANG, "多关注校车", "一般", "会上"),
         (TANG, "热心", "表扬", "票面"),
         source="comment",
     )
@@ -181,11 +183,30 @@ def test_a_new_row_is_split_as_the_empty_sheet_says(town, source):
     assert here.states()[1] == (source, "problem", "passed_on", "路坏了不修")
 
 
-def test_the_office_is_told_which_remarks_went_as_general_without_its_saying_so(town):
+@pytest.mark.parametrize("source", WAYS)
+def test_a_blank_kind_follows_the_words_in_any_source_and_the_office_is_told(town, source):
     here = town().meets()
-    saved = here.sheet((TANG, "灌渠没人管"), (TANG, "多关注校车", "一般"), source="comment").press()
-    (told,) = (str(line) for line in get_messages(saved.response.wsgi_request) if "一般意见" in str(line))
-    assert ("灌渠没人管" in told, "校车" in told) == (True, False)
+    blanks = {
+        "热心帮助困难户，大家很满意": Nature.PRAISE,
+        "帮助外来务工人员子女入学": Nature.OTHER,
+        "常到村里义诊": Nature.OTHER,
+        "灌渠没人管": Nature.PROBLEM,
+    }
+    saved = here.sheet(*((TANG, text) for text in blanks), (TANG, "多关注校车", "一般"), source=source).press()
+    if source != "comment":
+        saved = here.sheet().enter("passes_all", "on").press()
+    assert {raised.wording: raised.nature for raised in here.raised()} == blanks | {"多关注校车": Nature.OTHER}
+    told = [str(line) for line in get_messages(saved.response.wsgi_request) if "未填意见性质" in str(line)]
+    assert all(any(text in line and str(nature.label) in line for line in told) for text, nature in blanks.items())
+    assert "校车" not in "".join(told)
+    assert [candidate.problem for candidate in account_of(here.tang).undecided] == ["灌渠没人管"]
+
+
+def test_a_blank_kind_follows_the_words_that_stay_in_a_split_row(town):
+    here = town()
+    posted(here, "很热心，但是路坏了不修")
+    here.sheet().enter(cell(here.raised()[0], "text"), "很热心|路坏了不修").enter("passes_all", "on").press()
+    assert [raised.nature for raised in here.raised()] == ["praise", "undecided"]
 
 
 @pytest.mark.parametrize(("link", "source"), [("录入会上评议", "comment"), ("录入票面意见", "ballot")])

@@ -340,8 +340,19 @@ def _prepared(report: "PresidiumReport") -> str:
         among = "、".join(f"{kind}{count}条" for kind, count in kinds.items() if count)
         collected = f"收集{'选民' * (shared.by_voters and shared.about_deputies)}意见{report.opinions}条"
         said += f"通过{report.channels_used or shared.channels}{collected}{among and '，其中'}{among}。"
-        said += referred_opinions(report.referred)
+        said += referred_opinions(report.referred) + _about_whom(report)
     return said
+
+
+def _about_whom(report: "PresidiumReport") -> str:
+    """Set apart the opinions about those who left the list, which no paper about a meeting counts."""
+    words, others = report.round.words, report.opinions - report.about_absent
+    if not report.about_absent:
+        return ""
+    whom = f"参加本次{words.review}的{words.noun}"
+    if not others:
+        return f"上述意见涉及未{whom}。"
+    return f"上述意见中，{others}条涉及{whom}，{report.about_absent}条涉及未参加的{words.noun}。"
 
 
 def _pending(report: "PresidiumReport") -> str:
@@ -378,7 +389,14 @@ def _results(report: "PresidiumReport", ballots: str = "") -> str:
         said = f"全年述职的{stated}名代表中，以下只统计已登记{words.vote}结果的{report.rated_count}名。"
     said += f"{words.vote}结果为{report.grade_summary}。" if report.grade_summary else ""
     said += f"确定的项目是：{'；'.join(report.chosen)}。" if report.chosen else ""
-    said += _poor(report) + ballots + _votes_in_all(report) + the_rule(report.round, report.rule) + _told(report)
+    said += (
+        _why_unlisted(report)
+        + _poor(report)
+        + ballots
+        + _votes_in_all(report)
+        + the_rule(report.round, report.rule)
+        + _told(report)
+    )
     if not report.unnamed:
         return f"{said}{f'各{words.noun}' * (report.rated_count > 1)}{words.vote}情况见{annex}。"
     return said + f"{'具名报送' if report.has_private_names else '已公布'}的结果见{annex}。" * bool(report.results)

@@ -37,7 +37,7 @@ from evaluation.plan.papers.facts import vocabulary_of
 from evaluation.plan.papers.scheme import cited_title
 from evaluation.plan.parties import is_within_the_office, upward_addressee, upward_parties
 from evaluation.plan.queries import rules_of, taking_part
-from evaluation.plan.states import Participation, PlanState, Stage
+from evaluation.plan.states import MAY_RETURN, Participation, PlanState, Stage
 from evaluation.plan.subjects import subject_name
 from evaluation.rectification.papers.upward import problems_of_year
 from evaluation.report.states import ReportState
@@ -100,7 +100,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
     report = PresidiumReport(
         **year,
         **who_reported(plan, year["last_on"], {row.name for row in year["silent"]}),
-        **_missing(plan),
+        **_missing(plan, raised),
         **_opinions(raised),
         **_rectification(plan, results, sent.reported_on if sent else None, raised),
         made_on=sent.reported_on if sent else None,
@@ -247,11 +247,12 @@ def _was_sent_before(sent: UpwardReport, sealed: Bundle) -> bool:
     return sent.at < sealed.sealed_at or sent.reported_on < timezone.localdate(sealed.sealed_at)
 
 
-def _missing(plan: Plan) -> dict[str, Any]:
-    """Who was on the list and is no longer, each under the reason why."""
+def _missing(plan: Plan, raised: RaisedCounts) -> dict[str, Any]:
+    """Who was on the list and is no longer, each under the reason why, and how many opinions are about them."""
     gone = plan.assessments.exclude(participation=Participation.ACTIVE).order_by("order", "pk")
     gone = gone.exclude(replaced_by__plan__part_of=plan)  # they have reported after all
     rows: dict[str, list[DeferredRow]] = defaultdict(list)
+    opinions, about_absent = Counter(opinion.assessment_id for opinion in raised.collected), 0
     for about in gone.select_related("mandate__deputy", "replaced_by__mandate__deputy"):
         name, reason = about.subject.name, _bare(about.participation_reason.removeprefix(AS_RECORDED))
         successor = about.replaced_by.subject.name if about.replaced_by else ""
@@ -262,7 +263,9 @@ def _missing(plan: Plan) -> dict[str, Any]:
             else DeferredRow(name=name, reason=reason)
         )
         rows[about.participation].append(row)
+        about_absent += opinions[about.pk] if about.participation in MAY_RETURN else 0
     return {
+        "about_absent": about_absent,
         "deferred": tuple(rows[Participation.DEFERRED]),
         "withdrawn": tuple(rows[Participation.WITHDRAWN]),
         "replaced": tuple(rows[Participation.REPLACED]),

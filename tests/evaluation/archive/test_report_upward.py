@@ -15,10 +15,12 @@ from evaluation.archive.unfinished import unfinished
 from evaluation.core.forms.scans import ScannedFile
 from evaluation.core.recording import recording
 from evaluation.meeting.models import AgendaItem, Meeting
+from evaluation.opinion.models import Opinion
 from evaluation.plan.models import Assessment, Plan
 from evaluation.rectification.models import Item
 from evaluation.result.follow_up.actions import record_talk
 from evaluation.result.models import Result
+from evaluation.result.papers.outgoing import news_brief
 from evaluation.result.tally.actions import record_held_meeting
 from tests.evaluation.archive.signed import JPEG, download, files_in
 from tests.evaluation.result.sheets import signed_sheet
@@ -164,3 +166,33 @@ def test_the_clerk_is_asked_before_another_report_is_filed_than_the_one_download
     if change != "nothing":
         confirming(clerk, address, typed)
     assert f"{addressee}：" in lines_of(download(clerk, plan.code, "upward"))
+
+
+def hear(about, count, state="kept"):
+    said = {"channel": "visit", "heard_on": timezone.localdate(), "text": "路灯坏了", "state": state}
+    Opinion.objects.bulk_create(Opinion(assessment=about, **said) for _number in range(count))
+
+
+@pytest.mark.parametrize("participation", ["deferred", "replaced", "withdrawn"])
+def test_the_report_sets_apart_the_opinions_that_the_brief_does_not_count(plan, people, participation):
+    heard, away = (make_assessment(plan, mandate) for mandate in (people.deputy_mandate, people.other_mandate))
+    record_held_meeting(plan=plan, sheet=signed_sheet([heard]), by=people.insider)
+    Assessment.objects.filter(pk=away.pk).update(participation=participation)
+    hear(heard, 4)
+    assert "上述意见" not in said()
+    hear(away, 1)
+    assert news_brief(Meeting.objects.get()).opinions == 4
+    assert "收集选民意见5条" in said()
+    assert "上述意见中，4条涉及参加本次述职评议的代表，1条涉及未参加的代表。" in said()
+
+
+@pytest.mark.parametrize(("participation", "follow"), [("deferred", True), ("replaced", True), ("withdrawn", False)])
+def test_sealing_tells_which_opinions_follow_a_deputy_into_a_later_year(finished, people, participation, follow):
+    away = make_assessment(finished.plan, people.other_mandate)
+    Assessment.objects.filter(pk=away.pk).update(participation=participation)
+    for about, state in ((finished, "kept"), (away, "kept"), (away, "set_aside")):
+        hear(about, 1, state)
+    lines = [line for line in unfinished(finished.plan).going_on if "意见" in line]
+    assert (
+        lines == [f"已征集的意见1条，在本人下次列入年度方案并征求意见时转入，须重新审阅：{away.subject.name}"] * follow
+    )

@@ -56,5 +56,6 @@ def _field(assessment: Assessment, matching: Matching) -> forms.ChoiceField:
 
 def _described(mandate: Mandate) -> str:
     deputy = mandate.deputy
-    parts = deputy.distinct_name, mandate.get_level_display(), deputy.title_beside_name, mandate.group
+    place = mandate.constituency.name if mandate.constituency and mandate.constituency.name != deputy.mark else ""
+    parts = deputy.distinct_name, mandate.get_level_display(), place, deputy.title_beside_name, mandate.group
     return " · ".join(str(part) for part in parts if part)

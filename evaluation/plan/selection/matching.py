@@ -31,7 +31,9 @@ def free_mandates(plan: Plan) -> QuerySet[Mandate]:
 def still_to_report(plan: Plan) -> QuerySet[Assessment]:
     """Those of a running plan who are on no agenda and have no result: a misspelt name may stand for one of them."""
     active = plan.assessments.filter(plan__state=PlanState.RUNNING, participation=Participation.ACTIVE, result=None)
-    return active.exclude(pk__in=on_an_agenda(plan)).select_related("mandate__deputy", "mandate__group")
+    return active.exclude(pk__in=on_an_agenda(plan)).select_related(
+        "mandate__deputy", "mandate__group", "mandate__constituency"
+    )
 
 
 def on_an_agenda(plan: Plan) -> QuerySet[Assessment]:
@@ -40,7 +42,7 @@ def on_an_agenda(plan: Plan) -> QuerySet[Assessment]:
 
 def _seats(plan: Plan) -> QuerySet[Mandate]:
     held = Mandate.objects.filter(seated(heard_on(plan)), deputy__congress=plan.congress_id)
-    return held.select_related("deputy", "group").order_by(name_key("deputy__"), "pk")
+    return held.select_related("deputy", "group", "constituency").order_by(name_key("deputy__"), "pk")
 
 
 def bearers_of(name: str, distinct_names: Iterable[str]) -> list[str]:

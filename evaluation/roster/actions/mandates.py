@@ -144,6 +144,7 @@ def move_mandate(
     mandate.group, mandate.group_role, mandate.constituency = group, group_role, constituency
     with following_leaders(mandate.deputy.congress_id, by):
         mandate.save(update_fields=["group", "group_role", "constituency"])
+    mark_namesakes(mandate.deputy.congress)
     return Logged(mandate, {"was": was, "group": mandate.group_id, "group_role": group_role})
 
 

@@ -23,5 +23,5 @@ def _entry(deputy: Deputy) -> tuple[str, ...]:
     latest = max(deputy.mandates.all(), key=lambda mandate: mandate.term.number, default=None)
     constituency = latest.constituency.name if latest and latest.constituency else ""
     term = f"第{latest.term.number}届" if latest and latest.term.number else ""
-    marks = (deputy.employer_title, deputy.township, group, deputy.birth_month, constituency, term)
+    marks = (deputy.employer_title, deputy.township, group, constituency, deputy.birth_month, term)
     return (deputy.name, *(mark[:LONGEST] for mark in marks))

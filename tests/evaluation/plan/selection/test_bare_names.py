@@ -13,16 +13,19 @@ from evaluation.core.models import AuditEvent
 from evaluation.plan.actions import create_meeting_plan, publish_plan, tie_names, untie_name
 from evaluation.plan.actions.bare_names import add_name
 from evaluation.plan.errors import NotTied, ReportsTwice, WrongDeputies, WrongTies
+from evaluation.plan.forms.ties import TiesForm
 from evaluation.plan.models import Assessment
 from evaluation.plan.relations import interested, own, stands_to
 from evaluation.plan.selection.matching import Matching
 from evaluation.plan.selection.proposal import heard_on, replacements
 from evaluation.plan.subjects import subject_name
-from evaluation.roster.actions import undo_import
-from evaluation.roster.models import Deputy, Mandate, RosterImport
+from evaluation.roster.actions import move_mandate, undo_import
+from evaluation.roster.models import Constituency, Deputy, Mandate, RosterImport
+from evaluation.roster.saving import mark_namesakes
 from evaluation.roster.seats.reported import reported_years
 from tests.evaluation.roster.taking import NEW, roster, take
 from tests.factories import make_assessment, make_plan, make_result
+from tests.people import make_deputy
 
 
 @pytest.fixture
@@ -154,3 +157,23 @@ def test_an_import_is_not_undone_from_under_a_tie(plan, people):
     untie_name(assessment=about, by=people.insider)
     undo_import(done=RosterImport.objects.get(), by=people.insider)
     assert not Mandate.objects.filter(pk=mandate.pk).exists()
+
+
+@pytest.mark.parametrize("employers", [("", ""), ("卫生院", "中心小学")])
+def test_namesakes_are_offered_with_their_place_and_not_their_birth(plan, people, employers):
+    for place, born, employer in zip(("石桥村", "云坑村"), ("1973-01", "1985-06"), employers, strict=True):
+        constituency = Constituency.objects.create(congress=people.town, name=place)
+        mandate = make_deputy(people.town, people.term, "王伟", constituency=constituency)
+        Deputy.objects.filter(pk=mandate.deputy_id).update(birth_month=born, employer_title=employer)
+    mark_namesakes(people.town)
+    about = add_name(plan, "王伟（石桥）")
+    first, second, _nobody = dict(TiesForm(names=[about], matching=Matching(plan)).fields[about.code].choices).values()
+    assert (first.count("石桥村"), second.count("云坑村"), "19" in first + second) == (1, 1, False)
+
+
+def test_a_namesakes_mark_follows_a_corrected_constituency(people):
+    places = [Constituency.objects.create(congress=people.town, name=name) for name in ("石桥村", "云坑村", "柳湾村")]
+    moved, _other = (make_deputy(people.town, people.term, "王伟", constituency=place) for place in places[:2])
+    mark_namesakes(people.town)
+    move_mandate(mandate=moved, group=None, group_role=moved.group_role, constituency=places[2], by=people.insider)
+    assert Deputy.objects.get(pk=moved.deputy_id).distinct_name == "王伟（柳湾村）"

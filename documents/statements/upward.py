@@ -402,6 +402,17 @@ def _results(report: "PresidiumReport", ballots: str = "") -> str:
     return said + f"{'具名报送' if report.has_private_names else '已公布'}的结果见{annex}。" * bool(report.results)
 
 
+def _why_unlisted(report: "PresidiumReport") -> str:
+    """Say why a report to an outside body has neither a result nor a count of grades."""
+    shared, vote = report.round, report.round.words.vote
+    if report.results or report.grade_summary:
+        return ""
+    if report.all_told_in_hall:
+        return f"{vote}结果不在本报告中列出。"
+    why = f"已向{concerned(shared)}反馈" if _is_fed_back(report) and not shared.is_corrected else "未公开"
+    return f"{vote}结果{why}，不在本报告中列出。"
+
+
 def _votes_in_all(report: "PresidiumReport") -> str:
     """With the share of the better half of the grades. Sums over private results could give one away."""
     shared = report.round

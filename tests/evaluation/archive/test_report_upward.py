@@ -196,3 +196,11 @@ def test_sealing_tells_which_opinions_follow_a_deputy_into_a_later_year(finished
     assert (
         lines == [f"已征集的意见1条，在本人下次列入年度方案并征求意见时转入，须重新审阅：{away.subject.name}"] * follow
     )
+
+
+@pytest.mark.parametrize(("is_told", "why"), [(True, "已向代表本人反馈"), (False, "未公开")])
+def test_a_report_without_any_result_says_why(finished, is_told, why):
+    Result.objects.update(notified_at=timezone.now() if is_told else None)
+    assert "不在本报告中列出" not in said()
+    rule(finished.plan, report_to_name="临江市人大常委会")
+    assert f"、测评结果\n测评结果{why}，不在本报告中列出。" in said()

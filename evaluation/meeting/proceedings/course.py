@@ -14,7 +14,7 @@ from evaluation.meeting.recorded import AS_RECORDED
 from evaluation.meeting.states import ClockState, Presence
 from evaluation.meeting.steps import Step
 from evaluation.plan.papers.facts import deputy_row
-from evaluation.plan.states import Delivery
+from evaluation.plan.states import Delivery, Participation
 
 DID_NOT_COME = "未到会"
 
@@ -24,11 +24,12 @@ def proceedings(meeting: Meeting) -> dict[str, Any]:
     done, respell = done_steps(meeting), respelling(meeting)
     excused = list(meeting.attendees.filter(presence=Presence.LEAVE))
     never_came = [person for person in excused if person.signed_in_at is None]
-    spoke, written, silent, listed, skipped = [], [], [], [], []
+    spoke, written, silent, listed, skipped, gone = [], [], [], [], [], []
     agenda = AgendaItem.with_left.filter(meeting=meeting)
     for item in agenda.select_related("assessment__mandate__deputy", "assessment__group"):
         name, turn = item.subject.name, done.get(Step(steps.REPORT, item.order).key)
         if item.left_at and not (turn and turn.at <= item.left_at):
+            gone.append(item.assessment)
             continue
         facts = turn.facts if turn else vars(item.assessment)
         missed = "" if steps.QUORUM in done else _missed(item, turn)  # that step is of the full run sheet
@@ -55,6 +56,7 @@ def proceedings(meeting: Meeting) -> dict[str, Any]:
             skipped.append(ReasonRow(name=name, reason=respell(reason)))
         elif kind in done and kind != steps.LEADERSHIP and not is_minuted:
             speeches.append(SpeechRow(kind))
+    deferred = [about for about in gone if about.participation == Participation.DEFERRED]
     return {
         "reporting": tuple(spoke),
         "written": tuple(written),
@@ -62,7 +64,7 @@ def proceedings(meeting: Meeting) -> dict[str, Any]:
         "listed": tuple(listed),
         "left_out": tuple(
             ReasonRow(name=about.subject.name, reason=respell(about.participation_reason.removeprefix(AS_RECORDED)))
-            for about in left_out_of(meeting)
+            for about in dict.fromkeys((*left_out_of(meeting), *deferred))
         ),
         "skipped": tuple(skipped),
         "excused": tuple(ReasonRow(name=person.name, reason=_leave(person)) for person in excused),

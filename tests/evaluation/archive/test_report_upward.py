@@ -15,7 +15,9 @@ from evaluation.archive.unfinished import unfinished
 from evaluation.core.forms.scans import ScannedFile
 from evaluation.core.recording import recording
 from evaluation.meeting.models import AgendaItem, Meeting
+from evaluation.meeting.papers.minutes import meeting_record, meeting_summary
 from evaluation.opinion.models import Opinion
+from evaluation.plan.actions import defer_assessment
 from evaluation.plan.models import Assessment, Plan
 from evaluation.rectification.models import Item
 from evaluation.result.follow_up.actions import record_talk
@@ -204,3 +206,17 @@ def test_a_report_without_any_result_says_why(finished, is_told, why):
     assert "不在本报告中列出" not in said()
     rule(finished.plan, report_to_name="临江市人大常委会")
     assert f"、测评结果\n测评结果{why}，不在本报告中列出。" in said()
+
+
+def test_the_minutes_name_who_was_on_the_agenda_and_was_deferred(plan, people):
+    heard, away = (make_assessment(plan, mandate) for mandate in (people.deputy_mandate, people.other_mandate))
+    elsewhere = make_assessment(plan, people.leader_mandate)
+    record_held_meeting(plan=plan, sheet=signed_sheet([heard]), by=people.insider)
+    meeting = Meeting.objects.get()
+    AgendaItem.objects.create(meeting=meeting, assessment=away, order=2, left_at=timezone.now())
+    for about in (away, elsewhere):
+        defer_assessment(assessment=about, reason="住院", by=people.insider)
+    record, summary = ("\n".join(lines_of(render(paper(meeting)))) for paper in (meeting_record, meeting_summary))
+    assert f"\n{away.subject.name}（住院）未参加本次测评。" in record
+    assert f"\n{away.subject.name}未参加本次测评。" in summary
+    assert elsewhere.subject.name not in record + summary

@@ -2,6 +2,7 @@
 
 A day belongs to the stages that its part of the sentence names. A stage without a day of its own takes that of the
 phase in whose clause it stands. A day in a sentence beats the period in the title above it.
+For feedback, a limit after the meeting beats days that it shares with another stage.
 """
 
 import re
@@ -65,6 +66,7 @@ class _Days:
     own: bool  # not the phase's
     for_measures: bool  # the day for planning rectification, which does not say when it ends
     title: str  # of the clause, if the days stand in it
+    is_shared: bool  # its part of the sentence names other stages too
 
 
 def schedule(text: SchemeText, year: int) -> dict[str, StageDays]:
@@ -80,7 +82,10 @@ def schedule(text: SchemeText, year: int) -> dict[str, StageDays]:
             before = read if stage == "meeting" else {}  # only meetings need a period; otherwise a deadline stays one
             ends = [days for days in found[stage] if not days.for_measures]
             read[stage] = _together(ends, before) if ends else replace(_together(found[stage], before), sure=False)
-    return {stage: _moved(days, year - own_year) for stage, days in _with_relative(text, read).items()}
+    has_own_days = any(days.own and not days.is_shared for days in found["feedback"])
+    settled = {stage for stage in read if stage != "feedback" or has_own_days}
+    counted = _with_relative(text, read, settled, own_year)
+    return {stage: _moved(days, year - own_year) for stage, days in counted.items()}
 
 
 def _moved(days: StageDays, years: int) -> StageDays:
@@ -100,10 +105,14 @@ def _dated(sentence: Sentence, year: int) -> Iterator[tuple[str, _Days]]:
         words = _OTHERS.sub("", part)
         only_plans = bool(own and own.first is None) and "整改" not in re.sub(PLANS_MEASURES, "", part)
         title = next((title for title in sentence.titles[-1:] if title in part), "")
-        for stage, pattern in STAGES.items():
-            if re.search(pattern, words if stage in ("meeting", "feedback") else part):
-                for_measures = only_plans and stage == "rectification"
-                yield stage, _Days(span.first, span.last, sentence, own is not None, for_measures, title)
+        named = [
+            stage
+            for stage, pattern in STAGES.items()
+            if re.search(pattern, words if stage in ("meeting", "feedback") else part)
+        ]
+        for stage in named:
+            for_measures = only_plans and stage == "rectification"
+            yield stage, _Days(span.first, span.last, sentence, own is not None, for_measures, title, len(named) > 1)
 
 
 def _phase(sentence: Sentence, year: int) -> Span | None:
@@ -116,7 +125,7 @@ def _phase(sentence: Sentence, year: int) -> Span | None:
 
 def _parts(words: str, year: int) -> Iterator[tuple[str, Span | None]]:
     """The sentence, cut so that every part has one day or period, with what follows it up to the next."""
-    for piece in re.split(r"；", words):
+    for piece in _pieces(words, year):
         found = list(spans(piece, year))
         if len(found) < 2:  # noqa: PLR2004 - nothing to cut
             yield piece, found[0] if found else None
@@ -124,6 +133,20 @@ def _parts(words: str, year: int) -> Iterator[tuple[str, Span | None]]:
         starts = [0] + [max(piece.rfind(sign, 0, span.at) for sign in _BREAKS) + 1 or span.at for span in found[1:]]
         for start, end, span in zip(starts, [*starts[1:], len(piece)], found, strict=True):
             yield piece[start:end], span
+
+
+def _pieces(words: str, year: int) -> Iterator[str]:
+    """Cut a sentence at its semicolons, and between a clause with days and one that counts from the meeting."""
+    for piece in words.split("；"):
+        start, counted_before = 0, None
+        for clause in re.finditer(r"[^，：]+", piece):
+            is_counted = from_meeting(clause[0]) is not None
+            if is_counted or any(spans(clause[0], year)):
+                if counted_before not in (None, is_counted):
+                    yield piece[start : clause.start()]
+                    start = clause.start()
+                counted_before = is_counted
+        yield piece[start:]
 
 
 def _together(found: Sequence[_Days], before: Mapping[str, StageDays]) -> StageDays:
@@ -141,20 +164,23 @@ def _together(found: Sequence[_Days], before: Mapping[str, StageDays]) -> StageD
     return StageDays(opening, last, sentences, sure=True)
 
 
-def _with_relative(text: SchemeText, read: dict[str, StageDays]) -> dict[str, StageDays]:
-    """会前10日 and 会后15日内, counted from the meeting where its days are known."""
+def _with_relative(text: SchemeText, read: dict[str, StageDays], settled: set[str], year: int) -> dict[str, StageDays]:
+    """会前10日 and 会后15日内, counted from the meeting where its days are known.
+
+    `settled`: the stages whose days no limit after the meeting changes.
+    """
     meeting = read.get("meeting")
     if meeting is None:
         return read
     for sentence in text.sentences:
-        for part in re.split(r"；", plain(sentence)):
+        for part in _pieces(plain(sentence), year):
             if (named := from_meeting(part)) is None:
                 continue
             for stage in [
                 stage for stage, pattern in STAGES.items() if stage != "meeting" and re.search(pattern, part)
             ]:
                 away = _end_of_work(part, named) if stage == "rectification" else named
-                if away is None or (stage in read and read[stage].sentences[0] != sentence and away.side == "after"):
+                if away is None or (stage in settled and read[stage].sentences[0] != sentence and away.side == "after"):
                     continue
                 if away.side == "before":
                     last = meeting.first - timedelta(away.days)
@@ -166,12 +192,13 @@ def _with_relative(text: SchemeText, read: dict[str, StageDays]) -> dict[str, St
                 else:
                     first, last = meeting.last, meeting.last + timedelta(away.days)
                 read[stage] = StageDays(min(first, last), last, (sentence,), sure=away.sure)
+                settled.add(stage)
     return {stage: read[stage] for stage in STAGES if stage in read}
 
 
 def _end_of_work(part: str, named: FromMeeting) -> FromMeeting | None:
-    """会后15日内提出整改措施，3个月内报告整改情况: only the later limit ends the stage."""
-    planning = re.search(rf"内[^。；]{{0,20}}?{PLANS_MEASURES}", part)
+    """会后15日内提出整改措施，3个月内报告整改情况: only the later limit ends the stage. Likewise after feedback."""
+    planning = re.search(rf"内[^。；]{{0,20}}?(?:{PLANS_MEASURES}|{STAGES['feedback']}(?![^，]*整改))", part)
     if planning is None or re.search("整改", re.sub(PLANS_MEASURES, "", planning[0])):
         return named
     later = re.search(rf"({_LIMIT})[^，]*(?:整改|完成)", part[planning.end() :])

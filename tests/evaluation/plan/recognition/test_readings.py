@@ -199,3 +199,26 @@ def test_a_pass_mark_is_proposed_as_the_line_above_the_worst_grade(sentence, bas
 def test_any_other_condition_for_passing_gives_no_grading_rule(sentence):
     fact = recognise(clean(SCALE + sentence), 2026).rules.get("grading")
     assert not (fact and any(finding.value for finding in fact.findings))
+
+
+@pytest.mark.parametrize(
+    ("words", "rectified_by"),
+    [
+        ("\n（四）反馈整改（11月至12月）\n会后7日内反馈。", "12-31"),
+        ("\n（四）反馈整改阶段（11月至12月）。会后7日内反馈，代表认真整改。", "12-31"),
+        ("\n（四）反馈整改（11月至12月）：会后7日内反馈，代表制定整改措施。", "12-31"),
+        ("11月至12月，反馈整改。会后7日内反馈。", "12-31"),
+        ("会后7日内反馈，代表于12月20日前完成整改。", "12-20"),
+        ("会后7日内反馈，会后30日内完成整改。", "11-24"),
+        ("会后7日内反馈，30日内完成整改。", "11-24"),
+    ],
+)
+def test_feedback_keeps_its_own_limit_beside_the_days_of_rectification(words, rectified_by):
+    days = recognise(clean(f"代表述职方案\n一、时间安排\n10月20日至10月25日召开述职评议会。{words}"), 2026).schedule
+    assert (f"{days['feedback'].first:%m-%d}", f"{days['feedback'].last:%m-%d}") == ("10-25", "11-01")
+    assert f"{days['rectification'].last:%m-%d}" == rectified_by
+
+
+def test_a_limit_is_counted_from_the_meeting_of_its_own_sentence():
+    days = recognise(clean("代表述职方案\n一、时间安排\n10月25日召开述职评议会，会后7日内反馈。"), 2026).schedule
+    assert {stage: f"{span.last:%m-%d}" for stage, span in days.items()} == {"meeting": "10-25", "feedback": "11-01"}

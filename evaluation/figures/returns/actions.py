@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from evaluation.core.errors import DeletedMeanwhile
 from evaluation.core.transitions import Logged, action
-from evaluation.figures.returns.contents import Contents, NamedResult
+from evaluation.figures.returns.contents import Contents
 from evaluation.figures.returns.errors import ReturnReplaced
 from evaluation.figures.returns.models import OfficeReturn, ReturnedDeputy, ReturnFile, ReturnsDue, ReturnWay
 from evaluation.figures.returns.transitions import (
@@ -69,17 +69,10 @@ def _keep_confirmations(earlier: OfficeReturn, later: OfficeReturn) -> None:
     before, now = earlier.contents.named, later.contents.named
     kept = []
     for answer in earlier.deputies.all():
-        same = [position for position, result in enumerate(now) if _may_be_same(before[answer.position], result)]
-        if len(same) == 1 and sum(_may_be_same(result, now[same[0]]) for result in before) == 1:
+        same = [position for position, result in enumerate(now) if result.may_be(before[answer.position])]
+        if len(same) == 1 and sum(result.may_be(now[same[0]]) for result in before) == 1:
             kept.append(ReturnedDeputy(office_return=later, position=same[0], mandate_id=answer.mandate_id))
     ReturnedDeputy.objects.bulk_create(kept)
-
-
-def _may_be_same(first: NamedResult, second: NamedResult) -> bool:
-    details = ((first.level, second.level), (first.constituency, second.constituency))
-    return (first.name, first.office) == (second.name, second.office) and all(
-        before == now or not (before and now) for before, now in details
-    )
 
 
 @action(CONFIRM_DEPUTIES)

@@ -54,6 +54,13 @@ class NamedResult:
     def scale(self) -> Scale:
         return tuple(grade for grade, _count in self.votes)
 
+    def may_be(self, other: Self) -> bool:
+        """Tell whether both rows can be about the same person."""
+        details = ((self.level, other.level), (self.constituency, other.constituency))
+        return (self.name, self.office) == (other.name, other.office) and all(
+            mine == theirs or not (mine and theirs) for mine, theirs in details
+        )
+
 
 @dataclass(frozen=True, slots=True)
 class UnnamedTotal:

@@ -17,6 +17,7 @@ from evaluation.figures.returns.actions import store_return
 from evaluation.figures.returns.checks import grades_against, with_reasons
 from evaluation.figures.returns.contents import Contents
 from evaluation.figures.returns.models import OfficeReturn, ReturnFile
+from evaluation.figures.returns.own_deputies import rows_about
 from evaluation.figures.returns.presenters import ShownPart, shown_parts
 from evaluation.figures.returns.queries import lower_offices, plan_sent_down
 from evaluation.figures.returns.reading.assembling import ReadFile
@@ -138,10 +139,14 @@ class Preview:
                 replaced[each.sender_id].append(each.contents)
             else:
                 self._counting[each.sender.name] = each
+        own = rows_about(by, [*self._counting.values()])
         stored = {
-            office: Stored(each.contents, each.filled_on or each.received_on, replaced[each.sender_id])
+            office: Stored(
+                each.contents, each.filled_on or each.received_on, replaced[each.sender_id], each.reasons,
+                may_be_read=not own[each.pk],
+            )
             for office, each in self._counting.items()
-        }
+        }  # fmt: skip
         dropped = [Dropped(file.name, bytes(file.data), file.refusal, file.answers) for file in files]
         levels = (by.congress.level, *(office.level for office in self._senders.values()), Level.TOWN)
         self._batch = Batch(dropped, Offices(self._senders, levels), self.year, stored)

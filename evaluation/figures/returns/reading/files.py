@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from datetime import date
 from typing import Any
 
@@ -12,6 +12,8 @@ from django.utils.translation import gettext as _
 from documents.errors import Refusal
 from documents.extraction import unpack
 from documents.forms.limits import MAX_REQUEST
+from evaluation.figures.returns.checks import conflicts_in
+from evaluation.figures.returns.completing import both_have_results, completed, lacking
 from evaluation.figures.returns.contents import Contents
 from evaluation.figures.returns.errors import TooManyReturns
 from evaluation.figures.returns.reading.assembling import ReadFile, ReadReturn, read_returns
@@ -27,7 +29,7 @@ from evaluation.table_reader.rows import SHEET
 from evaluation.table_reader.sheets import MOST_LINES, Sheet, UnreadableFile, open_files
 
 MOST_FILES = 500
-_KEEP, _REPLACE = "保留原来的", "以这一份替换"
+_JOIN, _KEEP, _REPLACE = "两份合并", "保留原来的", "以这一份替换"
 CHOSEN = "value:counts:"  # and an office: among a file's answers, the row of the return that counts, or nothing
 
 
@@ -56,6 +58,8 @@ class Stored:
     contents: Contents
     day: date
     replaced: Sequence[Contents] = ()
+    reasons: Mapping[str, str] = field(default_factory=dict)
+    may_be_read: bool = True  # in full, by the clerk, who will read all of a return that it completes
 
 
 def unpacked(uploads: Sequence[tuple[str, bytes]]) -> list[Dropped]:
@@ -138,22 +142,30 @@ class Batch:
                 self.enclosures[number], self.readings[number] = kept
 
     def _is_kept_out(self, candidate: Candidate) -> bool:
-        """Whether it is older than the return that counts, which is to stay. Until that is said it has an error."""
-        read, findings = candidate.read, self.readings[candidate.file].findings
+        """Whether the return that counts is to stay, if it is newer or says more. Until that is said, an error.
+
+        Where the answer is to join the two, the candidate then holds both.
+        """
+        read, reading = candidate.read, self.readings[candidate.file]
         stored = self._stored.get(read.contents.office)
         if stored is None or stored.contents == read.contents:
             return False
-        facts = {"office": read.contents.office, "stored": date_format(stored.day)}
-        if read.filled_on and read.filled_on < stored.day:
-            reason = _("This return is dated %(day)s, but the one of %(office)s that counts now is of %(stored)s.")
-            facts["day"] = date_format(read.filled_on)
-        elif read.contents in stored.replaced:
-            reason = _("%(office)s sent these very figures before, and its return of %(stored)s has replaced them.")
-        else:
+        older = _why_older(read, stored)
+        lost = lacking(read.contents, stored.contents) if reading.is_good(read) else []
+        if not (older or lost):
             return False
-        before, at = len(findings.all), (read.row, "")
-        answer = ask(findings, "older", read.contents.office, (_KEEP, _REPLACE), at=at, reason=reason % facts)
-        read.findings += findings.all[before:]
+        joined = _joined(read, stored) if lost else None
+        if joined and joined.contents == stored.contents:
+            answer: str | None = _JOIN
+        else:
+            reason = older + _("Replacing loses what only the earlier return has: %s.") % "、".join(lost) * bool(lost)
+            if joined and both_have_results(read.contents, stored.contents):
+                reason += _("If both are joined, the results in this one count.")
+            before, choices = len(reading.findings.all), [*[_JOIN] * bool(joined), _KEEP, _REPLACE]
+            answer = ask(reading.findings, "older", read.contents.office, choices, at=(read.row, ""), reason=reason)
+            read.findings += reading.findings.all[before:]
+        if joined and answer == _JOIN:
+            read.contents, read.reasons = joined.contents, joined.reasons
         return answer == _KEEP
 
     def _answer(self, candidate: Candidate, office: str) -> str | None:
@@ -198,6 +210,24 @@ class Batch:
                 for finding in findings_of(reading)
             ]
         return data
+
+
+def _why_older(read: ReadReturn, stored: Stored) -> str:
+    facts = {"office": read.contents.office, "stored": date_format(stored.day)}
+    if read.filled_on and read.filled_on < stored.day:
+        reason = _("This return is dated %(day)s, but the one of %(office)s that counts now is of %(stored)s.")
+        return reason % {**facts, "day": date_format(read.filled_on)}
+    reason = _("%(office)s sent these very figures before, and its return of %(stored)s has replaced them.")
+    return reason % facts if read.contents in stored.replaced else ""
+
+
+def _joined(read: ReadReturn, stored: Stored) -> ReadReturn | None:
+    """None where the two together have figures that cannot be right, and for which neither has a reason."""
+    whole = completed(read.contents, stored.contents) if stored.may_be_read else None
+    reasons, keys = {**stored.reasons, **read.reasons}, [each.key for each in conflicts_in(whole)] if whole else []
+    if whole is None or {*keys} - reasons.keys():
+        return None
+    return replace(read, contents=whole, reasons={key: reasons[key] for key in keys})
 
 
 def findings_of(reading: ReadFile) -> list[Finding]:

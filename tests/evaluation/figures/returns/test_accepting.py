@@ -144,7 +144,8 @@ def test_a_summary_is_kept_with_the_offices_returns_until_the_last_is_withdrawn(
         assert preview.context["page"].errors == []
         save(client, preview)
     ReturnFile.objects.update(made_at=timezone.now() - timedelta(days=9))
-    save(client, drop(client, 青禾=Contents("青禾镇", year, 5)))
+    preview = drop(client, 青禾=Contents("青禾镇", year, 5))
+    save(client, preview, **{preview.context["page"].questions[0].key: "以这一份替换"})
     address = reverse("office_return", args=[OfficeReturn.objects.last().code])
     assert client.get(address, {"enclosure": 1}).content == summary
     assert client.get(address, {"enclosure": 2}).status_code == 404

@@ -1,0 +1,119 @@
+"""An office sends a list of names and its totals apart. Neither takes the other's place unseen."""
+
+from dataclasses import replace
+
+import pytest
+
+from evaluation.figures.models import OfficeReturn
+from evaluation.figures.returns.actions import confirm_deputies, store_return
+from evaluation.figures.returns.completing import completed, lacking
+from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal
+from evaluation.figures.returns.queries import current_returns
+from evaluation.roster.seats.reported import reported_years
+from evaluation.roster.states import Role
+from tests.evaluation.figures.returns.test_way_in import drop, save, seat, year  # noqa: F401
+from tests.people import join, make_user, sign_in
+
+# ruff: noqa: F811 - imported fixtures
+JOIN, KEEP, REPLACE = "两份合并", "保留原来的", "以这一份替换"
+
+
+def votes(good):
+    return ("满意", good), ("基本满意", 1), ("不满意", 0)
+
+
+def named(name, level="district", counts=()):
+    return NamedResult("青禾镇人大", name, level, votes=counts)
+
+
+def total(good, level="district"):
+    return UnnamedTotal("青禾镇人大", level, 2, (("满意", good), ("基本满意", 2), ("不满意", 0)))
+
+
+LIST = Contents(
+    "青禾镇人大", 2026, levels=(LevelFigures("district", reported=2),),
+    named=(named("石晚晴", counts=votes(20)), named("闻书远", counts=votes(21))),
+)  # fmt: skip
+TOTALS = Contents("青禾镇人大", 2026, 1, 30, (LevelFigures("district", 6, 2, 2, 0, 4),), unnamed=(total(41),))
+
+
+def test_totals_and_a_list_make_the_same_whole_in_either_order():
+    whole = replace(TOTALS, named=LIST.named, unnamed=())
+    assert completed(TOTALS, LIST) == completed(LIST, TOTALS) == whole
+    assert lacking(TOTALS, LIST) == ["述职代表名单（石晚晴、闻书远）"]
+    assert lacking(LIST, TOTALS) == ["评议会场次", "参加选民人次", "区级代表总数", "区级本届已述职人数"]
+
+
+def test_other_totals_take_the_place_of_the_results_and_the_names_stay():
+    corrected = replace(TOTALS, unnamed=(total(40),))
+    assert completed(corrected, LIST) == replace(corrected, named=(named("石晚晴"), named("闻书远")))
+
+
+def test_bare_names_keep_their_results_and_a_name_that_left_the_list_is_a_correction():
+    fewer = replace(LIST, levels=(LevelFigures("district", reported=1),), named=(named("闻书远"),))
+    assert (lacking(fewer, LIST), completed(fewer, LIST).named) == (["测评结果"], LIST.named[1:])
+    assert lacking(replace(fewer, named=LIST.named[1:]), LIST) == []
+
+
+def test_the_list_of_one_level_leaves_the_other_level_as_it_was():
+    of_town = replace(LIST, levels=(LevelFigures("town", reported=1),), named=(named("岑雨禾", "town", votes(9)),))
+    whole = completed(of_town, TOTALS)
+    assert (whole.levels, whole.unnamed) == ((*TOTALS.levels, *of_town.levels), TOTALS.unnamed)
+    assert completed(of_town, LIST).named == (*of_town.named, *LIST.named)
+
+
+def test_the_ways_of_reporting_are_not_kept_for_another_number_and_levels_are_not_mixed_with_none():
+    three = Contents("青禾镇人大", 2026, levels=(LevelFigures("district", reported=3),))
+    assert completed(three, TOTALS).levels == (LevelFigures("district", 6, 3, None, None, 4),)
+    assert completed(replace(three, levels=(LevelFigures("", reported=3),)), TOTALS) is None
+
+
+@pytest.fixture
+def listed(people, year, seat):
+    stored = store_return(sender=people.town, contents=replace(LIST, year=year), by=people.superior)
+    confirm_deputies(congress=people.district, answers={(stored.pk, 0): seat.pk}, by=people.superior)
+
+
+def choices_of(preview):
+    (question,) = preview.context["page"].questions
+    return question.key, [answer for answer, _label in question.choices]
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("listed")
+@pytest.mark.parametrize(
+    ("answer", "meetings", "has_reported"),
+    [("-", None, True), (JOIN, 1, True), (KEEP, None, True), (REPLACE, 1, False)],
+)
+def test_a_confirmed_report_goes_only_if_the_clerk_says_so(people, year, seat, answer, meetings, has_reported):
+    client = sign_in(people.superior)
+    preview = drop(client, 青禾=replace(TOTALS, year=year))
+    key, choices = choices_of(preview)
+    assert (choices, "不再计入：述职代表名单（石晚晴、闻书远）" in preview.text) == ([JOIN, KEEP, REPLACE], True)
+    save(client, preview, **{key: answer})
+    assert current_returns(people.district, year).get().contents.meetings == meetings
+    assert bool(reported_years([seat]).get(seat.pk)) == has_reported
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("listed")
+def test_a_part_that_was_joined_is_already_saved_when_it_comes_again(people, year):
+    client = sign_in(people.superior)
+    preview = drop(client, 青禾=replace(TOTALS, year=year))
+    save(client, preview, **{choices_of(preview)[0]: JOIN})
+    again = drop(client, 青禾=replace(TOTALS, year=year)).context["page"]
+    assert (again.questions, again.to_save, OfficeReturn.objects.count()) == ([], 0, 2)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("listed")
+def test_parts_that_contradict_each_other_are_not_joined(people, year):
+    one = Contents("青禾镇", year, levels=(LevelFigures("district", 6, 1),))
+    assert choices_of(drop(sign_in(people.superior), 青禾=one))[1] == [KEEP, REPLACE]
+
+
+@pytest.mark.slow
+def test_a_clerk_cannot_come_by_their_own_result_by_joining(people, year):
+    store_return(sender=people.town, contents=replace(LIST, year=year), by=people.superior)
+    herself = join(make_user("shiwanqing", "石晚晴"), people.district, Role.ORGANISER)
+    assert choices_of(drop(sign_in(herself), 青禾=replace(TOTALS, year=year)))[1] == [KEEP, REPLACE]

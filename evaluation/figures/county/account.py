@@ -204,6 +204,13 @@ class Account:
         """Of how many deputies the results or grades are withheld only because of what has left before."""
         return withheld_since(self.afresh().leaving(), self.leaving()) if self.sent else 0
 
+    @property
+    def held_back_in(self) -> list[str]:
+        """Return the offices whose results are thinner because of what has left before."""
+        now, at_first = self.leaving(), self.afresh().leaving()
+        names = [row.office.name for row in self.rows] if self.lower else []
+        return [name for name in names if now.of_office(name) != at_first.of_office(name)]
+
 
 def withheld_since(at_first: Disclosure, now: Disclosure) -> int:
     """Count those of whom `now` withholds more: the result, or the grade."""

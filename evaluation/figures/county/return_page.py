@@ -22,7 +22,7 @@ from evaluation.figures.county.stated import OF_OFFICE, STATE_FIGURES
 from evaluation.figures.county.tables import gaps_in, known_parts, term_note
 from evaluation.figures.county.traces import Trace
 from evaluation.figures.models import OfficeReturn, ReturnWay
-from evaluation.figures.returns.checks import conflicts_in
+from evaluation.figures.returns.checks import conflicts_in, lists_somebody_twice
 from evaluation.figures.returns.contents import Contents, Scale
 from evaluation.figures.returns.queries import scale_of_year, visible_to
 from evaluation.figures.returns.workbook import workbook_parts
@@ -108,6 +108,8 @@ class ReturnPage:
         notes += known_parts(self.account)
         if (own := self.account.own) and not self.account.lower and (count := own.with_two_seats):
             notes.append(_("Deputies of two levels, who are counted at one of them only: %s.") % count)
+        if lists_somebody_twice(self.leaving.contents):
+            notes.append(_("A deputy who reported twice has two rows in part three, and counts once in part two."))
         if any(row.uncounted for row in self.leaving.contents.named):
             notes.append(_("In part three, 参评人数 beyond a row's votes are those who cast none or an invalid one."))
         if len(totals := self.leaving.contents.unnamed) > 1 and not all(total.level for total in totals):

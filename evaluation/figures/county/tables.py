@@ -317,6 +317,12 @@ def rest_of_roster(account: Account) -> dict[str, int]:
     return {key: count for key, count in rest.items() if count > 0}
 
 
+def rest_of_roster_name(account: Account) -> str:
+    """They are “other” deputies only where some office's row has a number of its own."""
+    is_any_stated = any(figures_of_row(account, row).deputies for row in account.rows)
+    return str(REST_OF_ROSTER) if is_any_stated else _("By the roster, not divided by office")
+
+
 def offices_table(account: Account) -> Sheet:
     """A row for each of `account.rows`, one for `rest_of_roster`, then their sum."""
 
@@ -340,7 +346,7 @@ def offices_table(account: Account) -> Sheet:
         for row in account.rows
     ]
     if rest := rest_of_roster(account):
-        rows.append([str(REST_OF_ROSTER), "", *cells(replace(figures_of([]), **rest))])  # type: ignore[arg-type]  # counts
+        rows.append([rest_of_roster_name(account), "", *cells(replace(figures_of([]), **rest))])  # type: ignore[arg-type]  # counts
     counts = {"received": len(account.lower) - len(account.missing), "of": len(account.lower)}
     total: list[Value] = [_("Total"), _("%(received)s of %(of)s received") % counts, *cells(total_of(account))]
     return Sheet(_("By office"), heading, [*rows, total])

@@ -163,7 +163,11 @@ def totals_count_ratings(contents: Contents) -> bool:
     """Tell whether the unnamed totals hold a second rating of a deputy who is listed twice."""
     rated = _rated(contents.named)
     ratings = len(rated) - _second_rows(rated) + sum(map(_size, contents.unnamed))
-    return bool(_second_rows(contents.named)) and ratings > sum(row.reported or 0 for row in contents.levels)
+    return lists_somebody_twice(contents) and ratings > sum(row.reported or 0 for row in contents.levels)
+
+
+def lists_somebody_twice(contents: Contents) -> bool:
+    return bool(_second_rows(contents.named))
 
 
 def _size(total: UnnamedTotal) -> int:

@@ -58,6 +58,7 @@ def test_a_deputy_in_a_towns_total_and_at_the_countys_meeting_stops_no_return_to
     county.gets(people.town, LevelFigures("district", 6, 3, 3, 0, 3), names=(0, 5, 6), unnamed=in_total)
     upward = county.account.as_return()
     assert (conflicts_in(upward), upward.levels[0].reported, upward.unnamed[0].deputies) == ([], 5, 6)
+    assert "第三部分列两行，第二部分只计1人" in county.file()
 
 
 @pytest.mark.slow

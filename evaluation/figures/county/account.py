@@ -20,7 +20,7 @@ from evaluation.figures.county.adding import (
     with_levels,
     withheld_in,
 )
-from evaluation.figures.county.disclosure import Disclosure, Results, disclosure, without_result
+from evaluation.figures.county.disclosure import Disclosure, Results, disclosure
 from evaluation.figures.county.own_year import OwnYear, has_result_since_stated, own_year, plans_of_year
 from evaluation.figures.county.seats import Seat
 from evaluation.figures.county.sent import keep_trace, traces_of
@@ -28,7 +28,15 @@ from evaluation.figures.county.stated import APART
 from evaluation.figures.county.traces import Trace
 from evaluation.figures.models import OfficeReturn, ReturnedDeputy, ReturnWay
 from evaluation.figures.returns.checks import earlier_ratings, totals_count_ratings
-from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, LevelFigures, NamedResult, UnnamedTotal
+from evaluation.figures.returns.contents import (
+    ORAL,
+    WRITTEN,
+    Contents,
+    LevelFigures,
+    NamedResult,
+    UnnamedTotal,
+    without_result,
+)
 from evaluation.figures.returns.own_deputies import rows_about, unconfirmed_names
 from evaluation.figures.returns.queries import current_returns, day_due, lower_offices, plan_sent_down
 from evaluation.figures.returns.reading.offices import short_name

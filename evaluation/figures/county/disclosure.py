@@ -25,7 +25,7 @@ from evaluation.figures.county.traces import (
     size_of,
     trace_of,
 )
-from evaluation.figures.returns.contents import Contents, NamedResult, Scale, UnnamedTotal
+from evaluation.figures.returns.contents import Contents, NamedResult, Scale, UnnamedTotal, without_result
 
 _BEST = {"优秀", "优", "好", "满意", "很满意", "非常满意"}  # where a grade is not one of the ballot's
 
@@ -120,11 +120,6 @@ def without_false_zeros(total: UnnamedTotal, beside: Iterable[UnnamedTotal]) -> 
     given = tuple((grade, count) for grade, count in total.grades if count)
     lacks_some = sum(dict(given).values()) < (total.deputies or 0) or any(other.is_withheld for other in beside)
     return replace(total, grades=given) if lacks_some else total
-
-
-def without_result(row: NamedResult) -> NamedResult:
-    """Return the row as it says only who reported, when and how."""
-    return replace(row, voters=None, votes=(), abstained=None, grade="")
 
 
 def with_results(reported: Sequence[NamedResult], results: Sequence[NamedResult]) -> tuple[NamedResult, ...]:

@@ -10,10 +10,18 @@ from django.db.models import Q, QuerySet
 from evaluation.archive.papers.year_results import ballots_in_all, meetings_with
 from evaluation.archive.queries import off_the_ballot
 from evaluation.core.models import AuditEvent
-from evaluation.figures.county.disclosure import Results, with_results, without_result
+from evaluation.figures.county.disclosure import Results, with_results
 from evaluation.figures.county.seats import Roster, Seat, level_figures, roster_of
 from evaluation.figures.county.stated import STATE_FIGURES, as_stated, figures_stated, with_earlier_totals
-from evaluation.figures.returns.contents import ORAL, WRITTEN, Contents, LevelFigures, NamedResult, Scale
+from evaluation.figures.returns.contents import (
+    ORAL,
+    WRITTEN,
+    Contents,
+    LevelFigures,
+    NamedResult,
+    Scale,
+    without_result,
+)
 from evaluation.meeting.models import AgendaItem, Attendee, Meeting, StepDone
 from evaluation.meeting.proceedings.course import silent_at
 from evaluation.meeting.states import Presence

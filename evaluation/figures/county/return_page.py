@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from documents.form_sheets import RuledTable
 from evaluation.archive.papers.names_upward import levels_above
 from evaluation.figures.county.account import Account, note_sent
-from evaluation.figures.county.disclosure import Disclosure, without_result
+from evaluation.figures.county.disclosure import Disclosure
 from evaluation.figures.county.forms import StatedForm
 from evaluation.figures.county.left_out import withheld_note
 from evaluation.figures.county.own_year import plans_of_year
@@ -23,7 +23,7 @@ from evaluation.figures.county.tables import gaps_in, known_parts, term_note
 from evaluation.figures.county.traces import Trace
 from evaluation.figures.models import OfficeReturn, ReturnWay
 from evaluation.figures.returns.checks import conflicts_in, lists_somebody_twice
-from evaluation.figures.returns.contents import Contents, Scale
+from evaluation.figures.returns.contents import Contents, Scale, without_result
 from evaluation.figures.returns.queries import scale_of_year, visible_to
 from evaluation.figures.returns.workbook import workbook_parts
 from evaluation.plan.states import SubjectKind

@@ -7,9 +7,8 @@ from collections import Counter
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
-from evaluation.figures.county.disclosure import without_result
 from evaluation.figures.returns import columns
-from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal
+from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal, without_result
 
 _WAYS = (columns.ORALLY, columns.IN_WRITING)
 

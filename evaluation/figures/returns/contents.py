@@ -5,7 +5,7 @@ several offices, and may use several scales.
 """
 
 from collections.abc import Mapping
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from datetime import date
 from typing import Any, Self
 
@@ -121,6 +121,11 @@ class Contents:
             "missing": tuple(stored["missing"]),
         }
         return cls(**{**stored, **rows})
+
+
+def without_result(row: NamedResult) -> NamedResult:
+    """Return the row as it says only who reported, when and how."""
+    return replace(row, voters=None, votes=(), abstained=None, grade="")
 
 
 def _typed(row: Mapping[str, Any]) -> dict[str, Any]:

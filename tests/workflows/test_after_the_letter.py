@@ -140,15 +140,6 @@ def test_a_ledger_is_no_older_than_work_that_was_ticked_off_without_words(town):
     assert rectify_ledger(town.plan).made_on == days_ago(4)
 
 
-@pytest.mark.parametrize(("due", "outcome"), [(5, "整改中，已逾期"), (4, "整改中"), (3, "整改中")])
-def test_a_ledger_that_is_typed_later_bears_the_day_of_its_last_event_and_is_true_of_it(town, due, outcome):
-    measure(town, "路不平", days_ago(due))
-    assert rectify_ledger(town.plan).made_on == days_ago(10)
-    actions.finish_item(item=measure(town, "灯不亮", None), by=recording(town.by, on=days_ago(4)))
-    ledger = rectify_ledger(town.plan)
-    assert (ledger.made_on, ledger.items[0].outcome) == (days_ago(4), outcome)
-
-
 def test_a_deputys_report_is_no_older_than_its_last_fact(town):
     first, second = (measure(town, problem, None) for problem in ("路不平", "灯不亮"))
     actions.finish_item(item=first, text="已修", by=recording(town.by, on=days_ago(8)))
@@ -313,7 +304,6 @@ def test_later_problems_and_measures_leave_the_notice_and_the_plan_as_they_were(
 def test_a_late_measure_is_late_in_the_ledger_and_beside_its_opinion(town):
     town.sheet((TANG, "路不平", "问题", "会上")).press()
     item = measure(town, "路不平", days_ago(3), town.raised()[0].origin)
-    actions.finish_item(item=measure(town, "灯不亮", None), by=recording(town.by, on=days_ago(2)))
     ledger, page = rectify_ledger(town.plan), reverse("moderate_opinions", args=[town.tang.code])
     assert (ledger.items[0].outcome, ledger.made_on) == ("整改中，已逾期", days_ago(2))
     assert ">逾期<" in town.signed_in(town.by).get(page).text

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from typing import Any
 
 from django.db.models import Exists, Max, OuterRef, Q, QuerySet
@@ -150,19 +150,19 @@ def _last_day(listed: Iterable[Item]) -> date | None:
 
 
 def rectify_ledger(plan: Plan) -> RectifyLedger:
-    """整改台账: the problems of all deputies as they stood on the day of the last fact in it."""
+    """整改台账: the problems of all deputies as they stand."""
     listed = items().filter(assessment__plan=plan).order_by("assessment__order", "pk")
     accounts = accounts_of(plan.assessments.all()).values()
     counts = counts_of(accounts)
     rows = with_disputes(listed).prefetch_related("steps__by__user", "steps__by__deputy", "steps__recording__deputy")
     is_plain = not (counts.disputed or counts.not_taken_up or counts.undecided)
     last = _last_day(rows)
-    late = {item for item in rows if item.due_on and item.is_late and item.due_on < (last or date.max)}
+    late_since = [item.due_on + timedelta(days=1) for item in rows if item.due_on and item.is_late]
     return RectifyLedger(
         round=round_of(plan),
-        made_on=last,
+        made_on=last and max([last, *late_since]),
         items=tuple(
-            LedgerRow(name=name_in_papers(item.assessment), signer=_signer(item), is_late=item in late, **_row(item))
+            LedgerRow(name=name_in_papers(item.assessment), signer=_signer(item), is_late=item.is_late, **_row(item))
             for item in rows
         ),
         account="" if is_plain else problems_accounted(counts) + reasons_given(accounts),

@@ -21,8 +21,8 @@ from evaluation.meeting.states import MeetingState
 from evaluation.opinion.catalogue import forums
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.outstanding import still_collecting, still_waiting
-from evaluation.opinion.queries import released
-from evaluation.opinion.states import TO_BE_READ, Channel, OpinionState
+from evaluation.opinion.queries import TO_CARRY, released
+from evaluation.opinion.states import Channel
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of, taking_part
 from evaluation.plan.states import Participation, Stage
@@ -159,12 +159,7 @@ def _of_plan(plan: Plan, *, stored: bool) -> Unfinished:
 
 def _opinions_to_carry(plan: Plan) -> list[str]:
     """Return a line about the opinions that `carry_over_opinions` will copy into a later year, or none."""
-    opinions = Opinion.objects.filter(
-        assessment__plan=plan,
-        assessment__mandate__isnull=False,
-        assessment__participation__in=(Participation.DEFERRED, Participation.REPLACED),
-        state__in=(OpinionState.KEPT, *TO_BE_READ),
-    )
+    opinions = Opinion.objects.filter(TO_CARRY, assessment__plan=plan)
     names = list(opinions.order_by("assessment__order").values_list(subject_name("assessment__"), flat=True))
     what = _("Opinions (%(count)s) that move to the person's next yearly plan that collects opinions, to be read again")
     return [_line(what % {"count": len(names)}, dict.fromkeys(names))] if names else []

@@ -18,7 +18,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import Rules
 from evaluation.plan.queries import current_closing, rules_of
 from evaluation.plan.relations import cases_of, interested, is_no_subject, of, office, oneself, reviewer
-from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.plan.steps import with_step
 from evaluation.plan.transitions import in_open_year
 from evaluation.roster.models import Membership
@@ -26,6 +26,11 @@ from evaluation.roster.states import Role
 
 ARCHIVED = (PlanState.SEALED, PlanState.FINISHED)
 CARRIED = Q(is_imported=True, collector=None)  # copied from the year in which the deputy did not report
+TO_CARRY = Q(
+    assessment__mandate__isnull=False,
+    assessment__participation__in=(Participation.DEFERRED, Participation.REPLACED),
+    state__in=(OpinionState.KEPT, *TO_BE_READ),
+)
 ALSO_COUNTED: list[Callable[[], Q]] = []
 """Letters come later, and register here: which opinions count although they are not released."""
 

@@ -8,11 +8,11 @@ from evaluation.core.actions import atomic_action
 from evaluation.core.audit import log_events
 from evaluation.core.todos import refresh
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.queries import CARRIED
-from evaluation.opinion.states import TO_BE_READ, OpinionState
+from evaluation.opinion.queries import CARRIED, TO_CARRY
+from evaluation.opinion.states import OpinionState
 from evaluation.opinion.transitions import ADD
 from evaluation.plan.models import Assessment
-from evaluation.plan.states import IN_FORCE, Participation
+from evaluation.plan.states import IN_FORCE
 from evaluation.roster.models import Membership
 
 _COPIED = ("channel", "heard_on", "place", "text", "original", "tags", "is_problem", "is_praise")
@@ -32,11 +32,7 @@ def carry_over_opinions(*, assessments: Sequence[Assessment], by: Membership) ->
         plan__subjects=plan.subjects, mandate__deputy__in=coming,
     )  # fmt: skip
     last = dict(earlier.order_by("plan__year", "pk").values_list("mandate__deputy", "pk"))
-    left = Opinion.objects.filter(
-        assessment__in=last.values(),
-        assessment__participation__in=(Participation.DEFERRED, Participation.REPLACED),
-        state__in=(OpinionState.KEPT, *TO_BE_READ),
-    )
+    left = Opinion.objects.filter(TO_CARRY, assessment__in=last.values())
     copies = Opinion.objects.bulk_create(
         Opinion(assessment=coming[row.pop("deputy")], state=OpinionState.UNREAD, is_imported=True, **row)
         for row in left.values(*_COPIED, deputy=F("assessment__mandate__deputy"))

@@ -90,6 +90,7 @@ class Account:
     sent_down: Plan | None = None  # the plan that the lower offices carry out
     heard_apart: Mapping[str, int] = field(default_factory=dict)  # by level: in the term, and of no lower office
     roster_names: Mapping[tuple[str, str, str], str] = field(default_factory=dict)  # by office, name and constituency
+    rated_here_too: int = 0  # deputies whose named result from below gives way to that of its own meeting
 
     def absent_from(self, row: OfficeRow) -> Counter[str]:
         """Return, by level of the roster, what is known of the office's term and has no row in this year's return."""
@@ -311,6 +312,7 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
         heard_further=frozenset(level for _deputy, level in further - apart),
         heard_apart=Counter(level for _deputy, level in apart),
         roster_names={(each.office, each.row.name, each.row.constituency): names[each.seat[0]] for each in named},
+        rated_here_too=len({each.seat for each in unlisted if _is_rated(each.row)}),
     )  # fmt: skip
 
 
@@ -413,11 +415,16 @@ def note_sent(account: Account, leaving: Disclosure) -> None:
 
 
 def returns_due(congress: Congress, year: int) -> date | None:
-    """The day that the office has set, else the last day of its plan for reporting upward."""
+    """The day that the office has set, else that of its plan."""
+    return day_due(congress, year) or due_by_plan(congress, year)
+
+
+def due_by_plan(congress: Congress, year: int) -> date | None:
+    """Return the last day of its plan for reporting upward."""
     stages = ScheduleEntry.objects.filter(
         plan__in=plans_to_hand_down().filter(congress=congress, year=year), stage=Stage.REPORTING
     )
-    return day_due(congress, year) or stages.order_by("due_on").values_list("due_on", flat=True).last()
+    return stages.order_by("due_on").values_list("due_on", flat=True).last()
 
 
 def _holds_own_result(reader: Membership, year: int) -> bool:

@@ -104,6 +104,7 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
     ungraded = sum(scale.deputies or 0 for scale in scales) - graded if graded else 0
     is_sized = all(each.deputies for each in account.results.totals)
     with_result = sum(scale.deputies or 0 for scale in scales) + withheld_in(leaving)
+    with_result += 0 if account.own else account.rated_here_too
     return YearSum(
         received=len(account.lower) - len(account.missing),
         idle=sum(

@@ -108,7 +108,7 @@ class ReturnPage:
         notes += known_parts(self.account)
         if (own := self.account.own) and not self.account.lower and (count := own.with_two_seats):
             notes.append(_("Deputies of two levels, who are counted at one of them only: %s.") % count)
-        if lists_somebody_twice(self.leaving.contents):
+        if self.account.listed_again and lists_somebody_twice(self.leaving.contents):
             notes.append(_("A deputy who reported twice has two rows in part three, and counts once in part two."))
         if any(row.uncounted for row in self.leaving.contents.named):
             notes.append(_("In part three, 参评人数 beyond a row's votes are those who cast none or an invalid one."))

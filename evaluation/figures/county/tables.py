@@ -194,6 +194,8 @@ def coverage_notes(account: Account) -> Iterator[str]:
         yield _("Some offices state no levels, so the total has the offices' deputies, not the roster's.")
     if account.own and account.heard_twice:
         yield _("A deputy who reported at an own meeting and is also in a return counts once among those who reported.")
+    if count := account.rated_here_too:
+        yield _("Deputies who were also rated at this congress, and whose results from below are left out: %s.") % count
 
 
 def gaps_in(account: Account) -> list[str]:

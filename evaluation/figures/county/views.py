@@ -23,7 +23,7 @@ from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.papers import send_office_paper
 from evaluation.core.tables import wants_excel
 from evaluation.core.views import answer, only_for, only_who_may
-from evaluation.figures.county.account import Account, note_sent, returns_due
+from evaluation.figures.county.account import Account, due_by_plan, note_sent, returns_due
 from evaluation.figures.county.forms import ReleaseForm, SendDownForm
 from evaluation.figures.county.offices import LIST_OFFICES, list_offices
 from evaluation.figures.county.papers import report_of
@@ -93,6 +93,7 @@ def send_down(request: MemberRequest) -> HttpResponse:
         form, draft = SendDownForm(posted(request), initial={"due_on": due}), None
     chosen = [about.subject.name for about in taking_part(draft)] if draft else []
     facts = {"year": year, "years": years, "offices": lower_offices(congress), "plans": plans, "draft": draft}
+    facts["due_by_plan"] = day if (day := due_by_plan(congress, year)) != due else None
     return answer(
         request,
         save,

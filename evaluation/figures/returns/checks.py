@@ -149,7 +149,7 @@ def _beyond_reported(
     in_totals = by_scale.pop((), 0) + max(by_scale.values(), default=0)
     rated = len(_rated(named)) + in_totals - _second_rows(named)
     too_many_rated = _excess("rated", level, "reported", rated, reported)
-    return too_many_rated or _excess("named", level, "reported", len(named) - _second_rows(named), reported)
+    return too_many_rated or _excess("named", level, "reported", persons_in(named), reported)
 
 
 def earlier_ratings(named: Sequence[NamedResult]) -> list[NamedResult]:
@@ -164,6 +164,10 @@ def totals_count_ratings(contents: Contents) -> bool:
     rated = _rated(contents.named)
     ratings = len(rated) - _second_rows(rated) + sum(map(_size, contents.unnamed))
     return lists_somebody_twice(contents) and ratings > sum(row.reported or 0 for row in contents.levels)
+
+
+def persons_in(named: Sequence[NamedResult]) -> int:
+    return len(named) - _second_rows(named)
 
 
 def lists_somebody_twice(contents: Contents) -> bool:

@@ -1,16 +1,27 @@
-"""An office may send its year in parts, such as totals and then a list of names. Pure: no Django.
+"""An office may send its year in parts: totals, a list of names, one file for each meeting.
 
-The later part wins wherever it says something. Where it is silent, the earlier return can complete it.
+Joined, the later part wins wherever it says something, and nobody who is named in either is lost.
 """
 
 from collections import Counter
 from collections.abc import Collection, Sequence
-from dataclasses import replace
+from dataclasses import fields, replace
 
 from evaluation.figures.returns import columns
-from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal, without_result
+from evaluation.figures.returns.checks import persons_in
+from evaluation.figures.returns.contents import (
+    ORAL,
+    WRITTEN,
+    Contents,
+    LevelFigures,
+    NamedResult,
+    UnnamedTotal,
+    without_result,
+)
 
+_Result = NamedResult | UnnamedTotal
 _WAYS = (columns.ORALLY, columns.IN_WRITING)
+_DETAILS = {"constituency": columns.CONSTITUENCY, "delivery": columns.DELIVERY, "day": columns.DAY}
 
 
 def lacking(later: Contents, earlier: Contents) -> list[str]:
@@ -21,7 +32,7 @@ def lacking(later: Contents, earlier: Contents) -> list[str]:
         if getattr(later, column.field) is None and getattr(earlier, column.field) is not None
     ]
     for before in earlier.levels:
-        now = [row for row in later.levels if not _is_outside(before.level, [row.level])]
+        now = [row for row in later.levels if _overlaps(before.level, [row.level])]
         words += [
             f"{columns.LEVEL_WORDS[before.level] * bool(before.level)}{column.words[0]}"
             for column in columns.LEVEL_FIGURES
@@ -29,64 +40,130 @@ def lacking(later: Contents, earlier: Contents) -> list[str]:
             and getattr(before, column.field)
             and all(getattr(row, column.field) is None for row in now)
         ]
-    if names := [*dict.fromkeys(row.name for row in _unlisted(later, earlier.named))]:
-        words.append(f"述职代表名单（{'、'.join(names)}）")
-    rated = _levels_rated(later)
-    return words + ["测评结果"] * any(_is_outside(level, rated) for level in _levels_rated(earlier))
+    if names := [row.name for row in earlier.named if not any(map(row.may_be, later.named))]:
+        words.append(f"述职代表名单（{'、'.join(dict.fromkeys(names))}）")
+    words += [
+        column.words[0]
+        for field, column in _DETAILS.items()
+        if later.named
+        and any(getattr(row, field) for row in earlier.named)
+        and not any(getattr(row, field) for row in later.named)
+    ]
+    lost = _size(_results(earlier)) - min(_size(_beside(earlier, later)), _size(_beside(later, earlier)))
+    return words + [f"{lost}人的测评结果"] * (lost > 0)
 
 
 def completed(later: Contents, earlier: Contents) -> Contents | None:
     """Return `later` with what only `earlier` says. None: one counts by level and the other does not."""
     if len({bool(row.level) for row in (*later.levels, *earlier.levels)}) > 1:
         return None
-    if _only_adds_up(later, earlier):
-        later = replace(later, unnamed=())
-    rated = _levels_rated(later)
-    before = [row if _is_outside(row.level, rated) else without_result(row) for row in earlier.named]
+    counted = {row.level for row in later.levels if _is_only_counted(row, later)}
+    if (loser := giving_way(later, earlier)) is later:
+        later = _without(later, _beside(later, earlier))
+    elif loser is earlier:
+        earlier = _without(earlier, _beside(earlier, later))
+    named = _by_person(later.named, earlier.named)
     levels = {row.level: row for row in earlier.levels}
-    levels |= {row.level: _level_completed(row, levels.get(row.level, row)) for row in later.levels}
+    for row in later.levels:
+        before = levels.get(row.level, row)
+        is_part = row.level in counted
+        levels[row.level] = _level_completed(_recounted(row, before, named) if is_part else row, before)
     blank = [column.field for column in columns.OFFICE_FIGURES if getattr(later, column.field) is None]
     return replace(
         later,
         levels=tuple(levels.values()),
-        named=(*(_with_result(row, before) for row in later.named), *_unlisted(later, before)),
-        unnamed=(*later.unnamed, *(total for total in earlier.unnamed if _is_outside(total.level, rated))),
+        named=named,
+        unnamed=(*later.unnamed, *earlier.unnamed),
         **{field: getattr(earlier, field) for field in blank},
     )
 
 
-def both_have_results(later: Contents, earlier: Contents) -> bool:
-    """Tell whether results of `earlier` give way even when it completes `later`."""
-    rated = _levels_rated(later)
-    return not (_only_adds_up(later, earlier) or all(_is_outside(level, rated) for level in _levels_rated(earlier)))
+def giving_way(later: Contents, earlier: Contents) -> Contents | None:
+    """Return the part whose results are dropped, because one part has a total that may hold the other's.
+
+    Those of more deputies count; of as many, the later ones, unless they only add the earlier ones up.
+    """
+    now, before = _beside(later, earlier), _beside(earlier, later)
+    rated = [row for row in before if isinstance(row, NamedResult)]
+    corrects_by_name = all(isinstance(row, NamedResult) and any(map(row.may_be, rated)) for row in now)
+    if corrects_by_name or all(isinstance(row, NamedResult) for row in (*now, *before)):
+        return None
+    only_adds_up = all(isinstance(row, UnnamedTotal) for row in now) and _says_no_more(now, before)
+    return later if only_adds_up or _size(now) < _size(before) else earlier
 
 
-def _is_outside(level: str, levels: Collection[str]) -> bool:
+def _overlaps(level: str, levels: Collection[str]) -> bool:
     """No level stands for any."""
-    return not levels or bool(level and level not in levels and "" not in levels)
+    return bool(levels) and (not level or level in levels or "" in levels)
 
 
-def _levels_rated(contents: Contents) -> set[str]:
-    return {row.level for row in contents.named if row.votes or row.grade} | {row.level for row in contents.unnamed}
+def _results(contents: Contents) -> list[_Result]:
+    return [*(row for row in contents.named if row.votes or row.grade), *contents.unnamed]
 
 
-def _unlisted(later: Contents, rows: Sequence[NamedResult]) -> list[NamedResult]:
-    """Return the rows of the levels that `later` has no list of. A name that left a list is a correction."""
-    names, levels = {row.name for row in later.named}, {row.level for row in later.named}
-    return [row for row in rows if row.name not in names and _is_outside(row.level, levels)]
+def _beside(contents: Contents, other: Contents) -> list[_Result]:
+    """Return its results of the levels of which `other` has results too."""
+    levels = {row.level for row in _results(other)}
+    return [row for row in _results(contents) if _overlaps(row.level, levels)]
 
 
-def _only_adds_up(later: Contents, earlier: Contents) -> bool:
-    """Tell whether the totals of `later` say nothing that the results of `earlier` do not."""
-    now, before = _votes(later.unnamed), _votes((*earlier.named, *earlier.unnamed))
-    grades = sum((Counter(dict(total.grades)) for total in later.unnamed), Counter[str]())
-    given = sum((Counter(dict(total.grades)) for total in earlier.unnamed), Counter(row.grade for row in earlier.named))
-    is_plain = all(total.votes for total in later.unnamed) and not any(row.votes or row.grade for row in later.named)
-    return is_plain and bool(now) and now == before and grades <= given
+def _size(results: Sequence[_Result]) -> int:
+    return sum((row.deputies or 1) if isinstance(row, UnnamedTotal) else 1 for row in results)
 
 
-def _votes(rows: Sequence[NamedResult | UnnamedTotal]) -> Counter[str]:
-    return sum((Counter(dict(row.votes)) for row in rows), Counter[str]())
+def _without(contents: Contents, results: Sequence[_Result]) -> Contents:
+    named = tuple(without_result(row) if row in results else row for row in contents.named)
+    return replace(contents, named=named, unnamed=tuple(row for row in contents.unnamed if row not in results))
+
+
+def _says_no_more(now: Sequence[_Result], before: Sequence[_Result]) -> bool:
+    def votes(rows: Sequence[_Result]) -> Counter[str]:
+        return sum((Counter(dict(row.votes)) for row in rows), Counter[str]())
+
+    def grades(rows: Sequence[_Result]) -> Counter[str]:
+        each = (dict(row.grades) if isinstance(row, UnnamedTotal) else {row.grade: 1} for row in rows)
+        return sum(map(Counter, each), Counter[str]())
+
+    return (not votes(now) or votes(now) == votes(before)) and grades(now) <= grades(before)
+
+
+def _by_person(later: Sequence[NamedResult], earlier: Sequence[NamedResult]) -> tuple[NamedResult, ...]:
+    """Make one row of two that can only be of one report, in the earlier one's place."""
+
+    def is_same(row: NamedResult, other: NamedResult) -> bool:
+        return row.may_be(other) and (row.day == other.day or not (row.day and other.day))
+
+    rows, added = list(earlier), []
+    for row in later:
+        places = [place for place, before in enumerate(earlier) if is_same(row, before)]
+        if len(places) == 1 and sum(is_same(other, earlier[places[0]]) for other in later) == 1:
+            rows[places[0]] = _row_completed(row, earlier[places[0]])
+        elif row not in earlier:
+            added.append(row)
+    return (*rows, *added)
+
+
+def _row_completed(row: NamedResult, before: NamedResult) -> NamedResult:
+    """A result is taken whole from one row, unless both have the same votes."""
+    kept = [field.name for field in fields(row)]
+    if row.votes and before.votes and row.votes != before.votes:
+        kept = ["level", *_DETAILS]
+    return replace(row, **{name: getattr(before, name) for name in kept if getattr(row, name) in {None, "", ()}})
+
+
+def _is_only_counted(row: LevelFigures, contents: Contents) -> bool:
+    """Tell whether a level's figures may be no more than the number of names in a list."""
+    names = sum(each.level == row.level for each in contents.named)
+    return row.deputies is None and row.reported_in_term is None and 0 < (row.reported or 0) <= names
+
+
+def _recounted(row: LevelFigures, before: LevelFigures, named: Sequence[NamedResult]) -> LevelFigures:
+    """A list may be a part, so it never lowers the number of those who reported."""
+    listed = [each for each in named if each.level == row.level]
+    reported, ways = max(persons_in(listed), before.reported or 0), Counter(each.delivery for each in listed)
+    if len(listed) == reported and not ways[""]:
+        return LevelFigures(row.level, None, reported, ways[ORAL], ways[WRITTEN])
+    return row if reported == row.reported else LevelFigures(row.level, reported=reported)
 
 
 def _level_completed(row: LevelFigures, before: LevelFigures) -> LevelFigures:
@@ -94,11 +171,3 @@ def _level_completed(row: LevelFigures, before: LevelFigures) -> LevelFigures:
     is_same = row.reported in {None, before.reported} and row.orally is None and row.in_writing is None
     kept = [column.field for column in columns.LEVEL_FIGURES if is_same or column not in _WAYS]
     return replace(row, **{field: getattr(before, field) for field in kept if getattr(row, field) is None})
-
-
-def _with_result(row: NamedResult, before: Sequence[NamedResult]) -> NamedResult:
-    """Give a bare name the result of the one earlier row that can be the same person."""
-    same = [each for each in before if each.may_be(row)]
-    if row.votes or row.grade or len(same) != 1:
-        return row
-    return replace(row, voters=same[0].voters, votes=same[0].votes, abstained=same[0].abstained, grade=same[0].grade)

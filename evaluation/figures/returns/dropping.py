@@ -84,6 +84,11 @@ class PreviewRow:
     is_held: bool = False  # by an error or a question. One that is neither this nor good repeats another file
     accepted: Sequence[str] = ()
     is_dated: bool = True  # the sheet has a day
+    if_joined: Contents | None = None
+
+    @property
+    def joined_parts(self) -> list[ShownPart]:
+        return shown_parts(self.if_joined) if self.if_joined else []
 
     @property
     def parts(self) -> list[ShownPart]:
@@ -176,6 +181,7 @@ class Preview:
             is_held=is_held,
             accepted=() if is_held else with_reasons(read.contents, read.reasons),
             is_dated=read.filled_on is not None,
+            if_joined=read.if_joined,
         )
 
     @cached_property

@@ -37,6 +37,7 @@ class ReadReturn:
     findings: list[Finding] = field(default_factory=list)  # about it alone
     filled_on: date | None = None  # 填报日期
     reasons: dict[str, str] = field(default_factory=dict)  # for which its conflicts are accepted, by their keys
+    if_joined: Contents | None = None  # with the stored return, while the clerk is asked whether to join them
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,7 +13,7 @@ from documents.errors import Refusal
 from documents.extraction import unpack
 from documents.forms.limits import MAX_REQUEST
 from evaluation.figures.returns.checks import conflicts_in
-from evaluation.figures.returns.completing import both_have_results, completed, lacking
+from evaluation.figures.returns.completing import completed, giving_way, lacking
 from evaluation.figures.returns.contents import Contents
 from evaluation.figures.returns.errors import TooManyReturns
 from evaluation.figures.returns.reading.assembling import ReadFile, ReadReturn, read_returns
@@ -155,15 +155,14 @@ class Batch:
         if not (older or lost):
             return False
         joined = _joined(read, stored) if lost else None
-        if joined and joined.contents == stored.contents:
-            answer: str | None = _JOIN
-        else:
-            reason = older + _("Replacing loses what only the earlier return has: %s.") % "、".join(lost) * bool(lost)
-            if joined and both_have_results(read.contents, stored.contents):
-                reason += _("If both are joined, the results in this one count.")
-            before, choices = len(reading.findings.all), [*[_JOIN] * bool(joined), _KEEP, _REPLACE]
-            answer = ask(reading.findings, "older", read.contents.office, choices, at=(read.row, ""), reason=reason)
-            read.findings += reading.findings.all[before:]
+        reason = older + _("Replacing loses what only the earlier return has: %s.") % "、".join(lost) * bool(lost)
+        if joined and (loser := giving_way(read.contents, stored.contents)):
+            of_this = _("If both are joined, the results in this one count.")
+            reason += _("If both are joined, the earlier results count.") if loser is read.contents else of_this
+        before, choices = len(reading.findings.all), [*[_JOIN] * bool(joined), _KEEP, _REPLACE]
+        answer = ask(reading.findings, "older", read.contents.office, choices, at=(read.row, ""), reason=reason)
+        read.findings += reading.findings.all[before:]
+        read.if_joined = joined.contents if joined and answer is None else None
         if joined and answer == _JOIN:
             read.contents, read.reasons = joined.contents, joined.reasons
         return answer == _KEEP
@@ -222,10 +221,10 @@ def _why_older(read: ReadReturn, stored: Stored) -> str:
 
 
 def _joined(read: ReadReturn, stored: Stored) -> ReadReturn | None:
-    """None where the two together have figures that cannot be right, and for which neither has a reason."""
+    """None where it adds nothing, or the two together have figures that cannot be right and have no reason."""
     whole = completed(read.contents, stored.contents) if stored.may_be_read else None
     reasons, keys = {**stored.reasons, **read.reasons}, [each.key for each in conflicts_in(whole)] if whole else []
-    if whole is None or {*keys} - reasons.keys():
+    if whole is None or whole == stored.contents or {*keys} - reasons.keys():
         return None
     return replace(read, contents=whole, reasons={key: reasons[key] for key in keys})
 

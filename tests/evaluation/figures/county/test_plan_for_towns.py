@@ -170,3 +170,10 @@ def test_the_copy_of_a_plan_that_went_down_goes_down_with_the_day_that_was_set(c
     text = words_in(county.browser.get(reverse("paper", args=[copy.code, "plan"])))
     assert f"于12月{due.day}日前将述职评议情况统计表报送云岚县人大常委会办公室。" in text
     assert ("向乡镇人大主席团书面报告" in text, "县、镇人大代表" in text) == (True, False)
+
+
+def test_a_day_due_that_is_not_the_plans_is_pointed_out(db, tmp_path):
+    _plan, browser = story.hand_down(tmp_path)
+    assert "与此处不一致" not in browser.get(reverse("send_down")).text
+    saved = browser.post(reverse("send_down"), {"due_on": f"{timezone.localdate().year}-03-03"}, follow=True)
+    assert "与此处不一致" in saved.text

@@ -8,9 +8,11 @@ from django.urls import reverse
 
 from evaluation.figures.returns.checks import conflicts_in
 from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal
+from evaluation.roster.models import Deputy
 from tests.evaluation.figures.county.test_one_coverage import county  # noqa: F401
 from tests.evaluation.figures.county.test_what_leaves import votes
 from tests.evaluation.figures.returns.test_way_in import drop
+from tests.evaluation.single.typed import words_in
 
 # ruff: noqa: F811 - an imported fixture
 THREE = (LevelFigures("town", 20, 3, 3, 0, 9),)
@@ -66,3 +68,19 @@ def test_a_total_with_a_second_rating_is_called_ratings(county, people):
     county.gets(people.town, *THREE, named=(*LISTED, AGAIN), unnamed=(total(4),))
     assert "按人次统计" in county.browser.get(reverse("subordinates")).text
     assert conflicts_in(county.account.as_return()) == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("query", [{}, {"about": "lower"}])
+def test_a_report_says_that_a_towns_result_gave_way_and_not_that_it_never_came(county, people, query):
+    county.gets(people.town, LevelFigures("district", 6, 4, 4, 0, 4), names=(0, 5, 6, 7), rated=votes(20))
+    report = words_in(county.browser.get(reverse("county_report"), query))
+    assert ("有1名代表另在本级接受测评" in report, "未收到" in report) == (True, False)
+
+
+@pytest.mark.slow
+def test_namesakes_of_two_towns_are_not_said_to_have_reported_twice(county, people):
+    for town, number in ((people.town, 5), (people.neighbour, 6)):
+        Deputy.objects.filter(pk=county.seats[number].deputy_id).update(name="王建国", mark=town.name)
+        county.gets(town, LevelFigures("district", 3, 1, 1, 0, 1), names=(number,))
+    assert (county.file().count("王建国"), "列两行" in county.file()) == (2, False)

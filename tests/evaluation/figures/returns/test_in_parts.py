@@ -1,12 +1,13 @@
 """An office sends a list of names and its totals apart. Neither takes the other's place unseen."""
 
 from dataclasses import replace
+from datetime import date
 
 import pytest
 
 from evaluation.figures.models import OfficeReturn
 from evaluation.figures.returns.actions import confirm_deputies, store_return
-from evaluation.figures.returns.completing import completed, lacking
+from evaluation.figures.returns.completing import completed, giving_way, lacking
 from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal
 from evaluation.figures.returns.queries import current_returns
 from evaluation.roster.seats.reported import reported_years
@@ -49,17 +50,47 @@ def test_other_totals_take_the_place_of_the_results_and_the_names_stay():
     assert completed(corrected, LIST) == replace(corrected, named=(named("石晚晴"), named("闻书远")))
 
 
-def test_bare_names_keep_their_results_and_a_name_that_left_the_list_is_a_correction():
-    fewer = replace(LIST, levels=(LevelFigures("district", reported=1),), named=(named("闻书远"),))
-    assert (lacking(fewer, LIST), completed(fewer, LIST).named) == (["测评结果"], LIST.named[1:])
-    assert lacking(replace(fewer, named=LIST.named[1:]), LIST) == []
+def listing(*rows):
+    return replace(LIST, levels=(LevelFigures("district", reported=len(rows)),), named=rows)
+
+
+def test_a_part_of_the_list_corrects_its_rows_and_loses_nobody():
+    bare, corrected = listing(named("闻书远")), listing(named("闻书远", counts=votes(9)))
+    assert lacking(bare, LIST) == ["述职代表名单（石晚晴）", "2人的测评结果"]
+    assert lacking(corrected, LIST) == ["述职代表名单（石晚晴）", "1人的测评结果"]
+    assert completed(bare, LIST) == LIST
+    assert completed(corrected, LIST) == listing(LIST.named[0], *corrected.named)
+
+
+def test_a_file_for_each_meeting_adds_up_and_never_lowers_the_stated_number():
+    first, second = (listing(row) for row in LIST.named)
+    figures = replace(TOTALS, unnamed=())
+    assert completed(second, first) == LIST
+    ways = (listing(replace(row, delivery=way)) for row, way in zip(LIST.named, ("oral", "written"), strict=True))
+    assert completed(*ways).levels == (LevelFigures("district", None, 2, 1, 1),)
+    assert completed(first, figures).levels == figures.levels
+    assert completed(second, completed(first, figures)) == replace(figures, named=LIST.named)
+
+
+def test_results_keep_the_details_of_the_list_and_a_second_report_has_its_own_row():
+    details = {"constituency": "一选区", "delivery": "oral", "day": date(2026, 6, 1)}
+    roll, result = listing(replace(named("石晚晴"), **details)), listing(LIST.named[0])
+    assert lacking(result, roll) == ["选区", "述职方式", "述职日期"]
+    assert completed(result, roll).named == (replace(LIST.named[0], **details),)
+    again = listing(replace(LIST.named[0], day=date(2026, 11, 1)))
+    assert completed(again, roll) == replace(roll, named=(*roll.named, *again.named))
+
+
+def test_a_total_stays_beside_the_names_of_fewer_than_it_holds():
+    one = listing(LIST.named[0])
+    assert (giving_way(one, TOTALS), completed(one, TOTALS)) == (one, replace(TOTALS, named=(named("石晚晴"),)))
 
 
 def test_the_list_of_one_level_leaves_the_other_level_as_it_was():
     of_town = replace(LIST, levels=(LevelFigures("town", reported=1),), named=(named("岑雨禾", "town", votes(9)),))
     whole = completed(of_town, TOTALS)
     assert (whole.levels, whole.unnamed) == ((*TOTALS.levels, *of_town.levels), TOTALS.unnamed)
-    assert completed(of_town, LIST).named == (*of_town.named, *LIST.named)
+    assert completed(of_town, LIST).named == (*LIST.named, *of_town.named)
 
 
 def test_the_ways_of_reporting_are_not_kept_for_another_number_and_levels_are_not_mixed_with_none():
@@ -90,6 +121,7 @@ def test_a_confirmed_report_goes_only_if_the_clerk_says_so(people, year, seat, a
     preview = drop(client, 青禾=replace(TOTALS, year=year))
     key, choices = choices_of(preview)
     assert (choices, "不再计入：述职代表名单（石晚晴、闻书远）" in preview.text) == ([JOIN, KEEP, REPLACE], True)
+    assert "闻书远" in preview.text.partition("保存的内容如下")[2]
     save(client, preview, **{key: answer})
     assert current_returns(people.district, year).get().contents.meetings == meetings
     assert bool(reported_years([seat]).get(seat.pk)) == has_reported
@@ -97,12 +129,14 @@ def test_a_confirmed_report_goes_only_if_the_clerk_says_so(people, year, seat, a
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("listed")
-def test_a_part_that_was_joined_is_already_saved_when_it_comes_again(people, year):
+def test_a_part_that_adds_nothing_is_left_out_or_is_a_correction(people, year):
     client = sign_in(people.superior)
     preview = drop(client, 青禾=replace(TOTALS, year=year))
     save(client, preview, **{choices_of(preview)[0]: JOIN})
-    again = drop(client, 青禾=replace(TOTALS, year=year)).context["page"]
-    assert (again.questions, again.to_save, OfficeReturn.objects.count()) == ([], 0, 2)
+    again = drop(client, 青禾=replace(TOTALS, year=year))
+    key, choices = choices_of(again)
+    save(client, again, **{key: KEEP})
+    assert (choices, OfficeReturn.objects.count()) == ([KEEP, REPLACE], 2)
 
 
 @pytest.mark.slow

@@ -182,6 +182,8 @@ def _with_relative(text: SchemeText, read: dict[str, StageDays], settled: set[st
                 away = _end_of_work(part, named) if stage == "rectification" else named
                 if away is None or (stage in settled and read[stage].sentences[0] != sentence and away.side == "after"):
                     continue
+                if away.side == "before" and re.search(STAGES["feedback"], part) and stage in {"feedback", *read}:
+                    continue  # results come after the meeting, and passing opinions on comes after collecting them
                 if away.side == "before":
                     last = meeting.first - timedelta(away.days)
                     first = (

@@ -222,3 +222,12 @@ def test_feedback_keeps_its_own_limit_beside_the_days_of_rectification(words, re
 def test_a_limit_is_counted_from_the_meeting_of_its_own_sentence():
     days = recognise(clean("代表述职方案\n一、时间安排\n10月25日召开述职评议会，会后7日内反馈。"), 2026).schedule
     assert {stage: f"{span.last:%m-%d}" for stage, span in days.items()} == {"meeting": "10-25", "feedback": "11-01"}
+
+
+def test_what_is_passed_on_before_the_meeting_is_not_the_feedback_of_results():
+    words = (
+        "代表述职方案\n一、时间安排\n（一）征求意见（5月6日至5月29日）。通过走访征求选民意见，于会议召开3日前反馈代表本人。\n"
+        "（二）述职评议（6月8日至6月18日）。召开述职评议会。\n（三）会后7日内向代表本人反馈测评结果。"
+    )
+    days = recognise(clean(words), 2026).schedule
+    assert [f"{days[stage].last:%m-%d}" for stage in ("opinions", "feedback")] == ["05-29", "06-25"]

@@ -148,6 +148,12 @@ class ReturnPage:
         return self._choices[_LIST].contents != self._choices[_NONE].contents
 
     @property
+    def has_one_grade(self) -> bool:
+        """Whether a total gives all its deputies the same grade, which `disclosure` lets leave if it is the best."""
+        totals = self.leaving.contents.unnamed
+        return any(count == total.deputies for total in totals for _grade, count in total.grades)
+
+    @property
     def has_unknown(self) -> bool:
         """Whether the office's own figures have a gap that it could fill."""
         figures = self.account.own.figures if self.account.own and not self.account.lower else None

@@ -17,6 +17,7 @@ from evaluation.figures.returns.checks import conflicts_in
 from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal
 from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
+from evaluation.result.models import Result
 from evaluation.roster.models import Term
 from tests.evaluation.figures.county.test_what_leaves import summary_rows, votes
 from tests.evaluation.figures.returns.test_days_and_calls import days_ago, preview, save
@@ -192,3 +193,11 @@ def test_the_least_share_is_asked_only_of_the_deputies_whom_the_plan_is_about(co
     page = county.browser.get(reverse("subordinates")).text
     assert all("的有：白石镇（16.7%）。" in words for words in (report, page, str(summary_rows(county.browser))))
     assert ("占区人大代表总数的50%" in report, "区人大代表：本年述职比例" in page) == (True, True)
+
+
+@pytest.mark.parametrize(("grades", "tells"), [((("优秀", 3),), True), ((("优秀", 2), ("称职", 1)), False)])
+def test_the_page_of_a_return_says_when_its_total_tells_everybodys_grade(county, people, grades, tells):
+    total = UnnamedTotal(people.town.name, "town", 3, votes(20), grades=grades)
+    Result.objects.update(grade="")
+    county.gets(people.town, LevelFigures("town", 9, 3, 3, 0, 3), unnamed=(total,))
+    assert ("各人等次相同" in county.browser.get(reverse("own_return")).text) == tells

@@ -131,6 +131,11 @@ def _not_given(withheld: int, unread: int) -> str:
     )
 
 
+def carried_opinions(count: int) -> str:
+    """Return the sentence that follows a number of opinions, of which `count` came from an earlier year."""
+    return f"其中{count}条为往年征集后转入。" if count else ""
+
+
 def referred_opinions(count: int) -> str:
     """Return the sentence that follows a number of opinions, of which `count` were referred."""
     return f"上述意见中，有{count}条{REFERRED}。" if count else ""

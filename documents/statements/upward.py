@@ -7,7 +7,7 @@ from fractions import Fraction
 from typing import TYPE_CHECKING, NamedTuple
 
 from documents.statements.count import day_words, session_fell_short
-from documents.statements.feedback import referred_among, referred_opinions, written_on_ballots
+from documents.statements.feedback import carried_opinions, referred_among, referred_opinions, written_on_ballots
 from documents.statements.notices import counted
 from documents.statements.parts import NUMERALS, PartRow, in_a_row, numbered, paragraphs
 from documents.statements.plan import concerned
@@ -340,7 +340,7 @@ def _prepared(report: "PresidiumReport") -> str:
         among = "、".join(f"{kind}{count}条" for kind, count in kinds.items() if count)
         collected = f"收集{'选民' * (shared.by_voters and shared.about_deputies)}意见{report.opinions}条"
         said += f"通过{report.channels_used or shared.channels}{collected}{among and '，其中'}{among}。"
-        said += referred_opinions(report.referred) + _about_whom(report)
+        said += carried_opinions(report.carried_opinions) + referred_opinions(report.referred) + _about_whom(report)
     return said
 
 

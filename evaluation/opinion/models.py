@@ -74,6 +74,11 @@ class Opinion(models.Model):
         return self.original or self.text
 
     @property
+    def is_carried(self) -> bool:
+        """As `queries.CARRIED`."""
+        return self.is_imported and self.collector_id is None
+
+    @property
     def is_waiting(self) -> bool:
         return self.state in TO_BE_READ
 

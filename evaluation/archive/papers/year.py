@@ -275,6 +275,7 @@ def _missing(plan: Plan, raised: RaisedCounts) -> dict[str, Any]:
 def _opinions(counts: RaisedCounts) -> dict[str, Any]:
     return {
         "opinions": len(counts.collected),
+        "carried_opinions": counts.carried,
         "praise": counts.natures[Nature.PRAISE],
         "complaints": counts.natures[Nature.PROBLEM],
         "channels_used": channels_of(counts.collected),

@@ -91,6 +91,7 @@ def _raised(meetings: Sequence[Meeting]) -> dict[str, Any]:
     counts = count_raised([item.assessment_id for meeting in meetings for item in agenda_of(meeting)])
     return {
         "opinions": len(counts.collected),
+        "carried_opinions": counts.carried,
         "has_late_opinion": counts.has_late_opinion,
         "remarks": counts.voiced,
         "on_ballots": counts.on_ballots,

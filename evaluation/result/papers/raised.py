@@ -39,6 +39,11 @@ class RaisedCounts:
     has_late_opinion: bool = False  # one was heard on the day of its subject's meeting, or after it
     on_ballots: int = 0  # of the voiced ones
 
+    @property
+    def carried(self) -> int:
+        """Count the collected ones that followed a deputy from an earlier year."""
+        return sum(opinion.is_carried for opinion in self.collected)
+
 
 def count_raised(assessments: Assessments) -> RaisedCounts:
     """Count for all these subjects together. Up to five queries."""

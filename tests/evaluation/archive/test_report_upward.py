@@ -25,6 +25,7 @@ from evaluation.result.models import Result
 from evaluation.result.papers.outgoing import news_brief
 from evaluation.result.tally.actions import record_held_meeting
 from tests.evaluation.archive.signed import JPEG, download, files_in
+from tests.evaluation.rectification.test_following import text_of
 from tests.evaluation.result.sheets import signed_sheet
 from tests.evaluation.single.typed import confirming
 from tests.factories import make_assessment, make_result
@@ -220,3 +221,12 @@ def test_the_minutes_name_who_was_on_the_agenda_and_was_deferred(plan, people):
     assert f"\n{away.subject.name}（住院）未参加本次测评。" in record
     assert f"\n{away.subject.name}未参加本次测评。" in summary
     assert elsewhere.subject.name not in record + summary
+
+
+def test_opinions_that_came_with_a_deferred_deputy_are_not_passed_off_as_this_years(plan, people):
+    heard = make_assessment(plan, people.deputy_mandate)
+    record_held_meeting(plan=plan, sheet=signed_sheet([heard]), by=people.insider)
+    hear(heard, 3)
+    assert "往年" not in said()
+    Opinion.objects.filter(pk=Opinion.objects.first().pk).update(is_imported=True)
+    assert all("其中1条为往年征集后转入。" in words for words in (said(), text_of(news_brief(Meeting.objects.get()))))

@@ -335,3 +335,12 @@ def test_an_item_whose_remark_was_set_aside_says_so_and_ends_without_a_second_re
     town.signed_in(town.by).post(reverse("end_item", args=[item.code]))
     read = town.signed_in(people.deputy).get(page).text
     assert (Item.objects.get().state, "原意见不予采纳" in read, "邻里纠纷" in read) == ("ended", True, False)
+
+
+@pytest.mark.parametrize("source", ["会上", "票面"])
+def test_a_listed_problem_that_turns_out_to_be_praise_is_pointed_out(town, source):
+    town.sheet((TANG, ROAD, "问题", source)).press()
+    raised = town.raised()[0]
+    measure(town, ROAD, None, raised.origin)
+    saved = town.sheet().enter(f"row{raised.key}-nature", "表扬").press()
+    assert "已不是问题，但仍在整改清单中" in saved.client.get(saved.response.url).text

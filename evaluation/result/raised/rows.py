@@ -93,6 +93,10 @@ def present_words(origin: Origin) -> str:
     return origin.wording or origin.text if isinstance(origin, Remark) else origin.text
 
 
+def _is_listed(origin: Origin) -> bool:
+    return any(item.is_open for item in origin.items.all())
+
+
 class OpinionSheetRow(SheetRow):
     """Saving a row passes it on, once it has a nature. One with marks comes back first, with a note under it."""
 
@@ -250,7 +254,9 @@ class OpinionSheetRow(SheetRow):
             self._correct(origin, by)
             settle(assessment=about, origin=origin, settlement=settlement, by=by)
             if settlement.state in {REFERRED, SET_ASIDE}:
-                self.sheet.still_listed += any(item.is_open for item in origin.items.all())
+                self.sheet.still_listed += _is_listed(origin)
+            elif self.item.is_problem and settlement.nature in {Nature.PRAISE, Nature.OTHER} and _is_listed(origin):
+                self.sheet.no_longer_problems.append(settlement.wording or typed["text"])
         else:
             self._add(typed, settlement, by)
             for part in typed["parts"]:

@@ -31,10 +31,11 @@ def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
             counts = {"saved": saved, "released": sheet.released}
             messages.success(request, _("Opinions saved: %(saved)s. Released: %(released)s.") % counts)
         for nature, texts in sheet.taken_as.items():
-            named = join_words(f"“{Truncator(text).chars(_QUOTED)}”" for text in texts[:_MOST_NAMED])
-            named += "…" * (len(texts) > _MOST_NAMED)
             said = _("Without a kind, so released as “%(nature)s”. Check these (%(count)s): %(named)s")
-            messages.warning(request, said % {"nature": nature.label, "count": len(texts), "named": named})
+            messages.warning(request, said % {"nature": nature.label, "count": len(texts), "named": _quoted(texts)})
+        if sheet.no_longer_problems:
+            said = _("No longer a problem, but still on the rectification list and in papers: %s. Take it off there.")
+            messages.warning(request, said % _quoted(sheet.no_longer_problems))
         if sheet.still_listed:
             said = _(
                 "Referred or set aside, but still on the rectification list: %(count)s. "
@@ -51,3 +52,8 @@ def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
         return redirect("telling_sheet" if request.GET.get("then") == "telling" else "year_of", code)
 
     return answer(request, sheet.save, sheet, template="result/raised_sheet.html", facts=facts, then=go_on)
+
+
+def _quoted(texts: list[str]) -> str:
+    named = join_words(f"“{Truncator(text).chars(_QUOTED)}”" for text in texts[:_MOST_NAMED])
+    return named + "…" * (len(texts) > _MOST_NAMED)

@@ -73,6 +73,7 @@ def test_read_table_gives_each_row_its_topic(tmp_path: Path, head: str, before: 
         "服务好", "路灯装上以后亮堂多了", "吃水难的问题解决了", "水渠修好了", "以前路灯不亮，现在好多了",
         "路灯坏了，反映后很快就解决了", "自来水通了，再也不用挑水", "垃圾清运很及时",
         "热心帮助困难户，大家很满意", "热心照顾低保户和困难群众",
+        "看病耐心，没什么意见", "比去年强多了，下水道不冒水了", "讲得清楚，没有意见", "屋顶不漏雨了",
     ],
 )  # fmt: skip
 def test_praise_of_a_matter_is_praise(text: str) -> None:
@@ -97,6 +98,7 @@ def test_a_complaint_with_a_kind_word_is_about_its_matter(text: str) -> None:
     [
         "以前路很好，现在全是坑", "以前态度很好现在看病态度差", "路修得好，晚上太黑", "路修好了，一下雨又积水",
         "服务态度好，排队太久", "路灯都装上了，就等通电", "很热心，困难户的补助拖了半年", "很热心，困难户看病难",
+        "路灯不亮了", "村里没有意见箱", "没什么意见，就是路不好走", "村里看病不容易",
     ],
 )  # fmt: skip
 def test_no_complaint_hides_behind_praise(text: str) -> None:
@@ -104,13 +106,25 @@ def test_no_complaint_hides_behind_praise(text: str) -> None:
 
 
 @pytest.mark.parametrize(
-    "text", ["厂里拖欠工资", "野猪拱了玉米", "希望多办讲座", "说好帮忙修路，一直没修", "路灯不亮怎么办"]
+    "text",
+    [
+        "厂里拖欠工资",
+        "野猪拱了玉米",
+        "希望多办讲座",
+        "说好帮忙修路，一直没修",
+        "路灯不亮怎么办",
+        "只顾自己做生意",
+        "路的事啥时候能办",
+        "村里看病不容易",
+    ],
 )
 def test_a_wish_a_complaint_or_a_bare_matter_names_a_problem(text: str) -> None:
     assert names_problem(text, has_matter=bool(title_of(text)))
 
 
-@pytest.mark.parametrize("text", ["帮村里修了路", "常来村里走访", "关心困难群众", "积极为群众办事", "低保怎么办"])
+@pytest.mark.parametrize(
+    "text", ["帮村里修了路", "常来村里走访", "关心困难群众", "积极为群众办事", "低保怎么办", "病刚好就来述职，不容易"]
+)
 def test_a_good_deed_or_a_plain_question_names_no_problem(text: str) -> None:
     assert not names_problem(text, has_matter=bool(title_of(text)))
 

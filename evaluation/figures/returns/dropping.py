@@ -298,7 +298,7 @@ class Preview:
         return [
             FileQuestion(
                 f"counts/{office}",
-                _("Which return of %s counts?") % office,
+                _("Which return of %s counts?") % office + _("To join two, save one and then upload the other alone."),
                 [(self._key(rival), self._with_day(rival)) for rival in rivals],
             )
             for office, rivals in self._batch.rivals.items()

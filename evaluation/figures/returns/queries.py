@@ -45,7 +45,9 @@ def plan_sent_down(congress: Congress, year: int) -> Plan | None:
 def scale_of_year(congress: Congress, year: int) -> Scale:
     """The grades of the congress's own plan, else those that its lower offices have used."""
     plans = Plan.objects.filter(congress=congress, year=year, subjects=SubjectKind.DEPUTY)
-    own = (tuple(rules_of(plan).scale) for plan in plans.exclude(state=PlanState.CANCELLED).order_by("pk"))
+    standing = plans.exclude(state=PlanState.CANCELLED).order_by("pk")
+    drafts_last = sorted(standing, key=lambda plan: (plan.state != PlanState.SENT_DOWN, plan.state == PlanState.DRAFT))
+    own = (tuple(rules_of(plan).scale) for plan in drafts_last)
     return next(filter(None, own), None) or next(
         (scale for stored in current_returns(congress, year) for scale in stored.contents.scales), USUAL_SCALE
     )

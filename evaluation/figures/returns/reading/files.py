@@ -154,11 +154,9 @@ class Batch:
         lost = lacking(read.contents, stored.contents) if reading.is_good(read) else []
         if not (older or lost):
             return False
-        joined = _joined(read, stored) if lost else None
-        reason = older + _("Replacing loses what only the earlier return has: %s.") % "、".join(lost) * bool(lost)
-        if joined and (loser := giving_way(read.contents, stored.contents)):
-            of_this = _("If both are joined, the results in this one count.")
-            reason += _("If both are joined, the earlier results count.") if loser is read.contents else of_this
+        joined, of_joining = _joined(read, stored) if lost else (None, "")
+        loses = _("Replacing loses what only the earlier return has: %s.") % "、".join(lost)
+        reason = older + loses * bool(lost) + of_joining
         before, choices = len(reading.findings.all), [*[_JOIN] * bool(joined), _KEEP, _REPLACE]
         answer = ask(reading.findings, "older", read.contents.office, choices, at=(read.row, ""), reason=reason)
         read.findings += reading.findings.all[before:]
@@ -220,13 +218,19 @@ def _why_older(read: ReadReturn, stored: Stored) -> str:
     return reason % facts if read.contents in stored.replaced else ""
 
 
-def _joined(read: ReadReturn, stored: Stored) -> ReadReturn | None:
-    """None where it adds nothing, or the two together have figures that cannot be right and have no reason."""
-    whole = completed(read.contents, stored.contents) if stored.may_be_read else None
-    reasons, keys = {**stored.reasons, **read.reasons}, [each.key for each in conflicts_in(whole)] if whole else []
-    if whole is None or whole == stored.contents or {*keys} - reasons.keys():
-        return None
-    return replace(read, contents=whole, reasons={key: reasons[key] for key in keys})
+def _joined(read: ReadReturn, stored: Stored) -> tuple[ReadReturn | None, str]:
+    """Return the two as one if they can be joined, and what the clerk should know of that."""
+    if not stored.may_be_read or (whole := completed(read.contents, stored.contents)) is None:
+        return None, ""
+    if whole == stored.contents:
+        return None, _("It has nothing new to join. To remove a name, open the earlier return and correct its totals.")
+    reasons, conflicts = {**stored.reasons, **read.reasons}, conflicts_in(whole)
+    if unexplained := [each.sentence for each in conflicts if each.key not in reasons]:
+        return None, _("The two do not agree, so they cannot be joined. %s") % unexplained[0]
+    joined = replace(read, contents=whole, reasons={each.key: reasons[each.key] for each in conflicts})
+    if (loser := giving_way(read.contents, stored.contents)) is read.contents:
+        return joined, _("If both are joined, the earlier results count.")
+    return joined, _("If both are joined, the results in this one count.") if loser else ""
 
 
 def findings_of(reading: ReadFile) -> list[Finding]:

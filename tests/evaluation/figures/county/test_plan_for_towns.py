@@ -13,6 +13,7 @@ from evaluation.core.models import Todo
 from evaluation.figures.county.offices import list_offices
 from evaluation.figures.returns.actions import confirm_deputies, set_returns_due, store_return, withdraw_return
 from evaluation.figures.returns.contents import Contents, NamedResult
+from evaluation.figures.returns.queries import scale_of_year
 from evaluation.plan.actions import (
     choose_deputies,
     create_plan,
@@ -177,3 +178,11 @@ def test_a_day_due_that_is_not_the_plans_is_pointed_out(db, tmp_path):
     assert "与此处不一致" not in browser.get(reverse("send_down")).text
     saved = browser.post(reverse("send_down"), {"due_on": f"{timezone.localdate().year}-03-03"}, follow=True)
     assert "与此处不一致" in saved.text
+
+
+def test_a_call_is_typed_on_the_scale_of_the_plan_sent_down_and_not_of_an_older_draft(people):
+    year = timezone.localdate().year
+    for state, scale in (("draft", story.OTHER_SCALE), ("sent_down", story.SCALE)):
+        plan = make_plan(people.district, year=year, scale=list(scale))
+        Plan.objects.filter(pk=plan.pk).update(state=state)
+    assert scale_of_year(people.district, year) == story.SCALE

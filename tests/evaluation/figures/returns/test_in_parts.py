@@ -137,13 +137,15 @@ def test_a_part_that_adds_nothing_is_left_out_or_is_a_correction(people, year):
     key, choices = choices_of(again)
     save(client, again, **{key: KEEP})
     assert (choices, OfficeReturn.objects.count()) == ([KEEP, REPLACE], 2)
+    assert "没有新的内容可以合并" in again.text
 
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("listed")
 def test_parts_that_contradict_each_other_are_not_joined(people, year):
     one = Contents("青禾镇", year, levels=(LevelFigures("district", 6, 1),))
-    assert choices_of(drop(sign_in(people.superior), 青禾=one))[1] == [KEEP, REPLACE]
+    preview = drop(sign_in(people.superior), 青禾=one)
+    assert (choices_of(preview)[1], "两份对不上，不能合并" in preview.text) == ([KEEP, REPLACE], True)
 
 
 @pytest.mark.slow
@@ -151,3 +153,9 @@ def test_a_clerk_cannot_come_by_their_own_result_by_joining(people, year):
     store_return(sender=people.town, contents=replace(LIST, year=year), by=people.superior)
     herself = join(make_user("shiwanqing", "石晚晴"), people.district, Role.ORGANISER)
     assert choices_of(drop(sign_in(herself), 青禾=replace(TOTALS, year=year)))[1] == [KEEP, REPLACE]
+
+
+@pytest.mark.slow
+def test_parts_that_are_dropped_together_are_told_the_way_to_be_joined(people, year):
+    preview = drop(sign_in(people.superior), 名单=replace(LIST, year=year), 数字=replace(TOTALS, year=year))
+    assert "再单独上传另一份" in preview.text

@@ -78,6 +78,22 @@ def completed(later: Contents, earlier: Contents) -> Contents | None:
     )
 
 
+def left_the_list(later: Contents, earlier: Contents) -> list[NamedResult]:
+    """Return the rows of `earlier` whose level `later` has a list of, without them."""
+    levels = {row.level for row in later.named}
+    return [row for row in earlier.named if _overlaps(row.level, levels) and not any(map(row.may_be, later.named))]
+
+
+def without_rows(contents: Contents, rows: Collection[NamedResult]) -> Contents:
+    """Take the rows out, also of a level's figures if those only count its names."""
+    named = tuple(row for row in contents.named if row not in rows)
+    levels = (
+        _recounted(LevelFigures(row.level), LevelFigures(row.level), named) if _is_only_counted(row, contents) else row
+        for row in contents.levels
+    )
+    return replace(contents, named=named, levels=tuple(levels))
+
+
 def giving_way(later: Contents, earlier: Contents) -> Contents | None:
     """Return the part whose results are dropped, because one part has a total that may hold the other's.
 

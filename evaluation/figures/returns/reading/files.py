@@ -13,8 +13,8 @@ from documents.errors import Refusal
 from documents.extraction import unpack
 from documents.forms.limits import MAX_REQUEST
 from evaluation.figures.returns.checks import conflicts_in
-from evaluation.figures.returns.completing import completed, giving_way, lacking
-from evaluation.figures.returns.contents import Contents
+from evaluation.figures.returns.completing import completed, giving_way, lacking, left_the_list, without_rows
+from evaluation.figures.returns.contents import Contents, NamedResult
 from evaluation.figures.returns.errors import TooManyReturns
 from evaluation.figures.returns.reading.assembling import ReadFile, ReadReturn, read_returns
 from evaluation.figures.returns.reading.enclosures import enclosed, may_be_enclosure
@@ -157,12 +157,13 @@ class Batch:
         joined, of_joining = _joined(read, stored) if lost else (None, "")
         loses = _("Replacing loses what only the earlier return has: %s.") % "、".join(lost)
         reason = older + loses * bool(lost) + of_joining
-        before, choices = len(reading.findings.all), [*[_JOIN] * bool(joined), _KEEP, _REPLACE]
+        ways = {_JOIN: joined, **(_joined_by_list(read, stored) if lost else {})}
+        before, choices = len(reading.findings.all), [*(way for way in ways if ways[way]), _KEEP, _REPLACE]
         answer = ask(reading.findings, "older", read.contents.office, choices, at=(read.row, ""), reason=reason)
         read.findings += reading.findings.all[before:]
         read.if_joined = joined.contents if joined and answer is None else None
-        if joined and answer == _JOIN:
-            read.contents, read.reasons = joined.contents, joined.reasons
+        if chosen := ways.get(answer or ""):
+            read.contents, read.reasons = chosen.contents, chosen.reasons
         return answer == _KEEP
 
     def _answer(self, candidate: Candidate, office: str) -> str | None:
@@ -218,15 +219,23 @@ def _why_older(read: ReadReturn, stored: Stored) -> str:
     return reason % facts if read.contents in stored.replaced else ""
 
 
-def _joined(read: ReadReturn, stored: Stored) -> tuple[ReadReturn | None, str]:
+def _joined_by_list(read: ReadReturn, stored: Stored) -> dict[str, ReadReturn | None]:
+    """Return the answer that joins the two without those whom the new list lacks, and what it gives."""
+    gone = left_the_list(read.contents, stored.contents)
+    names = "、".join(dict.fromkeys(row.name for row in gone))
+    return {f"{_JOIN}，删去{names}": _joined(read, stored, gone)[0]} if gone else {}
+
+
+def _joined(read: ReadReturn, stored: Stored, gone: Sequence[NamedResult] = ()) -> tuple[ReadReturn | None, str]:
     """Return the two as one if they can be joined, and what the clerk should know of that."""
-    if not stored.may_be_read or (whole := completed(read.contents, stored.contents)) is None:
+    earlier = without_rows(stored.contents, gone) if gone else stored.contents
+    if not stored.may_be_read or (whole := completed(read.contents, earlier)) is None:
         return None, ""
     if whole == stored.contents:
-        return None, _("It has nothing new to join. To remove a name, open the earlier return and correct its totals.")
+        return None, _("All that this one says is saved already.")
     reasons, conflicts = {**stored.reasons, **read.reasons}, conflicts_in(whole)
     if unexplained := [each.sentence for each in conflicts if each.key not in reasons]:
-        return None, _("The two do not agree, so they cannot be joined. %s") % unexplained[0]
+        return None, _("The two do not agree: %s A return gives the whole year so far.") % unexplained[0]
     joined = replace(read, contents=whole, reasons={each.key: reasons[each.key] for each in conflicts})
     if (loser := giving_way(read.contents, stored.contents)) is read.contents:
         return joined, _("If both are joined, the earlier results count.")

@@ -137,7 +137,7 @@ def test_a_part_that_adds_nothing_is_left_out_or_is_a_correction(people, year):
     key, choices = choices_of(again)
     save(client, again, **{key: KEEP})
     assert (choices, OfficeReturn.objects.count()) == ([KEEP, REPLACE], 2)
-    assert "没有新的内容可以合并" in again.text
+    assert "内容都已保存过" in again.text
 
 
 @pytest.mark.slow
@@ -145,7 +145,7 @@ def test_a_part_that_adds_nothing_is_left_out_or_is_a_correction(people, year):
 def test_parts_that_contradict_each_other_are_not_joined(people, year):
     one = Contents("青禾镇", year, levels=(LevelFigures("district", 6, 1),))
     preview = drop(sign_in(people.superior), 青禾=one)
-    assert (choices_of(preview)[1], "两份对不上，不能合并" in preview.text) == ([KEEP, REPLACE], True)
+    assert (choices_of(preview)[1], "两份合在一起对不上" in preview.text) == ([KEEP, REPLACE], True)
 
 
 @pytest.mark.slow
@@ -159,3 +159,19 @@ def test_a_clerk_cannot_come_by_their_own_result_by_joining(people, year):
 def test_parts_that_are_dropped_together_are_told_the_way_to_be_joined(people, year):
     preview = drop(sign_in(people.superior), 名单=replace(LIST, year=year), 数字=replace(TOTALS, year=year))
     assert "再单独上传另一份" in preview.text
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("listed")
+def test_a_list_without_a_wrong_name_takes_that_one_out_and_keeps_the_others_results(people, year, seat):
+    client = sign_in(people.superior)
+    preview = drop(client, 青禾=replace(listing(named("石晚晴")), year=year))
+    key, choices = choices_of(preview)
+    assert choices == ["两份合并，删去闻书远", KEEP, REPLACE]
+    save(client, preview, **{key: choices[0]})
+    contents = current_returns(people.district, year).get().contents
+    assert ([(row.name, row.votes) for row in contents.named], contents.levels[0].reported) == (
+        [("石晚晴", votes(20))],
+        1,
+    )
+    assert reported_years([seat])[seat.pk] == {year}

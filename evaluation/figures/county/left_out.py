@@ -34,7 +34,9 @@ def _grounds_note(account: Account, *, with_names: bool = False) -> str:
         _("an earlier paper would give their results away: %s"): earlier,
     }
     why = join_clauses(words % count for words, count in reasons.items() if count)
-    said = [_("Why they are withheld: %s.") % why] if why else []
+    is_of_both = 0 < now.grades_left_out < withheld
+    lead = _("Why results or grades are withheld: %s.") if is_of_both else _("Why they are withheld: %s.")
+    said = [lead % why] if why else []
     totals = results_by_scale("", [now.contents]).values()
     graded = sum(count for total in totals for _grade, count in total.grades)
     if graded and (withheld or graded < sum(total.deputies or 0 for total in totals)):

@@ -62,7 +62,9 @@ class DeputyTerm:
 
     @property
     def times_reported(self) -> int:
-        return len(self.reported)
+        """One for each year, and more where a year that is filled in has reports at several offices."""
+        further = (len(told.elsewhere) + bool(told.result) - 1 for told in self.years.values() if told.elsewhere)
+        return len(self.reported) + sum(further)
 
     @property
     def order_by_year(self) -> dict[str, tuple[bool, str, float]]:

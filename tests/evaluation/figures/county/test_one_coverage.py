@@ -201,3 +201,10 @@ def test_the_page_of_a_return_says_when_its_total_tells_everybodys_grade(county,
     Result.objects.update(grade="")
     county.gets(people.town, LevelFigures("town", 9, 3, 3, 0, 3), unnamed=(total,))
     assert ("各人等次相同" in county.browser.get(reverse("own_return")).text) == tells
+
+
+def test_the_reasons_for_leaving_out_are_of_both_kinds_where_there_are_two(county, people):
+    in_part = UnnamedTotal(people.town.name, "town", 3, votes(20), grades=(("优秀", 2),))
+    county.gets(people.town, LevelFigures("town", 9, 3, 3, 0, 3), unnamed=(in_part,))
+    county.gets(people.neighbour, LevelFigures("town", 9, 2, 2, 0, 3), unnamed=(replace(in_part, deputies=2),))
+    assert "等次未计入。以上两种情形中，" in county.browser.get(reverse("subordinates")).text

@@ -320,9 +320,10 @@ def rest_of_roster(account: Account) -> dict[str, int]:
 
 
 def rest_of_roster_name(account: Account) -> str:
-    """They are “other” deputies only where some office's row has a number of its own."""
+    """They are “other” deputies only where the offices' rows count some of the deputies, and not all."""
     is_any_stated = any(figures_of_row(account, row).deputies for row in account.rows)
-    return str(REST_OF_ROSTER) if is_any_stated else _("By the roster, not divided by office")
+    are_others = is_any_stated and "deputies" in rest_of_roster(account)
+    return str(REST_OF_ROSTER) if are_others else _("By the roster, not divided by office")
 
 
 def offices_table(account: Account) -> Sheet:

@@ -208,3 +208,9 @@ def test_the_reasons_for_leaving_out_are_of_both_kinds_where_there_are_two(count
     county.gets(people.town, LevelFigures("town", 9, 3, 3, 0, 3), unnamed=(in_part,))
     county.gets(people.neighbour, LevelFigures("town", 9, 2, 2, 0, 3), unnamed=(replace(in_part, deputies=2),))
     assert "等次未计入。以上两种情形中，" in county.browser.get(reverse("subordinates")).text
+
+
+def test_reports_that_only_the_roster_knows_are_not_those_of_other_deputies(county, people):
+    for town, heard in ((people.town, 3), (people.neighbour, 4)):
+        county.gets(town, LevelFigures("district", 6, 1, 1, 0, 1), names=(heard,))
+    assert offices_table(county.account).rows[-2][0] == "按名册计（未分单位）"

@@ -341,6 +341,9 @@ def test_an_item_whose_remark_was_set_aside_says_so_and_ends_without_a_second_re
 def test_a_listed_problem_that_turns_out_to_be_praise_is_pointed_out(town, source):
     town.sheet((TANG, ROAD, "问题", source)).press()
     raised = town.raised()[0]
-    measure(town, ROAD, None, raised.origin)
+    item = measure(town, ROAD, None, raised.origin)
     saved = town.sheet().enter(f"row{raised.key}-nature", "表扬").press()
-    assert "已不是问题，但仍在整改清单中" in saved.client.get(saved.response.url).text
+    said = saved.client.get(saved.response.url).text.partition("已不是问题，但仍在整改清单中")[2][:80]
+    page = saved.client.get(reverse("item", args=[item.code])).text
+    assert ("“录入有误？”中将其移出清单或删除" in said, "录入有误？" in page) == (True, True)
+    assert any(reverse(way, args=[item.code]) in page for way in ("unlist_item", "delete_item"))

@@ -98,8 +98,11 @@ def giving_way(later: Contents, earlier: Contents) -> Contents | None:
     """Return the part whose results are dropped, because one part has a total that may hold the other's.
 
     Those of more deputies count; of as many, the later ones, unless they only add the earlier ones up.
+    A later part that withholds more always counts: it does not say whose results it withholds.
     """
     now, before = _beside(later, earlier), _beside(earlier, later)
+    if _withheld(now) > _withheld(before):
+        return earlier
     rated = [row for row in before if isinstance(row, NamedResult)]
     corrects_by_name = all(isinstance(row, NamedResult) and any(map(row.may_be, rated)) for row in now)
     if corrects_by_name or all(isinstance(row, NamedResult) for row in (*now, *before)):
@@ -125,6 +128,10 @@ def _beside(contents: Contents, other: Contents) -> list[_Result]:
 
 def _size(results: Sequence[_Result]) -> int:
     return sum((row.deputies or 1) if isinstance(row, UnnamedTotal) else 1 for row in results)
+
+
+def _withheld(results: Sequence[_Result]) -> int:
+    return _size([row for row in results if isinstance(row, UnnamedTotal) and row.is_withheld])
 
 
 def _without(contents: Contents, results: Sequence[_Result]) -> Contents:
@@ -160,9 +167,10 @@ def _by_person(later: Sequence[NamedResult], earlier: Sequence[NamedResult]) -> 
 
 
 def _row_completed(row: NamedResult, before: NamedResult) -> NamedResult:
-    """A result is taken whole from one row, unless both have the same votes."""
+    """A result that differs, in its votes or else in its grade, is taken whole from the later row."""
     kept = [field.name for field in fields(row)]
-    if row.votes and before.votes and row.votes != before.votes:
+    now, then = (row.votes, before.votes) if row.votes else (row.grade, before.grade)
+    if now and then and now != then:
         kept = ["level", *_DETAILS]
     return replace(row, **{name: getattr(before, name) for name in kept if getattr(row, name) in {None, "", ()}})
 

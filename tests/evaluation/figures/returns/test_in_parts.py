@@ -86,6 +86,29 @@ def test_a_total_stays_beside_the_names_of_fewer_than_it_holds():
     assert (giving_way(one, TOTALS), completed(one, TOTALS)) == (one, replace(TOTALS, named=(named("石晚晴"),)))
 
 
+@pytest.mark.parametrize("deputies", [1, 2, None])
+@pytest.mark.parametrize("earlier", [LIST, TOTALS], ids=["list", "totals"])
+def test_no_earlier_result_stays_where_a_later_part_withholds_more(earlier, deputies):
+    withheld = UnnamedTotal("青禾镇人大", "district", deputies, is_withheld=True)
+    later = replace(TOTALS, unnamed=(withheld,))
+    whole = completed(later, earlier)
+    assert (giving_way(later, earlier), whole.unnamed) == (earlier, (withheld,))
+    assert whole.named == tuple(named(row.name) for row in earlier.named)
+
+
+def test_a_part_that_repeats_what_is_withheld_takes_no_result_away():
+    withheld = UnnamedTotal("青禾镇人大", "district", 1, is_withheld=True)
+    earlier = replace(LIST, unnamed=(withheld,))
+    whole = completed(replace(TOTALS, unnamed=(withheld,)), earlier)
+    assert (whole.named, whole.unnamed) == (earlier.named, earlier.unnamed)
+
+
+def test_another_grade_does_not_keep_the_votes_that_gave_the_old_one():
+    earlier = listing(replace(LIST.named[0], grade="满意"))
+    corrected, same = (listing(replace(named("石晚晴"), grade=grade)) for grade in ("不满意", "满意"))
+    assert (completed(corrected, earlier), completed(same, earlier)) == (corrected, earlier)
+
+
 def test_the_list_of_one_level_leaves_the_other_level_as_it_was():
     of_town = replace(LIST, levels=(LevelFigures("town", reported=1),), named=(named("岑雨禾", "town", votes(9)),))
     whole = completed(of_town, TOTALS)

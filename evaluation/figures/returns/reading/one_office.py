@@ -62,6 +62,7 @@ class OfficeRows:
             LevelFigures(level, **{key: figures.get((level, key)) for key in _OF_LEVEL})  # type: ignore[arg-type]  # stated figures
             for level in dict.fromkeys(level for level, key in figures if key in _OF_LEVEL)
         ]
+        unnamed = tuple(_with_withheld_counted(Contents(office, year, None, None, tuple(levels), results, unnamed)))
         contents = Contents(
             office, year, meetings=figures.get(("", "meetings")), voters=voters,
             levels=tuple(levels) or _counted(results, unnamed), named=results,
@@ -258,6 +259,28 @@ class OfficeRows:
             if (added := sum(dict(each.votes).get(grade, 0) for each in listed)) != stated:
                 reason = _("The figures add up to %(added)s, but the total says %(stated)s. Check them on the sheet.")
                 self._findings.error("refused", row.row, grade, reason=reason % {"added": added, "stated": stated})
+
+
+def _with_withheld_counted(contents: Contents) -> Iterator[UnnamedTotal]:
+    """不予公开 without a number stands for all who reported and are in no other result."""
+    for total in contents.unnamed:
+        named = [row for row in contents.named if _is_beside(row, total)]
+        others = [row for row in contents.unnamed if row is not total and _is_beside(row, total)]
+        if total.deputies or not total.is_withheld or not all(row.deputies for row in others):
+            yield total
+            continue
+        levels = [row for row in contents.levels if total.office == contents.office and total.level in {"", row.level}]
+        reported = max(checks.persons_in(named), sum(row.reported or 0 for row in levels))
+        rated = checks.persons_in([row for row in named if row.votes or row.grade])
+        rest = reported - rated - sum(row.deputies or 0 for row in others)
+        if rest > 0:
+            yield replace(total, deputies=rest)
+        elif not any(row.is_withheld for row in others):
+            yield total
+
+
+def _is_beside(row: NamedResult | UnnamedTotal, total: UnnamedTotal) -> bool:
+    return row.office == total.office and (row.level == total.level or not (row.level and total.level))
 
 
 def _at_level(contents: Contents, level: str) -> Contents:

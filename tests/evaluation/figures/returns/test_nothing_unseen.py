@@ -127,6 +127,24 @@ def test_votes_beside_the_word_withheld_are_not_taken():
     assert sum(row.reported for row in contents.levels) == 2
 
 
+@pytest.mark.parametrize(
+    ("remarks", "figures", "withheld"),
+    [
+        (["", "", ""], [], [3]),
+        (["不予公开"] * 3, [], [3]),
+        (["不予公开", "", ""], [], [2, 1]),
+        ([], [LEVELS, ["乡镇级", 9, 4]], [4]),
+    ],
+)
+def test_a_mark_of_withholding_without_a_number_stands_for_all_who_have_no_result(remarks, figures, withheld):
+    names = [[name, "乡镇级", remark] for name, remark in zip(["唐小溪", "石晚晴", "闻书远"], remarks, strict=False)]
+    listed = [["姓名", "代表层级", "备注"], *names] if names else []
+    rows = [TITLE, *figures, *listed, [*UNNAMED, "备注"], ["乡镇级", "", "", "", "", "不予公开"]]
+    contents = good(batch_of(xlsx(rows)))[QINGHE]
+    assert [total.deputies for total in contents.unnamed if total.is_withheld] == withheld
+    assert sum(row.reported for row in contents.levels) == sum(withheld)
+
+
 def test_votes_given_in_both_parts_stop_and_can_be_counted_once():
     data = xlsx([TITLE, LEVELS, ["不分层级", 15, 2], HEADER, *ROWS, UNNAMED, ["", 2, 33, 6, 1]])
     rated, repeated = findings_of(batch_of(data).readings[0])

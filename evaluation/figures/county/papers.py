@@ -21,6 +21,7 @@ from evaluation.figures.county.adding import (
     withheld_in,
 )
 from evaluation.figures.county.tables import (
+    REST_OF_ROSTER,
     Figures,
     coverage_notes,
     figures_by_level,
@@ -28,7 +29,6 @@ from evaluation.figures.county.tables import (
     gaps_in,
     offices_under_share,
     rest_of_roster,
-    rest_of_roster_name,
     total_of,
 )
 from evaluation.figures.returns.contents import UnnamedTotal
@@ -60,7 +60,7 @@ def report_of(account: Account) -> CountyReport:
     with in_chinese():
         figures = _year_sum(account, by_office)
         rest = {key: str(count) for key, count in rest_of_roster(account).items()}
-        of_roster = [OfficeFiguresRow(office=rest_of_roster_name(account), **rest)] if rest else []
+        of_roster = [OfficeFiguresRow(office=str(REST_OF_ROSTER), **rest)] if rest else []
         rows = (
             _row(name + "（未报送）" * (not row.contents), figures_of_row(account, row))
             for name, row in zip(names, account.rows, strict=True)

@@ -44,7 +44,7 @@ from evaluation.plan.ballots.share_words import share_words
 from evaluation.roster.lower_offices import place_of
 from evaluation.roster.states import Level
 
-REST_OF_ROSTER = gettext_lazy("Other deputies on the roster")
+REST_OF_ROSTER = gettext_lazy("By the roster, not divided by office")
 _OF_TERM = frozenset({"in_term", "coverage"})
 
 
@@ -319,13 +319,6 @@ def rest_of_roster(account: Account) -> dict[str, int]:
     return {key: count for key, count in rest.items() if count > 0}
 
 
-def rest_of_roster_name(account: Account) -> str:
-    """They are “other” deputies only where the offices' rows count some of the deputies, and not all."""
-    is_any_stated = any(figures_of_row(account, row).deputies for row in account.rows)
-    are_others = is_any_stated and "deputies" in rest_of_roster(account)
-    return str(REST_OF_ROSTER) if are_others else _("By the roster, not divided by office")
-
-
 def offices_table(account: Account) -> Sheet:
     """A row for each of `account.rows`, one for `rest_of_roster`, then their sum."""
 
@@ -349,7 +342,7 @@ def offices_table(account: Account) -> Sheet:
         for row in account.rows
     ]
     if rest := rest_of_roster(account):
-        rows.append([rest_of_roster_name(account), "", *cells(replace(figures_of([]), **rest))])  # type: ignore[arg-type]  # counts
+        rows.append([str(REST_OF_ROSTER), "", *cells(replace(figures_of([]), **rest))])  # type: ignore[arg-type]  # counts
     counts = {"received": len(account.lower) - len(account.missing), "of": len(account.lower)}
     total: list[Value] = [_("Total"), _("%(received)s of %(of)s received") % counts, *cells(total_of(account))]
     return Sheet(_("By office"), heading, [*rows, total])

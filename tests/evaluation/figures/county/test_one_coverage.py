@@ -120,7 +120,7 @@ def test_the_reason_for_withholding_is_the_earlier_download(county, people):
 def test_the_roster_is_not_called_the_rest_where_no_office_states_its_deputies(county, people):
     county.gets(people.town, LevelFigures("district", reported=2), names=(3, 4))
     assert offices_table(county.account).rows[-2][:5:4] == ["按名册计（未分单位）", 12]
-    assert "名册中其余代表" not in words_in(county.browser.get(reverse("county_report")))
+    assert "按名册计（未分单位）" in words_in(county.browser.get(reverse("county_report")))
 
 
 def test_the_plan_that_was_sent_down_gives_the_least_share_and_a_meetings_rules(county, people):

@@ -62,7 +62,7 @@ def test_a_towns_only_result_is_in_no_row_and_no_total(people, year, results):
     start = rows.index(["优秀、称职"])
     assert [row[:4] for row in rows[start + 2 : start + 4]] == [["青禾镇", 3, 21, 7], ["合计", 3, 21, 7]]
     assert rows[start + 4] == [
-        "注：测评结果各行及合计均不含结果不予公开的1名代表。其中，同一单位同类代表不足三人的1名。"
+        "注：测评结果各行及合计均不含结果不予公开的1名代表。其中，同一单位可合并统计的结果不足三人的1名。"
     ]
     assert ["白石镇", 1] in rows
     assert "均不含结果不予公开的1名代表" in county.get(reverse("subordinates")).text

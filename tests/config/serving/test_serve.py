@@ -23,6 +23,7 @@ from config.management.commands.prepare_site import (
     _may_take_demo_data,
     refuse_data_of_a_trial_version,
 )
+from config.serving.markers import running_address
 from config.serving.programs import Web
 from config.serving.supervisor import Process, Supervisor
 from evaluation.roster.models import Congress
@@ -128,6 +129,7 @@ def test_serves_alone_and_stops_at_ctrl_c(data: Path, sites: list[Site], setting
     with pytest.raises(CommandError, match="Another copy already runs"):
         call_command("serve", port=free_port())
 
+    wait_until(lambda: running_address(data))  # it greets once it has seen the port answer, which may be after us
     site.process.send_signal(signal.SIGINT)
     assert f"http://127.0.0.1:{site.port}" in site.rest()
     assert site.process.returncode == 0

@@ -343,7 +343,8 @@ def test_a_listed_problem_that_turns_out_to_be_praise_is_pointed_out(town, sourc
     raised = town.raised()[0]
     item = measure(town, ROAD, None, raised.origin)
     saved = town.sheet().enter(f"row{raised.key}-nature", "表扬").press()
-    said = saved.client.get(saved.response.url).text.partition("已不是问题，但仍在整改清单中")[2][:80]
-    page = saved.client.get(reverse("item", args=[item.code])).text
-    assert ("“录入有误？”中将其移出清单或删除" in said, "录入有误？" in page) == (True, True)
+    said = saved.client.get(saved.response.url).text.partition("已不是问题，但仍在整改清单中")[2][:160]
+    address = reverse("item", args=[item.code])
+    page = saved.client.get(address).text
+    assert (f'<a href="{address}">打开该整改事项，在“录入有误？”中' in said, "录入有误？" in page) == (True, True)
     assert any(reverse(way, args=[item.code]) in page for way in ("unlist_item", "delete_item"))

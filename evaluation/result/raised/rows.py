@@ -93,8 +93,8 @@ def present_words(origin: Origin) -> str:
     return origin.wording or origin.text if isinstance(origin, Remark) else origin.text
 
 
-def _is_listed(origin: Origin) -> bool:
-    return any(item.is_open for item in origin.items.all())
+def _listed_as(origin: Origin) -> list[str]:
+    return [item.code for item in origin.items.all() if item.is_open]
 
 
 class OpinionSheetRow(SheetRow):
@@ -254,9 +254,9 @@ class OpinionSheetRow(SheetRow):
             self._correct(origin, by)
             settle(assessment=about, origin=origin, settlement=settlement, by=by)
             if settlement.state in {REFERRED, SET_ASIDE}:
-                self.sheet.still_listed += _is_listed(origin)
-            elif self.item.is_problem and settlement.nature in {Nature.PRAISE, Nature.OTHER} and _is_listed(origin):
-                self.sheet.no_longer_problems.append(settlement.wording or typed["text"])
+                self.sheet.still_listed += bool(_listed_as(origin))
+            elif self.item.is_problem and settlement.nature in {Nature.PRAISE, Nature.OTHER}:
+                self.sheet.no_longer_problems |= dict.fromkeys(_listed_as(origin), settlement.wording or typed["text"])
         else:
             self._add(typed, settlement, by)
             for part in typed["parts"]:

@@ -74,7 +74,7 @@ class OpinionSheet(Sheet):
         self.released = self.left_waiting = 0
         self.taken_as: dict[Nature, list[str]] = defaultdict(list)
         self.still_listed = 0  # things that were referred or set aside, and have an open item
-        self.no_longer_problems: list[str] = []  # that have one too
+        self.no_longer_problems: dict[str, str] = {}  # that have one too: their words, by its code
         super().__init__(request, plan, self.shown)
 
     def _stored(self, by: Membership) -> Iterator[Raised]:

@@ -3,6 +3,8 @@
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.html import format_html
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
@@ -33,9 +35,10 @@ def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
         for nature, texts in sheet.taken_as.items():
             said = _("Without a kind, so released as “%(nature)s”. Check these (%(count)s): %(named)s")
             messages.warning(request, said % {"nature": nature.label, "count": len(texts), "named": _quoted(texts)})
-        if sheet.no_longer_problems:
-            said = _("No longer a problem, but still on the rectification list and in papers: %s. Take it off there.")
-            messages.warning(request, said % _quoted(sheet.no_longer_problems))
+        for item_code, text in sheet.no_longer_problems.items():
+            said = _("No longer a problem, but still on the rectification list and in papers: %s.") % _quoted([text])
+            link = reverse("item", args=[item_code]), _("Open the item and take it off")
+            messages.warning(request, format_html('{} <a href="{}">{}</a>', said, *link))
         if sheet.still_listed:
             said = _(
                 "Referred or set aside, but still on the rectification list: %(count)s. "

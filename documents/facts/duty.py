@@ -171,7 +171,8 @@ class TermSheet(Paper):
     @property
     def note(self) -> Annotated[str, P("本表注释", "what the table's marks mean")]:
         has_mark = any(FROM_A_LIST in cell for row in self.rows for cell in row.cells)
-        return "注：“—”表示当年没有述职记录。" + f"标“{FROM_A_LIST}”的据历年述职登记表。" * has_mark
+        internal = "本表供内部掌握，未经公布的个人结果不对外公开。"
+        return f"注：{internal}“—”表示当年没有述职记录。" + f"标“{FROM_A_LIST}”的据历年述职登记表。" * has_mark
 
     @property
     def not_covered(self) -> Annotated[int, P("本届未述职人数", "how many serving deputies have not reported")]:

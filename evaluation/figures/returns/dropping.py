@@ -14,6 +14,7 @@ from django.utils.translation import gettext as _
 
 from documents.characters import one_line, printable
 from evaluation.figures.returns.actions import store_return
+from evaluation.figures.returns.adding import in_words
 from evaluation.figures.returns.checks import grades_against, with_reasons
 from evaluation.figures.returns.contents import Contents
 from evaluation.figures.returns.models import OfficeReturn, ReturnFile
@@ -21,7 +22,16 @@ from evaluation.figures.returns.own_deputies import rows_about
 from evaluation.figures.returns.presenters import ShownPart, shown_parts
 from evaluation.figures.returns.queries import lower_offices, plan_sent_down
 from evaluation.figures.returns.reading.assembling import ReadFile
-from evaluation.figures.returns.reading.files import CHOSEN, Batch, Candidate, Dropped, Stored, findings_of, unpacked
+from evaluation.figures.returns.reading.files import (
+    ALL_ADDED,
+    CHOSEN,
+    Batch,
+    Candidate,
+    Dropped,
+    Stored,
+    findings_of,
+    unpacked,
+)
 from evaluation.figures.returns.reading.offices import Offices
 from evaluation.figures.returns.reading.parts import row_in_words
 from evaluation.figures.returns.reading.tables import VOTES
@@ -295,14 +305,19 @@ class Preview:
 
     @cached_property
     def choices_between_returns(self) -> list[FileQuestion]:
+        how_to_join = _("To join two, save one and then upload the other alone.")
         return [
             FileQuestion(
                 f"counts/{office}",
-                _("Which return of %s counts?") % office + _("To join two, save one and then upload the other alone."),
-                [(self._key(rival), self._with_day(rival)) for rival in rivals],
+                _("Which return of %s counts?") % office + how_to_join * (office not in self._batch.sums),
+                [*self._as_sum(office), *((self._key(rival), self._with_day(rival)) for rival in rivals)],
             )
             for office, rivals in self._batch.rivals.items()
         ]
+
+    def _as_sum(self, office: str) -> list[tuple[str, str]]:
+        whole = self._batch.sums.get(office)
+        return [(ALL_ADDED, _("One for each meeting: add them up (%s)") % in_words(whole))] if whole else []
 
     def _with_day(self, candidate: Candidate) -> str:
         place, day = self._batch.place(candidate.file, candidate.read.row), candidate.read.filled_on
@@ -322,7 +337,7 @@ class Preview:
             if owner == "counts":
                 chosen, _slash, row = answer.partition("/")
                 for key, own in answers.items():
-                    own[CHOSEN + about] = row if key == chosen else ""
+                    own[CHOSEN + about] = row if key == chosen else ALL_ADDED * (answer == ALL_ADDED)
             else:
                 answers[owner][about] = printable(answer)
         changed = [file for file in self.files if answers[str(file.pk)]]

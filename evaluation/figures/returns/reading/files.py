@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from documents.errors import Refusal
 from documents.extraction import unpack
 from documents.forms.limits import MAX_REQUEST
+from evaluation.figures.returns.adding import added, in_words, may_be_another_meeting
 from evaluation.figures.returns.checks import conflicts_in
 from evaluation.figures.returns.completing import completed, giving_way, lacking, left_the_list, without_rows
 from evaluation.figures.returns.contents import Contents, NamedResult
@@ -29,8 +30,9 @@ from evaluation.table_reader.rows import SHEET
 from evaluation.table_reader.sheets import MOST_LINES, Sheet, UnreadableFile, open_files
 
 MOST_FILES = 500
-_JOIN, _KEEP, _REPLACE = "两份合并", "保留原来的", "以这一份替换"
+_ADD, _JOIN, _KEEP, _REPLACE = "另一次评议会，两份相加", "两份合并", "保留原来的", "以这一份替换"
 CHOSEN = "value:counts:"  # and an office: among a file's answers, the row of the return that counts, or nothing
+ALL_ADDED = "+"  # in the place of that row: each is of another meeting
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,6 +84,7 @@ def unpacked(uploads: Sequence[tuple[str, bytes]]) -> list[Dropped]:
 class Batch:
     """`good` are the returns that can be saved. `rivals`: office → its differing returns, until one is chosen.
 
+    `sums`: office → its rivals added up, where each may be of another meeting.
     `enclosures`: a file that is no return → the office with whose return it is kept. `stored`: by office.
     """
 
@@ -95,14 +98,21 @@ class Batch:
         self._find_enclosures(opened, offices)
         self.good: list[Candidate] = []
         self.rivals: dict[str, list[Candidate]] = {}
+        self.sums: dict[str, Contents] = {}
         by_office: dict[tuple[str, int], list[Candidate]] = defaultdict(list)
         for number, reading in enumerate(self.readings):
             for read in reading.returns:
                 by_office[read.contents.office, read.contents.year].append(Candidate(number, read))
         for (office, _year), candidates in by_office.items():
-            standing = [each for each in candidates if self._answer(each, office) in {None, str(each.read.row)}]
+            standing = [
+                each for each in candidates if self._answer(each, office) in {None, ALL_ADDED, str(each.read.row)}
+            ]
             best_last = sorted(standing, key=lambda each: (self.readings[each.file].is_good(each.read), -each.file))
             differing = sorted({each.read.contents: each for each in best_last}.values(), key=standing.index)
+            if whole := self._sum_of(differing):
+                self.sums[office] = whole.contents
+                if all(self._answer(each, office) == ALL_ADDED for each in differing):
+                    standing = differing = [self._holding(whole, differing)]
             if len(differing) > 1 and office and (office in offices or not offices.names):
                 self.rivals[office] = differing
                 self._name_rivals(office, differing)
@@ -115,6 +125,25 @@ class Batch:
             for each in candidates:
                 if each not in standing:
                     self.readings[each.file].returns.remove(each.read)
+
+    def _sum_of(self, rivals: Sequence[Candidate]) -> ReadReturn | None:
+        if len(rivals) <= 1 or not all(self.readings[each.file].is_good(each.read) for each in rivals):
+            return None
+        whole: ReadReturn | None = rivals[0].read
+        for each in rivals[1:]:
+            whole = whole and _explained(each.read, added(whole.contents, each.read.contents), whole.reasons)
+        return whole
+
+    def _holding(self, whole: ReadReturn, parts: Sequence[Candidate]) -> Candidate:
+        """Return the last part, now with the figures of all. The files of the others are kept with it."""
+        *others, last = parts
+        last.read.contents, last.read.reasons, office = whole.contents, whole.reasons, whole.contents.office
+        for each in others:
+            if each.file != last.file and all(
+                read.contents.office == office for read in self.readings[each.file].returns
+            ):
+                self.enclosures[each.file] = office
+        return last
 
     def _find_enclosures(self, opened: Sequence[list[Sheet] | UnreadableFile], offices: Offices) -> None:
         """A summary with figures is a return as long as no other file has one of its office."""
@@ -144,7 +173,7 @@ class Batch:
     def _is_kept_out(self, candidate: Candidate) -> bool:
         """Whether the return that counts is to stay, if it is newer or says more. Until that is said, an error.
 
-        Where the answer is to join the two, the candidate then holds both.
+        Where the answer is to join or add the two, the candidate then holds both.
         """
         read, reading = candidate.read, self.readings[candidate.file]
         stored = self._stored.get(read.contents.office)
@@ -152,12 +181,17 @@ class Batch:
             return False
         older = _why_older(read, stored)
         lost = lacking(read.contents, stored.contents) if reading.is_good(read) else []
-        if not (older or lost):
+        summed = _added(read, stored) if reading.is_good(read) else None
+        if not (older or lost or (summed and may_be_another_meeting(read.contents, stored.contents))):
             return False
         joined, of_joining = _joined(read, stored) if lost else (None, "")
         loses = _("Replacing loses what only the earlier return has: %s.") % "、".join(lost)
-        reason = older + loses * bool(lost) + of_joining
-        ways = {_JOIN: joined, **(_joined_by_list(read, stored) if lost else {})}
+        reason = older + loses * bool(lost) + of_joining * bool(joined or not summed)
+        if summed:
+            reason += _("If this is another meeting than the one saved, the two add up to: %s.") % in_words(
+                summed.contents
+            )
+        ways = {_ADD: summed, _JOIN: joined, **(_joined_by_list(read, stored) if lost and not summed else {})}
         before, choices = len(reading.findings.all), [*(way for way in ways if ways[way]), _KEEP, _REPLACE]
         answer = ask(reading.findings, "older", read.contents.office, choices, at=(read.row, ""), reason=reason)
         read.findings += reading.findings.all[before:]
@@ -219,6 +253,24 @@ def _why_older(read: ReadReturn, stored: Stored) -> str:
     return reason % facts if read.contents in stored.replaced else ""
 
 
+def _added(read: ReadReturn, stored: Stored) -> ReadReturn | None:
+    """Return the sum of the two, unless the stored one holds this meeting already."""
+    saved = [*stored.replaced, stored.contents]
+    was_first = read.contents in saved and (stored.contents.meetings or 0) > (read.contents.meetings or 0)
+    was_added = any(added(before, read.contents) in saved for before in saved)
+    if was_first or was_added or not stored.may_be_read or completed(read.contents, stored.contents) == stored.contents:
+        return None
+    return _explained(read, added(stored.contents, read.contents), stored.reasons)
+
+
+def _explained(read: ReadReturn, whole: Contents | None, earlier_reasons: Mapping[str, str]) -> ReadReturn | None:
+    """Return `read` with these contents, if each of their conflicts has a reason."""
+    reasons, keys = {**earlier_reasons, **read.reasons}, [each.key for each in conflicts_in(whole)] if whole else []
+    if whole is None or not reasons.keys() >= set(keys):
+        return None
+    return replace(read, contents=whole, reasons={key: reasons[key] for key in keys})
+
+
 def _joined_by_list(read: ReadReturn, stored: Stored) -> dict[str, ReadReturn | None]:
     """Return the answer that joins the two without those whom the new list lacks, and what it gives."""
     gone = left_the_list(read.contents, stored.contents)
@@ -233,10 +285,9 @@ def _joined(read: ReadReturn, stored: Stored, gone: Sequence[NamedResult] = ()) 
         return None, ""
     if whole == stored.contents:
         return None, _("All that this one says is saved already.")
-    reasons, conflicts = {**stored.reasons, **read.reasons}, conflicts_in(whole)
-    if unexplained := [each.sentence for each in conflicts if each.key not in reasons]:
-        return None, _("The two do not agree: %s A return gives the whole year so far.") % unexplained[0]
-    joined = replace(read, contents=whole, reasons={each.key: reasons[each.key] for each in conflicts})
+    if (joined := _explained(read, whole, stored.reasons)) is None:
+        conflict = next(each for each in conflicts_in(whole) if each.key not in {*stored.reasons, *read.reasons})
+        return None, _("The two do not agree: %s A return gives the whole year so far.") % conflict.sentence
     if (loser := giving_way(read.contents, stored.contents)) is read.contents:
         return joined, _("If both are joined, the earlier results count.")
     return joined, _("If both are joined, the results in this one count.") if loser else ""

@@ -1,4 +1,4 @@
-"""Whether an opinion only praises, or names a problem. Pure; it only proposes."""
+"""Whether an opinion only praises. Pure; it only proposes a topic."""
 
 import re
 from collections.abc import Collection
@@ -32,7 +32,6 @@ _TROUBLE = re.compile(
     "不(?![错少用再怕愁辞]|容易)|没(?![有得话]?(?:架子|说))|(?<!解)难(?!户|群众|家庭|老人|学生|职工|党员)|"
     "[坏差缺慢脏乱堵臭浑漏烂贵吵坑拖欠又]|[还仍][是有]"
 )
-_DEED_OR_QUESTION = re.compile("帮|看望|慰问|关心|常[来到](?!处)|怎么办")
 _PAST = re.compile("(?<![比和跟])(?:以前|过去|原来|原先|从前|之前)")
 
 
@@ -60,13 +59,6 @@ def only_praises(text: str, kind_words: Collection[Span], matters: Collection[Sp
             complains |= bool(_COMPLAINT.search(text, settled, inside.stop))
             complains |= has_matter and bool(_TROUBLE.search(text, praised, inside.stop))
     return praises and not complains
-
-
-def names_problem(text: str, *, has_matter: bool) -> bool:
-    """Return whether the text wishes or complains, or names a matter otherwise than in a good deed or a question."""
-    if any(words.search(text) for words in (_WISH, _COMPLAINT, _TROUBLE)):
-        return True
-    return has_matter and not _DEED_OR_QUESTION.search(text)
 
 
 def _meant(text: str, spans: Collection[Span]) -> list[Span]:

@@ -20,10 +20,9 @@ from evaluation.opinion.collation.form import fingerprint
 from evaluation.opinion.collation.page import WHY_MARKED
 from evaluation.opinion.marking import Marking
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.rules import LONGEST, LONGEST_CELL, says_nothing
+from evaluation.opinion.rules import LONGEST, LONGEST_CELL
 from evaluation.opinion.sheets.columns import CHANNELS, NATURE, OPINIONS
 from evaluation.opinion.states import DECIDED, NATURE_WORDS, Channel, Nature
-from evaluation.opinion.topics.praise import names_problem
 from evaluation.plan.models import Assessment
 from evaluation.plan.queries import rules_of
 from evaluation.plan.sheets.cells import ChoiceCell, DayCell, SubjectCell, TextCell
@@ -136,8 +135,7 @@ class OpinionSheetRow(SheetRow):
         if raised.state == WAITING:
             self.fields["outcome"].widget.attrs["placeholder"] = WAITING.label
         if raised.nature not in DECIDED:
-            proposal = self._proposed_nature(text)
-            self.fields["nature"].widget.attrs["placeholder"] = _("Proposed: %(nature)s") % {"nature": proposal.label}
+            self.fields["nature"].widget.attrs["placeholder"] = Nature.UNDECIDED.label
         raw_words = origin.text if isinstance(origin, Remark) else origin.own_words
         stored = {"raw_words": raw_words if raw_words != text else "", "title": raised.wording != text and raised.title}
         if raised.state == WAITING or self._marking:
@@ -165,15 +163,6 @@ class OpinionSheetRow(SheetRow):
             self.show(channel=SOURCES[self.initial["channel"]])
         self.initial.update(own)
         self.show(**{name: "" for name in ("day", "place", "speaker", "answer") if name not in own})
-
-    def _proposed_nature(self, text: str) -> Nature:
-        """Return what an empty cell stands for, whatever the source."""
-        if says_nothing(text):
-            return Nature.OTHER
-        topic = self.sheet.topics.topic_of(text)
-        if topic and topic.is_praise:
-            return Nature.PRAISE
-        return Nature.PROBLEM if names_problem(text, has_matter=bool(topic)) else Nature.OTHER
 
     @cached_property
     def _marking(self) -> Marking | None:
@@ -232,12 +221,9 @@ class OpinionSheetRow(SheetRow):
             self.add_error("text", _("This is too long. The most is %(longest)s characters.") % {"longest": longest})
 
     def _settlement(self) -> Settlement:
-        """A stored row that was read takes the proposed nature, and so does any that was said in the hall."""
+        """Without a nature it waits: only the office can tell praise from a problem."""
         typed = self.cleaned_data
-        state = RaisedState(typed.get("outcome") or PASSED_ON)
-        is_confirmed = "passes_all" in self.data or typed.get("outcome") == PASSED_ON or typed.get("wording")
-        is_read = typed.get("channel") in IN_THE_HALL or (self.item and is_confirmed)
-        nature = typed["nature"] or (self._proposed_nature(typed["text"]) if is_read and state == PASSED_ON else "")
+        state, nature = RaisedState(typed.get("outcome") or PASSED_ON), typed["nature"]
         if state == PASSED_ON and (typed.get("is_held") or not nature):
             state = WAITING
         is_retyped = self.item and "text" in self.changed_data and not typed.get("is_held")
@@ -261,8 +247,6 @@ class OpinionSheetRow(SheetRow):
             self._add(typed, settlement, by)
             for part in typed["parts"]:
                 self._add(typed | {"text": part}, Settlement(WAITING), by)
-        if settlement.state == PASSED_ON and not typed["nature"]:
-            self.sheet.taken_as[Nature(settlement.nature)].append(settlement.wording or typed["text"])
         self.sheet.released += settlement.state == PASSED_ON and not (self.item and self.item.is_passed_on)
         self.sheet.left_waiting += (settlement.state == WAITING) + len(typed["parts"])
 

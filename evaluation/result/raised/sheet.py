@@ -16,9 +16,8 @@ from evaluation.opinion.actions import release_opinions
 from evaluation.opinion.closing import close_all
 from evaluation.opinion.marking import Marker, markers_of
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.queries import collectable, read_by, reviewed_by, topics_of_office, within_reach
-from evaluation.opinion.states import Channel, Nature
-from evaluation.opinion.topics.proposing import TopicList
+from evaluation.opinion.queries import collectable, read_by, reviewed_by, within_reach
+from evaluation.opinion.states import DECIDED, Channel
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of
 from evaluation.plan.sheets.forms import Sheet
@@ -40,16 +39,14 @@ class OpinionSheet(Sheet):
     """The office has a row for each thing that was raised; anybody else for each that they typed.
 
     `?about=` narrows it to one deputy, and `?source=` names the source of new rows.
-    `released` and `left_waiting` count what `save` did; `taken_as` has the blanks, by the nature that they got.
+    `released` and `left_waiting` count what `save` did.
     """
 
     row_class = OpinionSheetRow
     use_required_attribute = False
     channel = forms.ChoiceField(label=_("Source"))
     place = forms.CharField(label=_("Place"), required=False, max_length=80)
-    passes_all = forms.BooleanField(
-        label=_("I have read all that waits: pass it on. An empty kind is taken as proposed"), required=False
-    )
+    passes_all = forms.BooleanField(label=_("I have read all that waits: pass on what has a kind"), required=False)
     closes = forms.BooleanField(label=_("These are all: close the collection, and its posters"), required=False)
     closed_on = DayField(
         label=_("Collection ended on"), required=False, help_text=_("Leave empty for the day of the last opinion.")
@@ -72,7 +69,6 @@ class OpinionSheet(Sheet):
         self.decided: dict[Assessment, list[Opinion]] = defaultdict(list)
         self.comments: dict[Assessment, list[VoterRemark]] = defaultdict(list)
         self.released = self.left_waiting = 0
-        self.taken_as: dict[Nature, list[str]] = defaultdict(list)
         self.still_listed = 0  # things that were referred or set aside, and have an open item
         self.no_longer_problems: dict[str, str] = {}  # that have one too: their words, by its code
         super().__init__(request, plan, self.shown)
@@ -127,9 +123,10 @@ class OpinionSheet(Sheet):
             del self.columns[name]
         if not self.shown:
             del self.columns["outcome"], self.columns["reason"]
+        has_ready = any(raised.state == RaisedState.WAITING and raised.nature in DECIDED for raised in self.shown)
         unused = [
             *["day", "place"] * (is_of_hall and not self.collecting and "day" not in self.data),
-            *["passes_all"] * all(raised.state != RaisedState.WAITING for raised in self.shown),
+            *["passes_all"] * (not has_ready),
             *["closes", "closed_on"] * (not self.collecting),
             *["closed_on"] * (self.request.membership.role != Role.ORGANISER),
         ]
@@ -162,10 +159,6 @@ class OpinionSheet(Sheet):
         for marker in markers.values():
             marker.names |= names
         return markers
-
-    @cached_property
-    def topics(self) -> TopicList:
-        return topics_of_office(self.plan.congress_id)
 
     def is_known(self, about: Assessment, source: str | None, day: date | None, text: str) -> bool:
         """Return whether these words are stored already: of an opinion, for the same day."""

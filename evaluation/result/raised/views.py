@@ -10,14 +10,12 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from evaluation.core.views import answer
-from evaluation.core.wording import join_words
 from evaluation.opinion.queries import waiting_for
 from evaluation.opinion.views.opinions import reviewed_plan
 from evaluation.result.raised.sheet import OpinionSheet
 from evaluation.roster.requests import MemberRequest
 
-_MOST_NAMED = 8
-_QUOTED = 20  # characters of each
+_QUOTED = 20  # characters
 
 
 @require_http_methods(["GET", "POST"])
@@ -32,11 +30,9 @@ def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
         if saved:
             counts = {"saved": saved, "released": sheet.released}
             messages.success(request, _("Opinions saved: %(saved)s. Released: %(released)s.") % counts)
-        for nature, texts in sheet.taken_as.items():
-            said = _("Without a kind, so released as “%(nature)s”. Check these (%(count)s): %(named)s")
-            messages.warning(request, said % {"nature": nature.label, "count": len(texts), "named": _quoted(texts)})
         for item_code, text in sheet.no_longer_problems.items():
-            said = _("No longer a problem, but still on the rectification list and in papers: %s.") % _quoted([text])
+            said = _("No longer a problem, but still on the rectification list and in papers: %s.")
+            said %= f"“{Truncator(text).chars(_QUOTED)}”"
             link = reverse("item", args=[item_code]), _("Open the item and take it off")
             messages.warning(request, format_html('{} <a href="{}">{}</a>', said, *link))
         if sheet.still_listed:
@@ -55,8 +51,3 @@ def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
         return redirect("telling_sheet" if request.GET.get("then") == "telling" else "year_of", code)
 
     return answer(request, sheet.save, sheet, template="result/raised_sheet.html", facts=facts, then=go_on)
-
-
-def _quoted(texts: list[str]) -> str:
-    named = join_words(f"“{Truncator(text).chars(_QUOTED)}”" for text in texts[:_MOST_NAMED])
-    return named + "…" * (len(texts) > _MOST_NAMED)

@@ -5,7 +5,6 @@ from pathlib import Path
 import pytest
 from django.core.management import call_command
 
-from evaluation.opinion.topics.praise import names_problem
 from evaluation.opinion.topics.proposing import topic_list
 from tests.evaluation.opinion.pairs import TUNED_ON, labelled, precision_and_recall
 
@@ -103,30 +102,6 @@ def test_a_complaint_with_a_kind_word_is_about_its_matter(text: str) -> None:
 )  # fmt: skip
 def test_no_complaint_hides_behind_praise(text: str) -> None:
     assert "肯定" not in (title_of(text) or "")
-
-
-@pytest.mark.parametrize(
-    "text",
-    [
-        "厂里拖欠工资",
-        "野猪拱了玉米",
-        "希望多办讲座",
-        "说好帮忙修路，一直没修",
-        "路灯不亮怎么办",
-        "只顾自己做生意",
-        "路的事啥时候能办",
-        "村里看病不容易",
-    ],
-)
-def test_a_wish_a_complaint_or_a_bare_matter_names_a_problem(text: str) -> None:
-    assert names_problem(text, has_matter=bool(title_of(text)))
-
-
-@pytest.mark.parametrize(
-    "text", ["帮村里修了路", "常来村里走访", "关心困难群众", "积极为群众办事", "低保怎么办", "病刚好就来述职，不容易"]
-)
-def test_a_good_deed_or_a_plain_question_names_no_problem(text: str) -> None:
-    assert not names_problem(text, has_matter=bool(title_of(text)))
 
 
 def test_a_room_for_children_is_about_the_room() -> None:

@@ -51,7 +51,7 @@ def test_one_save_takes_all_three_ways_and_the_minutes_have_the_remark(town):
         ("ballot", "praise", "passed_on", "热心"),
     ]
     assert (
-        "石磊对唐小溪代表提出意见：多关注校车\n唐小溪答：下月去查"
+        "石磊对唐小溪代表发表意见：多关注校车\n唐小溪答：下月去查"
         in meeting_record(Meeting.objects.get()).what_was_said
     )
 
@@ -184,29 +184,17 @@ def test_a_new_row_is_split_as_the_empty_sheet_says(town, source):
 
 
 @pytest.mark.parametrize("source", WAYS)
-def test_a_blank_kind_follows_the_words_in_any_source_and_the_office_is_told(town, source):
+def test_a_blank_kind_waits_in_any_source_until_the_office_names_it(town, source):
     here = town().meets()
-    blanks = {
-        "热心帮助困难户，大家很满意": Nature.PRAISE,
-        "帮助外来务工人员子女入学": Nature.OTHER,
-        "常到村里义诊": Nature.OTHER,
-        "灌渠没人管": Nature.PROBLEM,
-    }
-    saved = here.sheet(*((TANG, text) for text in blanks), (TANG, "多关注校车", "一般"), source=source).press()
-    if source != "comment":
-        saved = here.sheet().enter("passes_all", "on").press()
-    assert {raised.wording: raised.nature for raised in here.raised()} == blanks | {"多关注校车": Nature.OTHER}
-    told = [str(line) for line in get_messages(saved.response.wsgi_request) if "未填意见性质" in str(line)]
-    assert all(any(text in line and str(nature.label) in line for line in told) for text, nature in blanks.items())
-    assert "校车" not in "".join(told)
+    saved = here.sheet((TANG, "灌渠没人管"), (TANG, "多关注校车", "一般"), source=source).press()
+    assert saved.response["Location"] == saved.address
+    assert any("还有1条意见待审核" in str(line) for line in get_messages(saved.response.wsgi_request))
+    (blank,) = [raised for raised in here.raised() if raised.state == "waiting"]
+    assert (blank.nature, account_of(here.tang).undecided) == (Nature.UNDECIDED, [])
+    tab = here.sheet()
+    assert not tab.controls("passes_all")
+    tab.enter(cell(blank, "nature"), "问题").press()
     assert [candidate.problem for candidate in account_of(here.tang).undecided] == ["灌渠没人管"]
-
-
-def test_a_blank_kind_follows_the_words_that_stay_in_a_split_row(town):
-    here = town()
-    posted(here, "很热心，但是路坏了不修")
-    here.sheet().enter(cell(here.raised()[0], "text"), "很热心|路坏了不修").enter("passes_all", "on").press()
-    assert [raised.nature for raised in here.raised()] == ["praise", "undecided"]
 
 
 @pytest.mark.parametrize(("link", "source"), [("录入会上评议", "comment"), ("录入票面意见", "ballot")])
@@ -227,20 +215,20 @@ def test_the_minutes_print_no_telephone_number_or_address_of_a_remark(town, said
     assert ("增加夜间门诊" in minutes, "1390" in minutes, "方阿姨" in minutes) == (True, False, False)
 
 
-def test_a_blank_kind_takes_the_proposal_that_the_sheet_showed(town):
+def test_having_read_all_passes_on_only_what_has_a_kind(town):
     here = town()
-    for text in ("降压药老缺货", "医保报销慢", "工作扎实，很满意", "没意见"):
-        posted(here, text)
-    tab = here.sheet((TANG, "药价贵"), source="visit")
-    shown = [tab.controls(cell(raised, "nature"))[0].get("placeholder") for raised in here.raised()]
-    assert shown == ["拟：问题或建议", "拟：问题或建议", "拟：表扬", "拟：一般意见"]
-    tab.enter("passes_all", "on").press()
-    assert [raised.nature for raised in here.raised()] == ["problem", "problem", "praise", "other", "undecided"]
+    posted(here, "降压药老缺货")
+    posted(here, "工作扎实，很满意", "praise")
+    here.sheet().enter("passes_all", "on").press()
+    assert [(raised.nature, raised.state) for raised in here.raised()] == [
+        ("undecided", "waiting"),
+        ("praise", "passed_on"),
+    ]
 
 
 def test_a_save_without_any_tick_points_to_the_tick(town):
     here = town()
-    posted(here, "路灯不亮")
+    posted(here, "路灯不亮", "problem")
     assert "请勾选表格下方的“待审核的意见我都已读过”" in here.sheet().press().text
 
 
@@ -248,4 +236,5 @@ def test_a_comment_is_released_by_its_own_tick(town):
     here = town().meets()
     VoterRemark.objects.create(assessment=here.tang, text="路不平，电话13900000000")
     here.sheet().enter(cell(here.raised()[0], "looked"), "on").press()
+    here.sheet().enter(cell(here.raised()[0], "nature"), "问题").press()
     assert here.states() == [("ballot", "problem", "passed_on", "路不平")]

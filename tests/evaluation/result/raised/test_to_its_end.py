@@ -53,7 +53,7 @@ def text_of(paper):
 
 def test_the_brief_the_report_and_the_year_count_the_same(here):
     for paper in (news_brief(here.plan.meetings.get()), presidium_report(here.plan)):
-        for sentence in ("意见1条", "到会人员提出意见3条（其中1条转交有关机关处理）。测评票上另写有意见1条。"):
+        for sentence in ("意见1条", "到会人员发表意见3条（其中1条转交有关机关处理）。测评票上另写有意见1条。"):
             assert sentence in text_of(paper)
     assert [row.title for row in opinion_summary(here.tang).topics] == ["路灯不亮"]
     assert Year(here.plan, here.by).lines.get(pk=here.tang.pk).opinions_kept == 5

@@ -69,7 +69,7 @@ def discussion(brief: "NewsBrief") -> str:
     if spoken := brief.remarks - brief.on_ballots:
         answered = f"，{shared.words.party}现场回答了提问" if brief.answered else ""
         referred = referred_among(brief.voiced_referred)
-        said += f"{discussing(shared)}中，到会人员提出意见{spoken}条{referred}{answered}。"
+        said += f"{discussing(shared)}中，到会人员发表意见{spoken}条{referred}{answered}。"
     return said + written_on_ballots(shared, brief.on_ballots, spoken=spoken)
 
 

@@ -169,7 +169,7 @@ def what_was_said(shared: "Round", spoken: Iterable["SpokenRow"]) -> str:
     lines, of_things = [], are_things(shared)
     for number, row in enumerate(spoken, start=1):
         named = row.name + shared.words.title
-        said = f"{'就' if of_things else '向'}{named}提问" if row.question else f"对{named}提出意见"
+        said = f"{'就' if of_things else '向'}{named}提问" if row.question else f"对{named}发表意见"
         lines.append(f"{number}.{row.speaker}{said}：{row.text}")
         lines += [f"{shared.words.party if of_things else row.name}答：{row.answer}"] if row.answer else []
     return "\n".join(lines)

@@ -176,7 +176,7 @@ def _at_the_meeting(report: "PresidiumReport") -> str:
     secret = "无记名" * (shared.has_plan or not report.counted_by_hand)
     voted = f"{spoke}{shared.counted_voters.called}{scale.replace('二个', '两个')}进行{secret}{words.vote}。"
     spoken = report.voiced - report.on_ballots
-    voiced = f"到会人员提出意见{spoken}条{referred_among(report.voiced_referred)}。" * bool(spoken)
+    voiced = f"到会人员发表意见{spoken}条{referred_among(report.voiced_referred)}。" * bool(spoken)
     return voted + voiced + written_on_ballots(shared, report.on_ballots, spoken=spoken)
 
 

@@ -311,8 +311,9 @@ def remarks_at(meeting: Meeting) -> QuerySet[Remark]:
 
 
 def typists_of(meeting: Meeting) -> str:
-    """Who typed the remarks. They count as its minute-takers until one is named."""
-    return "、".join(dict.fromkeys(remarks_at(meeting).values_list("by__user__name", flat=True)))
+    """Who typed remarks on the day of the meeting. They count as its minute-takers until one is named."""
+    typed = remarks_at(meeting).filter(at__date=timezone.localdate(meeting.starts_at))
+    return "、".join(dict.fromkeys(typed.values_list("by__user__name", flat=True)))
 
 
 def details_as_in_minutes(meeting: Meeting) -> list[tuple[str, str]]:

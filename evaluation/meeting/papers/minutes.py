@@ -166,7 +166,7 @@ def _spoken(remark: Remark, meeting: Meeting, respell: Callable[[str], str]) -> 
 
 
 def meeting_record(meeting: Meeting) -> MeetingRecord:
-    """会议记录. Unless a minute-taker is named, it is whoever typed the remarks."""
+    """会议记录. Unless a minute-taker is named, it is whoever typed remarks on its day."""
     named, tally = officers_of(poll_of(meeting)), tally_of(meeting)
     officers = "，".join(f"{office}{'、'.join(named[role])}" for role, office in OFFICES.items() if role in named)
     record = MeetingRecord(

@@ -128,4 +128,7 @@ def test_a_corrected_name_outdates_only_papers_that_have_it(about, people, clerk
 def test_the_page_of_a_meeting_names_the_minute_taker_of_its_minutes(about, people):
     meeting = Meeting.objects.get()
     Remark.objects.create(agenda_item=meeting.deputies.get(), kind="question", text="路灯何时修好？", by=people.insider)
+    Remark.objects.update(at=meeting.starts_at)
     assert dict(facts_of(meeting))["记录人"] == meeting_record(meeting).recorder == "何清"
+    Remark.objects.update(at=meeting.starts_at + timedelta(weeks=3))
+    assert meeting_record(Meeting.objects.get()).recorder == ""

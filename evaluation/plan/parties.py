@@ -57,6 +57,11 @@ def level_word(level: str, congress: Congress) -> str:
     return match[1] if match else LEVEL_WORDS[Level(level)]
 
 
+def level_label(level: str, congress: Congress) -> str:
+    """Return the level as a page names its deputies: those of a 县级市 are a city's."""
+    return str((Level.CITY if level_word(level, congress) == "市" else Level(level)).label)
+
+
 def city_is_county(text: str, congress: Congress) -> bool:
     """Tell whether 市人大代表 in this text are of the office's own 县级市: it names no deputies of the city above."""
     above = re.match(r"(?:.+省)?(.+?市)", congress.parent.name if congress.parent else congress.higher_body)

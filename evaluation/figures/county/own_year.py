@@ -30,6 +30,7 @@ from evaluation.plan.papers.days import day_of
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import IN_FORCE, Delivery, Stage, SubjectKind
 from evaluation.rectification.problems.account import accounts_of, counts_of
+from evaluation.rectification.states import ItemSource
 from evaluation.result.models import Result
 from evaluation.result.queries import public_results
 from evaluation.roster.models import Congress, Membership, PriorReport
@@ -239,9 +240,12 @@ def result_row(office: str, result: Result, day: date | None = None) -> NamedRes
 def _with_problems(figures: Contents, plans: Sequence[Plan]) -> Contents:
     """A plan without rectification does not know that none was raised, nor what was solved.
 
-    Nor does an office that collected opinions or rectified on paper.
+    Nor does an office that collected opinions or rectified on paper. What an earlier year left open counted there.
     """
-    accounts = accounts_of(Assessment.objects.filter(plan__in=plans)).values()
+    accounts = [
+        replace(account, items=[item for item in account.items if item.source != ItemSource.LAST_YEAR])
+        for account in accounts_of(Assessment.objects.filter(plan__in=plans)).values()
+    ]
     counts = counts_of(accounts)
     on_paper = {stage for plan in plans for stage in plan.on_paper}
     rectifying = [rules for rules in map(rules_of, plans) if Stage.RECTIFICATION in rules.stages]

@@ -175,6 +175,7 @@ class ReturnPage:
         summed = {level: same for level, same in by_level.items() if same.seats or same.is_least}
         lower = [row.contents for row in self.account.lower if row.contents]
         seated = {deputies_level(congress).value, *(level for _deputy, level in own.roster.seats.values())}
+        seated |= set(usual) if congress.level == Level.TOWN else set()  # the county asks for its deputies, even if 0
         return StatedForm(
             data, recorded=own.recorded, stated=own.stated, usual_levels=list(usual), summed=summed, lower=lower,
             own_levels=() if self.account.lower else [level for level in Level.values if level in seated],

@@ -41,7 +41,9 @@ from evaluation.figures.county.left_out import withheld_note
 from evaluation.figures.returns import columns
 from evaluation.figures.returns.contents import Contents, LevelFigures, Scale, UnnamedTotal
 from evaluation.plan.ballots.share_words import share_words
+from evaluation.plan.parties import level_label
 from evaluation.roster.lower_offices import place_of
+from evaluation.roster.models import Congress
 from evaluation.roster.states import Level
 
 REST_OF_ROSTER = gettext_lazy("By the roster, not divided by office")
@@ -167,7 +169,7 @@ def figures_by_level(account: Account) -> dict[str, Figures]:
     return {level: _of_levels([], [by_level[level]]) for level in (*Level.values, "") if level in by_level}
 
 
-def term_note(level: str, same: LevelRows) -> str:
+def term_note(level: str, same: LevelRows, congress: Congress | None = None) -> str:
     """Say how one level's term is counted, and why it is only a least figure."""
     words = {
         PERSONS: _("%(level)s: %(seats)s on the roster; %(heard)s reported this term, counted by name."),
@@ -177,7 +179,11 @@ def term_note(level: str, same: LevelRows) -> str:
     if not same.seats:
         words = _("%(level)s: %(heard)s reported this term.")
     heard = _at_least(same.in_term) if same.is_least else same.in_term
-    said = words % {"level": Level(level).label, "seats": same.seats, "heard": heard}
+    said = words % {
+        "level": level_label(level, congress) if congress else Level(level).label,
+        "seats": same.seats,
+        "heard": heard,
+    }
     said += _("That includes %s who reported to this congress alone.") % same.apart * bool(same.apart)
     said += _("Those whom this congress heard may not all be among them.") * same.may_overlap
     return said + _("Of an office that left the term blank, only known reports are counted.") * (
@@ -189,7 +195,7 @@ def coverage_notes(account: Account) -> Iterator[str]:
     """Say how the term is counted where the roster counts, and why the rows may not add up to their total."""
     for level, same in account.by_level.items():
         if (same.seats or same.is_least) and account.lower:
-            yield term_note(level, same)
+            yield term_note(level, same, account.congress)
     if _counts_without_level(account) and account.seats:
         yield _("Some offices state no levels, so the total has the offices' deputies, not the roster's.")
     if account.own and account.heard_twice:

@@ -20,11 +20,23 @@ def may_be_another_meeting(later: Contents, earlier: Contents) -> bool:
     return changes > 1 and (later.meetings or 0) <= (earlier.meetings or 0)
 
 
-def added(earlier: Contents, later: Contents) -> Contents | None:
-    """Return the sum of two meetings. A figure that only one states is unknown.
+def parts_of(contents: Contents) -> tuple[Contents, ...]:
+    """Return the meetings that were added up to it; itself if there are none, or it was changed since."""
+    return contents.parts if contents.parts and added(*contents.parts) == contents else (contents,)
 
-    None: they share a report, do not both count meetings or voters, or only one counts by level.
+
+def added(first: Contents, *others: Contents) -> Contents | None:
+    """Return the sum of single meetings, which keeps them as its parts. A figure that one lacks is unknown.
+
+    None: two share a report, do not both count meetings or voters, or only one counts by level.
     """
+    whole: Contents | None = first
+    for other in others:
+        whole = whole and _of_two(whole, other)
+    return replace(whole, parts=(first, *others)) if whole and others else whole
+
+
+def _of_two(earlier: Contents, later: Contents) -> Contents | None:
     figures = {
         column.field: _sum(getattr(earlier, column.field), getattr(later, column.field))
         for column in columns.OFFICE_FIGURES

@@ -99,6 +99,7 @@ class Contents:
     problems_raised: int | None = None
     problems_solved: int | None = None
     missing: tuple[str, ...] = ()  # of a sum: the lower offices whose returns it lacks
+    parts: tuple["Contents", ...] = field(default=(), compare=False)  # single meetings that were added up to it
 
     @property
     def scales(self) -> tuple[Scale, ...]:
@@ -110,7 +111,9 @@ class Contents:
         named = [asdict(row) | {"day": row.day and row.day.isoformat()} for row in self.named]
         levels = tuple({k: v for k, v in asdict(row).items() if k != "known_in_term"} for row in self.levels)
         unnamed = tuple({k: v for k, v in asdict(row).items() if k != "voters"} for row in self.unnamed)
-        return asdict(self) | {"named": named, "levels": levels, "unnamed": unnamed}
+        own = {key: value for key, value in asdict(self).items() if key != "parts"}
+        parts = {"parts": [part.as_json() for part in self.parts]} if self.parts else {}
+        return own | parts | {"named": named, "levels": levels, "unnamed": unnamed}
 
     @classmethod
     def from_json(cls, stored: Mapping[str, Any]) -> Self:
@@ -119,6 +122,7 @@ class Contents:
             "named": tuple(NamedResult(**_typed(row)) for row in stored["named"]),
             "unnamed": tuple(UnnamedTotal(**_typed(row)) for row in stored["unnamed"]),
             "missing": tuple(stored["missing"]),
+            "parts": tuple(map(cls.from_json, stored.get("parts", ()))),
         }
         return cls(**{**stored, **rows})
 

@@ -35,6 +35,7 @@ from evaluation.figures.returns.reading.files import (
 from evaluation.figures.returns.reading.offices import Offices
 from evaluation.figures.returns.reading.parts import row_in_words
 from evaluation.figures.returns.reading.tables import VOTES
+from evaluation.plan.parties import level_word
 from evaluation.plan.queries import rules_of
 from evaluation.roster.actions.tables import RETENTION
 from evaluation.roster.models import Congress, Membership
@@ -164,7 +165,8 @@ class Preview:
         }  # fmt: skip
         dropped = [Dropped(file.name, bytes(file.data), file.refusal, file.answers) for file in files]
         levels = (by.congress.level, *(office.level for office in self._senders.values()), Level.TOWN)
-        self._batch = Batch(dropped, Offices(self._senders, levels), self.year, stored)
+        is_city = by.congress.level == Level.COUNTY and level_word(Level.COUNTY, by.congress) == "市"
+        self._batch = Batch(dropped, Offices(self._senders, levels, is_city=is_city), self.year, stored)
         plan = plan_sent_down(by.congress, self.year)
         if grading := plan and rules_of(plan).grading:
             for read in (read for reading in self._batch.readings for read in reading.returns):
@@ -243,8 +245,8 @@ class Preview:
             self._keep(self.files[number], self._senders[office])
         faulty = [
             file.pk
-            for file, reading in zip(self.files, self._batch.readings, strict=True)
-            if any(finding.severity is Severity.ERROR for finding in findings_of(reading))
+            for number, (file, reading) in enumerate(zip(self.files, self._batch.readings, strict=True))
+            if number in self._batch.waiting or any(each.severity is Severity.ERROR for each in findings_of(reading))
         ]
         forget_files(ReturnFile.objects.filter(waits_for=self.by).exclude(pk__in=faulty))
         return self.to_save
@@ -310,7 +312,7 @@ class Preview:
             FileQuestion(
                 f"counts/{office}",
                 _("Which return of %s counts?") % office + how_to_join * (office not in self._batch.sums),
-                [*self._as_sum(office), *((self._key(rival), self._with_day(rival)) for rival in rivals)],
+                [*((self._key(rival), self._with_day(rival)) for rival in rivals), *self._as_sum(office)],
             )
             for office, rivals in self._batch.rivals.items()
         ]

@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from documents.errors import Refusal
 from documents.extraction import unpack
 from documents.forms.limits import MAX_REQUEST
-from evaluation.figures.returns.adding import added, in_words, may_be_another_meeting
+from evaluation.figures.returns.adding import added, in_words, may_be_another_meeting, parts_of
 from evaluation.figures.returns.checks import conflicts_in
 from evaluation.figures.returns.completing import completed, giving_way, lacking, left_the_list, without_rows
 from evaluation.figures.returns.contents import Contents, NamedResult
@@ -85,7 +85,9 @@ class Batch:
     """`good` are the returns that can be saved. `rivals`: office → its differing returns, until one is chosen.
 
     `sums`: office → its rivals added up, where each may be of another meeting.
-    `enclosures`: a file that is no return → the office with whose return it is kept. `stored`: by office.
+    `waiting`: the files that are added to one which cannot be saved yet.
+    `enclosures`: a file that is no return, or is added to another → the office with whose return it is kept.
+    `stored`: by office.
     """
 
     def __init__(
@@ -99,51 +101,61 @@ class Batch:
         self.good: list[Candidate] = []
         self.rivals: dict[str, list[Candidate]] = {}
         self.sums: dict[str, Contents] = {}
+        self.waiting: set[int] = set()
         by_office: dict[tuple[str, int], list[Candidate]] = defaultdict(list)
         for number, reading in enumerate(self.readings):
             for read in reading.returns:
                 by_office[read.contents.office, read.contents.year].append(Candidate(number, read))
         for (office, _year), candidates in by_office.items():
-            standing = [
-                each for each in candidates if self._answer(each, office) in {None, ALL_ADDED, str(each.read.row)}
-            ]
-            best_last = sorted(standing, key=lambda each: (self.readings[each.file].is_good(each.read), -each.file))
-            differing = sorted({each.read.contents: each for each in best_last}.values(), key=standing.index)
-            if whole := self._sum_of(differing):
-                self.sums[office] = whole.contents
-                if all(self._answer(each, office) == ALL_ADDED for each in differing):
-                    standing = differing = [self._holding(whole, differing)]
-            if len(differing) > 1 and office and (office in offices or not offices.names):
-                self.rivals[office] = differing
-                self._name_rivals(office, differing)
-            else:
-                kept_out = [each for each in differing if self._is_kept_out(each)]
-                standing = [each for each in standing if each not in kept_out]
-                self.good += [
-                    each for each in differing if each in standing and self.readings[each.file].is_good(each.read)
-                ]
+            standing = self._choose(office, candidates, is_known=office in offices or not offices.names)
             for each in candidates:
                 if each not in standing:
                     self.readings[each.file].returns.remove(each.read)
 
-    def _sum_of(self, rivals: Sequence[Candidate]) -> ReadReturn | None:
-        if len(rivals) <= 1 or not all(self.readings[each.file].is_good(each.read) for each in rivals):
-            return None
-        whole: ReadReturn | None = rivals[0].read
-        for each in rivals[1:]:
-            whole = whole and _explained(each.read, added(whole.contents, each.read.contents), whole.reasons)
-        return whole
+    def _choose(self, office: str, candidates: Sequence[Candidate], *, is_known: bool) -> list[Candidate]:
+        """Sort an office's returns into `good` and `rivals`, and return those that the preview still shows."""
+        standing = [each for each in candidates if self._answer(each, office) in {None, ALL_ADDED, str(each.read.row)}]
+        best_last = sorted(standing, key=lambda each: (self._is_good(each), -each.file))
+        differing = sorted({each.read.contents: each for each in best_last}.values(), key=standing.index)
+        others: list[Candidate] = []
+        if whole := self._sum_of(differing):
+            self.sums[office] = whole.contents
+            if all(self._answer(each, office) == ALL_ADDED for each in differing):
+                *others, last = differing
+                last.read.contents, last.read.reasons = whole.contents, whole.reasons
+                standing = differing = [last]
+        if len(differing) > 1 and office and is_known:
+            self.rivals[office] = differing
+            self._name_rivals(office, differing)
+            return standing
+        for each in differing:
+            if self._is_kept_out(each):
+                standing = [other for other in standing if other != each]
+            else:
+                self.good += [each] * self._is_good(each)
+                self._go_with(each, others)
+        return standing
 
-    def _holding(self, whole: ReadReturn, parts: Sequence[Candidate]) -> Candidate:
-        """Return the last part, now with the figures of all. The files of the others are kept with it."""
-        *others, last = parts
-        last.read.contents, last.read.reasons, office = whole.contents, whole.reasons, whole.contents.office
-        for each in others:
-            if each.file != last.file and all(
-                read.contents.office == office for read in self.readings[each.file].returns
-            ):
+    def _is_good(self, candidate: Candidate) -> bool:
+        return self.readings[candidate.file].is_good(candidate.read)
+
+    def _sum_of(self, rivals: Sequence[Candidate]) -> ReadReturn | None:
+        if len(rivals) <= 1 or not all(map(self._is_good, rivals)):
+            return None
+        reasons = {key: reason for each in rivals for key, reason in each.read.reasons.items()}
+        return _explained(rivals[-1].read, added(*(each.read.contents for each in rivals)), reasons)
+
+    def _go_with(self, holder: Candidate, parts: Sequence[Candidate]) -> None:
+        """The files of the other meetings wait as long as the one that holds their sum, and are then kept with it."""
+        office = holder.read.contents.office
+        for each in (each for each in parts if each.file != holder.file):
+            reading = self.readings[each.file]
+            said = _("Its figures are added to those of %s.") % self.files[holder.file].name
+            reading.general.append(Finding(Severity.WARNING, "refused", 0, facts={"reason": said}))
+            if not self._is_good(holder):
+                self.waiting.add(each.file)
+            elif all(read.contents.office == office for read in reading.returns):
                 self.enclosures[each.file] = office
-        return last
 
     def _find_enclosures(self, opened: Sequence[list[Sheet] | UnreadableFile], offices: Offices) -> None:
         """A summary with figures is a return as long as no other file has one of its office."""
@@ -179,19 +191,24 @@ class Batch:
         stored = self._stored.get(read.contents.office)
         if stored is None or stored.contents == read.contents:
             return False
+        if stored.may_be_read and set(parts_of(read.contents)) <= set(parts_of(stored.contents)):
+            read.contents, read.reasons = stored.contents, dict(stored.reasons)  # these meetings count already
+            return False
         older = _why_older(read, stored)
         lost = lacking(read.contents, stored.contents) if reading.is_good(read) else []
-        summed = _added(read, stored) if reading.is_good(read) else None
-        if not (older or lost or (summed and may_be_another_meeting(read.contents, stored.contents))):
+        by_meeting = _by_meeting(read, stored) if reading.is_good(read) else {}
+        is_part = by_meeting and (read.contents.parts or may_be_another_meeting(read.contents, stored.contents))
+        if not (older or lost or is_part):
             return False
-        joined, of_joining = _joined(read, stored) if lost else (None, "")
+        is_sum = by_meeting and stored.contents.parts  # joining would put one meeting's figures for all
+        joined, of_joining = _joined(read, stored) if lost and not is_sum else (None, "")
         loses = _("Replacing loses what only the earlier return has: %s.") % "、".join(lost)
-        reason = older + loses * bool(lost) + of_joining * bool(joined or not summed)
-        if summed:
-            reason += _("If this is another meeting than the one saved, the two add up to: %s.") % in_words(
-                summed.contents
-            )
-        ways = {_ADD: summed, _JOIN: joined, **(_joined_by_list(read, stored) if lost and not summed else {})}
+        reason = older + loses * bool(lost) + of_joining * bool(joined or not by_meeting)
+        if summed := by_meeting.get(_ADD):
+            words = _("If this is another meeting than the one saved, the two add up to: %s.")
+            reason += words % in_words(summed.contents)
+        ways = {**by_meeting, _JOIN: joined, **(_joined_by_list(read, stored) if lost and not by_meeting else {})}
+        reason = reason or _("The return that counts now is the sum of several meetings.")
         before, choices = len(reading.findings.all), [*(way for way in ways if ways[way]), _KEEP, _REPLACE]
         answer = ask(reading.findings, "older", read.contents.office, choices, at=(read.row, ""), reason=reason)
         read.findings += reading.findings.all[before:]
@@ -253,14 +270,19 @@ def _why_older(read: ReadReturn, stored: Stored) -> str:
     return reason % facts if read.contents in stored.replaced else ""
 
 
-def _added(read: ReadReturn, stored: Stored) -> ReadReturn | None:
-    """Return the sum of the two, unless the stored one holds this meeting already."""
-    saved = [*stored.replaced, stored.contents]
-    was_first = read.contents in saved and (stored.contents.meetings or 0) > (read.contents.meetings or 0)
-    was_added = any(added(before, read.contents) in saved for before in saved)
-    if was_first or was_added or not stored.may_be_read or completed(read.contents, stored.contents) == stored.contents:
-        return None
-    return _explained(read, added(stored.contents, read.contents), stored.reasons)
+def _by_meeting(read: ReadReturn, stored: Stored) -> dict[str, ReadReturn]:
+    """Return the answers that take it as a further meeting, or as the correction of one, and what each gives."""
+    saved, sent = parts_of(stored.contents), parts_of(read.contents)
+    new = [part for part in sent if part not in saved]
+    if not stored.may_be_read or set(saved) <= set(sent):
+        return {}
+    if len(saved) == 1 and completed(read.contents, stored.contents) == stored.contents:
+        return {}
+    ways = {_ADD: [*saved, *new]}
+    for place, part in enumerate(saved if len(saved) > 1 and len(new) == 1 else ()):
+        ways[f"更正第{place + 1}份（原为{in_words(part)}）"] = [*saved[:place], *new, *saved[place + 1 :]]
+    sums = {way: _explained(read, added(*parts), stored.reasons) for way, parts in ways.items()}
+    return {way: whole for way, whole in sums.items() if whole}
 
 
 def _explained(read: ReadReturn, whole: Contents | None, earlier_reasons: Mapping[str, str]) -> ReadReturn | None:

@@ -41,10 +41,11 @@ class Offices:
     """The receiver's lower offices. A text that names one of them gives its name; any other, the place's.
 
     `levels`: of the deputies that they may report on. With them, a person is there to say what a file leaves open.
+    `is_city`: the receiver is a county-level city, whose own deputies are called 市人大代表 too.
     """
 
-    def __init__(self, names: Iterable[str] = (), levels: Iterable[str] = ()) -> None:
-        self.names, self.levels = tuple(names), tuple(dict.fromkeys(levels))
+    def __init__(self, names: Iterable[str] = (), levels: Iterable[str] = (), *, is_city: bool = False) -> None:
+        self.names, self.levels, self.is_city = tuple(names), tuple(dict.fromkeys(levels)), is_city
         self._exact = {squeezed(name): name for name in self.names}
         spellings = defaultdict(set)
         for name in self.names:

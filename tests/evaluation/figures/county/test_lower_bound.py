@@ -83,6 +83,14 @@ def test_a_return_says_that_a_deputy_of_two_levels_counts_at_one(people):
     assert "兼任两级代表的1名只计入一个层级" in browser.get(reverse("own_return")).text
 
 
+def test_a_town_without_deputies_of_the_county_can_say_that_none_reported(people):
+    browser, plan = sign_in(people.insider), make_plan(people.town, year=timezone.localdate().year)
+    Mandate.objects.filter(term=people.term).update(level="town")
+    Plan.objects.update(parameters=plan.parameters | {"reporting_level": {"value": ["town"], "source": "office"}})
+    make_result(make_assessment(plan, people.deputy_mandate), *votes(20))
+    assert 'name="district_reported"' in browser.get(reverse("own_return")).text
+
+
 @pytest.fixture
 def history(people):
     """Three deputies reported last year, and one in the year before."""

@@ -168,4 +168,4 @@ def test_the_share_of_a_grade_is_the_same_on_the_page_and_in_the_report(people, 
     hears(plan, people.term, "town", 20, 22)
     Result.objects.update(returned=30, invalid=2)
     report = words_in(sign_in(people.insider).get(reverse("paper", args=[plan.code, "upward"])))
-    assert (votes_sentence(list(Result.objects.all())), "占75%" in report) == ("优秀票占75.0%", True)
+    assert (votes_sentence(list(Result.objects.all())), "占75%" in report) == ("优秀票占75.0%（不含无效票）", True)

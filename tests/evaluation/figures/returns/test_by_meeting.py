@@ -4,12 +4,15 @@ from dataclasses import replace
 from datetime import date
 
 import pytest
+from django.urls import reverse
 
+from evaluation.figures.county.account import account_of
 from evaluation.figures.returns.actions import store_return
 from evaluation.figures.returns.adding import added, may_be_another_meeting
 from evaluation.figures.returns.contents import Contents, LevelFigures, UnnamedTotal
 from evaluation.figures.returns.models import ReturnFile
 from evaluation.figures.returns.queries import current_returns
+from evaluation.roster.models import Congress
 from evaluation.roster.states import Role
 from tests.evaluation.figures.returns.test_in_parts import KEEP, REPLACE, choices_of, named, votes
 from tests.evaluation.figures.returns.test_way_in import drop, save, year  # noqa: F401
@@ -92,8 +95,8 @@ def test_a_later_meeting_is_asked_about_and_added_only_once(people, year, has_na
     save(client, preview, **{key: ADD})
     assert current_returns(people.district, year).get().contents == added(june, november)
     for again in (june, november):
-        assert ADD not in drop(client, 重发=again).text
-        assert KEEP in choices_of(drop(client, 重发=again))[1]
+        page = drop(client, 重发=again).context["page"]
+        assert (page.questions, page.to_save) == ([], 0)
 
 
 @pytest.mark.slow
@@ -108,7 +111,7 @@ def test_meetings_that_are_dropped_together_add_up_and_both_files_stay(people, y
     client = sign_in(people.superior)
     preview = drop(client, 六月=replace(JUNE, year=year), 十一月=replace(NOVEMBER, year=year))
     key, choices = choices_of(preview)
-    save(client, preview, **{key: choices[0]})
+    save(client, preview, **{key: choices[-1]})
     assert current_returns(people.district, year).get().contents == replace(YEAR, year=year)
     assert ReturnFile.objects.filter(waits_for=None).count() == 2
 
@@ -118,3 +121,64 @@ def test_a_clerk_cannot_come_by_their_own_result_by_adding(people, year):
     store_return(sender=people.town, contents=by_name(replace(JUNE, year=year), "石晚晴"), by=people.superior)
     herself = join(make_user("shiwanqing", "石晚晴"), people.district, Role.ORGANISER)
     assert choices_of(drop(sign_in(herself), 十一月=replace(NOVEMBER, year=year)))[1] == [KEEP, REPLACE]
+
+
+DECEMBER = Contents(
+    TOWN, 2026, 1, 20, (LevelFigures("district", 11, 2, 2, 0, 11),), unnamed=(total(2, 37, (("满意", 2),)),),
+    problems_raised=1, problems_solved=0,
+)  # fmt: skip
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("sent", [("十一月", "十二月"), ("六月", "十一月", "十二月")])
+def test_meetings_that_are_dropped_together_join_the_one_that_was_saved_before(people, year, sent):
+    meetings = {"六月": JUNE, "十一月": NOVEMBER, "十二月": DECEMBER}
+    meetings = {name: replace(each, year=year) for name, each in meetings.items()}
+    store_return(sender=people.town, contents=meetings["六月"], by=people.superior)
+    client = sign_in(people.superior)
+    preview = drop(client, **{name: meetings[name] for name in sent})
+    while ReturnFile.objects.exclude(waits_for=None).exists():
+        key, choices = choices_of(preview)
+        save(client, preview, **{key: ADD if ADD in choices else choices[-1]})
+        preview = client.get(reverse("returns_preview"))
+    assert current_returns(people.district, year).get().contents == added(*meetings.values())
+    assert ReturnFile.objects.count() == len(sent)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("has_names", [False, True])
+def test_one_meeting_of_several_is_corrected_alone(people, year, has_names):
+    june, november = (replace(each, year=year) for each in (JUNE, NOVEMBER))
+    if has_names:
+        june, november = by_name(june, "岑雨禾", "闻书远"), by_name(november, "路听松")
+    store_return(sender=people.town, contents=added(june, november), by=people.superior)
+    client, corrected = sign_in(people.superior), replace(june, problems_solved=4)
+    preview = drop(client, 六月更正=corrected)
+    key, choices = choices_of(preview)
+    (choice,) = [choice for choice in choices if choice.startswith("更正第1份")]
+    assert not any("合并" in choice for choice in choices)
+    save(client, preview, **{key: choice})
+    assert current_returns(people.district, year).get().contents.parts == (corrected, november)
+
+
+@pytest.mark.slow
+def test_an_office_has_reported_on_the_day_of_its_last_meeting_whatever_it_corrects_later(people, year):
+    june, november = (replace(each, year=year) for each in (JUNE, NOVEMBER))
+    for month, contents in enumerate((june, added(june, november), added(replace(june, voters=31), november)), 1):
+        store_return(sender=people.town, contents=contents, received_on=date(year, month, 1), by=people.superior)
+    (row,) = [row for row in account_of(people.district, year).lower if row.office == people.town]
+    assert row.first_on == date(year, 2, 1)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("answer", "level"), [(0, "county"), (1, "city")])
+def test_a_county_level_city_is_asked_whose_deputies_a_city_has(people, year, answer, level):
+    Congress.objects.filter(pk=people.district.pk).update(name="云岚市人大", level="county")
+    rows = (LevelFigures("city", 6, 1),)
+    contents = Contents(TOWN, year, levels=rows, named=(named("路听松", "city"),))
+    client = sign_in(people.superior)
+    preview = drop(client, 青禾=contents)
+    key, choices = choices_of(preview)
+    save(client, preview, **{key: choices[answer]})
+    stored = current_returns(people.district, year).get().contents
+    assert (stored.levels[0].level, stored.named[0].level) == (level, level)

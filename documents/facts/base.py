@@ -51,6 +51,11 @@ class Office:
     contact: Annotated[str, P("联系人", "contact person; may be empty")] = ""
     phone: Annotated[str, P("联系电话", "office phone number; may be empty")] = ""
 
+    @property
+    def how_to_reach(self) -> Annotated[str, P("联系人和电话", "contact person and phone, as far as they are known")]:
+        phone = f"{'电话' if self.contact else '联系电话'}：{self.phone}" * bool(self.phone)
+        return "，".join(filter(None, (f"联系人：{self.contact}" * bool(self.contact), phone)))
+
 
 @former_arguments(told_by="notified_by")
 @dataclass(frozen=True, kw_only=True, slots=True)

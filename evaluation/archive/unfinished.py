@@ -241,10 +241,10 @@ def without_record(plan: Plan) -> list[tuple[str, str]]:
 
 
 def going_on(plan: Plan) -> list[str]:
-    """The open rectification items in one line, with their deputies and the last day on which one is due."""
+    """The open rectification items in one line, with their deputies and the last day, if each has one."""
     items = open_items(plan).order_by(F("due_on").asc(nulls_first=True), "pk")
     rows = list(items.values_list("due_on", subject_name("assessment__")))
-    people = {name: due_on for due_on, name in rows}
+    people = {name: due_on if rows[0][0] else None for due_on, name in rows}
     return [_line(_("Open rectification items (%(count)s)") % {"count": len(rows)}, people)] if rows else []
 
 

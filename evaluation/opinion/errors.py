@@ -17,7 +17,8 @@ class CollectionClosed(Refusal):
     what = _("Opinion collection for %(name)s closed on %(day)s.")
     why = _("The meeting uses the opinions collected up to that date. No more can be added.")
     now = _(
-        "Contact the congress office about anything important. It can reopen the collection until the meeting is ready."
+        "The congress office can reopen the collection until the meeting is ready, "
+        "and later list a problem for rectification."
     )
 
 

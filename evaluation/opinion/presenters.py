@@ -10,9 +10,11 @@ from evaluation.core.models import Recording
 from evaluation.core.recording import (
     recordings_of,
 )
+from evaluation.core.transitions import allowed
 from evaluation.opinion.models import CollectionClosing, Opinion
 from evaluation.opinion.queries import SummaryLine, closing_of, summaries_with_wordings, waiting, waiting_for
 from evaluation.opinion.states import Channel, OpinionState
+from evaluation.opinion.transitions import REOPEN
 from evaluation.plan.models import Assessment
 from evaluation.plan.parameters import Rules
 from evaluation.plan.presenters.plan import history_of_closings
@@ -85,7 +87,8 @@ class OpinionsPage:
 
     @property
     def reopenable(self) -> bool:
-        return self.closing is not None and self.is_running
+        is_closed = self.closing is not None and self.is_running
+        return is_closed and (self.reader is None or allowed(self.reader, REOPEN, self.assessment))
 
     @property
     def takes_web(self) -> bool:

@@ -22,6 +22,7 @@ from evaluation.appraisal.queries import rows_visible_to
 from evaluation.duty.kinds import OPENING_ITEM, Kind
 from evaluation.duty.models import Attendance, Record
 from evaluation.duty.states import THERE, ActivityState, Answer, Origin, Presence
+from evaluation.plan.parties import level_label
 from evaluation.points.ledger.work import APART, WorkRow, repeated_in_ledger, verified_records, work_by_year
 from evaluation.points.models import Entry
 from evaluation.points.wording import number
@@ -42,6 +43,10 @@ class DutyFile:
     def __init__(self, mandate: Mandate, reader: Membership) -> None:
         self.mandate, self.reader, self.deputy = mandate, reader, mandate.deputy
         self.is_own = reader.role == Role.DEPUTY
+
+    @property
+    def level(self) -> str:
+        return level_label(self.mandate.level, self.reader.congress)
 
     @cached_property
     def years(self) -> list[FileYear]:

@@ -67,6 +67,7 @@ class FileYear:
     heard_on: date | None = None  # the day of the result's meeting
     is_commended: bool = False  # in the annual appraisal
     inherited: list[tuple[int, str, str]] = field(default_factory=list)  # open problems of earlier terms: `problems`
+    raised_in: dict[str, int] = field(default_factory=dict)  # by the code of an item that was carried into this year
 
     @property
     def is_blank(self) -> bool:
@@ -168,7 +169,8 @@ class FileYear:
     @property
     def problems(self) -> list[tuple[int, str, str]]:
         """Return year, words and item code of the open problems, those that came from earlier terms first."""
-        return [*sorted(self.inherited), *((self.year, *problem) for problem in self.open_problems)]
+        own = ((self.raised_in.get(code, self.year), problem, code) for problem, code in self.open_problems)
+        return [*sorted(self.inherited), *own]
 
     @property
     def rectification(self) -> Summary:

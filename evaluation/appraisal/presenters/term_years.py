@@ -26,6 +26,7 @@ from evaluation.points.ledger.posting import bring_up_to_date
 from evaluation.points.models import Entry, YearScore
 from evaluation.points.queries import has_points, years_touched
 from evaluation.points.wording import number
+from evaluation.rectification.models import Item
 from evaluation.rectification.queries import visible_to as items_visible_to
 from evaluation.rectification.queries import with_disputes
 from evaluation.result.queries import visible_to as results_visible_to
@@ -213,12 +214,15 @@ class _Years:
                 told.result, told.assessment_code = result, code
                 told.heard_on = day_of(vars(result)["heard_at"])
         items = items_visible_to(self.reader).select_related(None).filter(assessment__in={*told_in, *heirs})
-        for item in with_disputes(items, self.reader).order_by("pk"):
+        listed = list(with_disputes(items, self.reader).order_by("pk"))
+        raised_in = _first_years([item for item in listed if item.is_open])
+        for item in listed:
             if item.assessment_id in heirs:
                 heir, year = heirs[item.assessment_id]
-                heir.inherited += [(year, item.problem, item.code)] if item.is_open else []
+                heir.inherited += [(raised_in.get(item.code, year), item.problem, item.code)] if item.is_open else []
             elif not (told := told_in[item.assessment_id][0]).other_term:
                 told.items.append(item)
+                told.raised_in = raised_in
 
     def add_imported(self) -> None:
         """Add the reports that came in files: the office's own list, a roster, a lower office's return."""
@@ -246,3 +250,13 @@ class _Years:
             yield from source(mandates, self.reader)
         for of_one in ELSEWHERE:
             yield from ((seat.pk, report) for seat in mandates for report in of_one(seat, self.reader))
+
+
+def _first_years(items: Sequence[Item]) -> dict[str, int]:
+    """Return, by its code, the year in which each item that was carried over was raised. One query a year back."""
+    years, earlier = {}, {item.came_from_id: item.code for item in items if item.came_from_id}
+    while earlier:
+        rows = Item.objects.filter(pk__in=earlier).values_list("pk", "came_from", "assessment__plan__year")
+        years |= {earlier[pk]: year for pk, _before, year in rows}
+        earlier = {before: earlier[pk] for pk, before, _year in rows if before}
+    return years

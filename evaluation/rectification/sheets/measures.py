@@ -26,7 +26,7 @@ from evaluation.core.recording import recording
 from evaluation.core.transitions import allowed
 from evaluation.core.wording import join_words
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.queries import wordings_beside
+from evaluation.opinion.queries import read_by, wordings_beside
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import assessments, due_on, is_unrated, rules_of
 from evaluation.plan.recording import recorder
@@ -50,6 +50,7 @@ from evaluation.rectification.signers import OFFICE
 from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.todos import LIST
 from evaluation.rectification.transitions import ADD, PLAN, REOPEN_LIST
+from evaluation.result.raised.gathering import RaisedState, everything_raised
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 
@@ -293,6 +294,12 @@ class MeasuresSheet(ClosingSheet):
             del self.columns["responsible"]
         if not any(isinstance(row.raised, Candidate) and row.raised.is_point for row in self.problems):
             del self.columns["no_problem"]
+
+    @property
+    def unread(self) -> int:
+        """How many things wait for this reader; some may be problems."""
+        gathered = everything_raised(read_by(self.request.membership).filter(plan=self.plan))
+        return sum(raised.state == RaisedState.WAITING for of_one in gathered.values() for raised in of_one)
 
     @property
     def poor_without_problem(self) -> str:

@@ -51,7 +51,9 @@ def votes_sentence(results: list[Result]) -> str:
     best = sum(count.count for count in given)
     of, base = base_of_rate(results)
     words = _("“%(grade)s” has %(share)s%% of %(base)s") if base else _("%(share)s%% of votes are for “%(grade)s”")
-    return words % {"share": percent(best, of or 1), "grade": glossed(given[0].grade), "base": base}
+    said = words % {"share": percent(best, of or 1), "grade": glossed(given[0].grade), "base": base}
+    is_narrower = not base and any(result.invalid or result.invalid_rows for result in results)
+    return _("%s (without invalid votes)") % said if is_narrower else said
 
 
 def base_of_rate(results: list[Result]) -> tuple[int, str]:

@@ -53,7 +53,7 @@ _OUTCOMES = [
     (SET_ASIDE, SET_ASIDE.label),
 ]
 _OUTCOME_WORDS = {"通过": PASSED_ON, "转告": PASSED_ON, "转办": REFERRED, "不转告": SET_ASIDE}
-_SPLIT = re.compile("[|｜]")
+_SPLIT = re.compile(r"[，,、；;]?\s*[|｜]\s*[，,、；;]?")
 
 
 def ask_about(row: SheetRow, marking: Marking, *, is_known: bool = False) -> None:
@@ -289,6 +289,8 @@ class OpinionSheetRow(SheetRow):
             nature=settlement.nature,
             by=by,
         )
+        if opinion.heard_on == timezone.localdate() and not ("day" in self.fields and self["day"].data):
+            self.sheet.heard_today.append(opinion)
         if settlement.state != PASSED_ON or settlement.wording:
             settle(assessment=about, origin=opinion, settlement=settlement, by=by)
         else:

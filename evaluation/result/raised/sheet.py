@@ -69,6 +69,7 @@ class OpinionSheet(Sheet):
         self.decided: dict[Assessment, list[Opinion]] = defaultdict(list)
         self.comments: dict[Assessment, list[VoterRemark]] = defaultdict(list)
         self.released = self.left_waiting = 0
+        self.heard_today: list[Opinion] = []  # new ones that took today from the sheet
         self.still_listed = 0  # things that were referred or set aside, and have an open item
         self.no_longer_problems: dict[str, str] = {}  # that have one too: their words, by its code
         super().__init__(request, plan, self.shown)

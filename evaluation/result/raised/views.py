@@ -4,6 +4,8 @@ from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
+from django.utils import timezone
+from django.utils.formats import date_format
 from django.utils.html import format_html
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
@@ -12,6 +14,8 @@ from django.views.decorators.http import require_http_methods
 from evaluation.core.views import answer
 from evaluation.opinion.queries import waiting_for
 from evaluation.opinion.views.opinions import reviewed_plan
+from evaluation.plan.queries import due_on
+from evaluation.plan.states import Stage
 from evaluation.result.raised.sheet import OpinionSheet
 from evaluation.roster.requests import MemberRequest
 
@@ -30,6 +34,7 @@ def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
         if saved:
             counts = {"saved": saved, "released": sheet.released}
             messages.success(request, _("Opinions saved: %(saved)s. Released: %(released)s.") % counts)
+        _warn_of_late_days(request, sheet)
         for item_code, text in sheet.no_longer_problems.items():
             said = _("No longer a problem, but still on the rectification list and in papers: %s.")
             said %= f"“{Truncator(text).chars(_QUOTED)}”"
@@ -51,3 +56,15 @@ def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
         return redirect("telling_sheet" if request.GET.get("then") == "telling" else "year_of", code)
 
     return answer(request, sheet.save, sheet, template="result/raised_sheet.html", facts=facts, then=go_on)
+
+
+def _warn_of_late_days(request: MemberRequest, sheet: OpinionSheet) -> None:
+    """Notes are often typed weeks later, and the day that the sheet proposes is then wrong."""
+    last = due_on(sheet.plan, Stage.OPINIONS) if sheet.heard_today else None
+    if last and last < timezone.localdate():
+        said = _(
+            "Opinions without a day count as heard today, after the plan's last day for collecting (%(last)s): "
+            "%(count)s. Papers give that day."
+        ) % {"last": date_format(last), "count": len(sheet.heard_today)}
+        address = reverse("opinion_sheet", args=[sheet.plan.code], query={"source": sheet.heard_today[0].channel})
+        messages.warning(request, format_html('{} <a href="{}">{}</a>', said, address, _("Correct their days")))

@@ -20,6 +20,7 @@ from evaluation.opinion.actions import (
 )
 from evaluation.opinion.errors import CollectionClosed, CollectionOpen, CollectionPast, RowErrors
 from evaluation.opinion.models import CollectionClosing, Opinion, OpinionPoster
+from evaluation.opinion.presenters import OpinionsPage
 from evaluation.opinion.queries import collectable, open_poster
 from evaluation.plan.models import Assessment
 from evaluation.roster.errors import NotAllowed, NotYourself
@@ -132,7 +133,9 @@ def test_who_may_open_it_again(closed_one: Assessment, people: People) -> None:
 
 
 def test_too_late_once_the_meeting_is_ready(closed_one: Assessment, people: People) -> None:
+    assert OpinionsPage(closed_one, people.colleague).reopenable
     play.ready_meeting(closed_one.plan, people.first_group)
+    assert not OpinionsPage(closed_one, people.colleague).reopenable
     with pytest.raises(CollectionPast):
         reopen_collection(assessment=closed_one, reason="误点", by=people.colleague)
     assert CollectionClosing.objects.get().reopened_at is None

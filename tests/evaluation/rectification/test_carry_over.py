@@ -1,8 +1,13 @@
 """What a year leaves open goes on to the next."""
 
-import pytest
+from datetime import UTC, datetime
 
+import pytest
+import time_machine
+
+from evaluation.appraisal.presenters.term_years import years_of
 from evaluation.archive.papers.year import presidium_report
+from evaluation.figures.county.own_year import own_year
 from evaluation.rectification.actions import (
     add_item,
     carry_over_items,
@@ -54,6 +59,19 @@ def test_a_carried_item_is_not_told_as_the_new_years_own(item: Item, people: Peo
     report = text_of(rectify_report(following))
     assert "2027年述职评议确定和往年遗留的2项整改事项" in report
     assert ("走访选民偏少〔往年遗留〕" in report, report.count("〔往年遗留〕")) == (True, 1)
+
+
+@pytest.mark.slow
+@time_machine.travel(datetime(2028, 6, 1, tzinfo=UTC))
+def test_a_carried_problem_stays_of_the_year_in_which_it_was_raised(item: Item, people: People) -> None:
+    planned(item, people)
+    for year in (2027, 2028):
+        following = make_assessment(make_plan(people.town, year=year), people.deputy_mandate)
+        carry_over_items(assessments=[following], by=people.insider)
+    add_item(assessment=following, problem="路灯不亮", by=people.insider)
+    assert [own_year(people.town, year).figures.problems_raised for year in (2026, 2027, 2028)] == [1, 0, 1]
+    told = years_of([people.deputy_mandate], people.insider)[people.deputy_mandate.pk][2028]
+    assert [(year, words) for year, words, _code in told.problems] == [(2026, "走访选民偏少"), (2028, "路灯不亮")]
 
 
 def test_an_item_is_not_carried_to_another_deputy(item: Item, people: People) -> None:

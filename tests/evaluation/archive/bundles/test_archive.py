@@ -37,7 +37,7 @@ from evaluation.archive.errors import (
 )
 from evaluation.archive.models import Bundle
 from evaluation.archive.papers.year import presidium_report
-from evaluation.archive.unfinished import unfinished
+from evaluation.archive.unfinished import going_on, unfinished
 from evaluation.core.errors import ReasonMissing
 from evaluation.core.models import AuditEvent, Job
 from evaluation.log.models import LogSeal
@@ -137,6 +137,16 @@ def test_open_rectification_is_named_as_going_on_and_holds_up_nothing(
     assert page.index("封存后继续办理的事项") < page.index("仍可对结果提出异议") < page.index("未办结的整改事项1项")
     assert "路灯何时能修好" in presidium_report(finished.plan).main_problems, "the paper puts a semicolon behind it"
     assert seal_bundle(plan=finished.plan, by=people.insider, cut_off=True)
+
+
+@pytest.mark.slow
+def test_open_items_are_given_a_last_day_only_if_each_has_one(finished: Assessment, people: People) -> None:
+    day = timezone.localdate() + timedelta(30)
+    first, _second = (add_item(assessment=finished, problem=words, by=people.insider) for words in ("路灯", "水渠"))
+    finished.items.filter(pk=first.pk).update(due_on=day)
+    assert going_on(finished.plan) == ["未办结的整改事项2项：唐小溪"]
+    finished.items.update(due_on=day)
+    assert "期限至" in going_on(finished.plan)[0]
 
 
 @pytest.mark.slow

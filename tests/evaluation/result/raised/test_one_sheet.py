@@ -20,6 +20,7 @@ from evaluation.result.raised.gathering import RaisedState
 from evaluation.result.raised.settling import Settlement, settle
 from evaluation.roster.queries import system_membership
 from tests.evaluation.result.raised.town import OTHER, TANG
+from tests.evaluation.result.sheets import days_ago
 from tests.tabs import Tab
 
 pytestmark = [pytest.mark.pages, pytest.mark.slow]
@@ -224,6 +225,29 @@ def test_having_read_all_passes_on_only_what_has_a_kind(town):
         ("undecided", "waiting"),
         ("praise", "passed_on"),
     ]
+
+
+@pytest.mark.parametrize(("ended", "day", "is_told"), [(30, "", True), (0, "", False), (30, "own", False)])
+def test_the_office_is_told_of_opinions_that_took_today_after_the_time_for_collecting(town, ended, day, is_told):
+    here = town()
+    here.plan.schedule.filter(stage="opinions").update(starts_on=days_ago(40), due_on=days_ago(ended))
+    tab = here.sheet((TANG, "路灯不亮", "问题"), source="visit").enter("new0-day", day and str(days_ago(0)))
+    told = "".join(map(str, get_messages(tab.press().response.wsgi_request)))
+    assert ("1条意见未填日期" in told, "?source=visit" in told) == (is_told, is_told)
+
+
+def test_the_sheet_of_measures_says_that_opinions_still_wait(town):
+    here = town().meets()
+    browser, address = here.signed_in(here.by), reverse("measures_sheet", args=[here.plan.code])
+    assert "未列入本表" not in browser.get(address).text
+    here.sheet((TANG, "灌渠没人管"), source="comment").press()
+    assert "还有1条意见待审核，未列入本表" in browser.get(address).text
+
+
+def test_a_comma_beside_the_split_goes_with_it(town):
+    here = town()
+    here.sheet((TANG, "对学生很负责，|校门口太堵", "表扬"), source="visit").press()
+    assert [raised.origin.text for raised in here.raised()] == ["对学生很负责", "校门口太堵"]
 
 
 def test_a_save_without_any_tick_points_to_the_tick(town):

@@ -137,8 +137,8 @@ def approve_item(
 
 @action(TAKE_BACK_APPROVAL)
 def take_back_approval(*, item: Item, by: Membership) -> Logged[Item]:
-    """The item and its deadline are a proposal again, and leave the notice."""
-    item.is_proposal, item.proposed_due_on = item.came_from_id is None, item.due_on
+    """The deadline is a proposal again, and so is an item that the deputy brought up: it leaves the notice."""
+    item.is_proposal, item.proposed_due_on = not (item.came_from_id or item.is_of_office), item.due_on
     item.lock_version += 1
     item.save(update_fields=["is_proposal", "proposed_due_on", "lock_version"])
     item.steps.filter(action=APPROVE.name).delete()

@@ -93,14 +93,15 @@ def add_item(
     is_approved = speaks_for_office(by, assessment)
     _name, origin = FIELDS.get(type(raised), ("", ItemSource.SELF if by.role in SUBJECT_ROLES else source))
     is_unanswered = bool(raised and is_approved and _is_unanswered(assessment, raised))
-    if is_unanswered:
-        pass_on_wording(raised, problem.strip(), by)
     known = Item.objects.filter(assessment=assessment, problem=problem.strip()).first()
+    if is_unanswered and not known:
+        pass_on_wording(raised, problem.strip(), by)
     made, links = known is None, link_to(raised) | taken_from(raised, problem, by_office=is_approved)
     is_proposal = not is_approved and rules_of(assessment.plan).sign_off
     item = known or Item.objects.create(
-        assessment=assessment, problem=problem.strip(), source=origin, is_proposal=is_proposal, **links
-    )
+        assessment=assessment, problem=problem.strip(), source=origin, is_proposal=is_proposal,
+        is_of_office=is_approved, **links,
+    )  # fmt: skip
     if not made and is_unanswered:
         merged = {"outcome": Outcome.MERGED, "part_of": item, "problem": item.problem, **links}
         merged |= {"is_borrowed": True} if item.is_borrowed else {}

@@ -219,7 +219,8 @@ def rectify_notice(assessment: Assessment, number: int = 1) -> RectifyNotice:
 
 
 def _approved_at(item: Item) -> datetime:
-    return next((step.at for step in item.steps.all() if step.action == APPROVE.name), item.made_at)
+    approvals = (step.at for step in item.steps.all() if step.action == APPROVE.name and not item.is_of_office)
+    return next(approvals, item.made_at)
 
 
 def rectify_plan(assessment: Assessment, number: int = 1) -> RectifyPlan:

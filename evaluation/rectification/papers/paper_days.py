@@ -25,15 +25,15 @@ def paper_days(assessment: Assessment) -> PaperDays:
     steps: dict[int, list[tuple[str, date]]] = defaultdict(list)
     listed: dict[int, date | None] = {}
     has_measure = False
-    for pk, is_proposal, measure, earlier, made_at, action, at in rows.values_list(
-        "pk", "is_proposal", "measure", "came_from", "made_at", "steps__action", "steps__at"
+    for pk, is_proposal, is_of_office, measure, earlier, made_at, action, at in rows.values_list(
+        "pk", "is_proposal", "is_of_office", "measure", "came_from", "made_at", "steps__action", "steps__at"
     ):
         has_measure |= bool(measure)
         steps[pk] += [(action, localdate(at))] if action else []
         if not is_proposal:
             is_undated = earlier or any(day < localdate(made_at) for _action, day in steps[pk])
-            approved = next((day for step, day in steps[pk] if step == APPROVE.name), localdate(made_at))
-            listed[pk] = None if is_undated else approved
+            approvals = (day for step, day in steps[pk] if step == APPROVE.name and not is_of_office)
+            listed[pk] = None if is_undated else next(approvals, localdate(made_at))
     days = sorted(set(filter(None, listed.values()))) or [date.min] * bool(listed)
     planned = sorted({day for of_one in steps.values() for action, day in of_one if action == PLAN.name})
     return PaperDays(

@@ -71,11 +71,16 @@ def _standing(assessments: Sequence[int]) -> dict[Source, str]:
 
 
 def pass_on_wording(origin: Origin | None, wording: str, by: Membership) -> None:
-    """Make the office's wording of a problem the one that is passed on, unless the source's year is over."""
+    """Make the office's wording of a problem the one that is passed on, unless the source's year is over.
+
+    The words of another source only say that both are one problem: each voter's stay as they are.
+    """
     if not isinstance(origin, Source) or not is_wording(wording):
         return
-    about, former = _subject_of(origin), standing_words(origin)
-    if former and bare(former) != bare(wording) and allowed(in_person(by), REWORD_RAISED, about):
+    about = _subject_of(origin)
+    standing = _standing([about.pk])
+    is_new = bare(wording) not in map(bare, standing.values())
+    if standing.get(origin) and is_new and allowed(in_person(by), REWORD_RAISED, about):
         reword_raised(assessment=about, origin=origin, text=wording, by=in_person(by))
 
 

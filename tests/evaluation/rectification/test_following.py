@@ -189,3 +189,12 @@ def test_a_paper_says_so_where_it_gives_only_some_of_the_reasons(assessment, fiv
     assert reasons_given([account_of(assessment)]).startswith("未列入整改的问题")
     actions.decide_problem(assessment=assessment, raised=five[ROAD], problem=ROAD, reason="不属实", by=people.insider)
     assert reasons_given([account_of(assessment)]).startswith("部分未列入整改的问题")
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_two_problems_in_the_same_words_are_one_item_and_each_voter_keeps_their_own(assessment, five, people, order):
+    opinions = list(Opinion.objects.filter(text__in=[LAMPS, ROAD]))
+    for opinion in opinions[::order]:
+        actions.add_item(assessment=assessment, problem=LAMPS, raised=opinion, by=people.insider)
+    assert (Item.objects.get().problem, len(account_of(assessment).undecided)) == (LAMPS, 3)
+    assert {Opinion.objects.get(pk=opinion.pk).text for opinion in opinions} == {LAMPS, ROAD}

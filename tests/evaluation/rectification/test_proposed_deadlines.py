@@ -1,0 +1,45 @@
+"""The office lists a problem, and the deputy proposes its deadline."""
+
+from datetime import timedelta
+
+import pytest
+import time_machine
+from django.utils import timezone
+
+from evaluation.rectification import actions
+from evaluation.rectification.papers.items import rectify_notice
+from evaluation.rectification.papers.paper_days import paper_days
+from evaluation.rectification.papers.upward import problems_of_year
+from tests.evaluation.rectification.five import LAMPS, WATER, listed, raise_five
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def proposed(assessment, people):
+    five = raise_five(assessment)
+    item, _other = (listed(five[words], people.insider) for words in (LAMPS, WATER))
+    day = timezone.localdate() + timedelta(60)
+    return actions.plan_item(
+        item=item, measure="报修", responsible="唐小溪", due_on=day, lock_version=item.lock_version, by=people.deputy
+    )
+
+
+def test_approving_it_later_or_taking_that_back_moves_the_item_to_no_other_notice(proposed, assessment, people):
+    today = timezone.localdate()
+    with time_machine.travel(timezone.now() + timedelta(9)):
+        approved = actions.approve_item(item=proposed, by=people.insider)
+        notice = rectify_notice(assessment)
+        assert (len(paper_days(assessment).notices), len(notice.items), notice.made_on) == (1, 2, today)
+        actions.take_back_approval(item=approved, by=people.insider)
+        assert len(rectify_notice(assessment).items) == 2
+
+
+def test_signing_the_item_off_accepts_it(proposed, assessment, people):
+    def deadlines():
+        return [row.due_on for row in problems_of_year(assessment.plan)["measures"] if row.problem == LAMPS]
+
+    assert deadlines() == [None]
+    handed_in = actions.hand_in_item(item=proposed, text="已修好", by=people.deputy)
+    actions.sign_off_item(item=handed_in, by=people.insider)
+    assert deadlines() == [proposed.due_on]

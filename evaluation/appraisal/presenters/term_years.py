@@ -254,7 +254,8 @@ class _Years:
 
 def _first_years(items: Sequence[Item]) -> dict[str, int]:
     """Return, by its code, the year in which each item that was carried over was raised. One query a year back."""
-    years, earlier = {}, {item.came_from_id: item.code for item in items if item.came_from_id}
+    years: dict[str, int] = {}
+    earlier = {item.came_from_id: item.code for item in items if item.came_from_id}
     while earlier:
         rows = Item.objects.filter(pk__in=earlier).values_list("pk", "came_from", "assessment__plan__year")
         years |= {earlier[pk]: year for pk, _before, year in rows}

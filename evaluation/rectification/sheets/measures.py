@@ -50,7 +50,7 @@ from evaluation.rectification.signers import OFFICE
 from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.todos import LIST
 from evaluation.rectification.transitions import ADD, PLAN, REOPEN_LIST
-from evaluation.result.raised.gathering import RaisedState, everything_raised
+from evaluation.result.raised.gathering import count_waiting
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 
@@ -298,8 +298,7 @@ class MeasuresSheet(ClosingSheet):
     @property
     def unread(self) -> int:
         """How many things wait for this reader; some may be problems."""
-        gathered = everything_raised(read_by(self.request.membership).filter(plan=self.plan))
-        return sum(raised.state == RaisedState.WAITING for of_one in gathered.values() for raised in of_one)
+        return count_waiting(read_by(self.request.membership).filter(plan=self.plan))
 
     @property
     def poor_without_problem(self) -> str:

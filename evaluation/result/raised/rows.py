@@ -221,9 +221,10 @@ class OpinionSheetRow(SheetRow):
             self.add_error("text", _("This is too long. The most is %(longest)s characters.") % {"longest": longest})
 
     def _settlement(self) -> Settlement:
-        """Without a nature it waits: only the office can tell praise from a problem."""
+        """Without a nature it waits: only the office can tell praise from a problem, also in each part of a new row."""
         typed = self.cleaned_data
-        state, nature = RaisedState(typed.get("outcome") or PASSED_ON), typed["nature"]
+        state = RaisedState(typed.get("outcome") or PASSED_ON)
+        nature = "" if typed["parts"] and not self.item else typed["nature"]
         if state == PASSED_ON and (typed.get("is_held") or not nature):
             state = WAITING
         is_retyped = self.item and "text" in self.changed_data and not typed.get("is_held")

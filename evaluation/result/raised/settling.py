@@ -199,4 +199,7 @@ def split_raised(*, assessment: Assessment, origin: Origin, parts: Sequence[str]
         if isinstance(part, Opinion):
             part.topic, part.shows_wording = None, False
         part.save(force_insert=True)
+        first = "made_on" if isinstance(row, Opinion) else "at" if isinstance(row, Remark) else ""
+        if first:  # saving has put today there
+            QuerySet(type(row)).filter(pk=part.pk).update(**{first: getattr(row, first)})
     return Logged(None)

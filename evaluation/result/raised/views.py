@@ -16,6 +16,7 @@ from evaluation.opinion.queries import waiting_for
 from evaluation.opinion.views.opinions import reviewed_plan
 from evaluation.plan.queries import due_on
 from evaluation.plan.states import Stage
+from evaluation.result.raised.gathering import count_waiting
 from evaluation.result.raised.sheet import OpinionSheet
 from evaluation.roster.requests import MemberRequest
 
@@ -50,7 +51,7 @@ def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
             messages.success(request, _("Collection closed."))
         if sheet.left_waiting:
             said = _("Opinions waiting: %(count)s. Each needs a kind and, if marked, a checked wording.")
-            messages.warning(request, said % {"count": sheet.left_waiting})
+            messages.warning(request, said % {"count": max(count_waiting(list(sheet.read)), sheet.left_waiting)})
         if sheet.left_waiting or sheet.only:
             return redirect(request.get_full_path())
         return redirect("telling_sheet" if request.GET.get("then") == "telling" else "year_of", code)

@@ -10,7 +10,7 @@ from evaluation.core.models import AuditEvent
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.papers.minutes import meeting_record
 from evaluation.opinion import actions
-from evaluation.opinion.models import OpinionPoster
+from evaluation.opinion.models import Opinion, OpinionPoster
 from evaluation.opinion.states import Nature
 from evaluation.rectification.models import Item
 from evaluation.rectification.problems.account import account_of
@@ -179,9 +179,20 @@ def test_a_new_row_is_split_as_the_empty_sheet_says(town, source):
     tab = here.sheet((TANG, "很热心|路坏了不修", "表扬", WAYS[source]))
     assert "“|”" in tab.text
     assert tab.press().response["Location"] == tab.address
-    assert here.states() == [(source, "praise", "passed_on", "很热心"), (source, "undecided", "waiting", "")]
-    here.sheet().enter(cell(here.raised()[1], "nature"), "问题").press()
-    assert here.states()[1] == (source, "problem", "passed_on", "路坏了不修")
+    assert here.states() == [(source, "undecided", "waiting", "")] * 2
+    first, second = here.raised()
+    here.sheet().enter(cell(first, "nature"), "表扬").enter(cell(second, "nature"), "问题").press()
+    assert here.states() == [(source, "praise", "passed_on", "很热心"), (source, "problem", "passed_on", "路坏了不修")]
+
+
+def test_the_parts_of_an_opinion_were_received_on_its_day_and_all_that_waits_is_counted(town):
+    here = town()
+    for text in ("很热心，但是路坏了不修", "常停水"):
+        posted(here, text)
+    Opinion.objects.update(made_on=days_ago(9))
+    saved = here.sheet().enter(cell(here.raised()[0], "text"), "很热心|路坏了不修").press()
+    assert list(Opinion.objects.values_list("made_on", flat=True)) == [days_ago(9)] * 3
+    assert any("还有3条意见待审核" in str(line) for line in get_messages(saved.response.wsgi_request))
 
 
 @pytest.mark.parametrize("source", WAYS)

@@ -127,6 +127,16 @@ class StatedForm(forms.Form):
             if (typed := figures.get(name, 0)) > own + below / 2 and typed != self.initial.get(name):
                 yield words % {"label": self.fields[name].label, "typed": typed, "below": below, "sum": typed + below}
 
+    def _counted_twice(self, figures: Mapping[str, int]) -> Iterator[str]:
+        """Names that are not linked to the roster have no level, and may be the very deputies who are stated."""
+        recorded = {row.level: row.reported or 0 for row in self._recorded.levels}
+        more = sum(max(figures.get(f"{level}_reported", 0) - recorded.get(level, 0), 0) for level in Level.values)
+        if more and recorded.get("") and "_reported" not in figures:
+            yield gettext(
+                "%(unlinked)s deputies without a level are on record, and count beside the %(more)s that you entered. "
+                "If they are the same, enter 0 under “Level not stated”."
+            ) % {"unlinked": recorded[""], "more": more}
+
     def clean(self) -> dict[str, Any]:
         if self.errors:
             return self.cleaned_data
@@ -142,7 +152,7 @@ class StatedForm(forms.Form):
                 words = gettext("The lower offices' figures leave only %s deputies. Enter this congress's share alone.")
                 raise forms.ValidationError({name: words % room})
         doubts = [reason for _level, _field, reason in doubts_about(as_stated(self._recorded, figures))]
-        question(self, [*self._like_totals(figures), *doubts])
+        question(self, [*self._like_totals(figures), *self._counted_twice(figures), *doubts])
         return {"figures": figures}
 
 

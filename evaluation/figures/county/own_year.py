@@ -30,6 +30,7 @@ from evaluation.plan.papers.days import day_of
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import IN_FORCE, Delivery, Stage, SubjectKind
 from evaluation.rectification.problems.account import accounts_of, counts_of
+from evaluation.rectification.problems.courses import latest_of
 from evaluation.rectification.states import ItemSource
 from evaluation.result.models import Result
 from evaluation.result.queries import public_results
@@ -240,12 +241,12 @@ def result_row(office: str, result: Result, day: date | None = None) -> NamedRes
 def _with_problems(figures: Contents, plans: Sequence[Plan]) -> Contents:
     """A plan without rectification does not know that none was raised, nor what was solved.
 
-    Nor does an office that collected opinions or rectified on paper. What an earlier year left open counted there.
+    Nor does an office that collected opinions or rectified on paper. A problem counts in the year in which it was
+    raised, in the state that it has come to since.
     """
-    accounts = [
-        replace(account, items=[item for item in account.items if item.source != ItemSource.LAST_YEAR])
-        for account in accounts_of(Assessment.objects.filter(plan__in=plans)).values()
-    ]
+    listed = accounts_of(Assessment.objects.filter(plan__in=plans)).values()
+    own = latest_of([item for account in listed for item in account.items if item.source != ItemSource.LAST_YEAR])
+    accounts = [replace(each, items=[own[item.pk] for item in each.items if item.pk in own]) for each in listed]
     counts = counts_of(accounts)
     on_paper = {stage for plan in plans for stage in plan.on_paper}
     rectifying = [rules for rules in map(rules_of, plans) if Stage.RECTIFICATION in rules.stages]

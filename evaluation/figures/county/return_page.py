@@ -104,7 +104,11 @@ class ReturnPage:
     def notes(self) -> list[str]:
         """Why the term is left blank, and what the results leave out."""
         blank = _("The exact figure is not known, so it is left blank.")
-        notes = [term_note(level, same) + blank for level, same in self.account.by_level.items() if same.is_least]
+        notes = [
+            term_note(level, same, self.account.congress) + blank
+            for level, same in self.account.by_level.items()
+            if same.is_least
+        ]
         notes += known_parts(self.account)
         if (own := self.account.own) and not self.account.lower and (count := own.with_two_seats):
             notes.append(_("Deputies of two levels, who are counted at one of them only: %s.") % count)

@@ -17,12 +17,22 @@ def may_be_another_meeting(later: Contents, earlier: Contents) -> bool:
         for each in (later, earlier)
     )
     changes = sum(now != before for now, before in zip(*sides, strict=True))
-    return changes > 1 and (later.meetings or 0) <= (earlier.meetings or 0)
+    return (changes > 1 or later == earlier) and (later.meetings or 0) <= (earlier.meetings or 0)
 
 
 def parts_of(contents: Contents) -> tuple[Contents, ...]:
     """Return the meetings that were added up to it; itself if there are none, or it was changed since."""
     return contents.parts if contents.parts and added(*contents.parts) == contents else (contents,)
+
+
+def lacking_in(known: Sequence[Contents], parts: Sequence[Contents]) -> list[Contents]:
+    """Return the parts that are not known. Without names, equal figures of another day may be another meeting."""
+
+    def is_same(one: Contents, other: Contents) -> bool:
+        days = {one.filled_on, other.filled_on} - {None}
+        return one == other and (len(days) <= 1 or _of_two(one, other) is None)
+
+    return [part for part in parts if not any(is_same(part, each) for each in known)]
 
 
 def added(first: Contents, *others: Contents) -> Contents | None:

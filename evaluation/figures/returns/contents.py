@@ -100,6 +100,7 @@ class Contents:
     problems_solved: int | None = None
     missing: tuple[str, ...] = ()  # of a sum: the lower offices whose returns it lacks
     parts: tuple["Contents", ...] = field(default=(), compare=False)  # single meetings that were added up to it
+    filled_on: date | None = field(default=None, compare=False)  # tells such meetings apart; stored only in a part
 
     @property
     def scales(self) -> tuple[Scale, ...]:
@@ -111,9 +112,9 @@ class Contents:
         named = [asdict(row) | {"day": row.day and row.day.isoformat()} for row in self.named]
         levels = tuple({k: v for k, v in asdict(row).items() if k != "known_in_term"} for row in self.levels)
         unnamed = tuple({k: v for k, v in asdict(row).items() if k != "voters"} for row in self.unnamed)
-        own = {key: value for key, value in asdict(self).items() if key != "parts"}
-        parts = {"parts": [part.as_json() for part in self.parts]} if self.parts else {}
-        return own | parts | {"named": named, "levels": levels, "unnamed": unnamed}
+        own = {key: value for key, value in asdict(self).items() if key not in {"parts", "filled_on"}}
+        parts = [part.as_json() | {"filled_on": part.filled_on and part.filled_on.isoformat()} for part in self.parts]
+        return own | ({"parts": parts} if parts else {}) | {"named": named, "levels": levels, "unnamed": unnamed}
 
     @classmethod
     def from_json(cls, stored: Mapping[str, Any]) -> Self:
@@ -123,6 +124,7 @@ class Contents:
             "unnamed": tuple(UnnamedTotal(**_typed(row)) for row in stored["unnamed"]),
             "missing": tuple(stored["missing"]),
             "parts": tuple(map(cls.from_json, stored.get("parts", ()))),
+            "filled_on": date.fromisoformat(stored["filled_on"]) if stored.get("filled_on") else None,
         }
         return cls(**{**stored, **rows})
 

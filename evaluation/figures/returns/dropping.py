@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
 
@@ -158,8 +158,8 @@ class Preview:
         own = rows_about(by, [*self._counting.values()])
         stored = {
             office: Stored(
-                each.contents, each.filled_on or each.received_on, replaced[each.sender_id], each.reasons,
-                may_be_read=not own[each.pk],
+                replace(each.contents, filled_on=each.filled_on), each.filled_on or each.received_on,
+                replaced[each.sender_id], each.reasons, may_be_read=not own[each.pk],
             )
             for office, each in self._counting.items()
         }  # fmt: skip

@@ -44,7 +44,7 @@ def courses_of(about: Assessment) -> list[Course]:
     letters = {told.key: letter for letter in written for told in letter.as_handed_over}
     alike = {key: each.keys for each in candidates_among({about.pk: passed})[about.pk] for key in each.keys}
     listed = list(with_disputes(with_topic(Item.objects.filter(assessment=about))))
-    latest = _latest(listed)
+    latest = latest_of(listed)
     answers = [(keys_of(row), row) for row in (*listed, *with_topic(about.problem_decisions.all()))]
     courses = []
     for raised in entries:
@@ -56,10 +56,10 @@ def courses_of(about: Assessment) -> list[Course]:
     return courses
 
 
-def _latest(listed: list[Item]) -> dict[int, Item]:
+def latest_of(listed: list[Item]) -> dict[int, Item]:
     """Return, by its ID, what each item has become."""
     carried = [item.pk for item in listed if item.state == ItemState.CARRIED_OVER]
     successors = list(with_disputes(Item.objects.filter(came_from__in=carried))) if carried else []
-    later = _latest(successors) if successors else {}
+    later = latest_of(successors) if successors else {}
     went_to = {item.came_from_id: later[item.pk] for item in successors}
     return {item.pk: went_to.get(item.pk, item) for item in listed}

@@ -118,7 +118,7 @@ def _read_return(
     if offices.is_city:
         contents = _with_own_city(contents, findings, rows[0].row)
     filled_on = next(filter(None, (row.part.filled_on for row in rows)), None)
-    read = ReadReturn(contents, rows[0].row, named_rows, filled_on=filled_on)
+    read = ReadReturn(replace(contents, filled_on=filled_on), rows[0].row, named_rows, filled_on=filled_on)
     if any(each.severity is Severity.ERROR and "question" not in each.facts for each in findings.all[before:]):
         return read  # its figures may be wrong only because of that
     for conflict in checks.conflicts_in(contents):
@@ -137,9 +137,9 @@ def _read_return(
 
 
 def _with_own_city(contents: Contents, findings: Findings, row: int) -> Contents:
-    """In a county-level city, ask which city's deputies a return means, unless it has those of the county beside."""
+    """In a county-level city, ask which city's deputies a return means, unless it counts both kinds."""
     levels = {each.level for rows in (contents.levels, contents.named, contents.unnamed) for each in rows}
-    if Level.CITY not in levels or Level.COUNTY in levels:
+    if Level.CITY not in levels or {Level.CITY, Level.COUNTY} <= {row.level for row in contents.levels}:
         return contents
     reason = _("The return has deputies of a city. Are they yours, or those of the city above?")
     if ask(findings, "city", contents.office, (_OWN_CITY, _CITY_ABOVE), at=(row, ""), reason=reason) != _OWN_CITY:

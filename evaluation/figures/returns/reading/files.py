@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from documents.errors import Refusal
 from documents.extraction import unpack
 from documents.forms.limits import MAX_REQUEST
-from evaluation.figures.returns.adding import added, in_words, may_be_another_meeting, parts_of
+from evaluation.figures.returns.adding import added, in_words, lacking_in, may_be_another_meeting, parts_of
 from evaluation.figures.returns.checks import conflicts_in
 from evaluation.figures.returns.completing import completed, giving_way, lacking, left_the_list, without_rows
 from evaluation.figures.returns.contents import Contents, NamedResult
@@ -116,7 +116,12 @@ class Batch:
         """Sort an office's returns into `good` and `rivals`, and return those that the preview still shows."""
         standing = [each for each in candidates if self._answer(each, office) in {None, ALL_ADDED, str(each.read.row)}]
         best_last = sorted(standing, key=lambda each: (self._is_good(each), -each.file))
-        differing = sorted({each.read.contents: each for each in best_last}.values(), key=standing.index)
+        differing = [
+            each
+            for place, each in enumerate(best_last)
+            if lacking_in([better.read.contents for better in best_last[place + 1 :]], [each.read.contents])
+        ]
+        differing.sort(key=standing.index)
         others: list[Candidate] = []
         if whole := self._sum_of(differing):
             self.sums[office] = whole.contents
@@ -189,9 +194,9 @@ class Batch:
         """
         read, reading = candidate.read, self.readings[candidate.file]
         stored = self._stored.get(read.contents.office)
-        if stored is None or stored.contents == read.contents:
+        if stored is None or not lacking_in([stored.contents], [read.contents]):
             return False
-        if stored.may_be_read and set(parts_of(read.contents)) <= set(parts_of(stored.contents)):
+        if stored.may_be_read and not lacking_in(parts_of(stored.contents), parts_of(read.contents)):
             read.contents, read.reasons = stored.contents, dict(stored.reasons)  # these meetings count already
             return False
         older = _why_older(read, stored)
@@ -206,7 +211,7 @@ class Batch:
         reason = older + loses * bool(lost) + of_joining * bool(joined or not by_meeting)
         if summed := by_meeting.get(_ADD):
             words = _("If this is another meeting than the one saved, the two add up to: %s.")
-            reason += words % in_words(summed.contents)
+            reason = words % in_words(summed.contents) + reason
         ways = {**by_meeting, _JOIN: joined, **(_joined_by_list(read, stored) if lost and not by_meeting else {})}
         reason = reason or _("The return that counts now is the sum of several meetings.")
         before, choices = len(reading.findings.all), [*(way for way in ways if ways[way]), _KEEP, _REPLACE]
@@ -273,14 +278,15 @@ def _why_older(read: ReadReturn, stored: Stored) -> str:
 def _by_meeting(read: ReadReturn, stored: Stored) -> dict[str, ReadReturn]:
     """Return the answers that take it as a further meeting, or as the correction of one, and what each gives."""
     saved, sent = parts_of(stored.contents), parts_of(read.contents)
-    new = [part for part in sent if part not in saved]
-    if not stored.may_be_read or set(saved) <= set(sent):
+    new = lacking_in(saved, sent)
+    if not stored.may_be_read or not lacking_in(sent, saved):
         return {}
-    if len(saved) == 1 and completed(read.contents, stored.contents) == stored.contents:
+    if len(saved) == 1 and read.contents != stored.contents == completed(read.contents, stored.contents):
         return {}
     ways = {_ADD: [*saved, *new]}
     for place, part in enumerate(saved if len(saved) > 1 and len(new) == 1 else ()):
-        ways[f"更正第{place + 1}份（原为{in_words(part)}）"] = [*saved[:place], *new, *saved[place + 1 :]]
+        day = f"{part.filled_on.month}月{part.filled_on.day}日填报，" if part.filled_on else ""
+        ways[f"更正第{place + 1}份（{day}原为{in_words(part)}）"] = [*saved[:place], *new, *saved[place + 1 :]]
     sums = {way: _explained(read, added(*parts), stored.reasons) for way, parts in ways.items()}
     return {way: whole for way, whole in sums.items() if whole}
 

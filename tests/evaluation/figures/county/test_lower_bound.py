@@ -7,9 +7,10 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.figures.county.account import account_of
+from evaluation.figures.county.forms import StatedForm
 from evaluation.figures.county.papers import report_of
 from evaluation.figures.county.tables import gaps_in, offices_table, rest_of_roster, total_of
-from evaluation.figures.returns.contents import LevelFigures, UnnamedTotal
+from evaluation.figures.returns.contents import Contents, LevelFigures, UnnamedTotal
 from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
 from evaluation.roster.models import Deputy, Mandate, PriorReport, Term
@@ -135,3 +136,11 @@ def test_withheld_imported_results_still_head_the_return_with_their_grades(peopl
     PriorReport.objects.filter(year=history, mandate__deputy__name="代表0").delete()
     page = sign_in(people.insider).get(reverse("own_return"), {"year": history}).text
     assert (">称职</th>" in page, "基本满意" in page) == (True, False)
+
+
+@pytest.mark.parametrize(("without_level", "is_asked"), [("", True), ("0", False)])
+def test_stating_a_level_beside_deputies_who_have_none_is_questioned(without_level, is_asked):
+    recorded = Contents("青禾镇人大", 2026, levels=(LevelFigures("", reported=4),))
+    typed = {"town_deputies": "46", "town_reported": "4", "_reported": without_level}
+    form = StatedForm(typed, recorded=recorded, stated={}, usual_levels=["town"], own_levels=["town"])
+    assert (form.is_valid(), "将与所填的4名相加" in str(form)) == (not is_asked, is_asked)

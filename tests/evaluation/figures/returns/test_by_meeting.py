@@ -4,6 +4,7 @@ from dataclasses import replace
 from datetime import date
 
 import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from evaluation.figures.county.account import account_of
@@ -12,6 +13,7 @@ from evaluation.figures.returns.adding import added, may_be_another_meeting
 from evaluation.figures.returns.contents import Contents, LevelFigures, UnnamedTotal
 from evaluation.figures.returns.models import ReturnFile
 from evaluation.figures.returns.queries import current_returns
+from evaluation.figures.returns.workbook import filled_workbook
 from evaluation.roster.models import Congress
 from evaluation.roster.states import Role
 from tests.evaluation.figures.returns.test_in_parts import KEEP, REPLACE, choices_of, named, votes
@@ -171,10 +173,12 @@ def test_an_office_has_reported_on_the_day_of_its_last_meeting_whatever_it_corre
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("answer", "level"), [(0, "county"), (1, "city")])
-def test_a_county_level_city_is_asked_whose_deputies_a_city_has(people, year, answer, level):
+@pytest.mark.parametrize(
+    ("counted", "answer", "level"), [("city", 0, "county"), ("city", 1, "city"), ("county", 0, "county")]
+)
+def test_a_county_level_city_is_asked_whose_deputies_a_city_has(people, year, counted, answer, level):
     Congress.objects.filter(pk=people.district.pk).update(name="云岚市人大", level="county")
-    rows = (LevelFigures("city", 6, 1),)
+    rows = (LevelFigures(counted, 6, 1),)
     contents = Contents(TOWN, year, levels=rows, named=(named("路听松", "city"),))
     client = sign_in(people.superior)
     preview = drop(client, 青禾=contents)
@@ -182,3 +186,17 @@ def test_a_county_level_city_is_asked_whose_deputies_a_city_has(people, year, an
     save(client, preview, **{key: choices[answer]})
     stored = current_returns(people.district, year).get().contents
     assert (stored.levels[0].level, stored.named[0].level) == (level, level)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("uploads", [[[1], [2], [2]], [[1, 2], [1]]], ids=["singly", "together"])
+def test_equal_totals_of_another_day_may_be_another_meeting(people, year, uploads):
+    client, june = sign_in(people.superior), replace(JUNE, year=year, levels=(LevelFigures("district", 12, 3),))
+    for days in uploads:
+        files = [SimpleUploadedFile(f"{day}.xlsx", filled_workbook(june, filled_on=date(year, 1, day))) for day in days]
+        preview = client.post(f"{reverse('returns_in')}?year={year}", {"returns": files}, follow=True)
+        asked = preview.context["page"].questions
+        answers = {each.key: next(way for way, label in each.choices if "相加" in label) for each in asked}
+        save(client, preview, **answers)
+    stored = current_returns(people.district, year).get().contents
+    assert (stored.meetings, [part.filled_on.day for part in stored.parts]) == (2, [1, 2])

@@ -21,6 +21,7 @@ _REPORT = r"(?:述职\w{0,4}(?:报告|材料|稿)|书面报告)"
 _HAND_IN = r"发至|发送|上交|报送|提交|上报|交|报|送"
 _BREAKS = "，、\t。："
 _LIMIT = rf"(?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)[之以]?内"
+_AFTER_FEEDBACK = re.compile(rf"反馈(?:意见|结果)?[之以]?后的?(?={_LIMIT})")
 _BODY = r"(?:主席团|常委会|主任会议)"
 # in the order of the year
 STAGES: Mapping[str, str] = {
@@ -165,7 +166,7 @@ def _together(found: Sequence[_Days], before: Mapping[str, StageDays]) -> StageD
 
 
 def _with_relative(text: SchemeText, read: dict[str, StageDays], settled: set[str], year: int) -> dict[str, StageDays]:
-    """会前10日 and 会后15日内, counted from the meeting where its days are known.
+    """会前10日 and 会后15日内, counted from the meeting where its days are known; 反馈后30日内 from feedback.
 
     `settled`: the stages whose days no limit after the meeting changes.
     """
@@ -173,7 +174,8 @@ def _with_relative(text: SchemeText, read: dict[str, StageDays], settled: set[st
     if meeting is None:
         return read
     for sentence in text.sentences:
-        for part in _pieces(plain(sentence), year):
+        for piece in _pieces(plain(sentence), year):
+            part = _AFTER_FEEDBACK.sub("会后", piece) if "整改" in piece and not from_meeting(piece) else piece
             if (named := from_meeting(part)) is None:
                 continue
             for stage in [
@@ -192,8 +194,9 @@ def _with_relative(text: SchemeText, read: dict[str, StageDays], settled: set[st
                         else min((d.first for d in read.values()), default=last)
                     )
                 else:
-                    first, last = meeting.last, meeting.last + timedelta(away.days)
-                read[stage] = StageDays(min(first, last), last, (sentence,), sure=away.sure)
+                    first = (meeting if part == piece else read.get("feedback", meeting)).last
+                    last = first + timedelta(away.days)
+                read[stage] = StageDays(min(first, last), last, (sentence,), sure=away.sure and part == piece)
                 settled.add(stage)
     return {stage: read[stage] for stage in STAGES if stage in read}
 

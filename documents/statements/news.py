@@ -15,11 +15,11 @@ if TYPE_CHECKING:
 
 # how a plan's content item is named in passing, by its words; the commonest duties first
 _ASPECTS = {
-    "出席会议": "出席.*(?:大会|会议)",
-    "提出建议": "提出(?:议案|建议)",
+    "出席会议": "出席.*(?:大会|会议)|参加人代会",
+    "提出建议": "提出(?:代表)?(?:议案|建议)",
     "联系群众": "联系.*(?:群众|选民)",
     "参加闭会期间活动": "闭会期间|视察|调研",
-    "学习培训": "学习|培训",
+    "学习培训": "培训",
 }
 _NAMED_ASPECTS = 3
 

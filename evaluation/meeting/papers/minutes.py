@@ -1,6 +1,7 @@
 """What is sent before a meeting, and its minutes: 邀请函, 参会回执, 请假条, 会议记录, 会议纪要."""
 
-from collections.abc import Callable
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -93,9 +94,7 @@ def _minutes(meeting: Meeting) -> dict[str, Any]:
             "on_leave": on_leave,
             "absent": absent,
             "guests": guests_words(meeting, present=True, named=True),
-            "spoken": tuple(
-                _spoken(remark, meeting, respell) for remark in remarks if remark.kind != RemarkKind.LEADERSHIP
-            ),
+            "spoken": tuple(_spoken(parts, meeting, respell) for parts in _speeches(remarks)),
             "leaders": (
                 *(
                     comment_on(
@@ -154,12 +153,23 @@ def _one_grade_grid(outcomes: list[Outcome]) -> Grid:
     return Grid(columns=(*outcomes[0].counts, *OTHERS, *["测评结果"] * is_graded), rows=rows) if rows else NO_GRID
 
 
-def _spoken(remark: Remark, meeting: Meeting, respell: Callable[[str], str]) -> SpokenRow:
+def _speeches(remarks: Iterable[Remark]) -> list[list[Remark]]:
+    """Gather the parts into which the office has split one remark; only they share its moment of typing."""
+    speeches: dict[object, list[Remark]] = defaultdict(list)
+    for remark in remarks:
+        if remark.kind != RemarkKind.LEADERSHIP:
+            speeches[remark.at, remark.agenda_item_id, remark.kind, remark.raised_by, remark.answer].append(remark)
+    return list(speeches.values())
+
+
+def _spoken(parts: Sequence[Remark], meeting: Meeting, respell: Callable[[str], str]) -> SpokenRow:
+    *first, last = map(_for_the_record, parts)
+    remark, text = parts[0], "；".join([*(part.rstrip("。") for part in first), last])
     somebody = voters_of(meeting.plan.congress, rules_of(meeting), meeting.voter_group).called
     return SpokenRow(
         name=remark.agenda_item.subject.name,
         speaker=respell(remark.raised_by) or somebody,
-        text=respell(_for_the_record(remark)),
+        text=respell(text),
         answer=respell(without_numbers(remark.answer)),
         question=remark.kind == RemarkKind.QUESTION,
     )

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any, ClassVar
 from django import forms
 from django.template.loader import render_to_string
 from django.utils import timezone
+from django.utils.html import format_html
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
@@ -53,7 +54,7 @@ _OUTCOMES = [
     (SET_ASIDE, SET_ASIDE.label),
 ]
 _OUTCOME_WORDS = {"通过": PASSED_ON, "转告": PASSED_ON, "转办": REFERRED, "不转告": SET_ASIDE}
-_SPLIT = re.compile(r"[，,、；;]?\s*[|｜]\s*[，,、；;]?")
+_SPLIT = re.compile(r"[，,、；;]?\s*[|｜]\s*[，,、；;]?(?:(?:但是|可是|不过|就是|只是|但(?!愿))[，,]?)?")
 
 
 def ask_about(row: SheetRow, marking: Marking, *, is_known: bool = False) -> None:
@@ -143,6 +144,8 @@ class OpinionSheetRow(SheetRow):
             self.below = _note(self, text, marking, _as_shown(about, text), wording=marking.wording, **stored)
         elif any(stored.values()):
             self.below = render_to_string("result/raised_note.html", stored)
+        if about.subject.name != about.subject.plain_name:  # the cell cuts off what tells namesakes apart
+            self.below = format_html('<p class="soft">{}</p>{}', about.subject.name, self.below)
 
     @cached_property
     def name(self) -> str:
@@ -246,8 +249,6 @@ class OpinionSheetRow(SheetRow):
                 self.sheet.no_longer_problems |= dict.fromkeys(_listed_as(origin), settlement.wording or typed["text"])
         else:
             self._add(typed, settlement, by)
-            for part in typed["parts"]:
-                self._add(typed | {"text": part}, Settlement(WAITING), by)
         self.sheet.released += settlement.state == PASSED_ON and not (self.item and self.item.is_passed_on)
         self.sheet.left_waiting += (settlement.state == WAITING) + len(typed["parts"])
 
@@ -271,12 +272,17 @@ class OpinionSheetRow(SheetRow):
             raise forms.ValidationError(_("Change the wording under this row, or tick the box there."))
 
     def _add(self, typed: dict[str, Any], settlement: Settlement, by: Membership) -> None:
-        if typed["channel"] == BALLOT:
-            self._add_comment(typed, settlement)
-        elif typed["channel"] in IN_THE_HALL:
-            settle(assessment=typed["about"], origin=self._add_remark(typed, by), settlement=settlement, by=by)
-        else:
-            self._add_opinion(typed, settlement, by)
+        if typed["channel"] in IN_THE_HALL:
+            remark = self._add_remark(typed, by)
+            if typed["parts"]:
+                split_raised(assessment=typed["about"], origin=remark, parts=typed["parts"], by=by)
+            settle(assessment=typed["about"], origin=remark, settlement=settlement, by=by)
+            return
+        for text, settled in ((typed["text"], settlement), *((part, Settlement(WAITING)) for part in typed["parts"])):
+            if typed["channel"] == BALLOT:
+                self._add_comment(typed | {"text": text}, settled)
+            else:
+                self._add_opinion(typed | {"text": text}, settled, by)
 
     def _add_opinion(self, typed: dict[str, Any], settlement: Settlement, by: Membership) -> None:
         """The sheet releases all of a deputy at once, which is much faster."""

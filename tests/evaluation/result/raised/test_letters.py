@@ -53,7 +53,7 @@ def test_the_letter_gives_all_that_was_passed_on_under_its_nature(town):
         ("热心", "表扬", "会上"),
         ("路不平", "问题", "票面"),
         ("多关注校车", "一般", "会上"),
-        ("低保怎么办", "", "提问"),
+        ("低保怎么办", "一般", "提问"),
     ]
     here.sheet(*((TANG, *row) for row in rows)).press()
     assert (

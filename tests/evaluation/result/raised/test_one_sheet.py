@@ -18,6 +18,7 @@ from evaluation.result.models import Result, VoterRemark
 from evaluation.result.raised.actions import reword_raised
 from evaluation.result.raised.gathering import RaisedState
 from evaluation.result.raised.settling import Settlement, settle
+from evaluation.roster.models import Deputy
 from evaluation.roster.queries import system_membership
 from tests.evaluation.result.raised.town import OTHER, TANG
 from tests.evaluation.result.sheets import days_ago
@@ -255,9 +256,25 @@ def test_the_sheet_of_measures_says_that_opinions_still_wait(town):
     assert "还有1条意见待审核，未列入本表" in browser.get(address).text
 
 
-def test_a_comma_beside_the_split_goes_with_it(town):
+def test_the_minutes_keep_a_split_remark_as_one_speech(town):
+    here = town().meets()
+    tab = here.sheet((TANG, "义诊做得好|很少走访"), (TANG, "多关注校车", "一般"), source="comment")
+    tab.enter("new0-speaker", "石磊").enter("new0-answer", "每月走访").press()
+    spoken = [(row.text, row.answer) for row in meeting_record(Meeting.objects.get()).spoken]
+    assert spoken == [("义诊做得好；很少走访", "每月走访"), ("多关注校车", "")]
+
+
+def test_a_namesake_is_named_in_full_under_the_row(town):
     here = town()
-    here.sheet((TANG, "对学生很负责，|校门口太堵", "表扬"), source="visit").press()
+    posted(here, "路灯不亮")
+    assert not here.sheet().root.xpath("//table//p[@class='soft'][contains(., '唐小溪')]")
+    Deputy.objects.filter(name=TANG).update(mark="河东村")
+    assert here.sheet().root.xpath("//table//p[@class='soft'][contains(., '唐小溪（河东村）')]")
+
+
+def test_a_comma_and_a_but_beside_the_split_go_with_it(town):
+    here = town()
+    here.sheet((TANG, "对学生很负责，|但是校门口太堵", "表扬"), source="visit").press()
     assert [raised.origin.text for raised in here.raised()] == ["对学生很负责", "校门口太堵"]
 
 

@@ -105,8 +105,7 @@ class Item(Case, Worded):
 
     @property
     def approved_due_on(self) -> date | None:
-        """Signing an item off accepts its deadline."""
-        return None if self.due_on == self.proposed_due_on and self.state != ItemState.CLOSED else self.due_on
+        return None if self.due_on == self.proposed_due_on else self.due_on
 
     @property
     def awaits_approval(self) -> bool:

@@ -171,7 +171,7 @@ def lists_problems(clerk: Visitor) -> None:
     problems.filter(has_text="×××").fill("小区停车难")
     clerk.presses("保存").sees("已保存")
     street.deputies_plan()
-    goes_on(goes_home(clerk), "登记问题和整改措施").presses("保存").sees("已保存")
+    goes_on(goes_home(clerk), "审定整改事项和完成时限").presses("保存").sees("已保存")
     street.deputies_hand_in()
 
 

@@ -21,6 +21,7 @@ from evaluation.meeting.transitions import CHANGE
 from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
 from evaluation.plan.todos import period_of
+from evaluation.rectification.todos import APPROVE
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from workflows.definitions import flow_of, steps_in
@@ -115,7 +116,8 @@ class Desk:
         if meeting := self._meeting_before(page):
             title = _("Hold the meeting") if page is COUNT else str(page.title)
             return Task(title, meeting_url(meeting), turn, due_on, str(meeting.group or ""))
-        return Task(str(page.title), page.url(self.plan), turn, due_on)
+        only_approves = all(row.kind == APPROVE.name for row in rows)
+        return Task(str(APPROVE.title if only_approves else page.title), page.url(self.plan), turn, due_on)
 
     def _meeting_before(self, page: DeskPage) -> Meeting | None:
         """A meeting that is half prepared, still to come, or votes here goes on from its own page."""

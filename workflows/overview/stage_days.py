@@ -15,12 +15,14 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import Participation, Stage
 from evaluation.rectification.models import ListClosing
 from evaluation.rectification.transitions import PLAN as PLAN_ITEM
+from evaluation.rectification.transitions import SETTLING
 from evaluation.report.models import ReportReview, ReportVersion
 from evaluation.result.models import Handover, Result
 from evaluation.review.models import RecordedStep
 from evaluation.review.states import Step
 
 PLAN = OuterRef("plan")
+_WORK = sorted({PLAN_ITEM.name, *SETTLING})  # on an item
 
 
 def _latest(rows: QuerySet[Any], field: str) -> Subquery:
@@ -59,7 +61,7 @@ def done_on() -> Case:
         ),
         Stage.RECTIFICATION: Coalesce(
             _last_day(ListClosing.objects.filter(assessment__plan=PLAN, reopened_at=None), "closed_at"),
-            _last_day(CaseStep.objects.filter(case__item__assessment__plan=PLAN, action=PLAN_ITEM.name), "at"),
+            _last_day(CaseStep.objects.filter(case__item__assessment__plan=PLAN, action__in=_WORK), "at"),
         ),
         Stage.RATING_AGAIN: _last_day(held.filter(plan__copied_from=PLAN, plan__process="meeting"), "starts_at"),
         Stage.ARCHIVE: _last_day(Bundle.objects.filter(plan=PLAN, corrects=None), "sealed_at"),

@@ -62,13 +62,13 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
     )
     in_table = [(about.subject.name, by_subject[about.pk].counts) for about in subjects if hasattr(about, "result")]
     no_row = [(about.subject.name, by_subject[about.pk].counts) for about in subjects if not hasattr(about, "result")]
-    days = [item.approved_due_on for item in listed if not _is_overdue(item, day)]
+    days = [item.due_on for item in listed if not _is_overdue(item, day)]
     measures = tuple(
         MeasureRow(
             name=name_of(about),
             problem=item.problem,
             measure=item.measure,
-            due_on=item.approved_due_on,
+            due_on=item.due_on,
             outcome="" if measured == counts.raised else _outcome(item),
         )
         for about in subjects
@@ -126,7 +126,7 @@ def _naming(plan: Plan, day: date) -> Callable[[Assessment], str]:
 
 
 def _is_overdue(item: Item, day: date) -> bool:
-    return item.is_owed and (item.approved_due_on or day) < day
+    return item.is_owed and (item.due_on or day) < day
 
 
 def _reopened(items: Iterable[Item]) -> int:
@@ -138,7 +138,7 @@ def _reopened(items: Iterable[Item]) -> int:
 def _outcome(item: Item) -> str:
     """In the words of the account."""
     if item.is_disputed:
-        return "销号后群众有异议"
+        return "销号后群众有异议" + "，经核实维持销号" * (not item.awaits_ruling)
     return _OUTCOMES.get(item.state, "尚未办结")
 
 
@@ -162,7 +162,7 @@ def _earlier_measures(plan: Plan, day: date, name_of: Callable[[Assessment], str
     for item in unresolved:
         by_name[name_of(item.assessment)].append(item)
     measures = tuple(
-        MeasureRow(name=name, problem=item.problem, due_on=item.approved_due_on)
+        MeasureRow(name=name, problem=item.problem, due_on=item.due_on)
         for name, items in by_name.items()
         for item in items
     )
@@ -188,6 +188,6 @@ def _planned(measured: Sequence[Item]) -> dict[str, Any]:
 
 
 def _open_row(name: str, unresolved: Sequence[Item]) -> OpenRow:
-    days = [item.approved_due_on for item in unresolved]
+    days = [item.due_on for item in unresolved]
     last = max(filter(None, days)) if all(days) else None
     return OpenRow(name=name, items=len(days), due_on=last, has_earlier=len(set(days)) > 1)

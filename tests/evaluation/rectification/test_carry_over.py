@@ -1,13 +1,15 @@
 """What a year leaves open goes on to the next."""
 
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 import pytest
 import time_machine
+from django.utils import timezone
 
 from evaluation.appraisal.presenters.term_years import years_of
 from evaluation.archive.papers.year import presidium_report
 from evaluation.figures.county.own_year import own_year
+from evaluation.plan.steps import write_steps
 from evaluation.rectification.actions import (
     add_item,
     carry_over_items,
@@ -29,6 +31,7 @@ from tests.evaluation.rectification.test_true_words import text_of
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 from workflows.deployment import deploy_some
+from workflows.overview.stage_days import done_on
 
 
 @pytest.mark.slow
@@ -72,6 +75,19 @@ def test_a_carried_problem_stays_of_the_year_in_which_it_was_raised(item: Item, 
     assert [own_year(people.town, year).figures.problems_raised for year in (2026, 2027, 2028)] == [1, 0, 1]
     told = years_of([people.deputy_mandate], people.insider)[people.deputy_mandate.pk][2028]
     assert [(year, words) for year, words, _code in told.problems] == [(2026, "走访选民偏少"), (2028, "路灯不亮")]
+    following.items.update(state=ItemState.CLOSED)
+    assert [own_year(people.town, year).figures.problems_solved for year in (2026, 2027, 2028)] == [1, 0, 1]
+
+
+@pytest.mark.slow
+def test_rectification_was_last_worked_on_when_its_last_item_was_settled(item: Item, people: People) -> None:
+    planned(item, people)
+    write_steps(item.assessment.plan)
+    with time_machine.travel(timezone.now() + timedelta(9)):
+        following = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)
+        carry_over_items(assessments=[following], by=people.insider)
+        steps = item.assessment.plan.steps.filter(stage="rectification").annotate(day=done_on())
+        assert {step.day for step in steps} == {timezone.localdate()}
 
 
 def test_an_item_is_not_carried_to_another_deputy(item: Item, people: People) -> None:

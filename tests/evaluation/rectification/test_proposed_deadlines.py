@@ -35,11 +35,6 @@ def test_approving_it_later_or_taking_that_back_moves_the_item_to_no_other_notic
         assert len(rectify_notice(assessment).items) == 2
 
 
-def test_signing_the_item_off_accepts_it(proposed, assessment, people):
-    def deadlines():
-        return [row.due_on for row in problems_of_year(assessment.plan)["measures"] if row.problem == LAMPS]
-
-    assert deadlines() == [None]
-    handed_in = actions.hand_in_item(item=proposed, text="已修好", by=people.deputy)
-    actions.sign_off_item(item=handed_in, by=people.insider)
-    assert deadlines() == [proposed.due_on]
+def test_the_report_holds_the_deputy_to_it_as_the_ledger_does(proposed, assessment):
+    told = problems_of_year(assessment.plan, proposed.due_on + timedelta(1))
+    assert ([row.due_on for row in told["measures"] if row.problem == LAMPS], told["overdue"]) == ([proposed.due_on], 1)

@@ -390,10 +390,14 @@ def _first_days(congress: Congress, year: int) -> dict[int, tuple[date, bool]]:
     """Sender → the day of its first return, or of the last meeting added to it, and whether anybody gave that day."""
     every = OfficeReturn.objects.filter(congress=congress, year=year).order_by("-received_on", "-pk")
     rows = every.values_list("contents_json__parts", "sender", "received_on", "way", "filled_on", "made_at")
-    return {
-        sender: (day, way != ReturnWay.FILE or filled_on is not None or day != timezone.localdate(made_at))
-        for _parts, sender, day, way, filled_on, made_at in sorted(rows, key=lambda row: len(row[0] or ()))
+    firsts = {
+        (sender, len(parts or ())): (
+            day,
+            way != ReturnWay.FILE or bool(filled_on) or day != timezone.localdate(made_at),
+        )
+        for parts, sender, day, way, filled_on, made_at in rows
     }
+    return {sender: first for (sender, _meetings), first in sorted(firsts.items(), key=lambda each: each[1])}
 
 
 def _listed_twice(stored: OfficeReturn) -> list[NamedResult]:

@@ -50,7 +50,8 @@ def as_stated(recorded: Contents, stated: Mapping[str, int]) -> Contents:
     levels = []
     for level in (*Level.values, ""):
         figures = {field: stated[f"{level}_{field}"] for field in OF_LEVEL if f"{level}_{field}" in stated}
-        if level not in rows and not figures:
+        is_emptied = not level and levels and figures.get("reported") == 0 and not any(figures.values())
+        if is_emptied or (level not in rows and not figures):
             continue
         row = rows.get(level, LevelFigures(level))
         if figures.get("reported", row.reported) != row.reported:  # the records lack some, so these would be low

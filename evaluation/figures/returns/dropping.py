@@ -308,10 +308,12 @@ class Preview:
     @cached_property
     def choices_between_returns(self) -> list[FileQuestion]:
         how_to_join = _("To join two, save one and then upload the other alone.")
+        how_to_correct = _("Upload a correction of one meeting alone, not with the others.")
         return [
             FileQuestion(
                 f"counts/{office}",
-                _("Which return of %s counts?") % office + how_to_join * (office not in self._batch.sums),
+                _("Which return of %s counts?") % office
+                + (how_to_correct if office in self._batch.sums else how_to_join),
                 [*((self._key(rival), self._with_day(rival)) for rival in rivals), *self._as_sum(office)],
             )
             for office, rivals in self._batch.rivals.items()

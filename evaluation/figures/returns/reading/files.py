@@ -194,10 +194,7 @@ class Batch:
         """
         read, reading = candidate.read, self.readings[candidate.file]
         stored = self._stored.get(read.contents.office)
-        if stored is None or not lacking_in([stored.contents], [read.contents]):
-            return False
-        if stored.may_be_read and not lacking_in(parts_of(stored.contents), parts_of(read.contents)):
-            read.contents, read.reasons = stored.contents, dict(stored.reasons)  # these meetings count already
+        if stored is None or _counts_already(read, stored):
             return False
         older = _why_older(read, stored)
         lost = lacking(read.contents, stored.contents) if reading.is_good(read) else []
@@ -207,13 +204,16 @@ class Batch:
             return False
         is_sum = by_meeting and stored.contents.parts  # joining would put one meeting's figures for all
         joined, of_joining = _joined(read, stored) if lost and not is_sum else (None, "")
-        loses = _("Replacing loses what only the earlier return has: %s.") % "、".join(lost)
-        reason = older + loses * bool(lost) + of_joining * bool(joined or not by_meeting)
         if summed := by_meeting.get(_ADD):
             words = _("If this is another meeting than the one saved, the two add up to: %s.")
-            reason = words % in_words(summed.contents) + reason
+            reason = older + words % in_words(summed.contents) + of_joining * bool(joined)
+        elif by_meeting:
+            reason = older + _("The return that counts now is the sum of several meetings.")
+        else:
+            loses = _("Replacing loses what only the earlier return has: %s.") % "、".join(lost)
+            reason = older + loses * bool(lost) + of_joining
+        reason += _("If you replace, nothing that was saved before counts.") * bool(by_meeting)
         ways = {**by_meeting, _JOIN: joined, **(_joined_by_list(read, stored) if lost and not by_meeting else {})}
-        reason = reason or _("The return that counts now is the sum of several meetings.")
         before, choices = len(reading.findings.all), [*(way for way in ways if ways[way]), _KEEP, _REPLACE]
         answer = ask(reading.findings, "older", read.contents.office, choices, at=(read.row, ""), reason=reason)
         read.findings += reading.findings.all[before:]
@@ -266,7 +266,24 @@ class Batch:
         return data
 
 
+def _counts_already(read: ReadReturn, stored: Stored) -> bool:
+    """Tell whether it is the stored return, or meetings of that; it then stands for the whole."""
+    is_part = stored.may_be_read and not lacking_in(parts_of(stored.contents), parts_of(read.contents))
+    if lacking_in([stored.contents], [read.contents]) and not is_part:
+        return False
+    if added(read.contents, read.contents):
+        said = _(
+            "These figures count already. If they are of another meeting, give the sheet that day and upload it again."
+        )
+        read.findings.append(Finding(Severity.WARNING, "refused", read.row, facts={"reason": said}))
+    if read.contents != stored.contents:
+        read.contents, read.reasons = stored.contents, dict(stored.reasons)
+    return True
+
+
 def _why_older(read: ReadReturn, stored: Stored) -> str:
+    if read.contents in parts_of(stored.contents):
+        return _("The same figures count already, under another day. If it was only sent again, keep what is saved.")
     facts = {"office": read.contents.office, "stored": date_format(stored.day)}
     if read.filled_on and read.filled_on < stored.day:
         reason = _("This return is dated %(day)s, but the one of %(office)s that counts now is of %(stored)s.")

@@ -9,6 +9,7 @@ from django.utils import timezone
 from evaluation.figures.county.account import account_of
 from evaluation.figures.county.forms import StatedForm
 from evaluation.figures.county.papers import report_of
+from evaluation.figures.county.stated import as_stated
 from evaluation.figures.county.tables import gaps_in, offices_table, rest_of_roster, total_of
 from evaluation.figures.returns.contents import Contents, LevelFigures, UnnamedTotal
 from evaluation.plan.models import Plan
@@ -144,3 +145,9 @@ def test_stating_a_level_beside_deputies_who_have_none_is_questioned(without_lev
     typed = {"town_deputies": "46", "town_reported": "4", "_reported": without_level}
     form = StatedForm(typed, recorded=recorded, stated={}, usual_levels=["town"], own_levels=["town"])
     assert (form.is_valid(), "将与所填的4名相加" in str(form)) == (not is_asked, is_asked)
+
+
+def test_no_row_without_a_level_stays_once_its_deputies_are_stated_by_level():
+    recorded = Contents("青禾镇人大", 2026, levels=(LevelFigures("", reported=4),))
+    assert as_stated(recorded, {"town_reported": 4, "_reported": 0}).levels == (LevelFigures("town", reported=4),)
+    assert as_stated(recorded, {"_reported": 0}).levels == (LevelFigures("", reported=0),)

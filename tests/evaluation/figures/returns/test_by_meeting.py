@@ -98,7 +98,7 @@ def test_a_later_meeting_is_asked_about_and_added_only_once(people, year, has_na
     assert current_returns(people.district, year).get().contents == added(june, november)
     for again in (june, november):
         page = drop(client, 重发=again).context["page"]
-        assert (page.questions, page.to_save) == ([], 0)
+        assert (page.questions, page.to_save, "已经计入" in str(page.warnings)) == ([], 0, not has_names)
 
 
 @pytest.mark.slow
@@ -168,6 +168,8 @@ def test_an_office_has_reported_on_the_day_of_its_last_meeting_whatever_it_corre
     june, november = (replace(each, year=year) for each in (JUNE, NOVEMBER))
     for month, contents in enumerate((june, added(june, november), added(replace(june, voters=31), november)), 1):
         store_return(sender=people.town, contents=contents, received_on=date(year, month, 1), by=people.superior)
+    older = added(june, november, replace(DECEMBER, year=year))
+    store_return(sender=people.town, contents=older, received_on=date(year, 1, 9), by=people.superior)
     (row,) = [row for row in account_of(people.district, year).lower if row.office == people.town]
     assert row.first_on == date(year, 2, 1)
 
@@ -200,3 +202,13 @@ def test_equal_totals_of_another_day_may_be_another_meeting(people, year, upload
         save(client, preview, **answers)
     stored = current_returns(people.district, year).get().contents
     assert (stored.meetings, [part.filled_on.day for part in stored.parts]) == (2, [1, 2])
+
+
+@pytest.mark.slow
+def test_a_meeting_that_is_sent_again_with_a_new_day_is_said_to_count_already(people, year):
+    june, november = (replace(each, year=year, filled_on=date(year, 1, 1)) for each in (JUNE, NOVEMBER))
+    for contents in (june, added(june, november)):
+        store_return(sender=people.town, contents=contents, by=people.superior)
+    file = SimpleUploadedFile("重发.xlsx", filled_workbook(june, filled_on=date(year, 12, 31)))
+    text = sign_in(people.superior).post(f"{reverse('returns_in')}?year={year}", {"returns": [file]}, follow=True).text
+    assert ("相同的数字已经计入" in text, "统计表替换" in text, "报送的</span>" in text) == (True, False, False)

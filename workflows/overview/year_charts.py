@@ -78,7 +78,7 @@ class YearCharts:
         shown_here = Q(assessment__plan=self.plan) | (alike if self.year.rules.is_plain_vote else Q())
         seen = results.visible_to(self.reader).filter(shown_here).select_related(None)
         seen = seen.select_related("assessment__group", "assessment__mandate__deputy")
-        shown = "grade", "standing_json", "base", "returned", "abstained", "invalid_rows", "tally"
+        shown = "grade", "standing_json", "base", "returned", "abstained", "invalid", "invalid_rows", "tally"
         seen = seen.only(*shown, "assessment__plan", "assessment__group__name", *subject_columns("assessment__"))
         seen = results.noting_own(seen, self.reader, shown_here)
         found = list(

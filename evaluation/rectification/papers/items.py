@@ -191,7 +191,7 @@ def rectify_notice(assessment: Assessment, number: int = 1) -> RectifyNotice:
     notices = paper_days(assessment).notices
     approved = list(_read(assessment).filter(pk__in=notices[number - 1] if notices else []))
     made_on = day_of(max(map(_approved_at, approved), default=None))
-    rows = tuple(_row_on(item, made_on, item.approved_due_on) for item in approved)
+    rows = tuple(_row_on(item, made_on, _approved_by(item, made_on)) for item in approved)
     latest = max((row.due_on for row in rows if row.due_on), default=None)
     due, stage_ends = measures_due_on(assessment, made_on), due_on(assessment.plan, Stage.RECTIFICATION)
     if number > 1 and made_on and due:
@@ -216,6 +216,12 @@ def rectify_notice(assessment: Assessment, number: int = 1) -> RectifyNotice:
         report_due=latest if latest and due and latest > due else None,
     )
     return replace(notice, **notice.deadlines_on(notice.made_on))
+
+
+def _approved_by(item: Item, day: date | None) -> date | None:
+    """Return its deadline, unless the office approved that only after this day."""
+    approvals = [timezone.localdate(step.at) for step in item.steps.all() if step.action == APPROVE.name]
+    return None if day and approvals and approvals[0] > day else item.approved_due_on
 
 
 def _approved_at(item: Item) -> datetime:

@@ -26,11 +26,12 @@ def proposed(assessment, people):
 
 
 def test_approving_it_later_or_taking_that_back_moves_the_item_to_no_other_notice(proposed, assessment, people):
-    today = timezone.localdate()
+    today, before = timezone.localdate(), rectify_notice(assessment)
     with time_machine.travel(timezone.now() + timedelta(9)):
         approved = actions.approve_item(item=proposed, by=people.insider)
         notice = rectify_notice(assessment)
         assert (len(paper_days(assessment).notices), len(notice.items), notice.made_on) == (1, 2, today)
+        assert notice == before
         actions.take_back_approval(item=approved, by=people.insider)
         assert len(rectify_notice(assessment).items) == 2
 

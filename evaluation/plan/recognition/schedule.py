@@ -21,7 +21,7 @@ _REPORT = r"(?:述职\w{0,4}(?:报告|材料|稿)|书面报告)"
 _HAND_IN = r"发至|发送|上交|报送|提交|上报|交|报|送"
 _BREAKS = "，、\t。："
 _LIMIT = rf"(?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)[之以]?内"
-_AFTER_FEEDBACK = re.compile(rf"反馈(?:意见|结果)?[之以]?后的?(?={_LIMIT})")
+_AFTER_FEEDBACK = re.compile(rf"反馈(?:意见|结果)?(?:[之以]?后的?|之?日起)(?={_LIMIT})")
 _BODY = r"(?:主席团|常委会|主任会议)"
 # in the order of the year
 STAGES: Mapping[str, str] = {

@@ -144,6 +144,7 @@ def test_a_time_limit_is_read_or_listed(sentence, is_listed):
         ("会后30日内完成整改。", "2026-11-24"),
         ("代表应在收到反馈后15日内提出整改措施，3个月内完成整改并向选民通报。", "2027-01-23?"),
         ("会后7日内反馈。代表应在反馈后30日内完成整改。", "2026-12-01?"),
+        ("代表自收到反馈意见之日起三个月内完成整改。", "2027-01-23?"),
         ("代表应在收到反馈意见后15日内提出整改措施。", None),
         ("代表应在会后15日内提出整改措施。", None),
         ("代表于11月10日前报送整改方案。", "2026-11-10?"),
@@ -220,6 +221,15 @@ def test_feedback_keeps_its_own_limit_beside_the_days_of_rectification(words, re
     days = recognise(clean(f"代表述职方案\n一、时间安排\n10月20日至10月25日召开述职评议会。{words}"), 2026).schedule
     assert (f"{days['feedback'].first:%m-%d}", f"{days['feedback'].last:%m-%d}") == ("10-25", "11-01")
     assert f"{days['rectification'].last:%m-%d}" == rectified_by
+
+
+@pytest.mark.parametrize(
+    ("words", "days"),
+    [("6月第二周", "06-08 06-14"), ("9月第3周至第4周", "09-15 09-28"), ("6月最后一周", "06-25 06-30")],
+)
+def test_a_week_of_a_month_is_not_the_whole_month(words, days):
+    meeting = recognise(clean(f"代表述职方案\n一、时间安排\n{words}召开述职评议会。"), 2026).schedule["meeting"]
+    assert f"{meeting.first:%m-%d} {meeting.last:%m-%d}" == days
 
 
 def test_a_limit_is_counted_from_the_meeting_of_its_own_sentence():

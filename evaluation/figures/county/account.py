@@ -388,15 +388,13 @@ def _on_roster(own: OwnYear, confirmed: Collection[int]) -> tuple[dict[str, int]
 
 def _first_days(congress: Congress, year: int) -> dict[int, tuple[date, bool]]:
     """Sender → the day of its first return, or of the last meeting added to it, and whether anybody gave that day."""
-    every = OfficeReturn.objects.filter(congress=congress, year=year).order_by("-received_on", "-pk")
+    every = OfficeReturn.objects.filter(congress=congress, year=year).order_by("pk")
     rows = every.values_list("contents_json__parts", "sender", "received_on", "way", "filled_on", "made_at")
-    firsts = {
-        (sender, len(parts or ())): (
-            day,
-            way != ReturnWay.FILE or bool(filled_on) or day != timezone.localdate(made_at),
-        )
-        for parts, sender, day, way, filled_on, made_at in rows
-    }
+    firsts: dict[tuple[int, int], tuple[date, bool]] = {}  # by sender and number of meetings
+    for parts, sender, day, way, filled_on, made_at in rows:
+        key = sender, len(parts or ())
+        if key not in firsts or (not parts and day < firsts[key][0]):
+            firsts[key] = day, way != ReturnWay.FILE or bool(filled_on) or day != timezone.localdate(made_at)
     return {sender: first for (sender, _meetings), first in sorted(firsts.items(), key=lambda each: each[1])}
 
 

@@ -129,13 +129,14 @@ class StatedForm(forms.Form):
 
     def _counted_twice(self, figures: Mapping[str, int]) -> Iterator[str]:
         """Names that are not linked to the roster have no level, and may be the very deputies who are stated."""
-        recorded = {row.level: row.reported or 0 for row in self._recorded.levels}
-        more = sum(max(figures.get(f"{level}_reported", 0) - recorded.get(level, 0), 0) for level in Level.values)
-        if more and recorded.get("") and "_reported" not in figures:
-            yield gettext(
-                "%(unlinked)s deputies without a level are on record, and count beside the %(more)s that you entered. "
-                "If they are the same, enter 0 under “Level not stated”."
-            ) % {"unlinked": recorded[""], "more": more}
+        unlinked = sum(row.reported or 0 for row in self._recorded.levels if not row.level)
+        counts = (f"{level}_{field}" for level in Level.values for field in ("reported", "reported_in_term"))
+        if unlinked and any(map(figures.get, counts)) and "_reported" not in figures:
+            words = gettext(
+                "%s deputies without a level are on record, and count beside those that you entered. If they are among "
+                "them, give this year's number by level, and enter 0 under “Level not stated”."
+            )
+            yield words % unlinked
 
     def clean(self) -> dict[str, Any]:
         if self.errors:

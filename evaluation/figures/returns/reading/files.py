@@ -212,6 +212,7 @@ class Batch:
         else:
             loses = _("Replacing loses what only the earlier return has: %s.") % "、".join(lost)
             reason = older + loses * bool(lost) + of_joining
+        reason += _("If it corrects one meeting, choose that one.") * bool(by_meeting.keys() - {_ADD})
         reason += _("If you replace, nothing that was saved before counts.") * bool(by_meeting)
         ways = {**by_meeting, _JOIN: joined, **(_joined_by_list(read, stored) if lost and not by_meeting else {})}
         before, choices = len(reading.findings.all), [*(way for way in ways if ways[way]), _KEEP, _REPLACE]

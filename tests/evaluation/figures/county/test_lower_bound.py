@@ -140,11 +140,12 @@ def test_withheld_imported_results_still_head_the_return_with_their_grades(peopl
 
 
 @pytest.mark.parametrize(("without_level", "is_asked"), [("", True), ("0", False)])
-def test_stating_a_level_beside_deputies_who_have_none_is_questioned(without_level, is_asked):
+@pytest.mark.parametrize("field", ["town_reported", "town_reported_in_term"])
+def test_stating_a_level_beside_deputies_who_have_none_is_questioned(field, without_level, is_asked):
     recorded = Contents("青禾镇人大", 2026, levels=(LevelFigures("", reported=4),))
-    typed = {"town_deputies": "46", "town_reported": "4", "_reported": without_level}
+    typed = {"town_deputies": "46", field: "4", "_reported": without_level}
     form = StatedForm(typed, recorded=recorded, stated={}, usual_levels=["town"], own_levels=["town"])
-    assert (form.is_valid(), "将与所填的4名相加" in str(form)) == (not is_asked, is_asked)
+    assert (form.is_valid(), "已有4名不分层级的代表" in str(form)) == (not is_asked, is_asked)
 
 
 def test_no_row_without_a_level_stays_once_its_deputies_are_stated_by_level():

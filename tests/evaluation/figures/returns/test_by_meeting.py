@@ -168,6 +168,8 @@ def test_an_office_has_reported_on_the_day_of_its_last_meeting_whatever_it_corre
     june, november = (replace(each, year=year) for each in (JUNE, NOVEMBER))
     for month, contents in enumerate((june, added(june, november), added(replace(june, voters=31), november)), 1):
         store_return(sender=people.town, contents=contents, received_on=date(year, month, 1), by=people.superior)
+    redone = added(replace(june, voters=32), november)
+    store_return(sender=people.town, contents=redone, received_on=date(year, 1, 5), by=people.superior)
     older = added(june, november, replace(DECEMBER, year=year))
     store_return(sender=people.town, contents=older, received_on=date(year, 1, 9), by=people.superior)
     (row,) = [row for row in account_of(people.district, year).lower if row.office == people.town]

@@ -249,7 +249,7 @@ def test_a_general_remark_can_be_taken_up_on_the_measures_sheet_and_is_not_by_it
 @pytest.mark.parametrize("way_back", ["delete_item", "unlist_item"])
 def test_a_measure_that_is_deleted_leaves_a_general_remark_as_it_was(people, signed_in, way_back):
     town, clerk = Town(people, signed_in, sign_off=False).meets(), signed_in(people.insider)
-    town.sheet((TANG, "常到村里义诊"), source="comment").press()
+    town.sheet((TANG, "常到村里义诊", "一般"), source="comment").press()
     fill(sheet(clerk, "measures", town.plan), "常到村里义诊", measure="继续坚持").press()
     clerk.post(reverse(way_back, args=[Item.objects.get().code]))
     assert (Item.objects.count(), [raised.nature for raised in town.raised()]) == (0, ["other"])

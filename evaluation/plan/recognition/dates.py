@@ -5,6 +5,7 @@ from calendar import monthrange
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
+from math import ceil
 from typing import Literal
 
 from evaluation.plan.recognition.quantities import NUMBER, number
@@ -119,4 +120,5 @@ def from_meeting(text: str) -> FromMeeting | None:
         return None
     before = "前" in found["side"] or found["tail"] == "前"
     count = 15 if found["count"] == "半" else number(found["count"]) * DAYS[found["unit"]]
-    return FromMeeting("before" if before else "after", count, sure=found["unit"] != "个工作日")
+    at_work = found["unit"] == "个工作日"  # five to a week; holidays are for the office to check
+    return FromMeeting("before" if before else "after", ceil(count * 7 / 5) if at_work else count, sure=not at_work)

@@ -46,6 +46,11 @@ def test_the_days_for_measures_count_from_where_the_scheme_says(people, since, p
     assert printed in use_of_results(implementation_plan(drawn_up(people, since=since)))
 
 
+def test_days_that_had_to_be_counted_are_shown_as_an_estimate(people):
+    form = ConfirmForm(plan=drawn_up(people, who="会后15个工作日内完成整改。"))
+    assert [line.label for line in form.days() if "推算" in line.words] == [str(Stage.RECTIFICATION.label)]
+
+
 def test_a_deadline_gets_no_first_day_and_the_scheme_no_approval(people):
     plan = drawn_up(people)
     periods = {row.stage: row.period for row in implementation_plan(plan).schedule}

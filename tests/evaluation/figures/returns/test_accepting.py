@@ -108,13 +108,13 @@ def test_a_file_dated_before_the_one_that_counts_is_a_question(people, year, day
     assert meetings(people, year) == {people.town: 3 if is_asked else 2}
 
 
-@pytest.mark.parametrize(("choice", "counting"), [(0, 3), (1, 2)])
+@pytest.mark.parametrize(("choice", "counting"), [("保留原来的", 3), ("以这一份替换", 2)])
 def test_figures_that_were_replaced_come_back_only_if_the_clerk_says_so(people, year, choice, counting):
     client = sign_in(people.superior)
     for count in (2, 3, 2):
         waiting = save(client, drop(client, 青禾=Contents("青禾镇", year, count)))
     (question,) = waiting.context["page"].questions
-    save(client, waiting, **{question.key: question.choices[choice][0]})
+    save(client, waiting, **{question.key: choice})
     assert meetings(people, year) == {people.town: counting}
     assert not ReturnFile.objects.exclude(waits_for=None).exists()
 

@@ -47,7 +47,7 @@ def with_earlier_totals(congress: Congress, figures: Contents, stated: Mapping[s
 def as_stated(recorded: Contents, stated: Mapping[str, int]) -> Contents:
     """Return the year's figures with the stated ones in place of the recorded ones."""
     rows = {} if recorded.levels in NOBODY_REPORTED else {row.level: row for row in recorded.levels}
-    levels = []
+    levels: list[LevelFigures] = []
     for level in (*Level.values, ""):
         figures = {field: stated[f"{level}_{field}"] for field in OF_LEVEL if f"{level}_{field}" in stated}
         is_emptied = not level and levels and figures.get("reported") == 0 and not any(figures.values())

@@ -278,6 +278,13 @@ def test_a_comma_and_a_but_beside_the_split_go_with_it(town):
     assert [raised.origin.text for raised in here.raised()] == ["对学生很负责", "校门口太堵"]
 
 
+@pytest.mark.parametrize("part", ["不过问村里的事", "只是一部分路灯修了", "但是否落实没有答复", "但凡下雨就积水"])
+def test_a_split_keeps_words_that_only_look_like_a_but(town, part):
+    here = town()
+    here.sheet((TANG, f"对学生很负责|{part}", "表扬"), source="visit").press()
+    assert [raised.origin.text for raised in here.raised()] == ["对学生很负责", part]
+
+
 def test_a_save_without_any_tick_points_to_the_tick(town):
     here = town()
     posted(here, "路灯不亮", "problem")

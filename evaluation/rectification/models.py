@@ -65,7 +65,7 @@ class Item(Case, Worded):
     responsible = models.CharField(_("responsible person"), max_length=60, blank=True)
     due_on = models.DateField(_("due"), null=True, blank=True)
     is_proposal = models.BooleanField(default=False, db_default=False)  # the deputy's, and not approved yet
-    # the office listed it itself, so an approval is only of a deadline. Not known of items from before 0.6.0
+    # the office listed it itself, so an approval is only of a deadline. Not known of items approved before 0.6.0
     is_of_office = models.BooleanField(default=False, db_default=False)
     # a deadline that awaits approval. It is also `due_on` as long as no other one was approved
     proposed_due_on = models.DateField(null=True, blank=True)

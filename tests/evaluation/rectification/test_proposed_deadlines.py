@@ -1,12 +1,15 @@
 """The office lists a problem, and the deputy proposes its deadline."""
 
 from datetime import timedelta
+from importlib import import_module
 
 import pytest
 import time_machine
+from django.apps import apps
 from django.utils import timezone
 
 from evaluation.rectification import actions
+from evaluation.rectification.models import Item
 from evaluation.rectification.papers.items import rectify_notice
 from evaluation.rectification.papers.paper_days import paper_days
 from evaluation.rectification.papers.upward import problems_of_year
@@ -39,3 +42,13 @@ def test_approving_it_later_or_taking_that_back_moves_the_item_to_no_other_notic
 def test_the_report_holds_the_deputy_to_it_as_the_ledger_does(proposed, assessment):
     told = problems_of_year(assessment.plan, proposed.due_on + timedelta(1))
     assert ([row.due_on for row in told["measures"] if row.problem == LAMPS], told["overdue"]) == ([proposed.due_on], 1)
+
+
+def test_an_upgrade_tells_what_the_office_listed_from_what_a_deputy_brought_up(proposed, assessment, people):
+    own, _waiting = (
+        actions.add_item(assessment=assessment, problem=words, by=people.deputy) for words in ("走访太少", "学习不够")
+    )
+    actions.approve_item(item=own, by=people.insider)
+    Item.objects.update(is_of_office=False)
+    import_module("evaluation.rectification.migrations.0011_listed_by_the_office").mark_of_office(apps, None)
+    assert {item.problem for item in Item.objects.filter(is_of_office=True)} == {LAMPS, WATER}

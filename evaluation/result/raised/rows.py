@@ -54,7 +54,7 @@ _OUTCOMES = [
     (SET_ASIDE, SET_ASIDE.label),
 ]
 _OUTCOME_WORDS = {"通过": PASSED_ON, "转告": PASSED_ON, "转办": REFERRED, "不转告": SET_ASIDE}
-_SPLIT = re.compile(r"[，,、；;]?\s*[|｜]\s*[，,、；;]?(?:[但可]是(?!否)[，,]?)?")
+_SPLIT = re.compile(r"[，,、；;]?\s*[|｜]\s*[，,、；;]?")
 
 
 def ask_about(row: SheetRow, marking: Marking, *, is_known: bool = False) -> None:

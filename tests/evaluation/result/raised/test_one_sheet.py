@@ -272,14 +272,14 @@ def test_a_namesake_is_named_in_full_under_the_row(town):
     assert here.sheet().root.xpath("//table//p[@class='soft'][contains(., '唐小溪（河东村）')]")
 
 
-def test_a_comma_and_a_but_beside_the_split_go_with_it(town):
+def test_a_comma_beside_the_split_goes_with_it(town):
     here = town()
-    here.sheet((TANG, "对学生很负责，|但是校门口太堵", "表扬"), source="visit").press()
+    here.sheet((TANG, "对学生很负责，|校门口太堵", "表扬"), source="visit").press()
     assert [raised.origin.text for raised in here.raised()] == ["对学生很负责", "校门口太堵"]
 
 
-@pytest.mark.parametrize("part", ["不过问村里的事", "只是一部分路灯修了", "但是否落实没有答复", "但凡下雨就积水"])
-def test_a_split_keeps_words_that_only_look_like_a_but(town, part):
+@pytest.mark.parametrize("part", ["不过问村里的事", "只是一部分路灯修了", "但是否落实没有答复", "但是不是真修好了"])
+def test_a_split_keeps_every_word(town, part):
     here = town()
     here.sheet((TANG, f"对学生很负责|{part}", "表扬"), source="visit").press()
     assert [raised.origin.text for raised in here.raised()] == ["对学生很负责", part]

@@ -132,7 +132,7 @@ def scheme_of(plan: Plan) -> Preset | None:
     """The scheme from which the plan was drawn up: the office's own text, or one of the presets."""
     own = SchemeText.objects.filter(plan=plan).values_list("text", flat=True).first()
     if own:
-        return scheme_in(own, plan.congress.level, city_is_county=city_is_county(own, plan.congress))
+        return scheme_in(own, plan.congress.level, city_is_county=city_is_county(own, plan.congress), year=plan.year)
     return preset_named(plan.scheme, plan.congress.level)
 
 

@@ -44,7 +44,8 @@ def read_plan(
     has_duty = any(REPORTING_DUTY.search(sentence) for sentence in quoted)
     if len(found.rules) + bool(found.items) < FEWEST_FACTS and not has_duty:
         raise NoScheme
-    scheme = scheme_in(text, congress.level, city_is_county=city_is_county(text, congress))
+    is_ahead = found.year == year + 1 and not found.text.title_year  # this year's work, done after New Year
+    scheme = scheme_in(text, congress.level, city_is_county=city_is_county(text, congress), year=year + is_ahead)
     basis = scheme.parameters["legal_basis"]
     moved = {"legal_basis": citing({**basis, "value": in_year(basis["value"], found.year, year)}, found.text.title)}
     is_standing = is_standing_rule(found.text.title)
@@ -63,7 +64,6 @@ def read_plan(
         parameters=parameters,
     )
     replace_items(plan, list(scheme.content_items))
-    is_ahead = found.year == year + 1 and not found.text.title_year  # this year's work, done after New Year
     replace_schedule(plan, {stage: days.in_year(year + is_ahead) for stage, days in scheme.schedule.items()})
     file = ContentFile(data, name=f"{plan.code}.bin") if data else ""
     SchemeText.objects.create(

@@ -34,13 +34,11 @@ def revision_of(plan: Plan, text: str) -> Revision:
     """Compare a cleaned text with the draft, and with the text that it replaces. What it does not state stays."""
     saved = own_scheme(plan)
     found, former = read(text), read(saved.text if saved else clean(former_text(plan)))
-    scheme = scheme_in(text, plan.congress.level, city_is_county=city_is_county(text, plan.congress))
+    year = plan.year + (found.year == plan.year + 1 and not found.text.title_year)
+    scheme = scheme_in(text, plan.congress.level, city_is_county=city_is_county(text, plan.congress), year=year)
     stated, current = for_a_street(scheme.parameters, plan.congress), with_defaults(plan.parameters)
-    is_ahead = found.year == plan.year + 1 and not found.text.title_year
     revision = Revision(
-        schedule=_with_days(
-            plan, {stage: days.in_year(plan.year + is_ahead) for stage, days in scheme.schedule.items()}
-        ),
+        schedule=_with_days(plan, {stage: days.in_year(year) for stage, days in scheme.schedule.items()}),
         items=list(scheme.content_items) if found.items and _values(found.items) != _values(former.items) else None,
         asks=bool(saved and not saved.confirmed_at),
     )

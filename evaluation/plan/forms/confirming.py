@@ -238,7 +238,7 @@ class ConfirmForm(DetailsForm, WithoutBasis):
             fields = [self[f"{stage}__first"], self[f"{stage}__last"]]
             first, last = (field.initial for field in fields)
             words = _("Not in the original. Check these dates.") if stage in self.offered else _span(first, last)
-            if found and not found.sure:
+            if found and (found.is_counted or not found.sure):
                 words = _("%s (an estimate: check it)") % words
             lacking = not first and stage in DATED
             yield Line(str(stage.label), words, fields, found.sentences if found else (), lacking=lacking)

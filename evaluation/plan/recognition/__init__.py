@@ -112,7 +112,9 @@ class Recognised:
     def unread(self) -> tuple[Sentence, ...]:
         """The sentences for which no rule was found."""
         listed = self.items.findings[0].sentences if self.items else ()
-        return unread(self.text, self.rules, listed, (s for days in self.schedule.values() for s in days.sentences))
+        dated = (sentence for days in self.schedule.values() for sentence in days.sentences)
+        counted = {(days.sentences[0], days.last) for days in self.schedule.values() if days.is_counted}
+        return unread(self.text, self.rules, listed, dated, (sentence for sentence, _last in counted))
 
 
 def recognise(text: str, year: int) -> Recognised:

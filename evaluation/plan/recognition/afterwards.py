@@ -68,7 +68,8 @@ def use_of_result(text: SchemeText) -> Iterator[Finding]:
 
 def _days(about: str, before: str = "") -> Recogniser:
     pattern = re.compile(
-        rf"{before}(?P<days>{NUMBER})(?P<unit>日|天|个工作日|周|个月|月)(?:之?内|以内)[^。；]{{0,20}}(?:{about})"
+        rf"{before}(?P<days>{NUMBER})(?P<unit>日|天|个工作日|周|个月|月)(?:之?内|以内)"
+        rf"(?:(?![日天周月][之以]?内)[^。；]){{0,20}}(?:{about})"  # with no other limit between
     )
 
     def recognise(text: SchemeText) -> Iterator[Finding]:

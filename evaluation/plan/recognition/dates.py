@@ -5,9 +5,9 @@ from calendar import monthrange
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
-from math import ceil
 from typing import Literal
 
+from evaluation.core.calendar import working_days_from
 from evaluation.plan.recognition.quantities import NUMBER, number
 
 # first and last day of the parts of a month; the last day of the month is 31 here
@@ -35,6 +35,7 @@ _QUARTER = re.compile(
     r"第?(?P<quarter>[一二三四1-4])季度(?P<before>[之以]?前)?|(?P<year>年底|年末)(?P<earlier>[之以]?前)?"
 )
 DAYS = {"日": 1, "天": 1, "个工作日": 1, "周": 7, "星期": 7, "个月": 30, "月": 30}  # in a unit of time, about
+_LONGEST = 1800  # days; a limit beyond a term of five years is a slip
 _RELATIVE = re.compile(
     rf"(?P<side>会议?(?:召开|举行)?(?:之|以)?前|会议?(?:结束|召开)?(?:之|以)?后|会议?(?:召开|举行))(?:的|提前)?"
     rf"(?P<count>{NUMBER}|半)(?P<unit>日|天|个工作日|周|星期|个月|月)(?P<tail>前|内|之内|以内)?"
@@ -56,11 +57,24 @@ class Span:
 
 @dataclass(frozen=True, slots=True)
 class FromMeeting:
-    """So many days before or after the meeting, at most; `sure` is false where they are working days."""
+    """So many days before or after the meeting, at most; `sure` is false where they are working days.
+
+    `months`: their number, where the text says whole months; `days` is then only about right.
+    """
 
     side: Literal["before", "after"]
     days: int
     sure: bool
+    months: int = 0
+    at_work: bool = False
+
+    def counted_from(self, day: date) -> date:
+        """Return the last day, by the calendar."""
+        sign = -1 if self.side == "before" else 1
+        if self.months:
+            year, month = divmod(day.year * 12 + day.month - 1 + sign * self.months, 12)
+            return _day(year, month + 1, day.day)
+        return working_days_from(day, sign * self.days) if self.at_work else day + timedelta(sign * self.days)
 
 
 def spans(text: str, year: int) -> Iterator[Span]:
@@ -120,5 +134,8 @@ def from_meeting(text: str) -> FromMeeting | None:
         return None
     before = "前" in found["side"] or found["tail"] == "前"
     count = 15 if found["count"] == "半" else number(found["count"]) * DAYS[found["unit"]]
-    at_work = found["unit"] == "个工作日"  # five to a week; holidays are for the office to check
-    return FromMeeting("before" if before else "after", ceil(count * 7 / 5) if at_work else count, sure=not at_work)
+    if count > _LONGEST:
+        return None
+    months = number(found["count"]) if found["count"] != "半" and found["unit"].endswith("月") else 0
+    at_work = found["unit"] == "个工作日"
+    return FromMeeting("before" if before else "after", count, sure=not at_work, months=months, at_work=at_work)

@@ -9,7 +9,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, timedelta
+from datetime import date
 
 from evaluation.plan.recognition.afterwards import COLLECTING, PLANS_MEASURES, TO_VOTERS
 from evaluation.plan.recognition.dates import FromMeeting, Span, from_meeting, same_day, spans
@@ -57,6 +57,7 @@ class StageDays:
     last: date
     sentences: tuple[Sentence, ...]
     sure: bool
+    is_counted: bool = False  # from a limit such as 会后15日内
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,8 +86,8 @@ def schedule(text: SchemeText, year: int) -> dict[str, StageDays]:
             read[stage] = _together(ends, before) if ends else replace(_together(found[stage], before), sure=False)
     has_own_days = any(days.own and not days.is_shared for days in found["feedback"])
     settled = {stage for stage in read if stage != "feedback" or has_own_days}
-    counted = _with_relative(text, read, settled, own_year)
-    return {stage: _moved(days, year - own_year) for stage, days in counted.items()}
+    moved = {stage: _moved(days, year - own_year) for stage, days in read.items()}
+    return _with_relative(text, moved, settled, own_year)
 
 
 def _moved(days: StageDays, years: int) -> StageDays:
@@ -137,16 +138,17 @@ def _parts(words: str, year: int) -> Iterator[tuple[str, Span | None]]:
 
 
 def _pieces(words: str, year: int) -> Iterator[str]:
-    """Cut a sentence at its semicolons, and between a clause with days and one that counts from the meeting."""
+    """Cut a sentence at its semicolons, and between clauses that have days, count from the meeting or from feedback."""
     for piece in words.split("；"):
-        start, counted_before = 0, None
+        start, before = 0, None
         for clause in re.finditer(r"[^，：]+", piece):
-            is_counted = from_meeting(clause[0]) is not None
-            if is_counted or any(spans(clause[0], year)):
-                if counted_before not in (None, is_counted):
+            follows_feedback = re.search(STAGES["feedback"], piece[start : clause.start()])
+            since = (bool(from_meeting(clause[0])), bool(follows_feedback and _AFTER_FEEDBACK.search(clause[0])))
+            if any(since) or any(spans(clause[0], year)):
+                if before not in (None, since):
                     yield piece[start : clause.start()]
                     start = clause.start()
-                counted_before = is_counted
+                before = since
         yield piece[start:]
 
 
@@ -187,7 +189,7 @@ def _with_relative(text: SchemeText, read: dict[str, StageDays], settled: set[st
                 if away.side == "before" and re.search(STAGES["feedback"], part) and stage in {"feedback", *read}:
                     continue  # results come after the meeting, and passing opinions on comes after collecting them
                 if away.side == "before":
-                    last = meeting.first - timedelta(away.days)
+                    last = away.counted_from(meeting.first)
                     first = (
                         min(read[stage].first, last)
                         if stage in read
@@ -195,8 +197,9 @@ def _with_relative(text: SchemeText, read: dict[str, StageDays], settled: set[st
                     )
                 else:
                     first = (meeting if part == piece else read.get("feedback", meeting)).last
-                    last = first + timedelta(away.days)
-                read[stage] = StageDays(min(first, last), last, (sentence,), sure=away.sure and part == piece)
+                    last = away.counted_from(first)
+                sure = away.sure and part == piece
+                read[stage] = StageDays(min(first, last), last, (sentence,), sure=sure, is_counted=True)
                 settled.add(stage)
     return {stage: read[stage] for stage in STAGES if stage in read}
 
@@ -215,4 +218,7 @@ def limit_words(days: StageDays) -> str:
     """Return the words that end a stage so long after the meeting (会后两个月内完成整改); empty if a day ends it."""
     words = plain(days.sentences[0])
     named, limits = from_meeting(words), list(re.finditer(rf"{_LIMIT}[^，。；]*(?:整改|完成)[^，。；]*", words))
-    return f"会后{limits[-1][0]}" if limits and named and named.side == "after" else ""
+    if not (limits and named and named.side == "after"):
+        return ""
+    since = _AFTER_FEEDBACK.search(words)
+    return "" if since and since.end() <= limits[-1].start() else f"会后{limits[-1][0]}"

@@ -1,10 +1,9 @@
 """The sentences of a scheme for which no rule was found. Pure: no Django."""
 
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
 
-from evaluation.plan.recognition.dates import from_meeting
 from evaluation.plan.recognition.findings import Fact
 from evaluation.plan.recognition.quantities import NUMBER, SHARE
 from evaluation.plan.recognition.text import SchemeText, Sentence
@@ -25,9 +24,17 @@ _SHORTEST = 8  # signs; less is a name, a date or a salutation
 
 
 def unread(
-    text: SchemeText, rules: Mapping[str, Fact], items: Iterable[Sentence], dated: Iterable[Sentence]
+    text: SchemeText,
+    rules: Mapping[str, Fact],
+    items: Iterable[Sentence],
+    dated: Iterable[Sentence],
+    counted: Iterable[Sentence] = (),
 ) -> tuple[Sentence, ...]:
-    """Sentences that gave no rule, item or day, and those with a quantity or time limit that no rule took."""
+    """Sentences that gave no rule, item or day, and those with a quantity or time limit that no rule took.
+
+    `counted`: a sentence once for each day that was counted from a limit in it.
+    """
+    limits = Counter(counted)
     read: dict[Sentence, set[str]] = defaultdict(set)
     for key in rules.keys() - _BY_A_WORD:
         for finding in rules[key].findings:
@@ -43,7 +50,7 @@ def unread(
         if sentence.line not in listed
         and sentence.text != text.title
         and not _is_heading(sentence, is_title=line.is_title)
-        and _has_more(sentence.text, read[sentence])
+        and _has_more(sentence.text, read[sentence], limits[sentence])
     )
 
 
@@ -53,8 +60,7 @@ def _is_heading(sentence: Sentence, *, is_title: bool) -> bool:
     return (is_title or not sentence.line) and not re.search(r"[，。；]|应当?|必?须|不得", sentence.text)
 
 
-def _has_more(words: str, keys: set[str]) -> bool:
-    taken = len(keys & _TAKE_A_LIMIT) or ("schedule" in keys and from_meeting(words) is not None)
-    if len(_TIME_LIMIT.findall(words)) > taken:
+def _has_more(words: str, keys: set[str], counted: int) -> bool:
+    if len(_TIME_LIMIT.findall(words)) > len(keys & _TAKE_A_LIMIT) + counted:
         return True
     return not keys or any(re.search(quantity, words) and not keys & takers for quantity, takers in _QUANTITIES.items())

@@ -28,14 +28,14 @@ PUBLIC: dict[str, tuple[object, object]] = {"announce": ("on_the_spot", "private
 
 
 @lru_cache(maxsize=32)
-def read(text: str) -> Recognised:
-    """What a cleaned text says."""
-    return recognise(text, A_YEAR)
+def read(text: str, year: int = A_YEAR) -> Recognised:
+    """What a cleaned text says. Its limits are counted by the calendar of `year`."""
+    return recognise(text, year)
 
 
-def read_in(text: str, *, city_is_county: bool) -> Recognised:
+def read_in(text: str, *, city_is_county: bool, year: int = A_YEAR) -> Recognised:
     """Return what a cleaned text says. `city_is_county`: its 市 is a 县级市, unless it names a 县 beside it."""
-    found = read(text)
+    found = read(text, year)
     fact = found.rules.get("reporting_level")
     if not (fact and city_is_county) or any({"county", "district"} & {*each.value} for each in fact.options):
         return found
@@ -45,9 +45,9 @@ def read_in(text: str, *, city_is_county: bool) -> Recognised:
     return replace(found, rules={**found.rules, "reporting_level": Fact(findings)})
 
 
-def scheme_in(text: str, level: str, *, city_is_county: bool = False) -> Preset:
+def scheme_in(text: str, level: str, *, city_is_county: bool = False, year: int = A_YEAR) -> Preset:
     """The scheme of a congress of this `level`, as its text has it."""
-    found = read_in(text, city_is_county=city_is_county)
+    found = read_in(text, city_is_county=city_is_county, year=year)
     voting = found.rules.get("evaluators")
     like = {"committee": "county", "voters": "town"}.get(voting.value if voting and voting.is_certain else "")
     usual = presets()[like] if like else usual_preset(level)
@@ -60,7 +60,7 @@ def scheme_in(text: str, level: str, *, city_is_county: bool = False) -> Preset:
         content_items=tuple(found.items.value) if found.items else (),
         usual_for=(),
         items_basis=_heading_of(found.items) if found.items else "",
-        schedule=_schedule(found.schedule),
+        schedule=_schedule(found.schedule, year),
         parameters=_parameters(found, usual) | _open_level(found, level),
         process=usual.process,
         subjects=usual.subjects,
@@ -82,17 +82,17 @@ def title_for(scheme: Recognised, year: int) -> str:
     return scheme.text.title.replace(f"{scheme.year}年", f"{year}年")
 
 
-def _schedule(stated: Mapping[str, StageDays]) -> dict[str, Days]:
+def _schedule(stated: Mapping[str, StageDays], year: int) -> dict[str, Days]:
     """整改 in 12月下旬 does not begin before the meeting of 30 December. One that ends earlier stays as stated."""
     periods = {stage: days for stage, days in stated.items() if days.first < days.last or stage == Stage.MEETING}
     ordered = in_order({stage: (days.first, days.last) for stage, days in periods.items()})  # a deadline begins nothing
     begins = {stage: first for stage, (first, _last) in ordered.items() if first <= stated[stage].last}
-    return {stage: _days(replace(days, first=begins.get(stage, days.first))) for stage, days in stated.items()}
+    return {stage: _days(replace(days, first=begins.get(stage, days.first)), year) for stage, days in stated.items()}
 
 
-def _days(days: StageDays) -> Days:
+def _days(days: StageDays, year: int) -> Days:
     first, last = (f"{day:%m-%d}" for day in (days.first, days.last))
-    return Days(first, last, Source.SCHEME, basis_of(days.sentences), years_later=days.first.year - A_YEAR)
+    return Days(first, last, Source.SCHEME, basis_of(days.sentences), years_later=days.first.year - year)
 
 
 def _open_level(scheme: Recognised, level: str) -> dict[str, Mapping[str, Any]]:

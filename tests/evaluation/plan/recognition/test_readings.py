@@ -3,6 +3,8 @@
 import pytest
 
 from evaluation.plan.recognition import clean, recognise
+from evaluation.plan.recognition.schedule import limit_words
+from evaluation.plan.schemes.from_text import scheme_in
 from voting.count.rules import GradingRule, grade
 
 ASKED, SILENT = "asked", "silent"
@@ -127,10 +129,13 @@ def test_the_check_lists_the_sentences_that_gave_no_rule(people, signed_in):
         ("代表应在15日内提出整改措施，1个月内向选民说明情况。", True),
         ("测评结果当场宣布，12月25日前报县委组织部门。", True),
         ("12月25日前将工作总结报县人大常委会代表工委。", False),
+        ("会后10日内反馈，反馈后两个月内完成整改。", False),
+        ("会后15日内提出整改措施，3个月内完成整改。", False),
+        ("反馈后两个月内完成整改，半个月内向选民说明情况。", True),
     ],
 )
 def test_a_time_limit_is_read_or_listed(sentence, is_listed):
-    found = recognise(clean(f"代表述职方案\n一、工作要求\n{TOWN}{sentence}"), 2026)
+    found = recognise(clean(f"代表述职方案\n一、工作要求\n10月20日召开述职评议会。{TOWN}{sentence}"), 2026)
     assert (sentence in [each.text for each in found.unread]) == is_listed
     if "工作总结" in sentence:
         assert f"{found.schedule['reporting'].last}" == "2026-12-25"
@@ -139,13 +144,18 @@ def test_a_time_limit_is_read_or_listed(sentence, is_listed):
 @pytest.mark.parametrize(
     ("sentence", "last"),
     [
-        ("代表应在会后15日内提出整改措施，3个月内报告整改情况。", "2027-01-23?"),
+        ("代表应在会后15日内提出整改措施，3个月内报告整改情况。", "2027-01-25?"),
         ("会后10日内制定整改方案，并在60日内完成整改。", "2026-12-24?"),
         ("会后30日内完成整改。", "2026-11-24"),
-        ("会后15个工作日内完成整改。", "2026-11-15?"),
-        ("代表应在收到反馈后15日内提出整改措施，3个月内完成整改并向选民通报。", "2027-01-23?"),
+        ("会后15个工作日内完成整改。", "2026-11-13?"),
+        ("代表应在收到反馈后15日内提出整改措施，3个月内完成整改并向选民通报。", "2027-01-25?"),
         ("会后7日内反馈。代表应在反馈后30日内完成整改。", "2026-12-01?"),
-        ("代表自收到反馈意见之日起三个月内完成整改。", "2027-01-23?"),
+        ("会后7日内反馈，反馈后30日内完成整改。", "2026-12-01?"),
+        ("会后一个月内反馈评议意见，代表在收到反馈后一个月内完成整改。", "2026-12-25?"),
+        ("11月5日前反馈，反馈后30日内完成整改。", "2026-12-05?"),
+        ("11月10日至12月20日，代表在收到反馈后15日内提出整改措施并抓好整改。", "2026-12-20"),
+        ("会后99999999个工作日内完成整改。", None),
+        ("代表自收到反馈意见之日起三个月内完成整改。", "2027-01-25?"),
         ("代表应在收到反馈意见后15日内提出整改措施。", None),
         ("代表应在会后15日内提出整改措施。", None),
         ("代表于11月10日前报送整改方案。", "2026-11-10?"),
@@ -156,6 +166,28 @@ def test_the_day_for_planning_measures_is_not_the_end_of_rectification(sentence,
     found = recognise(clean(f"代表述职方案\n一、时间安排\n10月20日至10月25日召开述职评议会。\n{sentence}"), 2026)
     stage = found.schedule.get("rectification")
     assert (stage and f"{stage.last}{'' if stage.sure else '?'}") == last  # "?": the office is asked
+
+
+@pytest.mark.parametrize("title", ["代表述职方案", "2024年代表述职方案", "2026年代表述职方案"])
+@pytest.mark.parametrize(
+    ("words", "stage", "last"),
+    [
+        ("9月30日召开述职评议会。会后3个工作日内反馈。", "feedback", "2026-10-10"),  # a Saturday that is worked
+        ("10月9日召开述职评议会。会前3个工作日提交述职报告。", "drafting", "2026-09-29"),
+        ("6月10日召开述职评议会。会后三个月内完成整改。", "rectification", "2026-09-10"),
+        ("3月31日召开述职评议会。会前一个月提交述职报告。", "drafting", "2026-02-28"),
+    ],
+)
+def test_a_limit_is_counted_by_the_calendar_of_the_plans_year(title, words, stage, last):
+    scheme = scheme_in(clean(f"{title}\n一、时间安排\n{words}"), "town", year=2026)
+    assert f"{scheme.schedule[stage].in_year(2026)[1]}" == last
+
+
+def test_of_two_limits_in_a_sentence_each_rule_takes_its_own():
+    sentence = "会后10日内反馈，反馈后15日内提出整改措施，3个月内完成整改。"
+    found = recognise(clean(f"代表述职方案\n一、时间安排\n10月20日召开述职评议会。{sentence}"), 2026)
+    assert (found.rules["measures_days"].value, "measures_from_meeting" in found.rules) == (15, False)
+    assert limit_words(found.schedule["rectification"]) == ""  # it does not count from the meeting
 
 
 @pytest.mark.parametrize("between", ["\n1.", "。", "："])

@@ -9,6 +9,7 @@ from evaluation.plan.actions import read_plan
 from evaluation.plan.forms.confirming import ConfirmForm
 from evaluation.plan.forms.drawing_up import ScheduleForm
 from evaluation.plan.papers.scheme import implementation_plan
+from evaluation.plan.presenters.sources import days_with_source
 from evaluation.plan.queries import lacks_approval
 from evaluation.plan.recognition import recognise
 from evaluation.plan.states import Stage
@@ -46,9 +47,15 @@ def test_the_days_for_measures_count_from_where_the_scheme_says(people, since, p
     assert printed in use_of_results(implementation_plan(drawn_up(people, since=since)))
 
 
-def test_days_that_had_to_be_counted_are_shown_as_an_estimate(people):
-    form = ConfirmForm(plan=drawn_up(people, who="会后15个工作日内完成整改。"))
+@pytest.mark.parametrize("limit", ["15个工作日", "15日", "三个月"])
+def test_days_that_had_to_be_counted_are_shown_as_an_estimate(people, limit):
+    form = ConfirmForm(plan=drawn_up(people, who=f"会后{limit}内完成整改。"))
     assert [line.label for line in form.days() if "推算" in line.words] == [str(Stage.RECTIFICATION.label)]
+
+
+def test_counted_days_keep_the_scheme_as_their_source(people):
+    plan = drawn_up(people, who="会后15个工作日内完成整改。")
+    assert {days.stage: days.source for days in days_with_source(plan)}[Stage.RECTIFICATION] == "scheme"
 
 
 def test_a_deadline_gets_no_first_day_and_the_scheme_no_approval(people):

@@ -237,8 +237,10 @@ class ConfirmForm(DetailsForm, WithoutBasis):
             found = self.found.schedule.get(stage)
             fields = [self[f"{stage}__first"], self[f"{stage}__last"]]
             first, last = (field.initial for field in fields)
-            words = _("Not in the original. Check these dates.") if stage in self.offered else _span(first, last)
-            if found and (found.is_counted or not found.sure):
+            words = _span(*self.offered.get(stage, (first, last)))
+            if stage in self.offered:
+                words = _("%s (a proposal: check it)") % words
+            elif found and (found.is_counted or not found.sure):
                 words = _("%s (an estimate: check it)") % words
             lacking = not first and stage in DATED
             yield Line(str(stage.label), words, fields, found.sentences if found else (), lacking=lacking)

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from evaluation.plan.recognition.dates import DAYS
+from evaluation.plan.recognition.dates import AFTER_MEETING, DAYS
 from evaluation.plan.recognition.findings import Finding, Recogniser
 from evaluation.plan.recognition.quantities import NUMBER, number
 from evaluation.plan.recognition.text import SchemeText
@@ -101,5 +101,5 @@ measures_days = _days(PLANS_MEASURES)
 
 def measures_from_meeting(text: SchemeText) -> Iterator[Finding]:
     """会后15日内提出整改措施."""
-    for found in _days(PLANS_MEASURES, r"会议?(?:结束|召开)?[之以]?后的?")(text):
+    for found in _days(PLANS_MEASURES, f"{AFTER_MEETING}的?")(text):
         yield Finding(True, found.sentences)  # noqa: FBT003 - the rule's value

@@ -21,7 +21,9 @@ _REPORT = r"(?:述职\w{0,4}(?:报告|材料|稿)|书面报告)"
 _HAND_IN = r"发至|发送|上交|报送|提交|上报|交|报|送"
 _BREAKS = "，、\t。："
 _LIMIT = rf"(?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)[之以]?内"
-_AFTER_FEEDBACK = re.compile(rf"反馈(?:意见|结果)?(?:[之以]?后的?|之?日起)(?={_LIMIT})")
+_AFTER_FEEDBACK = re.compile(
+    rf"(?:反馈的?(?:评议)?|(?<=[收接]到)(?:评议|测评))(?:意见|结果)?(?:[之以]?后的?|之?日起)(?={_LIMIT})"
+)
 _BODY = r"(?:主席团|常委会|主任会议)"
 # in the order of the year
 STAGES: Mapping[str, str] = {
@@ -183,7 +185,9 @@ def _with_relative(text: SchemeText, read: dict[str, StageDays], settled: set[st
             for stage in [
                 stage for stage, pattern in STAGES.items() if stage != "meeting" and re.search(pattern, part)
             ]:
-                away = _end_of_work(part, named) if stage == "rectification" else named
+                if stage != "rectification" and part != piece:
+                    continue  # what follows feedback is the deputy's work
+                away = _end_of_work(part, named) if stage == "rectification" else _own_limit(part, stage, named)
                 if away is None or (stage in settled and read[stage].sentences[0] != sentence and away.side == "after"):
                     continue
                 if away.side == "before" and re.search(STAGES["feedback"], part) and stage in {"feedback", *read}:
@@ -204,11 +208,29 @@ def _with_relative(text: SchemeText, read: dict[str, StageDays], settled: set[st
     return {stage: read[stage] for stage in STAGES if stage in read}
 
 
+def _own_limit(part: str, stage: str, named: FromMeeting) -> FromMeeting | None:
+    """会后10日内上报，30日内归档: the limit in the stage's clause, or the last one before it. `named` is the first.
+
+    None where that limit counts from something else, or the report is a deputy's on rectification.
+    """
+    words = re.search(f"(?:{STAGES[stage]})[^，]*", part)
+    if words is None or (stage == "reporting" and re.search("(?:报告|汇报)整改", words[0])):
+        return None
+    clauses = [clause for clause in part[: words.end()].split("，") if re.search(_LIMIT, clause)]
+    if not clauses:
+        return named
+    if own := from_meeting(clauses[-1]):
+        return own
+    if named.side == "before" or re.search(rf"[后起]的?{_LIMIT}", clauses[-1]):
+        return None
+    return from_meeting(f"会后{re.findall(_LIMIT, clauses[-1])[0]}")
+
+
 def _end_of_work(part: str, named: FromMeeting) -> FromMeeting | None:
     """会后15日内提出整改措施，3个月内报告整改情况: only the later limit ends the stage. Likewise after feedback."""
     planning = re.search(rf"内[^。；]{{0,20}}?(?:{PLANS_MEASURES}|{STAGES['feedback']}(?![^，]*整改))", part)
     if planning is None or re.search("整改", re.sub(PLANS_MEASURES, "", planning[0])):
-        return named
+        return _own_limit(part, "rectification", named)
     later = re.search(rf"({_LIMIT})[^，]*(?:整改|完成)", part[planning.end() :])
     away = from_meeting(f"会后{later[1]}") if later else None
     return replace(away, sure=False) if away else None

@@ -183,6 +183,27 @@ def test_a_limit_is_counted_by_the_calendar_of_the_plans_year(title, words, stag
     assert f"{scheme.schedule[stage].in_year(2026)[1]}" == last
 
 
+@pytest.mark.parametrize(
+    ("words", "ends"),
+    [
+        ("会后10日内将情况报县人大常委会，30日内完成资料归档。", {"reporting": "06-28", "archive": "07-18"}),
+        ("会后10日内，将情况报县人大常委会，会后30日内归档。", {"reporting": "06-28", "archive": "07-18"}),
+        ("会后10日内将情况报县人大常委会，3个月内完成整改。", {"reporting": "06-28", "rectification": "09-18"}),
+        ("会后30日内完成整改，整改结束后10日内归档。", {"rectification": "07-18"}),
+        (
+            "代表在反馈后1个月内报送整改方案，3个月内向镇人大主席团报告整改情况。会后20日内将情况报县人大常委会。",
+            {"rectification": "09-18", "reporting": "07-08"},
+        ),
+        ("代表在会后3个月内向镇人大主席团报告整改情况。", {"rectification": "09-18"}),
+        ("评议结束后7日内反馈。代表在收到反馈意见后2个月内完成整改。", {"feedback": "06-25", "rectification": "08-25"}),
+        ("会后7日内反馈。代表自收到评议意见之日起三个月内完成整改。", {"feedback": "06-25", "rectification": "09-25"}),
+    ],
+)
+def test_a_stage_takes_the_limit_of_its_own_clause(words, ends):
+    found = recognise(clean(f"代表述职方案\n一、时间安排\n6月18日召开述职评议会。{words}"), 2026)
+    assert {stage: f"{days.last:%m-%d}" for stage, days in found.schedule.items()} == {"meeting": "06-18", **ends}
+
+
 def test_of_two_limits_in_a_sentence_each_rule_takes_its_own():
     sentence = "会后10日内反馈，反馈后15日内提出整改措施，3个月内完成整改。"
     found = recognise(clean(f"代表述职方案\n一、时间安排\n10月20日召开述职评议会。{sentence}"), 2026)

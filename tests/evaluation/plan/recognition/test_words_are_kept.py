@@ -53,6 +53,13 @@ def test_days_that_had_to_be_counted_are_shown_as_an_estimate(people, limit):
     assert [line.label for line in form.days() if "推算" in line.words] == [str(Stage.RECTIFICATION.label)]
 
 
+def test_days_that_are_only_proposed_are_shown_as_such(people):
+    form = ConfirmForm(plan=drawn_up(people))
+    proposed = [line.words for line in form.days() if "建议日期" in line.words]
+    assert len(proposed) == len(form.offered) > 0
+    assert all("月" in words for words in proposed)
+
+
 def test_counted_days_keep_the_scheme_as_their_source(people):
     plan = drawn_up(people, who="会后15个工作日内完成整改。")
     assert {days.stage: days.source for days in days_with_source(plan)}[Stage.RECTIFICATION] == "scheme"

@@ -145,7 +145,7 @@ class ConfirmForm(DetailsForm, WithoutBasis):
             self.initial = {**self.initial, f"{stage}__first": proposed(first), f"{stage}__last": proposed(last)}
         if not items:
             self.fields["items"].help_text = _(
-                "The original lists none. These are the usual ones: change them as needed."
+                "None were recognised in the original. These are the usual ones: change them as needed."
             )
         for key, fact in self.questions.items():
             self.fields[f"ask__{key}"] = forms.ChoiceField(
@@ -221,7 +221,9 @@ class ConfirmForm(DetailsForm, WithoutBasis):
         """A stage that the text does not name is marked as a default, and no sentence is quoted for it."""
         named = fact.value if fact and fact.is_certain else []
         if added := [stage for stage in self.parameters["stages"]["value"] or () if stage not in named]:
-            default = _("%(stages)s (a default: not in the original)") % {"stages": words_for("stages", added)}
+            default = _("%(stages)s (a default: not recognised in the original)") % {
+                "stages": words_for("stages", added)
+            }
             line = replace(line, words=join_clauses([words_for("stages", named), default]) if named else default)
         return line if named else replace(line, sentences=(), basis="")
 

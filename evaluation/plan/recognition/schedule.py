@@ -178,7 +178,7 @@ def _with_relative(text: SchemeText, read: dict[str, StageDays], settled: set[st
     if meeting is None:
         return read
     for sentence in text.sentences:
-        for piece in _pieces(plain(sentence), year):
+        for piece in _pieces(_in_months(sentence), year):
             part = _AFTER_FEEDBACK.sub("会后", piece) if "整改" in piece and not from_meeting(piece) else piece
             if (named := from_meeting(part)) is None:
                 continue
@@ -206,6 +206,10 @@ def _with_relative(text: SchemeText, read: dict[str, StageDays], settled: set[st
                 read[stage] = StageDays(min(first, last), last, (sentence,), sure=sure, is_counted=True)
                 settled.add(stage)
     return {stage: read[stage] for stage in STAGES if stage in read}
+
+
+def _in_months(sentence: Sentence) -> str:
+    return re.sub("(?<![上下])半年", "六个月", plain(sentence))
 
 
 def _own_limit(part: str, stage: str, named: FromMeeting) -> FromMeeting | None:
@@ -238,7 +242,7 @@ def _end_of_work(part: str, named: FromMeeting) -> FromMeeting | None:
 
 def limit_words(days: StageDays) -> str:
     """Return the words that end a stage so long after the meeting (会后两个月内完成整改); empty if a day ends it."""
-    words = plain(days.sentences[0])
+    words = _in_months(days.sentences[0])
     named, limits = from_meeting(words), list(re.finditer(rf"{_LIMIT}[^，。；]*(?:整改|完成)[^，。；]*", words))
     if not (limits and named and named.side == "after"):
         return ""

@@ -18,7 +18,8 @@ _QUANTITIES = {
     r"(?:\d+|[两二三四五六七八九十]+)[份件户]": set(),
     rf"{NUMBER}月{NUMBER}日[之以]?前|每年{NUMBER}月": {"schedule"},
 }
-_TIME_LIMIT = re.compile(rf"(?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)[之以]?内")
+_SO_LONG = rf"(?:(?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)|半年)"
+_TIME_LIMIT = re.compile(rf"{_SO_LONG}[之以]?内|不得?超过{_SO_LONG}")
 _TAKE_A_LIMIT = {"measures_days", "objection_days", "after_poor"}  # one each
 _SHORTEST = 8  # signs; less is a name, a date or a salutation
 

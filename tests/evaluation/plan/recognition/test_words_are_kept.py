@@ -87,7 +87,7 @@ def test_the_month_of_a_standing_rule_is_read_or_shown_as_unread():
 
 def test_a_scheme_without_content_items_is_offered_the_usual_ones_as_such(people):
     items = ConfirmForm(plan=drawn_up(people))["items"]
-    assert (len(items.value().splitlines()) > 2, "原文没有列出" in items.help_text) == (True, True)
+    assert (len(items.value().splitlines()) > 2, "未从原文识别出" in items.help_text) == (True, True)
 
 
 @pytest.mark.parametrize("words", ["述职评议会议于2026年6月10日召开。", "评议会定于6月10日举行。"])

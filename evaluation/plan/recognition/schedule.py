@@ -147,11 +147,19 @@ def _pieces(words: str, year: int) -> Iterator[str]:
             follows_feedback = re.search(STAGES["feedback"], piece[start : clause.start()])
             since = (bool(from_meeting(clause[0])), bool(follows_feedback and _AFTER_FEEDBACK.search(clause[0])))
             if any(since) or any(spans(clause[0], year)):
-                if before not in (None, since):
+                if before not in (None, since) or (before is None and _is_next(piece[: clause.start()], clause[0])):
                     yield piece[start : clause.start()]
                     start = clause.start()
                 before = since
         yield piece[start:]
+
+
+def _is_next(earlier: str, clause: str) -> bool:
+    """于国庆节前归档，年底前上报: a stage with a time of its own, even one not understood, takes no other's day."""
+    if not (earlier.endswith("，") and re.search(r"[于在][^，]{2,12}前|节前|会后", earlier)):
+        return False
+    first, second = ({stage for stage in STAGES if re.search(STAGES[stage], words)} for words in (earlier, clause))
+    return bool(first and second) and not first & second
 
 
 def _together(found: Sequence[_Days], before: Mapping[str, StageDays]) -> StageDays:

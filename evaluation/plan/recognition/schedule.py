@@ -24,10 +24,11 @@ _LIMIT = rf"(?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)[之以]?内"
 _AFTER_FEEDBACK = re.compile(
     rf"(?:反馈的?(?:评议)?|(?<=[收接]到)(?:评议|测评))(?:意见|结果)?(?:[之以]?后的?|之?日起)(?={_LIMIT})"
 )
+_BY_AN_EVENT = re.compile(r"(?<![目当提此今随然最先落])[前后](?![往来续果勤期提])")
 _BODY = r"(?:主席团|常委会|主任会议)"
 # in the order of the year
 STAGES: Mapping[str, str] = {
-    "deployment": r"动员|部署|启动|发动|(?:准备|筹备)阶段|(?:制定|印发|下发)[^，。；]{0,14}(?:方案|通知)"
+    "deployment": r"动员|部署|启动|发动|(?:准备|筹备)阶段|(?:制定|印发|下发)[^，。；]{0,14}(?<!整改)(?:方案|通知)"
     r"|确定[^，。；]{0,12}(?:述职(?:代表|对象|人员)|代表名单)",
     "drafting": rf"(?:撰写|起草|形成|准备|完成|{_HAND_IN})[^，。；]{{0,14}}{_REPORT}"
     rf"|{_REPORT}[^，。；]{{0,12}}(?:{_HAND_IN})"
@@ -106,17 +107,27 @@ def _dated(sentence: Sentence, year: int) -> Iterator[tuple[str, _Days]]:
             span = replace(own, first=phase.first)
         if span is None or from_meeting(part):
             continue
-        words = _OTHERS.sub("", part)
         only_plans = bool(own and own.first is None) and "整改" not in re.sub(PLANS_MEASURES, "", part)
         title = next((title for title in sentence.titles[-1:] if title in part), "")
-        named = [
-            stage
-            for stage, pattern in STAGES.items()
-            if re.search(pattern, words if stage in ("meeting", "feedback") else part)
-        ]
+        named = (_named(_without_other_times(part, year)) if own else []) or _named(part)
         for stage in named:
             for_measures = only_plans and stage == "rectification"
             yield stage, _Days(span.first, span.last, sentence, own is not None, for_measures, title, len(named) > 1)
+
+
+def _named(part: str) -> list[str]:
+    words = _OTHERS.sub("", part)
+    return [
+        stage
+        for stage, pattern in STAGES.items()
+        if re.search(pattern, words if stage in ("meeting", "feedback") else part)
+    ]
+
+
+def _without_other_times(part: str, year: int) -> str:
+    """国庆节前归档，年底前上报: a clause that says when in other words takes no day from its neighbour."""
+    clauses = re.split("(?<=，)|(?=并[于在])", part)
+    return "".join(clause for clause in clauses if any(spans(clause, year)) or not _BY_AN_EVENT.search(clause))
 
 
 def _phase(sentence: Sentence, year: int) -> Span | None:
@@ -147,19 +158,11 @@ def _pieces(words: str, year: int) -> Iterator[str]:
             follows_feedback = re.search(STAGES["feedback"], piece[start : clause.start()])
             since = (bool(from_meeting(clause[0])), bool(follows_feedback and _AFTER_FEEDBACK.search(clause[0])))
             if any(since) or any(spans(clause[0], year)):
-                if before not in (None, since) or (before is None and _is_next(piece[: clause.start()], clause[0])):
+                if before not in (None, since):
                     yield piece[start : clause.start()]
                     start = clause.start()
                 before = since
         yield piece[start:]
-
-
-def _is_next(earlier: str, clause: str) -> bool:
-    """于国庆节前归档，年底前上报: a stage with a time of its own, even one not understood, takes no other's day."""
-    if not (earlier.endswith("，") and re.search(r"[于在][^，]{2,12}前|节前|会后", earlier)):
-        return False
-    first, second = ({stage for stage in STAGES if re.search(STAGES[stage], words)} for words in (earlier, clause))
-    return bool(first and second) and not first & second
 
 
 def _together(found: Sequence[_Days], before: Mapping[str, StageDays]) -> StageDays:

@@ -107,9 +107,10 @@ def _dated(sentence: Sentence, year: int) -> Iterator[tuple[str, _Days]]:
             span = replace(own, first=phase.first)
         if span is None or from_meeting(part):
             continue
-        only_plans = bool(own and own.first is None) and "整改" not in re.sub(PLANS_MEASURES, "", part)
+        dated = _without_other_times(part, year) if own else part
+        only_plans = bool(own and own.first is None) and "整改" not in re.sub(PLANS_MEASURES, "", dated)
         title = next((title for title in sentence.titles[-1:] if title in part), "")
-        named = (_named(_without_other_times(part, year)) if own else []) or _named(part)
+        named = _named(dated) or _named(part)
         for stage in named:
             for_measures = only_plans and stage == "rectification"
             yield stage, _Days(span.first, span.last, sentence, own is not None, for_measures, title, len(named) > 1)

@@ -29,7 +29,7 @@ from evaluation.roster.models import Membership
 from tests.people import People
 
 SignIn = Callable[[Membership], Client]
-BASES_ZH = "系统默认；方案原文未规定"
+BASES_ZH = "系统默认；未取自方案原文"
 
 
 @pytest.fixture

@@ -23,6 +23,7 @@ from evaluation.plan.parameters import EDITED, OF_THE_ROAD, PARAMETERS, Rules, w
 from evaluation.plan.parties import city_is_county
 from evaluation.plan.queries import rules_of, schedule_of
 from evaluation.plan.recognition import Fact, Finding, Sentence, basis_of
+from evaluation.plan.recognition.unread import saying_when
 from evaluation.plan.schemes.from_text import PUBLIC, read_in
 from evaluation.plan.schemes.of_record import citing, is_of_record
 from evaluation.plan.schemes.rescheduling import AT_LEAST, around
@@ -245,7 +246,9 @@ class ConfirmForm(DetailsForm, WithoutBasis):
             elif found and (found.is_counted or not found.sure):
                 words = _("%s (an estimate: check it)") % words
             lacking = not first and stage in DATED
-            yield Line(str(stage.label), words, fields, found.sentences if found else (), lacking=lacking)
+            sentences = found.sentences if found else saying_when(self.found.text, stage)
+            unclear = not found and bool(sentences) and stage in self.offered
+            yield Line(str(stage.label), words, fields, sentences, lacking=lacking, unclear=unclear)
 
     def item_sentences(self) -> tuple[Sentence, ...]:
         return _sentences(self.found.items)[:1]

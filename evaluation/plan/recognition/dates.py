@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Literal
 
+from evaluation.cases.deadlines import months_after
 from evaluation.core.calendar import working_days_from
 from evaluation.plan.recognition.quantities import NUMBER, number
 
@@ -73,8 +74,7 @@ class FromMeeting:
         """Return the last day, by the calendar."""
         sign = -1 if self.side == "before" else 1
         if self.months:
-            year, month = divmod(day.year * 12 + day.month - 1 + sign * self.months, 12)
-            return _day(year, month + 1, day.day)
+            return months_after(day, sign * self.months)
         return working_days_from(day, sign * self.days) if self.at_work else day + timedelta(sign * self.days)
 
 

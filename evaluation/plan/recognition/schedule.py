@@ -24,7 +24,7 @@ _LIMIT = rf"(?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)[之以]?内"
 _AFTER_FEEDBACK = re.compile(
     rf"(?:反馈的?(?:评议)?|(?<=[收接]到)(?:评议|测评))(?:意见|结果)?(?:[之以]?后的?|之?日起)(?={_LIMIT})"
 )
-_BY_AN_EVENT = re.compile(r"(?<![目当提此今随然最先落])[前后](?![往来续果勤期提])")
+_BY_AN_EVENT = re.compile(r"(?<![目当提此今随然最先落])[前后](?![往来续果勤期提])|(?<!闭会)(?<!职)期间|之际")
 _BODY = r"(?:主席团|常委会|主任会议)"
 # in the order of the year
 STAGES: Mapping[str, str] = {
@@ -125,10 +125,14 @@ def _named(part: str) -> list[str]:
     ]
 
 
+def clauses_in(words: str) -> list[str]:
+    """Cut after each comma, and before a 并于 or 并在, which begins another time."""
+    return re.split("(?<=，)|(?=并[于在])", words)
+
+
 def _without_other_times(part: str, year: int) -> str:
     """国庆节前归档，年底前上报: a clause that says when in other words takes no day from its neighbour."""
-    clauses = re.split("(?<=，)|(?=并[于在])", part)
-    return "".join(clause for clause in clauses if any(spans(clause, year)) or not _BY_AN_EVENT.search(clause))
+    return "".join(clause for clause in clauses_in(part) if any(spans(clause, year)) or not _BY_AN_EVENT.search(clause))
 
 
 def _phase(sentence: Sentence, year: int) -> Span | None:
@@ -229,10 +233,13 @@ def _own_limit(part: str, stage: str, named: FromMeeting) -> FromMeeting | None:
 
     None where that limit counts from something else, or the report is a deputy's on rectification.
     """
-    words = re.search(f"(?:{STAGES[stage]})[^，]*", part)
-    if words is None or (stage == "reporting" and re.search("(?:报告|汇报)整改", words[0])):
+    words = re.search(STAGES[stage], part)
+    if words is None:
         return None
-    clauses = [clause for clause in part[: words.end()].split("，") if re.search(_LIMIT, clause)]
+    end = words.end() + len(clauses_in(part[words.end() :])[0])
+    if stage == "reporting" and re.search("(?:报告|汇报)整改", part[words.start() : end]):
+        return None
+    clauses = [clause for clause in clauses_in(part[:end]) if re.search(_LIMIT, clause)]
     if not clauses:
         return named
     if own := from_meeting(clauses[-1]):

@@ -4,8 +4,10 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
 
+from evaluation.plan.recognition.afterwards import PLANS_MEASURES
 from evaluation.plan.recognition.findings import Fact
 from evaluation.plan.recognition.quantities import NUMBER, SHARE
+from evaluation.plan.recognition.schedule import STAGES, clauses_in
 from evaluation.plan.recognition.text import SchemeText, Sentence
 
 # read from one word of a sentence
@@ -55,6 +57,30 @@ def unread(
     )
 
 
+def saying_when(text: SchemeText, stage: str) -> tuple[Sentence, ...]:
+    """整改期限为半年, 国庆节前归档: the sentences that time a stage, whether or not that was understood."""
+    if stage == "meeting" or stage not in STAGES:  # a limit beside the meeting counts from it
+        return ()
+    return tuple(
+        sentence
+        for sentence in text.sentences
+        if any(
+            re.search(rf"{_SO_LONG}|节[前后]", clause) and _names(clause, stage) for clause in clauses_in(sentence.text)
+        )
+    )
+
+
+def _names(clause: str, stage: str) -> bool:
+    """The days for planning measures are a rule, and do not time rectification."""
+    return bool(re.search(STAGES[stage], re.sub(PLANS_MEASURES, "", clause)))
+
+
+def _shares_limit(words: str) -> bool:
+    """会后15日内反馈并提出整改措施: one limit serves the rule for measures and a stage."""
+    timed = (clauses_in(after.lstrip("，"))[0] for after in _TIME_LIMIT.split(words)[1:])
+    return any(re.search(PLANS_MEASURES, clause) and _names(clause, stage) for clause in timed for stage in STAGES)
+
+
 def _is_heading(sentence: Sentence, *, is_title: bool) -> bool:
     if len(sentence.text) < _SHORTEST or sentence.text.endswith("："):
         return True
@@ -62,6 +88,7 @@ def _is_heading(sentence: Sentence, *, is_title: bool) -> bool:
 
 
 def _has_more(words: str, keys: set[str], counted: int) -> bool:
-    if len(_TIME_LIMIT.findall(words)) > len(keys & _TAKE_A_LIMIT) + counted:
+    shared = bool(counted) and "measures_days" in keys and _shares_limit(words)
+    if len(_TIME_LIMIT.findall(words)) > len(keys & _TAKE_A_LIMIT) + counted - shared:
         return True
     return not keys or any(re.search(quantity, words) and not keys & takers for quantity, takers in _QUANTITIES.items())

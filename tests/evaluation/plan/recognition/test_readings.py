@@ -135,6 +135,9 @@ def test_the_check_lists_the_sentences_that_gave_no_rule(people, signed_in):
         ("会后7日内反馈，半年内向选民说明情况。", True),
         ("会后7日内反馈，半年内完成整改。", False),
         ("反馈后两个月内完成整改，半个月内向选民说明情况。", True),
+        ("会后15日内反馈并提出整改措施，1个月内向选民说明情况。", True),
+        ("会后15日内反馈并提出整改措施。", False),
+        ("会后15日内反馈并提出整改措施，3个月内完成整改。", False),
     ],
 )
 def test_a_time_limit_is_read_or_listed(sentence, is_listed):
@@ -200,6 +203,10 @@ def test_a_limit_is_counted_by_the_calendar_of_the_plans_year(title, words, stag
         ("春节后动员部署，3月20日前代表提交述职报告。", {"drafting": "03-20"}),
         ("3月10日前完成动员部署，清明节前后走访选民、征求意见。", {"deployment": "03-10"}),
         ("7月25日前向代表反馈评议意见，代表在国庆节前完成整改。", {"feedback": "07-25"}),
+        ("7月25日前反馈评议意见，麦收期间完成整改。", {"feedback": "07-25"}),
+        ("5月15日前完成动员部署，撰写闭会期间履职情况的述职报告。", {"deployment": "05-15", "drafting": "05-15"}),
+        ("会后10日内报县人大常委会并于30日内归档。", {"reporting": "06-28", "archive": "07-18"}),
+        ("会后7日内向代表反馈并在20日内报县人大常委会。", {"feedback": "06-25", "reporting": "07-08"}),
         ("开春后进行动员部署并于4月15日前完成征求选民意见。", {"opinions": "04-15"}),
         ("11月30日前完成整改并在元旦前归档。", {"rectification": "11-30"}),
         ("动员部署安排在镇人代会闭幕后，征求选民意见于5月10日前完成。", {"opinions": "05-10"}),

@@ -60,6 +60,22 @@ def test_days_that_are_only_proposed_are_shown_as_such(people):
     assert all("月" in words for words in proposed)
 
 
+@pytest.mark.parametrize(
+    ("sentence", "stage"),
+    [
+        ("整改期限为半年。", Stage.RECTIFICATION),
+        ("代表应在三个月内完成整改。", Stage.RECTIFICATION),
+        ("整改工作于国庆节前结束。", Stage.RECTIFICATION),
+        ("代表用两周时间撰写述职报告。", Stage.DRAFTING),
+        ("代表应在10日内制定整改方案，认真整改。", None),
+    ],
+)
+def test_a_proposal_stands_beside_the_sentence_whose_time_was_not_understood(people, sentence, stage):
+    form = ConfirmForm(plan=drawn_up(people, who=sentence))
+    asked = {line.label: [each.text for each in line.sentences] for line in form.days() if line.unclear}
+    assert asked == ({str(stage.label): [sentence]} if stage else {})
+
+
 def test_counted_days_keep_the_scheme_as_their_source(people):
     plan = drawn_up(people, who="会后15个工作日内完成整改。")
     assert {days.stage: days.source for days in days_with_source(plan)}[Stage.RECTIFICATION] == "scheme"

@@ -247,7 +247,7 @@ class ConfirmForm(DetailsForm, WithoutBasis):
                 words = _("%s (an estimate: check it)") % words
             lacking = not first and stage in DATED
             sentences = found.sentences if found else saying_when(self.found.text, stage)
-            unclear = not found and bool(sentences) and stage in self.offered
+            unclear = not found and bool(sentences) and (stage in self.offered or not first)
             yield Line(str(stage.label), words, fields, sentences, lacking=lacking, unclear=unclear)
 
     def item_sentences(self) -> tuple[Sentence, ...]:

@@ -50,6 +50,12 @@ STAGES: Mapping[str, str] = {
 }
 # a meeting about the work to be done, and what deputies report to their voters
 _OTHERS = re.compile(r"(?:召开|举行|组织)?[^，。；]{0,20}(?:动员|部署|培训|座谈|工作)(?:大?会|部署会)议?|" + TO_VOTERS)
+# what a deputy hands in is no report upward
+_OF_DEPUTIES = re.compile(
+    rf"(?:{PLANS_MEASURES})[^，。；]{{0,10}}{_BODY}|向[^，。；]{{0,12}}{_BODY}(?:报告|汇报)整改"
+    r"|将(?:述职报告|整改情况)(?:书面)?(?:[上提]?[报交]|送)[^，。；]{0,10}主席团"
+)
+SO_LONG = rf"(?:(?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)|半年)"
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,11 +124,14 @@ def _dated(sentence: Sentence, year: int) -> Iterator[tuple[str, _Days]]:
 
 def _named(part: str) -> list[str]:
     words = _OTHERS.sub("", part)
-    return [
-        stage
-        for stage, pattern in STAGES.items()
-        if re.search(pattern, words if stage in ("meeting", "feedback") else part)
-    ]
+    return [stage for stage in STAGES if naming(stage, words if stage in ("meeting", "feedback") else part)]
+
+
+def naming(stage: str, words: str) -> re.Match[str] | None:
+    """Return where the words name the stage."""
+    if stage == "reporting":
+        words = _OF_DEPUTIES.sub(lambda found: " " * len(found[0]), words)
+    return re.search(STAGES[stage], words)
 
 
 def clauses_in(words: str) -> list[str]:
@@ -132,7 +141,11 @@ def clauses_in(words: str) -> list[str]:
 
 def _without_other_times(part: str, year: int) -> str:
     """国庆节前归档，年底前上报: a clause that says when in other words takes no day from its neighbour."""
-    return "".join(clause for clause in clauses_in(part) if any(spans(clause, year)) or not _BY_AN_EVENT.search(clause))
+    return "".join(
+        clause
+        for clause in clauses_in(part)
+        if any(spans(clause, year)) or not (_BY_AN_EVENT.search(clause) or re.search(SO_LONG, clause))
+    )
 
 
 def _phase(sentence: Sentence, year: int) -> Span | None:
@@ -182,7 +195,7 @@ def _together(found: Sequence[_Days], before: Mapping[str, StageDays]) -> StageD
     sentences = tuple(dict.fromkeys(days.sentence for days in own))
     if opening > last:
         return StageDays(own[0].first or own[0].last, own[0].last, sentences, sure=False)
-    return StageDays(opening, last, sentences, sure=True)
+    return StageDays(opening, last, sentences, sure=all(days.last == last for days in own))
 
 
 def _with_relative(text: SchemeText, read: dict[str, StageDays], settled: set[str], year: int) -> dict[str, StageDays]:
@@ -198,9 +211,7 @@ def _with_relative(text: SchemeText, read: dict[str, StageDays], settled: set[st
             part = _AFTER_FEEDBACK.sub("会后", piece) if "整改" in piece and not from_meeting(piece) else piece
             if (named := from_meeting(part)) is None:
                 continue
-            for stage in [
-                stage for stage, pattern in STAGES.items() if stage != "meeting" and re.search(pattern, part)
-            ]:
+            for stage in [stage for stage in STAGES if stage != "meeting" and naming(stage, part)]:
                 if stage != "rectification" and part != piece:
                     continue  # what follows feedback is the deputy's work
                 away = _end_of_work(part, named) if stage == "rectification" else _own_limit(part, stage, named)
@@ -231,14 +242,12 @@ def _in_months(sentence: Sentence) -> str:
 def _own_limit(part: str, stage: str, named: FromMeeting) -> FromMeeting | None:
     """会后10日内上报，30日内归档: the limit in the stage's clause, or the last one before it. `named` is the first.
 
-    None where that limit counts from something else, or the report is a deputy's on rectification.
+    None where that limit counts from something else.
     """
-    words = re.search(STAGES[stage], part)
+    words = naming(stage, part)
     if words is None:
         return None
     end = words.end() + len(clauses_in(part[words.end() :])[0])
-    if stage == "reporting" and re.search("(?:报告|汇报)整改", part[words.start() : end]):
-        return None
     clauses = [clause for clause in clauses_in(part[:end]) if re.search(_LIMIT, clause)]
     if not clauses:
         return named

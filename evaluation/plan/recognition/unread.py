@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from evaluation.plan.recognition.afterwards import PLANS_MEASURES
 from evaluation.plan.recognition.findings import Fact
 from evaluation.plan.recognition.quantities import NUMBER, SHARE
-from evaluation.plan.recognition.schedule import STAGES, clauses_in
+from evaluation.plan.recognition.schedule import SO_LONG, STAGES, clauses_in, naming
 from evaluation.plan.recognition.text import SchemeText, Sentence
 
 # read from one word of a sentence
@@ -20,8 +20,8 @@ _QUANTITIES = {
     r"(?:\d+|[两二三四五六七八九十]+)[份件户]": set(),
     rf"{NUMBER}月{NUMBER}日[之以]?前|每年{NUMBER}月": {"schedule"},
 }
-_SO_LONG = rf"(?:(?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)|半年)"
-_TIME_LIMIT = re.compile(rf"{_SO_LONG}[之以]?内|不得?超过{_SO_LONG}")
+_SEASON = r"(?:节|元旦|国庆|清明|中秋|端午|五一|[春夏秋冬麦][耕收种]|农[忙闲]|[开入][春夏秋冬])[之以]?(?:[前后]|期间)"
+_TIME_LIMIT = re.compile(rf"{SO_LONG}[之以]?内|不得?超过{SO_LONG}")
 _TAKE_A_LIMIT = {"measures_days", "objection_days", "after_poor"}  # one each
 _SHORTEST = 8  # signs; less is a name, a date or a salutation
 
@@ -59,20 +59,17 @@ def unread(
 
 def saying_when(text: SchemeText, stage: str) -> tuple[Sentence, ...]:
     """整改期限为半年, 国庆节前归档: the sentences that time a stage, whether or not that was understood."""
-    if stage == "meeting" or stage not in STAGES:  # a limit beside the meeting counts from it
-        return ()
+    time = _SEASON if stage == "meeting" else f"{SO_LONG}|{_SEASON}"  # a limit beside the meeting counts from it
     return tuple(
         sentence
-        for sentence in text.sentences
-        if any(
-            re.search(rf"{_SO_LONG}|节[前后]", clause) and _names(clause, stage) for clause in clauses_in(sentence.text)
-        )
+        for sentence in (text.sentences if stage in STAGES else ())
+        if any(re.search(time, clause) and _names(clause, stage) for clause in clauses_in(sentence.text))
     )
 
 
 def _names(clause: str, stage: str) -> bool:
     """The days for planning measures are a rule, and do not time rectification."""
-    return bool(re.search(STAGES[stage], re.sub(PLANS_MEASURES, "", clause)))
+    return bool(naming(stage, re.sub(PLANS_MEASURES, "", clause) if stage == "rectification" else clause))
 
 
 def _shares_limit(words: str) -> bool:

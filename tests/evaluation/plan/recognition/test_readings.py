@@ -229,6 +229,28 @@ def test_a_stage_takes_the_limit_of_its_own_clause(words, ends):
     assert {stage: f"{days.last:%m-%d}" for stage, days in found.schedule.items()} == {"meeting": "06-18", **ends}
 
 
+@pytest.mark.parametrize(
+    ("words", "last"),
+    [
+        ("代表于9月10日前将整改方案报镇人大主席团，并认真抓好落实。", "09-10?"),
+        ("10月15日前，代表将整改方案报镇人大办公室。", "10-15?"),
+        ("整改计划于10月15日前报送镇人大主席团。", "10-15?"),
+        ("代表于10月15日前提交整改方案，整改期限为3个月。", "10-15?"),
+        ("代表于10月20日前将整改措施报镇人大主席团，12月10日前完成整改。", "12-10"),
+        ("5月20日前将述职报告报镇人大主席团。12月10日前完成整改。", "12-10"),
+        ("代表于12月10日前向镇人大主席团报告整改情况。", "12-10"),
+        ("代表于12月10日前将整改情况书面报镇人大主席团。", "12-10"),
+        ("代表在会后15日内将整改方案报镇人大主席团，3个月内完成整改。", "09-18?"),
+        ("9月10日前列出整改清单。12月10日前完成整改。", "09-10?"),
+    ],
+)
+def test_what_a_deputy_hands_in_ends_neither_rectification_nor_the_report_upward(words, last):
+    text = f"代表述职方案\n一、时间安排\n6月18日召开述职评议会。{words}12月25日前将述职情况报县人大常委会。"
+    days = recognise(clean(text), 2026).schedule
+    read = [f"{days[stage].last:%m-%d}{'?' * (not days[stage].sure)}" for stage in ("rectification", "reporting")]
+    assert read == [last, "12-25"]
+
+
 def test_of_two_limits_in_a_sentence_each_rule_takes_its_own():
     sentence = "会后10日内反馈，反馈后15日内提出整改措施，3个月内完成整改。"
     found = recognise(clean(f"代表述职方案\n一、时间安排\n10月20日召开述职评议会。{sentence}"), 2026)

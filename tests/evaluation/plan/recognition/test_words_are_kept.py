@@ -67,13 +67,23 @@ def test_days_that_are_only_proposed_are_shown_as_such(people):
         ("代表应在三个月内完成整改。", Stage.RECTIFICATION),
         ("整改工作于国庆节前结束。", Stage.RECTIFICATION),
         ("代表用两周时间撰写述职报告。", Stage.DRAFTING),
+        ("春耕期间撰写述职报告。", Stage.DRAFTING),
+        ("国庆节前整理归档。", Stage.ARCHIVE),
         ("代表应在10日内制定整改方案，认真整改。", None),
+        ("代表撰写闭会期间的述职报告。", None),
     ],
 )
 def test_a_proposal_stands_beside_the_sentence_whose_time_was_not_understood(people, sentence, stage):
     form = ConfirmForm(plan=drawn_up(people, who=sentence))
     asked = {line.label: [each.text for each in line.sentences] for line in form.days() if line.unclear}
     assert asked == ({str(stage.label): [sentence]} if stage else {})
+
+
+@pytest.mark.parametrize(("when", "is_asked"), [("中秋节前", True), ("秋收后", True), ("公告满7日后", False)])
+def test_a_meeting_that_is_timed_by_a_season_is_asked_about(people, when, is_asked):
+    text = f"青禾镇人大代表述职方案\n一、方法步骤\n{when}召开述职评议会，由选民代表测评。"
+    form = ConfirmForm(plan=read_plan(congress=people.town, text=text, year=2026, by=people.insider))
+    assert [line.label for line in form.days() if line.unclear] == [str(Stage.MEETING.label)] * is_asked
 
 
 def test_counted_days_keep_the_scheme_as_their_source(people):

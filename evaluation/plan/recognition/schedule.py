@@ -46,7 +46,8 @@ STAGES: Mapping[str, str] = {
     "archive": r"归档|存档|立卷|装订|整理[^，。；]{0,10}(?:材料|资料|档案)",
     "reporting": rf"{REPORTED}{_BODY}(?!\w{{0,3}}{OFFICES})|向[^，。；]{{0,12}}{_BODY}(?:报告|汇报)"
     r"|总结(?:阶段|上报|报告|材料|工作)|(?:形成|撰写)[^，。；]{0,8}总结|总结(?:报送?|上报)"
-    r"|(?:总结|统计表|汇总表)[^，。；]{0,12}(?:报送?|上报)|(?:报送|上报)[^，。；]{0,12}(?:总结|统计表|汇总表)",
+    r"|(?:总结|统计表|汇总表)[^，。；]{0,12}(?:报送?|上报)|(?:报送|上报)[^，。；]{0,12}(?:总结|统计表|汇总表)"
+    rf"|(?:工作|活动|评议)情况(?:书面)?上?报(?!告)[^，。；]{{0,12}}{OFFICES}",
 }
 # a meeting about the work to be done, and what deputies report to their voters
 _OTHERS = re.compile(r"(?:召开|举行|组织)?[^，。；]{0,20}(?:动员|部署|培训|座谈|工作)(?:大?会|部署会)议?|" + TO_VOTERS)
@@ -89,7 +90,9 @@ def schedule(text: SchemeText, year: int) -> dict[str, StageDays]:
             found[stage].append(days)
     read: dict[str, StageDays] = {}
     for stage in STAGES:
-        if stage in found:
+        if stage == "reporting" and "meeting" in read:  # what goes up before the meeting is a deputy's report
+            found[stage] = [days for days in found[stage] if not days.is_shared or days.last >= read["meeting"].first]
+        if found[stage]:
             before = read if stage == "meeting" else {}  # only meetings need a period; otherwise a deadline stays one
             ends = [days for days in found[stage] if not days.for_measures]
             read[stage] = _together(ends, before) if ends else replace(_together(found[stage], before), sure=False)

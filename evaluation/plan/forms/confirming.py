@@ -23,7 +23,7 @@ from evaluation.plan.parameters import EDITED, OF_THE_ROAD, PARAMETERS, Rules, w
 from evaluation.plan.parties import city_is_county
 from evaluation.plan.queries import rules_of, schedule_of
 from evaluation.plan.recognition import Fact, Finding, Sentence, basis_of
-from evaluation.plan.recognition.unread import saying_when
+from evaluation.plan.recognition.unread import not_taken
 from evaluation.plan.schemes.from_text import PUBLIC, read_in
 from evaluation.plan.schemes.of_record import citing, is_of_record
 from evaluation.plan.schemes.rescheduling import AT_LEAST, around
@@ -236,6 +236,7 @@ class ConfirmForm(DetailsForm, WithoutBasis):
 
     def days(self) -> Iterator[Line]:
         """The stages with their days; those without a sentence are to be dated."""
+        unread = self.found.unread
         for stage in self.stages:
             found = self.found.schedule.get(stage)
             fields = [self[f"{stage}__first"], self[f"{stage}__last"]]
@@ -246,8 +247,10 @@ class ConfirmForm(DetailsForm, WithoutBasis):
             elif found and (found.is_counted or not found.sure):
                 words = _("%s (an estimate: check it)") % words
             lacking = not first and stage in DATED
-            sentences = found.sentences if found else saying_when(self.found.text, stage)
-            unclear = not found and bool(sentences) and (stage in self.offered or not first)
+            others = not_taken(self.found.text, self.found.schedule, unread, stage)
+            is_in_doubt = bool(others or (found and not found.sure and not found.is_counted))
+            sentences = (*(found.sentences if found else ()), *others)
+            unclear = is_in_doubt and (bool(found) or stage in self.offered or not first)
             yield Line(str(stage.label), words, fields, sentences, lacking=lacking, unclear=unclear)
 
     def item_sentences(self) -> tuple[Sentence, ...]:

@@ -2,12 +2,12 @@
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 
 from evaluation.plan.recognition.afterwards import PLANS_MEASURES
 from evaluation.plan.recognition.findings import Fact
 from evaluation.plan.recognition.quantities import NUMBER, SHARE
-from evaluation.plan.recognition.schedule import SO_LONG, STAGES, clauses_in, naming
+from evaluation.plan.recognition.schedule import SO_LONG, STAGES, StageDays, clauses_in, naming
 from evaluation.plan.recognition.text import SchemeText, Sentence
 
 # read from one word of a sentence
@@ -21,6 +21,10 @@ _QUANTITIES = {
     rf"{NUMBER}月{NUMBER}日[之以]?前|每年{NUMBER}月": {"schedule"},
 }
 _SEASON = r"(?:节|元旦|国庆|清明|中秋|端午|五一|[春夏秋冬麦][耕收种]|农[忙闲]|[开入][春夏秋冬])[之以]?(?:[前后]|期间)"
+_LASTING = rf"(?:{NUMBER}|半)(?:个月|天|个工作日)|半年|[日周月][之以]?内"
+# too loose to date a stage by, and good enough to ask
+_HINTS = {"meeting": r"(?:述职|评议|测评)大?会(?![前后])", "reporting": r"报送?\w{0,6}常委会|向\w{0,8}常委会"}
+_DAY = rf"{NUMBER}月(?:{NUMBER}日|底|[上中下]旬)"
 _TIME_LIMIT = re.compile(rf"{SO_LONG}[之以]?内|不得?超过{SO_LONG}")
 _TAKE_A_LIMIT = {"measures_days", "objection_days", "after_poor"}  # one each
 _SHORTEST = 8  # signs; less is a name, a date or a salutation
@@ -57,13 +61,24 @@ def unread(
     )
 
 
-def saying_when(text: SchemeText, stage: str) -> tuple[Sentence, ...]:
-    """整改期限为半年, 国庆节前归档: the sentences that time a stage, whether or not that was understood."""
-    time = _SEASON if stage == "meeting" else f"{SO_LONG}|{_SEASON}"  # a limit beside the meeting counts from it
+def not_taken(
+    text: SchemeText, schedule: Mapping[str, StageDays], unread: Collection[Sentence], stage: str
+) -> tuple[Sentence, ...]:
+    """整改期限为半年, 国庆节前归档: the sentences that seem to time a stage and did not give its days."""
+    if stage not in STAGES:
+        return ()
+    if own := schedule.get(stage):
+        time = "" if stage == "meeting" else _LASTING
+        others = [sentence for sentence in unread if sentence not in own.sentences]
+    else:
+        time = rf"{NUMBER}月" if stage == "meeting" else SO_LONG  # a limit beside the meeting counts from it
+        handing_in = schedule["drafting"].sentences if "drafting" in schedule else ()
+        others = [sentence for sentence in text.sentences if sentence not in handing_in]
     return tuple(
         sentence
-        for sentence in (text.sentences if stage in STAGES else ())
-        if any(re.search(time, clause) and _names(clause, stage) for clause in clauses_in(sentence.text))
+        for sentence in others
+        if ((time and re.search(time, sentence.text)) or re.search(_SEASON, sentence.text))
+        and (_names(sentence.text, stage) or (stage in _HINTS and re.search(_HINTS[stage], sentence.text)))
     )
 
 
@@ -85,6 +100,8 @@ def _is_heading(sentence: Sentence, *, is_title: bool) -> bool:
 
 
 def _has_more(words: str, keys: set[str], counted: int) -> bool:
+    if any(re.search(_DAY, clause) and re.search(PLANS_MEASURES, clause) for clause in clauses_in(words)):
+        return True  # the rule for measures holds a number of days, not a day
     shared = bool(counted) and "measures_days" in keys and _shares_limit(words)
     if len(_TIME_LIMIT.findall(words)) > len(keys & _TAKE_A_LIMIT) + counted - shared:
         return True

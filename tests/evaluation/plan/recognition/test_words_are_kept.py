@@ -69,7 +69,9 @@ def test_days_that_are_only_proposed_are_shown_as_such(people):
         ("代表用两周时间撰写述职报告。", Stage.DRAFTING),
         ("春耕期间撰写述职报告。", Stage.DRAFTING),
         ("国庆节前整理归档。", Stage.ARCHIVE),
-        ("代表应在10日内制定整改方案，认真整改。", None),
+        ("代表于12月5日前报送整改方案，元旦前完成整改。", Stage.RECTIFICATION),
+        ("代表应在10日内制定整改方案。", None),
+        ("代表于12月5日前报送整改方案，12月30日前完成整改。", None),
         ("代表撰写闭会期间的述职报告。", None),
     ],
 )
@@ -79,11 +81,24 @@ def test_a_proposal_stands_beside_the_sentence_whose_time_was_not_understood(peo
     assert asked == ({str(stage.label): [sentence]} if stage else {})
 
 
-@pytest.mark.parametrize(("when", "is_asked"), [("中秋节前", True), ("秋收后", True), ("公告满7日后", False)])
-def test_a_meeting_that_is_timed_by_a_season_is_asked_about(people, when, is_asked):
-    text = f"青禾镇人大代表述职方案\n一、方法步骤\n{when}召开述职评议会，由选民代表测评。"
+@pytest.mark.parametrize(
+    ("before", "sentence", "stage"),
+    [
+        ("", "中秋节前召开述职评议会。", Stage.MEETING),
+        ("", "清明节后至春耕大忙前，各选区召开述职评议会议。", Stage.MEETING),
+        ("", "述职评议会议以5月10日至20日为宜。", Stage.MEETING),
+        ("", "公告满7日后召开述职评议会。", None),
+        ("", "镇人大办公室汇总情况，于11月10日前上报县人大常委会办公室。", Stage.REPORTING),
+        ("", "5月10日前将述职报告报送县人大常委会办公室。", None),
+        ("12月20日前，将述职评议及整改情况报县人大常委会。", "整改时间为两个月。", Stage.RECTIFICATION),
+        ("9月1日召开述职评议会。9月10日前反馈评议意见。", "反馈后两个月内完成整改。", None),
+    ],
+)
+def test_a_row_of_dates_asks_about_a_time_that_it_did_not_take(people, before, sentence, stage):
+    text = f"青禾镇人大代表述职方案\n一、方法步骤\n{before}{sentence}由选民代表测评。"
     form = ConfirmForm(plan=read_plan(congress=people.town, text=text, year=2026, by=people.insider))
-    assert [line.label for line in form.days() if line.unclear] == [str(Stage.MEETING.label)] * is_asked
+    asked = {line.label: line.sentences[-1].text for line in form.days() if line.unclear}
+    assert asked == ({str(stage.label): sentence} if stage else {})
 
 
 def test_counted_days_keep_the_scheme_as_their_source(people):
@@ -116,7 +131,9 @@ def test_a_scheme_without_content_items_is_offered_the_usual_ones_as_such(people
     assert (len(items.value().splitlines()) > 2, "未从原文识别出" in items.help_text) == (True, True)
 
 
-@pytest.mark.parametrize("words", ["述职评议会议于2026年6月10日召开。", "评议会定于6月10日举行。"])
+@pytest.mark.parametrize(
+    "words", ["述职评议会议于2026年6月10日召开。", "评议会定于6月10日举行。", "述职评议会议安排在6月10日进行。"]
+)
 def test_the_day_of_the_meeting_is_read_where_the_verb_comes_last(words):
     assert recognise(f"述职评议方案\n一、时间安排\n{words}", 2026).schedule["meeting"].last == date(2026, 6, 10)
 

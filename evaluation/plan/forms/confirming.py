@@ -249,18 +249,21 @@ class ConfirmForm(DetailsForm, WithoutBasis):
             lacking = not first and stage in DATED
             others = not_taken(self.found.text, self.found.schedule, unread, stage)
             is_in_doubt = bool(others or (found and not found.sure and not found.is_counted))
-            sentences = (*(found.sentences if found else ()), *others)
+            own = found.sentences if found else ()
+            sentences = (*own[:1], *others, *own[1:])  # the page quotes two
             unclear = is_in_doubt and (bool(found) or stage in self.offered or not first)
+            unclear |= stage in self.offered and bool(self.found.schedule)  # a text with days most likely has these too
             yield Line(str(stage.label), words, fields, sentences, lacking=lacking, unclear=unclear)
 
     def item_sentences(self) -> tuple[Sentence, ...]:
         return _sentences(self.found.items)[:1]
 
     def text(self) -> Iterator[list[tuple[str, int | None]]]:
-        """The paragraphs, cut into sentences: (words, where it begins if something was read from it)."""
+        """The paragraphs, cut into sentences: (words, where it begins if it is quoted)."""
         facts = [*self.found.rules.values(), self.found.items]
         used = {sentence.start for fact in facts for sentence in _sentences(fact)}
         used |= {sentence.start for days in self.found.schedule.values() for sentence in days.sentences}
+        used |= {sentence.start for line in self.days() for sentence in line.sentences}
         for line in self.found.text.lines:
             yield [(s.text, s.start if s.start in used else None) for s in line.sentences]
 

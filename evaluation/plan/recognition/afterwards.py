@@ -97,7 +97,7 @@ def objection_days(text: SchemeText) -> Iterator[Finding]:
 
 _MEASURES = r"整改(?:方案|措施|计划)"
 PLANS_MEASURES = (
-    rf"(?:[制拟][定订]|[提拿]出|提交|上报|报送|形成)[^。；]{{0,8}}{_MEASURES}"
+    rf"(?:[制拟][定订]|[提拿]出|[提上]交|上报|报送|形成)[^。；]{{0,8}}{_MEASURES}"
     rf"|{_MEASURES}(?:[^，。；]{{0,12}}[前内])?(?:书面)?(?:[上提]?[报交]|送)(?!告)"
 )
 measures_days = _days(PLANS_MEASURES)

@@ -28,17 +28,17 @@ _BY_AN_EVENT = re.compile(r"(?<![目当提此今随然最先落])[前后](?![往
 _BODY = r"(?:主席团|常委会|主任会议)"
 # in the order of the year
 STAGES: Mapping[str, str] = {
-    "deployment": r"动员|部署|启动|发动|(?:准备|筹备)阶段|(?:前期|阶段：)准备"
-    r"|(?:制定|印发|下发)[^，。；]{0,14}(?<!整改)(?:方案|通知)"
+    "deployment": r"动员|部署|启动|发动|(?:准备|筹备)阶段|(?:前期|阶段：)准备|准备工作（"
+    r"|(?:制定|印发|下发)(?!的)[^，。；]{0,14}(?<!整改)(?:方案|通知)"
     r"|确定[^，。；]{0,12}(?:述职(?:代表|对象|人员)|代表名单)",
-    "drafting": rf"(?:撰写|起草|形成|准备|完成|{_HAND_IN})[^，。；]{{0,14}}{_REPORT}"
+    "drafting": rf"(?:撰写|写好|起草|形成|准备|完成|{_HAND_IN})[^，。；]{{0,14}}{_REPORT}"
     rf"|{_REPORT}[^，。；]{{0,12}}(?:{_HAND_IN})"
     rf"|{_REPORT}[^。；]{{0,24}}前(?:{_HAND_IN})|撰写报告",
     "review": r"审核|审阅|审查|把关|审定",
     "opinions": COLLECTING + r"|走访|座谈",
     "meeting": r"(?:召开|举行|组织|开展|进行)[^，。；]{0,24}(?:(?:述职|评议|测评)[^，。；]{0,8}(?:会|评议|测评|述职)"
     r"|民主测评|口头述职|述职$)|(?:述职|评议|测评)\w{0,4}阶段|(?:集中|会议)(?:述职|评议)|述职(?:评议)?(?:会议?)?时间"
-    r"|(?:述职|评议|测评)(?:大?会议?)?，?(?:一般|拟|定|计划|安排|应当?)?[于在][^，。；]{0,20}(?:进行|开展|举行|召开)"
+    r"|(?:述职|评议|测评)(?:大?会议?)?，?(?:一般|拟|定|计划|安排|应当?)?[于在][^，。；]{0,40}(?:进行|开展|举行|召开)"
     r"|(?:述职|评议|测评)\w{0,4}会议?（|向[^，。；]{0,8}选民述职|听取[^，。；]{0,10}述职|投票[^，。；]{0,6}测评"
     r"|^[（\d一二三四五六七八九十）.、]*(?:第.个?(?:阶段|步)[是为：，]?)?"
     r"(?:集中|会议|大会|现场)?(?:述职(?:[和与]?(?:评议|测评))*|民主(?:评议|测评)|评议测评)[（：\t]",
@@ -54,7 +54,8 @@ STAGES: Mapping[str, str] = {
 _OTHERS = re.compile(r"(?:召开|举行|组织)?[^，。；]{0,20}(?:动员|部署|培训|座谈|工作)(?:大?会|部署会)议?|" + TO_VOTERS)
 # what a deputy hands in is no report upward
 _OF_DEPUTIES = re.compile(
-    rf"(?:{PLANS_MEASURES})[^，。；]{{0,10}}{_BODY}|向[^，。；]{{0,12}}{_BODY}(?:书面)?(?:报告|汇报)整改"
+    rf"(?:{PLANS_MEASURES})(?:，并?[于在][^，。；]{{0,12}})?[^，。；]{{0,10}}{_BODY}"
+    rf"|向[^，。；]{{0,12}}{_BODY}(?:书面)?(?:报告|汇报)整改"
     r"|将(?:述职报告|整改情况)(?:书面)?(?:[上提]?[报交]|送)[^，。；]{0,10}主席团"
 )
 SO_LONG = rf"(?:(?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)|半年)"
@@ -215,9 +216,8 @@ def _with_relative(text: SchemeText, read: dict[str, StageDays], settled: set[st
             part = _AFTER_FEEDBACK.sub("会后", piece) if "整改" in piece and not from_meeting(piece) else piece
             if (named := from_meeting(part)) is None:
                 continue
-            for stage in [stage for stage in STAGES if stage != "meeting" and naming(stage, part)]:
-                if stage != "rectification" and part != piece:
-                    continue  # what follows feedback is the deputy's work
+            possible = STAGES if part == piece else ["rectification"]  # what follows feedback is the deputy's work
+            for stage in [stage for stage in possible if stage != "meeting" and naming(stage, part)]:
                 away = _end_of_work(part, named) if stage == "rectification" else _own_limit(part, stage, named)
                 if away is None or (stage in settled and read[stage].sentences[0] != sentence and away.side == "after"):
                     continue
@@ -225,6 +225,8 @@ def _with_relative(text: SchemeText, read: dict[str, StageDays], settled: set[st
                     continue  # results come after the meeting, and passing opinions on comes after collecting them
                 if away.side == "before":
                     last = away.counted_from(meeting.first)
+                    if stage in read and read[stage].last < last:
+                        continue  # the earlier day keeps the limit too
                     first = (
                         min(read[stage].first, last)
                         if stage in read

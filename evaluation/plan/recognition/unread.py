@@ -68,8 +68,9 @@ def not_taken(
     if stage not in STAGES:
         return ()
     if own := schedule.get(stage):
-        time = "" if stage == "meeting" else _LASTING
-        others = [sentence for sentence in unread if sentence not in own.sentences]
+        time = "" if stage == "meeting" else f"{_LASTING}|{_DAY}"
+        used = [words for sentence in own.sentences for words in (sentence.text, *sentence.titles)]
+        others = [sentence for sentence in unread if not any(words in sentence.text for words in used)]
     else:
         time = rf"{NUMBER}月" if stage == "meeting" else SO_LONG  # a limit beside the meeting counts from it
         handing_in = schedule["drafting"].sentences if "drafting" in schedule else ()

@@ -29,6 +29,10 @@ def drawn_up(people, who="每年安排三分之一左右的代表述职。", sin
     return read_plan(congress=people.town, text=SCHEME.format(who=who, since=since), year=2026, by=people.insider)
 
 
+def asking(form):
+    return [line for line in form.days() if line.unclear and line.sentences]
+
+
 @pytest.mark.parametrize(
     ("who", "share"),
     [
@@ -77,8 +81,10 @@ def test_days_that_are_only_proposed_are_shown_as_such(people):
 )
 def test_a_proposal_stands_beside_the_sentence_whose_time_was_not_understood(people, sentence, stage):
     form = ConfirmForm(plan=drawn_up(people, who=sentence))
-    asked = {line.label: [each.text for each in line.sentences] for line in form.days() if line.unclear}
+    asked = {line.label: [each.text for each in line.sentences] for line in asking(form)}
     assert asked == ({str(stage.label): [sentence]} if stage else {})
+    anchors = {start for paragraph in form.text() for _words, start in paragraph}
+    assert {each.start for line in form.days() for each in line.sentences} <= anchors
 
 
 @pytest.mark.parametrize(
@@ -91,14 +97,24 @@ def test_a_proposal_stands_beside_the_sentence_whose_time_was_not_understood(peo
         ("", "镇人大办公室汇总情况，于11月10日前上报县人大常委会办公室。", Stage.REPORTING),
         ("", "5月10日前将述职报告报送县人大常委会办公室。", None),
         ("12月20日前，将述职评议及整改情况报县人大常委会。", "整改时间为两个月。", Stage.RECTIFICATION),
+        ("8月10日前把材料报镇人大主席团。", "11月15日前报县人大常委会办公室。", Stage.REPORTING),
+        ("（一）撰写报告阶段（3月21日至4月20日）。", "代表于4月10日前提交述职报告。", None),
         ("9月1日召开述职评议会。9月10日前反馈评议意见。", "反馈后两个月内完成整改。", None),
     ],
 )
 def test_a_row_of_dates_asks_about_a_time_that_it_did_not_take(people, before, sentence, stage):
     text = f"青禾镇人大代表述职方案\n一、方法步骤\n{before}{sentence}由选民代表测评。"
     form = ConfirmForm(plan=read_plan(congress=people.town, text=text, year=2026, by=people.insider))
-    asked = {line.label: line.sentences[-1].text for line in form.days() if line.unclear}
+    asked = {line.label: line.sentences[-1].text for line in asking(form)}
     assert asked == ({str(stage.label): sentence} if stage else {})
+
+
+def test_a_proposal_among_the_schemes_own_days_is_open(people):
+    form = ConfirmForm(plan=drawn_up(people))
+    assert [line.label for line in form.days() if line.open] == [str(Stage(stage).label) for stage in form.offered]
+    text = "代表述职办法\n每年安排三分之一的代表述职。述职报告不超过2000字。由选民代表测评，分满意、基本满意、不满意。"
+    undated = read_plan(congress=people.town, text=text, year=2027, by=people.insider)
+    assert [line.label for line in ConfirmForm(plan=undated).days() if line.open] == []
 
 
 def test_counted_days_keep_the_scheme_as_their_source(people):
@@ -132,7 +148,13 @@ def test_a_scheme_without_content_items_is_offered_the_usual_ones_as_such(people
 
 
 @pytest.mark.parametrize(
-    "words", ["述职评议会议于2026年6月10日召开。", "评议会定于6月10日举行。", "述职评议会议安排在6月10日进行。"]
+    "words",
+    [
+        "述职评议会议于2026年6月10日召开。",
+        "评议会定于6月10日举行。",
+        "述职评议会议安排在6月10日进行。",
+        "评议会定于2026年6月10日（星期三）上午9时在镇政府三楼会议室召开。",
+    ],
 )
 def test_the_day_of_the_meeting_is_read_where_the_verb_comes_last(words):
     assert recognise(f"述职评议方案\n一、时间安排\n{words}", 2026).schedule["meeting"].last == date(2026, 6, 10)

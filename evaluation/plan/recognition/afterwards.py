@@ -9,12 +9,19 @@ from evaluation.plan.recognition.quantities import NUMBER, number
 from evaluation.plan.recognition.text import SchemeText
 from evaluation.plan.recognition.vocabulary import NOT, choice
 
-COLLECTING = r"(?:征求|征集|收集|听取)[^。；]{0,24}(?:意见|建议|评价)(?![^。；，]{0,8}的情况)"
+COLLECTING = (
+    r"(?:(?:征求|征集|收集|听取)[^。；]{0,24}(?:意见|建议|评价)|意见(?:建议)?(?:征集|收集)(?![表箱]))"
+    r"(?![^。；，]{0,8}的情况)"
+)
+TELLING = (
+    r"(?<!向选民)(?<!向群众)"
+    r"(?:反馈|告知|(?:评议意见|结果)(?:书面)?(?:转?交|送交|送达|转达)给?(?:述职)?代表(?![工小团联]))"
+)
 TO_VOTERS = r"整改[^，。；]{0,14}(?:反馈|告知)[^，。；]*"  # of the deputies: not the feedback that they are given
 _STAGES = {
     # whoever merely listens to opinions, without a way to reach people, collects none
     "opinions": rf"(?!听取){COLLECTING}|(?:走访|入户|座谈|接待|听取(?=\w{{0,4}}(?:选民|群众)))[^。；]*意见",
-    "feedback": r"(?<!向选民)(?<!向群众)(?:反馈|告知)(?![^，。；]{0,8}(?:时间|地点|办理|的情况))",
+    "feedback": TELLING + r"(?![^，。；]{0,8}(?:时间|地点|办理|的情况))",
     "rectification": r"整改(?![^，。；]{0,6}的情况[；。]?$)",
 }
 _CHANNELS = {

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
-from evaluation.plan.recognition.afterwards import COLLECTING, PLANS_MEASURES, TO_VOTERS
+from evaluation.plan.recognition.afterwards import COLLECTING, PLANS_MEASURES, TELLING, TO_VOTERS
 from evaluation.plan.recognition.dates import FromMeeting, Span, from_meeting, same_day, spans
 from evaluation.plan.recognition.quantities import NUMBER
 from evaluation.plan.recognition.text import SchemeText, Sentence
@@ -42,13 +42,13 @@ STAGES: Mapping[str, str] = {
     r"|(?:述职|评议|测评)\w{0,4}会议?（|向[^，。；]{0,8}选民述职|听取[^，。；]{0,10}述职|投票[^，。；]{0,6}测评"
     r"|^[（\d一二三四五六七八九十）.、]*(?:第.个?(?:阶段|步)[是为：，]?)?"
     r"(?:集中|会议|大会|现场)?(?:述职(?:[和与]?(?:评议|测评))*|民主(?:评议|测评)|评议测评)[（：\t]",
-    "feedback": r"(?<!向选民)(?<!向群众)(?:反馈|告知)",
+    "feedback": TELLING,
     "rectification": r"整改(?!情况[存纳归记]入)",
     "archive": r"归档|存档|立卷|装订|整理[^，。；]{0,10}(?:材料|资料|档案)",
     "reporting": rf"{REPORTED}{_BODY}(?!\w{{0,3}}{OFFICES})|向[^，。；]{{0,12}}{_BODY}(?:书面)?(?:报告|汇报)"
     r"|总结(?:阶段|上报|报告|材料|工作)|(?:形成|撰写)[^，。；]{0,8}总结|总结(?:报送?|上报)"
     r"|(?:总结|统计表|汇总表)[^，。；]{0,12}(?:报送?|上报)|(?:报送|上报)[^，。；]{0,12}(?:总结|统计表|汇总表)"
-    rf"|(?:工作|活动|评议)情况(?:书面)?上?报(?!告)[^，。；]{{0,12}}{OFFICES}",
+    rf"|(?:(?:工作|活动|评议|开展)情况|小结)(?:书面)?上?报(?!告[交送报])[^，。；]{{0,12}}{OFFICES}",
 }
 # a meeting about the work to be done, and what deputies report to their voters
 _OTHERS = re.compile(r"(?:召开|举行|组织)?[^，。；]{0,20}(?:动员|部署|培训|座谈|工作)(?:大?会|部署会)议?|" + TO_VOTERS)

@@ -220,6 +220,9 @@ def test_a_limit_is_counted_by_the_calendar_of_the_plans_year(title, words, stag
         ("代表要在5月31日前写好述职报告，交所在代表小组组长。", {"drafting": "05-31"}),
         ("5月31日前完成述职报告。述职报告应于会议召开7日前送镇人大办公室。", {"drafting": "05-31"}),
         ("6月15日前完成述职报告。述职报告应于会议召开7日前送镇人大办公室。", {"drafting": "06-11"}),
+        ("11月底前，将述职评议情况书面报告县人大常委会代表工委。", {"reporting": "11-30"}),
+        ("7月15日前将测评结果和工作小结报县人大常委会代表工委备案。", {"reporting": "07-15"}),
+        ("9月30日前，将活动开展情况报送县人大常委会办公室。", {"reporting": "09-30"}),
         ("开春后进行动员部署并于4月15日前完成征求选民意见。", {"opinions": "04-15"}),
         ("11月30日前完成整改并在元旦前归档。", {"rectification": "11-30"}),
         ("动员部署安排在镇人代会闭幕后，征求选民意见于5月10日前完成。", {"opinions": "05-10"}),
@@ -264,6 +267,23 @@ def test_what_a_deputy_hands_in_ends_neither_rectification_nor_the_report_upward
     days = recognise(clean(text), 2026).schedule
     read = [f"{days[stage].last:%m-%d}{'?' * (not days[stage].sure)}" for stage in ("rectification", "reporting")]
     assert read == [last, "12-25"]
+
+
+@pytest.mark.parametrize(
+    ("words", "ends"),
+    [
+        ("7月5日前，主席团将评议意见交代表本人。", {"feedback": "07-05"}),
+        ("7月5日前，将测评结果书面送达述职代表。", {"feedback": "07-05"}),
+        ("7月5日前，将评议意见交代表工委。", {}),
+        ("6月5日前，将选民意见转交代表。", {}),
+        ("五月份开展选民意见征集。", {"opinions": "05-31"}),
+        ("6月10日前印发意见征集表。", {}),
+    ],
+)
+def test_an_optional_stage_is_switched_on_by_the_words_that_date_it(words, ends):
+    found = recognise(clean(f"代表述职方案\n一、时间安排\n6月18日召开述职评议会。{words}"), 2026)
+    assert found.rules["stages"].value == list(ends)
+    assert {stage: f"{days.last:%m-%d}" for stage, days in found.schedule.items()} == {"meeting": "06-18", **ends}
 
 
 def test_of_two_limits_in_a_sentence_each_rule_takes_its_own():

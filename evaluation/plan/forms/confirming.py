@@ -23,7 +23,7 @@ from evaluation.plan.parameters import EDITED, OF_THE_ROAD, PARAMETERS, Rules, w
 from evaluation.plan.parties import city_is_county
 from evaluation.plan.queries import rules_of, schedule_of
 from evaluation.plan.recognition import Fact, Finding, Sentence, basis_of
-from evaluation.plan.recognition.unread import not_taken
+from evaluation.plan.recognition.unread import not_taken, with_a_time
 from evaluation.plan.schemes.from_text import PUBLIC, read_in
 from evaluation.plan.schemes.of_record import citing, is_of_record
 from evaluation.plan.schemes.rescheduling import AT_LEAST, around
@@ -254,6 +254,11 @@ class ConfirmForm(DetailsForm, WithoutBasis):
             unclear = is_in_doubt and (bool(found) or stage in self.offered or not first)
             unclear |= stage in self.offered and bool(self.found.schedule)  # a text with days most likely has these too
             yield Line(str(stage.label), words, fields, sentences, lacking=lacking, unclear=unclear)
+
+    def times_left(self) -> list[Sentence]:
+        """Return the sentences with a time that no row took or asks about."""
+        asked = {sentence for line in self.days() if line.unclear for sentence in line.sentences}
+        return [each for each in with_a_time(self.found.unread, self.found.schedule) if each not in asked]
 
     def item_sentences(self) -> tuple[Sentence, ...]:
         return _sentences(self.found.items)[:1]

@@ -69,8 +69,7 @@ def not_taken(
         return ()
     if own := schedule.get(stage):
         time = "" if stage == "meeting" else f"{_LASTING}|{_DAY}"
-        used = [words for sentence in own.sentences for words in (sentence.text, *sentence.titles)]
-        others = [sentence for sentence in unread if not any(words in sentence.text for words in used)]
+        others = [sentence for sentence in _but_titles(unread, own.sentences) if sentence not in own.sentences]
     else:
         time = rf"{NUMBER}月" if stage == "meeting" else SO_LONG  # a limit beside the meeting counts from it
         handing_in = schedule["drafting"].sentences if "drafting" in schedule else ()
@@ -81,6 +80,22 @@ def not_taken(
         if ((time and re.search(time, sentence.text)) or re.search(_SEASON, sentence.text))
         and (_names(sentence.text, stage) or (stage in _HINTS and re.search(_HINTS[stage], sentence.text)))
     )
+
+
+def with_a_time(unread: Iterable[Sentence], schedule: Mapping[str, StageDays]) -> list[Sentence]:
+    """Those that name a day or a limit. The period in a title above a stage is read, and a date line is no time."""
+    dated = [sentence for days in schedule.values() for sentence in days.sentences]
+    return [
+        sentence
+        for sentence in _but_titles(unread, dated)
+        if re.search(f"{_LASTING}|{_DAY}|{_SEASON}", sentence.text)
+        and not re.fullmatch(rf"{NUMBER}年{_DAY}", sentence.text)
+    ]
+
+
+def _but_titles(sentences: Iterable[Sentence], below: Collection[Sentence]) -> list[Sentence]:
+    titles = {title for sentence in below for title in sentence.titles}
+    return [each for each in sentences if each in below or not any(title in each.text for title in titles)]
 
 
 def _names(clause: str, stage: str) -> bool:

@@ -122,6 +122,18 @@ def test_the_check_lists_the_sentences_that_gave_no_rule(people, signed_in):
     assert f"<li>{unread[1]}" in page.content.decode()
 
 
+def test_times_that_no_row_took_stand_under_the_dates(people, signed_in):
+    left = ["4月5日前公布名单。", "代表于7月15日前制定整改措施，8月31日前完成整改。", "会后一周内张榜公布。"]
+    text = (
+        "代表述职方案\n一、时间安排\n（一）撰写报告阶段（3月21日至4月20日）。\n代表于4月10日前提交述职报告。\n"
+        f"二、工作要求\n6月18日召开述职评议会。{SCALE}国庆节前归档。述职会通过网络直播。{''.join(left)}\n2026年2月20日"
+    )
+    page = signed_in(people.insider).post("/plans/read/", {"text": text, "year": 2026}, follow=True)
+    form, under_dates = page.context["form"], page.text.partition("<h2>规则</h2>")[0]
+    assert [sentence.text for sentence in form.times_left()] == left
+    assert all(f"<li>{sentence}" in under_dates for sentence in left)
+
+
 @pytest.mark.parametrize(
     ("sentence", "is_listed"),
     [
@@ -276,6 +288,8 @@ def test_what_a_deputy_hands_in_ends_neither_rectification_nor_the_report_upward
         ("7月5日前，将测评结果书面送达述职代表。", {"feedback": "07-05"}),
         ("7月5日前，将评议意见交代表工委。", {}),
         ("6月5日前，将选民意见转交代表。", {}),
+        ("评议意见经主席团梳理汇总后，于7月8日前书面交代表本人。", {"feedback": "07-08"}),
+        ("评议意见由镇人大办整理，在会后一周内转交述职代表。", {"feedback": "06-25"}),
         ("五月份开展选民意见征集。", {"opinions": "05-31"}),
         ("6月10日前印发意见征集表。", {}),
     ],

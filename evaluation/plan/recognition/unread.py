@@ -25,6 +25,7 @@ _LASTING = rf"(?:{NUMBER}|半)(?:个月|天|个工作日)|半年|[日周月][之
 # too loose to date a stage by, and good enough to ask
 _HINTS = {"meeting": r"(?:述职|评议|测评)大?会(?![前后])", "reporting": r"报送?\w{0,6}常委会|向\w{0,8}常委会"}
 _DAY = rf"{NUMBER}月(?:{NUMBER}日|底|[上中下]旬)"
+_TIME = f"{_LASTING}|{_DAY}|{_SEASON}"
 _TIME_LIMIT = re.compile(rf"{SO_LONG}[之以]?内|不得?超过{SO_LONG}")
 _TAKE_A_LIMIT = {"measures_days", "objection_days", "after_poor"}  # one each
 _SHORTEST = 8  # signs; less is a name, a date or a salutation
@@ -88,13 +89,12 @@ def with_a_time(unread: Iterable[Sentence], schedule: Mapping[str, StageDays]) -
     return [
         sentence
         for sentence in _but_titles(unread, dated)
-        if re.search(f"{_LASTING}|{_DAY}|{_SEASON}", sentence.text)
-        and not re.fullmatch(rf"{NUMBER}年{_DAY}", sentence.text)
+        if re.search(_TIME, sentence.text) and not re.fullmatch(rf"{NUMBER}年{_DAY}", sentence.text)
     ]
 
 
 def _but_titles(sentences: Iterable[Sentence], below: Collection[Sentence]) -> list[Sentence]:
-    titles = {title for sentence in below for title in sentence.titles}
+    titles = {title for sentence in below for title in sentence.titles if re.search(_TIME, title)}
     return [each for each in sentences if each in below or not any(title in each.text for title in titles)]
 
 

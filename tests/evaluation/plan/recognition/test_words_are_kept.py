@@ -97,6 +97,7 @@ def test_a_proposal_stands_beside_the_sentence_whose_time_was_not_understood(peo
         ("", "镇人大办公室汇总情况，于11月10日前上报县人大常委会办公室。", Stage.REPORTING),
         ("", "5月10日前将述职报告报送县人大常委会办公室。", None),
         ("12月20日前，将述职评议及整改情况报县人大常委会。", "整改时间为两个月。", Stage.RECTIFICATION),
+        ("（四）整改。12月20日前报告整改情况。", "整改时间为两个月。", Stage.RECTIFICATION),
         ("8月10日前把材料报镇人大主席团。", "11月15日前报县人大常委会办公室。", Stage.REPORTING),
         ("（一）撰写报告阶段（3月21日至4月20日）。", "代表于4月10日前提交述职报告。", None),
         ("9月1日召开述职评议会。9月10日前反馈评议意见。", "反馈后两个月内完成整改。", None),

@@ -67,7 +67,7 @@ _MISTYPED = "录入有误"
 @atomic_action
 def record_held_meeting(*, plan: Plan, sheet: SignedSheet, by: Membership) -> RecordedTally:
     """Enter a meeting of which the product knew nothing. Raises what `create_meeting` and `record_tally` raise."""
-    heard = [deputy.assessment for deputy in sheet.deputies]
+    heard = _heard(sheet)
     group = group_holding(plan, heard)
     if sheet.title == proposed_title(plan):  # left as it was proposed: each group holds its own meeting
         sheet = replace(sheet, title=title_for(plan, group, heard))
@@ -257,8 +257,13 @@ def _enter(meeting: Meeting, sheet: SignedSheet, by: Membership, **facts: object
     return tally
 
 
+def _heard(sheet: SignedSheet) -> list[Assessment]:
+    """Everybody who reported at the meeting, with a vote or without."""
+    return [*(deputy.assessment for deputy in sheet.deputies), *sheet.unrated]
+
+
 def _check(meeting: Meeting, sheet: SignedSheet, by: Membership) -> None:
-    rated = [*(deputy.assessment for deputy in sheet.deputies), *sheet.unrated]
+    rated = _heard(sheet)
     if Assessment.objects.filter(oneself(by), pk__in=[assessment.pk for assessment in rated]).exists():
         raise NotYourself
     fitting = set(may_be_rated(meeting, sheet.held_on).values_list("pk", flat=True))

@@ -287,6 +287,14 @@ def test_an_unrated_written_report_belongs_to_the_meeting_of_its_own_group(peopl
     assert sheet_of(tally_of(Meeting.objects.get())).unrated == (beside,)
 
 
+def test_a_meeting_that_took_the_written_report_of_another_group_is_no_group_s_own(people, signed_in):
+    plan = make_plan(people.town, written_on_ballot=False)
+    ours, theirs = (make_assessment(plan, mandate) for mandate in (people.deputy_mandate, people.other_mandate))
+    signed_in(people.insider).post(HELD, typed({ours: (29,)}, **{f"{theirs.code}-row": "written"}))
+    meeting = Meeting.objects.get()
+    assert (meeting.group, sheet_of(tally_of(meeting)).unrated) == (None, (theirs,))
+
+
 def test_a_resignation_entered_first_does_not_keep_an_earlier_meeting_from_being_entered(trio, people):
     plan, mandate = trio[0].plan, people.deputy_mandate
     end_mandate(mandate=mandate, ended_on=days_ago(3), reason="辞职", by=people.insider)

@@ -5,6 +5,7 @@ import re
 import shutil
 from collections.abc import Iterator
 from contextlib import suppress
+from functools import cache
 from pathlib import Path
 from typing import Final
 
@@ -66,10 +67,19 @@ def _font_folders() -> list[Path]:
 
 
 def _in_font_folders(sample: str = _SAMPLE) -> Iterator[str]:
+    for file in (file for folder in _font_folders() for file in folder.rglob("*.[OoTt][Tt][CcFf]")):
+        with suppress(OSError):
+            status = file.stat()
+            yield from _names_in(file, sample, (status.st_mtime_ns, status.st_size))
+
+
+@cache
+def _names_in(file: Path, sample: str, _version: tuple[int, int]) -> tuple[str, ...]:
+    """Return the font's names if it has the sample. Reading all of a computer's fonts takes seconds."""
     from fontTools.ttLib import TTFont  # noqa: PLC0415 - slow to load, and only needed without fontconfig
 
-    for file in (file for folder in _font_folders() for file in folder.rglob("*.[OoTt][Tt][CcFf]")):
-        # a damaged font can fail in any way, and is of no use then
-        with suppress(Exception), file.open("rb") as content, TTFont(content, fontNumber=0, lazy=True) as font:
-            if set(map(ord, sample)) <= font.getBestCmap().keys():
-                yield from (name.toUnicode(errors="replace") for name in font["name"].names if name.nameID == 1)
+    # a damaged font can fail in any way, and is of no use then; a file that cannot be opened is tried again
+    with file.open("rb") as content, suppress(Exception), TTFont(content, fontNumber=0, lazy=True) as font:
+        if set(map(ord, sample)) <= font.getBestCmap().keys():
+            return tuple(name.toUnicode(errors="replace") for name in font["name"].names if name.nameID == 1)
+    return ()

@@ -2,6 +2,7 @@
 
 import shutil
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 from django.urls import reverse
@@ -43,6 +44,16 @@ def test_no_pdf_of_empty_boxes_is_made_or_filed(computer) -> None:
     assert filing.file_pdfs(None, [Paper(file_name="方案.docx")], None, print) == []
     computer("7.4", font=True)
     assert libreoffice.why_no_archival_pdf() == "", "a font is noticed without a restart"
+
+
+def test_a_font_is_read_again_only_when_its_file_changes(computer, tmp_path):
+    computer("7.4", font=True)
+    names = pdf_support.chinese_fonts()
+    with patch("fontTools.ttLib.TTFont") as reading:
+        assert pdf_support.chinese_fonts() == names != frozenset()
+    reading.assert_not_called()
+    (tmp_path / "CHINESE.OTF").rename(tmp_path / "damaged.ttf")
+    assert pdf_support.chinese_fonts() == names
 
 
 def test_system_status_names_what_is_missing(computer, people, signed_in) -> None:

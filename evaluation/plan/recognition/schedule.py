@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from evaluation.plan.recognition.afterwards import COLLECTING, PLANS_MEASURES, TELLING, TO_VOTERS
-from evaluation.plan.recognition.dates import FromMeeting, Span, from_meeting, same_day, spans
+from evaluation.plan.recognition.dates import SEASON, FromMeeting, Span, from_meeting, same_day, spans
 from evaluation.plan.recognition.quantities import NUMBER
 from evaluation.plan.recognition.text import SchemeText, Sentence
 from evaluation.plan.recognition.vocabulary import OFFICES, REPORTED, plain
@@ -24,7 +24,7 @@ _LIMIT = rf"(?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)[之以]?内"
 _AFTER_FEEDBACK = re.compile(
     rf"(?:反馈的?(?:评议)?|(?<=[收接]到)(?:评议|测评))(?:意见|结果)?(?:[之以]?后的?|之?日起)(?={_LIMIT})"
 )
-_BY_AN_EVENT = re.compile(r"(?<![目当提此今随然最先落])[前后](?![往来续果勤期提])|(?<!闭会)(?<!职)期间|之际")
+_BY_AN_EVENT = re.compile(rf"(?<![目当提此今随然最先落])[前后](?![往来续果勤期提])|(?<!闭会)(?<!职)期间|之际|{SEASON}")
 _BODY = r"(?:主席团|常委会|主任会议)"
 # in the order of the year
 STAGES: Mapping[str, str] = {
@@ -58,6 +58,8 @@ _OF_DEPUTIES = re.compile(
     rf"|向[^，。；]{{0,12}}{_BODY}(?:书面)?(?:报告|汇报)整改"
     r"|将(?:述职报告|整改情况)(?:书面)?(?:[上提]?[报交]|送)[^，。；]{0,10}主席团"
 )
+# the words before it, where the office is the sender or its own summary goes along
+_BY_THE_OFFICE = re.compile(rf"(?:(?:主席团|{OFFICES})[要应]?[将把]?|(?:工作|活动)总结[和及与、](?:代表的?)?)$")
 SO_LONG = rf"(?:(?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)|半年)"
 
 
@@ -135,13 +137,17 @@ def _named(part: str) -> list[str]:
 def naming(stage: str, words: str) -> re.Match[str] | None:
     """Return where the words name the stage."""
     if stage == "reporting":
-        words = _OF_DEPUTIES.sub(lambda found: " " * len(found[0]), words)
+        words = _OF_DEPUTIES.sub(_blank_unless_by_the_office, words)
     return re.search(STAGES[stage], words)
 
 
+def _blank_unless_by_the_office(sent: re.Match[str]) -> str:
+    return sent[0] if _BY_THE_OFFICE.search(sent.string[: sent.start()]) else " " * len(sent[0])
+
+
 def clauses_in(words: str) -> list[str]:
-    """Cut after each comma, and before a 并于 or 并在, which begins another time."""
-    return re.split("(?<=，)|(?=并[于在])", words)
+    """Cut after each comma, and before a 并于 or 且在, which begins another time."""
+    return re.split("(?<=，)|(?=[并且][于在])", words)
 
 
 def _without_other_times(part: str, year: int) -> str:

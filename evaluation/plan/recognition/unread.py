@@ -5,6 +5,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping
 
 from evaluation.plan.recognition.afterwards import PLANS_MEASURES
+from evaluation.plan.recognition.dates import SEASON, spans
 from evaluation.plan.recognition.findings import Fact
 from evaluation.plan.recognition.quantities import NUMBER, SHARE
 from evaluation.plan.recognition.schedule import SO_LONG, STAGES, StageDays, clauses_in, naming
@@ -20,14 +21,13 @@ _QUANTITIES = {
     r"(?:\d+|[两二三四五六七八九十]+)[份件户]": set(),
     rf"{NUMBER}月{NUMBER}日[之以]?前|每年{NUMBER}月": {"schedule"},
 }
-_SEASON = r"(?:节|元旦|国庆|清明|中秋|端午|五一|[春夏秋冬麦][耕收种]|农[忙闲]|[开入][春夏秋冬])[之以]?(?:[前后]|期间)"
 _LASTING = rf"(?:{NUMBER}|半)(?:个月|天|个工作日)|半年|[日周月][之以]?内"
 # too loose to date a stage by, and good enough to ask
 _HINTS = {"meeting": r"(?:述职|评议|测评)大?会(?![前后])", "reporting": r"报送?\w{0,6}常委会|向\w{0,8}常委会"}
 _DAY = rf"{NUMBER}月(?:{NUMBER}日|底|[上中下]旬)"
-_TIME = f"{_LASTING}|{_DAY}|{_SEASON}"
 _TIME_LIMIT = re.compile(rf"{SO_LONG}[之以]?内|不得?超过{SO_LONG}")
 _TAKE_A_LIMIT = {"measures_days", "objection_days", "after_poor"}  # one each
+_ANY_YEAR = 2000
 _SHORTEST = 8  # signs; less is a name, a date or a salutation
 
 
@@ -78,7 +78,7 @@ def not_taken(
     return tuple(
         sentence
         for sentence in others
-        if ((time and re.search(time, sentence.text)) or re.search(_SEASON, sentence.text))
+        if ((time and re.search(time, sentence.text)) or re.search(SEASON, sentence.text))
         and (_names(sentence.text, stage) or (stage in _HINTS and re.search(_HINTS[stage], sentence.text)))
     )
 
@@ -89,12 +89,16 @@ def with_a_time(unread: Iterable[Sentence], schedule: Mapping[str, StageDays]) -
     return [
         sentence
         for sentence in _but_titles(unread, dated)
-        if re.search(_TIME, sentence.text) and not re.fullmatch(rf"{NUMBER}年{_DAY}", sentence.text)
+        if _says_when(sentence.text) and not re.fullmatch(rf"{NUMBER}年(?:{_DAY}|{NUMBER}月)", sentence.text)
     ]
 
 
+def _says_when(words: str) -> bool:
+    return any(spans(words, _ANY_YEAR)) or bool(re.search(f"{_LASTING}|{SEASON}", words))
+
+
 def _but_titles(sentences: Iterable[Sentence], below: Collection[Sentence]) -> list[Sentence]:
-    titles = {title for sentence in below for title in sentence.titles if re.search(_TIME, title)}
+    titles = {title for sentence in below for title in sentence.titles if _says_when(title)}
     return [each for each in sentences if each in below or not any(title in each.text for title in titles)]
 
 

@@ -124,6 +124,7 @@ def test_the_check_lists_the_sentences_that_gave_no_rule(people, signed_in):
 
 def test_times_that_no_row_took_stand_under_the_dates(people, signed_in):
     left = ["4月5日前公布名单。", "代表于7月15日前制定整改措施，8月31日前完成整改。", "会后一周内张榜公布。"]
+    left += ["8月份张榜公布。", "第四季度组织回头看。", "年底前通报表扬。", "9月15号发放补贴。"]
     text = (
         "代表述职方案\n一、时间安排\n（一）撰写报告阶段（3月21日至4月20日）。\n代表于4月10日前提交述职报告。\n"
         f"二、工作要求\n6月18日召开述职评议会。{SCALE}国庆节前归档。述职会通过网络直播。{''.join(left)}\n2026年2月20日"
@@ -220,6 +221,12 @@ def test_a_limit_is_counted_by_the_calendar_of_the_plans_year(title, words, stag
         ("7月25日前反馈评议意见，麦收期间完成整改。", {"feedback": "07-25"}),
         ("5月15日前完成动员部署，撰写闭会期间履职情况的述职报告。", {"deployment": "05-15", "drafting": "05-15"}),
         ("会后10日内报县人大常委会并于30日内归档。", {"reporting": "06-28", "archive": "07-18"}),
+        ("会后10日内报县人大常委会且于30日内归档。", {"reporting": "06-28", "archive": "07-18"}),
+        ("会后10日内报县人大常委会并且在30日内归档。", {"reporting": "06-28", "archive": "07-18"}),
+        ("7月25日前反馈评议意见，秋收时完成整改。", {"feedback": "07-25"}),
+        ("3月10日前动员部署，农闲时节走访选民。", {"deployment": "03-10"}),
+        ("3月10日前动员部署，届时走访选民。", {"deployment": "03-10", "opinions": "03-10"}),
+        ("7月20日前根据评议意见制定整改措施，交代表本人签字。", {"rectification": "07-20"}),
         ("会后7日内向代表反馈并在20日内报县人大常委会。", {"feedback": "06-25", "reporting": "07-08"}),
         ("代表撰写述职报告，并于5月18日前与电子版一同报送区人大常委会人事委。", {"drafting": "05-18"}),
         ("12月20日前将述职工作情况报县人大常委会代表工委。", {"reporting": "12-20"}),
@@ -298,6 +305,23 @@ def test_an_optional_stage_is_switched_on_by_the_words_that_date_it(words, ends)
     found = recognise(clean(f"代表述职方案\n一、时间安排\n6月18日召开述职评议会。{words}"), 2026)
     assert found.rules["stages"].value == list(ends)
     assert {stage: f"{days.last:%m-%d}" for stage, days in found.schedule.items()} == {"meeting": "06-18", **ends}
+
+
+@pytest.mark.parametrize(
+    ("words", "goes_up"),
+    [
+        ("将工作总结和整改措施报县人大常委会", True),
+        ("将活动总结、代表整改方案报送区人大常委会", True),
+        ("主席团向县人大常委会报告整改情况", True),
+        ("镇人大办公室将整改方案报县人大常委会", True),
+        ("代表向县人大常委会报告整改情况", False),
+        ("主席团督促代表将整改方案报主席团", False),
+        ("代表将个人总结和整改措施报主席团", False),
+    ],
+)
+def test_measures_go_upward_when_the_office_sends_them(words, goes_up):
+    found = recognise(clean(f"代表述职方案\n一、时间安排\n6月18日召开述职评议会。11月30日前，{words}。"), 2026)
+    assert ("reporting" in found.schedule) == goes_up
 
 
 def test_of_two_limits_in_a_sentence_each_rule_takes_its_own():

@@ -25,6 +25,7 @@ from evaluation.plan.steps import listed_stages, steps_of
 from evaluation.plan.todos import period_of
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import DONE, ESCALATED
+from evaluation.rectification.states import ItemState
 from evaluation.rectification.todos import outlasting_the_stage
 from evaluation.result.raised_counts import number_counted
 from evaluation.result.todos import ANSWER, GIVE_RESULT, HAND_OVER, READ_REMARKS
@@ -75,6 +76,7 @@ def _steps_asking(*to_rectify: str) -> QuerySet[PlanStep]:
         still_collects=still_collects(),
         next_measure_due=Subquery(rectifying.exclude(due_on=None).order_by("due_on").values("due_on")[:1]),
         open_items=Case(When(stage=Stage.RECTIFICATION, then=open_items), default=0),
+        has_carried=Exists(Item.objects.filter(assessment__plan=OuterRef("plan"), state=ItemState.CARRIED_OVER)),
         has_items=Exists(Item.objects.filter(assessment__plan=OuterRef("plan"))),
         has_undated_measure=Exists(rectifying.filter(due_on=None)),
     )
@@ -168,6 +170,8 @@ class Year:
         if self.inside and Stage.RECTIFICATION not in self.plan.on_paper and not self._has_items:
             return _("No items listed")
         count = max((step.open_items for step in self._dated_steps), default=0) if self.inside else 0
+        if self.inside and not count and any(step.has_carried for step in self._dated_steps):
+            return _("Open items were carried over")
         words = _("Stage over; items still open: %d") if self.rules.sign_off else _("Measures drawn up; still open: %d")
         return words % count if count else ""
 

@@ -11,12 +11,9 @@ from evaluation.plan.models import Assessment
 from evaluation.rectification import transitions
 from evaluation.rectification.actions.mistakes import discard
 from evaluation.rectification.models import Item
-from evaluation.rectification.states import ItemState
 from evaluation.roster.models import Membership
 
-LEADS_TO = {
-    step.name: step.to for step in (transitions.HAND_IN, transitions.RETURN, transitions.REOPEN, transitions.RESUME)
-}
+LEADS_TO = transitions.LEADS_TO
 
 
 @action(transitions.TAKE_BACK_CARRY_OVER)
@@ -32,20 +29,11 @@ def take_back_carry_over(*, item: Item, reason: str, by: Membership) -> Logged[I
     Step.objects.filter(case=item).update(case=earlier)
     item.evidence.update(item=earlier)
     item.disputes.update(item=earlier)
-    earlier.state, earlier.lock_version = _state_of(earlier), earlier.lock_version + 1
+    earlier.state, earlier.lock_version = transitions.state_by_steps(earlier), earlier.lock_version + 1
     earlier.save()
     discard(item)
     refresh(Assessment, [earlier.assessment_id])
     return Logged(earlier, {"item": earlier.pk, "reason": why}, about)
-
-
-def _state_of(item: Item) -> str:
-    """Where its steps have led it."""
-    state: str = ItemState.UNDER_WAY if item.measure and (item.due_on or not item.needs_sign_off) else ItemState.OPEN
-    for name in item.steps.values_list("action", flat=True):
-        is_planned = name == transitions.PLAN.name and state == ItemState.OPEN
-        state = LEADS_TO.get(name) or (ItemState.UNDER_WAY if is_planned else state)
-    return state
 
 
 def taken_back_from(assessments: Sequence[Assessment]) -> set[int]:

@@ -1,6 +1,7 @@
 """Data for rectification documents."""
 
 from collections.abc import Iterable
+from copy import copy
 from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import Any
@@ -35,6 +36,7 @@ from evaluation.rectification.signers import name_of_actor
 from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.transitions import (
     APPROVE,
+    CARRY_OVER,
     FINISH,
     HAND_IN,
     PLAN,
@@ -43,6 +45,7 @@ from evaluation.rectification.transitions import (
     SETTLING,
     SIGN_OFF,
     SUGGEST,
+    state_by_steps,
 )
 from evaluation.roster.office import staff_office_of
 from evaluation.roster.states import Role
@@ -136,12 +139,12 @@ def _signer(item: Item) -> str:
     return name_of_actor(step.by) if is_named else office
 
 
-def _last_day(listed: Iterable[Item]) -> date | None:
+def _last_day(listed: Iterable[Item], moves: set[str] = _MOVES) -> date | None:
     """Return the day of the last fact in their rows; None until something was written about one of them."""
     days: list[date] = []
     is_written = False
     for item in listed:
-        told = [step.at for step in item.steps.all() if step.words or step.action in {*_MOVES, APPROVE.name}]
+        told = [step.at for step in item.steps.all() if step.words or step.action in {*moves, APPROVE.name}]
         is_written |= bool(told)
         days.append(timezone.localdate(max(told, default=item.made_at)))
         if item.is_disputed:  # the day of the voter's own answer stays with the office
@@ -247,13 +250,22 @@ def rectify_plan(assessment: Assessment, number: int = 1) -> RectifyPlan:
     )
 
 
+def _before_carrying(item: Item) -> Item:
+    """Return the item as the deputy left it: the office carries it over, and the deputy reports nothing that day."""
+    if item.state != ItemState.CARRIED_OVER:
+        return item
+    left = copy(item)
+    left.state = state_by_steps(item)
+    return left
+
+
 def rectify_report(assessment: Assessment) -> RectifyReport:
     """整改情况报告: what was done about each problem. It bears the day of the last fact in it."""
-    listed = _read(assessment)
+    listed = [_before_carrying(item) for item in _read(assessment)]
     photos = [each.is_photo for each in Evidence.objects.filter(item__assessment=assessment)]
     return RectifyReport(
         round=round_of(assessment.plan, [assessment]),
-        made_on=_last_day(listed),
+        made_on=_last_day(listed, _MOVES - {CARRY_OVER.name}),
         **about(assessment),
         items=tuple(ItemRow(**_row(item)) for item in listed),
         photos=photos.count(True),

@@ -83,7 +83,7 @@ def _answer(request: MemberRequest, sheet: ClosingSheet, template: str, message:
 
     def facts() -> dict[str, object]:
         papers = Item.objects.filter(assessment__plan=sheet.plan).aggregate(
-            notices=Count("pk", filter=Q(is_proposal=False)),
+            notices=Count("pk", filter=Q(is_proposal=False, came_from=None)),
             plans=Count("pk", filter=~Q(measure="")),
             reports=Count("pk", filter=Q(steps__action__in=DEEDS)),
         )

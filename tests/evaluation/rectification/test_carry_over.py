@@ -15,12 +15,13 @@ from evaluation.rectification.actions import (
     carry_over_items,
     close_list,
 )
+from evaluation.rectification.catalogue import rectification
 from evaluation.rectification.errors import (
     StillOpen,
 )
 from evaluation.rectification.models import Item
 from evaluation.rectification.overview import by_year, chart_of
-from evaluation.rectification.papers.items import rectify_plan, rectify_report
+from evaluation.rectification.papers.items import rectify_ledger, rectify_notice, rectify_plan, rectify_report
 from evaluation.rectification.queries import (
     left_from_last_year,
     unresolved,
@@ -32,6 +33,7 @@ from tests.factories import make_assessment, make_plan
 from tests.people import People
 from workflows.deployment import deploy_some
 from workflows.overview.stage_days import done_on
+from workflows.overview.year import Year
 
 
 @pytest.mark.slow
@@ -110,3 +112,39 @@ def test_what_nobody_signed_off_comes_along_once_its_list_is_closed(
     assert [new.came_from for new in left_from_last_year(following)] == ([item] if comes_along else [])
     item.refresh_from_db()
     assert (item.state == ItemState.CARRIED_OVER) is comes_along
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("work", [planned, handed_in])
+def test_carrying_over_changes_the_ledger_and_not_what_the_deputy_reported(item, people, work):
+    about = work(item, people).assessment
+    close_list(assessment=about, leave_open=True, by=people.colleague)
+    reported = text_of(rectify_report(about))
+    with time_machine.travel(timezone.now() + timedelta(9)):
+        following = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)
+        carry_over_items(assessments=[following], by=people.insider)
+        ledger = rectify_ledger(about.plan)
+        assert (ledger.made_on, ledger.items[0].state) == (timezone.localdate(), "转入下一年")
+        assert text_of(rectify_report(about)) == reported
+
+
+@pytest.mark.slow
+def test_a_carried_item_gets_no_notice_before_the_year_lists_its_own(item, people):
+    planned(item, people)
+    following = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)
+    carry_over_items(assessments=[following], by=people.insider)
+    assert "rectify_notice" not in [offer.kind for offer in rectification(following)]
+    with time_machine.travel(timezone.now() + timedelta(9)):
+        add_item(assessment=following, problem="路灯不亮", by=people.insider)
+        notice = rectify_notice(following)
+        assert (notice.made_on, len(notice.items)) == (timezone.localdate(), 2)
+
+
+@pytest.mark.slow
+def test_a_year_whose_items_were_carried_over_does_not_call_them_done(item, people):
+    plan = planned(item, people).assessment.plan
+    write_steps(plan)
+    following = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)
+    carry_over_items(assessments=[following], by=people.insider)
+    plan.state = "finished"
+    assert "未办结事项已转入以后年度" in [stage["note"] for stage in Year(plan, people.insider).stages]

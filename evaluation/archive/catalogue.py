@@ -111,9 +111,10 @@ def _stayed_away(assessment: Assessment) -> bool:
 
 def meeting_name(meeting: Meeting) -> str:
     """What tells a meeting from the others of its year: each group may call its own by the same title."""
-    group = meeting.group.name if meeting.group else ""
+    group = meeting.group_label
     name = meeting.title if group in meeting.title else f"{group}{meeting.title}"
-    alike = meetings_of(meeting.plan).filter(title=meeting.title, group=meeting.group_id, pk__lt=meeting.pk).count()
+    earlier = meetings_of(meeting.plan).filter(title=meeting.title, pk__lt=meeting.pk).select_related("group")
+    alike = sum(other.group_label == group for other in earlier)
     return f"{name}{alike + 1}" if alike else name
 
 

@@ -115,7 +115,8 @@ class Desk:
         due_on = min((row.first_due for row in rows if row.first_due), default=None)
         if meeting := self._meeting_before(page):
             title = _("Hold the meeting") if page is COUNT else str(page.title)
-            return Task(title, meeting_url(meeting), turn, due_on, str(meeting.group or ""))
+            whose = (meeting.group_label or meeting.title) if meeting.group else ""
+            return Task(title, meeting_url(meeting), turn, due_on, whose)
         only_approves = all(row.kind == APPROVE.name for row in rows)
         return Task(str(APPROVE.title if only_approves else page.title), page.url(self.plan), turn, due_on)
 

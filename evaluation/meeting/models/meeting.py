@@ -106,6 +106,11 @@ class Meeting(models.Model):
         return self.practice_of_id is not None
 
     @property
+    def group_label(self) -> str:
+        """The group by which it is known; empty for a constituency's meeting, of which a group can have several."""
+        return self.group.name if self.group and "选区" not in self.title else ""
+
+    @property
     def labelled_details(self) -> list[tuple[str, str]]:
         columns: list[Any] = [self._meta.get_field(name) for name in DETAIL_NAMES]
         columns = [column for column in columns if column.name != "commenting_leader" or self.commenting_leader]

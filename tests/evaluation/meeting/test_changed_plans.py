@@ -384,3 +384,11 @@ def test_the_ballot_of_a_mixed_vote_is_kept_once_paper_is_printed(hall):
     Poll.objects.update(printed_paper=5)
     word = paper_ballot(here.poll)
     assert [content_of(paper) for paper in filed_papers(here.plan)] == [word]
+
+
+def test_a_constituencys_meeting_is_not_named_after_a_group(hall, people):
+    here, group = hall(), people.deputy_mandate.group
+    same = {name: getattr(here.meeting, name) for name in ("plan", "place", "starts_at")}
+    held = [("东港选区述职会", group), ("东港选区述职会", None), ("述职会", group)]
+    names = [meeting_name(actions.create_meeting(**same, title=title, group=of, by=here.by)) for title, of in held]
+    assert names == ["东港选区述职会", "东港选区述职会2", f"{group.name}述职会"]

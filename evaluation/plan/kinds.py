@@ -32,6 +32,7 @@ class Kind(Enum):
     WORKING_DAYS = auto()
     BALLOT = auto()
     VOTER_GROUPS = auto()
+    POOR_VOTES = auto()
 
 
 class Section(StrEnum):
@@ -56,6 +57,12 @@ SECTIONS: dict[Section, Promise] = {
 
 
 OPERATORS: dict[str, Promise] = {">": _("more than"), ">=": _("at least")}
+POOR_WHEN: dict[str, Promise] = {
+    ">": _("poor votes exceed"),
+    ">=": _("poor votes reach"),
+    "<=": _("good votes do not exceed"),
+    "<": _("good votes do not reach"),
+}
 BASES: dict[str, Promise] = {
     "returned": _("the ballots returned"),
     "valid": _("the valid votes on this deputy"),
@@ -64,6 +71,18 @@ BASES: dict[str, Promise] = {
     "due": _("the people due to attend"),
     "members": _("all members"),
 }
+
+
+@dataclass(frozen=True, slots=True)
+class PassMark(Threshold):
+    """What the votes for the grades that are not poor must meet. Abstentions do not help to reach it."""
+
+
+def _poor_votes(facts: Mapping[str, Any]) -> Threshold:
+    """A plan keeps the comparison that makes a result poor: see `POOR_WHEN`."""
+    if passing := {"<": ">=", "<=": ">"}.get(facts["op"]):
+        return PassMark.of({**facts, "op": passing})
+    return Threshold.of(facts)
 
 
 @dataclass(frozen=True, slots=True)
@@ -150,6 +169,7 @@ READ: dict[Kind, Callable[[Any], Any]] = {
     Kind.TEXT: str,
     Kind.GRADES: tuple,
     Kind.THRESHOLD: Threshold.of,
+    Kind.POOR_VOTES: _poor_votes,
     Kind.GRADING: lambda facts: GradingRule.of(facts) if facts else None,
     Kind.WARNINGS: lambda rows: tuple(ResultWarning.of(each) for each in rows),
     Kind.COVERAGE: Coverage.of,

@@ -306,9 +306,9 @@ class Rules:
         frozen=True,
     )
     poor_votes: Threshold = rule(
-        Kind.THRESHOLD,
+        Kind.POOR_VOTES,
         Section.AFTER,
-        _("Votes for those grades that make a result poor"),
+        _("Votes that make a result poor"),
         _("Applies only if the plan has no grading rule."),
         default={"op": ">", "share": "1/2", "base": "returned"},
         frozen=True,

@@ -9,7 +9,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from evaluation.plan.ballots.contradictions import contradiction
-from evaluation.plan.kinds import ResultWarning, VoterGroup
+from evaluation.plan.kinds import PassMark, ResultWarning, VoterGroup
 from evaluation.plan.parameters import Rules
 from evaluation.plan.processes import defined_steps
 from evaluation.plan.states import AFTER_THE_MEETING, OPTIONAL, Process, Stage
@@ -142,8 +142,11 @@ def _other_errors(rules: Rules) -> list[str]:
         errors.append(_("Shorten what those who vote are called to %(most)s characters.") % {"most": LONGEST_GROUP})
     if rules.report_to == "named" and not rules.report_to_name:
         errors.append(_("Enter the name of the body to report to."))
-    errors += _threshold(_("Votes for those grades that make a result poor"), rules.poor_votes)
-    if rules.poor_votes.fewest(1) == 0:
+    errors += _threshold(_("Votes that make a result poor"), rules.poor_votes)
+    if isinstance(rules.poor_votes, PassMark):
+        if not rules.poor_votes.met(1, 1):
+            errors.append(_("Every result would count as poor. Lower the share."))
+    elif rules.poor_votes.fewest(1) == 0:
         errors.append(_("Every result would count as poor. Increase the share."))
     return errors
 

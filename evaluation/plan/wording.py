@@ -16,10 +16,10 @@ from documents.speaking import in_chinese
 from documents.vocabulary import DEPUTY, word_for
 from evaluation.core.wording import join_clauses, join_words, labelled
 from evaluation.plan.ballots.contradictions import Contradiction
-from evaluation.plan.ballots.share_words import share_words, threshold_words
+from evaluation.plan.ballots.share_words import base_words, share_words, threshold_words
 from evaluation.plan.ballots.simulation import Change
 from evaluation.plan.ballots.words import ballot_words, groups_words, how_counted
-from evaluation.plan.kinds import READ, Coverage, Kind, ResultWarning
+from evaluation.plan.kinds import POOR_WHEN, READ, Coverage, Kind, ResultWarning
 from evaluation.plan.parameters import PARAMETERS, Rules
 from voting.count.rules import Asked, GradingRule, Threshold, Verdict
 
@@ -196,6 +196,11 @@ def _retention(value: dict[str, int]) -> str:
     return join_clauses(labelled(periods[years], join_words(titles)) for years, titles in kept_for.items())
 
 
+def _poor_votes(facts: Mapping[str, Any]) -> str:
+    share, base = share_words(Fraction(facts["share"])), base_words(facts["base"])
+    return _("%(when)s %(share)s of %(base)s") % {"when": POOR_WHEN[facts["op"]], "share": share, "base": base}
+
+
 def _coverage(coverage: Coverage) -> str:
     years, share = {"years": coverage.every_years}, share_words(coverage.share_a_year or Fraction(0))
     share = _("at least %s") % share if coverage.at_least else share
@@ -220,6 +225,7 @@ _WORDS_BY_KIND: dict[Kind, Callable[[Any], str]] = {
     Kind.THRESHOLD: lambda facts: threshold_words(Threshold.of(facts)),
     Kind.GRADING: lambda facts: rule_words(GradingRule.of(facts)) if facts else _("No grade: vote counts only"),
     Kind.WARNINGS: lambda rows: warnings_words([ResultWarning.of(each) for each in rows]) or _("none"),
+    Kind.POOR_VOTES: _poor_votes,
     Kind.COVERAGE: lambda facts: _coverage(Coverage.of(facts)),
     Kind.RETENTION: _retention,
     Kind.WORKING_DAYS: _working_days,

@@ -45,7 +45,10 @@ CHOICES = {
     ],
     "announce": ["on_the_spot", "private"], "published_later": [True, False],
     "after_poor": [[], ["talk"], ["report_again"], ["talk", "report_again"]], "poor_grades": ["lowest", "two_lowest"],
-    "poor_votes": [{"op": ">", "share": "1/2", "base": "returned"}, {"op": ">=", "share": "1/3", "base": "present"}],
+    "poor_votes": [
+        {"op": ">", "share": "1/2", "base": "returned"}, {"op": ">=", "share": "1/3", "base": "present"},
+        {"op": "<=", "share": "1/2", "base": "present"}, {"op": "<", "share": "3/5", "base": "returned"},
+    ],
     "reviewed_by": ["office", "group_leader", "person"],
     "channels": [["visit", "forum"], ["visit", "station", "web"], ["telephone"]],
     "use_of_result": ["", "评选优秀代表的重要依据"],

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 
+from evaluation.plan.kinds import PassMark
 from evaluation.plan.parameters import Rules
 from voting.count.rules import QuestionCount, bases_of
 
@@ -23,7 +24,7 @@ def is_poor(
     present: int = 0,
     last: bool = False,
 ) -> bool:
-    """The grade decides. Where the plan gives none, the votes for the poor grades do.
+    """The grade decides. Where the plan gives none, the votes do: too many poor ones, or too few good ones.
 
     `counts`: one deputy's votes by grade; `abstained`, `invalid`: the other rows; `due`, `present`: people.
     `last`: among the last places that the plan names, which is poor whatever the grade.
@@ -37,4 +38,7 @@ def is_poor(
         return False
     counted = QuestionCount(tuple(counts.values()), abstained, invalid)
     bases = bases_of(counted, due=due or counted.total, present=present or counted.total)
-    return rules.poor_votes.met(sum(counts.get(name, 0) for name in poor), bases[rules.poor_votes.base])
+    against, base = sum(counts.get(name, 0) for name in poor), bases[rules.poor_votes.base]
+    if isinstance(rules.poor_votes, PassMark):
+        return base > 0 and not rules.poor_votes.met(sum(counts.values()) - against, base)
+    return rules.poor_votes.met(against, base)

@@ -13,7 +13,7 @@ from documents.bundle.retention import RETAINED
 from documents.forms.fields import NumberField
 from documents.forms.limits import LongTextField
 from evaluation.core.wording import join_words
-from evaluation.plan.kinds import BASES, OPERATORS, Kind, Parameter
+from evaluation.plan.kinds import BASES, OPERATORS, POOR_WHEN, Kind, Parameter
 from evaluation.plan.parameters import PARAMETERS
 
 Fields = list[tuple[str, forms.Field]]
@@ -144,6 +144,11 @@ def _threshold(value: Any) -> Fields:
     ]
 
 
+def _poor_votes(value: Any) -> Fields:
+    when = forms.ChoiceField(label=_("Poor when"), choices=list(POOR_WHEN.items()), initial=value["op"])
+    return list((dict(_threshold(value)) | {"op": when}).items())
+
+
 def _coverage(value: Any) -> Fields:
     years, once, share = value["every_years"], value["once_a_term"], value["share_a_year"]
     a_year = ShareField(label=_("Share per year"), required=False, initial=share and shown_share(share), max_length=12)
@@ -164,6 +169,7 @@ def _retention(value: Any) -> Fields:
 
 _COMPOSED: dict[Kind, Callable[[Any], Fields]] = {
     Kind.THRESHOLD: _threshold,
+    Kind.POOR_VOTES: _poor_votes,
     Kind.COVERAGE: _coverage,
     Kind.RETENTION: _retention,
 }

@@ -9,6 +9,7 @@ from documents.speaking import in_chinese
 from documents.vocabulary import DEPUTY
 from evaluation.plan.ballots.poor_results import poor_grades
 from evaluation.plan.ballots.share_words import share_words, threshold_words
+from evaluation.plan.kinds import PassMark
 from evaluation.plan.parameters import Rules
 from evaluation.plan.wording import votes_for
 
@@ -61,7 +62,7 @@ def attendance(rules: Rules, words: Words = USUAL, *, with_quorum: bool = True) 
 
 def delivery(rules: Rules, written: list[str], words: Words = USUAL) -> str:
     """Who speaks and who reports in writing. `written`: the names of the latter."""
-    if not written and rules.oral_share in (None, 1):
+    if not written and (rules.oral_share == 1 or (rules.oral_share is None and rules.written_on_ballot)):
         return ""
     oral, noun = words.oral, words.noun
     said = f"{oral}分口头{oral}和书面{oral}。"
@@ -84,6 +85,9 @@ def after_poor(rules: Rules, words: Words = USUAL) -> str:
     if rules.grading or rules.ballot.bands:
         return f"{last}{words.vote}等次为{'或'.join(f'“{grade}”' for grade in poor_grades(rules))}{follows}"
     with in_chinese():
+        if isinstance(rules.poor_votes, PassMark):
+            good = [grade for grade in rules.scale if grade not in poor_grades(rules)]
+            return f"{last}{votes_for(good)}未{threshold_words(rules.poor_votes)}{follows}"
         return f"{last}{votes_for(poor_grades(rules))}{threshold_words(rules.poor_votes)}{follows}"
 
 

@@ -135,12 +135,12 @@ def recognise(text: str, year: int) -> Recognised:
 def _findings(scheme: SchemeText, listed: frozenset[int]) -> dict[str, list[Finding]]:
     """By parameter. `listed`: the paragraphs that list what deputies report on."""
     ballot, marking = own_ballot(scheme)
-    found, own = own_sentences(SchemeText(scheme.text, withheld=frozenset(marking)))
+    grades = tuple(ballot["scale"].value) if "scale" in ballot else ()
+    found, own = own_sentences(SchemeText(scheme.text, withheld=frozenset(marking), grades=grades))
     found |= {key: [finding] for key, finding in ballot.items()}
     own |= marking
     if any(group["weight"] != "0" for finding in found.get("voter_groups", ()) for group in finding.value):
         found.pop("voters_name", None)  # it is the names of the groups
-    grades = tuple(ballot["scale"].value) if "scale" in ballot else ()
     rest = SchemeText(scheme.text, withheld=scheme.headings | own, grades=grades)
     offered = {
         "stages": SchemeText(scheme.text, listed, rest.withheld),  # what a deputy reports on is no step of the office

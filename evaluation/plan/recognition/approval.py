@@ -7,8 +7,9 @@ from datetime import date
 from evaluation.plan.recognition.quantities import NUMBER, number
 
 _PASSED = re.compile(
-    r"(?P<year>20\d\d)年(?P<month>\d{1,2})月(?P<day>\d{1,2})日，?经?(?P<body>[^，。；（）\n]{0,40}?)"
-    rf"(?:第(?P<number>{NUMBER})次)?(?P<kind>主任会议|会议)(?:审议|讨论|研究)?通过"
+    r"(?P<through>经)?(?P<year>20\d\d)年(?P<month>\d{1,2})月(?P<day>\d{1,2})日，?经?(?P<body>[^，。；（）\n]{0,40}?)"
+    rf"(?:第(?P<number>{NUMBER})次)?(?P<kind>主任会议|会议)"
+    r"(?(through)(?:审议|讨论|研究|同意|通过)|(?:审议|讨论|研究)?通过)"
 )
 
 

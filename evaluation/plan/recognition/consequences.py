@@ -1,7 +1,7 @@
 """What counts as a poor result, and what follows it. Pure: no Django."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 
 from evaluation.plan.recognition.findings import Finding
@@ -18,6 +18,7 @@ _POOR = re.compile(
 _TALK = r"约谈|谈话|诫勉"
 _AGAIN = r"(?:重新|再次|再行?|继续|二次)\w{0,8}述职"
 _NEXT_YEAR = r"次年|翌年|来年|明年|第二年|下一?个?年"
+_SOONER = re.compile(rf"(?:(?:[日天月]|半年)[之以]?[内后]|(?<![一两])年内|当年|年底前)[^，]*{_AGAIN}")
 _FOLLOWS = re.compile(rf"{_TALK}|{_AGAIN}|(?:{_NEXT_YEAR})\w{{0,8}}述职")
 
 
@@ -54,32 +55,59 @@ def after_poor(text: SchemeText) -> Iterator[Finding]:
     if any(each.by_votes for each in consequences) and any(grading(text)):
         sure = False
     sentences = tuple(dict.fromkeys(each.sentence for each in consequences))
+    if again and all(_SOONER.search(each.follows) and not re.search(_NEXT_YEAR, each.follows) for each in again):
+        yield Finding(["talk"] if talks else None, sentences, sure=False)
+        return
     yield Finding(["talk"] * talks + ["report_again"] * bool(again), sentences, sure=sure)
     if talks and again and not sure:
         yield Finding(["talk"], sentences, sure=False)
 
 
 def poor_grades(text: SchemeText) -> Iterator[Finding]:
-    """A rate of the good votes is left to people together with `poor_votes`, which means nothing without this."""
+    """The grades that a consequence names as poor, or leaves over beside the good ones."""
     scale = scale_of(text)
     for consequence in _consequences(text):
-        named = set(re.findall(GRADE, consequence.condition)) & set(scale)
+        named, sentences = set(re.findall(GRADE, consequence.condition)) & set(scale), (consequence.sentence,)
         if named and named <= set(scale[1:][-2:]):
-            yield Finding("lowest" if named == {scale[-1]} else "two_lowest", (consequence.sentence,))
-        elif not consequence.by_votes or (bounds(consequence.condition)[0].below and not any(grading(text))):
-            yield Finding(None, (consequence.sentence,))
+            yield Finding("lowest" if named == {scale[-1]} else "two_lowest", sentences)
+        elif not consequence.by_votes:
+            yield Finding(None, sentences)
+        elif bounds(consequence.condition)[0].below and not any(grading(text)):
+            yield from (Finding(poor, sentences) for poor in _left_over(consequence.condition, scale) or [None])
+
+
+def poor_beside(good: Collection[str], scale: Sequence[str]) -> str | None:
+    """Return the value of `poor_grades` that leaves exactly these grades."""
+    counts = {"lowest": 1, "two_lowest": 2}
+    return next((poor for poor, count in counts.items() if good and set(good) == set(scale[:-count])), None)
+
+
+def _left_over(condition: str, scale: Sequence[str]) -> list[str | None]:
+    """Return each `poor_grades` that a condition on good votes can mean: 满意率 may or may not include 基本满意."""
+    named = set(re.findall(GRADE, condition))
+    if len(named) == 1 and re.search("(?<!不)(?:满意|称职)[率度]", condition):
+        return ["lowest", "two_lowest"] if scale[2:] else ["lowest"]
+    return [poor] if (poor := poor_beside(named, scale)) else []
+
+
+def falling_short(words: str) -> tuple[str, ...]:
+    """Return the comparisons that 未超过, 低于 or 以下 can mean."""
+    if re.search("[未不]超?过", words):
+        return ("<=",)
+    return ("<", "<=") if "以下" in words else ("<",)
 
 
 def poor_votes(text: SchemeText) -> Iterator[Finding]:
-    """不满意票超过三分之一, in a scheme that gives no grades. A rate of the good votes is left to people."""
+    """不满意票超过三分之一, or 满意和基本满意票未超过半数, in a scheme that gives no grades."""
     if any(grading(text)):
         return
     for consequence in (each for each in _consequences(text) if each.by_votes):
-        bound, sentences = bounds(consequence.condition)[0], (consequence.sentence,)
-        if bound.below:
+        (bound, *further), sentences = bounds(consequence.condition), (consequence.sentence,)
+        if bound.below and not _left_over(consequence.condition, scale_of(text)):
             yield Finding(None, sentences)
             continue
         named = [base for base, words in BASES if re.search(words, consequence.condition)]
+        reaching = (">=", ">") if bound.unclear else (bound.op,)
         for base in named[:1] or ("returned", "valid", "present"):
-            for op in (">=", ">") if bound.unclear else (bound.op,):
-                yield Finding({"op": op, "share": str(bound.share), "base": base}, sentences)
+            for op in falling_short(consequence.condition) if bound.below else reaching:
+                yield Finding({"op": op, "share": str(bound.share), "base": base}, sentences, sure=not further)

@@ -9,8 +9,9 @@ from collections import defaultdict
 from collections.abc import Callable, Mapping
 from typing import Any
 
+from evaluation.plan.recognition.consequences import falling_short, poor_beside
 from evaluation.plan.recognition.findings import Finding
-from evaluation.plan.recognition.meeting import threshold_in
+from evaluation.plan.recognition.meeting import scale_of, threshold_in
 from evaluation.plan.recognition.own_reviews import OPENING
 from evaluation.plan.recognition.quantities import share
 from evaluation.plan.recognition.text import SchemeText, Sentence
@@ -62,10 +63,10 @@ def _sequence(match: re.Match[str]) -> _Rules:
 def _after_poor(match: re.Match[str]) -> _Rules:
     follows = {"talk": "约谈", "report_again": "再次"}
     rules: dict[str, Any] = {"after_poor": [step for step, said in follows.items() if said in match["follows"]]}
-    if match["grades"]:
+    if match["grades"] and not match["too_few"]:
         rules["poor_grades"] = "lowest" if match["grades"].count("“") == 1 else "two_lowest"
     if threshold := threshold_in(match["share"] or ""):
-        rules["poor_votes"] = threshold
+        rules["poor_votes"] = threshold | ({"op": falling_short(match["share"])[0]} if match["too_few"] else {})
     return rules
 
 
@@ -137,7 +138,8 @@ _SENTENCES: dict[str, _Rules | Callable[[re.Match[str]], _Rules]] = {
     rf"(?:代表)?对{_VOTE}结果有异议的，可以(?:在得知结果之日起(?P<days>\d+)日内)?提出": (
         lambda match: {"objections": True, "objection_days": int(match["days"] or 0)}
     ),
-    r"(?:排在后\d+名|(?:测评等次为)?(?P<grades>(?:“[^”]+”或?)+)(?:票(?:合计)?(?P<share>[^，]+))?)"
+    r"(?:排在后\d+名|(?:测评等次为)?(?P<grades>(?:“[^”]+”或?)+)"
+    r"(?:票(?:合计)?(?P<share>(?P<too_few>未)?[^，]+))?)"
     r"的(?:代表|单位|被评议人员|事项)，"
     r"(?P<follows>予以约谈|(?:予以约谈，)?(?:次年再次述职|整改后再次接受测评))": _after_poor,
     rf"{_VOTE}结果和[评审]议情况向(?P<body>[^，]+)书面报告": _reported_to,
@@ -157,4 +159,7 @@ def own_sentences(text: SchemeText) -> tuple[dict[str, list[Finding]], set[Sente
                 sentences.add(sentence)
                 for key, value in (rules(match) if callable(rules) else rules).items():
                     findings[key].append(Finding(value, (sentence,)))
+                if match.groupdict().get("too_few"):  # it names the good grades
+                    poor = poor_beside(re.findall("“(.+?)”", match["grades"]), scale_of(text))
+                    findings["poor_grades"].append(Finding(poor, (sentence,)))
     return findings, sentences

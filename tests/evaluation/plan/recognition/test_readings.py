@@ -3,6 +3,7 @@
 import pytest
 
 from evaluation.plan.recognition import clean, recognise
+from evaluation.plan.recognition.approval import passed_by
 from evaluation.plan.recognition.schedule import limit_words
 from evaluation.plan.schemes.from_text import scheme_in
 from voting.count.rules import GradingRule, grade
@@ -83,6 +84,13 @@ READINGS = [
     (SCALE + "对基本称职及以下的代表进行谈话提醒。", {"after_poor": ["talk"], "poor_grades": "two_lowest"}),
     (SCALE + "不称职的，三个月内再次述职。", {"after_poor": ASKED}),
     (SCALE + "优秀和称职票合计低于70%的，次年再次述职。", {"poor_votes": ASKED, "poor_grades": ASKED}),
+    (SCALE + "称职票低于70%的，次年再次述职。", {"poor_votes": ASKED, "poor_grades": "two_lowest"}),
+    (SCALE + "称职和基本称职票未超过到会选民代表半数的，予以约谈。", {
+        "poor_votes": {"op": "<=", "share": "1/2", "base": "present"}, "poor_grades": "lowest"}),
+    (SCALE + "称职票不足有效票60%的约谈。", {"poor_votes": {"op": "<", "share": "3/5", "base": "valid"}}),
+    (SCALE + "称职率低于收回票数60%的约谈。", {"poor_grades": ASKED}),
+    (SCALE + "不称职票不足收回票数10%的谈话鼓励。", {"poor_votes": ASKED}),
+    (SCALE + "称职票不足有效票60%或弃权票超过30%的约谈。", {"poor_votes": ASKED}),
     (SCALE + "连续两年不称职的予以约谈。", {"after_poor": SILENT}),
     (SCALE + "不称职票超过收回票数1/3的约谈。", {"poor_votes": {"op": ">", "share": "1/3", "base": "returned"}}),
     ("测评分为称职、基本称职、不称职三个等次，不称职票超过收回票数1/3的，由主席团约谈。", {
@@ -418,3 +426,30 @@ def test_what_is_passed_on_before_the_meeting_is_not_the_feedback_of_results():
     )
     days = recognise(clean(words), 2026).schedule
     assert [f"{days[stage].last:%m-%d}" for stage in ("opinions", "feedback")] == ["05-29", "06-25"]
+
+
+@pytest.mark.parametrize(
+    ("follows", "offered"),
+    [
+        ("应当在六个月内重新述职", []),
+        ("由主任约谈，半年后再次述职", [["talk"]]),
+        ("应当重新述职", [["report_again"]]),
+        ("在次年三个月内重新述职", [["report_again"]]),
+    ],
+)
+def test_a_report_within_months_is_not_offered_as_next_years(follows, offered):
+    fact = recognise(clean(f"{SCALE}不称职的，{follows}。"), 2026).rules["after_poor"]
+    assert [option.value for option in fact.options] == offered
+
+
+def test_the_day_of_adoption_is_no_stage_and_a_timetable_names_the_report_upward():
+    text = clean(
+        "青禾镇代表述职方案\n经2026年3月9日镇人大主席团会议研究，制定本方案。\n一、时间安排\n"
+        "动员部署\t3月10日至3月20日\t印发方案\n总结归档\t10月底前\t向县人大常委会代表工委报告，材料归档"
+    )
+    found = recognise(text, 2026)
+    ends = {stage: f"{days.last:%m-%d}" for stage, days in found.schedule.items()}
+    assert ends == {"deployment": "03-20", "archive": "10-31", "reporting": "10-31"}
+    assert found.rules["report_to_name"].value == "县人大常委会代表工委"
+    assert f"{passed_by(text).decided_on}" == "2026-03-09"
+    assert passed_by("2026年4月1日镇人大主席团会议研究述职名单。") is None

@@ -146,6 +146,10 @@ def test_a_plan_stored_before_a_rule_existed_shows_its_default_and_can_amend_it(
         ({}, "不称职", 0, True), ({}, "基本称职", 20, False), ({"poor_grades": "two_lowest"}, "基本称职", 0, True),
         ({}, "", 14, False), ({}, "", 15, False), ({}, "", 16, True),
         ({"poor_votes": {"op": ">=", "share": "1/2", "base": "returned"}}, "", 15, True),
+        *(({"poor_votes": {"op": op, "share": "1/2", "base": base}}, "", against, poor) for op, base, against, poor in (
+            ("<=", "present", 12, False), ("<=", "present", 13, True), ("<", "present", 13, False),
+            ("<", "present", 14, True), ("<", "marks", 14, False),
+        )),
     ],
 )  # fmt: skip
 def test_the_grade_or_else_the_votes_make_a_result_poor(people, values, grade, against, poor):
@@ -184,3 +188,7 @@ def test_under_a_yearly_rule_last_years_deputies_are_proposed_again(people):
     plan = make_plan(people.town, coverage={"every_years": 1, "once_a_term": False, "share_a_year": ""})
     make_result(make_assessment(plan, people.deputy_mandate), grade="称职")
     assert people.deputy_mandate in proposed_mandates(copy_plan(plan=plan, year=2027, by=people.insider))
+
+
+def test_a_plan_says_that_written_reports_are_not_rated_before_anybody_writes_one(people):
+    assert "书面述职的代表不列入" in implementation_plan(make_plan(people.town, written_on_ballot=False)).delivery

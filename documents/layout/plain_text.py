@@ -12,6 +12,7 @@ _PAGE = "@official\n"
 _WORD_JOINER = "\u2060"  # invisible; a line that begins with it is no markup
 _LONGEST_TITLE = 60
 _LIST_MARK = re.compile(r"\W*(?:[\d一二三四五六七八九十]+|第.{1,3}[条章]|[A-Za-z])?\W*")  # Word puts a tab behind it
+_SIGNATURE = re.compile(r"\w{2,24}\n\d{4}年\d{1,2}月\d{1,2}日")
 _CELL_MARKUP = re.compile(r"¦|//|\{\{")
 _NARROWEST, _WIDEST = 6, 24  # a column's share of the width, in signs
 
@@ -21,6 +22,8 @@ def text_as_word(text: str) -> bytes:
     lines = list(_markup(UNPRINTABLE.sub("", line) for line in text.splitlines()))
     if lines and len(lines[0]) <= _LONGEST_TITLE and not re.search(r"[。；：]|^一、|^\[", lines[0]):
         lines[0] = f"# {lines[0]}\n"
+    if len(lines) > 1 and _SIGNATURE.fullmatch("\n".join(lines[-2:])):
+        lines[-2:] = ["", f"~ {lines[-2]}", f"~~ {lines[-1]}"]
     return build_word_file(_PAGE + "\n".join(lines))
 
 

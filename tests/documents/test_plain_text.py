@@ -24,3 +24,10 @@ def test_rows_with_tabs_are_a_table(before):
 def test_lists_indents_and_cells_that_look_like_markup_stay_lines(text):
     paper = docx.Document(BytesIO(text_as_word(f"实施方案\n{text}")))
     assert " ".join(line.text for line in paper.paragraphs).split() == ["实施方案", *text.split()]
+
+
+def test_the_issuer_and_the_day_at_the_end_are_a_signature():
+    text = "实施方案\n请遵照执行。\n青禾镇人大主席团\n2027年3月9日"
+    body, issuer, day = [line for line in docx.Document(BytesIO(text_as_word(text))).paragraphs if line.text][-3:]
+    assert [issuer.text, day.text] == text.splitlines()[-2:]
+    assert body.style.name not in {issuer.style.name, day.style.name}

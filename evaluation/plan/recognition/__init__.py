@@ -150,6 +150,8 @@ def _findings(scheme: SchemeText, listed: frozenset[int]) -> dict[str, list[Find
     for key, recogniser in RECOGNISERS.items():
         if key not in found.keys() & _BY_WEAK_SIGNS:
             found.setdefault(key, []).extend(recogniser(offered.get(key, rest)))
+    taken = {finding.sentences for finding in found["poor_votes"] if finding.value}
+    found["warnings"] = [finding for finding in found["warnings"] if finding.value or finding.sentences not in taken]
     if len(found["stages"]) > 1:
         found["stages"] = [afterwards.all_stages(found["stages"])]
     return found

@@ -7,13 +7,13 @@ from dataclasses import dataclass
 from evaluation.plan.recognition.findings import Finding
 from evaluation.plan.recognition.grading import grading
 from evaluation.plan.recognition.meeting import BASES, GRADE, after_scale, scale_of
-from evaluation.plan.recognition.quantities import SHARE, bounds
+from evaluation.plan.recognition.quantities import NOT_ABOVE, SHARE, bounds
 from evaluation.plan.recognition.text import SchemeText, Sentence
 from evaluation.plan.recognition.vocabulary import NOT
 
 _POOR = re.compile(
     r"不称职|不满意|不合格|基本(?:称职|满意|合格)"
-    r"|较差|“差”|[为得]差|末位|靠后|(?:满意|称职)[率度票]\w{0,8}(?:低|不|未)"
+    r"|较差|“差”|[为得]差|末位|靠后|(?:满意|称职)[率度票]\w{0,8}[低不未没少小]"
 )
 _TALK = r"约谈|谈话|诫勉"
 _AGAIN = r"(?:重新|再次|再行?|继续|二次)\w{0,8}述职"
@@ -85,14 +85,14 @@ def poor_beside(good: Collection[str], scale: Sequence[str]) -> str | None:
 def _left_over(condition: str, scale: Sequence[str]) -> list[str | None]:
     """Return each `poor_grades` that a condition on good votes can mean: 满意率 may or may not include 基本满意."""
     named = set(re.findall(GRADE, condition))
-    if len(named) == 1 and re.search("(?<!不)(?:满意|称职)[率度]", condition):
+    if len(named) == 1 and re.search("(?<![不本])(?:满意|称职)[率度]", condition):
         return ["lowest", "two_lowest"] if scale[2:] else ["lowest"]
     return [poor] if (poor := poor_beside(named, scale)) else []
 
 
 def falling_short(words: str) -> tuple[str, ...]:
     """Return the comparisons that 未超过, 低于 or 以下 can mean."""
-    if re.search("[未不]超?过", words):
+    if re.search(NOT_ABOVE, words):
         return ("<=",)
     return ("<", "<=") if "以下" in words else ("<",)
 
@@ -103,7 +103,7 @@ def poor_votes(text: SchemeText) -> Iterator[Finding]:
         return
     for consequence in (each for each in _consequences(text) if each.by_votes):
         (bound, *further), sentences = bounds(consequence.condition), (consequence.sentence,)
-        if bound.below and not _left_over(consequence.condition, scale_of(text)):
+        if bound.below != bool(_left_over(consequence.condition, scale_of(text))):  # only good votes can be too few
             yield Finding(None, sentences)
             continue
         named = [base for base, words in BASES if re.search(words, consequence.condition)]

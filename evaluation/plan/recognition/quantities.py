@@ -16,7 +16,10 @@ _SHARE = re.compile(
 )
 SHARE = re.sub(r"\?P<\w+>", "?:", _SHARE.pattern)
 _ABOVE = r"超过|高于|多于|大于|过(?=半)"
-_FROM = r"达到|达|不[得能应]?低于|不[得能应]?少于|至少|不小于"
+_NOT = r"(?:未能?|没[有能]?|不能?|无法)"
+NOT_ABOVE = rf"{_NOT}(?:超?过|[高多大]于|(?:达到|获得?|得到)过)|超不过"
+_UNDER = rf"{NOT_ABOVE}|{_NOT}(?:达到?|获得?|得到|满(?!意)|[够足])|[达得]?不到|[低少小]于"
+_FROM = r"达到|达|不[得能应]?[低少小]于|至少"
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +72,7 @@ def _share(found: re.Match[str]) -> Fraction:
 
 _GAP = r"[^，。；%\d]{0,20}?"  # what the share is a share of
 _BOUND = re.compile(
-    rf"(?P<under>不足|低于|少于|不到|未达到|未达|未超过|未过|不超过|不满(?!意))?(?P<above>{_ABOVE})?(?P<start>{_FROM})?"
+    rf"(?P<under>{_UNDER})?(?P<above>{_ABOVE})?(?P<start>{_FROM})?"
     rf"(?(under){_GAP}|(?(above){_GAP}|(?(start){_GAP}|)))"
     rf"(?P<share>{SHARE})(?:（[^）]*）)?(?P<after>及?以上|以下|以内)?"
 )

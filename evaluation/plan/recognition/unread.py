@@ -26,7 +26,7 @@ _LASTING = rf"(?:{NUMBER}|半)(?:个月|天|个工作日)|半年|[日周月][之
 _HINTS = {"meeting": r"(?:述职|评议|测评)大?会(?![前后])", "reporting": r"报送?\w{0,6}常委会|向\w{0,8}常委会"}
 _DAY = rf"{NUMBER}月(?:{NUMBER}日|底|[上中下]旬)"
 _TIME_LIMIT = re.compile(rf"{SO_LONG}[之以]?内|不得?超过{SO_LONG}")
-_TAKE_A_LIMIT = {"measures_days", "objection_days", "after_poor"}  # one each
+_TAKE_A_LIMIT = {"measures_days", "objection_days"}  # one each
 _ANY_YEAR = 2000
 _SHORTEST = 8  # signs; less is a name, a date or a salutation
 

@@ -155,6 +155,7 @@ def test_times_that_no_row_took_stand_under_the_dates(people, signed_in):
         ("代表应在15日内提出整改措施，整改期限一般不超过三个月。", True),
         ("会后7日内反馈，半年内向选民说明情况。", True),
         ("会后7日内反馈，半年内完成整改。", False),
+        ("不称职的，予以约谈，并在六个月内再次述职。", True),
         ("反馈后两个月内完成整改，半个月内向选民说明情况。", True),
         ("会后15日内反馈并提出整改措施，1个月内向选民说明情况。", True),
         ("会后15日内反馈并提出整改措施。", False),
@@ -453,3 +454,23 @@ def test_the_day_of_adoption_is_no_stage_and_a_timetable_names_the_report_upward
     assert found.rules["report_to_name"].value == "县人大常委会代表工委"
     assert f"{passed_by(text).decided_on}" == "2026-03-09"
     assert passed_by("2026年4月1日镇人大主席团会议研究述职名单。") is None
+
+
+@pytest.mark.parametrize(
+    ("words", "op"),
+    [
+        *(
+            (words, "<")
+            for words in ("达不到", "没有达到", "未能达到", "不能达到", "没达到", "不够", "未满", "小于", "未获得")
+        ),
+        *((words, "<=") for words in ("没有超过", "未能超过", "超不过", "不高于", "没过")),
+    ],
+)
+def test_a_share_that_is_missed_is_never_read_as_reached(words, op):
+    rules = recognise(clean(f"{SCALE}称职和基本称职票合计{words}到会人数三分之二的，由主席约谈。"), 2026).rules
+    assert (rules["poor_votes"].value, "warnings" in rules) == ({"op": op, "share": "2/3", "base": "present"}, False)
+
+
+def test_good_votes_in_unknown_words_are_not_taken_for_poor_ones():
+    rules = recognise(clean(f"{SCALE}称职和基本称职票难以达到到会人数三分之二的，由主席约谈。"), 2026).rules
+    assert (rules["poor_votes"].options, rules["warnings"].options) == ((), ())

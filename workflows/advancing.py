@@ -17,7 +17,8 @@ from evaluation.figures.returns.heard_below import settle_returned
 from evaluation.meeting.models import Meeting
 from evaluation.plan.actions.join_year import release_unheard, settle_heard
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.states import PlanState
+from evaluation.plan.queries import rules_of
+from evaluation.plan.states import Delivery, PlanState
 from evaluation.result.models import Objection
 from evaluation.roster.models import Congress, Membership
 from workflows.position import follow, start_anew
@@ -36,6 +37,7 @@ def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
             _follow_returns(by, target.pk, target.parent_id)
     for plan, subjects in _subjects(action, targets).items():
         if subjects:
+            subjects.update(_unrated(plan) if action.startswith("result.") else {})
             todos.refresh(Assessment, subjects)
         if plan in targets and _begins(plan):
             start_anew(plan)
@@ -47,6 +49,13 @@ def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
             _follow_all(plan.copied_from_id, by)
         if plan.part_of_id:
             _follow_year(plan, by, targets[0])
+
+
+def _unrated(plan: Plan) -> Rounds:
+    """Return those whose deadlines follow another deputy's result: see `result_beside`."""
+    if rules_of(plan).written_on_ballot:
+        return {}
+    return dict(plan.assessments.filter(delivery=Delivery.WRITTEN).values_list("pk", "group"))
 
 
 def _begins(plan: Plan) -> bool:

@@ -307,6 +307,7 @@ def _counts(seen: Q, late: Q, escalated: Q, rated: Q) -> QuerySet[Assessment, An
         "notified": Count("result__notified_at"),
         "escalated": Count("pk", filter=escalated),
         "listed": Count("pk", filter=Exists(items)),
+        "listed_anew": Count("pk", filter=Exists(items.filter(came_from=None))),
         "planned": Count("pk", filter=Exists(items.exclude(measure=""))),
         "reported_upward": Count("plan__upward_report"),
     }

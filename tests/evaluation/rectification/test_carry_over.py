@@ -4,6 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 import time_machine
+from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.appraisal.presenters.term_years import years_of
@@ -30,7 +31,7 @@ from evaluation.rectification.states import ItemState
 from tests.evaluation.rectification.test_rectification_actions import handed_in, planned
 from tests.evaluation.rectification.test_true_words import text_of
 from tests.factories import make_assessment, make_plan
-from tests.people import People
+from tests.people import People, sign_in
 from workflows.deployment import deploy_some
 from workflows.overview.stage_days import done_on
 from workflows.overview.year import Year
@@ -134,6 +135,9 @@ def test_a_carried_item_gets_no_notice_before_the_year_lists_its_own(item, peopl
     following = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)
     carry_over_items(assessments=[following], by=people.insider)
     assert "rectify_notice" not in [offer.kind for offer in rectification(following)]
+    write_steps(following.plan)
+    year = sign_in(people.insider).get(reverse("year_of", args=[following.plan.code])).text
+    assert ("/ledger/" in year, "/rectify_notice/" in year) == (True, False)
     with time_machine.travel(timezone.now() + timedelta(9)):
         add_item(assessment=following, problem="路灯不亮", by=people.insider)
         notice = rectify_notice(following)

@@ -13,10 +13,13 @@ from evaluation.archive.actions import file_papers
 from evaluation.archive.catalogue import find
 from evaluation.archive.readers import may_read
 from evaluation.archive.unfinished import without_letter
+from evaluation.core.models import Todo
+from evaluation.core.todos import refresh
 from evaluation.plan.models import Assessment, ScheduleEntry
 from evaluation.plan.selection.proposal import heard_in_rounds
 from evaluation.points.ledger.reports import reports_owed
 from evaluation.rectification.queries import measures_due_on
+from evaluation.rectification.todos import DECIDE
 from evaluation.result.models import Result
 from evaluation.roster.models import Mandate
 from tests.evaluation.result.sheets import days_ago
@@ -91,6 +94,7 @@ def test_the_letter_has_the_day_and_the_deadline_of_the_others(about, people, ru
     if "announce" in rules:
         Result.objects.update(state="announced", notified_at=timezone.now() - timedelta(days=5))
     ScheduleEntry.objects.filter(stage="rectification").update(due_on=days_ago(-90))
+    refresh(Assessment, [about.pk])
     address = reverse("telling_sheet", args=[about.plan.code])
     assert about.subject.name in clerk.get(address).text
     assert Tab(clerk, address, f"row{other.pk}-text").enter("day", str(day)).press().status == 302
@@ -98,6 +102,8 @@ def test_the_letter_has_the_day_and_the_deadline_of_the_others(about, people, ru
     about, other = (Assessment.objects.get(pk=each.pk) for each in (about, other))
     due = measures_due_on(other)
     assert measures_due_on(about) == due < days_ago(-30)
+    asked = Todo.objects.filter(subject_type="plan.assessment", subject_id=about.pk, kind=DECIDE.name)
+    assert asked.get().due_on == due
     assert about not in without_letter(about.plan)
     file_papers(plan=about.plan, by=people.insider, pdf=False)
     assert about.papers.get(kind="feedback_letter").written_on == day

@@ -13,6 +13,15 @@ def poor_grades(rules: Rules) -> tuple[str, ...]:
     return grades[1:][-2 if rules.poor_grades == "two_lowest" else -1 :]
 
 
+def good_grades(rules: Rules) -> list[str]:
+    return [grade for grade in rules.scale if grade not in poor_grades(rules)]
+
+
+def base_for_poor(rules: Rules, counted: QuestionCount, due: int, present: int) -> int:
+    """Return the number of which `poor_votes` names a share. The votes stand in for people who were not counted."""
+    return bases_of(counted, due=due or counted.total, present=present or counted.total)[rules.poor_votes.base]
+
+
 def is_poor(
     rules: Rules,
     grade: str,
@@ -37,8 +46,7 @@ def is_poor(
     if rules.ballot.kind in ("score", "choose"):
         return False
     counted = QuestionCount(tuple(counts.values()), abstained, invalid)
-    bases = bases_of(counted, due=due or counted.total, present=present or counted.total)
-    against, base = sum(counts.get(name, 0) for name in poor), bases[rules.poor_votes.base]
+    against, base = sum(counts.get(name, 0) for name in poor), base_for_poor(rules, counted, due, present)
     if isinstance(rules.poor_votes, PassMark):
-        return base > 0 and not rules.poor_votes.met(sum(counts.values()) - against, base)
+        return bool(counts and base) and not rules.poor_votes.met(sum(counts.values()) - against, base)
     return rules.poor_votes.met(against, base)

@@ -7,7 +7,7 @@ from documents.facts.parties import is_working_committee
 from documents.facts.words import Words, words_of
 from documents.speaking import in_chinese
 from documents.vocabulary import DEPUTY
-from evaluation.plan.ballots.poor_results import poor_grades
+from evaluation.plan.ballots.poor_results import good_grades, poor_grades
 from evaluation.plan.ballots.share_words import share_words, threshold_words
 from evaluation.plan.kinds import PassMark
 from evaluation.plan.parameters import Rules
@@ -86,8 +86,7 @@ def after_poor(rules: Rules, words: Words = USUAL) -> str:
         return f"{last}{words.vote}等次为{'或'.join(f'“{grade}”' for grade in poor_grades(rules))}{follows}"
     with in_chinese():
         if isinstance(rules.poor_votes, PassMark):
-            good = [grade for grade in rules.scale if grade not in poor_grades(rules)]
-            return f"{last}{votes_for(good)}未{threshold_words(rules.poor_votes)}{follows}"
+            return f"{last}{votes_for(good_grades(rules))}未{threshold_words(rules.poor_votes)}{follows}"
         return f"{last}{votes_for(poor_grades(rules))}{threshold_words(rules.poor_votes)}{follows}"
 
 

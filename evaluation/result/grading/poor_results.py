@@ -3,14 +3,19 @@
 from collections.abc import Iterable
 
 from django.db.models import Q, prefetch_related_objects
+from django.utils.translation import gettext as _
 
-from evaluation.plan.ballots.poor_results import is_poor, poor_grades
+from evaluation.plan.ballots.poor_results import base_for_poor, good_grades, is_poor, poor_grades
+from evaluation.plan.ballots.share_words import threshold_words
+from evaluation.plan.kinds import PassMark
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import Rules
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.wording import votes_for
 from evaluation.result.models import Result
 from evaluation.result.states import ResultState
+from voting.count.rules import QuestionCount
 
 
 def is_poor_result(result: Result, rules: Rules) -> bool:
@@ -19,6 +24,25 @@ def is_poor_result(result: Result, rules: Rules) -> bool:
         rules, result.grade, counts, abstained=result.abstained, invalid=result.invalid_rows, due=result.due,
         present=result.present, last=result.is_last,
     )  # fmt: skip
+
+
+def missed_pass_mark(result: Result, rules: Rules) -> str:
+    """Return the sentence that says by what figures the good votes were too few; empty if they did not decide so."""
+    if (
+        not isinstance(rules.poor_votes, PassMark)
+        or result.grade
+        or result.is_last
+        or not is_poor_result(result, rules)
+    ):
+        return ""
+    counts, good = {row.grade: row.count for row in result.grades.all()}, good_grades(rules)
+    counted = QuestionCount(tuple(counts.values()), result.abstained, result.invalid_rows)
+    return _("%(count)d %(votes)s are not %(needed)s (%(base)d).") % {
+        "count": sum(counts.get(grade, 0) for grade in good),
+        "votes": votes_for(good),
+        "needed": threshold_words(rules.poor_votes),
+        "base": base_for_poor(rules, counted, result.due, result.present),
+    }
 
 
 def perhaps_poor(plans: Iterable[Plan]) -> Q:

@@ -67,7 +67,7 @@ from evaluation.result.grading.from_count import (
     unrated_time_to_plan_from,
 )
 from evaluation.result.grading.joint import own_figures
-from evaluation.result.grading.poor_results import is_poor_result
+from evaluation.result.grading.poor_results import is_poor_result, missed_pass_mark
 from evaluation.result.letters import FACTS_TO_KEEP, Letter, Told, asks_for_plan, awaits_first_letter, letters_of
 from evaluation.result.models import Objection, Result
 from evaluation.result.papers.handed_over import facts_to_keep, with_kept_facts
@@ -351,6 +351,8 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
     own = BoxCount(result.issued, result.returned, result.valid, result.invalid, counting)
     corrections, is_poor = corrections_for(result), is_poor_result(result, rules)
     votes = ((cell.grade, cell.count) for cell in result.grades.all())
+    with in_chinese():
+        missed = missed_pass_mark(result, rules)
     may_object = objection_due or (notified is None and rules.objections)
     stage_ends = due_on(assessment.plan, Stage.RECTIFICATION)
     is_due_by_its_day = counts_from_letter(rules) or (number > 1 and bool(rules.measures_days))
@@ -372,7 +374,7 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
         votes=() if result.standing_json else (*votes, ("弃权", result.abstained), ("无效", result.invalid_rows)),
         corrections=correction_words(result.tally, corrections) if result.tally else "",
         grade=result.grade,
-        warning=result.warnings + (consequences(shared, rules.after_poor) if is_poor else ""),
+        warning=missed + result.warnings + (consequences(shared, rules.after_poor) if is_poor else ""),
         is_poor=is_poor,
         comments=result.feedback_text,
         **_not_given(entries),

@@ -22,7 +22,7 @@ from evaluation.plan.relations import oneself, stands_to
 from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
 from evaluation.result.follow_up.presenters import FollowUp, follow_up_of
-from evaluation.result.grading.poor_results import is_poor_result
+from evaluation.result.grading.poor_results import is_poor_result, missed_pass_mark
 from evaluation.result.letters import letters_of
 from evaluation.result.models import TO_BE_READ, Handover, Objection, RemarkState, Result, VoterRemark
 from evaluation.result.presenters.remarks import RemarkRow, remark_rows
@@ -114,6 +114,10 @@ class ResultPage:
     @property
     def is_poor(self) -> bool:
         return is_poor_result(self.result, self.rules)
+
+    @cached_property
+    def warnings(self) -> str:
+        return missed_pass_mark(self.result, self.rules) + self.result.warnings
 
     @cached_property
     def follow_up(self) -> FollowUp:

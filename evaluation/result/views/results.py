@@ -20,6 +20,7 @@ from evaluation.meeting.views.common import Page
 from evaluation.meeting.views.common import meeting_of as meeting_for
 from evaluation.meeting.views.sheet import SHEET, pressed_there
 from evaluation.result import actions
+from evaluation.result.grading.poor_results import missed_pass_mark
 from evaluation.result.models import Result
 from evaluation.result.presenters.result import Row, base_of, chart_of, rule_of, totals_of
 from evaluation.result.presenters.tally import note_for
@@ -45,12 +46,14 @@ def list_results(request: MemberRequest) -> HttpResponse:
 def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
     found = list(seen_at(request.membership, meeting))
     poll, tally = poll_of(meeting), tally_of(meeting)
-    waits = tally.notified_on is None and rules_of(meeting).announce == IN_PUBLIC if tally else _is_certified(poll)
+    rows, rules = list(map(Row, found)), rules_of(meeting)
+    waits = tally.notified_on is None and rules.announce == IN_PUBLIC if tally else _is_certified(poll)
     return {
         **(_tally_facts(request.membership, meeting, found) if tally else {}),
         "meeting": meeting,
         "count": tally.pk if tally else meeting.poll_code,
-        "rows": list(map(Row, found)),
+        "rows": rows,
+        "warnings": [(row.name, missed_pass_mark(row.result, rules) + row.result.warnings) for row in rows],
         "table": sheet_table(meeting, found),
         "chart": chart_of(found),
         "first": found[0] if found else None,
@@ -58,7 +61,7 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
         "rule": rule_of(found[0]) if found else "",
         "totals": totals_of(found[0]) if found else [],
         "leads": waits and allowed(request.membership, ANNOUNCE, meeting),
-        "on_the_spot": rules_of(meeting).announce == "on_the_spot",
+        "on_the_spot": rules.announce == "on_the_spot",
     }
 
 

@@ -24,7 +24,7 @@ from evaluation.plan.models import Plan
 from evaluation.report.models import DutyReport
 from evaluation.result.actions import acknowledge_result, announce_results, raise_objection
 from evaluation.result.models import Result
-from evaluation.result.papers.results import result_sheet, tally_sheet
+from evaluation.result.papers.results import feedback_letter, result_sheet, tally_sheet
 from evaluation.result.queries import last_day_to_object, meeting_of, results_of
 from evaluation.result.tally.actions import correct_tally, record_held_meeting, record_tally, sheet_of
 from evaluation.result.tally.errors import AlreadyRecorded, CannotLeaveOut, RatedElsewhere, SheetRefused, VoteWasOpened
@@ -339,3 +339,15 @@ def test_a_deputys_report_and_rectification_link_to_their_own_result_once_it_is_
     announce_results(meeting=tally.meeting, by=people.insider)
     assert linked() == [[own]] * 3
     assert deputy.get(own).status_code == 200
+
+
+def test_pages_and_letter_say_by_what_figures_a_pass_mark_was_missed(people, signed_in):
+    mark = {"op": "<", "share": "1/2", "base": "returned"}
+    plan = make_plan(people.town, scale=["满意", "不满意"], grading=None, warnings=[], poor_votes=mark)
+    short, enough = (make_assessment(plan, mandate) for mandate in (people.deputy_mandate, people.other_mandate))
+    clerk, why = signed_in(people.insider), "“满意”票14票，未达到收回票数半数（基数为30）。"
+    clerk.post(HELD, typed({short: (14, 15), enough: (15, 14)}))
+    page = clerk.get(reverse("results", args=[Meeting.objects.get().code])).text
+    assert (why in page, page.count("未达到")) == (True, 1)
+    assert why in clerk.get(reverse("result", args=[short.code])).text
+    assert [feedback_letter(Result.objects.get(assessment=about)).warning for about in (short, enough)] == [why, ""]

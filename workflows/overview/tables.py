@@ -16,7 +16,7 @@ from evaluation.core.wording import labelled
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.ballots.poor_results import poor_grades
 from evaluation.plan.presenters.subject_column import SubjectColumn
-from evaluation.plan.states import Participation
+from evaluation.plan.states import Delivery, Participation
 from evaluation.plan.subjects import subject_columns, subject_search
 from evaluation.rectification.problems.account import accounts_of
 from evaluation.report.states import ReportState
@@ -137,8 +137,9 @@ class YearTable(Table):
         self.year, self.title = year, year.plan.title
 
     def complete(self, rows: Sequence[Any]) -> None:
-        """Problems are counted for deputies who have an item or a result: until then opinions are still coming in."""
-        begun = [row for row in rows if row.items_all or getattr(row, "result", None)]
+        """Problems are counted for deputies who have an item or have reported: until then opinions still come in."""
+        unrated = {Delivery.WRITTEN} if not self.year.rules.written_on_ballot and self.year.counts["graded"] else ()
+        begun = [row for row in rows if row.items_all or getattr(row, "result", None) or row.delivery in unrated]
         accounts = accounts_of(begun) if begun and "items" not in self.year.stages_left_out else {}
         graded = [row.pk for row in rows if getattr(row, "result", None)]
         readable = results_visible_to(self.year.reader).filter(assessment__in=graded) if graded else None

@@ -19,7 +19,7 @@ from evaluation.plan.models import Assessment, ScheduleEntry
 from evaluation.plan.selection.proposal import heard_in_rounds
 from evaluation.points.ledger.reports import reports_owed
 from evaluation.rectification.queries import measures_due_on
-from evaluation.rectification.todos import DECIDE
+from evaluation.rectification.todos import DECIDE, PLAN
 from evaluation.result.models import Result
 from evaluation.roster.models import Mandate
 from tests.evaluation.result.sheets import days_ago
@@ -102,8 +102,9 @@ def test_the_letter_has_the_day_and_the_deadline_of_the_others(about, people, ru
     about, other = (Assessment.objects.get(pk=each.pk) for each in (about, other))
     due = measures_due_on(other)
     assert measures_due_on(about) == due < days_ago(-30)
-    asked = Todo.objects.filter(subject_type="plan.assessment", subject_id=about.pk, kind=DECIDE.name)
-    assert asked.get().due_on == due
+    asked = Todo.objects.filter(subject_type="plan.assessment", subject_id=about.pk)
+    assert [asked.get(kind=kind.name).due_on for kind in (DECIDE, PLAN)] == [due, due]
+    assert clerk.get(reverse("year_of", args=[about.plan.code])).text.count(">0/1<") == 2
     assert about not in without_letter(about.plan)
     file_papers(plan=about.plan, by=people.insider, pdf=False)
     assert about.papers.get(kind="feedback_letter").written_on == day

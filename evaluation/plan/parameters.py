@@ -301,6 +301,7 @@ class Rules:
         Kind.ONE_OF,
         Section.AFTER,
         _("Grades that count as a poor result"),
+        _("If a rate of satisfaction includes the second lowest grade, choose the lowest only."),
         choices={"lowest": _("The lowest grade"), "two_lowest": _("The two lowest grades")},
         default="lowest",
         frozen=True,
@@ -423,6 +424,14 @@ class Rules:
         _("Days allowed to object to a result"),
         _("Counted from when the deputy is notified. No response counts as acknowledgement. 0 means no deadline."),
         default=5,
+    )
+    feedback_days: int = rule(
+        Kind.NUMBER,
+        Section.AFTER,
+        _("Days after the meeting to give feedback"),
+        _("Counted from the day on which the meeting was held. 0 means until the stage ends."),
+        default=0,
+        optional=True,
     )
     measures_days: int = rule(
         Kind.NUMBER,

@@ -16,6 +16,7 @@ from evaluation.core.models import Todo
 from evaluation.core.recording import recording
 from evaluation.opinion.actions import reword_opinion
 from evaluation.plan.models import Plan
+from evaluation.plan.papers.scheme import implementation_plan
 from evaluation.rectification import actions
 from evaluation.rectification.models import Decision, Item
 from evaluation.rectification.papers.items import rectify_ledger, rectify_notice, rectify_plan, rectify_report
@@ -29,7 +30,7 @@ from evaluation.result.raised.settling import Settlement, settle
 from evaluation.result.telling.actions import hand_over_letter
 from tests.evaluation.rectification.five import ROAD, raise_five
 from tests.evaluation.result.raised.three_ways import opinion
-from tests.evaluation.result.raised.town import OTHER, TANG, Town
+from tests.evaluation.result.raised.town import MET, OTHER, TANG, Town
 from tests.evaluation.result.sheets import days_ago
 from tests.golden.reading_back import lines_of
 from tests.tabs import Tab
@@ -348,3 +349,14 @@ def test_a_listed_problem_that_turns_out_to_be_praise_is_pointed_out(town, sourc
     page = saved.client.get(address).text
     assert (f'<a href="{address}">打开该整改事项，在“录入有误？”中' in said, "录入有误？" in page) == (True, True)
     assert any(reverse(way, args=[item.code]) in page for way in ("unlist_item", "delete_item"))
+
+
+@pytest.mark.parametrize("days", [0, 7])
+def test_the_days_for_feedback_count_from_the_real_meeting(people, signed_in, days):
+    town = Town(people, signed_in, feedback_days=days, hands_over_letters=True)
+    planned = {"starts_on": days_ago(0), "due_on": days_ago(-30)}
+    town.plan.schedule.update_or_create(stage="feedback", defaults=planned)
+    town.meets().sheet((TANG, "路不平", "问题", "会上")).press()
+    due = last_day_as_told(days_ago(MET - days), days_ago(MET)) if days else planned["due_on"]
+    assert {todo.due_on for todo in Todo.objects.filter(kind="outcome.hand_over")} == {due}
+    assert any("会后7日内反馈" in row.work for row in implementation_plan(town.plan).schedule) == bool(days)

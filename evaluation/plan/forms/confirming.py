@@ -150,7 +150,10 @@ class ConfirmForm(DetailsForm, WithoutBasis):
             )
         for key, fact in self.questions.items():
             self.fields[f"ask__{key}"] = forms.ChoiceField(
-                label=str(PARAMETERS[key].label), choices=self._answers(key, fact), widget=forms.RadioSelect
+                label=str(PARAMETERS[key].label),
+                choices=self._answers(key, fact),
+                widget=forms.RadioSelect,
+                help_text=str(PARAMETERS[key].help) if key == "poor_grades" else "",  # the others' is about typing
             )
 
     def _answered_before(self, plan: Plan) -> set[str]:

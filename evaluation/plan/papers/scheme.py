@@ -136,6 +136,8 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
 def _dated_row(plan: Plan, stage: Stage, dates: Mapping[str, Days], shared: Round) -> ScheduleRow:
     row = schedule_row(stage, _period(stage, *dates[stage], year=plan.year), shared)
     limit = _limit_for_rectifying(plan, dates) if stage == Stage.RECTIFICATION else ""
+    if stage == Stage.FEEDBACK and (days := rules_of(plan).feedback_days):
+        limit = f"会后{days}日内反馈完毕"
     return replace(row, work=f"{row.work.removesuffix('。')}，{limit}。") if limit else row
 
 

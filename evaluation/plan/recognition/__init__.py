@@ -72,6 +72,7 @@ RECOGNISERS: Mapping[str, Recogniser] = {
     "objections": afterwards.objections,
     "sign_off": afterwards.sign_off,
     "objection_days": afterwards.objection_days,
+    "feedback_days": afterwards.feedback_days,
     "measures_days": afterwards.measures_days,
     "measures_from_meeting": afterwards.measures_from_meeting,
 }

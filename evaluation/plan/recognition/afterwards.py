@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from evaluation.plan.recognition.dates import AFTER_MEETING, DAYS
+from evaluation.plan.recognition.dates import AFTER_MEETING, DAYS, from_meeting
 from evaluation.plan.recognition.findings import Finding, Recogniser
 from evaluation.plan.recognition.quantities import NUMBER, number
 from evaluation.plan.recognition.text import SchemeText
@@ -20,6 +20,11 @@ TELLING = (
     r"(?:转?交|送交|送达|转达)给?(?:述职)?代表(?![工小团联大]))"
 )
 TO_VOTERS = r"整改[^，。；]{0,14}(?:反馈|告知)[^，。；]*"  # of the deputies: not the feedback that they are given
+_AFTER_SO_MANY_DAYS = re.compile(
+    rf"{AFTER_MEETING}的?(?:{NUMBER})[日天周][之以]?内(?P<what>(?:(?![日天周月底][之以]?[内前])[^。；])*)"
+    r"(?=[，。；]|并|$)"
+)
+_ANSWERS_FEEDBACK = r"(?:根据|针对|对照|收到|接到)[^，]{0,8}反馈|(?:反馈|告知)给?(?:选民|群众)(?!的?意见)"
 _STAGES = {
     # whoever merely listens to opinions, without a way to reach people, collects none
     "opinions": rf"(?!听取){COLLECTING}|(?:走访|入户|座谈|接待|听取(?=\w{{0,4}}(?:选民|群众)))[^。；]*意见",
@@ -115,3 +120,12 @@ def measures_from_meeting(text: SchemeText) -> Iterator[Finding]:
     """会后15日内提出整改措施."""
     for found in _days(PLANS_MEASURES, f"{AFTER_MEETING}的?")(text):
         yield Finding(True, found.sentences)  # noqa: FBT003 - the rule's value
+
+
+def feedback_days(text: SchemeText) -> Iterator[Finding]:
+    """会后7日内反馈. Working days and months are no number of days: they only date the stage."""
+    for sentence in text.sentences:
+        for found in _AFTER_SO_MANY_DAYS.finditer(re.sub(TO_VOTERS, "整改", sentence.text)):
+            tells = re.search(TELLING, found["what"]) and not re.search(_ANSWERS_FEEDBACK, found["what"])
+            if tells and (limit := from_meeting(found[0])):
+                yield Finding(limit.days, (sentence,))

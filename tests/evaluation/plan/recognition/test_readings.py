@@ -91,6 +91,13 @@ READINGS = [
     (SCALE + "称职率低于收回票数60%的约谈。", {"poor_grades": ASKED}),
     (SCALE + "不称职票不足收回票数10%的谈话鼓励。", {"poor_votes": ASKED}),
     (SCALE + "称职票不足有效票60%或弃权票超过30%的约谈。", {"poor_votes": ASKED}),
+    ("主席团在会后7日内将评议意见书面反馈代表本人。", {"feedback_days": 7}),
+    ("会后一周内，整理评议意见，向代表反馈，3个月内完成整改。", {"feedback_days": 7}),
+    ("会后3日内整理意见，会后10日内反馈。", {"feedback_days": 10}),
+    ("会后3日内整理意见，7月5日前反馈。", {"feedback_days": SILENT}),
+    ("会后5个工作日内反馈。", {"feedback_days": SILENT}),
+    ("会后15日内，代表针对反馈意见提出整改措施。", {"feedback_days": SILENT}),
+    ("会后60日内将整改情况反馈选民。", {"feedback_days": SILENT}),
     (SCALE + "连续两年不称职的予以约谈。", {"after_poor": SILENT}),
     (SCALE + "不称职票超过收回票数1/3的约谈。", {"poor_votes": {"op": ">", "share": "1/3", "base": "returned"}}),
     ("测评分为称职、基本称职、不称职三个等次，不称职票超过收回票数1/3的，由主席团约谈。", {

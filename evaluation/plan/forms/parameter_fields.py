@@ -19,6 +19,7 @@ from evaluation.plan.parameters import PARAMETERS
 Fields = list[tuple[str, forms.Field]]
 
 MOST_DAYS, LONGEST_AWAY = 5, 60
+_LARGEST = 100_000  # enough for words and voters; so many days from now are still a date
 
 
 def _in_figures(text: str) -> str:
@@ -125,7 +126,7 @@ def _share(_parameter: Parameter, facts: dict[str, Any]) -> forms.Field:
 
 
 _SINGLE: dict[Kind, Callable[[Parameter, dict[str, Any]], forms.Field]] = {
-    Kind.NUMBER: lambda _parameter, facts: NumberField(min_value=0, **facts),
+    Kind.NUMBER: lambda _parameter, facts: NumberField(min_value=0, max_value=_LARGEST, **facts),
     Kind.SHARE: _share,
     Kind.SWITCH: lambda _parameter, facts: forms.BooleanField(required=False, **facts),
     Kind.ONE_OF: lambda parameter, facts: forms.ChoiceField(choices=list(parameter.choices.items()), **facts),

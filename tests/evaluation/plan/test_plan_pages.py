@@ -4,10 +4,12 @@ from collections.abc import Callable
 from datetime import date, timedelta
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.test import Client
 from django.utils import timezone
 
 from evaluation.plan.actions import choose_deputies, create_plan, record_approval
+from evaluation.plan.forms.parameter_fields import fields_for
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.presenters.plan import PlanPage
 from evaluation.plan.queries import due_on, rules_of
@@ -292,3 +294,11 @@ def test_the_days_stand_in_the_browsers_own_fields(draft: Plan, people: People, 
     days = signed_in(people.insider).get(f"/plans/{draft.code}/schedule/").context["dates"].days
     page = signed_in(people.insider).get(f"/plans/{draft.code}/schedule/").content.decode()
     assert f'value="{days[Stage.MEETING][1].isoformat()}"' in page
+
+
+@pytest.mark.parametrize("rule", ["feedback_days", "measures_days", "objection_days"])
+def test_a_date_typed_as_a_number_of_days_is_refused(rule):
+    ((_name, field),) = fields_for(rule, 0)
+    assert field.clean("15") == 15
+    with pytest.raises(ValidationError):
+        field.clean("20270625")

@@ -93,7 +93,7 @@ class _UnratedRow(SheetRow):
         self.show(**dict.fromkeys(self.fields, ""))
         self.show(about=format_html('<a href="{}">{}</a>', letter, self.item.subject.name))
         self.below = gettext(
-            "Written report, not rated. Hand this letter over with the first ones: it takes their day."
+            "Written report, not rated. Hand this letter over with the first of its meeting: it takes their day."
         )
 
 

@@ -105,6 +105,8 @@ def test_the_letter_has_the_day_and_the_deadline_of_the_others(about, people, ru
     asked = Todo.objects.filter(subject_type="plan.assessment", subject_id=about.pk)
     assert [asked.get(kind=kind.name).due_on for kind in (DECIDE, PLAN)] == [due, due]
     assert clerk.get(reverse("year_of", args=[about.plan.code])).text.count(">0/1<") == 2
+    own_list = sign_in(people.deputy).get(f"/rectification/about/{about.code}/").text
+    assert ("路灯坏了" in own_list, "无需办理" in own_list) == (True, False)
     assert about not in without_letter(about.plan)
     file_papers(plan=about.plan, by=people.insider, pdf=False)
     assert about.papers.get(kind="feedback_letter").written_on == day

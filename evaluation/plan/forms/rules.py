@@ -86,6 +86,9 @@ class RulesForm(VersionForm):
         self.tries = tries  # nothing is saved in any case
         if data is not None and "grading" in self.keys:
             data = self._with_rows(data.copy())
+        if data is not None and "feedback_days" in self.keys and "feedback_days" not in data:
+            data, kept = data.copy(), parameters["feedback_days"]  # a program written against 0.5.0 sends none
+            data.update({"feedback_days": str(kept["value"]), "feedback_days__basis": kept.get("basis", "")})
         super().__init__(data, **kwargs)
         for key in self.keys:
             self.fields.update(self._fields(key))

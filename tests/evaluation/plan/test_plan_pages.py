@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from evaluation.plan.actions import choose_deputies, create_plan, record_approval
 from evaluation.plan.forms.parameter_fields import fields_for
+from evaluation.plan.forms.rules import RulesForm
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.presenters.plan import PlanPage
 from evaluation.plan.queries import due_on, rules_of
@@ -302,3 +303,10 @@ def test_a_date_typed_as_a_number_of_days_is_refused(rule):
     assert field.clean("15") == 15
     with pytest.raises(ValidationError):
         field.clean("20270625")
+
+
+def test_rules_that_are_sent_without_the_days_for_feedback_keep_them():
+    stored = {"feedback_days": {"value": 7, "source": "scheme", "basis": "方案三"}}
+    form = RulesForm({"lock_version": "0"}, parameters=stored, keys=("feedback_days",))
+    assert form.is_valid(), form.errors
+    assert form.changes()["parameters"] == {}

@@ -111,6 +111,7 @@ class YearTable(Table):
         "code",
         "participation",
         "participation_reason",
+        "delivery",
         "group__name",
         "report__state",
         "report__due_on",

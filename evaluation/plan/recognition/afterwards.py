@@ -21,7 +21,7 @@ TELLING = (
 )
 TO_VOTERS = r"整改[^，。；]{0,14}(?:反馈|告知)[^，。；]*"  # of the deputies: not the feedback that they are given
 _AFTER_SO_MANY_DAYS = re.compile(
-    rf"{AFTER_MEETING}的?(?:{NUMBER})[日天周][之以]?内(?P<what>(?:(?![日天周月底][之以]?[内前])[^。；])*)"
+    rf"{AFTER_MEETING}的?(?:{NUMBER}[日天周]|半个?月)[之以]?内，?(?P<what>(?:(?![日天周月底][之以]?[内前])[^。；])*)"
     r"(?=[，。；]|并|$)"
 )
 _ANSWERS_FEEDBACK = r"(?:根据|针对|对照|收到|接到)[^，]{0,8}反馈|(?:反馈|告知)给?(?:选民|群众)(?!的?意见)"
@@ -123,9 +123,12 @@ def measures_from_meeting(text: SchemeText) -> Iterator[Finding]:
 
 
 def feedback_days(text: SchemeText) -> Iterator[Finding]:
-    """会后7日内反馈. Working days and months are no number of days: they only date the stage."""
+    """会后7日内反馈. Working days and months are no number of days: they only date the stage.
+
+    A limit may not reach beyond its clause.
+    """
     for sentence in text.sentences:
         for found in _AFTER_SO_MANY_DAYS.finditer(re.sub(TO_VOTERS, "整改", sentence.text)):
-            tells = re.search(TELLING, found["what"]) and not re.search(_ANSWERS_FEEDBACK, found["what"])
-            if tells and (limit := from_meeting(found[0])):
-                yield Finding(limit.days, (sentence,))
+            tells = re.search(_STAGES["feedback"], found["what"])
+            if tells and not re.search(_ANSWERS_FEEDBACK, found["what"]) and (limit := from_meeting(found[0])):
+                yield Finding(limit.days, (sentence,), sure="，" not in found["what"][: tells.start()])

@@ -7,13 +7,13 @@ from dataclasses import dataclass
 from evaluation.plan.recognition.findings import Finding
 from evaluation.plan.recognition.grading import grading
 from evaluation.plan.recognition.meeting import BASES, GRADE, after_scale, scale_of
-from evaluation.plan.recognition.quantities import NOT_ABOVE, SHARE, bounds
+from evaluation.plan.recognition.quantities import NOT_ABOVE, SHARE, bounds, exact_share_counts
 from evaluation.plan.recognition.text import SchemeText, Sentence
 from evaluation.plan.recognition.vocabulary import NOT
 
 _POOR = re.compile(
     r"不称职|不满意|不合格|基本(?:称职|满意|合格)"
-    r"|较差|“差”|[为得]差|末位|靠后|(?:满意|称职)[率度票]\w{0,8}[低不未没少小]"
+    r"|较差|“差”|[为得]差|末位|靠后|(?:满意|称职)[率度票](?:\w{0,8}[低不未没少小]|[^，]*以下)"
 )
 _TALK = r"约谈|谈话|诫勉"
 _AGAIN = r"(?:重新|再次|再行?|继续|二次)\w{0,8}述职"
@@ -92,6 +92,8 @@ def _left_over(condition: str, scale: Sequence[str]) -> list[str | None]:
 
 def falling_short(words: str) -> tuple[str, ...]:
     """Return the comparisons that 未超过, 低于 or 以下 can mean."""
+    if (counts := exact_share_counts(words)) is not None:
+        return ("<=" if counts else "<",)
     if re.search(NOT_ABOVE, words):
         return ("<=",)
     return ("<", "<=") if "以下" in words else ("<",)

@@ -37,14 +37,16 @@ _QUARTER = re.compile(
 )
 DAYS = {"日": 1, "天": 1, "个工作日": 1, "周": 7, "星期": 7, "个月": 30, "月": 30}  # in a unit of time, about
 _LONGEST = 1800  # days; a limit beyond a term of five years is a slip
-AFTER_MEETING = r"(?:会议?(?:结束|召开)?|(?:述职|评议|测评)结束|评议|测评)[之以]?后"
+# that at which deputies are rated
+_MEETING = r"(?:(?<=评议座谈|述职座谈)|(?<!动员|部署|培训|座谈|筹备|启动|反馈)(?<!动员大|部署大))会议?"
+AFTER_MEETING = rf"(?:{_MEETING}(?:结束|召开)?|(?:述职|评议|测评)结束|评议|测评)[之以]?后"
 # says when, and gives no day
 SEASON = (
     r"(?:节|元旦|国庆|清明|中秋|端午|五一|[春夏秋冬麦][耕收种]|农[忙闲]|[开入][春夏秋冬])"
     r"[之以]?(?:[前后]|期间|时(?![间长限]))"
 )
 _RELATIVE = re.compile(
-    rf"(?P<side>会议?(?:召开|举行)?(?:之|以)?前|{AFTER_MEETING}|会议?(?:召开|举行))(?:的|提前)?"
+    rf"(?P<side>{_MEETING}(?:召开|举行)?(?:之|以)?前|{AFTER_MEETING}|{_MEETING}(?:召开|举行))(?:的|提前)?"
     rf"(?P<count>{NUMBER}|半)(?P<unit>日|天|个工作日|周|星期|个月|月)(?P<tail>前|内|之内|以内)?"
 )
 

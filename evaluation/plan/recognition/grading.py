@@ -170,7 +170,7 @@ def warnings(text: SchemeText) -> Iterator[Finding]:
         for part in sentence.text.split("；"):
             says, limits = _FOLLOWS.search(part), [bound for bound in bounds(part) if not bound.below]
             votes = _votes(part, scale) if scale and says and limits else ()
-            if says and votes and scale[0] in votes and re.search("约谈|诫勉|整改|述职|辞", says["words"]):
+            if says and votes and scale[0] in votes and not re.search("表[扬彰]|[奖鼓]励", says["words"]):
                 yield Finding(None, (sentence,), sure=False)  # many good votes bring no blame: a "not" was missed
             elif says and votes and not re.search(r"连续|两年|[二两]次", part):
                 found.append((_Condition(votes, limits[0]), says["words"]))

@@ -18,7 +18,7 @@ SHARE = re.sub(r"\?P<\w+>", "?:", _SHARE.pattern)
 _ABOVE = r"超过|高于|多于|大于|过(?=半)"
 _NOT = r"(?:未能?|没[有能]?|不能?|无法)"
 NOT_ABOVE = rf"{_NOT}(?:超?过|[高多大]于|(?:达到|获得?|得到)过)|超不过"
-_UNDER = rf"{NOT_ABOVE}|{_NOT}(?:达到?|获得?|得到|满(?!意)|[够足])|[达得]?不到|[低少小]于"
+_UNDER = rf"{NOT_ABOVE}|{_NOT}(?:达到?|获得?|得到|满(?!意)|及(?![格时])|[够足])|[达得]?不到|[低少小]于"
 _FROM = r"达到|达|不[得能应]?[低少小]于|至少"
 
 
@@ -71,11 +71,18 @@ def _share(found: re.Match[str]) -> Fraction:
 
 
 _GAP = r"[^，。；%\d]{0,20}?"  # what the share is a share of
+_EXACTLY = rf"（不?(?:包?含|包括)(?:本数|{SHARE})?(?:在内)?[，）]"
 _BOUND = re.compile(
     rf"(?P<under>{_UNDER})?(?P<above>{_ABOVE})?(?P<start>{_FROM})?"
     rf"(?(under){_GAP}|(?(above){_GAP}|(?(start){_GAP}|)))"
-    rf"(?P<share>{SHARE})(?:（[^）]*）)?(?P<after>及?以上|以下|以内)?"
+    rf"(?P<share>{SHARE})(?:（[^）]*）)?(?P<after>及?以上|以下|以内)?(?:{_EXACTLY})?"
 )
+
+
+def exact_share_counts(words: str) -> bool | None:
+    """Return what a bracket such as （含本数） says; None without one."""
+    found = re.search(_EXACTLY, words)
+    return "不" not in found[0] if found else None
 
 
 def bounds(text: str, *, half_included: bool | None = None) -> list[Bound]:
@@ -87,6 +94,8 @@ def _bound(found: re.Match[str], half_included: bool | None) -> Bound:  # noqa: 
     of = share(found["share"]) or Fraction(0)
     if found["under"] or found["after"] == "以下":
         return Bound(">=", of, below=True)
+    if (counts := exact_share_counts(found[0])) is not None:
+        return Bound(">=" if counts else ">", of)
     if found["above"]:
         return Bound(">", of)
     if found["start"]:

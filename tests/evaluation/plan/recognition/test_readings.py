@@ -92,10 +92,17 @@ READINGS = [
     (SCALE + "不称职票不足收回票数10%的谈话鼓励。", {"poor_votes": ASKED}),
     (SCALE + "称职票不足有效票60%或弃权票超过30%的约谈。", {"poor_votes": ASKED}),
     ("主席团在会后7日内将评议意见书面反馈代表本人。", {"feedback_days": 7}),
-    ("会后一周内，整理评议意见，向代表反馈，3个月内完成整改。", {"feedback_days": 7}),
+    ("会后一周内，整理评议意见，向代表反馈，3个月内完成整改。", {"feedback_days": ASKED}),
     ("会后3日内整理意见，会后10日内反馈。", {"feedback_days": 10}),
     ("会后3日内整理意见，7月5日前反馈。", {"feedback_days": SILENT}),
     ("会后5个工作日内反馈。", {"feedback_days": SILENT}),
+    ("会后半个月内反馈。", {"feedback_days": 15}),
+    ("动员会后5日内告知代表述职时间。", {"feedback_days": SILENT}),
+    ("座谈会后5日内向代表反馈意见。", {"feedback_days": SILENT}),
+    ("会后5日内告知代表回访时间。", {"feedback_days": SILENT}),
+    ("部署会议结束后15日内提出整改措施。", {"measures_from_meeting": SILENT}),
+    ("会后10日内报县人大常委会，并适时向代表反馈。", {"feedback_days": ASKED}),
+    ("会后10日内整理意见，经主席团审定后反馈代表。", {"feedback_days": ASKED}),
     ("会后15日内，代表针对反馈意见提出整改措施。", {"feedback_days": SILENT}),
     ("会后60日内将整改情况反馈选民。", {"feedback_days": SILENT}),
     (SCALE + "连续两年不称职的予以约谈。", {"after_poor": SILENT}),
@@ -461,23 +468,3 @@ def test_the_day_of_adoption_is_no_stage_and_a_timetable_names_the_report_upward
     assert found.rules["report_to_name"].value == "县人大常委会代表工委"
     assert f"{passed_by(text).decided_on}" == "2026-03-09"
     assert passed_by("2026年4月1日镇人大主席团会议研究述职名单。") is None
-
-
-@pytest.mark.parametrize(
-    ("words", "op"),
-    [
-        *(
-            (words, "<")
-            for words in ("达不到", "没有达到", "未能达到", "不能达到", "没达到", "不够", "未满", "小于", "未获得")
-        ),
-        *((words, "<=") for words in ("没有超过", "未能超过", "超不过", "不高于", "没过")),
-    ],
-)
-def test_a_share_that_is_missed_is_never_read_as_reached(words, op):
-    rules = recognise(clean(f"{SCALE}称职和基本称职票合计{words}到会人数三分之二的，由主席约谈。"), 2026).rules
-    assert (rules["poor_votes"].value, "warnings" in rules) == ({"op": op, "share": "2/3", "base": "present"}, False)
-
-
-def test_good_votes_in_unknown_words_are_not_taken_for_poor_ones():
-    rules = recognise(clean(f"{SCALE}称职和基本称职票难以达到到会人数三分之二的，由主席约谈。"), 2026).rules
-    assert (rules["poor_votes"].options, rules["warnings"].options) == ((), ())

@@ -55,6 +55,8 @@ class FeedbackLetter(OfDeputy, Deadlines):
     as_handed_over: tuple[tuple[str, tuple[str, ...]], ...] = ()  # the fields for what was said, as on its day
     by_office: bool = False  # no leader of a group tells the result, so no group signs
     unrated: bool = False  # the deputy reported in writing, and the plan has no vote on that
+    finish_within: str = ""  # stated in place of `finish_by`, as `plan_days` is
+    has_own_end: bool = False
 
     def without_progress(self) -> "FeedbackLetter":
         """The office may read, word or withdraw an opinion after the letter went out."""
@@ -218,6 +220,7 @@ class RectifyNotice(OfItems, Deadlines):
     measures_due: date | None = None
     stage_ends: date | None = None
     is_further: Annotated[bool, P("补充文书", "it adds to an earlier paper of its kind")] = False
+    has_own_end: bool = False
 
     def work_due(self) -> tuple[date | None, ...]:
         """Without sign-off the notice asks for the plan alone."""

@@ -15,6 +15,7 @@ class Deadlines:
     __slots__ = ()
     measures_due: date | None  # the last day for the rectification plan, also where it has passed
     stage_ends: date | None
+    has_own_end: bool = False  # no plan states this deputy's `stage_ends`, so it is named beside the day for the plan
 
     def work_due(self) -> tuple[date | None, ...]:
         """When each piece of the work that it names is to be finished."""
@@ -31,5 +32,5 @@ class Deadlines:
         if any(due <= self.measures_due for due in (*pieces, ends) if due):
             ends = max(filter(None, pieces)) if pieces and all(pieces) else ends
         elif day is None or day <= self.measures_due:
-            return {"plan_due": self.measures_due, "finish_by": None}
+            return {"plan_due": self.measures_due, "finish_by": ends if self.has_own_end else None}
         return {"plan_due": None, "finish_by": ends if ends and (day is None or day <= ends) else None}

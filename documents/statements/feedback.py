@@ -176,13 +176,20 @@ def request(letter: "FeedbackLetter") -> str:
     lead = "对照上述意见，" if letter.heard else ""
     if letter.plan_due:
         due = f"收到本意见书之日起{letter.plan_days}日内" if letter.plan_days else f"{day_words(letter.plan_due)}前"
-        return f"请{you}{lead}认真查找不足，制定整改方案，于{due}送{shared.received_by}。"
+        finish = f"，{_finish_asked(letter, letter.finish_by)}" if letter.finish_by and letter.has_own_end else ""
+        return f"请{you}{lead}认真查找不足，制定整改方案，于{due}送{shared.received_by}{finish}。"
     if letter.finish_by:
-        return f"请{you}{lead}认真查找不足，{_plan_asked(letter)}于{day_words(letter.finish_by)}前完成整改。"
+        return f"请{you}{lead}认真查找不足，{_plan_asked(letter)}{_finish_asked(letter, letter.finish_by)}。"
     if letter.is_poor:
         return f"请{you}{lead}认真查找不足，切实整改。"
     improve = f"，在今后的{shared.words.duty}中加以改进" if letter.problems else ""
     return f"请{you}认真研究上述意见{improve}。" if letter.heard else ""
+
+
+def _finish_asked(letter: "FeedbackLetter", day: date) -> str:
+    if letter.finish_within:
+        return f"于收到本意见书之日起{letter.finish_within}完成整改"
+    return f"于{day_words(day)}前完成整改"
 
 
 def _plan_asked(letter: "FeedbackLetter | CoverLetter") -> str:

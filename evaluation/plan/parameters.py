@@ -443,6 +443,14 @@ class Rules:
     measures_from_meeting: bool = rule(
         Kind.SWITCH, Section.AFTER, _("The days to plan measures count from the meeting"), default=False, optional=True
     )
+    rectify_within: str = rule(
+        Kind.TEXT,
+        Section.AFTER,
+        _("Time allowed to finish rectifying"),
+        _("As in “反馈后3个月内” or “会后60日内”. Counted for each deputy, in place of the stage's last day."),
+        default="",
+        optional=True,
+    )
     sign_off: bool = rule(
         Kind.SWITCH,
         Section.AFTER,
@@ -481,6 +489,11 @@ class Rules:
         _("In years, starting the following year. 0 means permanently."),
         default=RETENTION_YEARS,
     )
+
+    @property
+    def stage_is_for_work(self) -> bool:
+        """Whether the work itself is due when rectification ends, and not only the measures."""
+        return self.sign_off or bool(self.rectify_within)
 
     @property
     def is_plain_vote(self) -> bool:

@@ -37,8 +37,10 @@ def ledger(plan: Plan) -> Iterator[Entry]:
 def rectification(assessment: Assessment) -> Iterator[Offer]:
     """The deputy's two papers exist only once the deputy has set a measure, or reported on one."""
     days = paper_days(assessment)
+    # carried items had their notice in the year that they came from; one that an office gave them anew stays
+    is_notified = days.has_own or (days.notices and assessment.papers.filter(kind="rectify_notice").exists())
     for kind, make, papers in (
-        ("rectify_notice", rectify_notice, days.notices),
+        ("rectify_notice", rectify_notice, days.notices if is_notified else []),
         ("rectify_plan", rectify_plan, days.plans),
     ):
         for number in range(1, len(papers) + 1):

@@ -9,15 +9,16 @@ from evaluation.cases.deadlines import Period
 from evaluation.core.calendar import last_day_as_told
 from evaluation.core.transitions import NOBODY, through
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import assessments, current_closing, due_on, rules_of
+from evaluation.plan.queries import assessments, current_closing, rules_of
 from evaluation.plan.relations import of, own, reader
-from evaluation.plan.states import IN_FORCE, PlanState, Process, Stage
+from evaluation.plan.states import IN_FORCE, PlanState, Process
 from evaluation.rectification.models import Decision, Dispute, Item, ListClosing
 from evaluation.rectification.states import DONE as DONE  # noqa: PLC0414 - other apps import it from here
 from evaluation.rectification.states import MAINTAINED, WITH_THE_DEPUTY, DisputeState, ItemState
 from evaluation.result.grading.from_count import time_to_plan_from, unrated_time_to_plan_from
 from evaluation.result.models import Result
 from evaluation.result.queries import measures_due, result_beside
+from evaluation.result.work_deadline import rectification_ends
 from evaluation.roster.models import Mandate, Membership, PriorReport
 from evaluation.roster.queries.reported import result_is_readable
 from evaluation.roster.seats.holding import not_ended
@@ -161,7 +162,7 @@ def measures_due_on(assessment: Assessment, day: date | None = None) -> date | N
     """The deadline for planning measures, now or as a paper of that day has it; None if the plan has no such stage."""
     result = Result.objects.filter(assessment=assessment).select_related("tally").first()
     since = time_to_plan_from(result, on=day) if result else unrated_time_to_plan_from(result_beside(assessment))
-    return measures_due(assessment.plan, since)
+    return measures_due(assessment.plan, since, rectification_ends(assessment))
 
 
 def due_if_late(assessment: Assessment, listed_on: date, due: date) -> date:
@@ -174,13 +175,12 @@ def due_if_late(assessment: Assessment, listed_on: date, due: date) -> date:
     previous = max((day for day in days if day < listed_on), default=None)
     if previous is None or not rules.measures_days:
         return due
-    stage_ends = due_on(assessment.plan, Stage.RECTIFICATION) or date.max
+    stage_ends = rectification_ends(assessment) or date.max
     further = list(assessment.result.handovers.all())[1:] if hasattr(assessment, "result") else []
     if listed_on <= due < stage_ends and any(letter.asks_for_plan and letter.day > previous for letter in further):
         return due
     own = max(due, last_day_as_told(listed_on + timedelta(days=rules.measures_days), listed_on))
-    # with sign-off the work itself is due at the stage's end
-    return min(own, stage_ends) if rules.sign_off and listed_on <= stage_ends else own
+    return min(own, stage_ends) if rules.stage_is_for_work and listed_on <= stage_ends else own
 
 
 def overdue(today: date) -> QuerySet[Item]:

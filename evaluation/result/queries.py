@@ -188,12 +188,13 @@ def time_to_object_from(result: Result) -> date | None:
     return timezone.localdate(max(result.notified_at, result.notified_entered_at or result.notified_at))
 
 
-def measures_due(plan: Plan, notified: date | None) -> date | None:
+def measures_due(plan: Plan, notified: date | None, ends: date | None = None) -> date | None:
     """Until when the deputy plans the measures: the plan's days from being told, never after the stage's last day.
 
     None in a plan without rectification. A last day on which offices are closed moves as above.
+    `ends`: the day on which the stage ends for this deputy.
     """
-    rules, stage_ends = rules_of(plan), due_on(plan, Stage.RECTIFICATION)
+    rules, stage_ends = rules_of(plan), ends or due_on(plan, Stage.RECTIFICATION)
     if stage_ends is None or notified is None or not rules.measures_days:
         return stage_ends
     return min(last_day_as_told(notified + timedelta(days=rules.measures_days), notified), stage_ends)

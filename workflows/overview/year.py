@@ -6,8 +6,8 @@ from datetime import date
 from functools import cache
 from typing import Any
 
-from django.db.models import Case, CharField, Count, Exists, OuterRef, Prefetch, Q, QuerySet, Subquery, Value, When
-from django.db.models.functions import Cast, Concat
+from django.db.models import Case, CharField, Count, Exists, Min, OuterRef, Prefetch, Q, QuerySet, Subquery, Value, When
+from django.db.models.functions import Cast, Coalesce, Concat
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
@@ -29,6 +29,7 @@ from evaluation.rectification.states import ItemState
 from evaluation.rectification.todos import outlasting_the_stage
 from evaluation.result.raised_counts import number_counted
 from evaluation.result.todos import ANSWER, GIVE_RESULT, HAND_OVER, READ_REMARKS
+from evaluation.result.work_deadline import rectification_ends
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from workflows.definitions import flow_of, unrecorded
@@ -231,7 +232,25 @@ class Year:
         return Todo.objects.filter(period=period_of(self.plan), kind__in=owed).exists()
 
     def _last(self, stage: Stage) -> date | None:
-        return stages_on_paper(self.plan).get(stage) or (self.schedule[stage][1] if stage in self.schedule else None)
+        planned = self.schedule[stage][1] if stage in self.schedule else None
+        return stages_on_paper(self.plan).get(stage) or self._counted_ends.get(stage) or planned
+
+    @cached_property
+    def _counted_ends(self) -> dict[Stage, date | None]:
+        """Of running stages whose limit counts from a real day: the next feedback, and the last deputy's work."""
+        ends: dict[Stage, date | None] = {}
+        if self.rules.feedback_days and Stage.FEEDBACK in self._asked:
+            owed = Todo.objects.filter(period=period_of(self.plan), kind__in=[GIVE_RESULT.name, HAND_OVER.name])
+            ends[Stage.FEEDBACK] = owed.aggregate(day=Min("due_on"))["day"]
+        if self.rules.rectify_within and Stage.RECTIFICATION in self._asked:
+            told = self.plan.assessments.filter(result__notified_at__isnull=False).select_related("result")
+            last = (
+                told.alias(day=Coalesce(Min("result__handovers__day"), "result__notified_at__date"))
+                .order_by("day")
+                .last()
+            )
+            ends[Stage.RECTIFICATION] = rectification_ends(last) if last else None
+        return ends
 
     @cached_property
     def counts(self) -> dict[str, int]:

@@ -46,6 +46,7 @@ def papers_of_kind(request: MemberRequest, code: str, kind: str) -> HttpResponse
     """Those that this person may read; `?about=`, repeated, names the deputies. `?day=` dates letters yet to go out.
 
     With `?day=`, even an empty one, letters that were handed over are left out as long as there is another.
+    `?day-<code>=` gives one deputy another day.
     One Word file. A zip where one of them is issued, uploaded or in the office's own template: those stay as they are.
     """
     by = request.membership
@@ -53,11 +54,11 @@ def papers_of_kind(request: MemberRequest, code: str, kind: str) -> HttpResponse
     if kind not in KINDS:
         raise Http404
     try:
-        day = _stated_day(request.GET.get("day", ""))
+        days = {name: _stated_day(request.GET.get(name, "")) for name in request.GET if name.split("-")[0] == "day"}
     except ValueError:
         messages.warning(request, _("The letters cannot bear this day. Check the year."))
         return redirect("telling_sheet", code)
-    entries = list(_entries(by, plan, kind, request.GET.getlist("about"), day))
+    entries = list(_entries(by, plan, kind, request.GET.getlist("about"), days))
     if kind == "feedback_letter" and "day" in request.GET:
         entries = [entry for entry in entries if not _is_handed_over(entry)] or entries
     if not entries:
@@ -79,10 +80,10 @@ def papers_of_kind(request: MemberRequest, code: str, kind: str) -> HttpResponse
     return response
 
 
-def _entries(by: Membership, plan: Plan, kind: str, codes: list[str], day: date | None) -> Iterator[Entry]:
+def _entries(by: Membership, plan: Plan, kind: str, codes: list[str], days: dict[str, date | None]) -> Iterator[Entry]:
     deputies = deputies_of(plan)
     for assessment in deputies.filter(code__in=codes) if codes else deputies:
-        for entry in of_deputy(assessment, going_out_on=day):
+        for entry in of_deputy(assessment, going_out_on=days.get(f"day-{assessment.code}") or days.get("day")):
             if entry.kind == kind and may_read(by, plan, entry):
                 yield entry
 

@@ -26,6 +26,7 @@ from evaluation.plan.forms.parameter_fields import fields_for, value_from
 from evaluation.plan.forms.refilling import card_typed, refilled, shows_rule
 from evaluation.plan.kinds import SECTIONS
 from evaluation.plan.parameters import OF_THE_ROAD, PARAMETERS, Rules, with_defaults
+from evaluation.plan.recognition.dates import limit_named
 from evaluation.plan.states import Source
 from evaluation.plan.wording import words_for
 
@@ -86,9 +87,10 @@ class RulesForm(VersionForm):
         self.tries = tries  # nothing is saved in any case
         if data is not None and "grading" in self.keys:
             data = self._with_rows(data.copy())
-        if data is not None and "feedback_days" in self.keys and "feedback_days" not in data:
-            data, kept = data.copy(), parameters["feedback_days"]  # a program written against 0.5.0 sends none
-            data.update({"feedback_days": str(kept["value"]), "feedback_days__basis": kept.get("basis", "")})
+        for key in ("feedback_days", "rectify_within"):  # a program written against 0.5.0 sends neither
+            if data is not None and key in self.keys and key not in data:
+                data, kept = data.copy(), parameters[key]
+                data.update({key: str(kept["value"]), f"{key}__basis": kept.get("basis", "")})
         super().__init__(data, **kwargs)
         for key in self.keys:
             self.fields.update(self._fields(key))
@@ -124,6 +126,15 @@ class RulesForm(VersionForm):
         for place, title in enumerate(scale if key == "grading" else [*(row["words"] for row in warnings), ""]):
             key_row(self, f"{key}__{place}", f"{key} {title}")
         return dict(grading_fields(values) if key == "grading" else warning_fields(values))
+
+    def clean_rectify_within(self) -> str:
+        typed = "".join(self.cleaned_data["rectify_within"].split()).removesuffix("完成整改")
+        words = f"{typed.removesuffix('内')}内" if typed else ""
+        if words and limit_named(words) is None:
+            raise forms.ValidationError(
+                _("No deadline can be counted from this. Write “反馈后3个月内” or “会后60日内”.")
+            )
+        return words
 
     def clean(self) -> dict[str, Any]:
         cleaned: dict[str, Any] = super().clean() or {}

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date
 from typing import Any
 
 from django.db.models import Min
@@ -42,8 +42,6 @@ from evaluation.plan.papers.facts import (
 )
 from evaluation.plan.parameters import Rules, with_defaults
 from evaluation.plan.queries import approval_of, due_on, list_fingerprint, rules_of, schedule_of, taking_part
-from evaluation.plan.recognition.schedule import limit_words
-from evaluation.plan.schemes.from_text import read
 from evaluation.plan.schemes.of_record import own_scheme
 from evaluation.plan.schemes.rescheduling import Days
 from evaluation.plan.schemes.shipped import preset_named
@@ -51,7 +49,6 @@ from evaluation.plan.states import OPTIONAL, Delivery, Participation, PlanState,
 from evaluation.plan.wording import default_title, how_decided, own_line_words, warnings_words
 from evaluation.roster.office import organiser_of, staff_office_of
 
-_DAYS_OFF = timedelta(days=9)  # the most by which a holiday moves a copied day
 STAGE_WORDS = {
     Stage.DEPLOYMENT: ("动员部署", "制定并印发方案，部署{w.review}有关工作。"),
     Stage.INVESTIGATION: ("调查研究", "组织调查，形成调查报告。"),
@@ -135,7 +132,8 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
 
 def _dated_row(plan: Plan, stage: Stage, dates: Mapping[str, Days], shared: Round) -> ScheduleRow:
     row = schedule_row(stage, _period(stage, *dates[stage], year=plan.year), shared)
-    limit = _limit_for_rectifying(plan, dates) if stage == Stage.RECTIFICATION else ""
+    within = rules_of(plan).rectify_within
+    limit = f"{within}完成整改" if within and stage == Stage.RECTIFICATION else ""
     if stage == Stage.FEEDBACK and (days := rules_of(plan).feedback_days):
         limit = f"会后{days}日内反馈完毕"
     return replace(row, work=f"{row.work.removesuffix('。')}，{limit}。") if limit else row
@@ -146,18 +144,6 @@ def _read_from(plan: Plan) -> SchemeText | None:
     if hasattr(plan, "scheme_text"):
         return plan.scheme_text
     return _read_from(plan.copied_from) if plan.copied_from else None
-
-
-def _limit_for_rectifying(plan: Plan, dates: Mapping[str, Days]) -> str:
-    """Quote the scheme that the plan or its model was read from, as long as the plan's days keep to it."""
-    if (scheme := _read_from(plan)) is None:
-        return ""
-    stated = read(scheme.text).schedule
-    if not {Stage.MEETING, Stage.RECTIFICATION} <= stated.keys() & dates.keys():
-        return ""
-    allowed = stated[Stage.RECTIFICATION].last - stated[Stage.MEETING].last
-    planned = dates[Stage.RECTIFICATION][1] - dates[Stage.MEETING][1]
-    return limit_words(stated[Stage.RECTIFICATION]) if abs(planned - allowed) <= _DAYS_OFF else ""
 
 
 def _period(stage: str, first: date, last: date, year: int) -> str:

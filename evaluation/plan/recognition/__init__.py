@@ -23,7 +23,7 @@ from evaluation.plan.recognition.findings import Fact, Finding, Recogniser, basi
 from evaluation.plan.recognition.own_ballots import own_ballot
 from evaluation.plan.recognition.own_reviews import review_schedule, reviewed
 from evaluation.plan.recognition.own_sentences import own_sentences
-from evaluation.plan.recognition.schedule import StageDays, schedule
+from evaluation.plan.recognition.schedule import StageDays, rectify_within, schedule
 from evaluation.plan.recognition.text import SchemeText, Sentence, clean, names_scheme
 from evaluation.plan.recognition.unread import unread
 
@@ -75,6 +75,7 @@ RECOGNISERS: Mapping[str, Recogniser] = {
     "feedback_days": afterwards.feedback_days,
     "measures_days": afterwards.measures_days,
     "measures_from_meeting": afterwards.measures_from_meeting,
+    "rectify_within": rectify_within,
 }
 _ANY_YEAR, _MANY_RULES = 2025, 4
 # their recognisers settle for the best sign that they are offered

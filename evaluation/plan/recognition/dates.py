@@ -39,7 +39,9 @@ DAYS = {"日": 1, "天": 1, "个工作日": 1, "周": 7, "星期": 7, "个月": 
 _LONGEST = 1800  # days; a limit beyond a term of five years is a slip
 # that at which deputies are rated
 _MEETING = r"(?:(?<=评议座谈|述职座谈)|(?<!动员|部署|培训|座谈|筹备|启动|反馈)(?<!动员大|部署大))会议?"
-AFTER_MEETING = rf"(?:{_MEETING}(?:结束|召开)?|(?:述职|评议|测评)结束|评议|测评)[之以]?后"
+AFTER_MEETING = rf"(?:{_MEETING}(?:结束|召开)?|(?:述职|评议|测评)结束|评议|测评)(?:[之以]?后|之日起)"
+FROM_MEETING, FROM_FEEDBACK = "会后", "反馈后"
+LIMIT = rf"(?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)[之以]?内"
 # says when, and gives no day
 SEASON = (
     r"(?:节|元旦|国庆|清明|中秋|端午|五一|[春夏秋冬麦][耕收种]|农[忙闲]|[开入][春夏秋冬])"
@@ -147,3 +149,10 @@ def from_meeting(text: str) -> FromMeeting | None:
     months = number(found["count"]) if found["count"] != "半" and found["unit"].endswith("月") else 0
     at_work = found["unit"] == "个工作日"
     return FromMeeting("before" if before else "after", count, sure=not at_work, months=months, at_work=at_work)
+
+
+def limit_named(words: str) -> FromMeeting | None:
+    """Return how long 会后60日内 or 反馈后3个月内 lasts; None for any other words."""
+    found = re.fullmatch(rf"(?:{FROM_MEETING}|{FROM_FEEDBACK})({LIMIT})", words.replace("半年", "六个月"))
+    limit = from_meeting(FROM_MEETING + found[1]) if found else None
+    return limit if limit and limit.days else None

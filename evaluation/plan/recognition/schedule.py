@@ -12,7 +12,20 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from evaluation.plan.recognition.afterwards import COLLECTING, PLANS_MEASURES, TELLING, TO_VOTERS
-from evaluation.plan.recognition.dates import SEASON, FromMeeting, Span, from_meeting, same_day, spans
+from evaluation.plan.recognition.dates import (
+    AFTER_MEETING,
+    FROM_FEEDBACK,
+    FROM_MEETING,
+    LIMIT,
+    SEASON,
+    FromMeeting,
+    Span,
+    from_meeting,
+    limit_named,
+    same_day,
+    spans,
+)
+from evaluation.plan.recognition.findings import Finding
 from evaluation.plan.recognition.quantities import NUMBER
 from evaluation.plan.recognition.text import SchemeText, Sentence
 from evaluation.plan.recognition.vocabulary import OFFICES, REPORTED, plain
@@ -20,10 +33,16 @@ from evaluation.plan.recognition.vocabulary import OFFICES, REPORTED, plain
 _REPORT = r"(?:述职\w{0,4}(?:报告|材料|稿)|书面报告)"
 _HAND_IN = r"发至|发送|上交|报送|提交|上报|交|报|送"
 _BREAKS = "，、\t。："
-_LIMIT = rf"(?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)[之以]?内"
 _AFTER_FEEDBACK = re.compile(
-    rf"(?:反馈的?(?:评议)?|(?<=[收接]到)(?:评议|测评))(?:意见|结果)?(?:[之以]?后的?|之?日起)(?={_LIMIT})"
+    rf"(?:反馈的?(?:评议)?|(?<=[收接]到)(?:评议|测评))(?:意见书?|结果)?(?:[之以]?后的?|之?日起)(?={LIMIT})"
 )
+_STARTS = re.compile(rf"{_AFTER_FEEDBACK.pattern}|(?P<meeting>{AFTER_MEETING})的?(?={LIMIT})")
+_PAPERS = r"方案|措施|计划|报告|清单|台账"
+_FINISHES = re.compile(
+    rf"(?P<limit>{LIMIT})[^，。；内]{{0,8}}"
+    rf"(?:完成(?:全部|问题)?整改(?!{_PAPERS})|整改(?:落实)?(?:完[毕成]|到位)|(?P<bare>完成)(?![^，。；]))"
+)
+_NOT_FOR_ALL = rf"不(?:称职|满意|合格)|部门|单位|[最至][迟晚]|不得?[迟晚]于|一般|复杂|{LIMIT}[^，]*未"
 _BY_AN_EVENT = re.compile(rf"(?<![目当提此今随然最先落])[前后](?![往来续果勤期提])|(?<!闭会)(?<!职)期间|之际|{SEASON}")
 _BODY = r"(?:主席团|常委会|主任会议)"
 # in the order of the year
@@ -261,14 +280,14 @@ def _own_limit(part: str, stage: str, named: FromMeeting) -> FromMeeting | None:
     if words is None:
         return None
     end = words.end() + len(clauses_in(part[words.end() :])[0])
-    clauses = [clause for clause in clauses_in(part[:end]) if re.search(_LIMIT, clause)]
+    clauses = [clause for clause in clauses_in(part[:end]) if re.search(LIMIT, clause)]
     if not clauses:
         return named
     if own := from_meeting(clauses[-1]):
         return own
-    if named.side == "before" or re.search(rf"[后起]的?{_LIMIT}", clauses[-1]):
+    if named.side == "before" or re.search(rf"[后起]的?{LIMIT}", clauses[-1]):
         return None
-    return from_meeting(f"会后{re.findall(_LIMIT, clauses[-1])[0]}")
+    return from_meeting(f"会后{re.findall(LIMIT, clauses[-1])[0]}")
 
 
 def _end_of_work(part: str, named: FromMeeting) -> FromMeeting | None:
@@ -276,16 +295,24 @@ def _end_of_work(part: str, named: FromMeeting) -> FromMeeting | None:
     planning = re.search(rf"内[^。；]{{0,20}}?(?:{PLANS_MEASURES}|{STAGES['feedback']}(?![^，]*整改))", part)
     if planning is None or re.search("整改", re.sub(PLANS_MEASURES, "", planning[0])):
         return _own_limit(part, "rectification", named)
-    later = re.search(rf"({_LIMIT})[^，]*(?:整改|完成)", part[planning.end() :])
+    later = re.search(rf"({LIMIT})[^，]*(?:整改|完成)", part[planning.end() :])
     away = from_meeting(f"会后{later[1]}") if later else None
     return replace(away, sure=False) if away else None
 
 
-def limit_words(days: StageDays) -> str:
-    """Return the words that end a stage so long after the meeting (会后两个月内完成整改); empty if a day ends it."""
-    words = _in_months(days.sentences[0])
-    named, limits = from_meeting(words), list(re.finditer(rf"{_LIMIT}[^，。；]*(?:整改|完成)[^，。；]*", words))
-    if not (limits and named and named.side == "after"):
-        return ""
-    since = _AFTER_FEEDBACK.search(words)
-    return "" if since and since.end() <= limits[-1].start() else f"会后{limits[-1][0]}"
+def rectify_within(text: SchemeText) -> Iterator[Finding]:
+    """反馈后3个月内完成整改. A limit without a start has the previous one's, or follows feedback between them."""
+    for sentence in text.sentences:
+        words = _in_months(sentence)
+        if "整改" not in words or (work := _FINISHES.search(words)) is None:
+            continue
+        if work["bare"] and not re.search(rf"整改(?:工作)?[应须要在于]|(?:{PLANS_MEASURES})，", words[: work.start()]):
+            continue
+        starts = [start for start in _STARTS.finditer(words) if start.end() <= work.start()]
+        if not starts or re.search(rf"[后起]的?{LIMIT}", between := words[starts[-1].end() : work.end("limit")]):
+            continue
+        since = [FROM_MEETING if starts[-1]["meeting"] else FROM_FEEDBACK]
+        since += [FROM_FEEDBACK] if starts[-1]["meeting"] and re.search(TELLING, between) else []
+        limits = [start + work["limit"] for start in since]
+        sure = len(limits) == 1 and not re.search(_NOT_FOR_ALL, words)
+        yield from (Finding(limit, (sentence,), sure=sure) for limit in limits if limit_named(limit))

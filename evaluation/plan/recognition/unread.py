@@ -122,7 +122,7 @@ def _is_heading(sentence: Sentence, *, is_title: bool) -> bool:
 def _has_more(words: str, keys: set[str], counted: int) -> bool:
     if any(re.search(_DAY, clause) and re.search(PLANS_MEASURES, clause) for clause in clauses_in(words)):
         return True  # the rule for measures holds a number of days, not a day
-    counted = counted or "feedback_days" in keys  # one limit gives both that rule and the day of its stage
+    counted = counted or len(keys & {"feedback_days", "rectify_within"})  # each also gives the day of its stage
     shared = bool(counted) and "measures_days" in keys and _shares_limit(words)
     if len(_TIME_LIMIT.findall(words)) > len(keys & _TAKE_A_LIMIT) + counted - shared:
         return True

@@ -26,8 +26,7 @@ from evaluation.cases.models import Step
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.papers.facts import about, name_in_papers, round_of
-from evaluation.plan.queries import due_on, rules_of
-from evaluation.plan.states import Stage
+from evaluation.plan.queries import rules_of
 from evaluation.rectification.models import Evidence, Item
 from evaluation.rectification.papers.paper_days import paper_days
 from evaluation.rectification.problems.account import Account, accounts_of, counts_of
@@ -47,6 +46,7 @@ from evaluation.rectification.transitions import (
     SUGGEST,
     state_by_steps,
 )
+from evaluation.result.work_deadline import rectification_ends
 from evaluation.roster.office import staff_office_of
 from evaluation.roster.states import Role
 
@@ -196,7 +196,7 @@ def rectify_notice(assessment: Assessment, number: int = 1) -> RectifyNotice:
     made_on = day_of(max(map(_approved_at, approved), default=None))
     rows = tuple(_row_on(item, made_on, _approved_by(item, made_on)) for item in approved)
     latest = max((row.due_on for row in rows if row.due_on), default=None)
-    due, stage_ends = measures_due_on(assessment, made_on), due_on(assessment.plan, Stage.RECTIFICATION)
+    due, stage_ends = measures_due_on(assessment, made_on), rectification_ends(assessment)
     if number > 1 and made_on and due:
         due = due_if_late(assessment, made_on, due)
     is_within_stage = due and stage_ends and due <= stage_ends
@@ -213,8 +213,9 @@ def rectify_notice(assessment: Assessment, number: int = 1) -> RectifyNotice:
         items=rows,
         plan_due=None,
         measures_due=due,
-        stage_ends=stage_ends if is_within_stage and rules_of(assessment.plan).sign_off else None,
+        stage_ends=stage_ends if is_within_stage and rules_of(assessment.plan).stage_is_for_work else None,
         is_further=number > 1,
+        has_own_end=bool(rules_of(assessment.plan).rectify_within),
         # the report must be due later than the plan
         report_due=latest if latest and due and latest > due else None,
     )

@@ -17,13 +17,11 @@ class PaperDays:
     notices: list[list[int]]
     plans: list[date | None]
     actions: set[str]  # of all steps
+    has_own: bool  # whether any listed item began in this year
 
 
 def paper_days(assessment: Assessment) -> PaperDays:
-    """One query. What was carried over, or entered after work on it had begun, is in the first notice.
-
-    Carried items alone get none: they had theirs in the year that they came from.
-    """
+    """One query. What was carried over, or entered after work on it had begun, is in the first notice."""
     rows = assessment.items.order_by("pk", "steps__pk")
     steps: dict[int, list[tuple[str, date]]] = defaultdict(list)
     listed: dict[int, date | None] = {}
@@ -38,10 +36,11 @@ def paper_days(assessment: Assessment) -> PaperDays:
             is_undated = earlier or any(day < localdate(made_at) for _action, day in steps[pk])
             approvals = (day for step, day in steps[pk] if step == APPROVE.name and not is_of_office)
             listed[pk] = None if is_undated else next(approvals, localdate(made_at))
-    days = sorted(set(filter(None, listed.values()))) or [date.min] * has_own
+    days = sorted(set(filter(None, listed.values()))) or [date.min] * bool(listed)
     planned = sorted({day for of_one in steps.values() for action, day in of_one if action == PLAN.name})
     return PaperDays(
         notices=[[pk for pk, on in listed.items() if (on or days[0]) == day] for day in days],
         plans=([*planned] or [None]) if has_measure else [],
         actions={action for of_one in steps.values() for action, _day in of_one},
+        has_own=has_own,
     )

@@ -17,8 +17,6 @@ from evaluation.core.models import Recording
 from evaluation.core.recording import recordings_of
 from evaluation.core.transitions import Transition, allowed_among, may_record
 from evaluation.opinion.models import Opinion
-from evaluation.plan.queries import due_on
-from evaluation.plan.states import Stage
 from evaluation.rectification.days import late_deadline
 from evaluation.rectification.models import Decision, Item
 from evaluation.rectification.problems.following import cause_to_end, referred_to, set_aside_for, source_of
@@ -47,6 +45,7 @@ from evaluation.rectification.transitions import (
     is_office_for,
     speaks_for_office,
 )
+from evaluation.result.work_deadline import rectification_ends
 from evaluation.roster.models import Membership
 from evaluation.roster.office import staff_office_of
 from evaluation.roster.states import Role
@@ -228,7 +227,7 @@ class ItemPage:
         day = self.item.proposed_due_on or self.item.due_on
         if day is None or self.is_done or not self.item.needs_sign_off:
             return ""
-        return late_deadline(day, due_on(self.item.assessment.plan, Stage.RECTIFICATION))
+        return late_deadline(day, rectification_ends(self.item.assessment))
 
     @property
     def declinable(self) -> bool:

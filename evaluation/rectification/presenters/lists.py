@@ -13,7 +13,7 @@ from evaluation.core.transitions import allowed, may_record
 from evaluation.opinion.outstanding import outstanding
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.presenters.plan import history_of_closings
-from evaluation.plan.queries import due_on, rules_of
+from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.plan.steps import with_step
 from evaluation.plan.subjects import name_contains
@@ -36,6 +36,7 @@ from evaluation.rectification.transitions import (
 )
 from evaluation.result.grading.poor_results import passed_again, told_result, with_poor_result
 from evaluation.result.queries import own_told
+from evaluation.result.work_deadline import rectification_ends
 from evaluation.roster.models import Membership
 from evaluation.roster.states import SUBJECT_ROLES, Role
 
@@ -146,7 +147,7 @@ class ListPage:
 
     @cached_property
     def stage_ends(self) -> date | None:
-        return due_on(self.assessment.plan, Stage.RECTIFICATION)
+        return rectification_ends(self.assessment)
 
     @property
     def figures(self) -> list[dict[str, object]]:

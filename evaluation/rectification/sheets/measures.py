@@ -51,6 +51,7 @@ from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.todos import LIST
 from evaluation.rectification.transitions import ADD, PLAN, REOPEN_LIST
 from evaluation.result.raised.gathering import count_waiting
+from evaluation.result.work_deadline import rectification_ends
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 
@@ -171,7 +172,8 @@ class _Row(SheetRow):
                 self.show(listed="")
             return
         what = gettext("Proposed by the deputy") if item.is_proposal else gettext("The deputy proposes a deadline")
-        self.below = " · ".join(filter(None, [what, late_deadline(item.proposed_due_on, self.sheet.stage_ends)]))
+        ends = self.sheet.own_ends.get(item.assessment_id, self.sheet.stage_ends)
+        self.below = " · ".join(filter(None, [what, late_deadline(item.proposed_due_on, ends)]))
 
     @property
     def is_declined(self) -> bool:
@@ -205,11 +207,24 @@ class _Row(SheetRow):
             self.add_error("listed", gettext("You changed this row. Tick it, or say why it is not taken up."))
         elif typed.get("measure") == "" and (item.state != ItemState.OPEN if item else has_own_deadline):
             self.add_error("measure", gettext("The rest of this line needs this too."))
-        elif self.sets_measure and typed.get("due_on", "") is None and (item or self.sheet).needs_sign_off:
-            self.add_error("due_on", gettext("Enter a deadline here, or one for all rows."))
+        elif self.sets_measure and typed.get("due_on", "") is None:
+            self._find_deadline()
         if not typed.get("no_problem") and not is_wording(typed.get("problem", "")):
             self.add_error("problem", MaskInWording.now)
         return typed
+
+    def _find_deadline(self) -> None:
+        """Give a measure without one the end of the plan's limit, or ask where one is needed."""
+        typed = self.cleaned_data
+        about = self.item.about if self.item else typed.get("about")
+        ends = self.sheet.own_ends.get(about.pk) if about else None
+        if ends and ends >= (typed.get("day") or timezone.localdate()):
+            typed["due_on"] = ends
+        elif ends:
+            words = gettext("By this day the plan's limit was over. Enter the real day, or a deadline.")
+            self.add_error("due_on", words)
+        elif (self.stored or self.sheet).needs_sign_off:
+            self.add_error("due_on", gettext("Enter a deadline here, or one for all rows."))
 
     def save(self, by: Membership) -> None:
         typed = self.cleaned_data
@@ -280,6 +295,8 @@ class MeasuresSheet(ClosingSheet):
         self.problems = _problems(plan, request.membership, self.open_lists)
         self.wordings = wordings_beside(problem.opinion_id for problem in self.problems)
         self.needs_sign_off, self.stage_ends = rules_of(plan).sign_off, due_on(plan, Stage.RECTIFICATION)
+        limited = {*self.open_lists, *(row.about for row in self.problems)} if rules_of(plan).rectify_within else ()
+        self.own_ends = {about.pk: rectification_ends(about) for about in limited}
         self.blank_rows = 2 if self.open_lists else 0
         super().__init__(request, plan, self.problems)
 
@@ -287,7 +304,10 @@ class MeasuresSheet(ClosingSheet):
         cast("SubjectCell", self.columns["about"]).offer(self.open_lists)
         self.fields["day"].label = self.columns["day"].label
         self.fields["source"].label = _("Source of added rows")
-        if usual := self._usual_deadline():
+        if self.own_ends:
+            words = gettext("Left empty, each deputy has the plan's limit: %s.")
+            self.fields["due_on"].help_text = words % rules_of(self.plan).rectify_within
+        elif usual := self._usual_deadline():
             self.fields["due_on"].initial = proposed(usual)
         del self.fields["close"]
         if self.plan.is_about_deputies:

@@ -58,8 +58,8 @@ from evaluation.plan.papers.days import day_of
 from evaluation.plan.papers.facts import about, at_meeting, round_of, vocabulary_of
 from evaluation.plan.parameters import Rules
 from evaluation.plan.parties import group_signs
-from evaluation.plan.queries import due_on
-from evaluation.plan.states import Delivery, Stage
+from evaluation.plan.recognition.dates import FROM_FEEDBACK
+from evaluation.plan.states import Delivery
 from evaluation.result.grading.from_count import (
     corrections_for,
     counts_from_letter,
@@ -89,6 +89,7 @@ from evaluation.result.raised.gathering import BALLOT, Raised, RaisedState, pass
 from evaluation.result.raised_counts import as_told
 from evaluation.result.states import ResultState
 from evaluation.result.transitions import ANSWER
+from evaluation.result.work_deadline import rectification_ends
 from voting.models import Poll
 from voting.queries.results import certified_tally
 from voting.states import Channel
@@ -354,9 +355,9 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
     with in_chinese():
         missed = missed_pass_mark(result, rules)
     may_object = objection_due or (notified is None and rules.objections)
-    stage_ends = due_on(assessment.plan, Stage.RECTIFICATION)
+    stage_ends = rectification_ends(assessment, day or timezone.localdate())
     is_due_by_its_day = counts_from_letter(rules) or (number > 1 and bool(rules.measures_days))
-    plan_due = measures_due(assessment.plan, time_to_plan_from(result, day or timezone.localdate(), number))
+    plan_due = measures_due(assessment.plan, time_to_plan_from(result, day or timezone.localdate(), number), stage_ends)
     letter = FeedbackLetter(
         round=at_meeting(shared, assessment.plan, meeting.title, meeting.group) if meeting else shared,
         made_on=day,
@@ -383,7 +384,7 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
         measures_due=plan_due if owes_plan else None,
         is_due_by_its_day=is_due_by_its_day,
         plan_days=rules.measures_days if is_due_by_its_day and day is None and plan_due != stage_ends else 0,
-        stage_ends=stage_ends if rules.sign_off else None,  # else measures suffice
+        stage_ends=stage_ends if rules.stage_is_for_work else None,  # else measures suffice
         objection_due=objection_due,
         objection_until=objection_due,
         objection_days=rules.objection_days if may_object else 0,
@@ -391,7 +392,7 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
         objection_later=_why_later(result, meeting),
     )
     letter = with_aftermath(letter, meeting, [assessment.code], named=corrections) if meeting else letter
-    letter = replace(letter.without_result(), comments=sent.evaluation) if number > 1 else letter
+    letter = replace(letter.without_result(), comments=sent.evaluation) if number > 1 else _with_limit(letter, rules)
     letter = with_kept_facts(letter, sent.handover.facts, len(corrections)) if sent.handover else letter
     return letter.as_signed_on(letter.made_on) if letter.made_on else replace(letter, **letter.deadlines_on(None))
 
@@ -405,19 +406,28 @@ def unrated_letter(assessment: Assessment, *, to_tell_on: date | None = None) ->
     if beside:
         beside = _as_if_told(beside, to_tell_on)
         day = _day_of(beside, Letter(1, [], beside.handovers.first()), to_tell_on)
-    rules, stage_ends = Rules.of(plan.parameters), due_on(plan, Stage.RECTIFICATION)
-    plan_due = measures_due(plan, unrated_time_to_plan_from(beside, day or timezone.localdate()))
+    rules, stage_ends = Rules.of(plan.parameters), rectification_ends(assessment, day or timezone.localdate())
+    plan_due = measures_due(plan, unrated_time_to_plan_from(beside, day or timezone.localdate()), stage_ends)
     entries = passed_on([assessment.pk])[assessment.pk]
     told = [Told(raised.key, raised.source, raised.nature, raised.title, raised.wording) for raised in entries]
     said = _said(told, in_office_words(assessment))
     letter = FeedbackLetter(
         round=round_of(plan, [assessment]), made_on=day, met_on=None, counts="", grade="", comments="", written=True,
         unrated=True, by_office=True, measures_due=plan_due if said["problems"] else None,
-        stage_ends=stage_ends if rules.sign_off else None, is_due_by_its_day=counts_from_letter(rules),
+        stage_ends=stage_ends if rules.stage_is_for_work else None, is_due_by_its_day=counts_from_letter(rules),
         plan_days=rules.measures_days if counts_from_letter(rules) and day is None and plan_due != stage_ends else 0,
         **about(assessment), **said,
     )  # fmt: skip
+    letter = _with_limit(letter, rules)
     return replace(letter, **letter.deadlines_on(day))
+
+
+def _with_limit(letter: FeedbackLetter, rules: Rules) -> FeedbackLetter:
+    """Where the time for the work runs from a first letter, an undated one names the time and no day."""
+    if not rules.rectify_within.startswith(FROM_FEEDBACK):
+        return replace(letter, has_own_end=bool(rules.rectify_within))
+    within = "" if letter.made_on else rules.rectify_within.removeprefix(FROM_FEEDBACK)
+    return replace(letter, has_own_end=True, finish_within=within, is_due_by_its_day=True)
 
 
 @FACTS_TO_KEEP.append

@@ -19,6 +19,7 @@ from evaluation.core.recording import THE_OFFICE, Owner, recording
 from evaluation.opinion.queries import read_by
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import acting_reviewers, own_part, rules_of, taking_part
+from evaluation.plan.recognition.dates import FROM_FEEDBACK
 from evaluation.plan.relations import interested
 from evaluation.plan.sheets.cells import ChoiceCell, DayCell, KnownCell, TextCell
 from evaluation.plan.sheets.forms import Sheet, SheetRow
@@ -27,7 +28,7 @@ from evaluation.plan.steps import has_step
 from evaluation.result import actions
 from evaluation.result.letters import letters_to_hand_over, unrated_with_letter
 from evaluation.result.models import Result
-from evaluation.result.queries import results
+from evaluation.result.queries import meeting_of, results
 from evaluation.result.raised.gathering import RaisedState, everything_raised
 from evaluation.result.telling.actions import hand_over_letter
 from evaluation.result.telling.deliveries import BY_PROCESS
@@ -202,6 +203,29 @@ class TellingSheet(Sheet):
     @property
     def letters_day(self) -> date | None:
         return self.cleaned_data.get("day") if self.data.get("letters") == "dated" else None
+
+    @property
+    def other_days(self) -> dict[str, date]:
+        """By a deputy's code, where a row dates its letter otherwise. The unrated take their meeting's first day."""
+        days = {row.item.result.assessment: row.cleaned_data.get("day") for row in self.filled_rows}
+        if self.letters_day is None or set(days.values()) <= {None, self.letters_day}:
+            return {}
+        for about in (row.item for row in self.rows if isinstance(row, _UnratedRow)):
+            meeting = meeting_of(about)
+            beside = [day for other, day in days.items() if meeting_of(other) == meeting] or days.values()
+            days[about] = min(filter(None, beside), default=None)
+        return {about.code: day for about, day in days.items() if day and day != self.letters_day}
+
+    @property
+    def with_deadlines(self) -> list[str]:
+        """The names of those who were just told, if their measures already had a day and the limit runs from now."""
+        if not rules_of(self.plan).rectify_within.startswith(FROM_FEEDBACK):
+            return []
+        first = (row.item for row in self.filled_rows if row.cleaned_data.get("told") and row.item.letter <= 1)
+        told = self.plan.assessments.filter(result__in=[each.result for each in first])
+        return [
+            about.subject.name for about in told.filter(items__due_on__isnull=False, items__came_from=None).distinct()
+        ]
 
     def clean_day(self) -> Any:
         """Letters are printed before the talk, so their day may be to come."""

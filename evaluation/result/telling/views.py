@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from evaluation.core.views import answer, only_for
+from evaluation.core.wording import join_words
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import plans_seen_by, rules_of
 from evaluation.plan.states import Stage
@@ -31,12 +32,17 @@ def telling_sheet(request: MemberRequest, code: str) -> HttpResponse:
 
     def then(_rows: int) -> HttpResponse:
         if sheet.only_prints:
-            return redirect(f"{letters}?day={sheet.letters_day or ''}")
+            others = "".join(f"&day-{about}={day}" for about, day in sheet.other_days.items())
+            return redirect(f"{letters}?day={sheet.letters_day or ''}{others}")
         messages.success(request, _("Feedback saved."))
+        if names := sheet.with_deadlines:
+            words = _("Deadlines that measures already have do not move with the feedback. Check those of: %s.")
+            messages.warning(request, words % join_words(names))
         return redirect("year_of", plan.code)
 
     def facts() -> dict[str, object]:
-        plans_due = None if rules_of(plan).measures_days else measures_due(plan, None)
+        rules = rules_of(plan)
+        plans_due = None if rules.measures_days or rules.rectify_within else measures_due(plan, None)
         return {
             "letters": letters if _has_letters(plan, by) else "",
             "only_the_rest": any(row.letter or row.is_untold for row in sheet.awaited)

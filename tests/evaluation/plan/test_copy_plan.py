@@ -52,7 +52,7 @@ def test_the_line_of_a_copied_plan_goes_on_to_what_comes_next(plan: Plan, people
     assert states == ["done", "done", "done", "done", "now"]
 
 
-def test_copies_quote_the_schemes_time_for_rectifying_until_their_days_depart_from_it(people: People) -> None:
+def test_copies_quote_the_schemes_time_for_rectifying_until_the_rule_is_emptied(people: People) -> None:
     text = (
         "代表述职评议方案\n一、时间安排\n9月10日至20日召开述职评议会。测评结果当场宣布。每位代表届内述职一次。\n"
         "二、整改\n代表应当在会后15日内提出整改措施，两个月内完成整改。"
@@ -62,5 +62,5 @@ def test_copies_quote_the_schemes_time_for_rectifying_until_their_days_depart_fr
         Plan.objects.filter(pk=plan.pk).update(state=PlanState.RUNNING)
         plan = copy_plan(plan=plan, year=year, by=people.insider)
         assert implementation_plan(plan).schedule[-1].work.endswith("，会后两个月内完成整改。")
-    plan.schedule.filter(stage="rectification").update(due_on=date(2028, 12, 20))
+    plan.parameters = plan.parameters | {"rectify_within": {"value": "", "source": "local", "basis": ""}}
     assert "两个月" not in implementation_plan(plan).schedule[-1].work

@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.appraisal.presenters.term_years import years_of
+from evaluation.archive.actions.storing import store_paper
 from evaluation.archive.papers.year import presidium_report
 from evaluation.figures.county.own_year import own_year
 from evaluation.plan.steps import write_steps
@@ -152,3 +153,14 @@ def test_a_year_whose_items_were_carried_over_does_not_call_them_done(item, peop
     carry_over_items(assessments=[following], by=people.insider)
     plan.state = "finished"
     assert "未办结事项已转入以后年度" in [stage["note"] for stage in Year(plan, people.insider).stages]
+
+
+@pytest.mark.slow
+def test_a_notice_that_was_filed_for_carried_items_stays_a_paper_of_its_year(item, people):
+    planned(item, people)
+    following = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)
+    carry_over_items(assessments=[following], by=people.insider)
+    filed = {"plan": following.plan, "assessment": following, "kind": "rectify_notice"}
+    store_paper(data=b"signed", file_name="整改通知.pdf", by=people.insider, **filed)
+    assert "rectify_notice" in [offer.kind for offer in rectification(following)]
+    assert len(rectify_notice(following).items) == 1

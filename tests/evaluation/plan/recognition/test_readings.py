@@ -4,7 +4,6 @@ import pytest
 
 from evaluation.plan.recognition import clean, recognise
 from evaluation.plan.recognition.approval import passed_by
-from evaluation.plan.recognition.schedule import limit_words
 from evaluation.plan.schemes.from_text import scheme_in
 from voting.count.rules import GradingRule, grade
 
@@ -96,6 +95,17 @@ READINGS = [
     ("会后3日内整理意见，会后10日内反馈。", {"feedback_days": 10}),
     ("会后3日内整理意见，7月5日前反馈。", {"feedback_days": SILENT}),
     ("会后5个工作日内反馈。", {"feedback_days": SILENT}),
+    ("代表自收到反馈意见之日起三个月内完成整改。", {"rectify_within": "反馈后三个月内"}),
+    ("会后7日内反馈，反馈后60日内整改到位。", {"rectify_within": "反馈后60日内", "feedback_days": 7}),
+    ("会后15日内提出整改措施，半年内完成整改。", {"rectify_within": "会后六个月内"}),
+    ("会后7日内反馈，3个月内完成整改。", {"rectify_within": ASKED}),
+    ("会后15日内提出整改措施，措施批准后2个月内完成整改。", {"rectify_within": SILENT}),
+    ("会后15日内完成整改方案。", {"rectify_within": SILENT}),
+    ("整改工作应在收到反馈意见书后2个月内完成。", {"rectify_within": "反馈后2个月内"}),
+    ("整改方案应在会后15日内完成。", {"rectify_within": SILENT}),
+    ("自评议会召开之日起90日内整改落实到位。", {"rectify_within": "会后90日内"}),
+    ("对不称职的代表，会后1个月内完成整改。", {"rectify_within": ASKED}),
+    ("反馈后3个月内完成整改，最迟不超过11月30日。", {"rectify_within": ASKED}),
     ("会后半个月内反馈。", {"feedback_days": 15}),
     ("动员会后5日内告知代表述职时间。", {"feedback_days": SILENT}),
     ("座谈会后5日内向代表反馈意见。", {"feedback_days": SILENT}),
@@ -351,7 +361,7 @@ def test_of_two_limits_in_a_sentence_each_rule_takes_its_own():
     sentence = "会后10日内反馈，反馈后15日内提出整改措施，3个月内完成整改。"
     found = recognise(clean(f"代表述职方案\n一、时间安排\n10月20日召开述职评议会。{sentence}"), 2026)
     assert (found.rules["measures_days"].value, "measures_from_meeting" in found.rules) == (15, False)
-    assert limit_words(found.schedule["rectification"]) == ""  # it does not count from the meeting
+    assert found.rules["rectify_within"].value == "反馈后3个月内"
 
 
 @pytest.mark.parametrize("between", ["\n1.", "。", "："])

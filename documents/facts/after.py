@@ -214,9 +214,7 @@ class RectifyNotice(OfItems, Deadlines):
         date | None,
         P("整改报告期限", "report deadline; empty if no measure ends after the plan is due"),
     ] = None
-    finish_by: Annotated[
-        date | None, P("整改完成期限", "when rectification ends; empty until the day for the plan has passed")
-    ] = None
+    finish_by: Annotated[date | None, P("整改完成期限", "when rectification ends; may be empty")] = None
     measures_due: date | None = None
     stage_ends: date | None = None
     is_further: Annotated[bool, P("补充文书", "it adds to an earlier paper of its kind")] = False

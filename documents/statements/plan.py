@@ -122,7 +122,8 @@ def use_of_results(plan: "ImplementationPlan") -> str:
     heed = f"{words.party}应当虚心听取意见，自觉接受监督，不断改进{work}。"
     if not shared.rectifies:
         return heed
-    since = "会后" if plan.measures_from_meeting else "得知结果之日起"
+    told = "收到反馈意见之日起" if plan.measures_from_letter else "得知结果之日起"
+    since = "会后" if plan.measures_from_meeting else told
     when = f"在{since}{plan.measures_days}日内" if plan.measures_days else ""
     follows = f"，整改情况由{shared.notified_by}跟踪了解" if shared.notified_by else ""
     followed = f"，明确责任和时限{follows}，逐项销号" if shared.signs_off else ""

@@ -491,6 +491,11 @@ class Rules:
     )
 
     @property
+    def letter_follows(self) -> bool:
+        """Whether a result is announced first, and its letter handed over later."""
+        return self.hands_over_letters and self.announce == "on_the_spot" and Stage.FEEDBACK in self.stages
+
+    @property
     def stage_is_for_work(self) -> bool:
         """Whether the work itself is due when rectification ends, and not only the measures."""
         return self.sign_off or bool(self.rectify_within)

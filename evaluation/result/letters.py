@@ -68,9 +68,7 @@ def letters_of(result: Result, entries: Sequence[Raised] | None = None) -> list[
 
 def awaits_first_letter(plan: Plan) -> bool:
     """Return whether an announced result is still to be followed by its letter."""
-    rules = rules_of(plan)
-    is_asked = rules.hands_over_letters and rules.announce == "on_the_spot" and Stage.FEEDBACK in rules.stages
-    return is_asked and plan.process == Process.CYCLE and Stage.FEEDBACK not in plan.on_paper
+    return rules_of(plan).letter_follows and plan.process == Process.CYCLE and Stage.FEEDBACK not in plan.on_paper
 
 
 def unrated_with_letter(assessments: Iterable[Assessment]) -> list[Assessment]:

@@ -8,6 +8,7 @@ from documents.statements.count import day_words
 from evaluation.core.calendar import last_day_as_told
 from evaluation.core.models import Todo
 from evaluation.plan.forms.rules import RulesForm
+from evaluation.plan.papers.scheme import implementation_plan
 from evaluation.rectification.actions import add_item
 from evaluation.rectification.models import Item
 from evaluation.rectification.papers.items import rectify_notice
@@ -91,8 +92,10 @@ def test_only_a_limit_that_can_be_counted_is_taken(typed, kept):
     assert (form.is_valid(), form.cleaned_data.get("rectify_within")) == (kept is not None, kept)
 
 
-def test_a_letter_and_a_notice_name_the_days_for_the_plan_and_for_the_work(people, signed_in):
-    town = _told(_town(people, signed_in, measures_days=15))
+@pytest.mark.parametrize("sign_off", [True, False])
+def test_a_letter_and_a_notice_name_the_days_for_the_plan_and_for_the_work(people, signed_in, sign_off):
+    town = _told(_town(people, signed_in, measures_days=15, sign_off=sign_off))
+    assert "在收到反馈意见之日起15日内" in "".join(lines_of(render(implementation_plan(town.plan))))
     add_item(assessment=town.other, problem="走访少", by=town.by)
     for paper in (town.letter(town.other), "".join(lines_of(render(rectify_notice(town.other))))):
         assert f"于{day_words(_end(3, 15))}前" in paper
@@ -113,12 +116,13 @@ def test_letters_that_are_printed_first_bear_the_days_of_their_rows(people, sign
 
 
 def test_feedback_that_is_entered_after_measures_points_to_their_deadlines(people, signed_in):
-    town = _town(people, signed_in)
-    add_item(assessment=town.tang, problem="走访少", by=town.by)
-    Item.objects.update(due_on=days_ago(-9))
+    town = _town(people, signed_in, sign_off=False)
+    item = add_item(assessment=town.tang, problem="走访少", by=town.by)
+    Item.objects.update(due_on=days_ago(-99))
     typed = {"day": days_ago(1), f"row{town.tang.pk}-told": "on", f"row{town.other.pk}-told": "on"}
     saved = signed_in(town.by).post(reverse("telling_sheet", args=[town.plan.code]), typed, follow=True)
     assert f"核对：{TANG}。" in saved.text
+    assert day_words(_end(1)) in signed_in(town.by).get(reverse("item", args=[item.code])).text
 
 
 def test_a_measure_from_after_the_limit_is_not_left_without_a_deadline(people, signed_in):

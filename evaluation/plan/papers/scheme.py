@@ -122,6 +122,7 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         gives_feedback=Stage.FEEDBACK in rules.stages and Stage.FEEDBACK not in dates,
         measures_days=rules.measures_days if _is_stated(plan, "measures_days") else 0,
         measures_from_meeting=rules.measures_from_meeting,
+        measures_from_letter=plan.is_about_deputies and rules.letter_follows,
         says_what_is_void=_is_stated(plan, "blank_is") or _is_stated(plan, "void_scope"),
         reported_to=rule_sentences.reported_to(_addressee(plan), shared.words) * reports_upward
         + _for_towns(plan, rules),

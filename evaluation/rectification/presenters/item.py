@@ -17,6 +17,7 @@ from evaluation.core.models import Recording
 from evaluation.core.recording import recordings_of
 from evaluation.core.transitions import Transition, allowed_among, may_record
 from evaluation.opinion.models import Opinion
+from evaluation.plan.queries import rules_of
 from evaluation.rectification.days import late_deadline
 from evaluation.rectification.models import Decision, Item
 from evaluation.rectification.problems.following import cause_to_end, referred_to, set_aside_for, source_of
@@ -225,7 +226,7 @@ class ItemPage:
     @property
     def deadline_warning(self) -> str:
         day = self.item.proposed_due_on or self.item.due_on
-        if day is None or self.is_done or not self.item.needs_sign_off:
+        if day is None or self.is_done or not rules_of(self.item.assessment.plan).stage_is_for_work:
             return ""
         return late_deadline(day, rectification_ends(self.item.assessment))
 

@@ -38,7 +38,7 @@ def tabs_to(visitor: Visitor, target: Locator | str, key: str = "Tab") -> None:
 def presses_key(visitor: Visitor, words: str, key: str = "Enter") -> Visitor:
     """Go to the button or link of these words on the page itself and press it; what comes is checked."""
     tabs_to(visitor, visitor.control(words, within=visitor.page.locator("main")))
-    visitor.page.keyboard.press(key)
+    visitor.page.locator(":focus").press(key)  # unlike the bare keyboard, it waits for a slow answer
     visitor.page.wait_for_load_state("load")
     return visitor.looks()
 

@@ -37,8 +37,13 @@ _QUARTER = re.compile(
 )
 DAYS = {"日": 1, "天": 1, "个工作日": 1, "周": 7, "星期": 7, "个月": 30, "月": 30}  # in a unit of time, about
 _LONGEST = 1800  # days; a limit beyond a term of five years is a slip
-# that at which deputies are rated
-_MEETING = r"(?:(?<=评议座谈|述职座谈)|(?<!动员|部署|培训|座谈|筹备|启动|反馈)(?<!动员大|部署大))会议?"
+# That at which deputies are rated: bare, or by one of its names. A limit from any other meeting is listed as unread.
+_MEETING = (
+    r"(?:(?<![一-鿿])|(?<=[在于应须要当需必并且自从是将及的该])"
+    r"|(?<=述职|评议|测评|选民|本次|代表|小组|结果|一般|部门|单位|材料|措施|方案)"
+    r"|(?<=述职会|评议会|测评会|常委会|原则上)|(?<=主席团|人大办|办公室)(?!会议)"
+    r"|(?<=评议座谈|述职座谈|评议工作|评议意见|述职报告))大?会议?"
+)
 AFTER_MEETING = rf"(?:{_MEETING}(?:结束|召开)?|(?:述职|评议|测评)结束|评议|测评)(?:[之以]?后|之日起)"
 FROM_MEETING, FROM_FEEDBACK = "会后", "反馈后"
 LIMIT = rf"(?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)[之以]?内"
@@ -151,8 +156,13 @@ def from_meeting(text: str) -> FromMeeting | None:
     return FromMeeting("before" if before else "after", count, sure=not at_work, months=months, at_work=at_work)
 
 
+def in_months(words: str) -> str:
+    """Return the words with 半年 and 一年内 said in months."""
+    return re.sub("(?<=[后起的，在于])[一1]年(?=[之以]?内)", "十二个月", re.sub("(?<![上下])半年", "六个月", words))
+
+
 def limit_named(words: str) -> FromMeeting | None:
     """Return how long 会后60日内 or 反馈后3个月内 lasts; None for any other words."""
-    found = re.fullmatch(rf"(?:{FROM_MEETING}|{FROM_FEEDBACK})({LIMIT})", words.replace("半年", "六个月"))
+    found = re.fullmatch(rf"(?:{FROM_MEETING}|{FROM_FEEDBACK})({LIMIT})", in_months(words))
     limit = from_meeting(FROM_MEETING + found[1]) if found else None
     return limit if limit and limit.days else None

@@ -21,6 +21,7 @@ from evaluation.plan.recognition.dates import (
     FromMeeting,
     Span,
     from_meeting,
+    in_months,
     limit_named,
     same_day,
     spans,
@@ -238,8 +239,8 @@ def _with_relative(text: SchemeText, read: dict[str, StageDays], settled: set[st
     if meeting is None:
         return read
     for sentence in text.sentences:
-        for piece in _pieces(_in_months(sentence), year):
-            part = _AFTER_FEEDBACK.sub("会后", piece) if "整改" in piece and not from_meeting(piece) else piece
+        for piece in _pieces(in_months(plain(sentence)), year):
+            part = _AFTER_FEEDBACK.sub("在会后", piece) if "整改" in piece and not from_meeting(piece) else piece
             if (named := from_meeting(part)) is None:
                 continue
             possible = STAGES if part == piece else ["rectification"]  # what follows feedback is the deputy's work
@@ -265,10 +266,6 @@ def _with_relative(text: SchemeText, read: dict[str, StageDays], settled: set[st
                 read[stage] = StageDays(min(first, last), last, (sentence,), sure=sure, is_counted=True)
                 settled.add(stage)
     return {stage: read[stage] for stage in STAGES if stage in read}
-
-
-def _in_months(sentence: Sentence) -> str:
-    return re.sub("(?<![上下])半年", "六个月", plain(sentence))
 
 
 def _own_limit(part: str, stage: str, named: FromMeeting) -> FromMeeting | None:
@@ -303,7 +300,7 @@ def _end_of_work(part: str, named: FromMeeting) -> FromMeeting | None:
 def rectify_within(text: SchemeText) -> Iterator[Finding]:
     """反馈后3个月内完成整改. A limit without a start has the previous one's, or follows feedback between them."""
     for sentence in text.sentences:
-        words = _in_months(sentence)
+        words = in_months(plain(sentence))
         if "整改" not in words or (work := _FINISHES.search(words)) is None:
             continue
         if work["bare"] and not re.search(rf"整改(?:工作)?[应须要在于]|(?:{PLANS_MEASURES})，", words[: work.start()]):

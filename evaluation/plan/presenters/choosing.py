@@ -90,6 +90,8 @@ class Choosing:
             return _("Deputies on the saved list are ticked.")
         if self.named:
             return _("Deputies whom your document names as reporting are ticked, except namesakes. Check the list.")
+        if not self.chosen:
+            return _("Nobody is proposed. Tick the names below.")
         if self.proposal is None:
             return _("Deputies who have not yet reported this term are ticked.")
         return _("Deputies due to report under the plan's coverage rule are ticked.")

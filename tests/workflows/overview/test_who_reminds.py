@@ -55,6 +55,6 @@ def test_the_number_on_the_button_is_the_number_ticked_behind_it(
     own.update(role="organiser", member=None, deputy=None)
     ticked = browser.get(address).text.count(" checked")
     assert ticked == Todo.objects.count() - 1 > 0
-    assert f"催办（{ticked}）" in browser.get(year).text
+    assert f"催办（{ticked}项）" in browser.get(year).text
     Todo.objects.update(role="organiser", member=None, deputy=None)
     assert address not in browser.get(year).text, "nobody reminds themselves"

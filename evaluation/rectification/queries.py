@@ -161,8 +161,12 @@ def closing_of(assessment: Assessment) -> ListClosing | None:
 def measures_due_on(assessment: Assessment, day: date | None = None) -> date | None:
     """The deadline for planning measures, now or as a paper of that day has it; None if the plan has no such stage."""
     result = Result.objects.filter(assessment=assessment).select_related("tally").first()
-    since = time_to_plan_from(result, on=day) if result else unrated_time_to_plan_from(result_beside(assessment))
-    return measures_due(assessment.plan, since, rectification_ends(assessment))
+    if result:
+        since = time_to_plan_from(result, day, on=day)
+    else:
+        beside = result_beside(assessment)
+        since = unrated_time_to_plan_from(beside, day) if beside else None
+    return measures_due(assessment.plan, since, rectification_ends(assessment, day))
 
 
 def due_if_late(assessment: Assessment, listed_on: date, due: date) -> date:

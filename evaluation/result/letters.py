@@ -9,11 +9,12 @@ from django.db.models import Count
 
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import is_unrated, rules_of
-from evaluation.plan.states import Process, Stage
+from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
 from evaluation.result.grading.from_count import corrections_for
 from evaluation.result.grading.poor_results import is_poor_result
 from evaluation.result.models import Handover, Result
+from evaluation.result.queries import awaits_first_letter
 from evaluation.result.raised.gathering import Raised, passed_on
 
 OWES_PLAN: list[Callable[[Assessment, date | None, bool], bool]] = []
@@ -64,11 +65,6 @@ def letters_of(result: Result, entries: Sequence[Raised] | None = None) -> list[
     if left or evaluation or not letters:
         letters.append(Letter(len(letters) + 1, list(left.values()), evaluation=evaluation))
     return letters
-
-
-def awaits_first_letter(plan: Plan) -> bool:
-    """Return whether an announced result is still to be followed by its letter."""
-    return rules_of(plan).letter_follows and plan.process == Process.CYCLE and Stage.FEEDBACK not in plan.on_paper
 
 
 def unrated_with_letter(assessments: Iterable[Assessment]) -> list[Assessment]:

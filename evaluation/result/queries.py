@@ -16,7 +16,7 @@ from evaluation.opinion.queries import read_by
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import due_on, is_unrated, rules_of, taking_part
 from evaluation.plan.relations import of, of_own_units, oneself, reviewer
-from evaluation.plan.states import Delivery, Stage
+from evaluation.plan.states import Delivery, Process, Stage
 from evaluation.result.models import RemarkState, Result, VoterRemark
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Congress, Mandate, Membership
@@ -163,6 +163,29 @@ def has_letter(result: Result) -> bool:
 def notified_on(result: Result) -> date | None:
     """The day on which the deputy was told; None before."""
     return timezone.localtime(result.notified_at).date() if result.notified_at else None
+
+
+def _letter_follows(plan: Plan) -> bool:
+    return rules_of(plan).letter_follows and plan.process == Process.CYCLE
+
+
+def awaits_first_letter(plan: Plan) -> bool:
+    """Return whether an announced result is still to be followed by its letter."""
+    return _letter_follows(plan) and Stage.FEEDBACK not in plan.on_paper
+
+
+def fed_back_on(result: Result, letter_day: date | None = None) -> date | None:
+    """Return the day of the telling, or of the letter that follows an announcement; None before.
+
+    `letter_day`: on which that letter is to go out.
+    """
+    told, plan = notified_on(result), result.assessment.plan
+    if told is None or not _letter_follows(plan):
+        return told
+    if on_paper := plan.on_paper.get(Stage.FEEDBACK):
+        letter_day = date.fromisoformat(on_paper)
+    handed_on = next((handover.day for handover in result.handovers.all()), letter_day)
+    return handed_on and max(told, handed_on)
 
 
 def objection_due(plan: Plan, since: date) -> date | None:

@@ -11,7 +11,7 @@ from evaluation.plan.forms.rules import RulesForm
 from evaluation.plan.papers.scheme import implementation_plan
 from evaluation.rectification.actions import add_item
 from evaluation.rectification.models import Item
-from evaluation.rectification.papers.items import rectify_notice
+from evaluation.rectification.papers.items import rectify_notice, rectify_plan
 from evaluation.rectification.todos import PLAN
 from evaluation.result.models import Result
 from evaluation.result.telling.actions import hand_over_letter
@@ -132,3 +132,65 @@ def test_a_measure_from_after_the_limit_is_not_left_without_a_deadline(people, s
     typed = {"day": days_ago(0), f"{row}-problem": "路不平", f"{row}-measure": "修", f"{row}-listed": "on"}
     assert "规定的期限已过" in clerk.post(address, typed).text
     assert not Item.objects.exists()
+
+
+def _measures(town, **for_all):
+    address, clerk = reverse("measures_sheet", args=[town.plan.code]), town.signed_in(town.by)
+    typed = {"day": days_ago(1), **for_all}
+    for row in clerk.get(address).context["form"].rows[:-2]:
+        cells = {"problem": row.initial["problem"], "measure": "修", "listed": "on"}
+        typed |= {row.add_prefix(name): entry for name, entry in cells.items()}
+    return clerk.post(address, typed)
+
+
+def test_no_forecast_is_saved_as_a_deadline(people, signed_in):
+    town = _town(people, signed_in)
+    assert "尚未登记" in _measures(town).text
+    assert not Item.objects.exists()
+    _measures(town, due_on=days_ago(-30))
+    assert {item.due_on for item in Item.objects.all()} == {days_ago(-30)}
+
+
+def test_a_deadline_beyond_the_limit_is_saved_once_it_is_confirmed(people, signed_in):
+    town = _told(_town(people, signed_in))
+    asked = _measures(town, due_on=_end(3))
+    assert not Item.objects.exists()
+    ((tick, doubt),) = asked.context["form"].fields["confirmed"].choices
+    assert TANG in doubt
+    _measures(town, due_on=_end(3), confirmed=tick)
+    assert Item.objects.filter(due_on=_end(3)).count() == 2
+
+
+def test_a_notice_bears_the_day_of_the_letter_unless_a_problem_came_later(people, signed_in):
+    town = _told(_town(people, signed_in, measures_days=30))
+    town.sheet((OTHER, "渠不通", "问题", "会上")).press()
+    _measures(town)
+    notice = rectify_notice(town.tang)
+    assert (notice.made_on, notice.plan_due) == (days_ago(18), _end(18, 30))
+    assert rectify_plan(town.tang).made_on == rectify_notice(town.other).made_on == days_ago(1)
+
+
+def test_a_notice_before_the_letter_counts_from_its_own_day(people, signed_in):
+    town = _town(people, signed_in, measures_days=15)
+    notice = rectify_notice(add_item(assessment=town.tang, problem="走访少", by=town.by).assessment)
+    assert (notice.plan_due, notice.finish_by) == (_end(0, 15), _end(0))
+
+
+def test_feedback_that_was_given_on_paper_starts_the_time(people, signed_in):
+    town = _town(people, signed_in)
+    town.plan.on_paper = {"feedback": str(days_ago(2))}
+    town.plan.save()
+    assert (town.facts().made_on, town.facts().stage_ends) == (days_ago(2), _end(2))
+
+
+def test_a_delivered_letter_outlasts_a_change_of_the_limit(people, signed_in):
+    town = _told(_town(people, signed_in, measures_days=15))
+    delivered = town.letter()
+    town.plan.parameters["rectify_within"]["value"] = ""
+    town.plan.save()
+    assert town.letter() == delivered
+
+
+def test_the_plan_marks_days_that_a_limit_may_move(people, signed_in):
+    rows = implementation_plan(_town(people, signed_in).plan).schedule
+    assert ["反馈后60日内" in row.work for row in rows if row.period.startswith("预计")] == [True]

@@ -137,7 +137,7 @@ def _dated_row(plan: Plan, stage: Stage, dates: Mapping[str, Days], shared: Roun
     limit = f"{within}完成整改" if within and stage == Stage.RECTIFICATION else ""
     if stage == Stage.FEEDBACK and (days := rules_of(plan).feedback_days):
         limit = f"会后{days}日内反馈完毕"
-    return replace(row, work=f"{row.work.removesuffix('。')}，{limit}。") if limit else row
+    return replace(row, period=f"预计{row.period}", work=f"{row.work.removesuffix('。')}，{limit}。") if limit else row
 
 
 def _read_from(plan: Plan) -> SchemeText | None:

@@ -12,7 +12,6 @@ from documents.rollback import atomic_with_files
 from evaluation.core.forms.recording import DAY, FIELDS, NOTE, OWNER, SCANS, add_recording_fields
 from evaluation.core.recording import Owner, entry_of, in_person, recording
 from evaluation.core.transitions import Transition, may_record
-from evaluation.plan.queries import rules_of
 from evaluation.rectification import actions
 from evaluation.rectification.forms.steps import DroppingForm, MeasureForm, ProgressForm, SuggestForm, WordsForm
 from evaluation.rectification.models import Item
@@ -30,7 +29,7 @@ from evaluation.rectification.transitions import (
     SIGN_OFF,
     SUGGEST,
 )
-from evaluation.result.work_deadline import rectification_ends
+from evaluation.result.work_deadline import limit_ends
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import SUBJECT_ROLES
@@ -81,8 +80,8 @@ class ItemForm(EntryForm):
             else item.proposed_due_on or item.due_on,
             "lock_version": item.lock_version,
         }
-        if item.state == ItemState.OPEN and not measure["due_on"] and rules_of(item.assessment.plan).rectify_within:
-            ends = rectification_ends(item.assessment)
+        if item.state == ItemState.OPEN and not measure["due_on"]:
+            ends = limit_ends(item.assessment)
             measure["due_on"] = ends if ends and ends >= timezone.localdate() else None
         self.parts: dict[str, forms.Form] = {
             "measure": self._part(MeasureForm, "measure", measure),

@@ -196,7 +196,7 @@ def rectify_notice(assessment: Assessment, number: int = 1) -> RectifyNotice:
     made_on = day_of(max(map(_approved_at, approved), default=None))
     rows = tuple(_row_on(item, made_on, _approved_by(item, made_on)) for item in approved)
     latest = max((row.due_on for row in rows if row.due_on), default=None)
-    due, stage_ends = measures_due_on(assessment, made_on), rectification_ends(assessment)
+    due, stage_ends = measures_due_on(assessment, made_on), rectification_ends(assessment, made_on)
     if number > 1 and made_on and due:
         due = due_if_late(assessment, made_on, due)
     is_within_stage = due and stage_ends and due <= stage_ends

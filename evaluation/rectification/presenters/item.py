@@ -20,6 +20,7 @@ from evaluation.opinion.models import Opinion
 from evaluation.plan.queries import rules_of
 from evaluation.rectification.days import late_deadline
 from evaluation.rectification.models import Decision, Item
+from evaluation.rectification.problems.courses import latest_of
 from evaluation.rectification.problems.following import cause_to_end, referred_to, set_aside_for, source_of
 from evaluation.rectification.problems.raised import answering_voters, voters_behind
 from evaluation.rectification.queries import DONE, has_left_office, visible_to
@@ -157,6 +158,12 @@ class ItemPage:
         }
         to_me, to_others = sentences.get(ItemState(self.item.state), (_("This item needs no further action."),) * 2)
         return to_me if mine else to_others
+
+    @cached_property
+    def successor(self) -> Item | None:
+        """What a carried item has become, if the reader may see that year's list."""
+        latest = latest_of([self.item])[self.item.pk]
+        return latest if latest != self.item and visible_to(self.reader).filter(pk=latest.pk).exists() else None
 
     @property
     def late(self) -> bool:

@@ -1,5 +1,6 @@
 """A row for each problem that awaits a decision, a measure or approval, and blank rows for further ones."""
 
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 from typing import Any, ClassVar, cast
@@ -42,7 +43,7 @@ from evaluation.rectification.forms.steps import source_field
 from evaluation.rectification.models import Item, ListClosing
 from evaluation.rectification.problems.account import accounts_of
 from evaluation.rectification.problems.following import is_wording
-from evaluation.rectification.problems.raised import Candidate
+from evaluation.rectification.problems.raised import Candidate, awaiting_further_letter
 from evaluation.rectification.queries import FOLLOWED, closing_of
 from evaluation.rectification.sheets.closing import ClosingSheet
 from evaluation.rectification.sheets.headings import DEADLINE, MEASURE, PROBLEM, RESPONSIBLE
@@ -51,7 +52,7 @@ from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.todos import LIST
 from evaluation.rectification.transitions import ADD, PLAN, REOPEN_LIST
 from evaluation.result.raised.gathering import count_waiting
-from evaluation.result.work_deadline import rectification_ends
+from evaluation.result.work_deadline import limit_ends
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 
@@ -172,7 +173,7 @@ class _Row(SheetRow):
                 self.show(listed="")
             return
         what = gettext("Proposed by the deputy") if item.is_proposal else gettext("The deputy proposes a deadline")
-        ends = self.sheet.own_ends.get(item.assessment_id, self.sheet.stage_ends)
+        ends = self.sheet.own_ends.get(item.assessment_id) or self.sheet.stage_ends
         self.below = " · ".join(filter(None, [what, late_deadline(item.proposed_due_on, ends)]))
 
     @property
@@ -213,16 +214,32 @@ class _Row(SheetRow):
             self.add_error("problem", MaskInWording.now)
         return typed
 
+    @property
+    def assessment(self) -> Assessment | None:
+        return self.item.about if self.item else self.cleaned_data.get("about")
+
+    @property
+    def _limit_ends(self) -> date | None:
+        return self.sheet.own_ends.get(self.assessment.pk) if self.assessment else None
+
+    def doubts(self) -> Iterator[str]:
+        """Yield the sentences to confirm about the deadline. A limit that is over cannot be kept."""
+        due, day, ends = self.cleaned_data.get("due_on"), self.cleaned_data.get("day"), self._limit_ends
+        yield from early_deadline(due, day)
+        if self.assessment and ends and day and day <= ends and (late := late_deadline(due, ends)):
+            yield f"{self.assessment.subject.name} · {late}"
+
     def _find_deadline(self) -> None:
         """Give a measure without one the end of the plan's limit, or ask where one is needed."""
-        typed = self.cleaned_data
-        about = self.item.about if self.item else typed.get("about")
-        ends = self.sheet.own_ends.get(about.pk) if about else None
+        typed, ends = self.cleaned_data, self._limit_ends
         if ends and ends >= (typed.get("day") or timezone.localdate()):
             typed["due_on"] = ends
         elif ends:
             words = gettext("By this day the plan's limit was over. Enter the real day, or a deadline.")
             self.add_error("due_on", words)
+        elif self.sheet.own_ends and self.assessment:
+            words = gettext("The day from which “%s” runs is not recorded yet. Record it first, or enter a deadline.")
+            self.add_error("due_on", words % rules_of(self.sheet.plan).rectify_within)
         elif (self.stored or self.sheet).needs_sign_off:
             self.add_error("due_on", gettext("Enter a deadline here, or one for all rows."))
 
@@ -269,17 +286,36 @@ class _Row(SheetRow):
         typed, raised = self.cleaned_data, self.item.raised if self.item else None
         if self.item and self.item.reopens and closing_of(self.item.about):
             actions.reopen_list(assessment=self.item.about, reason="清单办结后又有问题提出", by=by)
+        listed_on = self.sheet.listed_on.get(self.item.about) if self.item else None
         item = actions.add_item(
             assessment=self.item.about if self.item else typed["about"],
             problem=typed["problem"],
             raised=raised.origin if isinstance(raised, Candidate) else None,
             source=self.sheet.cleaned_data["source"] or ItemSource.UNSTATED,
-            by=self.recorder(by, owner=OFFICE),
+            by=recording(by, on=listed_on, owner=OFFICE) if listed_on else self.recorder(by, owner=OFFICE),
         )
         if item.measure and typed["measure"] not in {"", item.measure}:
             words = gettext("This problem is on the list already, with the measure “%s”. Word it differently.")
             raise forms.ValidationError(words % item.measure)
         return item
+
+
+def _days_of_letters(rows: list[_Row]) -> dict[Assessment, date]:
+    """Return the day of each deputy's letter, if their first problems are all in it and come with measures.
+
+    The day in such a row is that of the deputy's answer, which the notice that asks for it cannot bear.
+    """
+    days = {}
+    for about in {row.item.about for row in rows if row.item and not row.stored and row.sets_measure}:
+        own = [row for row in rows if row.assessment == about and not (row.stored or row.is_declined)]
+        raised = [row.item.raised for row in own if row.item and isinstance(row.item.raised, Candidate)]
+        letters = list(about.result.handovers.all()) if hasattr(about, "result") else []
+        is_in_letter = (
+            len(letters) == 1 and len(raised) == len(own) and not awaiting_further_letter(about.result, raised)
+        )
+        if is_in_letter and not about.items.filter(came_from=None).exists():
+            days[about] = min([letters[0].day, *filter(None, (row.cleaned_data.get("day") for row in own))])
+    return days
 
 
 class MeasuresSheet(ClosingSheet):
@@ -296,7 +332,7 @@ class MeasuresSheet(ClosingSheet):
         self.wordings = wordings_beside(problem.opinion_id for problem in self.problems)
         self.needs_sign_off, self.stage_ends = rules_of(plan).sign_off, due_on(plan, Stage.RECTIFICATION)
         limited = {*self.open_lists, *(row.about for row in self.problems)} if rules_of(plan).rectify_within else ()
-        self.own_ends = {about.pk: rectification_ends(about) for about in limited}
+        self.own_ends = {about.pk: limit_ends(about) for about in limited}
         self.blank_rows = 2 if self.open_lists else 0
         super().__init__(request, plan, self.problems)
 
@@ -366,6 +402,7 @@ class MeasuresSheet(ClosingSheet):
 
     def clean(self) -> dict[str, Any]:
         super().clean()
-        planned = [row.cleaned_data for row in self.filled_rows if isinstance(row, _Row) and row.sets_measure]
-        question(self, [doubt for typed in planned for doubt in early_deadline(typed.get("due_on"), typed.get("day"))])
+        rows = [row for row in self.filled_rows if isinstance(row, _Row)]
+        question(self, [doubt for row in rows if row.sets_measure for doubt in row.doubts()])
+        self.listed_on = _days_of_letters(rows)
         return self.cleaned_data

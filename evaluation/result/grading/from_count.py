@@ -21,7 +21,7 @@ from evaluation.plan.states import PlanState
 from evaluation.plan.wording import how_decided, warnings_words
 from evaluation.result.errors import AlreadyNotified
 from evaluation.result.models import GradeCount, Result
-from evaluation.result.queries import IN_PUBLIC, meeting_of, notified_on
+from evaluation.result.queries import IN_PUBLIC, fed_back_on, meeting_of, notified_on
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Membership
 from voting.count.outcomes import SubjectCount
@@ -131,15 +131,14 @@ def unrated_time_to_plan_from(beside: Result | None, letter_day: date | None = N
 
 def counts_from_letter(rules: Rules) -> bool:
     """Whether the days for planning measures begin with the letter that follows an announcement."""
-    is_later = rules.hands_over_letters and rules.announce == IN_PUBLIC
-    return is_later and bool(rules.measures_days) and not rules.measures_from_meeting
+    return rules.letter_follows and bool(rules.measures_days) and not rules.measures_from_meeting
 
 
 def _first_day_to_plan(result: Result, letter_day: date | None) -> date | None:
     """That of the feedback; of the meeting where the scheme says so, unless its days were over before the feedback."""
     told, rules = notified_on(result), rules_of(result.assessment.plan)
-    if told and counts_from_letter(rules):
-        return max(told, next((handover.day for handover in result.handovers.all()), letter_day or told))
+    if counts_from_letter(rules):
+        return fed_back_on(result, letter_day)
     meeting = meeting_of(result.assessment) if told and rules.measures_from_meeting else None
     held = timezone.localdate(meeting.starts_at) if meeting else None
     return held if told and held and (told - held).days < rules.measures_days else told

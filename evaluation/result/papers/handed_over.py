@@ -8,7 +8,7 @@ from documents.facts import FeedbackLetter
 
 _SAID = ("praise", "problems", "general", "remarks")
 _WORDS = ("comments", "withheld", "unread")
-_TERMS = ("warning", "is_poor", "objection_days", "objection_later")
+_TERMS = ("warning", "is_poor", "objection_days", "objection_later", "has_own_end")
 _DAYS = ("measures_due", "stage_ends", "objection_until", "objection_from")
 
 
@@ -25,7 +25,7 @@ def with_kept_facts(letter: FeedbackLetter, kept: dict[str, Any], corrections: i
         return letter
     facts: dict[str, Any] = {name: tuple(kept[name]) for name in _SAID} | {name: kept[name] for name in _WORDS}
     if corrections == kept["corrections"]:
-        facts |= {name: kept[name] for name in _TERMS}
+        facts |= {name: kept[name] for name in _TERMS if name in kept}
         facts |= {name: kept[name] and date.fromisoformat(kept[name]) for name in _DAYS}
         facts["objection_due"] = facts["objection_until"]
     return replace(letter, **facts)

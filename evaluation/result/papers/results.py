@@ -68,7 +68,7 @@ from evaluation.result.grading.from_count import (
 )
 from evaluation.result.grading.joint import own_figures
 from evaluation.result.grading.poor_results import is_poor_result, missed_pass_mark
-from evaluation.result.letters import FACTS_TO_KEEP, Letter, Told, asks_for_plan, awaits_first_letter, letters_of
+from evaluation.result.letters import FACTS_TO_KEEP, Letter, Told, asks_for_plan, letters_of
 from evaluation.result.models import Objection, Result
 from evaluation.result.papers.handed_over import facts_to_keep, with_kept_facts
 from evaluation.result.papers.office_wording import in_office_words
@@ -76,6 +76,7 @@ from evaluation.result.papers.raised import listed_words
 from evaluation.result.presenters.result import base_of
 from evaluation.result.presenters.standings import named_standings
 from evaluation.result.queries import (
+    fed_back_on,
     last_day_to_object,
     measures_due,
     meeting_of,
@@ -320,10 +321,9 @@ def _said(told: Sequence[Told], worded: Callable[[str], str]) -> dict[str, Any]:
 
 def _day_of(result: Result, sent: Letter, to_tell_on: date | None) -> date | None:
     """Return the day of its handing over, or the one that is planned. A first letter may go with the telling."""
-    notified = notified_on(result)
     if sent.handover:
-        return max(sent.handover.day, notified or date.min)
-    return to_tell_on if sent.number > 1 or (notified and awaits_first_letter(result.assessment.plan)) else notified
+        return max(sent.handover.day, notified_on(result) or date.min)
+    return to_tell_on if sent.number > 1 else fed_back_on(result, to_tell_on)
 
 
 def _as_if_told(result: Result, day: date | None) -> Result:

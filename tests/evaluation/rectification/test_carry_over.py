@@ -164,3 +164,14 @@ def test_a_notice_that_was_filed_for_carried_items_stays_a_paper_of_its_year(ite
     store_paper(data=b"signed", file_name="整改通知.pdf", by=people.insider, **filed)
     assert "rectify_notice" in [offer.kind for offer in rectification(following)]
     assert len(rectify_notice(following).items) == 1
+
+
+@pytest.mark.slow
+def test_a_carried_item_says_what_became_of_it(item, people):
+    planned(item, people)
+    for year in (2027, 2028):
+        following = make_assessment(make_plan(people.town, year=year), people.deputy_mandate)
+        (latest,) = carry_over_items(assessments=[following], by=people.insider)
+    Item.objects.filter(pk=latest.pk).update(state=ItemState.CLOSED)
+    page = sign_in(people.insider).get(reverse("item", args=[item.code])).text
+    assert f'href="{reverse("item", args=[latest.code])}">2028年度清单：已销号' in page

@@ -188,7 +188,7 @@ def test_the_archive_holds_the_one_letter_that_was_handed_over(town):
 
 @pytest.mark.parametrize(("from_meeting", "since"), [(True, MET), (False, 5)])
 def test_the_day_for_plans_counts_from_the_meeting_where_the_scheme_says_so(town, from_meeting, since):
-    here = town(measures_days=MET + 30, measures_from_meeting=from_meeting).meets()
+    here = town(measures_days=MET + 30, measures_from_meeting=from_meeting, hands_over_letters=False).meets()
     Result.objects.update(notified_at=timezone.now() - timedelta(days=5), notified_entered_at=None)
     assert time_to_plan_from(Result.objects.get(assessment=here.tang)) == days_ago(since)
 

@@ -316,6 +316,10 @@ class PresidiumReport(OfYear):
         others = self.stated.reported - sum(len(meeting.rows) for meeting in self.joined)
         return upward.joined_said(self.joined, max(self.deputy_count, others))
 
+    def as_unsent(self) -> "PresidiumReport":
+        """Until it has a day it speaks of the present, so progress makes it false."""
+        return self.without_progress() if self.made_on else replace(self, archived=False)
+
     def without_progress(self) -> "PresidiumReport":
         """What became of the problems, the talks, the roster and the archive. The problems that it names stay."""
         return replace(

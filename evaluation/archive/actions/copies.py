@@ -68,7 +68,7 @@ def _is_reprint(plan: Plan, draft: Draft) -> bool:
 
 
 def _keep_printed(plan: Plan, draft: Draft, by: Membership) -> None:
-    entry, lines, blank = draft.entry, lines_of(draft.facts), is_form(draft.facts)
+    entry, lines, blank = draft.entry, lines_of(draft.facts, is_unsent=True), is_form(draft.facts)
     if blank and not entry.meeting_code:
         return
     state = state_of_meeting(entry.meeting_code) if blank or entry.kind in BEFORE_A_MEETING else None

@@ -10,7 +10,7 @@ from documents.finals import Segment, changed_lines
 from documents.finals.changes import plain
 from evaluation.archive.catalogue import find, of_meeting
 from evaluation.archive.comparing.editions import edition
-from evaluation.archive.filing.finals import lines_of_facts
+from evaluation.archive.filing.finals import lines_of
 from evaluation.archive.filing.use import BEFORE_A_MEETING, OF_RECTIFICATION, holder_of
 from evaluation.archive.models import OF_A_FINAL, FinalVersion, KeptCopy
 from evaluation.core.models import Job
@@ -100,7 +100,8 @@ def entry_of(copy: KeptCopy) -> Entry | None:
 
 def present_lines(copy: KeptCopy) -> list[str]:
     entry = entry_of(copy)
-    return lines_of_facts(entry) if entry else []
+    is_unsent = not (copy.is_sent or (copy.paper and copy.paper.final_id))
+    return lines_of(entry.facts(), is_unsent=is_unsent) if entry else []
 
 
 def compare_copy(copy: KeptCopy) -> Outdated | None:

@@ -49,7 +49,7 @@ def superseded_prints(plan: Plan) -> list[KeptCopy]:
 def _is_superseded(copy: KeptCopy, final: FinalVersion) -> bool:
     if copy.at > final.uploaded_at:
         return False
-    if copy.edition != final.edition:
+    if copy.edition != final.edition or copy.key == "upward":  # its print tells of progress too
         return bool(copy.outdated_digest)
     return list(map(plain, copy.lines)) != list(map(plain, final.draft_lines))
 
@@ -72,6 +72,7 @@ def lines_of_facts(entry: Entry) -> list[str]:
     return lines_of(entry.facts())
 
 
-def lines_of(facts: Paper) -> list[str]:
+def lines_of(facts: Paper, *, is_unsent: bool = False) -> list[str]:
     """In the standard wording and undated: a paper's date, a new template and progress are no change of facts."""
-    return list(lines_of_draft(render(replace(facts.without_progress(), made_on=None))))
+    compared = facts.as_unsent() if is_unsent else facts.without_progress()
+    return list(lines_of_draft(render(replace(compared, made_on=None))))

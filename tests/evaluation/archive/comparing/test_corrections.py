@@ -120,3 +120,19 @@ def test_progress_after_a_report_does_not_make_it_false(finished, people):
     actions.seal_bundle(plan=plan, by=by, cut_off=True)
     actions.copies.compare_copies(KeptCopy.objects.all())
     assert not asked()
+
+
+@pytest.mark.parametrize("goes_on", [True, False])
+def test_a_report_that_was_only_downloaded_is_overtaken_by_progress(finished, people, clerk, goes_on):
+    by = people.insider
+    item = rectification.add_item(assessment=finished, problem="走访偏少", by=by)
+    measure = {"measure": "进站", "responsible": "唐小溪", "due_on": day(30), "lock_version": 0}
+    rectification.plan_item(item=item, **measure, by=recording(by, on=day(0)))
+    clerk.get(reverse("paper", args=[finished.plan.code, "upward"]))
+    if goes_on:
+        rectification.hand_in_item(item=item, text="已进站", by=recording(by, on=day(0)))
+        rectification.sign_off_item(item=item, by=recording(by, on=day(0), owner=OFFICE))
+    sealed(by)
+    actions.copies.compare_copies(KeptCopy.objects.all())
+    assert bool(KeptCopy.objects.get().outdated_digest) is goes_on
+    assert finished.plan.papers.filter(kind="presidium_report").count() == 1 + goes_on

@@ -18,6 +18,7 @@ from evaluation.plan.forms.subjects import checked_subjects
 from evaluation.plan.models import Assessment
 from evaluation.plan.schemes.shipped import review_presets
 from evaluation.plan.states import Stage
+from evaluation.result.raised.doubts import doubts_about_unread
 from evaluation.review.actions import LONGEST_PEOPLE, LONGEST_TEXT, LONGEST_TITLE
 from evaluation.review.doubts import doubts_about_delivery, doubts_about_rating_again
 from evaluation.review.states import WITH_TEXT, Step
@@ -66,7 +67,7 @@ class StartForm(forms.Form):
 
 
 class StepForm(forms.Form):
-    """`others`: how many wait for the same step. `delivered`: whose letters a sent form is about, its own first."""
+    """`others`: how many wait for the same step. `delivered`: who gets letters or opinions by it, its own first."""
 
     day = DayField(label=_("Date"), validators=[_plausible])
     people = forms.CharField(label=_("Who investigated"), required=False, max_length=LONGEST_PEOPLE)
@@ -84,6 +85,7 @@ class StepForm(forms.Form):
     ) -> None:
         super().__init__(data, prefix=step.value, initial=initial)
         self.delivered = delivered
+        self._doubts = doubts_about_unread if step == Step.OPINIONS else doubts_about_delivery
         self.fields["for_all"].label = gettext("Record the same for the others that wait (%d)") % others
         if step == Step.INVESTIGATION:
             self.fields["text"].label = _("Text of the report")
@@ -99,7 +101,7 @@ class StepForm(forms.Form):
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data
         if self.delivered and not self.errors:
-            question(self, doubts_about_delivery(self.delivered if data.get("for_all") else self.delivered[:1]))
+            question(self, self._doubts(self.delivered if data.get("for_all") else self.delivered[:1]))
         return data
 
 

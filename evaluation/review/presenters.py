@@ -17,7 +17,7 @@ from evaluation.core.transitions import allowed
 from evaluation.opinion.queries import reviewed_by, summary, waiting
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
-from evaluation.plan.queries import schedule_of, scheme_of
+from evaluation.plan.queries import due_on, schedule_of, scheme_of
 from evaluation.plan.states import Participation, Stage
 from evaluation.plan.steps import has_step
 from evaluation.plan.todos import period_of
@@ -61,10 +61,15 @@ class SubjectRow:
     cells: list[Rating | None]
     standing: tuple[str, str]  # the class of `.state`, and its words
     waits_for: list[Todo]
+    again_by: date | None = None  # the plan's last day for a second rating
 
     @property
     def next_steps(self) -> list[tuple[str, date | None]]:
-        return [(title_of(todo.kind), todo.due_on) for todo in self.waits_for[:1]]
+        """The first to-do, and a second rating whose time runs while the unit rectifies."""
+        steps = {todo.kind: (title_of(todo.kind), todo.due_on) for todo in self.waits_for[:1]}
+        if self.again_by and self.ratings.needs_another and len(self.ratings.each) == 1:
+            steps.setdefault(RATE_AGAIN.name, (str(Stage.RATING_AGAIN.label), self.again_by))
+        return list(steps.values())
 
 
 def _standing(ratings: Ratings) -> tuple[str, str]:
@@ -103,7 +108,7 @@ class ReviewPage:
         )
         asked = todos_in(period_of(self.plan)).filter(subject_type="plan.assessment").order_by("due_on", "pk")
         todos = [todo for todo in asked if not todo.kind.startswith("outcome.")]  # they may give a result away
-        rows = []
+        rows, again_by = [], due_on(self.plan, Stage.RATING_AGAIN)
         for ratings in self.ratings:
             cells: list[Rating | None] = [
                 Rating(about, self.days.get(about.pk), about.result if about.pk in readable else None)
@@ -111,7 +116,7 @@ class ReviewPage:
             ]
             cells += [None] * (len(self.numbers) - len(cells))
             waits_for = [todo for todo in todos if todo.subject_id == ratings.first.pk]
-            rows.append(SubjectRow(ratings, cells, _standing(ratings), waits_for))
+            rows.append(SubjectRow(ratings, cells, _standing(ratings), waits_for, again_by))
         return rows
 
     @cached_property

@@ -131,7 +131,7 @@ def record_review_step(request: MemberRequest, code: str) -> HttpResponse:
         return redirect("review_subject", code)
     step = Step(request.POST["step"])
     others = _others(page, step)
-    delivered = [page.assessment, *others] if step == Step.LETTER else []
+    delivered = [page.assessment, *others] if step in {Step.OPINIONS, Step.LETTER} else []
     form = StepForm(request.POST, step=step, others=len(others), delivered=delivered)
 
     def record(*, by: Membership, day: date, for_all: bool = False, **words: Any) -> None:

@@ -1,6 +1,6 @@
 """What the pages of the archive take in."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import date
 from typing import Any
 
@@ -55,10 +55,11 @@ class LetterForm(forms.ModelForm):  # type: ignore[type-arg]  # as above
         help_texts = {"countersigned_by": _("Only if another body needs to countersign.")}
 
     met_on: date | None = None  # the day of the meeting whose results the letter tells
+    omissions: Sequence[str] = ()  # to be confirmed: what the letter would leave out
 
     def clean(self) -> dict[str, Any]:
         super().clean()
-        question(self, self._doubts())
+        question(self, [*self.omissions, *self._doubts()])
         return self.cleaned_data
 
     def _doubts(self) -> Iterator[str]:

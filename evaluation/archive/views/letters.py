@@ -51,6 +51,7 @@ from evaluation.core.views import answer
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.registry import Entry
 from evaluation.plan.parties import upward_addressee, upward_parties
+from evaluation.result.raised.doubts import doubts_about_unread
 from evaluation.roster.actions import set_office
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.requests import MemberRequest
@@ -173,6 +174,8 @@ def issue_letter(request: MemberRequest, code: str, key: str) -> HttpResponse:
     form.met_on = meeting_told_of(draft.plan, draft.entry)
     is_to_send = key == "upward" and draft.plan is not None and REPORT.may(request.membership, draft.plan)
     has_final = current_final(draft.letter.congress, draft.plan, key) is not None  # its page warns of a missing number
+    if draft.entry.kind == "feedback_letter" and draft.entry.assessment and not has_final:
+        form.omissions = doubts_about_unread([draft.entry.assessment])
     then = (
         redirect("report_upward", draft.code) if is_to_send and not has_final else redirect("letter", draft.code, key)
     )

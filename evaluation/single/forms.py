@@ -319,7 +319,8 @@ class OutlineForm(DetailsForm, BallotFields):
         field.choices = [choice for choice in field.choices if choice[0] in offered]
         field.help_text = _(
             "At a session two thirds of those expected must attend, and the presidium signs. There and in a standing "
-            "committee, a project needs the votes of more than half of those expected, whatever is set below."
+            "committee, a project needs the votes of more than half of those expected, whatever is set below. "
+            "In a run-off the most votes win."
         )
 
     @property

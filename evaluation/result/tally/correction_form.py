@@ -79,4 +79,7 @@ def as_typed(sheet: SignedSheet, rules: Rules | None = None) -> dict[str, object
     )
     for code, row in zip(codes, sheet.totals.rows[:: len(cells.line_names)], strict=False):
         initial[f"{code}-voter"] = AWAY if row.recused_absent else CAME if row.recused else NO_VOTER
-    return initial | cells.typed(codes, [*sheet.totals.rows, *sheet.totals.scores])
+    initial |= cells.typed(codes, [*sheet.totals.rows, *sheet.totals.scores])
+    if cells.spec.kind == "choose":  # left empty, those not ticked follow from the corrected votes
+        initial |= {f"{code}-1": None for code in codes}
+    return initial

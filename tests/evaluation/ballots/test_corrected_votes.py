@@ -43,7 +43,7 @@ def questions(clerk, meeting, **changed):
 
 
 def votes(meeting, at, count):
-    return {f"{codes(meeting)[at]}-0": count, f"{codes(meeting)[at]}-1": ""}
+    return {f"{codes(meeting)[at]}-0": count}
 
 
 def test_a_correction_that_changes_who_is_chosen_is_questioned(clerk, first):

@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 
 from documents.statements.count import days_words
 from documents.statements.feedback import carried_opinions, referred_among, referred_opinions, written_on_ballots
-from documents.statements.parts import in_a_row, paragraphs
+from documents.statements.parts import in_a_row, paragraphs, short_body
 from documents.statements.proceedings import discussing, hearing_of, in_writing, met, voting_on
 from documents.statements.result import recipient
 from documents.statements.speeches import paragraphs_of
@@ -31,7 +31,7 @@ def headline(brief: "NewsBrief") -> str:
         return met(shared, brief.title)
     if shared.by_voters:
         return f"{_place(brief)}{brief.heard + brief.written}名人大代表向选民述职"
-    return shared.organiser.replace("人民代表大会", "人大") + hearing_of(shared, brief.heard)
+    return short_body(shared.organiser) + hearing_of(shared, brief.heard)
 
 
 def _place(brief: "NewsBrief") -> str:

@@ -20,6 +20,11 @@ def paragraphs(*texts: str) -> str:
     return "\n".join(filter(None, texts))
 
 
+def short_body(name: str) -> str:
+    """Return the name of a congress or its committee in short."""
+    return name.replace("人民代表大会", "人大").replace("常务委员会", "常委会")
+
+
 def in_a_row(names: Iterable[str]) -> str:
     """Parted by 、. A name that has one itself stands in quotation marks, or it would read as two."""
     return "、".join(f"“{name}”" if "、" in name else name for name in names)

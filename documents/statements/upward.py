@@ -429,7 +429,7 @@ def _votes_in_all(report: "PresidiumReport") -> str:
     if top and rest:
         of, base = report.rate_base
         rate = _percent(sum(votes[name] for name in better), of or votes.total())
-        top += f"，{'合计' * (len(better) > 1)}占{base and f'{base}的'}{rate}{base and f'（基数{of}）'}"
+        top += f"，{'合计' * (len(better) > 1)}占{base and f'{base}的'}{rate}{base and f'（各人基数合计{of}）'}"
     without = "（不含无效票）" * any(row.invalid_rows for row in report.results)
     return f"总计{votes.total()}票次{without}：{'；'.join(filter(None, (top, rest)))}。" if votes.total() else ""
 

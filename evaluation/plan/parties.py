@@ -11,6 +11,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from documents.facts.base import BLANK_NAME
 from documents.facts.parties import Electorate, Voters, is_hall, is_working_committee
+from documents.statements.parts import short_body
 from evaluation.plan.ballots.words import is_decision
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import Rules
@@ -247,7 +248,7 @@ def announcing_body(congress: Congress) -> str:
 def covering_body(congress: Congress) -> str:
     """Who signs the 函 that passes an opinion on: a standing committee's office, but a presidium itself."""
     signature = signature_of(congress)
-    return staff_office_of(congress) if _short(signature).endswith("常委会") else signature
+    return staff_office_of(congress) if short_body(signature).endswith("常委会") else signature
 
 
 @dataclass(frozen=True, slots=True)
@@ -279,16 +280,16 @@ def upward_parties(plan: Plan, addressee: str = "") -> UpwardParties:
     """`addressee`: as the office recorded it when it sent the report. No body reports to itself."""
     congress, rules = plan.congress, Rules.of(plan.parameters)
     addressee, office = addressee or upward_addressee(plan), staff_office_of(congress)
-    if rules.report_from_name and _short(rules.report_from_name) != _short(addressee):
+    if rules.report_from_name and short_body(rules.report_from_name) != short_body(addressee):
         return UpwardParties(rules.report_from_name, addressee)
-    if _short(addressee) == _short(office) and not _is_own_body(office, congress):
+    if short_body(addressee) == short_body(office) and not _is_own_body(office, congress):
         return UpwardParties("", addressee, has_letterhead=False)
     if not _is_own_body(addressee, congress):
         return UpwardParties(signature_of(congress), addressee)
     if not _is_own_body(office, congress):
         return UpwardParties(office, addressee)
     return UpwardParties(
-        _short(congress_itself(congress)) + _does_the_work(plan, rules), addressee, has_letterhead=False
+        short_body(congress_itself(congress)) + _does_the_work(plan, rules), addressee, has_letterhead=False
     )
 
 
@@ -298,7 +299,7 @@ def is_within_the_office(addressee: str, congress: Congress) -> bool:
     A street's own committee is that of its district, whose deputies it hears.
     """
     own = filter(None, (staff_office_of(congress), committee_of(congress)))
-    return _is_own_body(addressee, congress) or _short(addressee) in map(_short, own)
+    return _is_own_body(addressee, congress) or short_body(addressee) in map(short_body, own)
 
 
 def _body_reported_to(congress: Congress, rules: Rules) -> str:
@@ -320,14 +321,10 @@ def _body_reported_to(congress: Congress, rules: Rules) -> str:
     return committee_of(above) if above else congress.higher_body
 
 
-def _short(name: str) -> str:
-    return name.replace("人民代表大会", "人大").replace("常务委员会", "常委会")
-
-
 def _is_own_body(name: str, congress: Congress) -> bool:
     own = [organiser_of(congress), congress_itself(congress), presidium_of(congress)]
     own += [] if is_working_committee(congress.name) else [committee_of(congress)]
-    return _short(name) in map(_short, own)
+    return short_body(name) in map(short_body, own)
 
 
 def _does_the_work(plan: Plan, rules: Rules) -> str:

@@ -136,7 +136,7 @@ def test_page_and_report_give_one_rate_on_the_base_of_the_rule(clerk, people, ba
     assert rate in votes_sentence(list(Result.objects.all()))
     report = words_in(clerk.get(reverse("paper", args=[plan.code, "upward"])))
     assert rate in report
-    assert ("（基数" in report) == (base != "valid")
+    assert ("（各人基数合计" in report) == (base != "valid")
 
 
 @pytest.mark.parametrize(("best", "poor"), [(20, 0), (2, 2)])

@@ -95,3 +95,12 @@ def test_forty_untidy_opinions_about_five_deputies_are_collated_in_fifteen_click
     assert not waiting().exists()
     passed_on = "".join(released().values_list("text", flat=True))
     assert not [word for word in ("吕小宝", "丁美华", "王桂兰", "搬来") if word in passed_on]
+
+
+def test_the_same_words_pasted_into_a_blank_row_are_another_opinion(deputies, people, desk):
+    clerk = desk(people.insider)
+    for source in (("走访", "2026-11-07"), ("座谈会", "2026-11-08")):
+        clerk.opens(reverse("opinion_sheet", args=[deputies[0].plan.code]))
+        paste(clerk.page.locator("[name=new0-about]"), [(NAMES[0], "工作认真", "表扬", *source)])
+        clerk.presses("保存并通过")
+    assert sorted(released().values_list("channel", flat=True)) == ["forum", "visit"]

@@ -54,6 +54,8 @@ class SheetRow(forms.Form):
     use_required_attribute = False
     identified_by: ClassVar[tuple[str, ...]] = ()
     """Columns, besides the first, by which a pasted line finds its stored row."""
+    may_repeat: ClassVar[bool] = False
+    """Whether equal rows can be two facts. Lines that are pasted into a new row then never go to a stored one."""
     headings: ClassVar[Mapping[str, Column]] = {}
     """By column: what else offices write above it, for pasted tables. Take it from the stage's importer."""
 

@@ -47,7 +47,9 @@ def table_of(sheet: Sheet) -> SafeString:
     rows = [_row(row, columns, new_row % place, is_faulty=row in faulty) for place, row in enumerate(sheet.rows, 1)]
     blank = _row(sheet.row_class(sheet, f"new{_NUMBER}"), columns, new_row % _NUMBER) if sheet.blank_rows else ""
     facts = {"columns": columns, "rows": SafeString("\n".join(rows)), "blank": SafeString(blank)}
-    return SafeString(render_to_string("plan/sheet_table.html", {**facts, **_KNOWN_WORDS}))
+    return SafeString(
+        render_to_string("plan/sheet_table.html", {**facts, **_KNOWN_WORDS, "may_repeat": sheet.row_class.may_repeat})
+    )
 
 
 def _column(sheet: Sheet, name: str, place: int) -> _Column:

@@ -103,6 +103,7 @@ class OpinionSheetRow(SheetRow):
     item: Raised | None
     sheet: "OpinionSheet"
     identified_by = ("text",)
+    may_repeat = True
     headings: ClassVar = {**OPINIONS.by_key, "nature": NATURE}
     about = SubjectCell()
     text = TextCell(label=_("Opinion"), longest=LONGEST_CELL)

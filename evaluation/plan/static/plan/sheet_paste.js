@@ -145,11 +145,12 @@
     const columns = columnsFor(lines, control.closest("td, th").cellIndex, leftOut);
     const isByName = columns.includes(0);
     const [rowsFitting, newRow, taken] = [rowFinder(), newRowFinder(cursor), new Set()];
+    const onlyAdds = isNew(cursor) && "mayRepeat" in table.dataset;
     let below = cursor;
     for (const line of lines) {
       const cells = line.map((text, at) => [columns[at], text]).filter(([column]) => column !== NUMBERING);
       const whole = cells.map(([, text]) => text).filter(Boolean).join(" ");
-      const fitting = isByName ? rowsFitting(cells) : [];
+      const fitting = isByName && !onlyAdds ? rowsFitting(cells) : [];
       if (fitting.length > 1) {
         leftOut.push(notice.dataset.several.replace("{line}", () => whole));
         continue;

@@ -6,12 +6,18 @@ from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import last_look_up_day, opinions
 
 
-def look_up(code: str) -> Opinion:
-    """The opinion of a private code; of one that was split, the part that names a problem.
+def look_up(code: str, part: int | None = None) -> Opinion:
+    """The opinion of a private code. Of one that was split: this part, from 1, or the first that names a problem.
 
     Raises UnknownCode for a wrong code or after the plan's time for it.
     """
-    opinion = opinions().filter(code_digest=digest_of(code)).order_by("-is_problem", "pk").first()
-    if opinion is None or timezone.localdate() > last_look_up_day(opinion):
+    parts = parts_of(code)
+    chosen = parts[part - 1 : part] if part else sorted(parts, key=lambda opinion: not opinion.is_problem)
+    if not chosen or timezone.localdate() > last_look_up_day(chosen[0]):
         raise UnknownCode
-    return opinion
+    return chosen[0]
+
+
+def parts_of(code: str) -> list[Opinion]:
+    """Return the opinion of a private code and what was split off it, whether or not the code has expired."""
+    return list(opinions().filter(code_digest=digest_of(code)).order_by("pk"))

@@ -63,13 +63,13 @@ NOT_SOLVED = gettext_noop("A voter says this is not resolved: %(problem)s (%(nam
 
 
 @atomic_action
-def confirm_resolved(*, code: str, resolved: bool, by: Membership, note: str = "") -> Opinion:
+def confirm_resolved(*, code: str, resolved: bool, by: Membership, note: str = "", part: int | None = None) -> Opinion:
     """Record whether the voter considers the problem resolved. Like the opinion itself, this is not logged.
 
     A “no” puts the item before the office, and notifies the organisers at most once per step. The deputy
     is not notified, as the timing could identify the voter. A “yes” withdraws it. Raises UnknownCode, YearOver.
     """
-    opinion = look_up(code)
+    opinion = look_up(code, part)
     if not is_followed(opinion):
         raise YearOver
     opinion.resolved, opinion.resolved_note = resolved, clean_text(note, 300)

@@ -89,6 +89,7 @@ class LookUpForm(forms.Form):
 
 
 class ResolvedForm(LookUpForm):
+    part = forms.IntegerField(widget=forms.HiddenInput, min_value=1, max_value=9999, required=False)
     resolved = forms.TypedChoiceField(
         label=_("Is it resolved?"),
         choices=[("yes", _("Yes, it is resolved")), ("no", _("No, not yet"))],

@@ -281,6 +281,8 @@ def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, objec
         labels[SIGN_OFF.name] = _("Rectified, and checked by the office")
     former = None
     for step in item.steps.select_related("by__user", "by__deputy", "recording__entered_by__user", "recording__deputy"):
+        if outside and step.action == ESCALATE.name and _was_done_in_time(item, step):
+            continue
         what, note = labels.get(step.action, _("Progress")), for_voters(step.words, item) if outside else step.words
         if step.action == APPROVE.name and step.due_on:
             note, former = _span(former, step.due_on), step.due_on
@@ -294,6 +296,12 @@ def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, objec
         at = step.recording.happened_on if step.recording else step.at
         people = {"who": ""} if outside else {"who": name_of_actor(step.by), "recording": step.recording}
         yield {"at": at, "what": what, "note": note, **people}
+
+
+def _was_done_in_time(item: Item, escalation: Step) -> bool:
+    """Whether the work was entered after this escalation, with a day that keeps the deadline."""
+    done = item.steps.filter(pk__gt=escalation.pk, action__in=(HAND_IN.name, FINISH.name))
+    return escalation.due_on is not None and done.filter(at__date__lte=escalation.due_on).exists()
 
 
 def for_voters(text: str, about: Item | Decision) -> str:

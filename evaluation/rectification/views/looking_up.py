@@ -11,6 +11,7 @@ from django.views.decorators.http import require_http_methods
 
 from documents.forms.answering import answer_form, posted
 from evaluation.opinion.actions import look_up as opinion_of
+from evaluation.opinion.actions.look_up import parts_of
 from evaluation.opinion.errors import UnknownCode
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import last_look_up_day
@@ -59,7 +60,7 @@ def confirm_resolved(request: HttpRequest) -> HttpResponse:
         opinion = opinion_of(code)
     except UnknownCode as refusal:
         return render(request, LOOK_UP, {"form": LookUpForm(), "refusal": refusal}, status=refusal.status)
-    progress = partial(_progress, request, opinion, code)
+    progress = partial(_progress, request, opinion, code, form)
     return answer_form(
         request,
         partial(actions.confirm_resolved, by=system_membership(opinion.assessment.plan.congress)),
@@ -67,13 +68,27 @@ def confirm_resolved(request: HttpRequest) -> HttpResponse:
         template=LOOKED_UP,
         facts=progress,
         name="resolved",
-        then=lambda _opinion: render(request, LOOKED_UP, progress() | {"resolved": form, "answered": True}),
+        then=lambda _opinion: render(request, LOOKED_UP, progress() | {"answered": True}),
     )
 
 
-def _progress(request: HttpRequest, opinion: Opinion, code: str) -> dict[str, object]:
-    """The template context: the opinion, and what became of it."""
+def _progress(request: HttpRequest, opinion: Opinion, code: str, sent: ResolvedForm | None = None) -> dict[str, object]:
+    """The template context: the opinion, and what became of each of its parts."""
     name_office(request, opinion.assessment.plan.congress)
+    parts = dict(enumerate(parts_of(code), 1))
+    answered = next((part for number, part in parts.items() if str(number) == request.POST.get("part")), opinion)
+    return {
+        "opinion": opinion,
+        "last_day": last_look_up_day(opinion),
+        "code": code,
+        "parts": [
+            _outcome(part, sent if sent and part == answered else ResolvedForm(auto_id=f"part{number}_%s"))
+            for number, part in parts.items()
+        ],
+    }
+
+
+def _outcome(opinion: Opinion, form: ResolvedForm) -> dict[str, object]:
     _listed, decisions = answers_to(opinion)
     items = list(items_of(opinion))
     merged_into = {decision.part_of_id for decision in decisions}
@@ -81,14 +96,12 @@ def _progress(request: HttpRequest, opinion: Opinion, code: str) -> dict[str, ob
     declined = next((decision for decision in decisions if decision.outcome == Outcome.NOT_TAKEN_UP), None)
     return {
         "opinion": opinion,
-        "last_day": last_look_up_day(opinion),
         "items": [_section(item, disputes.get(item.pk), is_part=item.pk in merged_into) for item in items],
         "declined": None if items else declined,
-        "resolved": ResolvedForm(initial={"code": code}),
+        "resolved": form,
         "is_asked": any(map(_can_be_judged, items)),
         "is_open": is_followed(opinion),
         "has_list": has_step(opinion.assessment.plan, Stage.RECTIFICATION),
-        "code": code,
     }
 
 

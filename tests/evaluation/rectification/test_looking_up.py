@@ -1,0 +1,50 @@
+"""What a voter reads behind a look-up code."""
+
+import pytest
+from django.urls import reverse
+
+from evaluation.core.recording import recording
+from evaluation.opinion.models import Opinion
+from evaluation.rectification import actions
+from evaluation.rectification.models import Dispute
+from evaluation.rectification.presenters.item import history_of
+from evaluation.roster.queries import system_membership
+from tests.evaluation.result.raised.test_one_sheet import cell, posted
+from tests.evaluation.result.raised.town import Town
+from tests.evaluation.result.sheets import days_ago
+
+pytestmark = [pytest.mark.pages, pytest.mark.slow]
+
+
+def _planned(town, problem, raised=None):
+    by = recording(town.by, on=days_ago(19))
+    item = actions.add_item(assessment=town.tang, problem=problem, raised=raised, by=town.by)
+    measure = {"measure": f"解决{problem}", "responsible": "唐小溪", "due_on": days_ago(16), "lock_version": 0}
+    return actions.plan_item(item=item, **measure, by=by)
+
+
+def test_each_part_of_a_split_opinion_has_its_outcome_and_its_answer(people, signed_in, client):
+    town = Town(people, signed_in, channels=["visit", "web"])
+    code = posted(town, "茶叶难卖，路不平，灯不亮", "problem").private_code
+    town.sheet().enter(cell(town.raised()[0], "text"), "茶叶难卖|路不平|灯不亮").press()
+    for raised in town.raised()[1:]:
+        town.sheet().enter(cell(raised, "nature"), "问题").press()
+    town.meets()
+    tea, *others = Opinion.objects.order_by("pk")
+    reason = {"problem": tea.text, "reason": "属市场行情", "shares_reason": True}
+    actions.decide_problem(assessment=town.tang, raised=tea, **reason, by=town.by)
+    for part in others:
+        actions.hand_in_item(item=_planned(town, part.text, part), text="已修", by=recording(town.by, on=days_ago(0)))
+    page = client.post(reverse("look_up"), {"code": code}).text
+    assert page.index("属市场行情") < page.index("解决路不平") < page.index("解决灯不亮") < page.index('value="3"')
+    assert client.post(reverse("confirm_resolved"), {"code": code, "part": 4, "resolved": "no"}).status_code >= 400
+    client.post(reverse("confirm_resolved"), {"code": code, "part": 3, "resolved": "no"})
+    assert Dispute.objects.get().item.problem == "灯不亮"
+
+
+@pytest.mark.parametrize(("done", "is_told"), [(16, False), (15, True)])
+def test_work_that_was_only_entered_late_is_not_called_overdue(people, signed_in, done, is_told):
+    town = Town(people, signed_in).meets()
+    item = actions.escalate_item(item=_planned(town, "路不平"), by=system_membership(people.town))
+    actions.hand_in_item(item=item, text="已修", by=recording(town.by, on=days_ago(done)))
+    assert any("逾期" in event["what"] for event in history_of(item, outside=True)) is is_told

@@ -140,7 +140,13 @@ class TotalsForm(forms.Form):
     """Totals: ballots returned and invalid, and for each question the marks by grade, blank and invalid."""
 
     returned = forms.IntegerField(label=_("Ballots returned"), min_value=0, max_value=MAX_COUNT)
-    invalid = forms.IntegerField(label=_("Wholly invalid ballots"), min_value=0, max_value=MAX_COUNT, initial=0)
+    invalid = forms.IntegerField(
+        label=_("Wholly invalid ballots"),
+        min_value=0,
+        max_value=MAX_COUNT,
+        initial=0,
+        help_text=_("Count them as invalid in every row below too."),
+    )
 
     def __init__(self, *args: Any, poll: Poll, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

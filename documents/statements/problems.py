@@ -138,8 +138,11 @@ def problems_without_sign_off(
     rows: Iterable[tuple[str, ProblemCounts]], without_row: Iterable[tuple[str, ProblemCounts]] = ()
 ) -> str:
     """The note under a table of problems raised and solved: what is not outstanding, and what the table lacks."""
+    rows = list(rows)
     named = [f"{name}未列入整改{counts.not_taken_up}项" for name, counts in rows if counts.not_taken_up]
     note = f"问题数中，以下问题不单独销号，未计入办结数：{'；'.join(named)}。" if named else ""
+    if disputed := sum(counts.disputed for _name, counts in rows):
+        note += f"销号后群众有异议的{disputed}项，未计入办结数。"
     if others := [(name, counts.raised) for name, counts in without_row if counts.raised]:
         whose = "、".join(f"{name}{count}项" for name, count in others)
         note += f"问题总数中另有{sum(count for _name, count in others)}项未列入本表：{whose}。"

@@ -1,5 +1,6 @@
 """Which feedback letters a deputy gets, and what each of them tells. Each passed-on thing is in exactly one."""
 
+import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
@@ -7,6 +8,7 @@ from typing import Any, NamedTuple
 
 from django.db.models import Count
 
+from evaluation.opinion.states import Nature
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import is_unrated, rules_of
 from evaluation.plan.states import Stage
@@ -15,7 +17,7 @@ from evaluation.result.grading.from_count import corrections_for
 from evaluation.result.grading.poor_results import is_poor_result
 from evaluation.result.models import Handover, Result
 from evaluation.result.queries import awaits_first_letter
-from evaluation.result.raised.gathering import Raised, passed_on
+from evaluation.result.raised.gathering import Raised, bare, passed_on
 
 OWES_PLAN: list[Callable[[Assessment, date | None, bool], bool]] = []
 """Rectification comes later, and registers here: (subject, day, whether the result is poor) → a plan is owed."""
@@ -31,6 +33,11 @@ class Told(NamedTuple):
     nature: str
     title: str
     wording: str
+
+    @property
+    def says_nothing(self) -> bool:
+        """Whether a voter only answered that they have no opinion."""
+        return self.nature == Nature.OTHER and bool(re.fullmatch("暂?(?:无|没有?)(?:意见)?", bare(self.wording)))
 
 
 @dataclass(frozen=True, slots=True)

@@ -300,6 +300,7 @@ def _when_answered(objection: Objection) -> dict[str, Any]:
 
 def _said(told: Sequence[Told], worded: Callable[[str], str]) -> dict[str, Any]:
     """Return the parts of a letter that give these. The problems of a group stand in one line, under its title."""
+    told = [entry for entry in told if not entry.says_nothing] or told
     wordings: dict[str, dict[str, None]] = defaultdict(dict)
     for entry in told:
         wordings[entry.nature][entry.wording] = None

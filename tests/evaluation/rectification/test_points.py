@@ -2,7 +2,7 @@
 
 import pytest
 
-from documents.statements.problems import ProblemCounts, problems_accounted, total_of
+from documents.statements.problems import ProblemCounts, problems_accounted, problems_without_sign_off, total_of
 from evaluation.rectification.problems.points import points_in
 
 
@@ -32,6 +32,7 @@ def test_the_sentence_adds_up():
     assert problems_accounted(counts) == (
         "共梳理问题5项，已办结2项，销号后群众有异议1项（其中经核实维持销号1项），未列入整改1项，尚未明确处理意见1项。"
     )
+    assert problems_without_sign_off([("唐小溪", counts)]).endswith("销号后群众有异议的1项，未计入办结数。")
     assert problems_accounted(total_of([])) == ""
     assert problems_accounted(ProblemCounts(undecided=2)) == "评议中共提出问题2项，尚未明确处理意见。"
     assert problems_accounted(ProblemCounts(undecided=2), has_list=False) == "评议中共提出问题2项。"

@@ -256,3 +256,9 @@ def test_a_group_signs_only_what_its_leader_tells_and_the_index_names_who_signs(
     signer = "青禾镇人大第一代表小组" if acts == "the leader" else here.facts().round.issuer
     assert here.facts().sender == signer
     assert [row.author for row in index_rows(here.plan) if "反馈意见书" in row.title] == [signer]
+
+
+def test_an_answer_that_says_nothing_is_no_line_of_the_letter(town):
+    here = town().meets()
+    here.sheet(*((TANG, words, "一般", "会上") for words in ("没意见。", "无", "无意见箱"))).press()
+    assert here.facts().general == ("无意见箱",)

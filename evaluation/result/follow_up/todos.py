@@ -12,7 +12,7 @@ from evaluation.core.models import Todo
 from evaluation.core.todos import Kind
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of
-from evaluation.plan.states import Participation, PlanState, Stage
+from evaluation.plan.states import Participation, Stage
 from evaluation.plan.steps import has_step
 from evaluation.plan.todos import about_deputies, ask_office
 from evaluation.result.follow_up.transitions import RECORD_TALK
@@ -33,7 +33,7 @@ def follow_up_todos(assessments: Sequence[Assessment]) -> Iterator[Todo]:
             continue
         if "talk" in rules.after_poor:
             yield ask_office(TALK, about, None)
-        elif about.plan.state != PlanState.FINISHED and not _is_followed_up(about.plan):
+        elif not _is_followed_up(about.plan):
             yield ask_office(DECIDE, about, None)
 
 

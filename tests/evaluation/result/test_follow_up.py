@@ -38,7 +38,10 @@ def asked():
     ],
 )
 def test_a_poor_result_asks_for_what_the_plan_says(people, scheme, follows, place, kinds):
-    told(make_plan(people.town, scheme, after_poor=follows), people.deputy_mandate, place)
+    about = told(make_plan(people.town, scheme, after_poor=follows), people.deputy_mandate, place)
+    assert asked() == kinds
+    Plan.objects.update(state="finished")
+    refresh(Assessment, [about.pk])
     assert asked() == kinds
 
 

@@ -57,6 +57,7 @@ class Coverage:
     has_years_left: bool = True  # in the term, for the others to report
     since: int = 0  # the first year on record
     made_up: int = 0  # of this year's, those who were deferred last year
+    former_term: str = ""  # 十九, once that term is over
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -77,6 +78,7 @@ class DeferredRow:
 
     name: Annotated[str, P("姓名", "deputy")]
     reason: Annotated[str, P("原因", "reason")]
+    with_term: bool = False  # the term ended first; they may well have been elected again
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

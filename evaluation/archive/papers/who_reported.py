@@ -6,8 +6,10 @@ from datetime import date
 from typing import Any
 
 from django.db.models import Min, Q
+from django.utils.timezone import localdate
 
 from documents.facts.upward import Coverage
+from documents.speaking import in_chinese, term_in_words
 from evaluation.meeting.models import AgendaItem
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Plan
@@ -74,7 +76,11 @@ def _coverage(plan: Plan, day: date, reporting: set[int | None]) -> Coverage | N
     first = {seat.deputy_id: min(years[seat.pk]) for seat in seats if years[seat.pk]}
     earlier = {deputy for deputy, year in first.items() if year <= plan.year}
     deputies = "、".join(level_word(level, plan) for level in rules.reporting_level if level in levels)
+    is_over = plan.term.ended_on is not None and plan.term.ended_on < localdate()
+    with in_chinese():
+        former_term = term_in_words(plan.term.number) if is_over else ""
     return Coverage(
+        former_term=former_term,
         deputies=f"{deputies}人大代表",
         seated=len(seated),
         heard=len(earlier | reporting),

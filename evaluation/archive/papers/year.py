@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from documents.facts import PresidiumReport, ResultBulletin
@@ -49,6 +49,7 @@ from evaluation.result.papers.outgoing import chosen_projects
 from evaluation.result.papers.raised import RaisedCounts, count_raised
 from evaluation.result.queries import meeting_of, public_results
 from evaluation.result.raised.gathering import RaisedState
+from evaluation.roster.models import Mandate
 from evaluation.roster.seats.holding import TERM_ENDED, not_ended
 
 QUOTED = 120  # characters of the answer to an objection; a longer one stands in its own letter only
@@ -227,11 +228,15 @@ def _rated_again(plan: Plan, further: QuerySet[Result]) -> str:
 
 
 def _reporting_again(plan: Plan, results: QuerySet[Result], day: date | None) -> tuple[str, ...]:
-    """Name those with a poor result, unless they had left early by the report's day."""
+    """Name those with a poor result, unless they had left by the report's day, or the new roster lacks them."""
     rules = rules_of(plan)
     if "report_again" not in rules.after_poor or not plan.is_about_deputies:
         return ()
-    stayed = not_ended(day, "assessment__mandate") | Q(assessment__mandate__end_reason__in=TERM_ENDED)
+    roster = Mandate.objects.filter(
+        not_ended(day), term__congress=plan.congress_id, level=OuterRef("assessment__mandate__level")
+    )
+    may_stay = Exists(roster.filter(deputy=OuterRef("assessment__mandate__deputy"))) | ~Exists(roster)
+    stayed = not_ended(day, "assessment__mandate") | Q(may_stay, assessment__mandate__end_reason__in=TERM_ENDED)
     seated = results.filter(stayed).order_by("assessment__order", "pk")
     rated = seated.select_related("assessment__mandate__deputy").prefetch_related("grades")
     names = "、".join(result.assessment.subject.name for result in rated if is_poor_result(result, rules))
@@ -260,7 +265,7 @@ def _missing(plan: Plan, raised: RaisedCounts) -> dict[str, Any]:
         row = (
             ReplacedRow(name=name, reason=reason, successor=successor)
             if replaced
-            else DeferredRow(name=name, reason=reason)
+            else DeferredRow(name=name, reason=reason, with_term=about.participation_reason in TERM_ENDED)
         )
         rows[about.participation].append(row)
         about_absent += opinions[about.pk] if about.participation in MAY_RETURN else 0

@@ -6,8 +6,10 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from documents.papers import render
 from evaluation.archive.papers.year import presidium_report
 from evaluation.figures.term.columns import REPORTS
+from evaluation.plan.models import Plan
 from evaluation.roster.models import Mandate, PriorReport
 from evaluation.succession.actions.seats import change_term
 from evaluation.table_reader.records import read_records
@@ -16,6 +18,7 @@ from tests.evaluation.figures.term.test_fit_to_sign import excel, printed
 from tests.evaluation.figures.term.test_offices_own_history import AGAIN, VOTES, re_elect
 from tests.evaluation.roster.importing.test_table_imports import confirm, upload
 from tests.factories import make_assessment, make_plan, make_result
+from tests.golden.reading_back import lines_of
 
 HEAD = "2024年述职\n姓名,性别,选区,日期,应到,参评人数,满意,不满意,满意率,选民意见,小组意见,备注\n"
 MARK = "须于次年再次述职"
@@ -122,3 +125,17 @@ def test_totals_of_other_years_say_how_to_import_them(people, signed_in):
     office = signed_in(people.insider)
     preview = upload(office, reverse("import_balances"), "table", "姓名,2024年,2025年,合计\n唐小溪,60,70,130")
     assert "只有2024、2025年的" in office.get(preview).text
+
+
+def test_a_report_after_the_election_speaks_of_the_term_that_ended(people):
+    plan = poor_result(people, notified_at=timezone.now())
+    Plan.objects.update(term=people.term)
+    make_assessment(plan, people.other_mandate)
+    seat = re_elect(people)
+    Mandate.objects.filter(pk=seat.pk).update(deputy=people.other_mandate.deputy)
+    report = presidium_report(Plan.objects.get())
+    text = "".join(lines_of(render(report)))
+    assert report.next_steps == ()
+    assert ("因任期届满未参加述职评议的有：阿依古丽·买买提。" in text, "资格终止" in text) == (True, False)
+    seat.delete()  # until the new roster is there, nobody is known to have left
+    assert presidium_report(plan).next_steps

@@ -86,7 +86,7 @@ class TermChange:
 
     def sheet(self) -> tuple[list[str], list[list[Value]]]:
         """The handover list of open items for the next term, to be signed."""
-        heading = [_("Deputy"), _("What"), _("Matter"), _("Status"), _("Due")]
+        heading = [_("Deputy"), _("Kind"), _("Matter"), _("Status"), _("Due")]
         heading += [_("Days overdue"), _("Measure"), _("Year"), _("Suggestion number"), _("Handling unit")]
         rows = [*self._item_rows(), *self._undecided_rows(), *self._suggestion_rows(), *self._concern_rows()]
         standing = self._standing()

@@ -24,14 +24,26 @@ LISTED = ("is_listed", "day", "voters", "votes", "grade", "problem", "is_rectifi
 @action(IMPORT_REPORTS)
 def import_reports(*, congress: Congress, reports: Sequence[PriorReport], by: Membership) -> Logged[int]:
     """Save what `reports_in` found. A problem that the office has marked as done stays so while its words do."""
-    settled = PriorReport.objects.filter(mandate__term__congress=congress, is_settled=True)
-    done = set(settled.values_list("mandate", "year", "problem"))
+    settled = _settled(congress)
     for report in reports:
-        report.is_settled = (report.mandate_id, report.year, report.problem) in done
+        _keep_settled(report, settled)
     PriorReport.objects.bulk_create(
         reports, update_conflicts=True, unique_fields=["mandate", "year"], update_fields=[*LISTED, "is_settled"]
     )
     return Logged(len(reports), {"reports": len(reports)})
+
+
+def _settled(congress: Congress) -> dict[tuple[int, int], PriorReport]:
+    reports = PriorReport.objects.filter(mandate__term__congress=congress, is_settled=True)
+    return {(report.mandate_id, report.year): report for report in reports}
+
+
+def _keep_settled(report: PriorReport, settled: dict[tuple[int, int], PriorReport]) -> bool:
+    """Give a report what the office recorded about the same problem. Return whether other words open it again."""
+    stored = settled.get((report.mandate_id, report.year))
+    report.is_settled = stored is not None and stored.problem == report.problem
+    report.is_dropped = stored is not None and report.is_settled and stored.is_dropped
+    return bool(stored and report.problem) and not (report.is_settled or report.is_rectified)
 
 
 def reports_in(reading: Reading, congress: Congress) -> list[PriorReport]:
@@ -39,7 +51,7 @@ def reports_in(reading: Reading, congress: Congress) -> list[PriorReport]:
     people, held = MandatesByName.of(congress.pk), _held_years(congress)
     former = FormerDeputies(reading, congress, people)
     first_rows: dict[object, int] = {}
-    reports = []
+    reports, settled = [], _settled(congress)
     for record in reading.records:
         values: dict[str, Any] = record.values
         mandate = _mandate_of(reading, record, people) if values["name"] and values["year"] else None
@@ -59,6 +71,8 @@ def reports_in(reading: Reading, congress: Congress) -> list[PriorReport]:
                 problem=values["problem"] or "", is_rectified=values["state"] == DONE,
             )
         )  # fmt: skip
+        if _keep_settled(reports[-1], settled):
+            reading.findings.warn("problem_reopens", record.row, reading.word("problem"), name=values["name"])
     former.ask()
     return reports
 

@@ -117,4 +117,5 @@ def _row(report: PriorReport) -> Row:
     state = (DONE if report.is_rectified else OPEN) if report.problem else ""
     cells = report.year, report.day or "", report.voters or "", votes, report.grade, report.problem, state
     name = report.mandate.deputy.distinct_name
-    return Row((report.mandate_id or name, report.year), cells, name, cells)
+    shown = ("终止整改" if report.is_dropped else DONE) if report.is_settled else state
+    return Row((report.mandate_id or name, report.year), cells, name, (*cells[:-1], shown))

@@ -213,3 +213,14 @@ def test_the_demonstration_brings_in_earlier_years(people):
     people.leader_mandate.prior_reports.create(year=2024)
     bring_in_earlier_reports(SimpleNamespace(congress=people.town, organiser=people.insider))
     assert set(PriorReport.objects.filter(is_listed=True).values_list("year", flat=True)) == {2022, 2023, 2024}
+
+
+@pytest.mark.parametrize(("words", "state"), [("不够经常", "已完成"), ("不多", "未完成")])
+def test_a_file_that_would_reopen_a_finished_problem_says_so(people, signed_in, words, state):
+    send(signed_in(people.insider), LIST)
+    people.deputy_mandate.prior_reports.update(is_settled=True)
+    importer = ReportsImporter(people.insider)
+    reading = importer.read(LIST.replace("不够经常", words).encode())
+    stored, listed = importer.rows_to_compare(reading, [])
+    assert (stored[0].cells[-1], listed[0].cells[-1]) == ("已完成", state)
+    assert [warning.code for warning in reading.warnings] == ["problem_reopens"] * (state == "未完成")

@@ -29,7 +29,7 @@ from evaluation.plan.presenters.plan import PlanPage
 from evaluation.plan.queries import draft_fingerprint, reviewers, rules_of, schedule_of
 from evaluation.plan.schemes.rescheduling import reschedule
 from evaluation.plan.schemes.shipped import usual_preset
-from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.states import IN_FORCE, PlanState, Stage
 from evaluation.plan.subjects import applying
 from evaluation.plan.transitions import AMEND, CANCEL, CHOOSE, COPY, CREATE, EDIT, PUBLISH
 from evaluation.plan.validation import possible_stages, stages_of
@@ -50,11 +50,13 @@ def create_plan(request: MemberRequest) -> HttpResponse:
     congress = request.membership.congress
     CREATE.check(request.membership, congress)
     usual = {"year": timezone.localdate().year, "scheme": usual_preset(congress.level).key}
+    years = Plan.objects.years().filter(congress=congress)
     return answer(
         request,
         partial(actions.create_plan, congress=congress),
-        CreateForm(posted(request), initial=usual, alike=Plan.objects.years().filter(congress=congress)),
+        CreateForm(posted(request), initial=usual, alike=years),
         template="plan/create_plan.html",
+        facts={"model": years.filter(state__in=IN_FORCE).order_by("year", "pk").last()},
         then=lambda plan: redirect("write_plan" if "as_text" in request.POST else "edit_grading", plan.code),
         edits=False,
     )

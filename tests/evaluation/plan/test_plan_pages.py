@@ -17,6 +17,7 @@ from evaluation.plan.queries import due_on, rules_of
 from evaluation.plan.schemes.shipped import usual_preset
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.roster.models import Mandate, Membership, PriorReport
+from tests.factories import make_plan
 from tests.people import People
 
 pytestmark = pytest.mark.pages
@@ -310,3 +311,9 @@ def test_rules_that_are_sent_without_the_days_for_feedback_keep_them():
     form = RulesForm({"lock_version": "0"}, parameters=stored, keys=("feedback_days",))
     assert form.is_valid(), form.errors
     assert form.changes()["parameters"] == {}
+
+
+def test_a_new_plan_can_be_copied_from_the_last_year(people, signed_in):
+    older, last = (make_plan(people.town, year=year) for year in (2024, 2025))
+    page = signed_in(people.insider).get("/plans/new/").text
+    assert [f"/plans/{plan.code}/copy/" in page for plan in (older, last)] == [False, True]

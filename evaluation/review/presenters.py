@@ -14,7 +14,7 @@ from evaluation.archive.models import Letter
 from evaluation.core.models import Todo
 from evaluation.core.todos import title_of, todos_in
 from evaluation.core.transitions import allowed
-from evaluation.opinion.queries import reviewed_by, summary, waiting
+from evaluation.opinion.queries import closing_of, reviewed_by, summary, waiting
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.queries import due_on, schedule_of, scheme_of
@@ -28,7 +28,7 @@ from evaluation.result.papers.results import votes_in_words
 from evaluation.result.queries import visible_to as results_visible_to
 from evaluation.review.lead_times import LeadTime, lead_times
 from evaluation.review.models import RecordedStep
-from evaluation.review.queries import meeting_days, subjects_visible_to, visible_to
+from evaluation.review.queries import OVERSEERS, meeting_days, subjects_visible_to, visible_to
 from evaluation.review.ratings import Ratings, ratings_of
 from evaluation.review.states import Step
 from evaluation.review.todos import RATE_AGAIN
@@ -130,6 +130,10 @@ class ReviewPage:
         return any(todo.kind == RATE_AGAIN.name for row in self.rows for todo in row.waits_for)
 
     @property
+    def oversees(self) -> bool:
+        return self.reader.role in OVERSEERS
+
+    @property
     def has_units(self) -> bool:
         return any(ratings.first.department_id for ratings in self.ratings)
 
@@ -168,6 +172,10 @@ class SubjectPage(ReviewPage):
     @cached_property
     def collects(self) -> bool:
         return reviewed_by(self.reader).filter(pk=self.assessment.pk).exists()
+
+    @property
+    def takes_opinions(self) -> bool:
+        return Step.OPINIONS not in self.recorded and closing_of(self.assessment) is None
 
     @property
     def has_waiting_opinions(self) -> bool:

@@ -25,7 +25,7 @@ from evaluation.rectification.todos import APPROVE
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from workflows.definitions import flow_of, steps_in
-from workflows.flows.desk_pages import COUNT, PACK
+from workflows.flows.desk_pages import COUNT, PACK, PROGRESS, UPWARD
 from workflows.kinds import PRIVATE
 from workflows.nodes import DECIDE, DeskPage
 from workflows.overview.inbox import asked_for, lines
@@ -89,9 +89,17 @@ class Desk:
         todos = Todo.objects.filter(asked_for(self.who), corrections_of(self.plan)).order_by("kind", "pk")
         return next((Task(line.title, line.url, (), None, line.about) for line in lines(todos[:1])), None)
 
+    def _first_task(self) -> Task:
+        """Overdue measures come before a report upward that is not due yet."""
+        first, today = self.tasks[0], timezone.localdate()
+        if first.url != UPWARD.url(self.plan) or (first.due_on or today) <= today:
+            return first
+        overdue = (task for task in self.tasks if (task.due_on or today) < today)
+        return next((task for task in overdue if task.url == PROGRESS.url(self.plan)), first)
+
     def _in_turn(self) -> Task | None:
         """The first of `tasks`, unless an exception about one deputy, such as an objection, comes before it."""
-        first = self.tasks[0] if self.tasks else None
+        first = self._first_task() if self.tasks else None
         exceptions = [row.kind for row in self.open_kinds if row.asked and not self.page_of(row.kind)]
         kind = min(exceptions, key=self.turn_of, default=None)
         if kind is None or (first and first.turn < self.turn_of(kind)):

@@ -150,7 +150,7 @@ class YearTable(Table):
             counts = accounts[row.pk].counts if row.pk in accounts else ProblemCounts()
             row.items_all, row.items_disputed = counts.raised, counts.disputed
             row.items_declined, row.items_carried = counts.not_taken_up, counts.carried
-            unmended = counts.still_open + counts.undecided + counts.carried + counts.disputed - counts.upheld
+            unmended = counts.still_open + counts.undecided + counts.carried + counts.disputed
             row.items_over = counts.raised - unmended
 
     def render_name(self, record: Any, value: str) -> SafeString:

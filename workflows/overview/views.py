@@ -24,6 +24,7 @@ from evaluation.plan.models import Plan
 from evaluation.plan.queries import has_joined, plans_seen_by, running_plan
 from evaluation.plan.states import NO_YEAR, PlanState
 from evaluation.plan.transitions import REMIND
+from evaluation.review.queries import reviews_visible_to
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Level, Role
 from evaluation.roster.transitions import CREATE_CONGRESS
@@ -167,6 +168,8 @@ def year_of(request: MemberRequest, code: str) -> HttpResponse:
     if plan.state == PlanState.SENT_DOWN and plan.congress_id == request.membership.congress_id:
         is_read = request.membership.role in ABOVE
         return redirect(reverse("subordinates", query={"year": plan.year})) if is_read else redirect("plan", code)
+    if plan.is_review and reviews_visible_to(request.membership).filter(pk=plan.pk).exists():
+        return redirect("review", code)
     if not plan.is_year or plan.state == PlanState.SENT_DOWN:
         return redirect("plan", code)
     deploying = unfinished_deployment(plan) if vars(plan)["is_deploying"] else None

@@ -18,3 +18,8 @@ def clean_text(text: str, max_length: int) -> str:
     if len(text) > max_length:
         raise TextTooLong(length=len(text), room=max_length)
     return text
+
+
+def bare(text: str) -> str:
+    """Return the text as it is compared: without outer space and the closing full stop."""
+    return text.strip().rstrip("。")

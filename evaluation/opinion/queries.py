@@ -9,6 +9,7 @@ from django.db.models import Exists, F, Max, OuterRef, Prefetch, Q, QuerySet
 
 from evaluation.core.pages.per_page import once_per_page
 from evaluation.core.tables import number_of, word_filter
+from evaluation.core.texts import bare
 from evaluation.core.transitions import NOBODY
 from evaluation.opinion.models import CollectionClosing, Opinion, OpinionPoster, OpinionTopic, OwnTopic
 from evaluation.opinion.rules import MOST_NAMED
@@ -157,10 +158,12 @@ def summaries_with_wordings(assessments: Collection[Assessment]) -> dict[Assessm
     """`summaries`, each group with those of its opinions that were released with their wording. One query."""
     rows = released().filter(assessment__in=assessments)
     rows = rows.order_by(F("topic__order").asc(nulls_last=True), "topic_id", "pk")
-    columns = "assessment", "topic", "topic__title", "pk", "text", "shows_wording"
+    columns = "assessment", "topic", "topic__title", "text", "shows_wording"
     members: dict[tuple[int, int, str], list[str]] = defaultdict(list)
-    for about, topic, title, pk, text, is_shown in rows.values_list(*columns):
-        members[(about, topic, title) if topic else (about, -pk, text)].append(text if is_shown else "")
+    first: dict[tuple[int, str], str] = {}
+    for about, topic, title, text, is_shown in rows.values_list(*columns):
+        words = title if topic else first.setdefault((about, bare(text)), text)
+        members[about, topic, words].append(text if topic and is_shown else "")
     lines: dict[int, list[SummaryLine]] = defaultdict(list)
     for (about, _line, words), texts in members.items():
         lines[about].append(SummaryLine(words, len(texts), _besides(words, texts)))

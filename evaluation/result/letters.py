@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from django.db.models import Count
 
+from evaluation.core.texts import bare
 from evaluation.opinion.states import Nature
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import is_unrated, rules_of
@@ -17,7 +18,7 @@ from evaluation.result.grading.from_count import corrections_for
 from evaluation.result.grading.poor_results import is_poor_result
 from evaluation.result.models import Handover, Result
 from evaluation.result.queries import awaits_first_letter
-from evaluation.result.raised.gathering import Raised, bare, passed_on
+from evaluation.result.raised.gathering import Raised, passed_on
 
 OWES_PLAN: list[Callable[[Assessment, date | None, bool], bool]] = []
 """Rectification comes later, and registers here: (subject, day, whether the result is poor) → a plan is owed."""

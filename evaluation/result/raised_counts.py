@@ -13,13 +13,14 @@ from django.db.models import Exists, Expression, F, Func, OuterRef, Q, QuerySet,
 from django.db.models.functions import SHA256, Cast, Coalesce, Concat, Left, NullIf
 
 from evaluation.core.tables import number_of
+from evaluation.core.texts import bare
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import ALSO_COUNTED
 from evaluation.opinion.states import Nature, OpinionState
 from evaluation.plan.models import Assessment
 from evaluation.result.letters import Told
 from evaluation.result.models import Handover, RemarkState, VoterRemark
-from evaluation.result.raised.gathering import Assessments, Raised, RaisedState, bare, everything_raised, spoken
+from evaluation.result.raised.gathering import Assessments, Raised, RaisedState, everything_raised, spoken
 
 
 def as_told(assessments: Assessments) -> dict[int, list[Raised]]:

@@ -23,6 +23,7 @@ from evaluation.archive.filing.use import had_feedback
 from evaluation.archive.letters.outgoing import find_paper
 from evaluation.archive.models import Bundle, FinalVersion, KeptCopy, Letter, Paper, UpwardReport
 from evaluation.core.installation.schema import lacks_migrations
+from evaluation.core.texts import bare
 from evaluation.core.todos import refresh
 from evaluation.meeting.models import RecordedTally
 from evaluation.plan.models import Assessment, Plan
@@ -30,7 +31,6 @@ from evaluation.plan.papers.registry import Entry
 from evaluation.plan.states import PlanState
 from evaluation.result.letters import record_handover
 from evaluation.result.queries import notified_on
-from evaluation.result.raised.gathering import bare
 from evaluation.roster.queries import system_membership
 
 logger = logging.getLogger("evaluation.archive.upgrading")  # its released name: operators filter by it

@@ -1,6 +1,8 @@
 """Forms of rectification."""
 
+from copy import deepcopy
 from datetime import date
+from typing import Any
 
 from django import forms
 from django.utils import timezone
@@ -89,7 +91,6 @@ class LookUpForm(forms.Form):
 
 
 class ResolvedForm(LookUpForm):
-    part = forms.IntegerField(widget=forms.HiddenInput, min_value=1, max_value=9999, required=False)
     resolved = forms.TypedChoiceField(
         label=_("Is it resolved?"),
         choices=[("yes", _("Yes, it is resolved")), ("no", _("No, not yet"))],
@@ -102,6 +103,31 @@ class ResolvedForm(LookUpForm):
         max_length=300,
         help_text=_("The office reads this first. The deputy is not told who wrote it."),
     )
+
+
+class PartsResolvedForm(LookUpForm):
+    """The fields of `ResolvedForm` for each part of a split opinion. A voter answers as many as they like."""
+
+    def __init__(self, data: Any = None, *, parts: int) -> None:
+        super().__init__(data)
+        self.numbers = range(1, parts + 1)
+        for number in self.numbers:
+            for name in ("resolved", "note"):
+                field = self.fields[f"{name}{number}"] = deepcopy(ResolvedForm.base_fields[name])
+                field.required = False
+
+    def clean(self) -> dict[str, Any]:
+        """Return `answers`: the arguments of `confirm_resolved` for each part that has one."""
+        typed, answers = self.cleaned_data, []
+        for number in self.numbers:
+            resolved, note = typed.get(f"resolved{number}", ""), typed.get(f"note{number}", "")
+            if resolved != "":
+                answers.append({"code": typed.get("code"), "part": number, "resolved": resolved, "note": note})
+            elif note:
+                self.add_error(f"resolved{number}", _("Choose whether it is resolved."))
+        if not (answers or self.errors):
+            self.add_error(None, _("Choose whether it is resolved."))
+        return {"answers": answers}
 
 
 class ClosingDayForm(forms.Form):

@@ -1,12 +1,12 @@
 """Gives the papers about results the office's wording of each problem."""
 
+from evaluation.core.texts import bare
 from evaluation.plan.models import Assessment
 from evaluation.rectification.models import Decision, Item
 from evaluation.rectification.problems.following import is_wording
 from evaluation.rectification.problems.raised import keys_of, raised_about, with_topic
 from evaluation.rectification.states import Outcome
 from evaluation.result.papers.office_wording import register_wordings
-from evaluation.result.raised.gathering import bare
 
 
 @register_wordings

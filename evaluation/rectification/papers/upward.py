@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from documents.facts.upward import EarlierMeasures, MeasureRow, OpenRow
 from documents.statements.problems import problems_without_sign_off
+from evaluation.core.texts import bare
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.states import Stage
@@ -21,7 +22,6 @@ from evaluation.rectification.problems.following import is_wording
 from evaluation.rectification.queries import of_earlier_years, with_disputes
 from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.transitions import PLAN, REOPEN
-from evaluation.result.raised.gathering import bare
 from evaluation.result.raised_counts import words_taken_back
 from evaluation.roster.models import Mandate
 from evaluation.roster.seats.holding import not_ended

@@ -7,6 +7,7 @@ from typing import cast
 from django.db.models import Exists
 from django.utils.formats import date_format
 from django.utils.functional import cached_property
+from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 
 from documents.errors import Refusal
@@ -281,7 +282,7 @@ def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, objec
         labels[SIGN_OFF.name] = _("Rectified, and checked by the office")
     former = None
     for step in item.steps.select_related("by__user", "by__deputy", "recording__entered_by__user", "recording__deputy"):
-        if outside and step.action == ESCALATE.name and _was_done_in_time(item, step):
+        if outside and step.action == ESCALATE.name and _was_done_before(item, step):
             continue
         what, note = labels.get(step.action, _("Progress")), for_voters(step.words, item) if outside else step.words
         if step.action == APPROVE.name and step.due_on:
@@ -298,10 +299,10 @@ def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, objec
         yield {"at": at, "what": what, "note": note, **people}
 
 
-def _was_done_in_time(item: Item, escalation: Step) -> bool:
-    """Whether the work was entered after this escalation, with a day that keeps the deadline."""
+def _was_done_before(item: Item, escalation: Step) -> bool:
+    """Whether the work was entered after this escalation, with an earlier day."""
     done = item.steps.filter(pk__gt=escalation.pk, action__in=(HAND_IN.name, FINISH.name))
-    return escalation.due_on is not None and done.filter(at__date__lte=escalation.due_on).exists()
+    return done.filter(at__date__lt=localdate(escalation.at)).exists()
 
 
 def for_voters(text: str, about: Item | Decision) -> str:

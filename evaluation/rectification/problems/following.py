@@ -10,6 +10,7 @@ from django.utils.text import Truncator
 from evaluation.core.free_text.personal_details import MASK, without_details
 from evaluation.core.models import Notice
 from evaluation.core.recording import in_person
+from evaluation.core.texts import bare
 from evaluation.core.todos import refresh
 from evaluation.core.transitions import allowed
 from evaluation.meeting.models import Remark
@@ -24,7 +25,7 @@ from evaluation.result.letters import Told
 from evaluation.result.models import Handover, RemarkState, Result
 from evaluation.result.raised.actions import reword_raised
 from evaluation.result.raised.gathering import Origin as Source
-from evaluation.result.raised.gathering import RaisedState, bare, everything_raised, passed_on
+from evaluation.result.raised.gathering import RaisedState, everything_raised, passed_on
 from evaluation.result.raised.transitions import REWORD_RAISED
 from evaluation.result.transitions import SORT_REMARKS
 from evaluation.roster.models import Membership

@@ -16,6 +16,7 @@ from django.utils import timezone
 
 from evaluation.cases.feedback import VoterFeedback, register_feedback
 from evaluation.cases.models import Case, Step
+from evaluation.core.texts import bare
 from evaluation.meeting.models import Remark
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.states import Nature
@@ -29,7 +30,7 @@ from evaluation.rectification.states import ItemSource
 from evaluation.rectification.transitions import PLAN
 from evaluation.result.letters import OWES_PLAN, Told
 from evaluation.result.models import Result, VoterRemark
-from evaluation.result.raised.gathering import Raised, bare, key_stem, passed_on
+from evaluation.result.raised.gathering import Raised, key_stem, passed_on
 
 Origin = Opinion | Remark | VoterRemark | Point
 # origin model → (field of Item and Decision, source)

@@ -1,8 +1,10 @@
 """Public pages where a voter tracks an opinion by its look-up code, without an account."""
 
 from functools import partial
+from typing import Any
 
 from django.contrib.auth.decorators import login_not_required
+from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
@@ -10,6 +12,7 @@ from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
 from documents.forms.answering import answer_form, posted
+from evaluation.core.texts import bare
 from evaluation.opinion.actions import look_up as opinion_of
 from evaluation.opinion.actions.look_up import parts_of
 from evaluation.opinion.errors import UnknownCode
@@ -18,7 +21,7 @@ from evaluation.opinion.queries import last_look_up_day
 from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
 from evaluation.rectification import actions
-from evaluation.rectification.forms.steps import LookUpForm, ResolvedForm
+from evaluation.rectification.forms.steps import LookUpForm, PartsResolvedForm, ResolvedForm
 from evaluation.rectification.models import Dispute, Item
 from evaluation.rectification.papers.items import DEEDS
 from evaluation.rectification.presenters.item import for_voters, history_of
@@ -55,15 +58,24 @@ def look_up(request: HttpRequest) -> HttpResponse:
 @sensitive_post_parameters("code")
 @require_http_methods(["POST"])
 def confirm_resolved(request: HttpRequest) -> HttpResponse:
-    code, form = request.POST.get("code", ""), ResolvedForm(request.POST)
+    code = request.POST.get("code", "")
     try:
         opinion = opinion_of(code)
     except UnknownCode as refusal:
         return render(request, LOOK_UP, {"form": LookUpForm(), "refusal": refusal}, status=refusal.status)
+    parts, by = len(parts_of(code)), system_membership(opinion.assessment.plan.congress)
+    is_whole = parts == 1 or "resolved" in request.POST
+    form = ResolvedForm(request.POST) if is_whole else PartsResolvedForm(request.POST, parts=parts)
+
+    @transaction.atomic
+    def save(**typed: Any) -> None:
+        for answer in typed.get("answers", [typed]):
+            actions.confirm_resolved(**answer, by=by)
+
     progress = partial(_progress, request, opinion, code, form)
     return answer_form(
         request,
-        partial(actions.confirm_resolved, by=system_membership(opinion.assessment.plan.congress)),
+        save,
         form,
         template=LOOKED_UP,
         facts=progress,
@@ -72,33 +84,34 @@ def confirm_resolved(request: HttpRequest) -> HttpResponse:
     )
 
 
-def _progress(request: HttpRequest, opinion: Opinion, code: str, sent: ResolvedForm | None = None) -> dict[str, object]:
+def _progress(request: HttpRequest, opinion: Opinion, code: str, sent: LookUpForm | None = None) -> dict[str, object]:
     """The template context: the opinion, and what became of each of its parts."""
     name_office(request, opinion.assessment.plan.congress)
-    parts = dict(enumerate(parts_of(code), 1))
-    answered = next((part for number, part in parts.items() if str(number) == request.POST.get("part")), opinion)
+    parts = [_outcome(part) for part in parts_of(code)]
+    blank = PartsResolvedForm(parts=len(parts)) if len(parts) > 1 else ResolvedForm()
+    form = sent if isinstance(sent, type(blank)) else blank
+    for number, part in enumerate(parts, 1):
+        part |= {name: form[f"{name}{number if len(parts) > 1 else ''}"] for name in ("resolved", "note")}
     return {
         "opinion": opinion,
         "last_day": last_look_up_day(opinion),
         "code": code,
-        "parts": [
-            _outcome(part, sent if sent and part == answered else ResolvedForm(auto_id=f"part{number}_%s"))
-            for number, part in parts.items()
-        ],
+        "parts": parts,
+        "is_asked": any(part["is_open"] and part["is_asked"] for part in parts),
     }
 
 
-def _outcome(opinion: Opinion, form: ResolvedForm) -> dict[str, object]:
+def _outcome(opinion: Opinion) -> dict[str, object]:
     _listed, decisions = answers_to(opinion)
     items = list(items_of(opinion))
     merged_into = {decision.part_of_id for decision in decisions}
+    merged_into -= {item.pk for item in items if bare(item.problem) == bare(opinion.text)}
     disputes = {dispute.item_id: dispute for dispute in Dispute.objects.filter(opinion=opinion)}
     declined = next((decision for decision in decisions if decision.outcome == Outcome.NOT_TAKEN_UP), None)
     return {
         "opinion": opinion,
         "items": [_section(item, disputes.get(item.pk), is_part=item.pk in merged_into) for item in items],
         "declined": None if items else declined,
-        "resolved": form,
         "is_asked": any(map(_can_be_judged, items)),
         "is_open": is_followed(opinion),
         "has_list": has_step(opinion.assessment.plan, Stage.RECTIFICATION),

@@ -2,8 +2,8 @@
 
 from collections.abc import Callable, Mapping
 
+from evaluation.core.texts import bare
 from evaluation.plan.models import Assessment
-from evaluation.result.raised.gathering import bare
 
 Provider = Callable[[Assessment], Mapping[str, str]]  # the words that were raised → the office's
 _providers: list[Provider] = []

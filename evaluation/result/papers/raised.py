@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from documents.facts import ChannelRow, OpinionSummary, TopicRow
 from documents.statements.feedback import REFERRED, SET_ASIDE
+from evaluation.core.texts import bare
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.papers import channel_words
 from evaluation.opinion.queries import closing_of
@@ -17,7 +18,7 @@ from evaluation.opinion.states import Nature
 from evaluation.plan.models import Assessment
 from evaluation.plan.papers.days import span_words
 from evaluation.plan.papers.facts import about, round_of
-from evaluation.result.raised.gathering import BALLOT, Assessments, Raised, RaisedState, bare
+from evaluation.result.raised.gathering import BALLOT, Assessments, Raised, RaisedState
 from evaluation.result.raised.settling import turns_in_the_hall
 from evaluation.result.raised_counts import as_told, is_counted
 
@@ -82,16 +83,18 @@ def listed_words(raised: Raised) -> str:
 
 
 def opinion_summary(assessment: Assessment) -> OpinionSummary:
-    """征求意见汇总表: topics first, then what was said once. Its period is that in which its opinions were heard."""
+    """征求意见汇总表: topics first, then the other wordings. Its period is that in which its opinions were heard."""
     closing = closing_of(assessment)
     entries = as_told([assessment.pk])[assessment.pk]
     collected = [raised for raised in entries if raised.is_collected and is_counted(raised)]
     worded = [raised for raised in collected if raised.wording]
     days = [opinion.heard_on for opinion in _opinions(collected)]
     lines: dict[tuple[int, ...], list[Raised]] = defaultdict(list)
-    for place, raised in enumerate(worded):
+    first: dict[str, int] = {}
+    for raised in worded:
         topic = None if raised.is_put_away else getattr(raised.origin, "topic", None)
-        lines[(0, topic.order, topic.pk) if topic else (1, place)].append(raised)
+        place = (0, topic.order, topic.pk) if topic else (1, first.setdefault(bare(listed_words(raised)), len(first)))
+        lines[place].append(raised)
     return OpinionSummary(
         round=round_of(assessment.plan),
         made_on=max([timezone.localdate(closing.closed_at), *days]) if closing else None,

@@ -29,6 +29,7 @@ from documents.statements.feedback import after_poor_words, consequences, with_w
 from documents.statements.result import votes_words
 from documents.vocabulary import DEPUTY, reword
 from evaluation.core.recording import recordings_of
+from evaluation.core.texts import bare
 from evaluation.meeting import steps
 from evaluation.meeting.count.boxes import joint_boxes
 from evaluation.meeting.count.corrections import corrections_behind, figures_in, with_aftermath, with_meetings_aftermath
@@ -301,6 +302,8 @@ def _when_answered(objection: Objection) -> dict[str, Any]:
 def _said(told: Sequence[Told], worded: Callable[[str], str]) -> dict[str, Any]:
     """Return the parts of a letter that give these. The problems of a group stand in one line, under its title."""
     told = [entry for entry in told if not entry.says_nothing] or told
+    first = {bare(entry.wording): entry.wording for entry in reversed(told)}
+    told = [entry._replace(wording=first[bare(entry.wording)]) for entry in told]
     wordings: dict[str, dict[str, None]] = defaultdict(dict)
     for entry in told:
         wordings[entry.nature][entry.wording] = None

@@ -1,7 +1,7 @@
 """Changing the one wording in which something is passed on, whichever way it came in."""
 
 from evaluation.core.free_text.personal_details import without_numbers
-from evaluation.core.texts import clean_text
+from evaluation.core.texts import bare, clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.meeting.models import Remark
 from evaluation.opinion import checks
@@ -9,7 +9,7 @@ from evaluation.opinion.errors import NotStanding
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.rules import LONGEST_CELL, LONGEST_TITLE
 from evaluation.plan.models import Assessment
-from evaluation.result.raised.gathering import Origin, Raised, bare, passed_on
+from evaluation.result.raised.gathering import Origin, Raised, passed_on
 from evaluation.result.raised.transitions import REWORD_RAISED
 from evaluation.result.remark_wording import reword
 from evaluation.roster.models import Membership

@@ -198,11 +198,6 @@ def problems_raised(assessments: Iterable[Assessment]) -> dict[int, list[str]]:
     return {about: list(dict.fromkeys(raised.title or raised.wording for raised in named)) for about, named in problems}
 
 
-def bare(text: str) -> str:
-    """Return the text as it is compared: without outer space and the closing full stop."""
-    return text.strip().rstrip("。")
-
-
 def count_waiting(assessments: Assessments) -> int:
     gathered = everything_raised(assessments)
     return sum(raised.state == RaisedState.WAITING for of_one in gathered.values() for raised in of_one)

@@ -36,13 +36,16 @@ def test_each_part_of_a_split_opinion_has_its_outcome_and_its_answer(people, sig
     for part in others:
         actions.hand_in_item(item=_planned(town, part.text, part), text="已修", by=recording(town.by, on=days_ago(0)))
     page = client.post(reverse("look_up"), {"code": code}).text
-    assert page.index("属市场行情") < page.index("解决路不平") < page.index("解决灯不亮") < page.index('value="3"')
-    assert client.post(reverse("confirm_resolved"), {"code": code, "part": 4, "resolved": "no"}).status_code >= 400
-    client.post(reverse("confirm_resolved"), {"code": code, "part": 3, "resolved": "no"})
+    assert page.index("属市场行情") < page.index("解决路不平") < page.index("解决灯不亮") < page.index('name="note3"')
+    answers = {"code": code, "resolved3": "no", "note2": "修得好"}
+    refused = client.post(reverse("confirm_resolved"), answers)
+    assert (refused.status_code, "修得好" in refused.text, Dispute.objects.count()) == (422, True, 0)
+    client.post(reverse("confirm_resolved"), answers | {"resolved2": "yes"})
+    assert list(Opinion.objects.order_by("pk").values_list("resolved", flat=True)) == [None, True, False]
     assert Dispute.objects.get().item.problem == "灯不亮"
 
 
-@pytest.mark.parametrize(("done", "is_told"), [(16, False), (15, True)])
+@pytest.mark.parametrize(("done", "is_told"), [(1, False), (0, True)])
 def test_work_that_was_only_entered_late_is_not_called_overdue(people, signed_in, done, is_told):
     town = Town(people, signed_in).meets()
     item = actions.escalate_item(item=_planned(town, "路不平"), by=system_membership(people.town))

@@ -233,6 +233,7 @@ class PresidiumReport(OfYear):
     joined: tuple[JoinedMeeting, ...] = ()
     opinions_apart: int = 0  # accepted, and not printed
     opinions_waiting: int = 0  # likewise
+    letters: int = 0  # who got a letter, as far as that is on record
     upheld: int = 0  # of those disputed
     has_list: bool = True  # the plan has a rectification stage
     archived: Annotated[bool, P("已归档", "the year's archive is sealed")] = False
@@ -326,7 +327,7 @@ class PresidiumReport(OfYear):
         """What became of the problems, the talks, the roster and the archive. The problems that it names stay."""
         return replace(
             self, problems=0, closed=0, kinds=0, carried=0, ended=0, disputed=0, upheld=0, merged=0, not_taken_up=0,
-            undecided=0, still_open=(), reasons="", none_raised=False, talks=0, archived=False,
+            undecided=0, still_open=(), reasons="", none_raised=False, talks=0, letters=0, archived=False,
             table_note="", opinions_apart=0, opinions_waiting=0, measured=0, planned=0, self_found=0,
             measures_due=None, measures=(), coverage=None, planned_on=None, brought=0, earlier=None, reopened=0,
             overdue=0, unplanned=0, problems_raised=0, problems_referred=0, problems_set_aside=0,

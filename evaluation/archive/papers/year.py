@@ -43,11 +43,12 @@ from evaluation.rectification.papers.upward import problems_of_year
 from evaluation.report.states import ReportState
 from evaluation.result.follow_up.queries import publications_of
 from evaluation.result.grading.poor_results import is_poor_result
+from evaluation.result.letters import letters_delivered
 from evaluation.result.models import Objection, Result, Talk
 from evaluation.result.papers.meetings import with_occasion
 from evaluation.result.papers.outgoing import chosen_projects
 from evaluation.result.papers.raised import RaisedCounts, count_raised
-from evaluation.result.queries import meeting_of, public_results
+from evaluation.result.queries import awaits_first_letter, meeting_of, public_results
 from evaluation.result.raised.gathering import RaisedState
 from evaluation.roster.models import Mandate
 from evaluation.roster.seats.holding import TERM_ENDED, not_ended
@@ -116,6 +117,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         scheme=cited_title(plan, year["round"]),
         answered=questions.exclude(answer="").exists(),
         told=len(told),
+        letters=sum(map(bool, letters_delivered(plan).values())) if plan.is_review or awaits_first_letter(plan) else 0,
         told_on=told[0] if len(set(told)) == 1 else None,
         **_of_the_votes(results),
         objections=_objections(results),

@@ -1,6 +1,7 @@
 """Actions on the archive of a year: making papers, sealing, correcting, reporting upward, destroying."""
 
 from functools import partial
+from typing import Any
 
 from django.contrib import messages
 from django.http import HttpResponse
@@ -10,6 +11,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.forms.answering import posted
+from documents.rollback import atomic_with_files
 from evaluation.archive import actions
 from evaluation.archive.comparing.outdated import outdated_among, perhaps_unused
 from evaluation.archive.comparing.uploads import checks_of, doubtful_finals
@@ -27,10 +29,13 @@ from evaluation.archive.unfinished import unfinished, without_letter, without_re
 from evaluation.archive.views.papers import readable_copies
 from evaluation.archive.views.reading import archive_facts, plan_of
 from evaluation.core.views import answer, check_form
+from evaluation.opinion.queries import read_by
 from evaluation.plan.states import PlanState
 from evaluation.rectification.queries import visible_to
 from evaluation.rectification.states import ItemState
 from evaluation.rectification.todos import WORD
+from evaluation.result.raised.gathering import count_waiting
+from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 
 
@@ -79,9 +84,16 @@ def report_upward(request: MemberRequest, code: str) -> HttpResponse:
     if (letter := letter_of(plan.congress, plan, "upward")) and letter.number:
         proposed |= {"document_number": str(letter.number), "reported_on": letter.printed_on or proposed["reported_on"]}
     stale = visible_to(request.membership).filter(assessment__plan=plan, is_stale=True)
+
+    @atomic_with_files()
+    def record(*, by: Membership, **typed: Any) -> None:
+        paper = actions.report_upward(plan=plan, by=by, **typed).paper
+        if paper and paper.pending:
+            actions.file_supplement(plan=plan, papers=[paper], reason="封存后上报", by=by)
+
     return answer(
         request,
-        partial(actions.report_upward, plan=plan),
+        record,
         UpwardEntryForm(posted(request), plan=plan, initial=proposed),
         template="archive/report_upward.html",
         facts={
@@ -90,6 +102,7 @@ def report_upward(request: MemberRequest, code: str) -> HttpResponse:
             "doubted": may_be_another_paper(plan),
             "to_word": stale.exclude(state=ItemState.CARRIED_OVER).select_related("assessment__mandate__deputy"),
             "word_them": WORD.title,
+            "unread": count_waiting(read_by(request.membership).filter(plan=plan)),
             "apart": meetings_apart(plan),
             "has_stale_figures": stated_year.is_stale(plan),
             "addressee": proposed["addressee"],

@@ -54,3 +54,11 @@ def test_the_day_for_a_second_rating_is_shown_while_the_unit_rectifies(insider):
     rate(plan, insider, best=16, days=9)
     [row] = ReviewPage(plan, insider).rows
     assert row.next_steps[1:] == [("再次测评", due_on(plan, "rating_again"))]
+
+
+def test_the_report_upward_warns_of_unread_opinions_and_a_sheet_leads_back_to_its_review(insider, signed_in):
+    plan, clerk = running_review(insider, names=UNITS[:1], days=0), signed_in(insider)
+    _with_unread_opinion(plan.assessments.get(), insider)
+    rate(plan, insider, best=16, days=0)
+    assert "1条意见待审核" in clerk.get(reverse("report_upward", args=[plan.code])).text
+    assert clerk.get(reverse("year_of", args=[plan.code])).url == reverse("review", args=[plan.code])

@@ -7,7 +7,7 @@ from documents.finals import lines_of_draft
 from evaluation.archive import actions
 from evaluation.archive.filing.register import content_of
 from evaluation.archive.hooks.upgrading import follow_release
-from evaluation.archive.models import KeptCopy, UpwardReport
+from evaluation.archive.models import KeptCopy, Supplement, UpwardReport
 from evaluation.core.recording import recording
 from evaluation.plan.models import Plan
 from evaluation.rectification import actions as rectification
@@ -136,3 +136,10 @@ def test_a_report_that_was_only_downloaded_is_overtaken_by_progress(finished, pe
     actions.copies.compare_copies(KeptCopy.objects.all())
     assert bool(KeptCopy.objects.get().outdated_digest) is goes_on
     assert finished.plan.papers.filter(kind="presidium_report").count() == 1 + goes_on
+
+
+def test_a_report_that_is_sent_after_sealing_becomes_a_supplement(finished, people, clerk):
+    actions.seal_bundle(plan=finished.plan, by=people.insider, cut_off=True)
+    typed = {"addressee": "云岭县人大常委会", "reported_on": day(0)}
+    confirming(clerk, reverse("report_upward", args=[finished.plan.code]), typed)
+    assert (UpwardReport.objects.get().paper.pending, Supplement.objects.count()) == (False, 1)

@@ -7,6 +7,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from documents.papers import render
 from documents.statements.count import day_words
 from evaluation.archive.bundles.index import index_rows
 from evaluation.archive.bundles.of_record import papers
@@ -16,9 +17,11 @@ from evaluation.archive.filing.finals import lines_of as compared_lines
 from evaluation.archive.filing.finals import lines_of_facts
 from evaluation.archive.filing.register import handed_out
 from evaluation.archive.hooks.upgrading import follow_release
+from evaluation.archive.papers.year import presidium_report
 from evaluation.core.models import Todo
 from evaluation.core.recording import recording
 from evaluation.core.todos import refresh
+from evaluation.opinion.queries import summary
 from evaluation.plan.actions import copy_plan
 from evaluation.plan.models import Assessment
 from evaluation.plan.queries import rules_of
@@ -27,6 +30,7 @@ from evaluation.rectification.adding import add_stage
 from evaluation.result.actions import write_letter
 from evaluation.result.grading.from_count import time_to_plan_from
 from evaluation.result.models import Result
+from evaluation.result.papers.raised import opinion_summary
 from evaluation.result.queries import measures_due
 from evaluation.result.raised.actions import reword_raised
 from evaluation.result.raised.gathering import RaisedState
@@ -262,3 +266,17 @@ def test_an_answer_that_says_nothing_is_no_line_of_the_letter(town):
     here = town().meets()
     here.sheet(*((TANG, words, "一般", "会上") for words in ("没意见。", "无", "无意见箱"))).press()
     assert here.facts().general == ("无意见箱",)
+
+
+def test_the_same_words_are_one_line_of_the_letter_and_of_the_summary(town):
+    here = town()
+    here.sheet(*((TANG, words, "问题") for words in ("桥危险。", "路不平", "桥危险")), source="visit").press()
+    assert here.meets().facts().problems == ("桥危险。", "路不平")
+    lines = [(row.title, row.count) for row in opinion_summary(here.tang).topics]
+    assert lines == summary(here.tang) == [("桥危险。", 2), ("路不平", 1)]
+
+
+def test_the_report_upward_counts_the_letters_that_followed_the_announcement(town):
+    here = town().meets()
+    hand_over_letter(result=Result.objects.get(assessment=here.tang), day=days_ago(1), by=here.by)
+    assert "已向1名代表书面反馈意见。" in "".join(lines_of(render(presidium_report(here.plan))))

@@ -118,9 +118,10 @@ def _number_of(mark: re.Match[str]) -> int:
 
 
 def _after_colon(lines: Sequence[Line]) -> list[tuple[str, Sentence]]:
-    """内容包括：…；…；…。 in one sentence."""
+    """内容包括：…；…；…。 in one sentence. One that stands alone under its title needs no colon."""
     for sentence in (sentence for line in lines for sentence in line.sentences):
-        if "；" in (listed := sentence.text.partition("：")[2].rstrip("；")):
+        is_alone = [sentence] == [below for line in lines[1:] for below in line.sentences]
+        if "；" in (listed := (sentence.text.partition("：")[2] or sentence.text * is_alone).rstrip("；")):
             return [(part, sentence) for part in listed.split("；")]
     return []
 

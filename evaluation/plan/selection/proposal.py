@@ -48,7 +48,7 @@ class LeftOff:
 
 def left_off(plan: Plan, group_id: int | None = None) -> list[LeftOff]:
     """Deputies who must report this year under the coverage rule but are missing from the list."""
-    asked = _asked(plan, group_id)
+    asked = _asked(plan, group_id) if rules_of(plan).coverage.every_years else None
     if asked is None:
         return []
     candidates, rule = asked
@@ -65,7 +65,8 @@ def left_off(plan: Plan, group_id: int | None = None) -> list[LeftOff]:
 def _asked(plan: Plan, group_id: int | None, on: date | None = None) -> tuple[list[Candidate], Rule] | None:
     """The candidates and the coverage rule; None if the plan has no such rule or no term."""
     rules = rules_of(plan)
-    if plan.term is None or not rules.coverage.every_years:
+    is_spread = rules.coverage.every_years or (rules.coverage.once_a_term and rules.coverage.share_a_year)
+    if plan.term is None or not is_spread:
         return None
     seats = eligible(plan, group_id)
     candidates = coverage_candidates(plan.term, on=on or heard_on(plan), reported=reported_years(seats), among=seats)

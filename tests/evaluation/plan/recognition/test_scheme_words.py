@@ -97,3 +97,10 @@ def test_the_deputies_of_a_county_level_city_are_its_own(people, signed_in, city
 def test_levels_that_the_text_counts_hold_though_the_title_names_one(words, levels):
     level = read(clean(f"云岚区人大常委会关于区人大代表向选民述职评议工作的实施方案\n{words}")).rules["reporting_level"]
     assert (level.is_certain, level.value) == (True, levels)
+
+
+def test_content_items_need_no_numbers_under_their_title():
+    assert read("方案\n二、述职内容\n学法的情况；出席、走访的情况。\n三、步骤").items.value == [
+        "学法的情况",
+        "出席、走访的情况",
+    ]

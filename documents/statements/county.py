@@ -186,12 +186,12 @@ def _problems(figures: YearSum) -> str:
     if not raised.value:
         return ""
     said = f"评议中共提出问题{raised.value}项{_basis(raised)}"
-    if (in_all := figures.solved_in_all).value > (solved.part if solved else 0):
-        return f"{said}，已解决{in_all.value}项{_basis(in_all)}。"
+    beyond = figures.solved_in_all.value - (solved.part if solved else 0)
+    others = f"未报送问题总数的单位另已解决{beyond}项。" * (beyond > 0)
     if not (solved and solved.part):
-        return f"{said}。"
+        return f"{said}。{others}"
     among = "，" if solved.whole == raised.value else f"。报送了整改进展的{solved.whole}项中，"
-    return f"{said}{among}已解决{solved.part}项，占{solved.percent}。"
+    return f"{said}{among}已解决{solved.part}项，占{solved.percent}。{others}"
 
 
 def _rest(share: Share, unit: str) -> str:

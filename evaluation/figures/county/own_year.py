@@ -34,6 +34,7 @@ from evaluation.rectification.problems.courses import latest_of
 from evaluation.rectification.states import ItemSource
 from evaluation.result.models import Result
 from evaluation.result.queries import public_results
+from evaluation.result.raised.gathering import everything_raised
 from evaluation.roster.models import Congress, Membership, PriorReport
 from evaluation.roster.queries.people import deputies_behind
 
@@ -101,7 +102,7 @@ def own_year(
         levels=level_figures(roster, plans, reporting, levels_below, imported),
         named=(*listed.values(), *map(without_result, imported.values())),
     )
-    recorded = _with_problems(recorded, plans)
+    recorded = _with_problems(recorded, plans, rated)
     if imported:  # a list of reports does not say at how many meetings they were heard
         recorded = replace(recorded, meetings=None, voters=None)
     elif _met_off_the_record(plans, rated):
@@ -238,11 +239,11 @@ def result_row(office: str, result: Result, day: date | None = None) -> NamedRes
     return replace(row, voters=result.present, votes=votes, abstained=abstained, grade=result.grade)
 
 
-def _with_problems(figures: Contents, plans: Sequence[Plan]) -> Contents:
+def _with_problems(figures: Contents, plans: Sequence[Plan], rated: Sequence[Result]) -> Contents:
     """A plan without rectification does not know that none was raised, nor what was solved.
 
-    Nor does an office that collected opinions or rectified on paper. A problem counts in the year in which it was
-    raised, in the state that it has come to since.
+    Nor does an office that collected opinions or rectified on paper, or entered nothing but a tally. A problem counts
+    in the year in which it was raised, in the state that it has come to since.
     """
     listed = accounts_of(Assessment.objects.filter(plan__in=plans)).values()
     own = latest_of([item for account in listed for item in account.items if item.source != ItemSource.LAST_YEAR])
@@ -251,6 +252,8 @@ def _with_problems(figures: Contents, plans: Sequence[Plan]) -> Contents:
     on_paper = {stage for plan in plans for stage in plan.on_paper}
     rectifying = [rules for rules in map(rules_of, plans) if Stage.RECTIFICATION in rules.stages]
     knows_raised = bool(counts.raised or (rectifying and not on_paper & {Stage.OPINIONS, Stage.RECTIFICATION}))
+    if knows_raised and not counts.raised and any(result.tally_id for result in rated):
+        knows_raised = any(everything_raised([result.assessment_id for result in rated]).values())
     knows_solved = knows_raised and Stage.RECTIFICATION not in on_paper and bool(rectifying)
     knows_solved &= not any(item.is_open and item.is_unconfirmed for account in accounts for item in account.items)
     return replace(

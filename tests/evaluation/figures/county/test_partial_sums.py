@@ -8,11 +8,13 @@ from django.utils import timezone
 from openpyxl import load_workbook
 
 from evaluation.figures.county.account import account_of
+from evaluation.figures.county.own_year import own_year
 from evaluation.figures.returns.actions import store_return
 from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal
 from evaluation.plan.models import Plan
 from evaluation.roster.models import Congress, Term
 from evaluation.roster.states import Level
+from tests.evaluation.result.raised.town import TANG, Town
 from tests.evaluation.single.typed import words_in
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import make_deputy, sign_in
@@ -79,7 +81,7 @@ def test_page_workbook_and_annex_mark_the_same_sums(county):
 
 def test_the_report_agrees_with_its_annex_and_says_what_it_leaves_out(county):
     report = words_in(county.get(reverse("county_report")))
-    assert "共提出问题17项（据1个单位统计），已解决21项。" in report
+    assert "共提出问题17项（据1个单位统计），已解决11项，占64.7%。未报送问题总数的单位另已解决10项。" in report
     assert "一是跟踪尚未解决的问题。二是安排其余代表述职。" in report
     assert "“优秀”的3名。" in report
     assert "另有2名代表的测评结果不予公开，未计入。" in report
@@ -109,3 +111,10 @@ def test_problems_that_were_dealt_with_on_paper_are_unknown(people, year, stage)
     Plan.objects.update(on_paper={stage: f"{year}-01-05"})
     contents = account_of(people.town, year).as_return()
     assert (contents.problems_raised, contents.problems_solved) == (None, None)
+
+
+def test_a_tally_alone_does_not_say_that_no_problem_was_raised(people, signed_in):
+    town = Town(people, signed_in).meets()
+    assert own_year(people.town, town.plan.year).figures.problems_raised is None
+    town.sheet((TANG, "热心", "表扬", "会上")).press()
+    assert own_year(people.town, town.plan.year).figures.problems_raised == 0

@@ -159,7 +159,9 @@ class DutyFile:
         solved = sum(item.state == ItemState.CLOSED and not item.is_disputed for item in items)
         earlier = [year.imported for year in years if year.imported and year.imported.problem]
         solved += sum(not (report.has_open_problem or report.has_dropped_problem) for report in earlier)
-        listed = len(items) + len(earlier) + sum(len(year.inherited) for year in years)
+        codes = {item.code for item in items}
+        inherited = sum(code not in codes for year in years for _year, _problem, code in year.inherited)
+        listed = len(items) + len(earlier) + inherited
         yield _("Invitations this term: %(count)s") % {"count": invited}, _("attended"), came, _("of them")
         yield _("Problems listed for rectification: %(count)s") % {"count": listed}, _("completed"), solved, ""
         proposals = sum(len(year.proposals) for year in years)

@@ -66,7 +66,7 @@ class FileYear:
     is_over: bool = False  # the year or the mandate
     heard_on: date | None = None  # the day of the result's meeting
     is_commended: bool = False  # in the annual appraisal
-    inherited: list[tuple[int, str, str]] = field(default_factory=list)  # open problems of earlier terms: `problems`
+    inherited: list[tuple[int, str, str]] = field(default_factory=list)  # open in the lists of other terms: `problems`
     raised_in: dict[str, int] = field(default_factory=dict)  # by the code of an item that was carried into this year
 
     @property

@@ -18,8 +18,9 @@ from evaluation.plan.steps import with_step
 from evaluation.plan.subjects import subject_name, subject_order
 from evaluation.rectification.models import Item
 from evaluation.rectification.problems.account import accounts_of
-from evaluation.rectification.queries import FOLLOWED, OPEN, lists_visible_to, open_earlier_problems
+from evaluation.rectification.queries import FOLLOWED, OPEN, lists_visible_to, open_earlier_problems, with_disputes
 from evaluation.rectification.queries import visible_to as items_visible_to
+from evaluation.rectification.states import DisputeState
 from evaluation.rectification.todos import DECIDE
 from evaluation.rectification.transitions import decidable
 from evaluation.roster.models import Deputy, Mandate, Membership, PriorReport, Term
@@ -42,7 +43,8 @@ class TermChange:
 
     @cached_property
     def items(self) -> QuerySet[Item]:
-        return items_visible_to(self.by).filter(OPEN).order_by(subject_order("assessment__"), "pk")
+        listed = with_disputes(items_visible_to(self.by), self.by)
+        return listed.filter(OPEN | Q(awaits_ruling=True)).order_by(subject_order("assessment__"), "pk")
 
     @cached_property
     def _earlier(self) -> QuerySet[PriorReport]:
@@ -114,7 +116,7 @@ class TermChange:
                 item.name,
                 _("Rectification"),
                 item.problem,
-                item.state_label,
+                item.state_label if item.is_open else str(DisputeState.WAITING.label),
                 *deadline,
                 item.measure,
                 item.year,

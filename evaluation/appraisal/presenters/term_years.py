@@ -27,6 +27,7 @@ from evaluation.points.models import Entry, YearScore
 from evaluation.points.queries import has_points, years_touched
 from evaluation.points.wording import number
 from evaluation.rectification.models import Item
+from evaluation.rectification.problems.courses import latest_of
 from evaluation.rectification.queries import visible_to as items_visible_to
 from evaluation.rectification.queries import with_disputes
 from evaluation.result.queries import visible_to as results_visible_to
@@ -215,7 +216,11 @@ class _Years:
                 told.heard_on = day_of(vars(result)["heard_at"])
         items = items_visible_to(self.reader).select_related(None).filter(assessment__in={*told_in, *heirs})
         listed = list(with_disputes(items, self.reader).order_by("pk"))
-        raised_in = _first_years([item for item in listed if item.is_open])
+        of_term = [
+            item for item in listed if item.assessment_id in heirs or not told_in[item.assessment_id][0].other_term
+        ]
+        gone_on = _open_beyond(of_term)
+        raised_in = _first_years([item for item in listed if item.is_open or item.pk in gone_on])
         for item in listed:
             if item.assessment_id in heirs:
                 heir, year = heirs[item.assessment_id]
@@ -223,6 +228,8 @@ class _Years:
             elif not (told := told_in[item.assessment_id][0]).other_term:
                 told.items.append(item)
                 told.raised_in = raised_in
+                if item.pk in gone_on:
+                    told.inherited.append((raised_in.get(item.code, told.year), item.problem, item.code))
 
     def add_imported(self) -> None:
         """Add the reports that came in files: the office's own list, a roster, a lower office's return."""
@@ -250,6 +257,13 @@ class _Years:
             yield from source(mandates, self.reader)
         for of_one in ELSEWHERE:
             yield from ((seat.pk, report) for seat in mandates for report in of_one(seat, self.reader))
+
+
+def _open_beyond(items: Sequence[Item]) -> set[int]:
+    """Return the IDs of those that were carried out of these lists, into a later term, and are still open there."""
+    followed = {item.came_from_id for item in items}
+    latest = latest_of([item for item in items if item.pk not in followed])
+    return {pk for pk, item in latest.items() if item.pk != pk and item.is_open}
 
 
 def _first_years(items: Sequence[Item]) -> dict[str, int]:

@@ -7,9 +7,12 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.papers import render
+from evaluation.appraisal.presenters.term_years import years_of
 from evaluation.archive.papers.year import presidium_report
 from evaluation.figures.term.columns import REPORTS
 from evaluation.plan.models import Plan
+from evaluation.rectification.actions import add_item, carry_over_items
+from evaluation.rectification.models import Item
 from evaluation.roster.models import Mandate, PriorReport
 from evaluation.succession.actions.seats import change_term
 from evaluation.table_reader.records import read_records
@@ -139,3 +142,19 @@ def test_a_report_after_the_election_speaks_of_the_term_that_ended(people):
     assert ("因任期届满未参加述职评议的有：阿依古丽·买买提。" in text, "资格终止" in text) == (True, False)
     seat.delete()  # until the new roster is there, nobody is known to have left
     assert presidium_report(plan).next_steps
+
+
+def test_a_problem_that_went_on_into_the_next_term_is_open_in_its_own_until_it_is_done(people, signed_in):
+    about, by = poor_result(people, notified_at=timezone.now()).assessments.get(), people.insider
+    add_item(assessment=about, problem="走访少", by=by)
+    seat = re_elect(people)
+    (carried,) = carry_over_items(assessments=[make_assessment(make_plan(people.town, year=2026), seat)], by=by)
+
+    def shown():
+        years = years_of([Mandate.objects.get(pk=about.mandate_id)], by)[about.mandate_id]
+        return [problem[:2] for year in years.values() for problem in year.problems]
+
+    assert shown() == [(2025, "走访少")]
+    assert "列入整改1个问题" in signed_in(by).get(reverse("duty_file", args=[about.mandate_id])).text
+    Item.objects.filter(pk=carried.pk).update(state="closed")
+    assert shown() == []

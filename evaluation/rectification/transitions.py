@@ -33,7 +33,7 @@ from evaluation.rectification.errors import (
     SignOffNeeded,
     WorkBegun,
 )
-from evaluation.rectification.models import Item, ListClosing
+from evaluation.rectification.models import Dispute, Item, ListClosing
 from evaluation.rectification.queries import (
     FOLLOWED,
     NO_SIGN_OFF,
@@ -141,12 +141,13 @@ END = signing(
     who=relations.of(relations.office),
     back=Correction("rectification.resume_item"),
 )
-# after a mistake or new facts
+_awaits_ruling = Q(Exists(Dispute.objects.filter(item=OuterRef("pk"), state=DisputeState.WAITING)))
+# after a mistake or new facts. A bundle does not count a disputed item as solved, so that one can still be reopened
 REOPEN = signing(
     "rectification.reopen_item",
     within={CLOSED},
     to=UNDER_WAY,
-    needs=[*YEAR, item_not_sealed],
+    needs=[*YEAR, Condition(item_not_sealed.holds | _awaits_ruling, ClosedAtSealing)],
     recorded=for_signer,
     back=Correction("rectification.hand_in_item"),
 )

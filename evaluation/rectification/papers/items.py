@@ -140,7 +140,7 @@ def _signer(item: Item) -> str:
 
 
 def _last_day(listed: Iterable[Item], moves: set[str] = _MOVES) -> date | None:
-    """Return the day of the last fact in their rows; None until something was written about one of them."""
+    """Return the day of the last fact in their rows; None until something was written, and while a dispute waits."""
     days: list[date] = []
     is_written = False
     for item in listed:
@@ -148,6 +148,8 @@ def _last_day(listed: Iterable[Item], moves: set[str] = _MOVES) -> date | None:
         is_written |= bool(told)
         days.append(timezone.localdate(max(told, default=item.made_at)))
         if item.is_disputed:  # the day of the voter's own answer stays with the office
+            if item.awaits_ruling:
+                return None
             days += filter(None, item.disputes.values_list("ruled_on", flat=True))
     return max(days) if is_written else None
 

@@ -54,6 +54,7 @@ _OUTCOMES = [
     (SET_ASIDE, SET_ASIDE.label),
 ]
 _OUTCOME_WORDS = {"通过": PASSED_ON, "转告": PASSED_ON, "转办": REFERRED, "不转告": SET_ASIDE}
+_FIRSTLY = re.compile("^[一二三四五六七八九]是[，：]?(?=.)")
 _SPLIT = re.compile(r"[，,、；;]?\s*[|｜]\s*[，,、；;]?")
 
 
@@ -200,6 +201,8 @@ class OpinionSheetRow(SheetRow):
         if not (about and text):
             return typed
         text, *typed["parts"] = [part.strip() for part in _SPLIT.split(text) if part.strip()] or [text]
+        if typed["parts"]:
+            text, *typed["parts"] = [_FIRSTLY.sub("", part) for part in (text, *typed["parts"])]
         is_changed = bool({"about", "text"} & set(self.changed_data))
         if typed["parts"] and self.item and "text" not in self.changed_data:
             text, typed["parts"] = typed["text"], []

@@ -3,11 +3,15 @@
 import pytest
 from django.urls import reverse
 
+from evaluation.appraisal.presenters.term_change import TermChange
 from evaluation.core.recording import recording
 from evaluation.opinion.models import Opinion
+from evaluation.plan.models import Plan
 from evaluation.rectification import actions
 from evaluation.rectification.models import Dispute
+from evaluation.rectification.papers.items import rectify_ledger
 from evaluation.rectification.presenters.item import history_of
+from evaluation.rectification.signers import OFFICE
 from evaluation.roster.queries import system_membership
 from tests.evaluation.result.raised.test_one_sheet import cell, posted
 from tests.evaluation.result.raised.town import Town
@@ -26,7 +30,7 @@ def _planned(town, problem, raised=None):
 def test_each_part_of_a_split_opinion_has_its_outcome_and_its_answer(people, signed_in, client):
     town = Town(people, signed_in, channels=["visit", "web"])
     code = posted(town, "茶叶难卖，路不平，灯不亮", "problem").private_code
-    town.sheet().enter(cell(town.raised()[0], "text"), "茶叶难卖|路不平|灯不亮").press()
+    town.sheet().enter(cell(town.raised()[0], "text"), "一是茶叶难卖；|二是路不平|三是灯不亮").press()
     for raised in town.raised()[1:]:
         town.sheet().enter(cell(raised, "nature"), "问题").press()
     town.meets()
@@ -51,3 +55,33 @@ def test_work_that_was_only_entered_late_is_not_called_overdue(people, signed_in
     item = actions.escalate_item(item=_planned(town, "路不平"), by=system_membership(people.town))
     actions.hand_in_item(item=item, text="已修", by=recording(town.by, on=days_ago(done)))
     assert any("逾期" in event["what"] for event in history_of(item, outside=True)) is is_told
+
+
+@pytest.fixture
+def dispute(people, signed_in):
+    town = Town(people, signed_in, channels=["visit", "web"])
+    code = posted(town, "路不平", "problem").private_code
+    town.sheet().enter("passes_all", "on").press()
+    item = _planned(town.meets(), "路不平", Opinion.objects.get())
+    actions.hand_in_item(item=item, text="已修", by=recording(town.by, on=days_ago(3)))
+    actions.sign_off_item(item=item, by=recording(town.by, on=days_ago(2), owner=OFFICE))
+    actions.confirm_resolved(code=code, resolved=False, by=system_membership(people.town))
+    return Dispute.objects.get()
+
+
+def test_a_voter_can_be_found_right_after_sealing(dispute, people):
+    Plan.objects.update(state="sealed")
+    actions.accept_dispute(dispute=dispute, reason="确未修好", by=people.insider)
+    assert Dispute.objects.get().item.is_open
+
+
+def test_an_unanswered_dispute_is_handed_over(dispute, people):
+    _heading, [row] = TermChange(people.insider).sheet()
+    assert row[2:4] == ["路不平", dispute.get_state_display()]
+
+
+def test_the_ledger_bears_no_day_from_before_its_dispute(dispute, people):
+    plan = dispute.item.assessment.plan
+    assert rectify_ledger(plan).made_on is None
+    actions.uphold_item(dispute=dispute, reason="已修好", by=people.insider)
+    assert rectify_ledger(plan).made_on == days_ago(0)

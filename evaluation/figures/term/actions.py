@@ -19,6 +19,7 @@ from evaluation.roster.seats.reported import SOURCES
 from evaluation.table_reader.records import Reading, Record
 
 LISTED = ("is_listed", "day", "voters", "votes", "grade", "problem", "is_rectified")  # what a list sets
+_SAME, _OTHER = "同一问题，只改文字", "另一问题，列为未办结"
 
 
 @action(IMPORT_REPORTS)
@@ -26,7 +27,8 @@ def import_reports(*, congress: Congress, reports: Sequence[PriorReport], by: Me
     """Save what `reports_in` found. A problem that the office has marked as done stays so while its words do."""
     settled = _settled(congress)
     for report in reports:
-        _keep_settled(report, settled)
+        stored = settled.get((report.mandate_id, report.year))
+        report.is_settled = stored is not None and (report.is_settled or stored.problem == report.problem)
     PriorReport.objects.bulk_create(
         reports, update_conflicts=True, unique_fields=["mandate", "year"], update_fields=[*LISTED, "is_settled"]
     )
@@ -38,12 +40,18 @@ def _settled(congress: Congress) -> dict[tuple[int, int], PriorReport]:
     return {(report.mandate_id, report.year): report for report in reports}
 
 
-def _keep_settled(report: PriorReport, settled: dict[tuple[int, int], PriorReport]) -> bool:
-    """Give a report what the office recorded about the same problem. Return whether other words open it again."""
-    stored = settled.get((report.mandate_id, report.year))
-    report.is_settled = stored is not None and stored.problem == report.problem
-    report.is_dropped = stored is not None and report.is_settled and stored.is_dropped
-    return bool(stored and report.problem) and not (report.is_settled or report.is_rectified)
+def _keep_settled(report: PriorReport, stored: PriorReport, reading: Reading, row: int) -> None:
+    """Give a report what the office recorded about the same problem. Only the office knows if other words mean it."""
+    report.is_settled = stored.problem == report.problem
+    if report.has_open_problem:
+        question = f"value:same_problem:{report.year}年{report.mandate.deputy.distinct_name[:54]}:"
+        answer = reading.findings.answers.get(question)
+        report.is_settled = answer == _SAME
+        if answer not in {_SAME, _OTHER}:
+            asked = {"question": question, "choices": f"{_SAME}\n{_OTHER}"}
+            facts = {"name": report.mandate.deputy.name, "before": stored.problem, "value": report.problem}
+            reading.findings.warn("problem_reopens", row, reading.word("problem"), doubt=1, **facts, **asked)
+    report.is_dropped = report.is_settled and stored.is_dropped
 
 
 def reports_in(reading: Reading, congress: Congress) -> list[PriorReport]:
@@ -71,8 +79,8 @@ def reports_in(reading: Reading, congress: Congress) -> list[PriorReport]:
                 problem=values["problem"] or "", is_rectified=values["state"] == DONE,
             )
         )  # fmt: skip
-        if _keep_settled(reports[-1], settled):
-            reading.findings.warn("problem_reopens", record.row, reading.word("problem"), name=values["name"])
+        if stored := settled.get((mandate.pk, values["year"])):
+            _keep_settled(reports[-1], stored, reading, record.row)
     former.ask()
     return reports
 

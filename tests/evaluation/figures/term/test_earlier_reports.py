@@ -215,12 +215,17 @@ def test_the_demonstration_brings_in_earlier_years(people):
     assert set(PriorReport.objects.filter(is_listed=True).values_list("year", flat=True)) == {2022, 2023, 2024}
 
 
-@pytest.mark.parametrize(("words", "state"), [("不够经常", "已完成"), ("不多", "未完成")])
-def test_a_file_that_would_reopen_a_finished_problem_says_so(people, signed_in, words, state):
-    send(signed_in(people.insider), LIST)
-    people.deputy_mandate.prior_reports.update(is_settled=True)
-    importer = ReportsImporter(people.insider)
-    reading = importer.read(LIST.replace("不够经常", words).encode())
-    stored, listed = importer.rows_to_compare(reading, [])
-    assert (stored[0].cells[-1], listed[0].cells[-1]) == ("已完成", state)
-    assert [warning.code for warning in reading.warnings] == ["problem_reopens"] * (state == "未完成")
+@pytest.mark.slow
+@pytest.mark.parametrize(("words", "choice"), [("不够经常", None), ("不多", 0), ("不多", 1)])
+def test_the_office_says_whether_other_words_are_a_finished_problem(people, signed_in, words, choice):
+    office, reports = signed_in(people.insider), people.deputy_mandate.prior_reports
+    send(office, LIST)
+    reports.update(is_settled=True, is_dropped=True)
+    preview = upload(office, reverse("import_reports"), "table", LIST.replace("不够经常", words).replace("-15", "-16"))
+    questions = office.get(preview).context["page"].value_questions
+    assert len(questions) == (choice is not None)
+    office.post(preview, {question.key: question.choices[choice][0] for question in questions})
+    office.post(preview, {"replace": office.get(preview).context["page"].replacement.digest})
+    assert (reports.get().problem, reports.get().has_open_problem) == (f"联系选民{words}", choice == 1)
+    undo(office)
+    assert (reports.get().problem, reports.get().has_dropped_problem) == ("联系选民不够经常", True)

@@ -29,9 +29,10 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import IN_FORCE, Delivery, Stage, SubjectKind
-from evaluation.rectification.problems.account import accounts_of, counts_of
+from evaluation.rectification.models import Item
+from evaluation.rectification.problems.account import Account, accounts_of, counts_of
 from evaluation.rectification.problems.courses import latest_of
-from evaluation.rectification.states import ItemSource
+from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.result.models import Result
 from evaluation.result.queries import public_results
 from evaluation.result.raised.gathering import everything_raised
@@ -123,6 +124,12 @@ def own_year(
     figures = as_stated(recorded, stated)
     figures = figures if below else with_earlier_totals(congress, figures, stated)
     return OwnYear(figures, Results(public, private), recorded, stated, roster, reporters, rating)
+
+
+def solved_later(congress: Congress, year: int) -> int:
+    """Count the year's problems that were carried over and then solved. Its report tells only of the first."""
+    carried = Item.objects.filter(assessment__plan__in=plans_of_year(congress, year), state=ItemState.CARRIED_OVER)
+    return Account([*latest_of([*carried.exclude(source=ItemSource.LAST_YEAR)]).values()]).counts.solved
 
 
 def has_result_since_stated(congress: Congress, year: int, stated: Mapping[str, int]) -> bool:

@@ -198,6 +198,8 @@ def coverage_notes(account: Account) -> Iterator[str]:
             yield term_note(level, same, account.congress)
     if _counts_without_level(account) and account.seats:
         yield _("Some offices state no levels, so the total has the offices' deputies, not the roster's.")
+    if count := sum(each.problems_solved or 0 for each in account.returns if each.problems_raised is None):
+        yield _("Of those resolved, %s are from offices that state no total of problems. No rate counts them.") % count
     if account.own and account.heard_twice:
         yield _("A deputy who reported at an own meeting and is also in a return counts once among those who reported.")
     if count := account.rated_here_too:

@@ -82,6 +82,7 @@ def test_page_workbook_and_annex_mark_the_same_sums(county):
 def test_the_report_agrees_with_its_annex_and_says_what_it_leaves_out(county):
     report = words_in(county.get(reverse("county_report")))
     assert "共提出问题17项（据1个单位统计），已解决11项，占64.7%。未报送问题总数的单位另已解决10项。" in report
+    assert "已解决合计中有10项来自未报送问题总数的单位，不计入解决率。" in report
     assert "一是跟踪尚未解决的问题。二是安排其余代表述职。" in report
     assert "“优秀”的3名。" in report
     assert "另有2名代表的测评结果不予公开，未计入。" in report

@@ -9,9 +9,9 @@ from django.db.models import BooleanField, ExpressionWrapper, Q, QuerySet
 from documents.bundle import safe_name
 from documents.facts import KINDS
 from evaluation.archive.bundles.attachments import Attachment
-from evaluation.archive.filing.finals import superseded_prints
+from evaluation.archive.filing.finals import standing_prints, superseded_prints
 from evaluation.archive.filing.register import filed_papers, handed_out
-from evaluation.archive.filing.use import SENT_AHEAD
+from evaluation.archive.filing.use import SENT_AHEAD, tells_results
 from evaluation.archive.models import OF_A_FINAL, KeptCopy, Paper
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import MeetingState
@@ -126,5 +126,6 @@ def named_files(attached: Iterable[Attachment]) -> Iterator[tuple[Attachment, st
 
 
 def superseded_in(plan: Plan, filed: Sequence[Paper]) -> set[tuple[str, str]]:
-    superseded = {copy.paper_id for copy in superseded_prints(plan)}
+    outdated = (copy for copy in standing_prints(plan).exclude(outdated_digest="") if tells_results(copy.kind))
+    superseded = {copy.paper_id for copy in (*superseded_prints(plan), *outdated)}
     return {(paper.kind, stem_of(paper)) for paper in filed if paper.pk in superseded}

@@ -39,11 +39,16 @@ def current_finals(plan: Plan) -> dict[str, FinalVersion]:
     return {final.key: final for final in finals.defer("draft_lines")}
 
 
+def standing_prints(plan: Plan) -> QuerySet[KeptCopy]:
+    """The drafts that were printed, and neither sent nor printed anew."""
+    return plan.copies_kept.filter(is_sent=False, is_replaced=False, is_form=False).exclude(OF_A_FINAL)
+
+
 def superseded_prints(plan: Plan) -> list[KeptCopy]:
     """What was printed before its paper's final version, and from other facts. The job no longer compares these."""
     finals = current_finals(plan)
-    printed = plan.copies_kept.filter(key__in=list(finals), is_sent=False, is_replaced=False, is_form=False)
-    return [copy for copy in printed.exclude(OF_A_FINAL) if _is_superseded(copy, finals[copy.key])]
+    printed = standing_prints(plan).filter(key__in=list(finals))
+    return [copy for copy in printed if _is_superseded(copy, finals[copy.key])]
 
 
 def _is_superseded(copy: KeptCopy, final: FinalVersion) -> bool:

@@ -5,6 +5,7 @@ from django.urls import reverse
 
 from documents.finals import lines_of_draft
 from evaluation.archive import actions
+from evaluation.archive.bundles.index import archive_index
 from evaluation.archive.filing.register import content_of
 from evaluation.archive.hooks.upgrading import follow_release
 from evaluation.archive.models import KeptCopy, Supplement, UpwardReport
@@ -136,6 +137,8 @@ def test_a_report_that_was_only_downloaded_is_overtaken_by_progress(finished, pe
     actions.copies.compare_copies(KeptCopy.objects.all())
     assert bool(KeptCopy.objects.get().outdated_digest) is goes_on
     assert finished.plan.papers.filter(kind="presidium_report").count() == 1 + goes_on
+    names = [row.file_name for row in archive_index(finished.plan).rows if "工作报告" in row.file_name]
+    assert ["旧稿" in name for name in names] == [True] * goes_on + [False]
 
 
 def test_a_report_that_is_sent_after_sealing_becomes_a_supplement(finished, people, clerk):

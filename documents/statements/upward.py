@@ -193,7 +193,7 @@ def _followed_up(report: "PresidiumReport") -> str:
         day = f"{_in_the_year(report, report.told_on)}，" if report.told_on else ""
         said = f"{day}{who_tells(shared)}向{concerned(shared)}反馈了{words.vote}结果。"
     elif report.letters:
-        said = f"已向{report.letters}{whom}书面反馈意见。"
+        said = f"已向{report.letters}{whom}反馈意见。"
     if report.talks:
         said += f"会后约谈了{report.talks}{whom}。"
     if report.planned:

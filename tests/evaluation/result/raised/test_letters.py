@@ -279,4 +279,4 @@ def test_the_same_words_are_one_line_of_the_letter_and_of_the_summary(town):
 def test_the_report_upward_counts_the_letters_that_followed_the_announcement(town):
     here = town().meets()
     hand_over_letter(result=Result.objects.get(assessment=here.tang), day=days_ago(1), by=here.by)
-    assert "已向1名代表书面反馈意见。" in "".join(lines_of(render(presidium_report(here.plan))))
+    assert "已向1名代表反馈意见。" in "".join(lines_of(render(presidium_report(here.plan))))

@@ -46,6 +46,7 @@ FIRST = (rectification.WORD, report.DRAFT, report.REVISE, report.REVIEW, result.
 GOES_ON = ("rectification.", "outcome.talk", "outcome.decide")
 REPLIES = {result.ACKNOWLEDGE.name, result.ACKNOWLEDGE_REPLY.name, result.TELL_AGAIN.name}  # see `still_heard`
 OF_PROBLEMS = {kind.name for kind in (rectification.DECIDE, rectification.APPROVE, rectification.RULE)}
+_DESPITE_CLOSING = {rectification.WORD.name, rectification.RULE.name}  # no line of open items stands for these
 NAMED = 6
 
 
@@ -117,7 +118,7 @@ def _of_plan(plan: Plan, *, stored: bool) -> Unfinished:
     for kind_name, about, expires_on in todos:
         if about in closed and about in reporting and kind_name == rectification.DECIDE.name:
             late[reporting[about]] = codes[reporting[about]]
-        goes_on = about in closed and kind_name.startswith("rectification.") and kind_name != rectification.WORD.name
+        goes_on = about in closed and kind_name.startswith("rectification.") and kind_name not in _DESPITE_CLOSING
         if about in reporting and not goes_on:
             names[kind_name][reporting[about]] = expires_on
     pages = {

@@ -127,6 +127,11 @@ class Item(Case, Worded):
         return self.state not in DONE
 
     @property
+    def is_outstanding(self) -> bool:
+        """Whether it is open, or a voter awaits an answer about it."""
+        return self.is_open or self.awaits_ruling
+
+    @property
     def has_typed_source(self) -> bool:
         """Whether `source` is only what somebody chose, and follows from no opinion, point or earlier item."""
         return not (self.opinion_id or self.remark_id or self.written_id or self.point or self.came_from_id)

@@ -12,7 +12,7 @@ from django.utils.translation import ngettext, pgettext
 from documents.moved import former_call
 from documents.speaking import term_in_words
 from evaluation.appraisal.rules import NOT_APPRAISED
-from evaluation.core.wording import join_clauses, join_words
+from evaluation.core.wording import join_clauses, join_words, labelled
 from evaluation.plan.states import Participation
 from evaluation.rectification.models import Item
 from evaluation.rectification.states import ItemState
@@ -164,7 +164,7 @@ class FileYear:
     def open_problems(self) -> list[tuple[str, str]]:
         """Return each problem that is still open, with the code of its item; an imported one has none."""
         earlier = [(self.imported.problem, "")] if self.imported and self.imported.has_open_problem else []
-        return [*earlier, *((item.problem, item.code) for item in self.items if item.is_open)]
+        return [*earlier, *((outstanding_problem(item), item.code) for item in self.items if item.is_outstanding)]
 
     @property
     def problems(self) -> list[tuple[int, str, str]]:
@@ -226,6 +226,11 @@ class FileYear:
             words % {"title": title, "state": self.handled[title]} if title in self.handled else title
             for title in self.proposals
         ]
+
+
+def outstanding_problem(item: Item) -> str:
+    """Return its words, and why it counts as open if it was signed off."""
+    return item.problem if item.is_open else labelled(item.problem.rstrip("。"), _("A voter says it is not resolved"))
 
 
 def dated_problem(problem: str, year: int) -> str:

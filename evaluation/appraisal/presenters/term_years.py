@@ -11,7 +11,7 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from evaluation.appraisal.models import YearOutcome
-from evaluation.appraisal.presenters.file_year import FileYear
+from evaluation.appraisal.presenters.file_year import FileYear, outstanding_problem
 from evaluation.appraisal.queries import has_left, rows_visible_to
 from evaluation.appraisal.states import COMMENDED, AppraisalState
 from evaluation.core.wording import join_clauses
@@ -219,17 +219,18 @@ class _Years:
         of_term = [
             item for item in listed if item.assessment_id in heirs or not told_in[item.assessment_id][0].other_term
         ]
-        gone_on = _open_beyond(of_term)
-        raised_in = _first_years([item for item in listed if item.is_open or item.pk in gone_on])
+        gone_on = _open_beyond(of_term, self.reader)
+        raised_in = _first_years([item for item in listed if item.is_outstanding or item.pk in gone_on])
         for item in listed:
             if item.assessment_id in heirs:
                 heir, year = heirs[item.assessment_id]
-                heir.inherited += [(raised_in.get(item.code, year), item.problem, item.code)] if item.is_open else []
+                if item.is_outstanding:
+                    heir.inherited.append((raised_in.get(item.code, year), outstanding_problem(item), item.code))
             elif not (told := told_in[item.assessment_id][0]).other_term:
                 told.items.append(item)
                 told.raised_in = raised_in
                 if item.pk in gone_on:
-                    told.inherited.append((raised_in.get(item.code, told.year), item.problem, item.code))
+                    told.inherited.append((raised_in.get(item.code, told.year), gone_on[item.pk], item.code))
 
     def add_imported(self) -> None:
         """Add the reports that came in files: the office's own list, a roster, a lower office's return."""
@@ -259,11 +260,11 @@ class _Years:
             yield from ((seat.pk, report) for seat in mandates for report in of_one(seat, self.reader))
 
 
-def _open_beyond(items: Sequence[Item]) -> set[int]:
-    """Return the IDs of those that were carried out of these lists, into a later term, and are still open there."""
+def _open_beyond(items: Sequence[Item], reader: Membership) -> dict[int, str]:
+    """Return, by ID, the words of those that were carried into a later term and are still open there."""
     followed = {item.came_from_id for item in items}
-    latest = latest_of([item for item in items if item.pk not in followed])
-    return {pk for pk, item in latest.items() if item.pk != pk and item.is_open}
+    latest = latest_of([item for item in items if item.pk not in followed], reader)
+    return {pk: outstanding_problem(item) for pk, item in latest.items() if item.pk != pk and item.is_outstanding}
 
 
 def _first_years(items: Sequence[Item]) -> dict[str, int]:

@@ -305,7 +305,7 @@ def _was_done_before(item: Item, escalation: Step) -> bool:
     return done.filter(at__date__lt=localdate(escalation.at)).exists()
 
 
-def for_voters(text: str, about: Item | Decision) -> str:
+def for_voters(text: str, about: Item | Decision | Opinion) -> str:
     """Nobody reads an entry before the voter does, so all that is marked in it is masked."""
     return without_details(text, spare=[about.assessment.subject.plain_name])
 

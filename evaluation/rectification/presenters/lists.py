@@ -215,7 +215,7 @@ class ListPage:
 
     @property
     def open_count(self) -> int:
-        return sum(item.is_open or item.awaits_ruling for item in self.items)
+        return sum(item.is_outstanding for item in self.items)
 
     @property
     def has_closing(self) -> bool:

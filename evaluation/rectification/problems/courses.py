@@ -9,6 +9,7 @@ from evaluation.rectification.queries import with_disputes
 from evaluation.rectification.states import ItemState
 from evaluation.result.letters import Letter, letters_of
 from evaluation.result.raised.gathering import SOURCES, Raised, everything_raised
+from evaluation.roster.models import Membership
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,10 +57,10 @@ def courses_of(about: Assessment) -> list[Course]:
     return courses
 
 
-def latest_of(listed: list[Item]) -> dict[int, Item]:
-    """Return, by its ID, what each item has become."""
+def latest_of(listed: list[Item], reader: Membership | None = None) -> dict[int, Item]:
+    """Return, by its ID, what each item has become, with the disputes of which `reader` may know."""
     carried = [item.pk for item in listed if item.state == ItemState.CARRIED_OVER]
-    successors = list(with_disputes(Item.objects.filter(came_from__in=carried))) if carried else []
-    later = latest_of(successors) if successors else {}
+    successors = list(with_disputes(Item.objects.filter(came_from__in=carried), reader)) if carried else []
+    later = latest_of(successors, reader) if successors else {}
     went_to = {item.came_from_id: later[item.pk] for item in successors}
     return {item.pk: went_to.get(item.pk, item) for item in listed}

@@ -3,13 +3,8 @@
 import re
 from dataclasses import dataclass, replace
 
-from documents.statements.headings import Topic, heading_in
+from documents.statements.headings import POINT_NUMBER, Topic, heading_in
 
-_NUMBER = re.compile(
-    r"(?:^|(?<=[。；;：:，！\s]))"
-    r"(?:[一二三四五六七八九十]{1,2}(?:[是、]|(?=要))|第[一二三四五六七八九十]{1,2}[，、]|[（(][一二三四五六七八九十\d]{1,2}[）)]"
-    r"|\d{1,2}[.．、）)](?!\d)|[①-⑳])\s*"
-)
 _SENTENCE = re.compile(r"[^。；;！\n]+")
 _DEMAND = re.compile(
     r"(?<![主重需必摘纪])要(?![求素点])|应[当该]|必须|务必|建议(?!办理)|希望|加[强大快紧]|尽快|抓紧|限期|进一步|切实|"
@@ -45,7 +40,7 @@ def points_in(text: str) -> list[Point]:
         is_asked = is_divided and topic in {"problems", "demands"}
         if is_divided and not is_asked:
             continue
-        is_plain_list = is_asked and not any(_NUMBER.search(line.strip()) for line in lines)
+        is_plain_list = is_asked and not any(POINT_NUMBER.search(line.strip()) for line in lines)
         is_suggestion = topic == "demands" and (suggests or has_problems)
         for point in _points(lines):
             is_demand = bool(_DEMAND.search(point.text)) if topic == "account" else point.is_demand or is_plain_list
@@ -57,7 +52,7 @@ def _points(paragraphs: list[str]) -> list[Point]:
     """Each numbered passage, up to the end of its paragraph, and each sentence outside them."""
     points: dict[str, Point] = {}
     for paragraph in paragraphs:
-        lead, *numbered = _NUMBER.split(paragraph.strip())
+        lead, *numbered = POINT_NUMBER.split(paragraph.strip())
         sentences = [Point(_bare(words), bool(_DEMAND.search(words))) for words in _SENTENCE.findall(lead)]
         if lead.rstrip().endswith(("：", ":")):
             del sentences[-1:]  # it only introduces what follows

@@ -1,6 +1,7 @@
 """Public pages where a voter tracks an opinion by its look-up code, without an account."""
 
 from functools import partial
+from operator import attrgetter
 from typing import Any
 
 from django.contrib.auth.decorators import login_not_required
@@ -109,9 +110,13 @@ def _outcome(opinion: Opinion) -> dict[str, object]:
     merged_into -= {item.pk for item in items if bare(item.problem) == bare(opinion.text)}
     disputes = {dispute.item_id: dispute for dispute in Dispute.objects.filter(opinion=opinion)}
     declined = next((decision for decision in decisions if decision.outcome == Outcome.NOT_TAKEN_UP), None)
+    chains: dict[int | None, list[Item]] = {}  # an item and those that it became in later years, by the last one's ID
+    for item in sorted(items, key=attrgetter("pk")):
+        chains[item.pk] = [*chains.pop(item.came_from_id, ()), item]
     return {
         "opinion": opinion,
-        "items": [_section(item, disputes.get(item.pk), is_part=item.pk in merged_into) for item in items],
+        "words": for_voters(opinion.text, opinion),
+        "items": [_section(chain, disputes, is_part=chain[0].pk in merged_into) for chain in chains.values()],
         "declined": None if items else declined,
         "is_asked": any(_can_be_judged(item) for item in items if item.state != ItemState.CARRIED_OVER),
         "is_open": is_followed(opinion),
@@ -124,15 +129,17 @@ def _can_be_judged(item: Item) -> bool:
     return not item.is_owed or item.steps.filter(action__in=DEEDS).exists()
 
 
-def _section(item: Item, dispute: Dispute | None, *, is_part: bool) -> dict[str, object]:
+def _section(chain: list[Item], disputes: dict[int, Dispute], *, is_part: bool) -> dict[str, object]:
     """Other people's words are masked. The office wrote its answer for this voter."""
-    further = [event | {"note": for_voters(str(event["note"]), item)} for event in public_history(item.taken_up_as)]
+    item, suggestion = chain[-1], next((each.taken_up_as for each in chain[::-1] if each.taken_up_as), None)
+    further = [event | {"note": for_voters(str(event["note"]), item)} for event in public_history(suggestion)]
     return {
         "item": item,
         "is_part": is_part,
         "problem": "" if item.is_proposal else for_voters(item.problem, item),
         "measure": for_voters(item.measure, item),
-        "steps": list(history_of(item, outside=True)),
+        "steps": [step for each in chain for step in history_of(each, outside=True)],
+        "suggestion": suggestion,
         "further": further,
-        "dispute": dispute,
+        "dispute": next((disputes[each.pk] for each in chain[::-1] if each.pk in disputes), None),
     }

@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from documents.forms.fields import ReasonField
+from documents.statements.headings import POINT_NUMBER
 from evaluation.core.templatetags.marks import highlighted
 from evaluation.meeting.actions import add_remark, change_remark
 from evaluation.meeting.models import Remark
@@ -54,7 +55,7 @@ _OUTCOMES = [
     (SET_ASIDE, SET_ASIDE.label),
 ]
 _OUTCOME_WORDS = {"通过": PASSED_ON, "转告": PASSED_ON, "转办": REFERRED, "不转告": SET_ASIDE}
-_FIRSTLY = re.compile("^[一二三四五六七八九]是[，：]?(?=.)")
+_FIRSTLY = re.compile(rf"^(?!.、[一二三四五六七八九十]){POINT_NUMBER.pattern}[，：、]?(?=.)")  # not 三、四组
 _SPLIT = re.compile(r"[，,、；;]?\s*[|｜]\s*[，,、；;]?")
 
 

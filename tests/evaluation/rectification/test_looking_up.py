@@ -4,6 +4,8 @@ import pytest
 from django.urls import reverse
 
 from evaluation.appraisal.presenters.term_change import TermChange
+from evaluation.appraisal.presenters.term_years import years_of
+from evaluation.archive.unfinished import unfinished
 from evaluation.core.recording import recording
 from evaluation.opinion.models import Opinion
 from evaluation.plan.models import Plan
@@ -12,10 +14,12 @@ from evaluation.rectification.models import Dispute
 from evaluation.rectification.papers.items import rectify_ledger
 from evaluation.rectification.presenters.item import history_of
 from evaluation.rectification.signers import OFFICE
+from evaluation.rectification.todos import RULE
 from evaluation.roster.queries import system_membership
 from tests.evaluation.result.raised.test_one_sheet import cell, posted
 from tests.evaluation.result.raised.town import Town
 from tests.evaluation.result.sheets import days_ago
+from tests.factories import make_assessment, make_plan
 
 pytestmark = [pytest.mark.pages, pytest.mark.slow]
 
@@ -85,3 +89,42 @@ def test_the_ledger_bears_no_day_from_before_its_dispute(dispute, people):
     assert rectify_ledger(plan).made_on is None
     actions.uphold_item(dispute=dispute, reason="已修好", by=people.insider)
     assert rectify_ledger(plan).made_on == days_ago(0)
+
+
+def test_sealing_names_a_dispute_about_a_closed_list(dispute, people):
+    about = dispute.item.assessment
+    actions.close_list(assessment=about, leave_open=True, by=people.insider)
+    assert f"{RULE.title}：唐小溪" in unfinished(about.plan).going_on
+
+
+def test_the_term_shows_a_dispute_until_it_is_answered_and_not_to_its_deputy(dispute, people):
+    def shown(reader):
+        years = years_of([people.deputy_mandate], reader)[people.deputy_mandate.pk]
+        return [words for year in years.values() for _year, words, _code in year.problems]
+
+    assert (shown(people.insider), shown(people.deputy)) == (["路不平：群众反映未解决"], [])
+    actions.uphold_item(dispute=dispute, reason="已修好", by=people.insider)
+    assert shown(people.insider) == []
+
+
+def test_a_carried_item_stands_once_with_all_its_steps(people, signed_in, client):
+    town = Town(people, signed_in, channels=["visit", "web"])
+    code = posted(town, "路不平", "problem").private_code
+    town.sheet().enter("passes_all", "on").press()
+    _planned(town.meets(), "路不平", Opinion.objects.get())
+    following = make_assessment(make_plan(people.town, year=town.plan.year + 1), people.deputy_mandate)
+    (carried,) = actions.carry_over_items(assessments=[following], by=people.insider)
+    actions.hand_in_item(item=carried, text="已修", by=recording(town.by, on=days_ago(0)))
+    (section,) = client.post(reverse("look_up"), {"code": code}).context["parts"][0]["items"]
+    first, *_between, last = (step["note"] for step in section["steps"])
+    assert (section["item"], first[:5], last) == (carried, "解决路不平", "已修")
+
+
+@pytest.mark.parametrize("typed", ["1.路不平|2. 3.5米的桥窄", "（一）路不平|②3.5米的桥窄", "第一，路不平|3.5米的桥窄"])
+def test_parts_lose_their_numbers_and_show_no_detail_that_the_office_added(people, signed_in, client, typed):
+    town = Town(people, signed_in, channels=["visit", "web"])
+    code = posted(town, "路不平，桥窄", "problem").private_code
+    town.sheet().enter(cell(town.raised()[0], "text"), f"{typed}|三、四组缺水").press()
+    assert [part.text for part in Opinion.objects.order_by("pk")] == ["路不平", "3.5米的桥窄", "三、四组缺水"]
+    Opinion.objects.filter(text__contains="桥窄").update(text="桥窄，电话13800001111")
+    assert "13800001111" not in client.post(reverse("look_up"), {"code": code}).text

@@ -116,6 +116,7 @@ REASONS: dict[str, Promise] = {
     "day_not_kept": _("“%(value)s” is not a whole date, so only the year of such a report is kept."),
     "report_kept": _("The system has its own record of %(name)s for %(year)s, which stays. This row is not imported."),
     "problem_reopens": _("%(name)s's problem “%(before)s” was settled here. Is “%(value)s” the same problem?"),
+    "problems_as_one": _("The problems in this cell count as one item, which is done when all of them are."),
     "day_ahead": _("%(value)s is still to come. Enter the day of the report."),
     "year_ahead": _("The year %(value)s has not begun. Enter the year of the result."),
     "source_unused": _("This appraisal's rules take no “%(word)s” scores from a spreadsheet. They take: %(sources)s."),

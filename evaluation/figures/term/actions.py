@@ -3,9 +3,11 @@
 from collections.abc import Sequence
 from datetime import date
 from typing import Any
+from zlib import crc32
 
 from django.utils import timezone
 
+from documents.statements.headings import POINT_NUMBER
 from evaluation.core.transitions import Logged, action
 from evaluation.duty.records.mandates import MandatesByName
 from evaluation.figures.term.columns import DONE
@@ -44,7 +46,8 @@ def _keep_settled(report: PriorReport, stored: PriorReport, reading: Reading, ro
     """Give a report what the office recorded about the same problem. Only the office knows if other words mean it."""
     report.is_settled = stored.problem == report.problem
     if report.has_open_problem:
-        question = f"value:same_problem:{report.year}年{report.mandate.deputy.distinct_name[:54]}:"
+        pair = crc32(f"{stored.pk} {stored.problem} {report.problem}".encode())  # an answer holds for these words alone
+        question = f"value:same_problem:{report.mandate.deputy.name[:40]} #{pair:x}:"
         answer = reading.findings.answers.get(question)
         report.is_settled = answer == _SAME
         if answer not in {_SAME, _OTHER}:
@@ -79,6 +82,8 @@ def reports_in(reading: Reading, congress: Congress) -> list[PriorReport]:
                 problem=values["problem"] or "", is_rectified=values["state"] == DONE,
             )
         )  # fmt: skip
+        if len(POINT_NUMBER.findall(reports[-1].problem)) > 1:
+            reading.findings.warn("problems_as_one", record.row, reading.word("problem"))
         if stored := settled.get((mandate.pk, values["year"])):
             _keep_settled(reports[-1], stored, reading, record.row)
     former.ask()

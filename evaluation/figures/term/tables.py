@@ -17,6 +17,7 @@ from evaluation.core.tables import Column, Table
 from evaluation.figures.term.account import DeputyTerm, TermAccount, mark_of, origin_of
 from evaluation.figures.term.papers import term_sheet
 
+_SHORT_NAME = 4  # signs; a longer one may have to break on a phone
 _BREAK = SafeString("<br>")
 
 
@@ -106,7 +107,8 @@ class TermTable(Table):
         self.account.fill(rows)
 
     def render_name(self, value: str, record: DeputyTerm) -> SafeString:
-        link = format_html('<a href="{}">{}</a>', record.duty_file_address, value)
+        looks = "nowrap" if len(value) <= _SHORT_NAME else ""
+        link = format_html('<a class="{}" href="{}">{}</a>', looks, record.duty_file_address, value)
         return format_html('{}<br><small class="soft">{}</small>', link, record.service) if record.service else link
 
     def value_name(self, value: str) -> str:

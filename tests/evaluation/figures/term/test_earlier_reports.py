@@ -229,3 +229,16 @@ def test_the_office_says_whether_other_words_are_a_finished_problem(people, sign
     assert (reports.get().problem, reports.get().has_open_problem) == (f"联系选民{words}", choice == 1)
     undo(office)
     assert (reports.get().problem, reports.get().has_dropped_problem) == ("联系选民不够经常", True)
+
+
+def test_an_answer_about_one_wording_is_not_proposed_for_another(people, signed_in):
+    send(signed_in(people.insider), LIST)
+    people.deputy_mandate.prior_reports.update(is_settled=True)
+    files = (LIST.replace("不够经常", "很少" * 40 + end).encode() for end in "甲乙")
+    assert len({ReportsImporter(people.insider).read(file).warnings[0].facts["question"] for file in files}) == 2
+
+
+@pytest.mark.parametrize(("words", "is_told"), [("1.走访少；2.路不平", True), ("1.5公里的路不平", False)])
+def test_the_preview_says_that_several_problems_in_a_cell_are_one_item(people, words, is_told):
+    reading = ReportsImporter(people.insider).read(LIST.replace("联系选民不够经常", words).encode())
+    assert ["按一项" in reason_of(warning) for warning in reading.warnings] == [True] * is_told

@@ -242,7 +242,7 @@ def next_steps(report: "PresidiumReport") -> str:
         steps.append(f"用好{words.vote}结果，督促{words.party}改进{words.duty}")
     can_schedule = coverage and coverage.knows_the_term and coverage.has_years_left
     if coverage and can_schedule and report.rated_count and coverage.seated > coverage.heard:
-        steps.append(f"安排其余{coverage.seated - coverage.heard}名代表在方案规定的期限内述职")
+        steps.append(f"安排其余{coverage.seated - coverage.heard}名代表述职")
     return "".join(
         f"{f'{numeral}是' * (len(steps) > 1)}{step}。" for numeral, step in zip(NUMERALS, steps, strict=False)
     )

@@ -161,9 +161,9 @@ def item_reopened(*, disputed: bool) -> str:
 
 
 def what_follows(report: "RectifyReport") -> str:
-    """Nothing once an item was discontinued, as when the mandate has ended."""
+    """Nothing once an item was discontinued, as when the mandate has ended, or if only a dispute is left."""
     shared, we = report.round, report.round.words.we
-    if report.discontinued_count:
+    if report.discontinued_count or (report.disputed_count and not report.open_count):
         return ""
     if report.open_count:
         return f"对尚未办结的事项，{we}将继续跟踪，办结后再作报告。"

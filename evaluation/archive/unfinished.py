@@ -30,8 +30,8 @@ from evaluation.plan.steps import has_step
 from evaluation.plan.subjects import subject_name
 from evaluation.plan.todos import period_of
 from evaluation.rectification import todos as rectification
-from evaluation.rectification.models import ListClosing
-from evaluation.rectification.queries import open_items
+from evaluation.rectification.models import Item, ListClosing
+from evaluation.rectification.queries import DONE, OPEN, with_disputes
 from evaluation.report import todos as report
 from evaluation.report.states import ReportState
 from evaluation.result import todos as result
@@ -39,14 +39,14 @@ from evaluation.result.letters import unrated_with_letter
 from evaluation.result.models import Result
 from evaluation.result.queries import last_day_to_object
 from evaluation.result.states import ResultState
+from evaluation.roster.models import Membership
 
 # without these the papers of the year would lack something
 FIRST = (rectification.WORD, report.DRAFT, report.REVISE, report.REVIEW, result.GIVE_RESULT, result.ANSWER)
 # prefixes of the to-dos that stay open after sealing. Sealing ends all others, once the clerk has confirmed it
 GOES_ON = ("rectification.", "outcome.talk", "outcome.decide")
 REPLIES = {result.ACKNOWLEDGE.name, result.ACKNOWLEDGE_REPLY.name, result.TELL_AGAIN.name}  # see `still_heard`
-OF_PROBLEMS = {kind.name for kind in (rectification.DECIDE, rectification.APPROVE, rectification.RULE)}
-_DESPITE_CLOSING = {rectification.WORD.name, rectification.RULE.name}  # no line of open items stands for these
+OF_PROBLEMS = {kind.name for kind in (rectification.DECIDE, rectification.APPROVE)}
 NAMED = 6
 
 
@@ -118,7 +118,7 @@ def _of_plan(plan: Plan, *, stored: bool) -> Unfinished:
     for kind_name, about, expires_on in todos:
         if about in closed and about in reporting and kind_name == rectification.DECIDE.name:
             late[reporting[about]] = codes[reporting[about]]
-        goes_on = about in closed and kind_name.startswith("rectification.") and kind_name not in _DESPITE_CLOSING
+        goes_on = about in closed and kind_name.startswith("rectification.") and kind_name != rectification.WORD.name
         if about in reporting and not goes_on:
             names[kind_name][reporting[about]] = expires_on
     pages = {
@@ -241,12 +241,19 @@ def without_record(plan: Plan) -> list[tuple[str, str]]:
     return links + [(f"{each.title} {each.about}", reverse("paper", args=[plan.code, each.key])) for each in unkept]
 
 
-def going_on(plan: Plan) -> list[str]:
-    """The open rectification items in one line, with their deputies and the last day, if each has one."""
-    items = open_items(plan).order_by(F("due_on").asc(nulls_first=True), "pk")
-    rows = list(items.values_list("due_on", subject_name("assessment__")))
+def going_on(plan: Plan, reader: Membership | None = None) -> list[str]:
+    """A line for the open items, with the last day if each has one, and one for the disputes that await an answer."""
+    listed = with_disputes(Item.objects.filter(assessment__plan=plan), reader).filter(OPEN | Q(awaits_ruling=True))
+    listed = listed.order_by(F("due_on").asc(nulls_first=True), "pk")
+    found = list(listed.values_list("due_on", subject_name("assessment__"), "state", F("awaits_ruling")))
+    rows = [(due_on, name) for due_on, name, state, _waits in found if state not in DONE]
     people = {name: due_on if rows[0][0] else None for due_on, name in rows}
-    return [_line(_("Open rectification items (%(count)s)") % {"count": len(rows)}, people)] if rows else []
+    disputed = dict.fromkeys(name for _due_on, name, _state, waits in found if waits)
+    lines = (
+        (_("Open rectification items (%(count)s)") % {"count": len(rows)}, people),
+        (rectification.RULE.title, disputed),
+    )
+    return [_line(what, who) for what, who in lines if who]
 
 
 def _line(what: object, people: dict[str, date | None]) -> str:

@@ -109,6 +109,8 @@ def chart_of(rows: Sequence[Standing], head: object) -> dict[str, Any]:
     title = words % {"raised": raised, "open": total.still_open, "overdue": overdue, "disputed": total.disputed}
     if total.undecided:
         title += _("; awaiting a decision: %(undecided)s") % {"undecided": total.undecided}
+    if raised != total.raised:
+        title += _("; carried over and counted once: %s") % (total.raised - raised)
     names = (_("Rectified"), _("On schedule"), _("Due soon"), _("Overdue"), _("Disputed"), _("Undecided"))
     rest = _("Ended otherwise")
     parts = [_parts(row) for row in rows]

@@ -88,7 +88,7 @@ def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[
         "stale": stale_record(upward),
         "supplements": supplements_of(plan).select_related("bundle", "sealed_by__user") if bundles else (),
         "pending": [paper for paper in pending_papers(plan) if paper.file_name.endswith(".docx")] if bundles else (),
-        "going_on": [*still_heard(plan), *going_on(plan)] if bundles else (),
+        "going_on": [*still_heard(plan), *going_on(plan, request.membership)] if bundles else (),
         "unsealed_meetings": unsealed_meetings(plan),
         "outdated": readable_copies(request.membership, outdated_among(plan)) if organises else (),
         "job": job,

@@ -27,7 +27,7 @@ from evaluation.rectification.models import Dispute, Item
 from evaluation.rectification.papers.items import DEEDS
 from evaluation.rectification.presenters.item import for_voters, history_of
 from evaluation.rectification.problems.raised import answers_to, is_followed, items_of
-from evaluation.rectification.states import ItemState, Outcome
+from evaluation.rectification.states import DisputeState, ItemState, Outcome
 from evaluation.roster.queries import system_membership
 from evaluation.roster.requests import name_office
 from evaluation.station.queries import slip_of
@@ -98,7 +98,7 @@ def _progress(request: HttpRequest, opinion: Opinion, code: str, sent: LookUpFor
         "last_day": last_look_up_day(opinion),
         "code": code,
         "parts": parts,
-        "is_over": not any(part["is_open"] for part in parts),
+        "is_over": not any(part["is_open"] or part["awaits_ruling"] for part in parts),
         "is_asked": any(part["is_open"] and part["is_asked"] for part in parts),
     }
 
@@ -119,6 +119,7 @@ def _outcome(opinion: Opinion) -> dict[str, object]:
         "items": [_section(chain, disputes, is_part=chain[0].pk in merged_into) for chain in chains.values()],
         "declined": None if items else declined,
         "is_asked": any(_can_be_judged(item) for item in items if item.state != ItemState.CARRIED_OVER),
+        "awaits_ruling": any(dispute.state == DisputeState.WAITING for dispute in disputes.values()),
         "is_open": is_followed(opinion),
         "has_list": has_step(opinion.assessment.plan, Stage.RECTIFICATION),
     }

@@ -61,7 +61,8 @@ def test_a_carried_item_is_not_told_as_the_new_years_own(item: Item, people: Peo
     assert "对往年遗留的1项整改事项" in text_of(rectify_plan(following))
     upward = presidium_report(following.plan)
     assert (upward.planned, upward.main_problems, upward.brought) == (0, (), 1)
-    assert "提出问题1项" in chart_of(by_year(people.insider), "")["title"]
+    title = chart_of(by_year(people.insider), "")["title"]
+    assert ("提出问题1项" in title, "转入的1项" in title) == (True, True)
     add_item(assessment=following, problem="路灯不亮", by=people.insider)
     report = text_of(rectify_report(following))
     assert "2027年述职评议确定和往年遗留的2项整改事项" in report

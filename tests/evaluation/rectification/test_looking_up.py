@@ -3,18 +3,21 @@
 import pytest
 from django.urls import reverse
 
+from documents.statements.problems import what_follows
 from evaluation.appraisal.presenters.term_change import TermChange
 from evaluation.appraisal.presenters.term_years import years_of
-from evaluation.archive.unfinished import unfinished
+from evaluation.archive.unfinished import going_on, unfinished
 from evaluation.core.recording import recording
+from evaluation.opinion.actions.post_opinion import digest_of
 from evaluation.opinion.models import Opinion
 from evaluation.plan.models import Plan
 from evaluation.rectification import actions
 from evaluation.rectification.models import Dispute
-from evaluation.rectification.papers.items import rectify_ledger
+from evaluation.rectification.papers.items import rectify_ledger, rectify_report
 from evaluation.rectification.presenters.item import history_of
 from evaluation.rectification.signers import OFFICE
 from evaluation.rectification.todos import RULE
+from evaluation.roster.accounts.demo_accounts import LOOK_UP_CODE
 from evaluation.roster.queries import system_membership
 from tests.evaluation.result.raised.test_one_sheet import cell, posted
 from tests.evaluation.result.raised.town import Town
@@ -95,6 +98,15 @@ def test_sealing_names_a_dispute_about_a_closed_list(dispute, people):
     about = dispute.item.assessment
     actions.close_list(assessment=about, leave_open=True, by=people.insider)
     assert f"{RULE.title}：唐小溪" in unfinished(about.plan).going_on
+    assert (going_on(about.plan), going_on(about.plan, people.deputy)) == ([f"{RULE.title}：唐小溪"], [])
+
+
+def test_nothing_calls_a_disputed_item_finished(dispute, client):
+    Plan.objects.update(state="finished")
+    Opinion.objects.update(code_digest=digest_of(LOOK_UP_CODE))
+    page = client.post(reverse("look_up"), {"code": LOOK_UP_CODE}).text
+    assert [words in page for words in ("待核实", "state done", "重新提出")] == [True, False, False]
+    assert what_follows(rectify_report(dispute.item.assessment)) == ""
 
 
 def test_the_term_shows_a_dispute_until_it_is_answered_and_not_to_its_deputy(dispute, people):

@@ -52,8 +52,10 @@ SIZES, SHAPE, VIOLATIONS = (
     (Path(__file__).parent / name).read_text(encoding="utf-8") for name in ("sizes.js", "shape.js", "violations.js")
 )
 WEIGHT = "new TextEncoder().encode('<!DOCTYPE html>' + document.documentElement.outerHTML).length"
+# a script may lead on at any moment, and a page without its styles has wrong sizes: `looks` then tries again
+LOADED = "if (document.readyState !== 'complete') throw new Error('navigating');"
 # One question, and one text as its answer: Playwright packs and unpacks each element of a list, twice.
-MEASURES = f"JSON.stringify([{WEIGHT}, [...new Set(({SHAPE})().values())], ({SIZES})()])"
+MEASURES = f"{LOADED} JSON.stringify([{WEIGHT}, [...new Set(({SHAPE})().values())], ({SIZES})()])"
 LARGEST_PAGE = 100 * 1024  # bytes of HTML
 REFUSALS = (400, 403, 404, 409, 410, 422, 429)  # answers that are pages too
 HERE = ("127.0.0.1", "localhost")
@@ -231,6 +233,8 @@ class Visitor:
         parts = set(kinds)
         known = self.clean.among(parts)
         found = [*(() if known == parts else barriers(self.page, known)), *ill_sized]
+        if found:
+            self.page.evaluate(LOADED)
         assert not found, f"{self.page.url}:\n" + "\n".join(found)
         if known != parts:
             self.clean.add(parts)

@@ -96,8 +96,8 @@ class FormOnPage:
         is_partial = self.page.locator("form[hx-post]").count()
         with _posts_fail(self.page), self.page.expect_event("requestfailed"):
             self.run("send")
-        if not is_partial:
-            self.page.wait_for_url("chrome-error://**")
+            if not is_partial:  # the first request to fail may be a check of what was entered, not the form
+                self.page.wait_for_url("chrome-error://**")
         self.open()
 
     def be_signed_out(self):

@@ -10,7 +10,7 @@ from evaluation.archive.actions.filing import Progress, file_drafts, file_pdfs, 
 from evaluation.archive.bundles.attachments import Attachment, attachments, of_talk
 from evaluation.archive.bundles.contents import supplement_entries
 from evaluation.archive.bundles.index import supplement_rows
-from evaluation.archive.bundles.of_record import papers_in, stem_of
+from evaluation.archive.bundles.of_record import papers_in, stem_of, superseded_in
 from evaluation.archive.bundles.writing import write_to
 from evaluation.archive.catalogue import deputies_of, of_deputy, of_plan
 from evaluation.archive.comparing.outdated import outdated_prints, watched
@@ -59,7 +59,8 @@ def file_supplement(
         {KINDS[kind].retention for kind in [paper.kind for paper in papers] + [each.kind for each in attached]}
     )
     supplement = Supplement(bundle=bundle, number=number, reason=why, retention_classes=classes, sealed_by=by)
-    entries, rows = supplement_entries(papers, attached), supplement_rows(plan, papers, attached, number)
+    entries = supplement_entries(papers, attached, superseded_in(plan, papers))
+    rows = supplement_rows(plan, papers, attached, number)
     write_to(supplement, plan, entries, rows, supplements=bundle.sha256, reason=why)
     Paper.objects.filter(pk__in=[paper.pk for paper in papers]).update(pending=False)
     return Logged(supplement, {"supplements": bundle.sha256, "sha256": supplement.sha256})
@@ -132,8 +133,8 @@ def file_rectification(
 
 
 def supplement_rectification(*, assessment: Assessment, papers: Sequence[Paper], by: Membership) -> None:
-    """Seal what `file_rectification` returned, with the deputy's evidence, if there is anything."""
+    """Seal what `file_rectification` returned, with the deputy's evidence, unless all of it is sealed already."""
     attached = [each for each in attachments(assessment.plan, assessment) if each.kind in RECTIFICATION_PAPERS]
     reason = f"整改材料（{assessment.subject.name}）"
-    if papers or attached:
+    if attached or any(paper.pending for paper in papers):
         file_supplement(plan=assessment.plan, papers=papers, attached=attached, reason=reason, by=by)

@@ -79,7 +79,7 @@ def index_rows(plan: Plan, *, of_correction: bool = False) -> Iterator[IndexRow]
 def supplement_rows(
     plan: Plan, filed: Sequence[Paper], attached: Sequence[Attachment], number: int
 ) -> Iterator[IndexRow]:
-    return _numbered(plan, filed, attached, f"{_body(plan)}B{number}")
+    return _numbered(plan, filed, attached, f"{_body(plan)}B{number}", superseded_in(plan, filed))
 
 
 def _body(plan: Plan) -> str:

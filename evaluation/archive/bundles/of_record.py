@@ -11,7 +11,7 @@ from documents.facts import KINDS
 from evaluation.archive.bundles.attachments import Attachment
 from evaluation.archive.filing.finals import standing_prints, superseded_prints
 from evaluation.archive.filing.register import filed_papers, handed_out
-from evaluation.archive.filing.use import SENT_AHEAD, tells_results
+from evaluation.archive.filing.use import OF_RECTIFICATION, SENT_AHEAD, tells_results
 from evaluation.archive.models import OF_A_FINAL, KeptCopy, Paper
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import MeetingState
@@ -126,6 +126,7 @@ def named_files(attached: Iterable[Attachment]) -> Iterator[tuple[Attachment, st
 
 
 def superseded_in(plan: Plan, filed: Sequence[Paper]) -> set[tuple[str, str]]:
-    outdated = (copy for copy in standing_prints(plan).exclude(outdated_digest="") if tells_results(copy.kind))
+    kinds = OF_RECTIFICATION.union(filter(tells_results, KINDS))  # a plan or a notice stays what was given out
+    outdated = standing_prints(plan).filter(kind__in=kinds).exclude(outdated_digest="")
     superseded = {copy.paper_id for copy in (*superseded_prints(plan), *outdated)}
     return {(paper.kind, stem_of(paper)) for paper in filed if paper.pk in superseded}

@@ -25,7 +25,7 @@ from evaluation.rectification.models import Evidence
 from evaluation.report.actions import accept_report, open_report, submit_report
 from evaluation.result.actions import answer_objection, raise_objection
 from tests.evaluation.archive.signed import JPEG, PDF, files_in, upload
-from tests.factories import make_assessment, make_result
+from tests.factories import make_assessment, make_plan, make_result
 from tests.golden.reading_back import lines_of
 from tests.people import sign_in
 from workflows.jobs.run import run
@@ -138,3 +138,35 @@ def test_the_closing_supplement_holds_the_closed_ledger_though_one_was_printed(f
     ledgers = [data for name, data in files_in(Supplement.objects.get()).items() if name.startswith("整改台账")]
     assert ["已办结1项" in "".join(lines_of(data)) for data in ledgers] == [True]
     assert [copy.key for copy in office.get(reverse("archive", args=[plan.code])).context["outdated"]] == ["ledger"]
+
+
+@pytest.mark.parametrize("is_over", [False, True])
+def test_carrying_an_item_over_seals_no_paper_a_second_time(finished, people, is_over):
+    plan, by = finished.plan, people.insider
+    planned(finished, people, "走访偏少")
+    other = make_assessment(plan, people.leader_mandate)
+    make_result(other, ("优秀", 28), state="fed_back", notified_at=timezone.now())
+    rectification.add_item(assessment=other, problem="学习不够", by=by)
+    file_papers(plan=plan, by=by, pdf=False)
+    seal_bundle(plan=plan, by=by, cut_off=True)
+    if is_over:
+        Plan.objects.update(state="finished")
+        prune_papers(plan)
+    following = make_assessment(make_plan(people.town, year=plan.year + 1), people.deputy_mandate)
+    rectification.carry_over_items(assessments=[following], by=by)
+    job = Job.objects.get(kind="archive.supplement_rectification")
+    run(job.pk)
+    job.refresh_from_db()
+    assert (job.state, Supplement.objects.count()) == ("done", 0)
+
+
+def test_a_supplement_marks_the_print_that_the_work_has_overtaken(finished, people):
+    plan, item = finished.plan, planned(finished, people, "走访偏少")
+    seal_bundle(plan=plan, by=people.insider)
+    rectification.report_progress(item=item, text="已走访两户", by=people.deputy)
+    sign_in(people.insider).get(reverse("paper", args=[plan.code, f"rectify_report-{finished.code}"]))
+    settle(item, people)
+    files = files_in(Supplement.objects.get())
+    reports = {name: "".join(lines_of(data)) for name, data in files.items() if name.startswith("整改情况报告")}
+    assert {"旧稿" in name: "已办结1项" in text for name, text in reports.items()} == {True: False, False: True}
+    assert reports.keys() <= {row.file_name for row in sealed_index(plan)}

@@ -187,7 +187,9 @@ class ItemRow:
     def outcome(self) -> Annotated[str, P("办理结论", "status as a report words it (已办结, 正在整改); may be empty")]:
         if self.state == "整改中":
             return "正在整改" + (f"（完成时限{day_words(self.due_on)}）" if self.due_on else "")
-        return self.state.replace(CLOSED, "已办结").replace("申请销号", "已报请核实")
+        return (
+            self.state.replace(DISPUTED, "办结后群众有异议").replace(CLOSED, "已办结").replace("申请销号", "已报请核实")
+        )
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

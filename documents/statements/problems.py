@@ -161,12 +161,14 @@ def item_reopened(*, disputed: bool) -> str:
 
 
 def what_follows(report: "RectifyReport") -> str:
-    """Nothing once an item was discontinued, as when the mandate has ended, or if only a dispute is left."""
+    """Nothing once an item was discontinued, as when the mandate has ended."""
     shared, we = report.round, report.round.words.we
-    if report.discontinued_count or (report.disputed_count and not report.open_count):
+    if report.discontinued_count:
         return ""
     if report.open_count:
         return f"对尚未办结的事项，{we}将继续跟踪，办结后再作报告。"
+    if report.disputed_count:
+        return f"对群众有异议的事项，{we}将继续听取意见。"
     return f"整改事项虽已办结，{we}将{'坚持经常联系群众' if shared.about_deputies else '巩固整改成效'}，防止问题反复。"
 
 

@@ -106,7 +106,9 @@ def test_nothing_calls_a_disputed_item_finished(dispute, client):
     Opinion.objects.update(code_digest=digest_of(LOOK_UP_CODE))
     page = client.post(reverse("look_up"), {"code": LOOK_UP_CODE}).text
     assert [words in page for words in ("待核实", "state done", "重新提出")] == [True, False, False]
-    assert what_follows(rectify_report(dispute.item.assessment)) == ""
+    report = rectify_report(dispute.item.assessment)
+    assert report.items[0].outcome == "办结后群众有异议"
+    assert what_follows(report) == "对群众有异议的事项，我将继续听取意见。"
 
 
 def test_the_term_shows_a_dispute_until_it_is_answered_and_not_to_its_deputy(dispute, people):

@@ -21,7 +21,7 @@ from evaluation.roster.seats.reported import SOURCES
 from evaluation.table_reader.records import Reading, Record
 
 LISTED = ("is_listed", "day", "voters", "votes", "grade", "problem", "is_rectified")  # what a list sets
-_SAME, _OTHER = "同一问题，只改文字", "另一问题，列为未办结"
+_SAME, _OTHER = "同一问题，只改文字", "另一问题，取代原问题并列为未办结"
 
 
 @action(IMPORT_REPORTS)

@@ -52,6 +52,9 @@ def opinion_sheet(request: MemberRequest, code: str) -> HttpResponse:
         if sheet.left_waiting:
             said = _("Opinions waiting: %(count)s. Each needs a kind and, if marked, a checked wording.")
             messages.warning(request, said % {"count": max(count_waiting(list(sheet.read)), sheet.left_waiting)})
+        elif sheet.cleaned_data.get("closes") and (unread := count_waiting(list(sheet.read))):
+            said = _("Opinions that wait, and have not been passed on: %s.") % unread
+            messages.warning(request, format_html('<a href="{}">{}</a>', request.path, said))
         if sheet.left_waiting or sheet.only:
             return redirect(request.get_full_path())
         return redirect("telling_sheet" if request.GET.get("then") == "telling" else "year_of", code)

@@ -297,3 +297,11 @@ def test_a_comment_is_released_by_its_own_tick(town):
     here.sheet().enter(cell(here.raised()[0], "looked"), "on").press()
     here.sheet().enter(cell(here.raised()[0], "nature"), "问题").press()
     assert here.states() == [("ballot", "problem", "passed_on", "路不平")]
+
+
+def test_closing_the_collection_says_what_was_not_passed_on(town):
+    here = town(channels=["visit", "web"])
+    posted(here, "路不平", "problem")
+    sheet = here.sheet()
+    sheet.enter("closes", "on").press()
+    assert "还有1条意见待审核，尚未通过" in sheet.client.get(sheet.address).text

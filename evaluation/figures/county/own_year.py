@@ -29,10 +29,9 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import IN_FORCE, Delivery, Stage, SubjectKind
-from evaluation.rectification.models import Item
 from evaluation.rectification.problems.account import Account, accounts_of, counts_of
 from evaluation.rectification.problems.courses import latest_of
-from evaluation.rectification.states import ItemSource, ItemState
+from evaluation.rectification.states import ItemSource
 from evaluation.result.models import Result
 from evaluation.result.queries import public_results
 from evaluation.result.raised.gathering import everything_raised
@@ -53,6 +52,7 @@ class OwnYear:
     roster: Roster = field(default_factory=Roster)
     reporters: Mapping[Seat, NamedResult] = field(default_factory=dict)  # of the roster, with their results
     plans: Sequence[Plan] = ()  # under which it rated somebody
+    solved_later: int = 0  # of the solved problems in `figures`: those that the year's report calls carried over
 
     @property
     def in_full(self) -> Contents:
@@ -103,7 +103,7 @@ def own_year(
         levels=level_figures(roster, plans, reporting, levels_below, imported),
         named=(*listed.values(), *map(without_result, imported.values())),
     )
-    recorded = _with_problems(recorded, plans, rated)
+    recorded, later = _with_problems(recorded, plans, rated)
     if imported:  # a list of reports does not say at how many meetings they were heard
         recorded = replace(recorded, meetings=None, voters=None)
     elif _met_off_the_record(plans, rated):
@@ -123,13 +123,8 @@ def own_year(
     rating = [plan for plan in plans if any(result.assessment.plan_id == plan.pk for result in rated)]
     figures = as_stated(recorded, stated)
     figures = figures if below else with_earlier_totals(congress, figures, stated)
-    return OwnYear(figures, Results(public, private), recorded, stated, roster, reporters, rating)
-
-
-def solved_later(congress: Congress, year: int) -> int:
-    """Count the year's problems that were carried over and then solved. Its report tells only of the first."""
-    carried = Item.objects.filter(assessment__plan__in=plans_of_year(congress, year), state=ItemState.CARRIED_OVER)
-    return Account([*latest_of([*carried.exclude(source=ItemSource.LAST_YEAR)]).values()]).counts.solved
+    later = 0 if "problems_solved" in stated else later
+    return OwnYear(figures, Results(public, private), recorded, stated, roster, reporters, rating, later)
 
 
 def has_result_since_stated(congress: Congress, year: int, stated: Mapping[str, int]) -> bool:
@@ -246,11 +241,12 @@ def result_row(office: str, result: Result, day: date | None = None) -> NamedRes
     return replace(row, voters=result.present, votes=votes, abstained=abstained, grade=result.grade)
 
 
-def _with_problems(figures: Contents, plans: Sequence[Plan], rated: Sequence[Result]) -> Contents:
+def _with_problems(figures: Contents, plans: Sequence[Plan], rated: Sequence[Result]) -> tuple[Contents, int]:
     """A plan without rectification does not know that none was raised, nor what was solved.
 
     Nor does an office that collected opinions or rectified on paper, or entered nothing but a tally. A problem counts
-    in the year in which it was raised, in the state that it has come to since.
+    in the year in which it was raised, in the state that it has come to since. Also returns how many were solved
+    after they were carried over.
     """
     listed = accounts_of(Assessment.objects.filter(plan__in=plans)).values()
     own = latest_of([item for account in listed for item in account.items if item.source != ItemSource.LAST_YEAR])
@@ -263,8 +259,9 @@ def _with_problems(figures: Contents, plans: Sequence[Plan], rated: Sequence[Res
         knows_raised = any(everything_raised([result.assessment_id for result in rated]).values())
     knows_solved = knows_raised and Stage.RECTIFICATION not in on_paper and bool(rectifying)
     knows_solved &= not any(item.is_open and item.is_unconfirmed for account in accounts for item in account.items)
-    return replace(
+    figures = replace(
         figures,
         problems_raised=counts.raised if knows_raised else None,
         problems_solved=counts.solved if counts.solved or knows_solved else None,
     )
+    return figures, Account([item for pk, item in own.items() if item.pk != pk]).counts.solved

@@ -16,7 +16,7 @@ from evaluation.figures.county.account import Account, note_sent
 from evaluation.figures.county.disclosure import Disclosure
 from evaluation.figures.county.forms import StatedForm
 from evaluation.figures.county.left_out import withheld_note
-from evaluation.figures.county.own_year import plans_of_year, solved_later
+from evaluation.figures.county.own_year import plans_of_year
 from evaluation.figures.county.sent import keep_trace, traces_of
 from evaluation.figures.county.stated import OF_OFFICE, STATE_FIGURES
 from evaluation.figures.county.tables import gaps_in, known_parts, term_note
@@ -112,8 +112,7 @@ class ReturnPage:
         notes += known_parts(self.account)
         if (own := self.account.own) and not self.account.lower and (count := own.with_two_seats):
             notes.append(_("Deputies of two levels, who are counted at one of them only: %s.") % count)
-        is_counted = own and "problems_solved" not in own.stated and self.leaving.contents.problems_solved
-        if is_counted and (count := solved_later(self.account.congress, self.account.year)):
+        if own and self.leaving.contents.problems_solved and (count := own.solved_later):
             notes.append(_("Resolved problems include %s that were finished after being carried over.") % count)
         if self.account.listed_again and lists_somebody_twice(self.leaving.contents):
             notes.append(_("A deputy who reported twice has two rows in part three, and counts once in part two."))

@@ -29,6 +29,7 @@ from evaluation.rectification.queries import (
     unresolved,
 )
 from evaluation.rectification.states import ItemState
+from evaluation.roster.models import User
 from tests.evaluation.rectification.test_rectification_actions import handed_in, planned
 from tests.evaluation.rectification.test_true_words import text_of
 from tests.factories import make_assessment, make_plan
@@ -82,6 +83,7 @@ def test_a_carried_problem_stays_of_the_year_in_which_it_was_raised(item: Item, 
     assert [(year, words) for year, words, _code in told.problems] == [(2026, "走访选民偏少"), (2028, "路灯不亮")]
     following.items.update(state=ItemState.CLOSED)
     assert [own_year(people.town, year).figures.problems_solved for year in (2026, 2027, 2028)] == [1, 0, 1]
+    User.objects.update(password_changed_at=timezone.now())
     pages = [sign_in(people.insider).get(reverse("own_return"), {"year": year}).text for year in (2026, 2028)]
     assert ["含转入以后年度后办结的1项" in page for page in pages] == [True, False]
 

@@ -94,10 +94,14 @@ class FormOnPage:
 
     def lose_the_server(self):
         is_partial = self.page.locator("form[hx-post]").count()
-        with _posts_fail(self.page), self.page.expect_event("requestfailed"):
+
+        def is_the_form(request):  # a check of what was entered may fail before it
+            return is_partial or request.is_navigation_request()
+
+        with _posts_fail(self.page), self.page.expect_event("requestfailed", is_the_form):
             self.run("send")
-            if not is_partial:  # the first request to fail may be a check of what was entered, not the form
-                self.page.wait_for_url("chrome-error://**")
+        if not is_partial:
+            self.page.wait_for_url("chrome-error://**")
         self.open()
 
     def be_signed_out(self):

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import date
 from itertools import chain, combinations
 
-from django.db.models import Q, QuerySet, prefetch_related_objects
+from django.db.models import Exists, Q, QuerySet, prefetch_related_objects
 from django.utils import timezone
 
 from evaluation.core.pages.per_page import once_per_page
@@ -311,8 +311,9 @@ def remarks_at(meeting: Meeting) -> QuerySet[Remark]:
 
 
 def typists_of(meeting: Meeting) -> str:
-    """Who typed remarks on the day of the meeting. They count as its minute-takers until one is named."""
-    typed = remarks_at(meeting).filter(at__date=timezone.localdate(meeting.starts_at))
+    """Who typed remarks on the day of a meeting that was led here. They are its minute-takers until one is named."""
+    was_led = Exists(meeting.steps_done.filter(undone_at=None))
+    typed = remarks_at(meeting).filter(was_led, at__date=timezone.localdate(meeting.starts_at))
     return "、".join(dict.fromkeys(typed.values_list("by__user__name", flat=True)))
 
 

@@ -129,6 +129,8 @@ def test_the_page_of_a_meeting_names_the_minute_taker_of_its_minutes(about, peop
     meeting = Meeting.objects.get()
     Remark.objects.create(agenda_item=meeting.deputies.get(), kind="question", text="路灯何时修好？", by=people.insider)
     Remark.objects.update(at=meeting.starts_at)
+    assert meeting_record(meeting).recorder == ""  # held on paper, and typed that evening
+    meeting.steps_done.create(step="sign_in", by=people.insider)
     assert dict(facts_of(meeting))["记录人"] == meeting_record(meeting).recorder == "何清"
     Remark.objects.update(at=meeting.starts_at + timedelta(weeks=3))
     assert meeting_record(Meeting.objects.get()).recorder == ""

@@ -154,7 +154,7 @@ def _period(stage: str, first: date, last: date, year: int) -> str:
 
 def _for_towns(plan: Plan, rules: Rules) -> str:
     """A retold scheme gets no sentence of ours."""
-    if not (is_for_towns(plan) or plan.state == PlanState.SENT_DOWN) or own_scheme(plan):
+    if not (is_for_towns(plan) or is_left_to_towns(plan) or plan.state == PlanState.SENT_DOWN) or own_scheme(plan):
         return ""
     levels, due = [level_word(level, plan) for level in rules.reporting_level], due_on(plan, Stage.REPORTING)
     day = span_words(due, due, plan.year) if due else ""

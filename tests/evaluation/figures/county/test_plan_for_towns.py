@@ -186,3 +186,10 @@ def test_a_call_is_typed_on_the_scale_of_the_plan_sent_down_and_not_of_an_older_
         plan = make_plan(people.district, year=year, scale=list(scale))
         Plan.objects.filter(pk=plan.pk).update(state=state)
     assert scale_of_year(people.district, year) == story.SCALE
+
+
+def test_a_draft_that_leaves_the_choice_to_the_towns_says_what_they_do(county):
+    county.plan.parameters["reporting_level"]["value"] = ["county"]
+    county.plan.save()
+    assert "各乡镇人大参照本方案" in words_in(county.browser.get(reverse("paper", args=[county.plan.code, "plan"])))
+    assert "各乡镇人大参照本方案" not in words_in(county.approves())

@@ -284,10 +284,12 @@ class LedgerRow(ItemRow):
     name: Annotated[str, P("姓名", "deputy")]
     signer: Annotated[str, P("核实人", "who signed the item off; may be empty")] = ""
     is_late: bool = False
+    done_late_on: date | None = None
 
     @property
     def outcome(self) -> Annotated[str, P("办理情况", "action taken, then the status")]:
         state = self.state + "，已逾期" * self.is_late
+        state += f"；{day_words(self.done_late_on)}报告完成，晚于时限" if self.done_late_on else ""
         return f"{self.progress}（{state}）" if self.progress and state else self.progress or state
 
 

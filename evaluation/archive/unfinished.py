@@ -31,7 +31,7 @@ from evaluation.plan.subjects import subject_name
 from evaluation.plan.todos import period_of
 from evaluation.rectification import todos as rectification
 from evaluation.rectification.models import Item, ListClosing
-from evaluation.rectification.queries import DONE, OPEN, with_disputes
+from evaluation.rectification.queries import DONE, OUTSTANDING, with_disputes
 from evaluation.report import todos as report
 from evaluation.report.states import ReportState
 from evaluation.result import todos as result
@@ -78,18 +78,19 @@ class Unfinished:
         return [(line, self.pages.get(line, [])) for line in self.first]
 
 
-def unfinished(plan: Plan, *, stored: bool = False) -> Unfinished:
+def unfinished(plan: Plan, *, stored: bool = False, reader: Membership | None = None) -> Unfinished:
     """What has to be done before sealing, and what sealing would cut off.
 
     stored  only `first`, from the to-dos as they were last written: enough for the year's page, and much quicker
+    reader  learns of no dispute about an item of their own
     """
-    left = _of_plan(plan, stored=stored)
+    left = _of_plan(plan, reader, stored=stored)
     for what, page, codes in (awaited for source in ALSO_FIRST for awaited in source(plan)):
         left.first.append(line := _line(what, dict.fromkeys(codes)))
         left.pages[line] = _links(page, codes)
     for further in open_further_ratings(plan):  # they are sealed with it
         if Result.objects.filter(assessment__plan=further).exists():
-            own = _of_plan(further, stored=stored)
+            own = _of_plan(further, reader, stored=stored)
             left.first.extend(labelled(further.title, line) for line in own.first)
             left.pages.update({labelled(further.title, line): links for line, links in own.pages.items()})
             left.running.extend(labelled(further.title, line) for line in own.running)
@@ -103,7 +104,7 @@ def _links(page: str, codes: dict[str, str]) -> list[tuple[str, str]]:
     return [(name, reverse(page, args=[code])) for name, code in list(codes.items())[:NAMED]]
 
 
-def _of_plan(plan: Plan, *, stored: bool) -> Unfinished:
+def _of_plan(plan: Plan, reader: Membership | None, *, stored: bool) -> Unfinished:
     waits = ExpressionWrapper(Q(pk__in=without_result().filter(plan=plan).values("pk")), BooleanField())
     active = taking_part(plan).values_list("pk", waits, subject_name(), "code")
     reporting = {pk: name for pk, _waits, name, _code in active}
@@ -154,7 +155,7 @@ def _of_plan(plan: Plan, *, stored: bool) -> Unfinished:
     ]
     too_late = _("%(waiting)s. Read them first: after sealing they can only be referred or set aside.")
     unread = [too_late % {"waiting": line} for line in still_waiting(plan.assessments.all())]
-    continuing = [*still_heard(plan), *unread, *_opinions_to_carry(plan), *going_on(plan), *planning, *others]
+    continuing = [*still_heard(plan), *unread, *_opinions_to_carry(plan), *going_on(plan, reader), *planning, *others]
     return Unfinished(first, running, continuing, pages)
 
 
@@ -243,7 +244,7 @@ def without_record(plan: Plan) -> list[tuple[str, str]]:
 
 def going_on(plan: Plan, reader: Membership | None = None) -> list[str]:
     """A line for the open items, with the last day if each has one, and one for the disputes that await an answer."""
-    listed = with_disputes(Item.objects.filter(assessment__plan=plan), reader).filter(OPEN | Q(awaits_ruling=True))
+    listed = with_disputes(Item.objects.filter(assessment__plan=plan), reader).filter(OUTSTANDING)
     listed = listed.order_by(F("due_on").asc(nulls_first=True), "pk")
     found = list(listed.values_list("due_on", subject_name("assessment__"), "state", F("awaits_ruling")))
     rows = [(due_on, name) for due_on, name, state, _waits in found if state not in DONE]

@@ -30,6 +30,7 @@ PLANS_WITHOUT_SIGN_OFF = Plan.objects.filter(parameters__sign_off__value=False)
 # joined, or the rules of all the city's plans are read; with `has_key` its negation is true of a plan without the rule
 NO_SIGN_OFF = through("assessment__plan", Q(parameters__has_key="sign_off", parameters__sign_off__value=False))
 OPEN = ~Q(state__in=DONE)  # as `Item.is_open`: whatever the plan's rules, and whether or not its stage is over
+OUTSTANDING = OPEN | Q(awaits_ruling=True)  # as `Item.is_outstanding`, over rows of `with_disputes`
 UNCONFIRMED = OPEN & Q(is_unconfirmed=True, assessment__plan__state__in=FOLLOWED)
 ESCALATED = OPEN & Q(state__in=WITH_THE_DEPUTY, escalated_at__isnull=False, assessment__plan__state__in=FOLLOWED)
 

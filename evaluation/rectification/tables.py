@@ -7,6 +7,7 @@ from evaluation.core.tables import Column, Table, TemplateColumn
 from evaluation.plan.presenters.subject_column import SubjectColumn
 from evaluation.plan.subjects import subject_columns, subject_search
 from evaluation.rectification.models import Item
+from evaluation.rectification.states import ItemSource
 
 
 class ItemsTable(Table):
@@ -54,4 +55,10 @@ class ItemsTable(Table):
         return record.title
 
     def value_problem(self, value: str) -> str:
+        return value
+
+    def render_year(self, value: int, record: Item) -> str:
+        return f"{value} · {ItemSource.LAST_YEAR.label}" if record.source == ItemSource.LAST_YEAR else str(value)
+
+    def value_year(self, value: int) -> int:
         return value

@@ -18,7 +18,14 @@ from evaluation.plan.steps import with_step
 from evaluation.plan.subjects import subject_name, subject_order
 from evaluation.rectification.models import Item
 from evaluation.rectification.problems.account import accounts_of
-from evaluation.rectification.queries import FOLLOWED, OPEN, lists_visible_to, open_earlier_problems, with_disputes
+from evaluation.rectification.problems.courses import first_years
+from evaluation.rectification.queries import (
+    FOLLOWED,
+    OUTSTANDING,
+    lists_visible_to,
+    open_earlier_problems,
+    with_disputes,
+)
 from evaluation.rectification.queries import visible_to as items_visible_to
 from evaluation.rectification.states import DisputeState
 from evaluation.rectification.todos import DECIDE
@@ -44,7 +51,7 @@ class TermChange:
     @cached_property
     def items(self) -> QuerySet[Item]:
         listed = with_disputes(items_visible_to(self.by), self.by)
-        return listed.filter(OPEN | Q(awaits_ruling=True)).order_by(subject_order("assessment__"), "pk")
+        return listed.filter(OUTSTANDING).order_by(subject_order("assessment__"), "pk")
 
     @cached_property
     def _earlier(self) -> QuerySet[PriorReport]:
@@ -110,6 +117,7 @@ class TermChange:
         named = self.items.select_related(None).annotate(
             name=subject_name("assessment__"), year=F("assessment__plan__year")
         )
+        raised_in = first_years(named)
         for item in named:
             deadline = [item.due_on, _days_overdue(item.due_on) if item.is_owed else None]
             yield [
@@ -119,7 +127,7 @@ class TermChange:
                 item.state_label if item.is_open else str(DisputeState.WAITING.label),
                 *deadline,
                 item.measure,
-                item.year,
+                raised_in.get(item.code, item.year),
                 "",
             ]
         for report in self._earlier:

@@ -27,7 +27,7 @@ from evaluation.points.models import Entry, YearScore
 from evaluation.points.queries import has_points, years_touched
 from evaluation.points.wording import number
 from evaluation.rectification.models import Item
-from evaluation.rectification.problems.courses import latest_of
+from evaluation.rectification.problems.courses import first_years, latest_of
 from evaluation.rectification.queries import visible_to as items_visible_to
 from evaluation.rectification.queries import with_disputes
 from evaluation.result.queries import visible_to as results_visible_to
@@ -220,7 +220,7 @@ class _Years:
             item for item in listed if item.assessment_id in heirs or not told_in[item.assessment_id][0].other_term
         ]
         gone_on = _open_beyond(of_term, self.reader)
-        raised_in = _first_years([item for item in listed if item.is_outstanding or item.pk in gone_on])
+        raised_in = first_years([item for item in listed if item.is_outstanding or item.pk in gone_on])
         for item in listed:
             if item.assessment_id in heirs:
                 heir, year = heirs[item.assessment_id]
@@ -265,14 +265,3 @@ def _open_beyond(items: Sequence[Item], reader: Membership) -> dict[int, str]:
     followed = {item.came_from_id for item in items}
     latest = latest_of([item for item in items if item.pk not in followed], reader)
     return {pk: outstanding_problem(item) for pk, item in latest.items() if item.pk != pk and item.is_outstanding}
-
-
-def _first_years(items: Sequence[Item]) -> dict[str, int]:
-    """Return, by its code, the year in which each item that was carried over was raised. One query a year back."""
-    years: dict[str, int] = {}
-    earlier = {item.came_from_id: item.code for item in items if item.came_from_id}
-    while earlier:
-        rows = Item.objects.filter(pk__in=earlier).values_list("pk", "came_from", "assessment__plan__year")
-        years |= {earlier[pk]: year for pk, _before, year in rows}
-        earlier = {before: earlier[pk] for pk, before, _year in rows if before}
-    return years

@@ -139,6 +139,13 @@ def _signer(item: Item) -> str:
     return name_of_actor(step.by) if is_named else office
 
 
+def _done_late_on(item: Item) -> date | None:
+    """Return the day on which the work was reported as done, if that was after its deadline."""
+    days = [timezone.localdate(step.at) for step in item.steps.all() if step.action in {HAND_IN.name, FINISH.name}]
+    is_done = item.state in {ItemState.HANDED_IN, ItemState.CLOSED}
+    return days[-1] if is_done and days and item.due_on and days[-1] > item.due_on else None
+
+
 def _last_day(listed: Iterable[Item], moves: set[str] = _MOVES) -> date | None:
     """Return the day of the last fact in their rows; None until something was written, and while a dispute waits."""
     days: list[date] = []
@@ -167,7 +174,13 @@ def rectify_ledger(plan: Plan) -> RectifyLedger:
         round=round_of(plan),
         made_on=last and max([last, *late_since]),
         items=tuple(
-            LedgerRow(name=name_in_papers(item.assessment), signer=_signer(item), is_late=item.is_late, **_row(item))
+            LedgerRow(
+                name=name_in_papers(item.assessment),
+                signer=_signer(item),
+                is_late=item.is_late,
+                done_late_on=_done_late_on(item),
+                **_row(item),
+            )
             for item in rows
         ),
         account="" if is_plain else problems_accounted(counts) + reasons_given(accounts),

@@ -1,5 +1,6 @@
 """Each thing that was raised about a subject, followed to its end: who was told, what was done, and is it mended."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from evaluation.plan.models import Assessment
@@ -64,3 +65,14 @@ def latest_of(listed: list[Item], reader: Membership | None = None) -> dict[int,
     later = latest_of(successors, reader) if successors else {}
     went_to = {item.came_from_id: later[item.pk] for item in successors}
     return {item.pk: went_to.get(item.pk, item) for item in listed}
+
+
+def first_years(items: Iterable[Item]) -> dict[str, int]:
+    """Return, by its code, the year in which each item that was carried over was raised. One query a year back."""
+    years: dict[str, int] = {}
+    earlier = {item.came_from_id: item.code for item in items if item.came_from_id}
+    while earlier:
+        rows = Item.objects.filter(pk__in=earlier).values_list("pk", "came_from", "assessment__plan__year")
+        years |= {earlier[pk]: year for pk, _before, year in rows}
+        earlier = {before: earlier[pk] for pk, before, _year in rows if before}
+    return years

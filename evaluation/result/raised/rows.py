@@ -55,7 +55,8 @@ _OUTCOMES = [
     (SET_ASIDE, SET_ASIDE.label),
 ]
 _OUTCOME_WORDS = {"通过": PASSED_ON, "转告": PASSED_ON, "转办": REFERRED, "不转告": SET_ASIDE}
-_FIRSTLY = re.compile(rf"^(?!.、[一二三四五六七八九十]){POINT_NUMBER.pattern}[，：、]?(?=.)")  # not 三、四组
+# The number of a part. 三、四组 has none, and 2、3.5米 has one.
+_FIRSTLY = re.compile(rf"^(?!.、[一二三四五六七八九十])(?:{POINT_NUMBER.pattern}|\d、(?=\d+\.\d))[，：、]?(?=.)")
 _SPLIT = re.compile(r"[，,、；;]?\s*[|｜]\s*[，,、；;]?")
 
 

@@ -7,6 +7,7 @@ import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
+from evaluation.appraisal.presenters.term_change import TermChange
 from evaluation.appraisal.presenters.term_years import years_of
 from evaluation.archive.actions.storing import store_paper
 from evaluation.archive.papers.year import presidium_report
@@ -180,3 +181,12 @@ def test_a_carried_item_says_what_became_of_it(item, people):
     Item.objects.filter(pk=latest.pk).update(state=ItemState.CLOSED)
     page = sign_in(people.insider).get(reverse("item", args=[item.code])).text
     assert f'href="{reverse("item", args=[latest.code])}">2028年度清单：已销号' in page
+
+
+@pytest.mark.slow
+def test_lists_tell_that_a_carried_item_is_from_an_earlier_year(item, people):
+    following = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)
+    carry_over_items(assessments=[following], by=people.insider)
+    heading, (row,) = TermChange(people.insider).sheet()
+    assert row[heading.index("年度")] == item.assessment.plan.year
+    assert "2027 · 上年遗留" in sign_in(people.insider).get(reverse("list_items")).text

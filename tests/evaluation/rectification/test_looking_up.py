@@ -134,7 +134,7 @@ def test_a_carried_item_stands_once_with_all_its_steps(people, signed_in, client
     assert (section["item"], first[:5], last) == (carried, "解决路不平", "已修")
 
 
-@pytest.mark.parametrize("typed", ["1.路不平|2. 3.5米的桥窄", "（一）路不平|②3.5米的桥窄", "第一，路不平|3.5米的桥窄"])
+@pytest.mark.parametrize("typed", ["1.路不平|2、3.5米的桥窄", "（一）路不平|②3.5米的桥窄", "第一，路不平|3.5米的桥窄"])
 def test_parts_lose_their_numbers_and_show_no_detail_that_the_office_added(people, signed_in, client, typed):
     town = Town(people, signed_in, channels=["visit", "web"])
     code = posted(town, "路不平，桥窄", "problem").private_code
@@ -142,3 +142,15 @@ def test_parts_lose_their_numbers_and_show_no_detail_that_the_office_added(peopl
     assert [part.text for part in Opinion.objects.order_by("pk")] == ["路不平", "3.5米的桥窄", "三、四组缺水"]
     Opinion.objects.filter(text__contains="桥窄").update(text="桥窄，电话13800001111")
     assert "13800001111" not in client.post(reverse("look_up"), {"code": code}).text
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+def test_sealing_does_not_tell_a_deputy_of_a_dispute_about_their_own_item(dispute, people, is_closed):
+    about = dispute.item.assessment
+    if is_closed:
+        actions.close_list(assessment=about, leave_open=True, by=people.insider)
+    line = f"{RULE.title}：唐小溪"
+    assert [line in unfinished(about.plan, reader=by).going_on for by in (people.insider, people.deputy)] == [
+        True,
+        False,
+    ]

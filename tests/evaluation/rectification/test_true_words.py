@@ -17,7 +17,7 @@ from evaluation.plan.models import Assessment
 from evaluation.plan.papers.facts import round_of
 from evaluation.rectification import actions
 from evaluation.rectification.errors import VoterUnanswered
-from evaluation.rectification.models import Decision, Dispute
+from evaluation.rectification.models import Decision, Dispute, Item
 from evaluation.rectification.papers.items import rectify_ledger, rectify_notice, rectify_report
 from evaluation.result.models import Result
 from evaluation.result.papers.results import comment_summary, feedback_letter
@@ -193,3 +193,11 @@ def test_no_letter_asks_for_the_plan_when_the_work_is_due(assessment, five, peop
     letter = replace(feedback_letter(Result.objects.get()), measures_due=plan_due, stage_ends=work_due)
     for signed in (notice.as_signed_on(today), letter.as_signed_on(today)):
         assert (signed.plan_due, signed.finish_by) == ((plan_due, None) if asks_for_plan else (None, work_due))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("days_late", [0, 1])
+def test_the_ledger_tells_of_work_that_was_reported_as_done_after_its_deadline(item, people, days_late):
+    handed_in(item, people.insider)
+    Item.objects.update(due_on=timezone.localdate() - timedelta(days=days_late))
+    assert ("报告完成，晚于时限" in text_of(rectify_ledger(item.assessment.plan))) == bool(days_late)

@@ -50,6 +50,7 @@ urlpatterns = [
     path("archive/<slug:code>/papers/", sealing.file_papers, name="file_papers"),
     path("archive/<slug:code>/seal/", sealing.seal_bundle, name="seal_bundle"),
     path("archive/<slug:code>/report-upward/", sealing.report_upward, name="report_upward"),
+    path("archive/<slug:code>/address-upward/", sealing.address_upward, name="address_upward"),
     path("archive/<slug:code>/names-upward/", names_upward.names_upward, name="names_upward"),
     path("archive/<slug:code>/correct-upward/", sealing.correct_upward, name="correct_upward"),
     path("archive/<slug:code>/supplement/", sealing.file_supplement, name="file_supplement"),

@@ -7,7 +7,7 @@ class FiguresConfig(AppConfig):
 
     def ready(self) -> None:
         from evaluation.archive.papers import private_grades, stated_year  # noqa: PLC0415
-        from evaluation.figures.county import report_upward  # noqa: PLC0415
+        from evaluation.figures.county import papers, report_upward  # noqa: PLC0415
         from evaluation.figures.county import reversals as of_offices  # noqa: F401, PLC0415
         from evaluation.figures.returns import own_deputies, reversals  # noqa: F401, PLC0415 - they need the models
         from evaluation.roster.seats import reported  # noqa: PLC0415
@@ -15,5 +15,6 @@ class FiguresConfig(AppConfig):
         private_grades.leaving = report_upward.grades_leaving
         stated_year.of_plan = report_upward.stated_year
         stated_year.is_stale = report_upward.has_stale_figures
+        stated_year.summary_file = papers.summary_file
         reported.SOURCES.append(own_deputies.years_returned)
         reported.RETURNED.append(own_deputies.returned_about)

@@ -318,7 +318,12 @@ def _body_reported_to(congress: Congress, rules: Rules) -> str:
         while above is not None and above.level != higher[0]:
             above = above.parent
         return committee_of(above) if above else BY_LEVEL[higher[0]]
-    return committee_of(above) if above else congress.higher_body
+    return body_above(congress)
+
+
+def body_above(congress: Congress) -> str:
+    """Return the standing committee of the next higher congress; empty if nobody has named it."""
+    return committee_of(congress.parent) if congress.parent else congress.higher_body
 
 
 def _is_own_body(name: str, congress: Congress) -> bool:

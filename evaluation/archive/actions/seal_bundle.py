@@ -20,7 +20,8 @@ from evaluation.archive.filing.register import lock_plan
 from evaluation.archive.letters.issuing import draft_of, fixed_record, letter_of, record_of
 from evaluation.archive.letters.outgoing import find_paper
 from evaluation.archive.models import Bundle, UpwardReport
-from evaluation.archive.papers.year import addressee_of
+from evaluation.archive.papers import stated_year
+from evaluation.archive.papers.addressee import addressee_of
 from evaluation.archive.queries import is_running, job_label, last_job, open_further_ratings
 from evaluation.archive.transitions import CORRECT, CORRECT_REPORT, REPORT, SEAL
 from evaluation.archive.unfinished import unfinished
@@ -102,7 +103,7 @@ def _write(plan: Plan, by: Membership, corrects: Bundle | None = None, reason: s
 
 
 def _file_sum(plan: Plan, by: Membership) -> None:
-    """File the report on the towns' returns as it was signed or issued; else as they stand now, and undated."""
+    """File the table of the towns' returns, and the report as it was signed or issued; else as of now, undated."""
     entry = find_paper(plan.congress, None, f"county_report-{plan.year}")
     facts = entry.facts() if entry else None
     if not (entry and isinstance(facts, CountyReport)):
@@ -113,8 +114,11 @@ def _file_sum(plan: Plan, by: Membership) -> None:
     name, data, uploaded = record or record_of(
         plan.congress, None, replace(entry, facts=ready_made(replace(facts, made_on=None)))
     )
-    paper = file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, uploaded=uploaded, by=by)
-    plan.papers.filter(kind=entry.kind, pk__lt=paper.pk).update(is_obsolete=True)
+    filed = [file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, uploaded=uploaded, by=by).pk]
+    if facts.figures.received:
+        name, data = stated_year.summary_file(plan.congress, plan.year)
+        filed.append(file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, by=by).pk)
+    plan.papers.filter(kind=entry.kind).exclude(pk__in=filed).update(is_obsolete=True)
 
 
 @action(REPORT)

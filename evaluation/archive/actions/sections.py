@@ -7,6 +7,7 @@ from documents.forms.limits import LONG_TEXT
 from evaluation.archive.catalogue import find, upward_report
 from evaluation.archive.errors import NamesBarred, NoSuchSection
 from evaluation.archive.filing.sections import owner_of, typed_in
+from evaluation.archive.papers.addressee import ADDRESSEE_CHOSEN
 from evaluation.archive.papers.names_upward import NAMES_CHOSEN
 from evaluation.archive.readers import check_replacing
 from evaluation.archive.transitions import TYPE_SECTIONS
@@ -14,6 +15,7 @@ from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_words
 from evaluation.plan.models import Plan
+from evaluation.plan.parties import upward_addressee
 from evaluation.roster.models import Membership
 
 
@@ -56,6 +58,17 @@ def choose_names_upward(*, plan: Plan, by: Membership, with_names: bool = True) 
     else:
         plan.typed_sections.filter(**NAMES_CHOSEN).delete()
     return Logged(plan, {"kind": entry.kind, "with_names": with_names})
+
+
+@action(TYPE_SECTIONS)
+def choose_addressee(*, plan: Plan, to: str, by: Membership) -> Logged[Plan]:
+    """Address the report upward to this body; if that is empty, to the one that the plan names. Raises OwnCase."""
+    (entry,) = upward_report(plan)
+    check_replacing(by, plan, entry)
+    plan.typed_sections.filter(**ADDRESSEE_CHOSEN).delete()
+    if (name := _tidied(to, is_line=True)) not in {"", upward_addressee(plan)}:
+        plan.typed_sections.create(text=name, **ADDRESSEE_CHOSEN)
+    return Logged(plan, {"kind": entry.kind, "addressee": name})
 
 
 def _tidied(text: str, *, is_line: bool) -> str:

@@ -30,6 +30,7 @@ from evaluation.archive.filing.finals import current_finals, superseded_prints
 from evaluation.archive.filing.register import content_of
 from evaluation.archive.filing.use import DELIVERED, SENT_AHEAD
 from evaluation.archive.models import DeletedPlan, FinalVersion, KeptCopy, Paper, UpwardReport
+from evaluation.archive.papers.addressee import addressee_of
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.facts import round_of
 from evaluation.plan.parameters import Rules
@@ -147,6 +148,8 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
             letter = letter or (letters.get(final.key) if final == finals.get(final.key) else None)
             title, remark = final.title, _final_remark(final, paper, finals.get(final.key))
             pages = files_of[final.pk] if paper.file_name.endswith(PHOTOS) else None
+        elif paper.kind == "county_report" and (paper.uploaded or paper.file_name.endswith(".xlsx")):
+            title, remark, pages = stem_of(paper), "定稿" if paper.uploaded else MADE_AFTERWARDS, None
         elif paper.uploaded:
             title, remark, pages = plan.title, "上传原件", None
             day = approval.decided_on if (approval := approval_of(plan)) else day
@@ -185,7 +188,7 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
 def _authors(plan: Plan, sent: UpwardReport | None) -> Callable[[Paper], str]:
     """责任者: the body whose name stands under a paper. A 发文稿纸 is that of its letter."""
     shared = round_of(plan)
-    reporter = upward_parties(plan, sent.addressee if sent else "").sender
+    reporter = upward_parties(plan, sent.addressee if sent else addressee_of(plan)).sender
     by_kind = {"presidium_report": reporter, "investigation_report": f"{shared.organiser}调查组"}
     by_kind["cover_letter"] = covering_body(plan.congress)
     upward = plan.letters.filter(key="upward", number__isnull=False).select_related("number")

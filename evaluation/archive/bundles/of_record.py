@@ -80,7 +80,8 @@ def _of_record(filed: list[Paper], sent: set[int]) -> Iterator[Paper]:
     }
     originals = {paper.kind for paper in filed if paper.uploaded and not paper.final}  # the office's own scheme
     for paper in filed:
-        if paper.kind in originals and not paper.uploaded and stem_of(paper) not in issued_names:
+        is_draft = not (paper.uploaded or paper.file_name.endswith(".xlsx"))
+        if paper.kind in originals and is_draft and stem_of(paper) not in issued_names:
             continue
         if paper.final:
             if not paper.final.withdrawn_because or paper.final_id in issued_finals:

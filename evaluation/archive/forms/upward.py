@@ -9,6 +9,7 @@ from django.db.models import Max
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from evaluation.archive.comparing.outdated import compare_copy, watched
 from evaluation.archive.comparing.uploads import checks_of
@@ -16,7 +17,7 @@ from evaluation.archive.filing.finals import current_final
 from evaluation.archive.forms.archive import UpwardForm
 from evaluation.archive.letters.issuing import letter_of
 from evaluation.archive.models import UpwardReport
-from evaluation.archive.papers.year import addressee_of
+from evaluation.archive.papers.addressee import addressee_of
 from evaluation.cases.models import Step
 from evaluation.core.forms.doubts import question
 from evaluation.core.recording import event_day_error
@@ -64,6 +65,15 @@ def _events(plan: Plan) -> Iterator[tuple[date | None, str]]:
     yield day_of(max(filter(None, objections.values()), default=None)), _("an objection or its answer")
     yield Talk.objects.filter(result__in=results, held=True).aggregate(last=Max("day"))["last"], _("a talk")
     yield day_of(settled.aggregate(last=Max("at"))["last"]), _("the end of a rectification item")
+
+
+class AddresseeForm(forms.Form):
+    to = forms.CharField(
+        label=gettext_lazy("Addressee"),
+        help_text=gettext_lazy("The signer, names and annex depend on it. If it is empty, the plan decides."),
+        max_length=120,
+        required=False,
+    )
 
 
 class UpwardEntryForm(UpwardForm):

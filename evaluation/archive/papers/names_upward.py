@@ -3,8 +3,9 @@
 from django.db.models import Q, QuerySet
 
 from evaluation.archive.models import TypedSection, UpwardReport
+from evaluation.archive.papers.addressee import addressee_of
 from evaluation.plan.models import Plan
-from evaluation.plan.parties import is_within_the_office, level_word, upward_addressee
+from evaluation.plan.parties import is_within_the_office, level_word
 from evaluation.plan.queries import counting_in
 from evaluation.result.models import Result
 from evaluation.result.queries import public_results
@@ -49,7 +50,7 @@ def named_by_choice(plan: Plan, addressee: str) -> Q:
 def nameable(plan: Plan) -> int:
     """How many private results the office may choose to name in its report."""
     sent = UpwardReport.objects.filter(plan=plan).values_list("addressee", flat=True).first()
-    addressee = sent or upward_addressee(plan)
+    addressee = sent or addressee_of(plan)
     if is_within_the_office(addressee, plan.congress):
         return 0
     results = _results_of_addressee(plan, addressee)

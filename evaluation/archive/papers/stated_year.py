@@ -4,6 +4,8 @@ from collections.abc import Callable
 
 from documents.facts.upward import StatedYear
 from evaluation.plan.models import Plan
+from evaluation.roster.models import Congress
 
 of_plan: Callable[[Plan], StatedYear]  # set by `evaluation.figures` when the site starts
 is_stale: Callable[[Plan], bool]  # likewise: whether a result was recorded after the figures were stated
+summary_file: Callable[[Congress, int], tuple[str, bytes]]  # likewise: the table of what its lower offices stated

@@ -18,6 +18,7 @@ from documents.statements.upward import PoorResult
 from documents.vocabulary import word_for
 from evaluation.archive.models import Bundle, UpwardReport
 from evaluation.archive.papers import private_grades, stated_year
+from evaluation.archive.papers.addressee import addressee_of
 from evaluation.archive.papers.joined import joined_meetings, joined_plans
 from evaluation.archive.papers.names_upward import named_by_choice
 from evaluation.archive.papers.who_reported import all_on_time, who_reported
@@ -35,7 +36,7 @@ from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.papers.facts import vocabulary_of
 from evaluation.plan.papers.scheme import cited_title
-from evaluation.plan.parties import is_within_the_office, upward_addressee, upward_parties
+from evaluation.plan.parties import is_within_the_office, upward_parties
 from evaluation.plan.queries import rules_of, taking_part
 from evaluation.plan.states import MAY_RETURN, Participation, PlanState, Stage
 from evaluation.plan.subjects import subject_name
@@ -88,7 +89,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
     """The year as it is reported upward, dated by the day on which it was."""
     sent, results = UpwardReport.objects.filter(plan=plan).first(), Result.objects.filter(assessment__plan=plan)
     bundles = [archived.bundles.first() for archived in (plan, *joined_plans(plan))]
-    parties = upward_parties(plan, sent.addressee if sent else "")
+    parties = upward_parties(plan, sent.addressee if sent else addressee_of(plan))
     questions = Remark.objects.filter(
         agenda_item__assessment__plan=plan, agenda_item__meeting__practice_of=None, kind=RemarkKind.QUESTION
     )
@@ -243,11 +244,6 @@ def _reporting_again(plan: Plan, results: QuerySet[Result], day: date | None) ->
     rated = seated.select_related("assessment__mandate__deputy").prefetch_related("grades")
     names = "、".join(result.assessment.subject.name for result in rated if is_poor_result(result, rules))
     return (f"按照实施方案，安排{names}代表于次年再次述职",) if names else ()
-
-
-def addressee_of(plan: Plan) -> str:
-    """To whom the year is reported, by its proper name; empty if that is not known."""
-    return upward_addressee(plan)
 
 
 def _was_sent_before(sent: UpwardReport, sealed: Bundle) -> bool:

@@ -39,6 +39,7 @@ from evaluation.archive.letters.issuing import (
 )
 from evaluation.archive.letters.outgoing import SHEET, WITHOUT_PLAN, find_letter
 from evaluation.archive.models import Letter, LetterNumber, Paper, UpwardReport
+from evaluation.archive.papers.addressee import addressee_of
 from evaluation.archive.readers import check_issuing
 from evaluation.archive.style.templating import render_own
 from evaluation.archive.tables import LetterNumbersTable
@@ -72,7 +73,7 @@ class Draft(NamedTuple):
     @property
     def lacks_addressee(self) -> bool:
         """A final version names its own."""
-        if self.plan is None or self.entry.kind not in UPWARD or upward_addressee(self.plan):
+        if self.plan is None or self.entry.kind not in UPWARD or addressee_of(self.plan):
             return False
         return current_final(self.letter.congress, self.plan, self.entry.key) is None
 
@@ -85,7 +86,11 @@ class Draft(NamedTuple):
         final = current_final(self.letter.congress, self.plan, self.entry.key)
         page = {**self._asdict(), "words": self.words, "withdrawal": WithdrawalForm(), "final": final}
         page["sheet_key"] = SHEET + self.entry.key
-        page["upward"] = upward_parties(self.plan) if self.plan and self.entry.kind in UPWARD and not final else None
+        page["upward"] = None
+        if self.plan and self.entry.kind in UPWARD and not final:
+            sent = UpwardReport.objects.filter(plan=self.plan).first()
+            page["upward"] = parties = upward_parties(self.plan, sent.addressee if sent else addressee_of(self.plan))
+            page["by_rules"] = not sent and parties.addressee == upward_addressee(self.plan)
         page["replaced"] = replaced_by(self.letter)
         if self.entry.kind in UPWARD and self.letter.number:
             page["stale"] = stale_record(UpwardReport.objects.filter(plan=self.plan).first())

@@ -13,16 +13,17 @@ from django.views.decorators.http import require_http_methods, require_POST
 from documents.forms.answering import posted
 from documents.rollback import atomic_with_files
 from evaluation.archive import actions
+from evaluation.archive.actions.sections import choose_addressee
 from evaluation.archive.comparing.outdated import outdated_among, perhaps_unused
 from evaluation.archive.comparing.uploads import checks_of, doubtful_finals
 from evaluation.archive.filing.finals import current_final
 from evaluation.archive.forms.archive import CorrectionForm, DestructionForm, SealForm
-from evaluation.archive.forms.upward import UpwardEntryForm, may_be_another_paper
+from evaluation.archive.forms.upward import AddresseeForm, UpwardEntryForm, may_be_another_paper
 from evaluation.archive.letters.issuing import letter_of, stale_record
 from evaluation.archive.models import UpwardReport
 from evaluation.archive.papers import stated_year
+from evaluation.archive.papers.addressee import addressee_of
 from evaluation.archive.papers.joined import meetings_apart, unsealed_meetings
-from evaluation.archive.papers.year import addressee_of
 from evaluation.archive.queries import bundles_visible_to
 from evaluation.archive.transitions import ASK_TO_SEAL, CORRECT, CORRECT_REPORT, DESTROY, REPORT
 from evaluation.archive.unfinished import unfinished, without_letter, without_record, without_report
@@ -50,7 +51,7 @@ def seal_bundle(request: MemberRequest, code: str) -> HttpResponse:
     """The last look before a year is sealed: what sealing does, and what it would cut off."""
     plan = plan_of(request, code)
     check_form(request, ASK_TO_SEAL, plan)
-    left, outdated = unfinished(plan), outdated_among(plan, afresh=True)
+    left, outdated = unfinished(plan, reader=request.membership), outdated_among(plan, afresh=True)
     # a print is sealed beside the present text; what was signed or sent stays the record
     unanswered = any((copy.is_final or copy.is_sent) and not copy.is_accepted for copy in outdated)
     unanswered |= perhaps_unused().filter(plan=plan).exists()
@@ -111,6 +112,21 @@ def report_upward(request: MemberRequest, code: str) -> HttpResponse:
         message=_("Report to the higher level recorded."),
         then=redirect("year_of" if plan.is_year and plan.state == PlanState.RUNNING else "archive", code),
         edits=False,
+    )
+
+
+@require_http_methods(["GET", "POST"])
+def address_upward(request: MemberRequest, code: str) -> HttpResponse:
+    plan = plan_of(request, code)
+    check_form(request, REPORT, plan)
+    return answer(
+        request,
+        partial(choose_addressee, plan=plan),
+        AddresseeForm(posted(request), initial={"to": addressee_of(plan)}),
+        template="archive/address_upward.html",
+        facts={"plan": plan},
+        message=_("Saved."),
+        then=redirect("report_upward", code),
     )
 
 

@@ -7,6 +7,7 @@ from operator import attrgetter
 from django.utils import timezone
 
 from documents.facts import CountyReport
+from documents.facts.base import BLANK_NAME
 from documents.facts.county import OfficeFiguresRow
 from documents.speaking import in_chinese
 from documents.statements.county import Figure, ScaleSum, Share, YearSum
@@ -29,16 +30,18 @@ from evaluation.figures.county.tables import (
     gaps_in,
     offices_under_share,
     rest_of_roster,
+    summary_name,
+    summary_workbook,
     total_of,
 )
 from evaluation.figures.returns.contents import UnnamedTotal
 from evaluation.plan.ballots.share_words import share_words
 from evaluation.plan.papers.facts import round_of
 from evaluation.plan.papers.scheme import cited_title
-from evaluation.plan.parties import level_word
+from evaluation.plan.parties import body_above, level_word
 from evaluation.roster.lower_offices import place_of
 from evaluation.roster.models import Congress
-from evaluation.roster.office import facts_of_office
+from evaluation.roster.office import facts_of_office, signature_of
 from evaluation.roster.states import Level
 
 _UNITS: dict[str, str] = {Level.CITY: "县（市、区）", Level.PROVINCE: "市（州）"}
@@ -74,6 +77,18 @@ def report_of(account: Account) -> CountyReport:
         figures=figures,
         offices=offices,
     )
+
+
+def for_higher_congress(report: CountyReport, congress: Congress) -> CountyReport:
+    """Move both parties one level up: every wording of this report goes from the work office to the organiser."""
+    parties = replace(report.round, organiser=body_above(congress) or BLANK_NAME, work_office=signature_of(congress))
+    return replace(report, round=parties)
+
+
+def summary_file(congress: Congress, year: int) -> tuple[str, bytes]:
+    """Return the name and bytes of the 汇总表."""
+    account = account_of(congress, year)
+    return f"{summary_name(account)}.xlsx", summary_workbook(account)
 
 
 def _towns_called(names: Sequence[str]) -> str:

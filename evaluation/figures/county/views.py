@@ -26,7 +26,7 @@ from evaluation.core.views import answer, only_for, only_who_may
 from evaluation.figures.county.account import Account, due_by_plan, note_sent, returns_due
 from evaluation.figures.county.forms import ReleaseForm, SendDownForm
 from evaluation.figures.county.offices import LIST_OFFICES, list_offices
-from evaluation.figures.county.papers import report_of
+from evaluation.figures.county.papers import for_higher_congress, report_of
 from evaluation.figures.county.presenters import READERS_OF_RETURNS, sum_asked
 from evaluation.figures.county.return_page import ReturnPage
 from evaluation.figures.county.stated import STATE_FIGURES, state_figures
@@ -131,14 +131,20 @@ def returns_summary(request: MemberRequest) -> HttpResponse:
 @require_safe
 @only_for(*READERS_OF_RETURNS)
 def county_report(request: MemberRequest) -> HttpResponse:
-    """`?about=lower`: only the scheme that the lower offices carried out, without the congress's own meetings."""
+    """`?about=lower`: only the scheme that the lower offices carried out, without the congress's own meetings.
+
+    `?to=higher`: addressed to the congress above.
+    """
     congress = request.membership.congress
     year, _years = _year_above_towns(request)
     account, reference = _account_for(request, year), str(year)
     if request.GET.get("about") == "lower":
         account, reference = replace(account, own=None, own_records=None), f"{year}-lower"
     note_sent(account, account.leaving())
-    return send_office_paper(request, congress, report_of(account), reference)
+    report = report_of(account)
+    if request.GET.get("to") == "higher":
+        return send_office_paper(request, congress, for_higher_congress(report, congress), f"{reference}-up", "上报-")
+    return send_office_paper(request, congress, report, reference)
 
 
 def _return_page(request: MemberRequest) -> ReturnPage:

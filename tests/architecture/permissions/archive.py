@@ -56,8 +56,10 @@ seal_bundle        POST   409     404    404    404    404   404     404    403 
 correct_upward     GET    409     404    404    404    404   404     404    403    404   | 404    404   404    | in
 correct_upward     POST   409     404    404    404    404   404     404    403    404   | 404    404   404    | in
 report_upward      GET    409     404    404    404    404   404     404    403    404   | 404    404   404    | in
+address_upward     GET    409     404    404    404    404   404     404    403    404   | 404    404   404    | in
 names_upward       POST   set     404    404    404    404   404     404    403    404   | 404    404   404    | in
 report_upward      POST   422     404    404    404    404   404     404    403    404   | 404    404   404    | in
+address_upward     POST   set     404    404    404    404   404     404    403    404   | 404    404   404    | in
 destroy_material   POST   409     404    404    404    404   404     404    403    404   | 404    404   404    | in
 bundle             GET    200     404    404    404    404   404     404    200    404   | 404    404   404    | in
 list_templates     GET    200     403    403    403    403   403     403    403    403   | 200    403   200    | in

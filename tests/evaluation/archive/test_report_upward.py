@@ -230,3 +230,18 @@ def test_opinions_that_came_with_a_deferred_deputy_are_not_passed_off_as_this_ye
     assert "往年" not in said()
     Opinion.objects.filter(pk=Opinion.objects.first().pk).update(is_imported=True)
     assert all("其中1条为往年征集后转入。" in words for words in (said(), text_of(news_brief(Meeting.objects.get()))))
+
+
+def test_another_addressee_is_chosen_before_anything_is_recorded(finished, people):
+    clerk, code, usual = sign_in(people.insider), finished.plan.code, said()
+    page = clerk.post(reverse("address_upward", args=[code]), {"to": "临江市人大常委会"}, follow=True)
+    assert page.context["form"]["addressee"].value() == "临江市人大常委会"
+    assert "临江市人大常委会" in clerk.get(reverse("letter", args=[code, "upward"])).text
+    chosen = said()
+    assert "临江市人大常委会：" in chosen
+    clerk.post(reverse("address_upward", args=[code]), {"to": ""})
+    assert said() == usual
+    report_upward(plan=finished.plan, addressee="临江市人大常委会", by=people.insider)
+    assert [line for line in said().splitlines() if "日" not in line] == [
+        line for line in chosen.splitlines() if "日" not in line
+    ]

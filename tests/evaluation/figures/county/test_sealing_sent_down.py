@@ -8,6 +8,7 @@ from django.urls import reverse
 from documents.finals import lines_of_draft
 from documents.layout.plain_text import text_as_word
 from evaluation.archive.actions import correct_bundle, file_papers, seal_bundle, upload_final
+from evaluation.archive.bundles.index import index_rows
 from evaluation.archive.errors import NothingToCorrect, Sealed
 from evaluation.archive.models import Supplement
 from evaluation.archive.queries import bundles_visible_to
@@ -16,8 +17,9 @@ from evaluation.plan.actions import copy_plan, unpublish_plan
 from evaluation.plan.errors import InUse
 from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
-from evaluation.roster.models import Membership
+from evaluation.roster.models import Congress, Membership
 from tests.evaluation.figures.county.test_one_coverage import County
+from tests.evaluation.single.typed import words_in
 from tests.factories import make_plan
 from tests.tabs import Tab
 
@@ -90,3 +92,27 @@ def test_the_bundle_is_kept_from_a_clerk_whose_own_result_is_untold(county, peop
     assert bundle in bundles_visible_to(people.superior)
     Membership.objects.filter(pk=people.superior.pk).update(deputy=county.seats[0].deputy)
     assert bundle not in bundles_visible_to(Membership.objects.get(pk=people.superior.pk))
+
+
+@pytest.mark.parametrize("is_signed", [False, True])
+def test_the_bundle_holds_the_summary_as_it_stands_and_lists_it(county, people, is_signed):
+    if is_signed:
+        files = [("定稿.docx", text_as_word("汇总报告\n定稿。"))]
+        upload_final(congress=people.district, key=f"county_report-{county.year}", files=files, by=people.superior)
+    bundle = seal(county)
+    county.gets(people.neighbour, LevelFigures("district", 3, 1))
+    correction = correct_bundle(bundle=bundle, reason="补报", by=people.superior)
+    assert sum("报告" in row.title for row in index_rows(county.plan)) == 1
+    (listed,) = (row.file_name for row in index_rows(county.plan) if "汇总表" in row.title)
+    with zipfile.ZipFile(correction.file.path) as sealed:
+        (name,) = (name for name in sealed.namelist() if name.endswith(listed))
+        assert sealed.read(name) == county.browser.get(reverse("returns_summary"), {"year": county.year}).content
+
+
+def test_the_report_for_the_city_is_addressed_to_it(county, people):
+    Congress.objects.filter(pk=people.district.pk).update(parent=None, higher_body="临江市人大常委会")
+    assert "to=higher" in county.browser.get(reverse("own_return"), {"year": county.year}).text
+    own, upward = (
+        words_in(county.browser.get(reverse("county_report"), {"year": county.year, "to": to})) for to in ("", "higher")
+    )
+    assert ["临江市人大常委会：" in text for text in (own, upward)] == [False, True]

@@ -1,5 +1,7 @@
 """Steps that the tests of corrected files share."""
 
+import re
+
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
@@ -40,6 +42,11 @@ class Preview:
     def replace(self):
         assert self.page.replacement.is_ready, self.page.reading.findings.all
         return self._save(replace=self.page.replacement.digest)
+
+    def hurry(self):
+        """Press the red button until the file is saved."""
+        while red := re.search(r'<button class="primary" name="(\w+)" value="(\w+)"', self.client.get(self.url).text):
+            self.client.post(self.url, {red[1]: red[2]})
 
     def _save(self, **sent):
         response = self.client.post(self.url, sent)

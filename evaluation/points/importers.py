@@ -79,6 +79,7 @@ class LedgerImporter(ReplacingImporter):
     instead_of_undoing = gettext_lazy("Import the corrected spreadsheet, and select “Replace earlier import”.")
     our_total = gettext_lazy("The same rows, counted here")
     totals_are = gettext_lazy("Points for the year")
+    sure_likeness = 1  # the same deputy, day and item
 
     def __init__(self, by: Membership, target: str = "") -> None:
         super().__init__(by, target)
@@ -297,6 +298,7 @@ class BalancesImporter(LedgerImporter):
     """The target is a year, or the day of it up to which the balances cover everything."""
 
     kind = "balances"
+    sure_likeness = 0
     button = gettext_lazy("Import opening balances")
     our_total = gettext_lazy("After the import")
 

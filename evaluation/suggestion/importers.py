@@ -210,7 +210,7 @@ class SuggestionsImporter(ReplacingImporter):
         pairs = pair_rows(cast("ListCheck", self._checking), [row.source for row in replaced])
         paired = {row: stored.suggestion for row, stored in pairs.items()}
         kept = set(paired.values())
-        lacking = [row for row in replaced if row.source.suggestion not in kept]
+        lacking = [] if replacement.in_part else [row for row in replaced if row.source.suggestion not in kept]
         self._gone = [row.source.suggestion.pk for row in lacking if not row.stays]
         reading.findings.keep_only(self._as_read)
         checking = ListCheck(reading, self.intake, self._gone, paired=paired)

@@ -193,7 +193,8 @@ class GridCheck:
         else:
             reason = _("Recorded at “%(title)s”, %(day)s. Invited: %(invited)s. Attended: %(came)s.")
         self.findings.warn("refused", event.row, event.heading, reason=reason % about)
-        rows = list(activity.attendances.select_related("mandate__deputy")) if activity else []
+        is_compared = not self.reading.errors  # until then it is open whether an import is replaced
+        rows = list(activity.attendances.select_related("mandate__deputy")) if activity and is_compared else []
         for about_recorded, reason, people in (
             (
                 1,

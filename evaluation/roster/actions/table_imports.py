@@ -24,6 +24,7 @@ from evaluation.table_reader.records import Reading
 _MOST_RECALLED = 20  # files whose answers are proposed
 SAVE_TABLE = "tables.save"
 REPLACES = "replaces"  # among the answers: the IDs of the imports that were chosen, with commas
+IN_PART = "in_part"  # among the answers: not empty if the rows that the file lacks stay
 
 
 def keep_upload(importer: Importer, file_name: str, data: bytes) -> TableImport:
@@ -71,6 +72,8 @@ def replacement_of(importer: Importer, table: TableImport, reading: Reading) -> 
         return None
     answer = table.answers.get(REPLACES)
     chosen = None if answer is None else [int(pk) for pk in answer.split(",") if pk]
+    if table.answers.get(IN_PART):  # an importer of an earlier release need not know the argument
+        return importer.replacement(reading, chosen, table.file_name, in_part=True)
     return importer.replacement(reading, chosen, table.file_name)
 
 
@@ -104,6 +107,8 @@ def _replace(importer: ReplacingImporter, table: TableImport, replacement: Repla
         return Saved(_("Nothing was changed: the earlier import already had all of it."))
     counts = {"new": len(differences.new), "changed": len(differences.visibly_changed), "gone": len(differences.gone)}
     message = _("Earlier import replaced. Added: %(new)s. Changed: %(changed)s. Removed: %(gone)s.")
+    if replacement.in_part:
+        message = _("Added: %(new)s. Corrected: %(changed)s. Nothing was removed.")
     return replace(saved, message=message % counts)
 
 

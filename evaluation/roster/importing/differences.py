@@ -2,7 +2,7 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Hashable, Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, NamedTuple
 
@@ -91,6 +91,12 @@ def compare(replaced: Sequence[Row], others: Sequence[Row], listed: Sequence[Row
         staying=[*(pair for pair in pairs if pair[0].stays), *((row, None) for row in stored if row.stays)],
         known=[after for _before, after in known],
     )
+
+
+def compare_part(replaced: Sequence[Row], others: Sequence[Row], listed: Sequence[Row], sure: int) -> Differences:
+    """Compare a file that has only some rows: none is gone, and only the first `sure` of the looser keys pair any."""
+    whole = compare(replaced, others, [replace(row, alike=row.alike[:sure]) for row in listed])
+    return replace(whole, gone=[], staying=[(before, after) for before, after in whole.staying if after])
 
 
 def _likeness(level: int, row: Row) -> Hashable:

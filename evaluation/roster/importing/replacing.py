@@ -12,7 +12,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy
 
 from evaluation.roster.errors import PreviewChanged
-from evaluation.roster.importing.differences import ChangedTotal, Differences, Row, compare
+from evaluation.roster.importing.differences import ChangedTotal, Differences, Row, compare, compare_part
 from evaluation.roster.importing.importer import Importer, Saved, check_not_built_on
 from evaluation.roster.models import TableImport
 from evaluation.roster.saving.removals import Removal, put_back
@@ -32,6 +32,7 @@ class Replacement:
     """What a file would do in place of the imports `replaced`, which are among those `offered`.
 
     `reading` has the findings that hold for replacing. With nothing `replaced`, or with errors, nothing is compared.
+    `in_part`: the file has only some of their rows, and those that it lacks stay.
     """
 
     reading: Reading
@@ -41,6 +42,7 @@ class Replacement:
     differences: Differences = field(default_factory=Differences)
     totals: list[ChangedTotal] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
+    in_part: bool = False
 
     @property
     def is_ready(self) -> bool:
@@ -62,6 +64,7 @@ class ReplacingImporter(Importer):
     """
 
     totals_are: ClassVar[Promise | str] = ""  # what `Row.counts_for` counts
+    sure_likeness: ClassVar[int] = 0  # how many of `Row.alike` tell a corrected row even in a part of the file
 
     def imports(self) -> QuerySet[TableImport]:
         """Those of the same file in earlier versions, whatever became of them."""
@@ -113,7 +116,7 @@ class ReplacingImporter(Importer):
         return [note for year in sorted(years) for ask in ISSUED for note in ask(self.by.congress_id, year)]
 
     def replacement(
-        self, reading: Reading, chosen: Collection[int] | None = None, file_name: str = ""
+        self, reading: Reading, chosen: Collection[int] | None = None, file_name: str = "", *, in_part: bool = False
     ) -> Replacement | None:
         """Compare a checked reading with the `chosen` imports, or else with those that it seems to correct.
 
@@ -126,16 +129,21 @@ class ReplacingImporter(Importer):
         offered = [done for done, _owner in history if done.pk in owners]
         if not offered:
             return None
-        chosen = _proposed(offered, stored, listed, file_name) if chosen is None else set(chosen) & owners - {0}
+        if chosen is None:
+            chosen = _proposed(offered, stored, listed, file_name, self.sure_likeness)
+        chosen = set(chosen) & owners - {0}
         if not chosen:
             return Replacement(reading, offered, [])
         findings = copy(reading.findings)
         findings.keep_only(finding for finding in findings.all if "adding" not in finding.facts)
         reading = replace(reading, records=list(reading.records), findings=findings, totals=list(reading.totals))
-        replacement = Replacement(reading, offered, [done for done in offered if done.pk in chosen], stored)
+        replacement = Replacement(
+            reading, offered, [done for done in offered if done.pk in chosen], stored, in_part=in_part
+        )
         if not reading.errors:
             replaced = [row for row in stored if row.imported in chosen]
-            replacement.differences = compare(replaced, [row for row in stored if row.imported not in chosen], listed)
+            rows = replaced, [row for row in stored if row.imported not in chosen], listed
+            replacement.differences = compare_part(*rows, self.sure_likeness) if in_part else compare(*rows)
             replacement.totals = replacement.differences.totals(replaced)
             self.check_replacement(replacement)
         return replacement
@@ -149,9 +157,9 @@ class ReplacingImporter(Importer):
         return [(done, owners[done.pk]) for done in imports]
 
 
-def _proposed(offered: list[TableImport], stored: list[Row], listed: list[Row], file_name: str) -> set[int]:
+def _proposed(offered: list[TableImport], stored: list[Row], listed: list[Row], file_name: str, sure: int) -> set[int]:
     """Those that share a row with the file, and those named like it or like them. Another month's file is neither."""
-    keys = {row.key for row in listed}
-    sharing = {row.imported for row in stored if row.key in keys} - {0}
+    keys = {key for row in listed for key in (row.key, *row.alike[:sure])}
+    sharing = {row.imported for row in stored if not keys.isdisjoint((row.key, *row.alike[:sure]))} - {0}
     names = {file_name, *(done.file_name for done in offered if done.pk in sharing)} - {""}
     return sharing | {done.pk for done in offered if done.file_name in names}

@@ -41,8 +41,14 @@ class ReplacementPage:
 
     @property
     def is_likely(self) -> bool:
-        """A file that has lost most of the earlier rows is more likely another file."""
-        return self.counts["gone"] <= self.unchanged + self.counts["changed"]
+        """A file that has lost more than two rows and a fifth of all is more likely a part, or another file."""
+        kept = self.unchanged + self.counts["changed"]
+        return self.counts["gone"] <= min(kept, max(2, kept // 4))
+
+    @property
+    def contradicts(self) -> bool:
+        """Whether plain adding would double or overwrite a stored row."""
+        return bool(self._changed or self._differences.overruled)
 
     def _rows(self) -> Iterator[ChangeRow]:
         """New rows come last: they are many, and seldom a surprise."""

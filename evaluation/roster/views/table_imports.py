@@ -82,6 +82,8 @@ def table_import(request: MemberRequest, number: int) -> HttpResponse:
     if request.method == "GET":
         return _preview(request, importer, table, reading)
     answers = answers_given(request.POST, reading) | _imports_chosen(request, importer)
+    if actions.IN_PART in request.POST:
+        answers[actions.IN_PART] = "yes" * bool(request.POST[actions.IN_PART])
     del reading  # a long one is not held twice
     actions.keep_answers(importer, table, answers, request.POST.getlist("undo"))
     return _confirm(request, importer, table) if is_confirmed else redirect("table_import", number)

@@ -261,3 +261,18 @@ def test_a_group_on_its_first_row_alone_tells_namesakes_apart():
 
     assert names("青山街道", "", "", "人民街道", "") == [wang.printed for wang in wangs]
     assert names("青山街道", "", "青山街道", "人民街道", "") == [None, None]
+
+
+def test_one_row_with_another_quantity_is_offered_as_a_correction(people, clerk):
+    address, head = reverse("import_ledger", query={"year": 2025}), (*HEAD[:3], "数量")
+    Preview(clerk, address, [head, *((*row[:3], 2) for row in FIRST)]).add()
+    Preview(clerk, address, [head, (*FIRST[1][:3], 1)], name="更正.csv").hurry()
+    assert sorted(Record.objects.filter(state="verified").values_list("quantity", flat=True)) == [1, 2, 2, 2]
+
+
+def test_one_groups_grid_leaves_the_other_group_and_what_was_corrected_by_hand(people, clerk):
+    head, names = ("姓名", "1月20日人代会", "5月12日视察"), (ME, "苏映荷", "温向阳", "阿依古丽·买买提")
+    grid(clerk, head, *((name, "出席", "缺席") for name in names)).add()
+    Attendance.objects.filter(mandate=people.deputy_mandate).update(presence="present")
+    grid(clerk, head, (ME, "出席", "缺席"), (names[1], "出席", "出席")).hurry()
+    assert sorted(Attendance.objects.values_list("presence", flat=True)) == ["absent"] * 2 + ["present"] * 6

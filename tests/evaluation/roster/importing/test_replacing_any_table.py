@@ -159,3 +159,27 @@ def test_replacing_gives_the_totals_of_the_new_file_alone_and_undoing_those_befo
         for done, expected in zip(imports[::-1], (alone[1], alone[0], before), strict=True):
             assert not done.has_undo or undo(clerk, done) == 302
             assert stored(people) == expected
+
+
+@pytest.mark.parametrize("name", replacing_kinds())
+def test_a_part_of_the_file_corrects_its_rows_and_leaves_the_others(people, name):
+    with time_machine.travel("2026-11-20 09:00+08:00"):
+        adopt(people, "shigu")
+        clerk, kind = sign_in(people.insider), kind_of(name, people)
+
+        def preview(*rows):
+            return Preview(clerk, kind.address, [kind.head, *rows], kind.field, **dict(kind.sent)).answer(*ANSWERS)
+
+        first, second = ([choices[place] for choices in kind.cells] for place in (0, 1))
+        corrected = [*first[:-1], next(cell for cell in kind.cells[-1] if cell != first[-1])]
+        with tried():
+            preview(corrected, second).add()
+            expected = stored(people)
+        preview(first, second).add()
+        before = stored(people)
+        part = preview(corrected).post(in_part="yes").answer(*ANSWERS).replace()
+        assert stored(people) == expected != before
+        with tried():
+            preview(first, second).replace()
+            assert stored(people) == before
+        assert (undo(clerk, part), stored(people)) == (302, before)

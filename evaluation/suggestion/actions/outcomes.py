@@ -72,10 +72,14 @@ def _reply(suggestion: Suggestion, outcome: Outcome, day: date, book: RuleBook, 
         sent_back = [Change("suggestion.suggestion", suggestion.pk, {"state": State.NOT_SATISFIED.value}, {})]
         steps, last = [_step(suggestion, HANDLE_AGAIN.name, recorder, day, {}, changes=sent_back)], None
     before = {"state": State.HANDLING.value, "turn": suggestion.turn, "clock_from": str(suggestion.clock_from)}
+    ending = PromiseOutcome.REPLACED
+    if is_further and suggestion.state not in {State.NOT_SATISFIED, State.HANDLING}:  # nobody asked for it
+        before["state"], last = suggestion.state, None
+        ending = PromiseOutcome.KEPT if outcome.category and outcome.category.is_done else ending
     changes = [Change("suggestion.suggestion", suggestion.pk, before, {})]
     if is_further and (replaced := suggestion.promises.filter(outcome=PromiseOutcome.OPEN).first()):
         changes.append(Change("cases.promise", replaced.pk, _STILL_OPEN, {}))
-        end_open_promise(suggestion.pk, PromiseOutcome.REPLACED, day)
+        end_open_promise(suggestion.pk, ending, day)
     next_turn(suggestion, recorder)
     reply = Reply.objects.create(
         suggestion=suggestion, turn=suggestion.turn, by=by, due_on=last, department=unit, **reply_values(outcome)

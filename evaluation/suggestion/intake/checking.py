@@ -261,15 +261,12 @@ class ListCheck:
         """An overview at the year's end adds a first or further reply, or a rating. Nothing is overwritten."""
         outcome, since = None, suggestion.clock_from
         if since and self.outcomes.says_any(record):
-            if suggestion.state in {State.HANDED_OVER, State.HANDLING} and not suggestion.turn:
+            is_awaited = suggestion.state in {State.HANDED_OVER, State.HANDLING} and not suggestion.turn
+            if is_awaited or self.differences.has_further_reply(record, suggestion):
                 outcome = self.outcomes.of(record, since, self.rules.on().classes)
             elif suggestion.state == State.ANSWERED and suggestion.turn == 1 and suggestion.pk not in self.rated:
                 rating = self.outcomes.rating_of(record, since)
                 outcome = Outcome(**rating) if rating else None
-            elif self.differences.is_further_reply(
-                suggestion, record.values["replied_on"], (record.values["process"], record.values["result"])
-            ):
-                outcome = self.outcomes.of(record, since, self.rules.on().classes)
         is_compared = self.outcomes.says_any(record) and not (outcome and outcome.replied_on)
         differing = list(self.differences.of(record, suggestion, rating_added=bool(outcome))) if is_compared else []
         if differing and suggestion.pk not in self._compared:

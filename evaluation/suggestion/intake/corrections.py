@@ -274,9 +274,7 @@ def _compare_outcome(correction: Correction, corrected: Suggestion, checking: Li
     record, differences, stored = correction.known.record, checking.differences, correction.stored
     values: dict[str, Any] = record.values
     is_awaited = corrected.state in {State.HANDED_OVER, State.HANDLING} and not corrected.turn
-    if is_awaited or differences.is_further_reply(
-        corrected, values["replied_on"], (values["process"], values["result"])
-    ):
+    if is_awaited or differences.has_further_reply(record, corrected):
         return checking.outcomes.of(record, corrected.clock_from or date.min, checking.rules.on().classes)
     differing, answers = differences.by_column(record, corrected), stored.steps_named(ANSWER.name)
     reply, rating, added = differences.replies.get(corrected.pk), differences.ratings.get(corrected.pk), None

@@ -42,10 +42,34 @@ class Differences:
             return False
         if Satisfaction.NOT not in ratings:
             return True
-        findings, question = self.reading.findings, f"value:further:{suggestion.code} {day}:"
+        reason = _("The reply to no. %(number)s is now dated %(day)s. Is it a further reply, or a corrected date?")
+        return self._ask(f"{suggestion.code} {day}", reason % {"number": suggestion.number, "day": date_format(day)})
+
+    def has_further_reply(self, record: Record, suggestion: Suggestion) -> bool:
+        """Return whether the row's reply follows one that left the deputies unsatisfied, or the matter unresolved.
+
+        In the second case, a rating that is dated before it belongs to the earlier reply, and is taken off the row.
+        """
+        values: dict[str, Any] = record.values
+        day, reply = values["replied_on"], self.replies.get(suggestion.pk)
+        if suggestion.state not in {State.ANSWERED, State.PROMISED, State.CLOSED}:
+            return self.is_further_reply(suggestion, day, (values["process"], values["result"]))
+        if not (day and reply and reply.answer_class and reply.turn == suggestion.turn) or reply.is_done:
+            return False
+        if day <= timezone.localdate(reply.made_at) or values["answer_class"] in {None, "", reply.answer_class}:
+            return False
+        reason = _("Some unresolved replies now have another category and a later date. Did the units reply again?")
+        if not self._ask("答复类别和日期", reason):
+            return False
+        if values["rated_on"] and values["rated_on"] < day:
+            values.update(process="", result="", reason="", rated_on=None)
+        if values["due_on"] and values["due_on"] == reply.promised_on:  # and so does its promise
+            values.update(promise="", due_on=None)
+        return True
+
+    def _ask(self, about: str, reason: str) -> bool:
+        findings, question = self.reading.findings, f"value:further:{about}:"
         if question not in findings.answers:
-            reason = _("The reply to no. %(number)s is now dated %(day)s. Is it a further reply, or a corrected date?")
-            reason %= {"number": suggestion.number, "day": date_format(day)}
             findings.warn("refused", 0, reason=reason, question=question, choices=f"{_FURTHER}\n{_REDATED}", doubt=1)
         return findings.answers.get(question) == _FURTHER
 

@@ -346,3 +346,19 @@ def test_no_row_takes_the_number_of_a_suggestion_that_stays(people, clerk):
     upload(clerk, LAMPS, BUS).add()
     actions.name_key(suggestion=Suggestion.objects.get(number=1), by=people.insider, supervision="chair", supervisor="")
     assert not upload(clerk, (1, *BUS[1:])).page.replacement.is_ready
+
+
+@pytest.mark.parametrize("way", ["add", "replace"])
+@pytest.mark.parametrize("first", [("满意", ""), ("满意", "2027-03-01"), ("", "")])
+def test_what_was_planned_and_is_solved_later_keeps_its_punctual_reply(people, clerk, way, first):
+    overview(clerk, "2026-04-01", "B", *first).add()
+    before = Suggestion.objects.get().state, rounds()
+    done = getattr(overview(clerk, *SATISFIED).answer("再次答复"), way)()
+    assert (rounds()[0], Suggestion.objects.get().state) == (["B", "A"], "solved")
+    assert not Reply.objects.exclude(IN_TIME).exists()
+    assert list(Promise.objects.values_list("outcome", flat=True)) == ["kept"] * bool(first[1])
+    if way == "replace":
+        undo(clerk, done)
+    for _step in ("rating", "reply") if way == "add" else ():
+        actions.take_back_step(suggestion=Suggestion.objects.get(), by=people.insider, reason="看错了行")
+    assert (Suggestion.objects.get().state, rounds()) == before

@@ -66,6 +66,7 @@ class DeputyAppraisalsTable(Table):
     has_title_row = True
     search = by_name("mandate__deputy__")
     looks = "cards brief named"
+    notes_no_result = True  # False where that is said once for all
     name = Column(
         _("Deputy"), accessor="mandate__deputy__distinct_name", order_by="mandate__deputy__pinyin",
         linkify=("deputy_appraisal", [A("appraisal__code"), A("mandate_id")]),
@@ -133,7 +134,12 @@ class DeputyAppraisalsTable(Table):
     def _without_result(self, record: DeputyAppraisal) -> str:
         """A total that rests on the other sources alone says so."""
         source = next((source for source in self.scheme.sources if source.key == RESULT), None)
-        if source is None or record.total is None or RESULT in record.scores or record.unreported:
+        if (
+            not (source and self.notes_no_result)
+            or record.total is None
+            or RESULT in record.scores
+            or record.unreported
+        ):
             return ""
         share = percent_text(source.weight, sum(each.weight for each in self.scheme.sources))
         words = gettext("No %(source)s (%(share)s): the total is from the other scores alone")

@@ -1,22 +1,32 @@
-"""The office's to-do for each objection to an appraisal."""
+"""The office's to-dos of an appraisal: each objection, and finalising it after the deputies' check."""
 
 from collections.abc import Sequence
 
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.appraisal.models import AppraisalObjection
-from evaluation.appraisal.transitions import REPLY
+from evaluation.appraisal.models import Appraisal, AppraisalObjection
+from evaluation.appraisal.transitions import FINALISE, REPLY
 from evaluation.core import todos
 from evaluation.core.models import Todo
 from evaluation.core.todos import Kind, Subject, Who
 from evaluation.roster.states import Role
 
 ANSWER = Kind(REPLY.name, _("Reply to an objection to the appraisal"), "appraisal_objection", (REPLY.name,))
+_FINALISE = Kind(FINALISE.name, _("Finalise appraisal"), "appraisal", (FINALISE.name,))
 
 
 def objection_todos(objections: Sequence[AppraisalObjection]) -> list[Todo]:
     waiting = (objection for objection in objections if not objection.reply)
     return [ANSWER.ask(Who(Role.ORGANISER), each, congress_id=each.appraisal.congress_id) for each in waiting]
+
+
+def _appraisal_todos(appraisals: Sequence[Appraisal]) -> list[Todo]:
+    checked = (each for each in appraisals if each.check_until and not each.finalised_at)
+    return [_FINALISE.ask(Who(Role.ORGANISER), each, congress_id=each.congress_id) for each in checked]
+
+
+def _year(code: str, year: int) -> tuple[str, str]:
+    return code, _("%(year)s appraisal") % {"year": year}
 
 
 def _label(pk: int, name: str) -> tuple[str, str]:
@@ -30,3 +40,4 @@ todos.derive(
         shown=("id", "mandate__deputy__name"), label=_label,
     ),
 )  # fmt: skip
+todos.derive(Appraisal, Subject(Appraisal.objects.all, _appraisal_todos, shown=("code", "year"), label=_year))

@@ -33,6 +33,7 @@ def delete_appraisal(*, appraisal: Appraisal, by: Membership, reason: str = "") 
     appraisal.reopenings.all().delete()
     Appraisal.objects.filter(pk=appraisal.pk).delete()
     todos.refresh(AppraisalObjection, [objection.pk for objection in objections])
+    todos.refresh(Appraisal, [appraisal.pk])
     return Logged(None, {"year": appraisal.year, "reason": words, "objections": len(objections)})
 
 

@@ -32,6 +32,9 @@ def appraisal_sheet(appraisal: Appraisal) -> AppraisalSheet:
     with in_chinese():
         table = DeputyAppraisalsTable(deputy_appraisals(appraisal), appraisal)
         scores = [column for column in table.columns if column.name.startswith(("source_", "total", "rank"))]
+        if not appraisal.deputy_appraisals.filter(scores__has_key=RESULT).exists():  # the note under it says so
+            table.notes_no_result = False
+            scores = [column for column in scores if column.name != f"source_{RESULT}"]
         rows = tuple(
             AppraisedRow(
                 name=row.record.mandate.deputy.distinct_name,

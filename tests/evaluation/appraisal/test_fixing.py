@@ -360,3 +360,19 @@ def test_a_missing_score_of_one_who_has_left_leads_to_the_exemption(office):
     assert ['id="exemption" open' in clerk.get(page).text for page in (left, serving)] == [True, False]
     set_exemption(row=row_of(office, appraisal, office.other_mandate), is_exempt=True, reason="调离", by=office.insider)
     assert "已经终止" not in clerk.get(confirm).text
+
+
+@pytest.mark.slow
+def test_the_office_is_reminded_to_finalise_what_the_deputies_have_checked(office):
+    appraisal = ask_to_check(appraisal=begin(office), check_until=timezone.localdate(), by=office.insider)
+    assert "确定考核结果" in sign_in(office.insider).get("/", follow=True).text
+    end_check(appraisal=appraisal, reason="全体签字", by=office.insider)
+    finalise(office, Appraisal.objects.get())
+    assert not Todo.objects.filter(kind="appraisal.finalise").exists()
+
+
+@pytest.mark.slow
+def test_a_year_without_ratings_has_no_column_and_no_remark_for_them(office):
+    sheet = appraisal_sheet(change(office, begin(office, "halves"), without_turn="others"))
+    assert "述职" not in str((sheet.headings, sheet.rows))
+    assert "述职" in sheet.exceptions

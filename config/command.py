@@ -52,4 +52,6 @@ def main() -> None:
     if sys.argv[1:] in (["--version"], ["version"]):
         sys.stdout.write(f"{NAME} {VERSION}\n")
     else:
-        run([NAME if Path(sys.argv[0]).stem == "__main__" else sys.argv[0], *sys.argv[1:]])
+        if Path(sys.argv[0]).stem == "__main__":  # commands print it as what to type
+            sys.argv[0] = NAME
+        run(list(sys.argv))

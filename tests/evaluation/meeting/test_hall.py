@@ -16,6 +16,7 @@ from django.core.management import call_command
 from django.test import Client
 from django.urls import reverse
 
+from config.command import main
 from evaluation.core.installation import addresses
 from evaluation.core.installation.addresses import own_addresses
 from tests.evaluation.meeting.hall import Hall
@@ -123,3 +124,15 @@ def test_after_a_change_of_port_the_home_page_says_what_to_print_again(hall, peo
     assert "8001端口" not in home(clerk, days_ago=15)
     clerk.post(page, {"address": "http://192.168.1.5:8001"})
     assert f'href="{page}"' not in home(clerk)
+
+
+@pytest.mark.parametrize("has_own_port", [False, True])
+def test_an_installed_program_names_itself_and_keeps_its_port(settings, tmp_path, monkeypatch, capsys, has_own_port):
+    settings.DATA_DIR = settings.BASE_DIR = tmp_path
+    monkeypatch.setattr("sys.argv", ["/opt/app/config/__main__.py", "hall_certificate", "192.168.1.5", "--skip-checks"])
+    if has_own_port:
+        (tmp_path / "port").write_text("8421")
+    monkeypatch.setattr("config.command.run", lambda arguments: call_command(*arguments[1:]))
+    main()
+    words = capsys.readouterr().out.splitlines()[-1].split()
+    assert (words[:2], "--free-port" in words) == (["duty-evaluation", "serve"], has_own_port)

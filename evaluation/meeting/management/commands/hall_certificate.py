@@ -17,6 +17,7 @@ from django.utils.translation import gettext as _
 
 from documents.portable import write_whole
 from evaluation.core.installation.addresses import own_addresses
+from evaluation.core.installation.ports import PORT
 
 DAYS = 90
 
@@ -40,7 +41,8 @@ class Command(BaseCommand):
         if (settings.BASE_DIR / "Makefile").exists():
             self.stdout.write(f"make run HOST=0.0.0.0 CERTIFICATE={certificate} CERTIFICATE_KEY={secret}")
         else:
-            self.stdout.write(f'{sys.argv[0]} serve --host 0.0.0.0 --certificate "{certificate}" --key "{secret}"')
+            start = f"{sys.argv[0]} serve" + " --free-port" * (settings.DATA_DIR / PORT).exists()
+            self.stdout.write(f'{start} --host 0.0.0.0 --certificate "{certificate}" --key "{secret}"')
 
 
 def _key_bytes(key: ec.EllipticCurvePrivateKey) -> bytes:

@@ -181,6 +181,9 @@ class GridImporter(ReplacingImporter):
         findings.all = [
             finding for finding in findings.all if finding.row not in places or not finding.facts.get("recorded")
         ]
+        if replacement.in_part:  # an activity's name and day are everybody's
+            differences.staying += [pair for pair in differences.changed if pair[0].is_heading]
+            differences.changed = [pair for pair in differences.changed if not pair[0].is_heading]
         redated = {before.source.activity.pk for before, _after in differences.changed if not before.source.mandate}
         occasions = [_occasion(column, redated) for column in self.columns]
         vanished = {row.source.activity.pk for row in differences.gone if not row.source.mandate}

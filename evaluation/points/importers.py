@@ -33,6 +33,7 @@ from evaluation.points.appraised import too_late_for_appraisal
 from evaluation.points.counting import ALL_SO_FAR, CENT, WORTHLESS
 from evaluation.points.errors import NoTable
 from evaluation.points.importing.corrections import LedgerComparison, changed_points, replaced_by, stored_rows
+from evaluation.points.importing.doubts import pair_redated, without_deleted
 from evaluation.points.importing.kept_files import BALANCES, balances_layout, kept_ledger_layout
 from evaluation.points.importing.near_days import put_on_activity_days
 from evaluation.points.importing.own_totals import OwnTotals, ScoredRow, Stored
@@ -72,8 +73,9 @@ class LedgerImporter(ReplacingImporter):
     kind = "kept-ledger"
     button = gettext_lazy("Import ledger")
     caution = format_lazy(
-        "{} {}",
+        "{} {} {}",
         gettext_lazy("What the system already has for the same deputy, item and day counts only once."),
+        gettext_lazy("To move a row to another day or person, upload the whole ledger."),
         READERS_OF_RECORDS,
     )
     instead_of_undoing = gettext_lazy("Import the corrected spreadsheet, and select “Replace earlier import”.")
@@ -148,6 +150,8 @@ class LedgerImporter(ReplacingImporter):
 
     def check_replacement(self, replacement: Replacement) -> None:
         self._check_figures(replacement.reading)
+        if replacement.in_part:
+            pair_redated(replacement, self._corrected)
         differences = replacement.differences
         outgoing, incoming = [row.source for row in differences.outgoing], self._incoming(replacement)
         replacement.totals = changed_points(self.by.congress, outgoing, incoming)
@@ -200,6 +204,7 @@ class LedgerImporter(ReplacingImporter):
         if repeated := len(rows) - len(self._unknown(rows)):
             reason = _("Rows that were imported before and are left out: %(count)s.") % {"count": repeated}
             reading.findings.warn("refused", 0, reason=reason, adding=1)
+        rows = without_deleted(self.by.congress_id, rows, reading.findings)
         if refused := sum(bool(each.row.refused) for each in rows if each.is_new):
             reason = _("Rows that are kept as refused claims and count nowhere: %(count)s.") % {"count": refused}
             reading.findings.warn("refused", 0, reason=reason)

@@ -8,6 +8,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from evaluation.duty.actions import record_sentence, strike_record
+from evaluation.duty.actions.taking_back import delete_record
 from evaluation.duty.attendance.grid import grid_layout
 from evaluation.duty.attendance.near_days import SAME
 from evaluation.duty.models import Activity, Attendance, DutyYear, Record
@@ -276,3 +277,26 @@ def test_one_groups_grid_leaves_the_other_group_and_what_was_corrected_by_hand(p
     Attendance.objects.filter(mandate=people.deputy_mandate).update(presence="present")
     grid(clerk, head, (ME, "出席", "缺席"), (names[1], "出席", "出席")).hurry()
     assert sorted(Attendance.objects.values_list("presence", flat=True)) == ["absent"] * 2 + ["present"] * 6
+
+
+@pytest.mark.parametrize("way", ["add", "replace"])
+@pytest.mark.parametrize(("answer", "total"), [("不再导入", 15), ("重新导入", 18)])
+def test_a_row_that_somebody_deleted_returns_only_if_the_office_says_so(people, clerk, way, answer, total):
+    ledger(clerk, FIRST[:3]).add()
+    delete_record(record=Record.objects.get(day=date(2025, 5, 8)), by=people.insider)
+    getattr(ledger(clerk, FIRST).answer(answer), way)()
+    assert points(people) == total
+
+
+@pytest.mark.parametrize(("answer", "days"), [("更正5月8日的记录", [1, 9]), ("另一条记录", [1, 8, 9])])
+def test_a_few_rows_are_asked_whether_they_correct_a_day(clerk, answer, days):
+    ledger(clerk, FIRST).add()
+    done = ledger(clerk, CORRECTED[1:], "更正.csv").post(in_part="yes").answer(answer).replace()
+    assert sorted(record.day.day for record in Record.objects.filter(state="verified", day__month=5)) == days
+    assert done.file_name == "台账.csv + 更正.csv"
+
+
+def test_a_part_of_a_grid_renames_no_activity(clerk):
+    grid(clerk, ("姓名", "5月12日视察河道"), (ME, "缺席"), ("苏映荷", "出席")).add()
+    grid(clerk, ("姓名", "5月12日视察"), (ME, "出席")).answer("视察河道").post(in_part="yes").replace()
+    assert Activity.objects.values_list("title", "came").get() == ("视察河道", 2)

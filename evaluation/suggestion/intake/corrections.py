@@ -33,7 +33,7 @@ from evaluation.suggestion.intake.outcomes import Outcome
 from evaluation.suggestion.intake.texts import parts_of
 from evaluation.suggestion.models import Handling, IntakeFile, Rating, Reply, Signer, Suggestion
 from evaluation.suggestion.rules import AnswerClass
-from evaluation.suggestion.states import ACCEPTED, State
+from evaluation.suggestion.states import ACCEPTED, Satisfaction, State
 from evaluation.suggestion.transitions import ACCEPT, ANSWER, CONFINE, HAND_OVER, NAME_KEY, RATE, RECEIVE, TAKE_BACK
 from evaluation.suggestion.wording import STEPS
 from evaluation.table_reader.cells import squeezed
@@ -381,7 +381,14 @@ def account_of(checking: ListCheck, corrections: Sequence[Correction], lacking: 
 
 def _added(suggestion: Suggestion, outcome: Outcome) -> str:
     is_sent_back = outcome.replied_on and suggestion.state == State.NOT_SATISFIED
-    return join_words([*[str(STEPS["suggestion.handle_again"])] * bool(is_sent_back), _("Reply or rating")])
+    what = join_words([*[str(STEPS["suggestion.handle_again"])] * bool(is_sent_back), _("Reply or rating")])
+    day, category, rating = outcome.replied_on, outcome.category, outcome.result or outcome.process
+    said = (
+        day and date_format(day),
+        category and (category.letter or category.words),
+        rating and Satisfaction(rating).label,
+    )
+    return labelled(what, join_words(str(words) for words in said if words))
 
 
 def _left_out(correction: Correction) -> tuple[Row, Row] | None:

@@ -42,8 +42,7 @@ class Differences:
             return False
         if Satisfaction.NOT not in ratings:
             return True
-        reason = _("The reply to no. %(number)s is now dated %(day)s. Is it a further reply, or a corrected date?")
-        return self._ask(f"{suggestion.code} {day}", reason % {"number": suggestion.number, "day": date_format(day)})
+        return self._ask(suggestion, day)
 
     def has_further_reply(self, record: Record, suggestion: Suggestion) -> bool:
         """Return whether the row's reply follows one that left the deputies unsatisfied, or the matter unresolved.
@@ -56,20 +55,20 @@ class Differences:
             return self.is_further_reply(suggestion, day, (values["process"], values["result"]))
         if not (day and reply and reply.answer_class and reply.turn == suggestion.turn) or reply.is_done:
             return False
-        if day <= timezone.localdate(reply.made_at) or values["answer_class"] in {None, "", reply.answer_class}:
-            return False
-        reason = _("Some unresolved replies now have another category and a later date. Did the units reply again?")
-        if not self._ask("答复类别和日期", reason):
+        if day <= timezone.localdate(reply.made_at) or not self._ask(suggestion, day):
             return False
         if values["rated_on"] and values["rated_on"] < day:
             values.update(process="", result="", reason="", rated_on=None)
-        if values["due_on"] and values["due_on"] == reply.promised_on:  # and so does its promise
+        due_on = values["due_on"]  # so does its promise, unless that still runs in the same category
+        if due_on and due_on == reply.promised_on and (due_on < day or values["answer_class"] != reply.answer_class):
             values.update(promise="", due_on=None)
         return True
 
-    def _ask(self, about: str, reason: str) -> bool:
-        findings, question = self.reading.findings, f"value:further:{about}:"
+    def _ask(self, suggestion: Suggestion, day: date) -> bool:
+        findings, question = self.reading.findings, f"value:further:{suggestion.code} {day}:"
         if question not in findings.answers:
+            reason = _("The reply to no. %(number)s is now dated %(day)s. Is it a further reply, or a corrected date?")
+            reason %= {"number": suggestion.number, "day": date_format(day)}
             findings.warn("refused", 0, reason=reason, question=question, choices=f"{_FURTHER}\n{_REDATED}", doubt=1)
         return findings.answers.get(question) == _FURTHER
 

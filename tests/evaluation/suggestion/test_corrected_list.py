@@ -362,3 +362,12 @@ def test_what_was_planned_and_is_solved_later_keeps_its_punctual_reply(people, c
     for _step in ("rating", "reply") if way == "add" else ():
         actions.take_back_step(suggestion=Suggestion.objects.get(), by=people.insider, reason="看错了行")
     assert (Suggestion.objects.get().state, rounds()) == before
+
+
+def test_a_later_reply_of_the_same_category_is_asked_about_by_its_number(clerk):
+    overview(clerk, "2026-04-01", "B", "满意").add()
+    preview = overview(clerk, "2026-11-01", "B", "满意")
+    assert ["1号" in question.label for question in preview.page.value_questions] == [True]
+    assert "11月1日" in str(preview.answer("再次答复").page.changes.rows[0].after)
+    preview.replace()
+    assert rounds()[0] == ["B", "B"]

@@ -104,3 +104,16 @@ def test_content_items_need_no_numbers_under_their_title():
         "学法的情况",
         "出席、走访的情况",
     ]
+
+
+@pytest.mark.parametrize(
+    ("sentence", "who"),
+    [
+        ("选民现场评议，以无记名投票方式按满意、不满意测评。", "voters"),
+        ("由选民代表进行评议，并填写测评表。", "voters"),
+        ("邀请选民参加评议，常委会组成人员投票测评。", "committee"),
+    ],
+)
+def test_voters_who_comment_are_those_who_vote_unless_others_are_named(sentence, who):
+    scheme = scheme_in(f"县人大代表述职评议方案\n一、方法\n{sentence}", "county")
+    assert scheme.parameters["evaluators"]["value"] == who

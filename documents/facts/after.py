@@ -285,10 +285,12 @@ class LedgerRow(ItemRow):
     signer: Annotated[str, P("核实人", "who signed the item off; may be empty")] = ""
     is_late: bool = False
     done_late_on: date | None = None
+    missed_on: date | None = None
 
     @property
     def outcome(self) -> Annotated[str, P("办理情况", "action taken, then the status")]:
         state = self.state + "，已逾期" * self.is_late
+        state += f"；原定{day_words(self.missed_on)}完成，到期后延期" if self.missed_on else ""
         state += f"；{day_words(self.done_late_on)}报告完成，晚于时限" if self.done_late_on else ""
         return f"{self.progress}（{state}）" if self.progress and state else self.progress or state
 

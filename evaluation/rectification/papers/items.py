@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from copy import copy
 from dataclasses import replace
 from datetime import date, datetime, timedelta
+from itertools import pairwise
 from typing import Any
 
 from django.db.models import Exists, Max, OuterRef, Q, QuerySet
@@ -146,6 +147,15 @@ def _done_late_on(item: Item) -> date | None:
     return days[-1] if is_done and days and item.due_on and days[-1] > item.due_on else None
 
 
+def _missed_on(item: Item) -> date | None:
+    """Return the first deadline that had passed when it was moved to a later day."""
+    for earlier, later in pairwise(_plannings(item)):
+        due, planned_on, moved_on = earlier.due_on, timezone.localdate(earlier.at), timezone.localdate(later.at)
+        if due and item.due_on and planned_on <= due < min(moved_on, item.due_on):
+            return due
+    return None
+
+
 def _last_day(listed: Iterable[Item], moves: set[str] = _MOVES) -> date | None:
     """Return the day of the last fact in their rows; None until something was written, and while a dispute waits."""
     days: list[date] = []
@@ -179,6 +189,7 @@ def rectify_ledger(plan: Plan) -> RectifyLedger:
                 signer=_signer(item),
                 is_late=item.is_late,
                 done_late_on=_done_late_on(item),
+                missed_on=_missed_on(item),
                 **_row(item),
             )
             for item in rows

@@ -4,12 +4,14 @@ from dataclasses import replace
 from datetime import timedelta
 
 import pytest
+import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
 from documents.papers import render
 from evaluation.archive.catalogue import entries
 from evaluation.archive.papers.year import presidium_report
+from evaluation.core.recording import recording
 from evaluation.meeting.models import AgendaItem, Meeting
 from evaluation.meeting.papers.minutes import meeting_record, meeting_summary
 from evaluation.opinion.models import Opinion
@@ -201,3 +203,14 @@ def test_the_ledger_tells_of_work_that_was_reported_as_done_after_its_deadline(i
     handed_in(item, people.insider)
     Item.objects.update(due_on=timezone.localdate() - timedelta(days=days_late))
     assert ("报告完成，晚于时限" in text_of(rectify_ledger(item.assessment.plan))) == bool(days_late)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("days_after", [0, 1])
+def test_the_ledger_names_a_deadline_that_was_moved_after_it_had_passed(item, people, days_after):
+    for days in (0, days_after):
+        with time_machine.travel(timezone.now() + timedelta(days=days)):
+            due = timezone.localdate() + timedelta(days=90 * bool(item.measure))
+            typed = {"measure": "走访", "responsible": "本人", "due_on": due, "lock_version": item.lock_version}
+            item = actions.plan_item(item=item, by=recording(people.insider, on=timezone.localdate()), **typed)
+    assert ("到期后延期" in text_of(rectify_ledger(item.assessment.plan))) == bool(days_after)

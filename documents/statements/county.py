@@ -151,7 +151,7 @@ def _not_in(report: "CountyReport") -> str:
         offices = tuple(office for office, of in levels if of == deputies)
         lacks.append(f"{_listed(offices, report.units)}未报送{deputies}的情况")
     apart = "除按名册统计的人数外，" * bool(missing and report.figures.by_roster)
-    return f"{'，'.join(lacks)}，{apart}未计入本报告。" if lacks else ""
+    return f"{'，'.join(lacks)}，{apart}{'未报送的部分' * bool(levels)}未计入本报告。" if lacks else ""
 
 
 def _on_one_scale(scale: ScaleSum, unit: str) -> str:

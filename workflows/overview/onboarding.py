@@ -46,7 +46,8 @@ def onboarding_steps(who: Membership, draft: Plan | None) -> list[OnboardingStep
     still_open = number_of(followed, "assessment__plan__congress", "congress")
     imported = number_of(open_earlier_problems(who), "mandate__deputy__congress", "congress")
     last = over.annotate(has_deputies=Exists(deputies), still_open=still_open + imported).order_by("year", "pk").last()
-    if last and last.state == PlanState.SENT_DOWN and not draft and last.year >= timezone.localdate().year:
+    is_in_towns = last and last.state == PlanState.SENT_DOWN and last.year >= timezone.localdate().year
+    if last and is_in_towns and not draft and not last.bundles.exists():
         return [_from_towns(last)]
     next_year = _from_last_year(last)
     if last and next_year and vars(last)["has_deputies"]:  # whoever has finished a year is no beginner

@@ -118,7 +118,8 @@ def _file_sum(plan: Plan, by: Membership) -> None:
     if facts.figures.received:
         name, data = stated_year.summary_file(plan.congress, plan.year)
         filed.append(file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, by=by).pk)
-    plan.papers.filter(kind=entry.kind).exclude(pk__in=filed).update(is_obsolete=True)
+    made_here = plan.papers.filter(kind=entry.kind, written_on=None)  # what went upward has its day
+    made_here.exclude(pk__in=filed).update(is_obsolete=True)
 
 
 @action(REPORT)

@@ -50,7 +50,7 @@ def drafts() -> QuerySet[Paper]:
     """Word files that were made for the archive alone, and are in no bundle yet."""
     reported = UpwardReport.objects.exclude(paper=None).values("paper")
     made = Paper.objects.filter(UNSEALED, uploaded=False, letter=None, copies=None, file_name__endswith=".docx")
-    return made.exclude(kind="dispatch_sheet").exclude(pk__in=reported)
+    return made.exclude(kind__in=("dispatch_sheet", "county_report")).exclude(pk__in=reported)
 
 
 def drop_papers(papers: Iterable[Paper]) -> None:

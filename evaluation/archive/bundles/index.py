@@ -58,6 +58,7 @@ def _versions(plan: Plan) -> dict[int, str]:
     """
     seen, versions = Counter[Place](), {}
     made = plan.papers.filter(uploaded=False, final=None, file_name__endswith=".docx")
+    made = made.exclude(kind="county_report", written_on__isnull=False)  # it went upward, and is another paper
     made = made.only("plan", "kind", "assessment", "meeting_code", "file_name", "final")
     named = {paper.pk: found[1] for paper in made if (found := re.search(r"（第(\d+)版）\.docx$", paper.file_name))}
     side_by_side = {place_of(paper) for paper in made if paper.pk in named}
@@ -148,8 +149,9 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
             letter = letter or (letters.get(final.key) if final == finals.get(final.key) else None)
             title, remark = final.title, _final_remark(final, paper, finals.get(final.key))
             pages = files_of[final.pk] if paper.file_name.endswith(PHOTOS) else None
-        elif paper.kind == "county_report" and (paper.uploaded or paper.file_name.endswith(".xlsx")):
-            title, remark, pages = stem_of(paper), "定稿" if paper.uploaded else MADE_AFTERWARDS, None
+        elif paper.kind == "county_report" and (day or paper.uploaded or paper.file_name.endswith(".xlsx")):
+            title, pages = stem_of(paper), None
+            remark = "定稿" if paper.uploaded else "下载时留存" if day else MADE_AFTERWARDS
         elif paper.uploaded:
             title, remark, pages = plan.title, "上传原件", None
             day = approval.decided_on if (approval := approval_of(plan)) else day

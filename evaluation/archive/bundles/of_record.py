@@ -80,7 +80,7 @@ def _of_record(filed: list[Paper], sent: set[int]) -> Iterator[Paper]:
     }
     originals = {paper.kind for paper in filed if paper.uploaded and not paper.final}  # the office's own scheme
     for paper in filed:
-        is_draft = not (paper.uploaded or paper.file_name.endswith(".xlsx"))
+        is_draft = not (paper.uploaded or paper.kind == "county_report")  # sealing sets its own drafts aside
         if paper.kind in originals and is_draft and stem_of(paper) not in issued_names:
             continue
         if paper.final:

@@ -26,6 +26,8 @@ from evaluation.figures.returns.checks import conflicts_in, lists_somebody_twice
 from evaluation.figures.returns.contents import Contents, Scale, without_result
 from evaluation.figures.returns.queries import scale_of_year, visible_to
 from evaluation.figures.returns.workbook import workbook_parts
+from evaluation.plan.parties import body_above
+from evaluation.plan.queries import rules_of
 from evaluation.plan.states import SubjectKind
 from evaluation.roster.office import deputies_level
 from evaluation.roster.requests import MemberRequest
@@ -158,6 +160,20 @@ class ReturnPage:
         """Whether a total gives all its deputies the same grade, which `disclosure` lets leave if it is the best."""
         totals = self.leaving.contents.unnamed
         return any(count == total.deputies for total in totals for _grade, count in total.grades)
+
+    @property
+    def lacks_addressee(self) -> bool:
+        return bool(self.account.lower) and not body_above(self.account.congress)
+
+    @cached_property
+    def lacks_level(self) -> bool:
+        """Whether a town's plan covers the county's deputies, of whom its return says nothing."""
+        own, congress = self.account.own, self.account.congress
+        if not (own and congress.level == Level.TOWN):
+            return False
+        above = set(levels_above(congress))
+        is_covered = any(above & set(rules_of(plan).reporting_level) for plan in own.plans if plan.is_year)
+        return is_covered and above.isdisjoint(row.level for row in own.figures.levels)
 
     @property
     def has_unknown(self) -> bool:

@@ -16,11 +16,15 @@ from documents.downloads import download
 from documents.forms.answering import posted
 from documents.forms.seen import decides_on
 from documents.forms.stale_pages import remember
+from documents.papers import file_name
 from documents.speaking import in_chinese
 from documents.tables import MEDIA_TYPE
+from evaluation.archive.actions import file_paper
 from evaluation.archive.errors import OwnCase
+from evaluation.archive.queries import is_sealed
+from evaluation.archive.transitions import FILE_PAPER
+from evaluation.core import papers
 from evaluation.core.errors import ChangedMeanwhile
-from evaluation.core.papers import send_office_paper
 from evaluation.core.tables import wants_excel
 from evaluation.core.views import answer, only_for, only_who_may
 from evaluation.figures.county.account import Account, due_by_plan, note_sent, returns_due
@@ -44,6 +48,15 @@ from evaluation.roster.lower_offices import level_below
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Level
+
+_UPWARD = "上报-"
+
+
+def _keep_sent(by: Membership, account: Account, name: str, data: bytes) -> None:
+    """File a download for the higher congress with the plan that went down, until that is sealed."""
+    if (plan := account.sent_down) and FILE_PAPER.role_may(by) and not is_sealed(plan):
+        today = timezone.localdate()
+        file_paper(plan=plan, kind="county_report", file_name=_UPWARD + name, data=data, written_on=today, by=by)
 
 
 def _year_above_towns(request: MemberRequest) -> tuple[int, list[int]]:
@@ -143,8 +156,10 @@ def county_report(request: MemberRequest) -> HttpResponse:
     note_sent(account, account.leaving())
     report = report_of(account)
     if request.GET.get("to") == "higher":
-        return send_office_paper(request, congress, for_higher_congress(report, congress), f"{reference}-up", "上报-")
-    return send_office_paper(request, congress, report, reference)
+        data = papers.render_for(congress, for_higher_congress(report, congress))
+        _keep_sent(request.membership, account, file_name(report), data)
+        return papers.send_word(data, _UPWARD + file_name(report))
+    return papers.send_office_paper(request, congress, report, reference)
 
 
 def _return_page(request: MemberRequest) -> ReturnPage:
@@ -166,7 +181,9 @@ def own_return(request: MemberRequest) -> HttpResponse:
         with in_chinese():
             notes = [*page.gaps, *page.notes]
         data = filled_workbook(leaving.contents, page.scale, filled_on=timezone.localdate(), notes=notes)
-        return download(data, f"{workbook_name(account.year, congress.name)}.xlsx", MEDIA_TYPE)
+        name = f"{workbook_name(account.year, congress.name)}.xlsx"
+        _keep_sent(request.membership, account, name, data)
+        return download(data, name, MEDIA_TYPE)
 
     @transaction.atomic
     def release(by: Membership, seen: str, reasons: dict[str, str]) -> None:

@@ -11,6 +11,7 @@ from django.utils import timezone
 
 from evaluation.core.models import Todo
 from evaluation.figures.county.offices import list_offices
+from evaluation.figures.county.stated import state_figures
 from evaluation.figures.returns.actions import confirm_deputies, set_returns_due, store_return, withdraw_return
 from evaluation.figures.returns.contents import Contents, NamedResult
 from evaluation.figures.returns.queries import scale_of_year
@@ -30,7 +31,7 @@ from evaluation.plan.selection.proposal import eligible
 from tests.evaluation.figures.county import story
 from tests.evaluation.single.typed import words_in
 from tests.factories import make_assessment, make_plan, make_result
-from tests.people import make_deputy
+from tests.people import make_deputy, sign_in
 from tests.tabs import Tab
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -193,3 +194,14 @@ def test_a_draft_that_leaves_the_choice_to_the_towns_says_what_they_do(county):
     county.plan.save()
     assert "各乡镇人大参照本方案" in words_in(county.browser.get(reverse("paper", args=[county.plan.code, "plan"])))
     assert "各乡镇人大参照本方案" not in words_in(county.approves())
+
+
+def test_a_town_is_asked_for_a_level_that_its_plan_covers_and_its_roster_lacks(people):
+    year = timezone.localdate().year
+    people.term.mandates.update(level="town")
+    plan = make_plan(people.town, year=year, reporting_level=["district", "town"])
+    make_result(make_assessment(plan, people.deputy_mandate), ("优秀", 28))
+    clerk, address = sign_in(people.insider), reverse("own_return", query={"year": year})
+    assert "没有的填0" in clerk.get(address).text
+    state_figures(congress=people.town, year=year, figures={"district_deputies": 0}, by=people.insider)
+    assert "没有的填0" not in clerk.get(address).text

@@ -116,3 +116,24 @@ def test_the_report_for_the_city_is_addressed_to_it(county, people):
         words_in(county.browser.get(reverse("county_report"), {"year": county.year, "to": to})) for to in ("", "higher")
     )
     assert ["临江市人大常委会：" in text for text in (own, upward)] == [False, True]
+
+
+def test_the_bundle_holds_what_was_last_downloaded_for_the_city(county, people):
+    def downloads():
+        asked = {"year": county.year, "to": "higher", "format": "xlsx", "warned": "yes"}
+        return {county.browser.get(reverse(page), asked).content for page in ("county_report", "own_return")}
+
+    earlier = downloads()
+    county.gets(people.neighbour, LevelFigures("district", 3, 1))
+    sent = downloads()
+    with zipfile.ZipFile(seal(county).file.path) as sealed:
+        assert set(map(sealed.read, sealed.namelist())) & (earlier | sent) == sent
+    assert [row.remark for row in index_rows(county.plan) if row.title.startswith("上报")] == ["下载时留存"] * 2
+
+
+def test_the_home_page_leads_to_sealing_and_then_to_the_next_year(county):
+    Plan.objects.exclude(pk=county.plan.pk).update(state=PlanState.CANCELLED)
+    archive, copying = (reverse(name, args=[county.plan.code]) for name in ("archive", "copy_plan"))
+    assert archive in county.browser.get(reverse("subordinates"), {"year": county.year}).text
+    seal(county)
+    assert copying in county.browser.get("/").text

@@ -75,7 +75,7 @@ class LedgerImporter(ReplacingImporter):
     caution = format_lazy(
         "{} {} {}",
         gettext_lazy("What the system already has for the same deputy, item and day counts only once."),
-        gettext_lazy("To move a row to another day or person, upload the whole ledger."),
+        gettext_lazy("To move a row to another person, upload the whole ledger."),
         READERS_OF_RECORDS,
     )
     instead_of_undoing = gettext_lazy("Import the corrected spreadsheet, and select “Replace earlier import”.")

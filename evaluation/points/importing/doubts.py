@@ -12,7 +12,7 @@ from evaluation.core.models import AuditEvent
 from evaluation.duty.transitions import DELETE_RECORD
 from evaluation.points.importing.own_totals import ScoredRow
 from evaluation.points.ledger.entering import LedgerRow
-from evaluation.roster.importing.replacing import Replacement
+from evaluation.roster.importing.replacing import FEW_ROWS, Replacement
 from evaluation.table_reader.findings import Findings
 
 if TYPE_CHECKING:
@@ -23,7 +23,7 @@ _LEAVE_OUT, _AGAIN, _ANOTHER = "不再导入", "重新导入", "另一条记录"
 
 def _ask(findings: Findings, scored: ScoredRow, reason: str, choices: Sequence[str]) -> str | None:
     row = scored.row
-    question = f"value:row:{scored.name} {row.day} {scored.place} {choices[0]}:"
+    question = f"value:row:{scored.name[:16]} {row.day} {row.title[:20]} {choices[0]}:"
     if (answer := findings.answers.get(question)) in choices:
         return answer
     reason %= {"name": scored.name, "day": date_format(date.fromisoformat(row.day)), "title": row.title}
@@ -49,10 +49,13 @@ def _but_for_day(row: LedgerRow) -> tuple[object, ...]:
 
 
 def pair_redated(replacement: Replacement, listed: Sequence[ScoredRow]) -> None:
-    """Ask whether a new row of a partial ledger corrects the day of a stored one. Rows after the last day are new."""
+    """Ask whether a new row of a partial ledger corrects the day of a stored one.
+
+    In a longer file, the rows after the last stored day are taken as new.
+    """
     chosen, differences = {done.pk for done in replacement.replaced}, replacement.differences
     stored = [row for row in replacement.stored if row.imported in chosen]
-    last_day = max(row.source.row.day for row in stored)
+    last_day = max(row.source.row.day for row in stored) if len(listed) > FEW_ROWS else date.max.isoformat()
     in_file = {(each.row.mandate, each.row.kind, each.row.day) for each in listed}
     lacking: dict[tuple[object, ...], dict[str, Row]] = defaultdict(dict)
     for row in stored:

@@ -19,6 +19,7 @@ from evaluation.roster.saving.removals import Removal, put_back
 from evaluation.roster.transitions import UNDO_TABLE_IMPORT
 from evaluation.table_reader.records import Reading
 
+FEW_ROWS = 5  # a file with no more is as likely to correct rows as to add them
 CHANGED_BY_HAND = gettext_lazy("Entered or changed in the system")
 # Later modules name here what they have issued about a year, which no import changes: (congress ID, year) → sentences.
 ISSUED: list[Callable[[int, int], list[str]]] = []
@@ -130,7 +131,8 @@ class ReplacingImporter(Importer):
         if not offered:
             return None
         if chosen is None:
-            chosen = _proposed(offered, stored, listed, file_name, self.sure_likeness)
+            likeness = self.sure_likeness + bool(self.sure_likeness and len(listed) <= FEW_ROWS)
+            chosen = _proposed(offered, stored, listed, file_name, likeness)
         chosen = set(chosen) & owners - {0}
         if not chosen:
             return Replacement(reading, offered, [])

@@ -42,6 +42,9 @@ class ReplacementPage:
     @property
     def is_likely(self) -> bool:
         """A file that has lost more than two rows and a fifth of all is more likely a part, or another file."""
+        is_guessed = self._changed and all(old.alike[:1] != new.alike[:1] for old, new in self._changed)
+        if is_guessed and not (self.unchanged or self.replacement.in_part):  # no row is surely the same
+            return False
         kept = self.unchanged + self.counts["changed"]
         return self.counts["gone"] <= min(kept, max(2, kept // 4))
 

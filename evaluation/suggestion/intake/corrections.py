@@ -371,6 +371,9 @@ def account_of(checking: ListCheck, corrections: Sequence[Correction], lacking: 
             after = _row(correction.number, correction.saved, None, join_clauses(correction.corrected), *additions)
             if after.name != before.name:
                 before.cells, after.cells = (before.name, *before.cells), (after.name, *after.cells)
+        if suggestion.pk in added and (reply := checking.differences.replies.get(suggestion.pk)):
+            kept = f"{date_format(timezone.localdate(reply.made_at))} {reply.letter}".strip()
+            before.cells = (*before.cells, labelled(_("Reply on record"), kept))
         if any(additions) or (correction and correction.changes_anything):
             account.changed.append((before, after))
         elif not left_out:

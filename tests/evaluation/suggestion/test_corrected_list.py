@@ -369,5 +369,6 @@ def test_a_later_reply_of_the_same_category_is_asked_about_by_its_number(clerk):
     preview = overview(clerk, "2026-11-01", "B", "满意")
     assert ["1号" in question.label for question in preview.page.value_questions] == [True]
     assert "11月1日" in str(preview.answer("再次答复").page.changes.rows[0].after)
+    assert "4月1日" in str(preview.page.changes.rows[0].before)
     preview.replace()
     assert rounds()[0] == ["B", "B"]

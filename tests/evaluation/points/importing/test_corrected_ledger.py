@@ -300,3 +300,16 @@ def test_a_part_of_a_grid_renames_no_activity(clerk):
     grid(clerk, ("姓名", "5月12日视察河道"), (ME, "缺席"), ("苏映荷", "出席")).add()
     grid(clerk, ("姓名", "5月12日视察"), (ME, "出席")).answer("视察河道").post(in_part="yes").replace()
     assert Activity.objects.values_list("title", "came").get() == ("视察河道", 2)
+
+
+@pytest.mark.parametrize("earlier", [FIRST, FIRST[1:2]])
+def test_one_row_with_a_later_day_is_neither_added_nor_moved_unasked(people, clerk, earlier):
+    ledger(clerk, earlier).add()
+    before, preview = (
+        list(Record.objects.values_list("day", "state")),
+        ledger(clerk, [(ME, "8月5日", "走访选民", 3)], "一行.csv"),
+    )
+    preview.hurry()
+    assert list(Record.objects.values_list("day", "state")) == before
+    preview.post().answer("更正5月8日的记录").hurry()
+    assert (points(people), Record.objects.filter(day__month=8).count()) == (sum(row[3] for row in earlier), 1)

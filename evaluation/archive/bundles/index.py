@@ -47,6 +47,7 @@ PHOTOS = (".jpg", ".png", ".bmp", ".webp", ".heic")  # one page each
 BODY = "RD"  # 机构代码 in a 档号. Added with a number: H single meeting, P review, B supplement, G correction
 MADE_AFTERWARDS = "无留存件，归档时据记录补制"
 MADE_AS_IT_STANDS = "归档时据变动后的记录补制"
+SENT_UP = "上报-"  # before the name of a file that a county made for the city
 FINAL_COUNTS = "以定稿为准"
 UNDELIVERED = "未登记送达"
 
@@ -149,9 +150,12 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
             letter = letter or (letters.get(final.key) if final == finals.get(final.key) else None)
             title, remark = final.title, _final_remark(final, paper, finals.get(final.key))
             pages = files_of[final.pk] if paper.file_name.endswith(PHOTOS) else None
-        elif paper.kind == "county_report" and (day or paper.uploaded or paper.file_name.endswith(".xlsx")):
-            title, pages = stem_of(paper), None
-            remark = "定稿" if paper.uploaded else "下载时留存" if day else MADE_AFTERWARDS
+        elif paper.kind == "county_report" and (paper.uploaded or paper.file_name.endswith(".xlsx")):
+            title, remark, pages = (
+                stem_of(paper).removeprefix(SENT_UP),
+                "定稿" if paper.uploaded else MADE_AFTERWARDS,
+                None,
+            )
         elif paper.uploaded:
             title, remark, pages = plan.title, "上传原件", None
             day = approval.decided_on if (approval := approval_of(plan)) else day
@@ -164,6 +168,7 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
             remark = FROM_PAPER if paper.kind in OF_ITEMS and paper.assessment_id in from_paper else remark
         else:
             continue
+        remark = "上报件，下载时留存" if paper.kind == "county_report" and day else remark
         copy = copies.get(paper.pk)
         of_review = unreviewed.get(paper.assessment_id, "") if paper.kind == "duty_report" and not final else ""
         of_copy = beside_final.get(copy.pk) if copy and not final else None

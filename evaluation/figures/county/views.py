@@ -20,6 +20,7 @@ from documents.papers import file_name
 from documents.speaking import in_chinese
 from documents.tables import MEDIA_TYPE
 from evaluation.archive.actions import file_paper
+from evaluation.archive.bundles.index import SENT_UP
 from evaluation.archive.errors import OwnCase
 from evaluation.archive.queries import is_sealed
 from evaluation.archive.transitions import FILE_PAPER
@@ -49,14 +50,12 @@ from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Level
 
-_UPWARD = "上报-"
-
 
 def _keep_sent(by: Membership, account: Account, name: str, data: bytes) -> None:
     """File a download for the higher congress with the plan that went down, until that is sealed."""
     if (plan := account.sent_down) and FILE_PAPER.role_may(by) and not is_sealed(plan):
         today = timezone.localdate()
-        file_paper(plan=plan, kind="county_report", file_name=_UPWARD + name, data=data, written_on=today, by=by)
+        file_paper(plan=plan, kind="county_report", file_name=SENT_UP + name, data=data, written_on=today, by=by)
 
 
 def _year_above_towns(request: MemberRequest) -> tuple[int, list[int]]:
@@ -158,7 +157,7 @@ def county_report(request: MemberRequest) -> HttpResponse:
     if request.GET.get("to") == "higher":
         data = papers.render_for(congress, for_higher_congress(report, congress))
         _keep_sent(request.membership, account, file_name(report), data)
-        return papers.send_word(data, _UPWARD + file_name(report))
+        return papers.send_word(data, SENT_UP + file_name(report))
     return papers.send_office_paper(request, congress, report, reference)
 
 

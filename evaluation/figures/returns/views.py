@@ -148,7 +148,7 @@ def returned_deputies(request: MemberRequest) -> HttpResponse:
         MatchesForm(posted(request), matches=matches_in(congress, year)),
         template="figures/returns/deputies.html",
         facts={"year": year},
-        message=_("Saved. The confirmed reports count for coverage and are in the duty files."),
+        message=_("Saved. The confirmed reports count for coverage and are in the duty files, but earn no points."),
         then=redirect(_address(_SUM, year)),
     )
 

@@ -4,10 +4,11 @@ import zipfile
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from documents.finals import lines_of_draft
 from documents.layout.plain_text import text_as_word
-from evaluation.archive.actions import correct_bundle, file_papers, seal_bundle, upload_final
+from evaluation.archive.actions import correct_bundle, file_paper, file_papers, seal_bundle, upload_final
 from evaluation.archive.bundles.index import index_rows
 from evaluation.archive.errors import NothingToCorrect, Sealed
 from evaluation.archive.models import Supplement
@@ -128,7 +129,10 @@ def test_the_bundle_holds_what_was_last_downloaded_for_the_city(county, people):
     sent = downloads()
     with zipfile.ZipFile(seal(county).file.path) as sealed:
         assert set(map(sealed.read, sealed.namelist())) & (earlier | sent) == sent
-    assert [row.remark for row in index_rows(county.plan) if row.title.startswith("上报")] == ["下载时留存"] * 2
+    pdf = {"file_name": "上报-述职评议汇总报告.pdf", "data": b"%PDF", "written_on": timezone.localdate()}
+    file_paper(plan=county.plan, kind="county_report", by=people.superior, **pdf)
+    titles = [row.title for row in index_rows(county.plan) if row.remark == "上报件，下载时留存"]
+    assert sorted(title[-3:] for title in titles) == ["的报告", "统计表"]
 
 
 def test_the_home_page_leads_to_sealing_and_then_to_the_next_year(county):

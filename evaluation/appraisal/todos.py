@@ -20,13 +20,10 @@ def objection_todos(objections: Sequence[AppraisalObjection]) -> list[Todo]:
     return [ANSWER.ask(Who(Role.ORGANISER), each, congress_id=each.appraisal.congress_id) for each in waiting]
 
 
-def _appraisal_todos(appraisals: Sequence[Appraisal]) -> list[Todo]:
+def finalising_todos(appraisals: Sequence[Appraisal]) -> list[Todo]:
+    """A model has one rule, so `succession.todos` registers these together with its own."""
     checked = (each for each in appraisals if each.check_until and not each.finalised_at)
     return [_FINALISE.ask(Who(Role.ORGANISER), each, congress_id=each.congress_id) for each in checked]
-
-
-def _year(code: str, year: int) -> tuple[str, str]:
-    return code, _("%(year)s appraisal") % {"year": year}
 
 
 def _label(pk: int, name: str) -> tuple[str, str]:
@@ -40,4 +37,3 @@ todos.derive(
         shown=("id", "mandate__deputy__name"), label=_label,
     ),
 )  # fmt: skip
-todos.derive(Appraisal, Subject(Appraisal.objects.all, _appraisal_todos, shown=("code", "year"), label=_year))

@@ -8,6 +8,7 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.appraisal.models import Appraisal
 from evaluation.appraisal.states import AppraisalState
+from evaluation.appraisal.todos import finalising_todos
 from evaluation.core import todos
 from evaluation.core.audit import on_event
 from evaluation.core.models import Todo
@@ -48,6 +49,10 @@ def flag_todos(appraisals: Sequence[Appraisal]) -> Iterator[Todo]:
             yield LOOK.ask(Who(Role.ORGANISER), appraisal, congress_id=appraisal.congress_id)
 
 
+def _appraisal_todos(appraisals: Sequence[Appraisal]) -> list[Todo]:
+    return [*finalising_todos(appraisals), *flag_todos(appraisals)]
+
+
 def case_todos(cases: Sequence[ExitCase]) -> Iterator[Todo]:
     """Not for all organisers: one of them may be the deputy."""
     for case in cases:
@@ -67,7 +72,7 @@ def _year_label(code: str, year: int) -> tuple[str, str]:
     return code, gettext("%(year)s appraisal") % {"year": year}
 
 
-todos.derive(Appraisal, Subject(Appraisal.objects.all, flag_todos, shown=("code", "year"), label=_year_label))
+todos.derive(Appraisal, Subject(Appraisal.objects.all, _appraisal_todos, shown=("code", "year"), label=_year_label))
 todos.derive(
     ExitCase,
     Subject(ExitCase.objects.select_related("mandate").all, case_todos, shown=("code", "mandate__deputy__name")),

@@ -30,6 +30,7 @@ class CountyReport(Paper):
     units: Annotated[str, P("下级称谓", "what the lower offices are called (乡镇、街道)")]
     figures: county.YearSum
     offices: Annotated[tuple[OfficeFiguresRow, ...], P("各单位情况", "a row for each office, and their sum")]
+    in_title: Annotated[str, P("标题单位", "who reports, where the title names it; may be empty")] = ""
 
     @property
     def opening(self) -> Annotated[str, P("报告缘由", "who held which meetings, and what for")]:

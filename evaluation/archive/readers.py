@@ -6,7 +6,8 @@ from documents.bundle import Folder
 from documents.facts import KINDS
 from evaluation.archive.errors import OwnCase
 from evaluation.archive.filing.use import ABOUT_A_RESULT
-from evaluation.archive.models import KeptCopy
+from evaluation.archive.models import Bundle, KeptCopy
+from evaluation.archive.papers import stated_year
 from evaluation.archive.transitions import MAKE_KIT
 from evaluation.core.pages.per_page import once_per_page
 from evaluation.core.wording import join_words
@@ -15,6 +16,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.registry import Entry
 from evaluation.plan.queries import is_unrated
 from evaluation.plan.relations import oneself
+from evaluation.plan.states import PlanState
 from evaluation.result.queries import own_untold, with_readable_words
 from evaluation.roster.accounts.lapsing import in_force
 from evaluation.roster.models import Mandate, Membership
@@ -40,9 +42,21 @@ def may_read(by: Membership, plan: Plan | None, entry: Entry | KeptCopy) -> bool
     if entry.kind in FOR_EVERYBODY:
         return True
     if by.role != Role.ORGANISER or plan is None:
-        own = own_untold(by).filter(assessment__plan__congress=by.congress_id)
-        return by.role == Role.ORGANISER and not (entry.kind == "county_report" and own.exists())
+        return by.role == Role.ORGANISER and not _sums_own_result(by, entry)
     return _is_disinterested(by, plan, entry.kind)
+
+
+def _sums_own_result(by: Membership, entry: Entry | KeptCopy) -> bool:
+    if entry.kind != "county_report":
+        return False
+    own = own_untold(by).filter(assessment__plan__congress=by.congress_id)
+    return own.exists() or stated_year.has_result_of(by, int(entry.key.split("-")[1]))
+
+
+def check_opening(by: Membership, bundle: Bundle) -> None:
+    """The bundle of a plan that was sent down holds the towns' results by name. Raises OwnCase."""
+    if bundle.plan.state == PlanState.SENT_DOWN and stated_year.has_result_of(by, bundle.plan.year):
+        raise OwnCase(now=_("Leave this to a colleague."))
 
 
 def _has_no_vote(about: Assessment | None) -> bool:
@@ -75,6 +89,8 @@ def is_about(by: Membership, plan: Plan | None, entry: Entry) -> bool:
         return Meeting.objects.filter(MAKE_KIT.never(by), code=entry.meeting_code).exists()
     if entry.assessment:
         return entry.assessment.pk in _cases_of(by)
+    if _sums_own_result(by, entry):
+        return True
     if plan is None:
         own = Mandate.objects.filter(deputy__in=deputies_behind(by.user)).values_list("pk", flat=True)
         return entry.kind == "duty_file" and entry.key in {f"duty_file-{pk}" for pk in own}

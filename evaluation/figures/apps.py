@@ -16,5 +16,6 @@ class FiguresConfig(AppConfig):
         stated_year.of_plan = report_upward.stated_year
         stated_year.is_stale = report_upward.has_stale_figures
         stated_year.summary_file = papers.summary_file
+        stated_year.has_result_of = own_deputies.has_result_of
         reported.SOURCES.append(own_deputies.years_returned)
         reported.RETURNED.append(own_deputies.returned_about)

@@ -206,6 +206,8 @@ def _authors(plan: Plan, sent: UpwardReport | None) -> Callable[[Paper], str]:
         by_kind |= dict.fromkeys(("result_bulletin", "feedback_letter", "cover_letter"), presidium)
 
     def author_of(paper: Paper) -> str:
+        if paper.kind == "county_report" and not paper.file_name.startswith(SENT_UP):
+            return shared.work_office
         calls_it = paper.kind in {*SENT_AHEAD, "reply_slip"}
         issuer = ("" if calls_it else presidiums.get(paper.meeting_code)) or shared.issuer
         of_report = paper.final.key == "sheet-upward" if paper.final else stem_of(paper) in sheets

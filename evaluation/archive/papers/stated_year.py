@@ -4,8 +4,9 @@ from collections.abc import Callable
 
 from documents.facts.upward import StatedYear
 from evaluation.plan.models import Plan
-from evaluation.roster.models import Congress
+from evaluation.roster.models import Congress, Membership
 
 of_plan: Callable[[Plan], StatedYear]  # set by `evaluation.figures` when the site starts
 is_stale: Callable[[Plan], bool]  # likewise: whether a result was recorded after the figures were stated
 summary_file: Callable[[Congress, int], tuple[str, bytes]]  # likewise: the table of what its lower offices stated
+has_result_of: Callable[[Membership, int], bool]  # likewise: whether they stated one that is kept from this reader

@@ -32,6 +32,7 @@ from evaluation.archive.queries import (
     plans_visible_to,
     supplements_of,
 )
+from evaluation.archive.readers import check_opening
 from evaluation.archive.tables import ArchivesTable, RetentionTable
 from evaluation.archive.transitions import FILE_PAPER, REPORT, SEAL
 from evaluation.archive.unfinished import going_on, still_heard, unfinished
@@ -148,6 +149,7 @@ def archive_progress(request: MemberRequest, code: str) -> HttpResponse:
 @require_safe
 def bundle(request: MemberRequest, number: int) -> FileResponse:
     sealed = get_object_or_404(bundles_visible_to(request.membership), pk=number)
+    check_opening(request.membership, sealed)
     name = f"{sealed.plan.year}-{sealed.plan.congress.name}-{sealed.sha256[:8]}.zip"
     return FileResponse(sealed.file.open("rb"), as_attachment=True, filename=name)
 

@@ -82,7 +82,7 @@ def report_of(account: Account) -> CountyReport:
 def for_higher_congress(report: CountyReport, congress: Congress) -> CountyReport:
     """Move both parties one level up: every wording of this report goes from the work office to the organiser."""
     parties = replace(report.round, organiser=body_above(congress) or BLANK_NAME, work_office=signature_of(congress))
-    return replace(report, round=parties)
+    return replace(report, round=parties, in_title=parties.work_office)
 
 
 def summary_file(congress: Congress, year: int) -> tuple[str, bytes]:

@@ -174,3 +174,9 @@ def rows_about(reader: Membership, returns: Sequence[OfficeReturn], *, bare_too:
             if answers[row] in own if row in answers else _bare(result.name) == reader.user.name:
                 positions[stored.pk].add(position)
     return positions
+
+
+def has_result_of(reader: Membership, year: int) -> bool:
+    """Whether `rows_about` keeps a row of the year from a reader. A kept file may sum a return that was replaced."""
+    returns = OfficeReturn.objects.filter(congress=reader.congress_id, year=year).exclude(by=reader)
+    return any(rows_about(reader, list(returns)).values())

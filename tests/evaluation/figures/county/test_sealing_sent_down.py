@@ -19,9 +19,12 @@ from evaluation.plan.errors import InUse
 from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
 from evaluation.roster.models import Congress, Membership
+from evaluation.roster.states import Role
 from tests.evaluation.figures.county.test_one_coverage import County
+from tests.evaluation.figures.county.test_what_leaves import votes
 from tests.evaluation.single.typed import words_in
 from tests.factories import make_plan
+from tests.people import join, make_user, sign_in
 from tests.tabs import Tab
 
 pytestmark = pytest.mark.slow
@@ -117,6 +120,7 @@ def test_the_report_for_the_city_is_addressed_to_it(county, people):
         words_in(county.browser.get(reverse("county_report"), {"year": county.year, "to": to})) for to in ("", "higher")
     )
     assert ["临江市人大常委会：" in text for text in (own, upward)] == [False, True]
+    assert ["云岚区人大常委会关于" in text for text in (own, upward)] == [False, True]
 
 
 def test_the_bundle_holds_what_was_last_downloaded_for_the_city(county, people):
@@ -141,3 +145,38 @@ def test_the_home_page_leads_to_sealing_and_then_to_the_next_year(county):
     assert archive in county.browser.get(reverse("subordinates"), {"year": county.year}).text
     seal(county)
     assert copying in county.browser.get("/").text
+
+
+@pytest.mark.parametrize("role", [Role.PRESIDIUM, Role.ORGANISER])
+def test_whoever_is_refused_the_sum_gets_it_neither_sealed_nor_as_a_paper(county, people, role):
+    county.gets(people.town, LevelFigures("district", 6, 3), names=(3, 4, 5), rated=votes(20))
+    bundle = seal(county)
+    addresses = [reverse("bundle", args=[bundle.pk]), reverse("returns_summary", query={"year": county.year})]
+    if role == Role.ORGANISER:
+        addresses += [
+            reverse(page, args=["office", f"county_report-{county.year}"]) for page in ("paper", "final_version")
+        ]
+
+    def answers(name, seat):
+        member = join(make_user(name, seat.deputy.name), people.district, role)
+        Membership.objects.filter(pk=member.pk).update(deputy=seat.deputy)
+        browser = sign_in(member)
+        return [bool(answer.getvalue()) and answer.status_code for answer in map(browser.get, addresses)]
+
+    assert answers("other", county.seats[6]) == [200] * len(addresses)
+    assert answers("rated", county.seats[3]) == [403] * len(addresses)
+    county.gets(people.town, LevelFigures("district", 6, 3))  # the bundle still holds the return that this replaces
+    assert answers("replaced", county.seats[4])[:2] == [403, 200]
+
+
+def test_the_index_names_whoever_signs_each_report(county, people):
+    reports = [
+        lines_of_draft(county.browser.get(reverse("county_report"), {"year": county.year, "to": to}).content)
+        for to in ("higher", "")
+    ]
+    seal(county)
+    rows = sorted(
+        (row for row in index_rows(county.plan) if "报告" in row.title), key=lambda row: "上报" not in row.remark
+    )
+    assert rows[0].author != rows[1].author
+    assert [row.author in lines for row, lines in zip(rows, reports, strict=True)] == [True, True]

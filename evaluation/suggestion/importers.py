@@ -159,6 +159,7 @@ class SuggestionsImporter(ReplacingImporter):
     kind = "suggestions"
     button = gettext_lazy("Import suggestions")
     caution = gettext_lazy("They are saved as accepted, and all deputies can read them.")
+    rows_named_by = gettext_lazy("Suggestion number")
     totals_are = gettext_lazy("Suggestions in these spreadsheets")
     at_once = 100
 

@@ -64,6 +64,7 @@ class ReplacingImporter(Importer):
     A finding of `check` that holds only for adding has the fact `adding`.
     """
 
+    rows_named_by: ClassVar[Promise | str] = gettext_lazy("Name")  # the heading of `Row.name`
     totals_are: ClassVar[Promise | str] = ""  # what `Row.counts_for` counts
     sure_likeness: ClassVar[int] = 0  # how many of `Row.alike` tell a corrected row even in a part of the file
 

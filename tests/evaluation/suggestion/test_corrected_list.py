@@ -51,6 +51,7 @@ def test_a_suggestion_that_has_gone_on_is_corrected_but_not_deleted(people, cler
         actions.name_key(suggestion=suggestion, by=people.insider, supervision="chair", supervisor="何清")
     preview = upload(clerk, (1, "关于路灯的建议", *LAMPS[2:]))
     assert preview.changes == [("删除", "第3号"), ("修改", "第1号"), ("保持不变", "第2号")]
+    assert clerk.get(preview.url).text.partition('id="changes"')[2].partition("</th>")[0].endswith(">编号")
     preview.replace()
     assert titles() == ["关于路灯的建议", BUS[1]]
 

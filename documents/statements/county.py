@@ -84,6 +84,11 @@ def _basis(figure: Figure | Share) -> str:
     return f"（据{figure.stated_by}个单位统计）" if figure.stated_by else ""
 
 
+def _counted(figures: YearSum) -> str:
+    """Before a base that may lack the deputies of an office."""
+    return "纳入统计的" * bool(figures.missing)
+
+
 def _listed(names: tuple[str, ...], units: str) -> str:
     return "、".join(names) if len(names) <= _NAMED_OFFICES else f"{'、'.join(names[:3])}等{len(names)}个{units}"
 
@@ -91,7 +96,7 @@ def _listed(names: tuple[str, ...], units: str) -> str:
 def opening(report: "CountyReport") -> str:
     year, figures = report.round.year, report.figures
     count = figures.received - figures.idle * bool(figures.meetings.value or figures.reported.value)
-    offices = [f"{count}个{report.units}"] * bool(count)
+    offices = [f"{'已报送情况的' * bool(figures.missing)}{count}个{report.units}"] * bool(count)
     who = "和".join([*offices, *[figures.own_level] * bool(figures.own_level)])
     deeds = [f"召开代表述职会议{figures.meetings.value}场{_basis(figures.meetings)}"] * bool(figures.meetings.value)
     deeds += [f"组织{figures.reported.value}名人大代表述职{_basis(figures.reported)}"] * bool(figures.reported.value)
@@ -123,8 +128,12 @@ def _this_year(figures: YearSum) -> str:
         divisions.append(f"口头述职{figures.orally}名、书面述职{figures.in_writing}名")
     said = f"今年述职的代表中，{'；'.join(divisions)}。" if divisions else ""
     if figures.least_share and (share := figures.year_share):
-        said += f"今年述职的{figures.share_of}占{figures.share_of}总数的{share.percent}{_basis(share)}，"
-        said += f"方案要求每年不少于{figures.least_share}。"
+        said += (
+            f"今年述职的{figures.share_of}占{_counted(figures)}{figures.share_of}总数的{share.percent}{_basis(share)}，"
+        )
+    if figures.least_share and (figures.year_share or figures.under_share):
+        whom = "" if figures.year_share else f"述职的{figures.share_of}"
+        said += f"方案要求每年{whom}不少于{figures.least_share}。"
     said += f"未达到方案要求的有：{'、'.join(figures.under_share)}。" * bool(figures.under_share)
     voters = figures.voters
     return said + (f"参加评议的选民共{voters.value}人次{_basis(voters)}。" if voters.value else "")
@@ -134,7 +143,7 @@ def _so_far(report: "CountyReport") -> str:
     figures = report.figures
     coverage, least, deputies = figures.coverage, "至少" * figures.is_least, figures.term_of
     if coverage and coverage.part:
-        said = f"本届以来，{coverage.whole}名{deputies}中累计已有{least}{coverage.part}名述职，"
+        said = f"本届以来，{_counted(figures)}{coverage.whole}名{deputies}中累计已有{least}{coverage.part}名述职，"
         said += f"{least}占{coverage.percent}{_basis(coverage)}。"
     elif figures.in_term > figures.reported.value:
         said = f"本届以来，累计已有{least}{figures.in_term}名{deputies}述职。"

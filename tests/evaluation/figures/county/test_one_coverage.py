@@ -214,3 +214,12 @@ def test_reports_that_only_the_roster_knows_are_not_those_of_other_deputies(coun
     for town, heard in ((people.town, 3), (people.neighbour, 4)):
         county.gets(town, LevelFigures("district", 6, 1, 1, 0, 1), names=(heard,))
     assert offices_table(county.account).rows[-2][0] == "按名册计（未分单位）"
+
+
+def test_the_report_names_the_share_that_a_town_missed_where_the_countys_own_is_unknown(county, people):
+    coverage = {"every_years": 0, "once_a_term": False, "share_a_year": "1/3", "at_least": True}
+    plan = make_plan(people.district, year=county.year, coverage=coverage)
+    Plan.objects.filter(pk=plan.pk).update(state=PlanState.SENT_DOWN)
+    county.gets(people.town, LevelFigures("district", 0), LevelFigures("town", 18, 3, 3, 0, 9))
+    county.gets(people.neighbour, LevelFigures("district", 0), LevelFigures("town", None, 6))
+    assert "每年述职的代表不少于三分之一。未达到" in words_in(county.browser.get(reverse("county_report")))

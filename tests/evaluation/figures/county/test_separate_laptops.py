@@ -68,7 +68,9 @@ def test_the_countys_figures_equal_an_independent_count(by_files):
     assert "、".join(story.OTHER_SCALE) not in sheets  # the county cannot tell that this one result is public
     assert (sheets["不予公开"]["合计"]["结果不予公开人数"], withheld) == (2, 1)
     report = by_files["report"]
-    assert f"全县3个乡镇（街道）共召开代表述职会议{meetings + 2}场，组织{reported + 5}名人大代表述职。" in report
+    assert (
+        f"已报送情况的3个乡镇（街道）共召开代表述职会议{meetings + 2}场，组织{reported + 5}名人大代表述职。" in report
+    )
     assert f"{story.LATE}尚未报送，除按名册统计的人数外，未计入本报告。" in report
     assert not [name for town in towns for name in town.private if name in report]
 

@@ -201,3 +201,10 @@ class OwnCase(NotYourself):
     what = _("This document concerns your own evaluation, so a colleague must handle it.")
     why = _("Nobody reads their own result before they are told it, or replaces a document about themselves.")
     now = _("These people can do it: %(others)s.")
+
+
+class OwnReturnedResult(OwnCase):
+    code = "archive.own_returned_result"
+    what = _("A lower office's return for this year holds your own result.")
+    why = _("A return does not say whether you were told. So you cannot change it, or open files made from it.")
+    now = _("Leave this to a colleague.")

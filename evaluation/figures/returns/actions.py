@@ -6,11 +6,13 @@ from datetime import date
 
 from django.utils import timezone
 
+from evaluation.archive.errors import OwnReturnedResult
 from evaluation.core.errors import DeletedMeanwhile
 from evaluation.core.transitions import Logged, action
 from evaluation.figures.returns.contents import Contents
 from evaluation.figures.returns.errors import ReturnReplaced
 from evaluation.figures.returns.models import OfficeReturn, ReturnedDeputy, ReturnFile, ReturnsDue, ReturnWay
+from evaluation.figures.returns.own_deputies import check_not_named, rows_about
 from evaluation.figures.returns.transitions import (
     CONFIRM_DEPUTIES,
     RELEASE_RETURN,
@@ -53,6 +55,7 @@ def _store(
 ) -> Logged[OfficeReturn]:
     same = {"congress_id": sender.parent_id, "sender": sender, "year": contents.year}
     if replaced := OfficeReturn.objects.filter(**same, replaced_at=None).first():
+        check_not_named(by, replaced)
         replaced.replaced_at = timezone.now()
         replaced.save(update_fields=["replaced_at"])
     stored = OfficeReturn.objects.create(
@@ -83,7 +86,10 @@ def confirm_deputies(
     by: Membership,
     undecided: Collection[tuple[int, int]] = (),
 ) -> Logged[None]:
-    """Say who named rows are: (return, position) → a mandate, or None for none of ours. Raises ReturnReplaced."""
+    """Say who named rows are: (return, position) → a mandate, or None for none of ours.
+
+    Raises ReturnReplaced, and OwnReturnedResult if the answers would uncover a row that is kept from `by`.
+    """
     rows = {*answers, *undecided}
     returns = OfficeReturn.objects.filter(congress=congress, replaced_at=None).in_bulk({pk for pk, _position in rows})
     seats = set(Mandate.objects.filter(deputy__congress=congress).values_list("pk", flat=True))
@@ -91,18 +97,22 @@ def confirm_deputies(
         raise ReturnReplaced
     if not set(answers.values()) <= {None, *seats}:
         raise DeletedMeanwhile
+    kept_back = rows_about(by, [*returns.values()])
     earlier = ReturnedDeputy.objects.filter(office_return__in=returns).values_list("pk", "office_return", "position")
     ReturnedDeputy.objects.filter(pk__in=[pk for pk, *row in earlier if tuple(row) in rows]).delete()
     ReturnedDeputy.objects.bulk_create(
         ReturnedDeputy(office_return_id=pk, position=position, mandate_id=seat)
         for (pk, position), seat in answers.items()
     )
+    if any(kept_back[pk] - still for pk, still in rows_about(by, [*returns.values()]).items()):
+        raise OwnReturnedResult
     return Logged(None, {"count": len(answers)})
 
 
 @action(WITHDRAW_RETURN)
 def withdraw_return(*, office_return: OfficeReturn, by: Membership) -> Logged[None]:
     """Delete a return. The one that it replaced counts again; the last one takes the files kept with it along."""
+    check_not_named(by, office_return)
     sender, year, file_id = office_return.sender, office_return.year, office_return.file_id
     office_return.delete()
     ReturnFile.objects.filter(pk=file_id or 0, returns=None, waits_for=None).delete()

@@ -7,6 +7,7 @@ from difflib import get_close_matches
 
 from django.db.models import Q, QuerySet
 
+from evaluation.archive.errors import OwnReturnedResult
 from evaluation.archive.papers.names_upward import levels_above
 from evaluation.figures.returns.contents import NamedResult
 from evaluation.figures.returns.models import OfficeReturn, ReturnedDeputy
@@ -174,6 +175,12 @@ def rows_about(reader: Membership, returns: Sequence[OfficeReturn], *, bare_too:
             if answers[row] in own if row in answers else _bare(result.name) == reader.user.name:
                 positions[stored.pk].add(position)
     return positions
+
+
+def check_not_named(by: Membership, stored: OfficeReturn) -> None:
+    """Before a return is replaced or withdrawn. Raises OwnReturnedResult."""
+    if rows_about(by, [stored])[stored.pk]:
+        raise OwnReturnedResult
 
 
 def has_result_of(reader: Membership, year: int) -> bool:

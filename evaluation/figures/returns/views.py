@@ -16,13 +16,12 @@ from django.views.decorators.http import require_http_methods, require_safe
 from documents.downloads import download
 from documents.forms.answering import posted
 from documents.forms.fields import LONGEST_REASON
-from evaluation.archive.errors import OwnCase
 from evaluation.core.views import answer, only_who_may
 from evaluation.figures.returns import actions
 from evaluation.figures.returns.dropping import FileQuestion, Preview, forget_files, keep_files
 from evaluation.figures.returns.forms import REASON_HELP, DropForm, MatchesForm, ReceivedForm, TypedForm
 from evaluation.figures.returns.models import ReturnFile
-from evaluation.figures.returns.own_deputies import matches_in, rows_about
+from evaluation.figures.returns.own_deputies import check_not_named, matches_in, rows_about
 from evaluation.figures.returns.presenters import shown_parts
 from evaluation.figures.returns.queries import current_returns, lower_offices, scale_of_year, visible_to
 from evaluation.figures.returns.transitions import CONFIRM_DEPUTIES, STORE_RETURN
@@ -126,8 +125,8 @@ def return_typed(request: MemberRequest) -> HttpResponse:
     if request.method == "GET" and not offices.filter(code=office).exists():
         return render(request, "figures/returns/typed.html", {"year": year, "offices": offices})
     typed = current_returns(congress, year).filter(sender__code=office).first()
-    if typed and rows_about(request.membership, [typed])[typed.pk]:  # whoever stores a return may read all of it
-        raise OwnCase(now=_("Leave this to a colleague."))
+    if typed:
+        check_not_named(request.membership, typed)
     scale, sender = scale_of_year(congress, year), offices.filter(code=office).first()
     form = TypedForm(posted(request), congress=congress, year=year, scale=scale, typed=typed, sender=sender)
     return answer(

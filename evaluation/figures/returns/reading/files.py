@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from documents.errors import Refusal
 from documents.extraction import unpack
 from documents.forms.limits import MAX_REQUEST
+from evaluation.archive.errors import OwnReturnedResult
 from evaluation.figures.returns.adding import added, in_words, lacking_in, may_be_another_meeting, parts_of
 from evaluation.figures.returns.checks import conflicts_in
 from evaluation.figures.returns.completing import completed, giving_way, lacking, left_the_list, without_rows
@@ -61,7 +62,7 @@ class Stored:
     day: date
     replaced: Sequence[Contents] = ()
     reasons: Mapping[str, str] = field(default_factory=dict)
-    may_be_read: bool = True  # in full, by the clerk, who will read all of a return that it completes
+    may_be_read: bool = True  # in full, by the clerk; else only a colleague replaces it
 
 
 def unpacked(uploads: Sequence[tuple[str, bytes]]) -> list[Dropped]:
@@ -105,7 +106,11 @@ class Batch:
         by_office: dict[tuple[str, int], list[Candidate]] = defaultdict(list)
         for number, reading in enumerate(self.readings):
             for read in reading.returns:
-                by_office[read.contents.office, read.contents.year].append(Candidate(number, read))
+                if (earlier := self._stored.get(read.contents.office)) and not earlier.may_be_read:
+                    reason = str(OwnReturnedResult())
+                    read.findings.append(Finding(Severity.ERROR, "refused", read.row, facts={"reason": reason}))
+                else:
+                    by_office[read.contents.office, read.contents.year].append(Candidate(number, read))
         for (office, _year), candidates in by_office.items():
             standing = self._choose(office, candidates, is_known=office in offices or not offices.names)
             for each in candidates:
@@ -269,7 +274,7 @@ class Batch:
 
 def _counts_already(read: ReadReturn, stored: Stored) -> bool:
     """Tell whether it is the stored return, or meetings of that; it then stands for the whole."""
-    is_part = stored.may_be_read and not lacking_in(parts_of(stored.contents), parts_of(read.contents))
+    is_part = not lacking_in(parts_of(stored.contents), parts_of(read.contents))
     if lacking_in([stored.contents], [read.contents]) and not is_part:
         return False
     if added(read.contents, read.contents):
@@ -297,7 +302,7 @@ def _by_meeting(read: ReadReturn, stored: Stored) -> dict[str, ReadReturn]:
     """Return the answers that take it as a further meeting, or as the correction of one, and what each gives."""
     saved, sent = parts_of(stored.contents), parts_of(read.contents)
     new = lacking_in(saved, sent)
-    if not stored.may_be_read or not lacking_in(sent, saved):
+    if not lacking_in(sent, saved):
         return {}
     if len(saved) == 1 and read.contents != stored.contents == completed(read.contents, stored.contents):
         return {}
@@ -327,7 +332,7 @@ def _joined_by_list(read: ReadReturn, stored: Stored) -> dict[str, ReadReturn | 
 def _joined(read: ReadReturn, stored: Stored, gone: Sequence[NamedResult] = ()) -> tuple[ReadReturn | None, str]:
     """Return the two as one if they can be joined, and what the clerk should know of that."""
     earlier = without_rows(stored.contents, gone) if gone else stored.contents
-    if not stored.may_be_read or (whole := completed(read.contents, earlier)) is None:
+    if (whole := completed(read.contents, earlier)) is None:
         return None, ""
     if whole == stored.contents:
         return None, _("All that this one says is saved already.")

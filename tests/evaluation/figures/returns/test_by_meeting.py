@@ -122,7 +122,8 @@ def test_meetings_that_are_dropped_together_add_up_and_both_files_stay(people, y
 def test_a_clerk_cannot_come_by_their_own_result_by_adding(people, year):
     store_return(sender=people.town, contents=by_name(replace(JUNE, year=year), "石晚晴"), by=people.superior)
     herself = join(make_user("shiwanqing", "石晚晴"), people.district, Role.ORGANISER)
-    assert choices_of(drop(sign_in(herself), 十一月=replace(NOVEMBER, year=year)))[1] == [KEEP, REPLACE]
+    page = drop(sign_in(herself), 十一月=replace(NOVEMBER, year=year)).context["page"]
+    assert (page.questions, page.to_save, len(page.errors)) == ([], 0, 1)
 
 
 DECEMBER = Contents(

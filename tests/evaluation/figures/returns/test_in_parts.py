@@ -175,7 +175,8 @@ def test_parts_that_contradict_each_other_are_not_joined(people, year):
 def test_a_clerk_cannot_come_by_their_own_result_by_joining(people, year):
     store_return(sender=people.town, contents=replace(LIST, year=year), by=people.superior)
     herself = join(make_user("shiwanqing", "石晚晴"), people.district, Role.ORGANISER)
-    assert choices_of(drop(sign_in(herself), 青禾=replace(TOTALS, year=year)))[1] == [KEEP, REPLACE]
+    page = drop(sign_in(herself), 青禾=replace(TOTALS, year=year)).context["page"]
+    assert (page.questions, page.to_save, len(page.errors)) == ([], 0, 1)
 
 
 @pytest.mark.slow

@@ -6,7 +6,7 @@ from documents.bundle import Folder
 from documents.facts import KINDS
 from evaluation.archive.errors import OwnCase
 from evaluation.archive.filing.use import ABOUT_A_RESULT
-from evaluation.archive.models import Bundle, KeptCopy
+from evaluation.archive.models import KeptCopy
 from evaluation.archive.papers import stated_year
 from evaluation.archive.transitions import MAKE_KIT
 from evaluation.core.pages.per_page import once_per_page
@@ -53,10 +53,9 @@ def _sums_own_result(by: Membership, entry: Entry | KeptCopy) -> bool:
     return own.exists() or stated_year.has_result_of(by, int(entry.key.split("-")[1]))
 
 
-def check_opening(by: Membership, bundle: Bundle) -> None:
-    """The bundle of a plan that was sent down holds the towns' results by name. Raises OwnCase."""
-    if bundle.plan.state == PlanState.SENT_DOWN and stated_year.has_result_of(by, bundle.plan.year):
-        raise OwnCase(now=_("Leave this to a colleague."))
+def holds_own_returned(by: Membership, plan: Plan) -> bool:
+    """The bundle of a plan that was sent down holds the towns' results by name, and so may a supplement."""
+    return plan.state == PlanState.SENT_DOWN and stated_year.has_result_of(by, plan.year)
 
 
 def _has_no_vote(about: Assessment | None) -> bool:

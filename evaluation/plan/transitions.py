@@ -91,7 +91,7 @@ UNPUBLISH = planning(
     within={RUNNING, SENT_DOWN},
     not_now=NotUnderWay,
     to=DRAFT,
-    needs=[*OF_A_YEAR, Condition(Q(pk__in=Plan.objects.filter(meetings=None, amendments=None)), InUse)],
+    needs=[*OF_A_YEAR, Condition(Q(pk__in=Plan.objects.filter(meetings=None, amendments=None, bundles=None)), InUse)],
     back=Correction("plan.publish_plan"),
 )
 AMEND = planning("plan.amend_plan", within={RUNNING}, not_now=NotUnderWay, needs=OF_A_YEAR, back=REPEAT)

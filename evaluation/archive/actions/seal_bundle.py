@@ -3,6 +3,7 @@
 from dataclasses import replace
 from datetime import date
 
+from django.db.models import Q
 from django.utils import timezone
 
 from documents.facts import CountyReport
@@ -10,7 +11,7 @@ from evaluation.archive.actions.copies import compare_copies, keep_sent, make_wa
 from evaluation.archive.actions.filing import file_paper, file_papers
 from evaluation.archive.actions.storing import free_name
 from evaluation.archive.bundles.contents import bundle_entries
-from evaluation.archive.bundles.index import index_rows
+from evaluation.archive.bundles.index import SENT_UP, index_rows
 from evaluation.archive.bundles.writing import is_same, write_to
 from evaluation.archive.catalogue import upward_report
 from evaluation.archive.comparing.outdated import watched
@@ -18,7 +19,7 @@ from evaluation.archive.errors import JobRunning, NotFinished, NothingToCorrect,
 from evaluation.archive.filing.finals import current_final
 from evaluation.archive.filing.register import lock_plan
 from evaluation.archive.letters.issuing import draft_of, fixed_record, letter_of, record_of
-from evaluation.archive.letters.outgoing import find_paper
+from evaluation.archive.letters.outgoing import final_file, find_paper
 from evaluation.archive.models import Bundle, UpwardReport
 from evaluation.archive.papers import stated_year
 from evaluation.archive.papers.addressee import addressee_of
@@ -118,8 +119,12 @@ def _file_sum(plan: Plan, by: Membership) -> None:
     if facts.figures.received:
         name, data = stated_year.summary_file(plan.congress, plan.year)
         filed.append(file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, by=by).pk)
-    made_here = plan.papers.filter(kind=entry.kind, written_on=None)  # what went upward has its day
-    made_here.exclude(pk__in=filed).update(is_obsolete=True)
+    outdone = Q(written_on=None)  # what was downloaded for the city has its day
+    if signed := final_file(plan.congress, f"{entry.key}-higher"):
+        name, data = SENT_UP + signed[0], signed[1]
+        filed.append(file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, uploaded=True, by=by).pk)
+        outdone |= Q(file_name__endswith=".docx")
+    plan.papers.filter(outdone, kind=entry.kind).exclude(pk__in=filed).update(is_obsolete=True)
 
 
 @action(REPORT)

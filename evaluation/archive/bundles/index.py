@@ -168,7 +168,8 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
             remark = FROM_PAPER if paper.kind in OF_ITEMS and paper.assessment_id in from_paper else remark
         else:
             continue
-        remark = "上报件，下载时留存" if paper.kind == "county_report" and day else remark
+        if paper.file_name.startswith(SENT_UP) and paper.kind == "county_report":
+            remark = f"上报件，{'定稿' if paper.uploaded else '下载时留存'}"
         copy = copies.get(paper.pk)
         of_review = unreviewed.get(paper.assessment_id, "") if paper.kind == "duty_report" and not final else ""
         of_copy = beside_final.get(copy.pk) if copy and not final else None

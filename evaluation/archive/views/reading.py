@@ -18,6 +18,7 @@ from evaluation.archive.bundles.index import index_rows
 from evaluation.archive.bundles.retention import retained_material
 from evaluation.archive.bundles.writing import sealed_index
 from evaluation.archive.comparing.outdated import outdated_among
+from evaluation.archive.errors import OwnReturnedResult
 from evaluation.archive.filing.register import count_papers, filed_papers, pending_papers
 from evaluation.archive.forms.archive import CorrectionForm, DestructionForm
 from evaluation.archive.letters.issuing import stale_record
@@ -32,7 +33,7 @@ from evaluation.archive.queries import (
     plans_visible_to,
     supplements_of,
 )
-from evaluation.archive.readers import check_opening
+from evaluation.archive.readers import holds_own_returned
 from evaluation.archive.tables import ArchivesTable, RetentionTable
 from evaluation.archive.transitions import FILE_PAPER, REPORT, SEAL
 from evaluation.archive.unfinished import going_on, still_heard, unfinished
@@ -79,6 +80,7 @@ def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[
     job, organises = last_job(plan), allowed(request.membership, FILE_PAPER, plan)
     bundles = list(plan.bundles.select_related("corrects", "sealed_by__user"))
     upward = UpwardReport.objects.filter(plan=plan).select_related("by__user").first()
+    pending = pending_papers(plan) if bundles else []
     return {
         "plan": plan,
         "bundles": bundles,
@@ -88,7 +90,7 @@ def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[
         "corrected_days": _corrected_days(plan) if upward else "",
         "stale": stale_record(upward),
         "supplements": supplements_of(plan).select_related("bundle", "sealed_by__user") if bundles else (),
-        "pending": [paper for paper in pending_papers(plan) if paper.file_name.endswith(".docx")] if bundles else (),
+        "pending": [paper for paper in pending if paper.file_name.endswith((".docx", ".xlsx"))],
         "going_on": [*still_heard(plan), *going_on(plan, request.membership)] if bundles else (),
         "unsealed_meetings": unsealed_meetings(plan),
         "outdated": readable_copies(request.membership, outdated_among(plan)) if organises else (),
@@ -149,7 +151,8 @@ def archive_progress(request: MemberRequest, code: str) -> HttpResponse:
 @require_safe
 def bundle(request: MemberRequest, number: int) -> FileResponse:
     sealed = get_object_or_404(bundles_visible_to(request.membership), pk=number)
-    check_opening(request.membership, sealed)
+    if holds_own_returned(request.membership, sealed.plan):
+        raise OwnReturnedResult
     name = f"{sealed.plan.year}-{sealed.plan.congress.name}-{sealed.sha256[:8]}.zip"
     return FileResponse(sealed.file.open("rb"), as_attachment=True, filename=name)
 
@@ -159,6 +162,8 @@ def supplement(request: MemberRequest, number: int, serial: int) -> FileResponse
     kept = Supplement.objects.filter(bundle__in=bundles_visible_to(request.membership)).exclude(file="")
     sealed = get_object_or_404(kept, bundle=number, number=serial)
     plan = sealed.bundle.plan
+    if holds_own_returned(request.membership, plan):
+        raise OwnReturnedResult
     name = f"{plan.year}-{plan.congress.name}-{sealed.bundle.sha256[:8]}-补充卷{sealed.number}.zip"
     return FileResponse(sealed.file.open("rb"), as_attachment=True, filename=name)
 

@@ -7,10 +7,11 @@ from operator import attrgetter
 from django.utils import timezone
 
 from documents.facts import CountyReport
-from documents.facts.base import BLANK_NAME
+from documents.facts.base import BLANK_NAME, Paper
 from documents.facts.county import OfficeFiguresRow
 from documents.speaking import in_chinese
 from documents.statements.county import Figure, ScaleSum, Share, YearSum
+from evaluation.core.papers import of_year
 from evaluation.core.rounding import percent_text
 from evaluation.figures.county.account import Account, account_of
 from evaluation.figures.county.adding import (
@@ -83,6 +84,13 @@ def for_higher_congress(report: CountyReport, congress: Congress) -> CountyRepor
     """Move both parties one level up: every wording of this report goes from the work office to the organiser."""
     parties = replace(report.round, organiser=body_above(congress) or BLANK_NAME, work_office=signature_of(congress))
     return replace(report, round=parties, in_title=parties.work_office)
+
+
+def report_by_reference(congress: Congress, reference: str) -> Paper | None:
+    """`2027` is the report to the congress's own committee, and `2027-higher` that to the congress above."""
+    year = reference.removesuffix("-higher")
+    report = of_year(county_report)(congress, year)
+    return for_higher_congress(report, congress) if isinstance(report, CountyReport) and year != reference else report
 
 
 def summary_file(congress: Congress, year: int) -> tuple[str, bytes]:

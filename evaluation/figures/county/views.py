@@ -21,8 +21,7 @@ from documents.speaking import in_chinese
 from documents.tables import MEDIA_TYPE
 from evaluation.archive.actions import file_paper
 from evaluation.archive.bundles.index import SENT_UP
-from evaluation.archive.errors import OwnCase
-from evaluation.archive.queries import is_sealed
+from evaluation.archive.errors import OwnCase, OwnReturnedResult
 from evaluation.archive.transitions import FILE_PAPER
 from evaluation.core import papers
 from evaluation.core.errors import ChangedMeanwhile
@@ -37,6 +36,7 @@ from evaluation.figures.county.return_page import ReturnPage
 from evaluation.figures.county.stated import STATE_FIGURES, state_figures
 from evaluation.figures.county.tables import summary_name, summary_workbook
 from evaluation.figures.returns.actions import release_return, set_returns_due
+from evaluation.figures.returns.own_deputies import has_result_of
 from evaluation.figures.returns.queries import lower_offices, scale_of_year
 from evaluation.figures.returns.transitions import RELEASE_RETURN
 from evaluation.figures.returns.workbook import blank_workbook, filled_workbook, workbook_name
@@ -52,8 +52,8 @@ from evaluation.roster.states import Level
 
 
 def _keep_sent(by: Membership, account: Account, name: str, data: bytes) -> None:
-    """File a download for the higher congress with the plan that went down, until that is sealed."""
-    if (plan := account.sent_down) and FILE_PAPER.role_may(by) and not is_sealed(plan):
+    """File a download for the higher congress with the plan that went down."""
+    if (plan := account.sent_down) and FILE_PAPER.role_may(by):
         today = timezone.localdate()
         file_paper(plan=plan, kind="county_report", file_name=SENT_UP + name, data=data, written_on=today, by=by)
 
@@ -69,7 +69,7 @@ def _account_for(request: MemberRequest, year: int) -> Account:
     """Raises OwnCase if it holds a result that is kept from the reader: a file's sums would give that away."""
     page = sum_asked(request, year)
     if page.lacks_own:
-        raise OwnCase(now=_("Leave this to a colleague."))
+        raise OwnReturnedResult if has_result_of(request.membership, year) else OwnCase(now=OwnReturnedResult.now)
     return page.account
 
 
@@ -155,9 +155,11 @@ def county_report(request: MemberRequest) -> HttpResponse:
     note_sent(account, account.leaving())
     report = report_of(account)
     if request.GET.get("to") == "higher":
-        data = papers.render_for(congress, for_higher_congress(report, congress))
-        _keep_sent(request.membership, account, file_name(report), data)
-        return papers.send_word(data, SENT_UP + file_name(report))
+        report, reference = for_higher_congress(report, congress), f"{year}-higher"
+        if not papers.final_file(congress, f"county_report-{reference}"):  # sealing files a final version
+            data = papers.render_for(congress, report)
+            _keep_sent(request.membership, account, file_name(report), data)
+            return papers.send_word(data, SENT_UP + file_name(report))
     return papers.send_office_paper(request, congress, report, reference)
 
 

@@ -15,7 +15,6 @@ from evaluation.roster.models import Membership
 WORKED_ON = (
     Q(letters__number__isnull=False, letters__withdrawn_because=""),
     Q(joined__isnull=False),
-    Q(bundles__isnull=False),
     Q(upward_report__isnull=False),
     Q(posters__isnull=False, posters__closed_at=None),
     Q(assessments__review_steps__isnull=False),

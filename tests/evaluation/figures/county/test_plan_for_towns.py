@@ -97,7 +97,7 @@ def test_a_plan_is_under_way_once_it_is_sent_down_and_lists_nobody(county):
     assert tab["due_on"] != [""]
     assert tab.enter("names", "青禾镇").press().status == 302
     county.plan.refresh_from_db()
-    assert (county.plan.get_state_display(), Todo.objects.count()) == ("已下发，进行中", 0)
+    assert (county.plan.get_state_display(), Todo.objects.count()) == ("已下发", 0)
     home = browser.get("/").text
     assert ("接收、汇总各乡镇的统计表" in home, "发布方案" in home) == (True, False)
     assert browser.get(f"/year/{code}/").url == f"{reverse('subordinates')}?year={county.plan.year}"

@@ -180,3 +180,38 @@ def test_the_index_names_whoever_signs_each_report(county, people):
     )
     assert rows[0].author != rows[1].author
     assert [row.author in lines for row, lines in zip(rows, reports, strict=True)] == [True, True]
+
+
+def files_in(bundle):
+    with zipfile.ZipFile(bundle.file.path) as sealed:
+        return set(map(sealed.read, sealed.namelist()))
+
+
+@pytest.mark.parametrize("page", ["county_report", "own_return"])
+def test_what_goes_to_the_city_after_sealing_is_in_the_correction(county, people, page):
+    asked = {"year": county.year, "to": "higher", "format": "xlsx", "warned": "yes"}
+    first, bundle = county.browser.get(reverse(page), asked).content, seal(county)
+    county.gets(people.neighbour, LevelFigures("district", 3, 1))
+    later = county.browser.get(reverse(page), asked).content
+    assert "上报-" in county.browser.get(reverse("archive", args=[county.plan.code])).text
+    assert files_in(correct_bundle(bundle=bundle, reason="补报", by=people.superior)) & {first, later} == {later}
+
+
+def test_the_report_for_the_city_has_a_final_version_of_its_own(county, people):
+    def report(to):
+        return county.browser.get(reverse("county_report"), {"year": county.year, "to": to}).content
+
+    key, draft, signed = f"county_report-{county.year}-higher", report("higher"), text_as_word("上报的报告\n定稿。")
+    page = county.browser.get(reverse("own_return"), {"year": county.year}).text
+    assert reverse("final_version", args=["office", key]) in page
+    upload_final(congress=people.district, key=key, files=[("定稿.docx", signed)], by=people.superior)
+    assert files_in(seal(county)) & {draft, signed} == {signed}
+    assert [report(to) == signed for to in ("", "higher")] == [False, True]
+    assert [row.remark for row in index_rows(county.plan) if "上报" in row.remark] == ["上报件，定稿"]
+
+
+def test_a_sealed_plan_is_not_offered_for_taking_back(county):
+    address = reverse("plan", args=[county.plan.code])
+    assert "撤回发布" in county.browser.get(address).text
+    seal(county)
+    assert "撤回发布" not in county.browser.get(address).text

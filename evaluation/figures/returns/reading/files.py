@@ -107,6 +107,7 @@ class Batch:
         for number, reading in enumerate(self.readings):
             for read in reading.returns:
                 if (earlier := self._stored.get(read.contents.office)) and not earlier.may_be_read:
+                    read.contents = Contents(read.contents.office, read.contents.year)
                     reason = str(OwnReturnedResult())
                     read.findings.append(Finding(Severity.ERROR, "refused", read.row, facts={"reason": reason}))
                 else:

@@ -199,3 +199,11 @@ def test_a_list_without_a_wrong_name_takes_that_one_out_and_keeps_the_others_res
         1,
     )
     assert reported_years([seat])[seat.pk] == {year}
+
+
+@pytest.mark.slow
+def test_the_preview_of_a_return_that_she_may_not_replace_shows_no_results(people, year):
+    store_return(sender=people.town, contents=replace(LIST, year=year), by=people.superior)
+    herself = join(make_user("shiwanqing", "石晚晴"), people.district, Role.ORGANISER)
+    (file,) = drop(sign_in(herself), 青禾=replace(LIST, year=year)).context["page"].by_file
+    assert [row.votes for row in file.rows] == [[]]

@@ -33,6 +33,11 @@ class CountyReport(Paper):
     in_title: Annotated[str, P("标题单位", "who reports, where the title names it; may be empty")] = ""
 
     @property
+    def about(self) -> str:
+        """Tells the report for the congress above from that for the committee."""
+        return f"{self.round.year}年上报件" if self.in_title else ""
+
+    @property
     def opening(self) -> Annotated[str, P("报告缘由", "who held which meetings, and what for")]:
         return county.opening(self)
 

@@ -7,6 +7,7 @@ from typing import Any
 from documents.finals import Upload, read_upload
 from evaluation.archive.actions.copies import follow_final
 from evaluation.archive.actions.storing import store_paper
+from evaluation.archive.actions.sum_of_returns import supplement_sum
 from evaluation.archive.actions.supplements import file_supplement
 from evaluation.archive.bundles.index import title_about
 from evaluation.archive.comparing.editions import edition
@@ -82,6 +83,8 @@ def store_final(
     follow_final(plan, key)
     if plan and is_sealed(plan):
         file_supplement(plan=plan, papers=papers, reason=stem_of(final), by=by)
+    elif entry.kind == "county_report":
+        supplement_sum(final, entry.facts().round.year, by)
     return Logged(final, {"kind": entry.kind, "number": final.number}, about=papers[0])
 
 

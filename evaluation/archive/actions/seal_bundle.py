@@ -1,27 +1,23 @@
 """Sealing a year, correcting what was sealed, and reporting the year upward."""
 
-from dataclasses import replace
 from datetime import date
 
-from django.db.models import Q
 from django.utils import timezone
 
-from documents.facts import CountyReport
 from evaluation.archive.actions.copies import compare_copies, keep_sent, make_way
 from evaluation.archive.actions.filing import file_paper, file_papers
 from evaluation.archive.actions.storing import free_name
+from evaluation.archive.actions.sum_of_returns import file_sum
 from evaluation.archive.bundles.contents import bundle_entries
-from evaluation.archive.bundles.index import SENT_UP, index_rows
+from evaluation.archive.bundles.index import index_rows
 from evaluation.archive.bundles.writing import is_same, write_to
 from evaluation.archive.catalogue import upward_report
 from evaluation.archive.comparing.outdated import watched
 from evaluation.archive.errors import JobRunning, NotFinished, NothingToCorrect, StillRunning
 from evaluation.archive.filing.finals import current_final
 from evaluation.archive.filing.register import lock_plan
-from evaluation.archive.letters.issuing import draft_of, fixed_record, letter_of, record_of
-from evaluation.archive.letters.outgoing import final_file, find_paper
+from evaluation.archive.letters.issuing import draft_of, letter_of
 from evaluation.archive.models import Bundle, UpwardReport
-from evaluation.archive.papers import stated_year
 from evaluation.archive.papers.addressee import addressee_of
 from evaluation.archive.queries import is_running, job_label, last_job, open_further_ratings
 from evaluation.archive.transitions import CORRECT, CORRECT_REPORT, REPORT, SEAL
@@ -31,7 +27,6 @@ from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_clauses
 from evaluation.plan.actions.common import reason_given
 from evaluation.plan.models import Plan
-from evaluation.plan.papers.registry import ready_made
 from evaluation.plan.states import PlanState
 from evaluation.roster.models import Membership
 
@@ -93,7 +88,7 @@ def correct_bundle(*, bundle: Bundle, reason: str, by: Membership) -> Logged[Bun
 def _write(plan: Plan, by: Membership, corrects: Bundle | None = None, reason: str = "") -> Bundle:
     compare_copies(watched().filter(plan=plan))
     if plan.state == PlanState.SENT_DOWN:
-        _file_sum(plan, by)
+        file_sum(plan, by)
     if corrects and is_same(corrects, bundle_entries(plan), index_rows(plan)):
         raise NothingToCorrect
     bundle = Bundle(plan=plan, corrects=corrects, reason=reason, sealed_by=by)
@@ -101,30 +96,6 @@ def _write(plan: Plan, by: Membership, corrects: Bundle | None = None, reason: s
     write_to(bundle, plan, entries, rows, corrects=corrects.sha256 if corrects else None)
     plan.papers.filter(pending=True).update(pending=False)
     return bundle
-
-
-def _file_sum(plan: Plan, by: Membership) -> None:
-    """File the table of the towns' returns, and the report as it was signed or issued; else as of now, undated."""
-    entry = find_paper(plan.congress, None, f"county_report-{plan.year}")
-    facts = entry.facts() if entry else None
-    if not (entry and isinstance(facts, CountyReport)):
-        return
-    record = fixed_record(plan.congress, None, entry)
-    if record is None and not facts.figures.received:
-        return
-    name, data, uploaded = record or record_of(
-        plan.congress, None, replace(entry, facts=ready_made(replace(facts, made_on=None)))
-    )
-    filed = [file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, uploaded=uploaded, by=by).pk]
-    if facts.figures.received:
-        name, data = stated_year.summary_file(plan.congress, plan.year)
-        filed.append(file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, by=by).pk)
-    outdone = Q(written_on=None)  # what was downloaded for the city has its day
-    if signed := final_file(plan.congress, f"{entry.key}-higher"):
-        name, data = SENT_UP + signed[0], signed[1]
-        filed.append(file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, uploaded=True, by=by).pk)
-        outdone |= Q(file_name__endswith=".docx")
-    plan.papers.filter(outdone, kind=entry.kind).exclude(pk__in=filed).update(is_obsolete=True)
 
 
 @action(REPORT)

@@ -151,11 +151,8 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
             title, remark = final.title, _final_remark(final, paper, finals.get(final.key))
             pages = files_of[final.pk] if paper.file_name.endswith(PHOTOS) else None
         elif paper.kind == "county_report" and (paper.uploaded or paper.file_name.endswith(".xlsx")):
-            title, remark, pages = (
-                stem_of(paper).removeprefix(SENT_UP),
-                "定稿" if paper.uploaded else MADE_AFTERWARDS,
-                None,
-            )
+            title, day = _title_and_day(plan, paper)
+            remark, pages = "定稿" if paper.uploaded else MADE_AFTERWARDS, None
         elif paper.uploaded:
             title, remark, pages = plan.title, "上传原件", None
             day = approval.decided_on if (approval := approval_of(plan)) else day
@@ -168,8 +165,7 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
             remark = FROM_PAPER if paper.kind in OF_ITEMS and paper.assessment_id in from_paper else remark
         else:
             continue
-        if paper.file_name.startswith(SENT_UP) and paper.kind == "county_report":
-            remark = f"上报件，{'定稿' if paper.uploaded else '下载时留存'}"
+        remark = _sent_up_remark(paper) or remark
         copy = copies.get(paper.pk)
         of_review = unreviewed.get(paper.assessment_id, "") if paper.kind == "duty_report" and not final else ""
         of_copy = beside_final.get(copy.pk) if copy and not final else None
@@ -191,6 +187,18 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
                 version=f"定稿第{final.number}版" if final else versions.get(paper.pk, ""),
             ),
         )
+
+
+def _sent_up_remark(paper: Paper) -> str:
+    is_sent_up = paper.kind == "county_report" and paper.file_name.startswith(SENT_UP)
+    return f"上报件，{'定稿' if paper.uploaded else '下载时留存'}" if is_sent_up else ""
+
+
+def _title_and_day(plan: Plan, paper: Paper) -> tuple[str, date | None]:
+    """Of a file on a county's sum: those of the final version that it copies, else its own."""
+    signed = Paper.objects.filter(final__congress=plan.congress_id, kind=paper.kind, sha256=paper.sha256)
+    own = stem_of(paper).removeprefix(SENT_UP), paper.written_on
+    return signed.values_list("final__title", "written_on").last() or own
 
 
 def _authors(plan: Plan, sent: UpwardReport | None) -> Callable[[Paper], str]:

@@ -45,7 +45,13 @@ def pending_papers(plan: Plan) -> list[Paper]:
     sent = plan.copies_kept.filter(is_sent=True).values("paper")
     papers = plan.papers.filter(~Q(pk__in=printed_anew) | Q(pk__in=sent), pending=True)
     papers = papers.select_related("assessment__mandate__deputy", "letter__number", "final")
-    return list({(paper.kind, paper.file_name): paper for paper in papers}.values())
+    last = {(paper.kind, paper.file_name): paper for paper in papers}
+
+    def is_of_other_text(pdf: Paper) -> bool:
+        word = last.get((pdf.kind, f"{pdf.file_name.removesuffix('.pdf')}.docx"))
+        return word is not None and word.pk > pdf.pk
+
+    return [paper for paper in last.values() if paper.uploaded or not is_of_other_text(paper)]
 
 
 def content_of(paper: Paper) -> bytes:

@@ -155,11 +155,12 @@ def county_report(request: MemberRequest) -> HttpResponse:
     note_sent(account, account.leaving())
     report = report_of(account)
     if request.GET.get("to") == "higher":
+        name = file_name(report)
         report, reference = for_higher_congress(report, congress), f"{year}-higher"
         if not papers.final_file(congress, f"county_report-{reference}"):  # sealing files a final version
             data = papers.render_for(congress, report)
-            _keep_sent(request.membership, account, file_name(report), data)
-            return papers.send_word(data, SENT_UP + file_name(report))
+            _keep_sent(request.membership, account, name, data)
+            return papers.send_word(data, SENT_UP + name)
     return papers.send_office_paper(request, congress, report, reference)
 
 

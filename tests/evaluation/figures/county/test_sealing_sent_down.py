@@ -1,14 +1,23 @@
 """A county seals the plan that its towns carried out, with its report on their returns."""
 
 import zipfile
+from datetime import timedelta
 
 import pytest
+import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
 from documents.finals import lines_of_draft
 from documents.layout.plain_text import text_as_word
-from evaluation.archive.actions import correct_bundle, file_paper, file_papers, seal_bundle, upload_final
+from evaluation.archive.actions import (
+    correct_bundle,
+    file_paper,
+    file_papers,
+    file_supplement,
+    seal_bundle,
+    upload_final,
+)
 from evaluation.archive.bundles.index import index_rows
 from evaluation.archive.errors import NothingToCorrect, Sealed
 from evaluation.archive.models import Supplement
@@ -215,3 +224,45 @@ def test_a_sealed_plan_is_not_offered_for_taking_back(county):
     assert "撤回发布" in county.browser.get(address).text
     seal(county)
     assert "撤回发布" not in county.browser.get(address).text
+
+
+def sign(county, tail):
+    signed, by = text_as_word(f"报告\n定稿{tail}。"), county.people.superior
+    upload_final(congress=by.congress, key=f"county_report-{county.year}{tail}", files=[("定稿.docx", signed)], by=by)
+    return signed
+
+
+@pytest.mark.parametrize(("tail", "page"), [("", "subordinates"), ("-higher", "own_return")])
+def test_a_final_version_that_a_return_has_overtaken_says_so_at_its_button_and_before_sealing(
+    county, people, tail, page
+):
+    pages = [reverse(name, args=[county.plan.code]) for name in ("archive", "seal_bundle")]
+    pages += [reverse(page, query={"year": county.year})]
+
+    def warnings():
+        return [county.browser.get(address).text.count("有关情况已有变化") for address in pages]
+
+    with time_machine.travel(timezone.now() + timedelta(days=3)):
+        sign(county, tail)
+    assert warnings() == [0, 0, 0]
+    county.gets(people.neighbour, LevelFigures("district", 3, 1))
+    assert warnings() == [1, 1, 1]
+
+
+@pytest.mark.parametrize("tail", ["", "-higher"])
+def test_a_report_that_is_signed_after_sealing_is_a_supplement_under_its_title(county, tail):
+    seal(county)
+    assert sign(county, tail) in files_in(Supplement.objects.get())
+    (row,) = (row for row in index_rows(county.plan) if "定稿" in row.remark)
+    assert ("工作情况的报告" in row.title, "上报件" in row.title) == (True, bool(tail))
+    assert row.date == f"{timezone.localdate():%Y%m%d}"
+
+
+def test_a_supplement_holds_no_pdf_of_an_older_text(county, people):
+    asked, by = {"year": county.year, "to": "higher"}, people.superior
+    county.browser.get(reverse("county_report"), asked)
+    seal(county)
+    file_paper(plan=county.plan, kind="county_report", file_name="上报-述职评议汇总报告.pdf", data=b"%PDF", by=by)
+    county.gets(people.neighbour, LevelFigures("district", 3, 1))
+    later = county.browser.get(reverse("county_report"), asked).content
+    assert files_in(file_supplement(plan=county.plan, reason="补报", by=by)) & {later, b"%PDF"} == {later}

@@ -1,0 +1,55 @@
+"""Filing a county's papers on its towns' returns with the plan that it sent down."""
+
+from dataclasses import replace
+
+from django.db.models import Q
+
+from documents.facts import CountyReport
+from evaluation.archive.actions.filing import file_paper
+from evaluation.archive.actions.supplements import file_supplement
+from evaluation.archive.bundles.index import SENT_UP
+from evaluation.archive.filing.finals import file_of, stem_of
+from evaluation.archive.letters.issuing import fixed_record, record_of
+from evaluation.archive.letters.outgoing import final_file, find_paper
+from evaluation.archive.models import FinalVersion
+from evaluation.archive.papers import stated_year
+from evaluation.archive.queries import is_sealed
+from evaluation.plan.models import Plan
+from evaluation.plan.papers.registry import ready_made
+from evaluation.plan.states import PlanState
+from evaluation.roster.models import Membership
+
+
+def supplement_sum(final: FinalVersion, year: int, by: Membership) -> None:
+    """Seal a report's final version as a supplement, if the plan of its year is sealed already."""
+    plan = Plan.objects.filter(congress=final.congress_id, year=year, state=PlanState.SENT_DOWN).order_by("pk").last()
+    if plan and is_sealed(plan):
+        name, data = file_of(final)
+        name = SENT_UP * final.key.endswith("-higher") + name
+        paper = file_paper(plan=plan, kind=final.kind, file_name=name, data=data, uploaded=True, by=by)
+        if paper.pending:
+            file_supplement(plan=plan, papers=[paper], reason=stem_of(final), by=by)
+
+
+def file_sum(plan: Plan, by: Membership) -> None:
+    """File the table of the towns' returns, and the report as it was signed or issued; else as of now, undated."""
+    entry = find_paper(plan.congress, None, f"county_report-{plan.year}")
+    facts = entry.facts() if entry else None
+    if not (entry and isinstance(facts, CountyReport)):
+        return
+    record = fixed_record(plan.congress, None, entry)
+    if record is None and not facts.figures.received:
+        return
+    name, data, uploaded = record or record_of(
+        plan.congress, None, replace(entry, facts=ready_made(replace(facts, made_on=None)))
+    )
+    filed = [file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, uploaded=uploaded, by=by).pk]
+    if facts.figures.received:
+        name, data = stated_year.summary_file(plan.congress, plan.year)
+        filed.append(file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, by=by).pk)
+    outdone = Q(written_on=None)  # what was downloaded for the city has its day
+    if signed := final_file(plan.congress, f"{entry.key}-higher"):
+        name, data = SENT_UP + signed[0], signed[1]
+        filed.append(file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, uploaded=True, by=by).pk)
+        outdone |= Q(file_name__endswith=".docx")
+    plan.papers.filter(outdone, kind=entry.kind).exclude(pk__in=filed).update(is_obsolete=True)

@@ -266,3 +266,25 @@ def test_a_supplement_holds_no_pdf_of_an_older_text(county, people):
     county.gets(people.neighbour, LevelFigures("district", 3, 1))
     later = county.browser.get(reverse("county_report"), asked).content
     assert files_in(file_supplement(plan=county.plan, reason="补报", by=by)) & {later, b"%PDF"} == {later}
+
+
+def test_the_archive_names_what_is_older_than_the_last_return(county, people):
+    def download(page):
+        county.browser.get(reverse(page), {"year": county.year, "to": "higher", "format": "xlsx", "warned": "yes"})
+
+    def named():
+        page = county.browser.get(reverse("archive", args=[county.plan.code])).text
+        notice = page.partition("又收到下级统计表")[2].partition("</ul>")[0]
+        return [word for word in (".docx", ".xlsx", "档案包") if word in notice]
+
+    download("own_return")
+    download("county_report")
+    bundle = seal(county)
+    assert named() == []
+    county.gets(people.neighbour, LevelFigures("district", 3, 1))
+    assert named() == [".docx", ".xlsx", "档案包"]
+    download("own_return")
+    sign(county, "-higher")
+    assert named() == ["档案包"]
+    correct_bundle(bundle=bundle, reason="补报", by=people.superior)
+    assert named() == []

@@ -1,0 +1,30 @@
+"""What a county filed or sealed before the last of its towns' returns came."""
+
+from django import template
+from django.utils.translation import gettext as _
+
+from evaluation.archive.bundles.index import SENT_UP
+from evaluation.archive.filing.finals import current_final
+from evaluation.archive.queries import current_bundle
+from evaluation.plan.models import Plan
+
+register = template.Library()
+
+
+@register.simple_tag
+def before_last_return(plan: Plan) -> list[str]:
+    """A sentence for each download for the city, and for the bundle. A final version has a warning of its own."""
+    came = plan.congress.returns_received.filter(year=plan.year).values_list("made_at", flat=True).last()
+    if came is None:
+        return []
+    is_signed = current_final(plan.congress, None, f"county_report-{plan.year}-higher")
+    endings = (".xlsx",) if is_signed else (".xlsx", ".docx")
+    sent = plan.papers.filter(file_name__startswith=SENT_UP, uploaded=False, is_obsolete=False).order_by("pk")
+    lines = [
+        _("%s: if the higher congress is to have the new figures, download it again.") % name
+        for name, made_at in dict(sent.values_list("file_name", "made_at")).items()
+        if name.endswith(endings) and made_at < came
+    ]
+    if (bundle := current_bundle(plan)) and bundle.sealed_at < came:
+        lines.append(_("The bundle: if figures have changed, seal a correction."))
+    return lines

@@ -96,7 +96,8 @@ def _listed(names: tuple[str, ...], units: str) -> str:
 def opening(report: "CountyReport") -> str:
     year, figures = report.round.year, report.figures
     count = figures.received - figures.idle * bool(figures.meetings.value or figures.reported.value)
-    offices = [f"{'已报送情况的' * bool(figures.missing)}{count}个{report.units}"] * bool(count)
+    of_received = f"已报送情况的{figures.received}个{report.units}" + f"中的{count}个" * (count < figures.received)
+    offices = [of_received if figures.missing else f"{count}个{report.units}"] * bool(count)
     who = "和".join([*offices, *[figures.own_level] * bool(figures.own_level)])
     deeds = [f"召开代表述职会议{figures.meetings.value}场{_basis(figures.meetings)}"] * bool(figures.meetings.value)
     deeds += [f"组织{figures.reported.value}名人大代表述职{_basis(figures.reported)}"] * bool(figures.reported.value)

@@ -40,6 +40,11 @@ def plans_to_hand_down() -> QuerySet[Plan]:
     return years.filter(subjects=SubjectKind.DEPUTY).exclude(state=PlanState.CANCELLED)
 
 
+def plan_sent_down(congress: Congress, year: int) -> Plan | None:
+    """Return the plan that the lower offices carry out."""
+    return plans_to_hand_down().filter(congress=congress, year=year, state=PlanState.SENT_DOWN).order_by("pk").last()
+
+
 def can_go_down(plan: Plan) -> bool:
     """Whether towns could carry it out: a county's or district's year in which voters or the towns' deputies act."""
     is_above = plan.congress.level in _ABOVE_TOWNS and plan.is_year and plan.is_about_deputies

@@ -13,7 +13,7 @@ from evaluation.archive.bundles.index import title_about
 from evaluation.archive.comparing.editions import edition
 from evaluation.archive.comparing.uploads import compare
 from evaluation.archive.errors import FinalIssued, NoFinalVersion, NoSuchPaper, Sealed
-from evaluation.archive.filing.finals import current_final, lines_of_facts, stem_of, versions_of
+from evaluation.archive.filing.finals import current_final, lines_of_facts, sealed_plan_of, stem_of, versions_of
 from evaluation.archive.filing.register import lock_plan
 from evaluation.archive.letters.issuing import draft_of, letter_of
 from evaluation.archive.letters.outgoing import find_paper
@@ -83,8 +83,8 @@ def store_final(
     follow_final(plan, key)
     if plan and is_sealed(plan):
         file_supplement(plan=plan, papers=papers, reason=stem_of(final), by=by)
-    elif entry.kind == "county_report":
-        supplement_sum(final, entry.facts().round.year, by)
+    elif sent_down := sealed_plan_of(congress, plan, key):
+        supplement_sum(sent_down, final, by)
     return Logged(final, {"kind": entry.kind, "number": final.number}, about=papers[0])
 
 
@@ -102,7 +102,7 @@ def withdraw_final(
         raise NoFinalVersion
     if entry := find_paper(congress, plan, key):
         check_replacing(by, plan, entry)
-    if plan and is_sealed(plan):
+    if sealed_plan_of(congress, plan, key):
         raise Sealed
     if final.files.filter(letter__isnull=False).exists():
         raise FinalIssued

@@ -13,22 +13,18 @@ from evaluation.archive.letters.issuing import fixed_record, record_of
 from evaluation.archive.letters.outgoing import final_file, find_paper
 from evaluation.archive.models import FinalVersion
 from evaluation.archive.papers import stated_year
-from evaluation.archive.queries import is_sealed
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.registry import ready_made
-from evaluation.plan.states import PlanState
 from evaluation.roster.models import Membership
 
 
-def supplement_sum(final: FinalVersion, year: int, by: Membership) -> None:
-    """Seal a report's final version as a supplement, if the plan of its year is sealed already."""
-    plan = Plan.objects.filter(congress=final.congress_id, year=year, state=PlanState.SENT_DOWN).order_by("pk").last()
-    if plan and is_sealed(plan):
-        name, data = file_of(final)
-        name = SENT_UP * final.key.endswith("-higher") + name
-        paper = file_paper(plan=plan, kind=final.kind, file_name=name, data=data, uploaded=True, by=by)
-        if paper.pending:
-            file_supplement(plan=plan, papers=[paper], reason=stem_of(final), by=by)
+def supplement_sum(plan: Plan, final: FinalVersion, by: Membership) -> None:
+    """Seal a report's final version as a supplement to the sealed plan of its year."""
+    name, data = file_of(final)
+    name = SENT_UP * final.key.endswith("-higher") + name
+    paper = file_paper(plan=plan, kind=final.kind, file_name=name, data=data, uploaded=True, by=by)
+    if paper.pending:
+        file_supplement(plan=plan, papers=[paper], reason=stem_of(final), by=by)
 
 
 def file_sum(plan: Plan, by: Membership) -> None:

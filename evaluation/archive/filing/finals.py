@@ -12,6 +12,8 @@ from documents.finals.changes import plain
 from documents.papers import render
 from evaluation.archive.filing.register import handed_out
 from evaluation.archive.models import OF_A_FINAL, FinalVersion, KeptCopy
+from evaluation.archive.queries import is_sealed
+from evaluation.plan.from_above import plan_sent_down
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.registry import Entry
 from evaluation.roster.models import Congress
@@ -31,6 +33,13 @@ def _of(plan: Plan | None) -> Q:
 
 def current_final(congress: Congress, plan: Plan | None, key: str) -> FinalVersion | None:
     return versions_of(congress, plan, key).filter(withdrawn_because="").last()
+
+
+def sealed_plan_of(congress: Congress, plan: Plan | None, key: str) -> Plan | None:
+    """The plan with which this paper is archived, if it is sealed. A county's reports go with what it sent down."""
+    if plan is None and key.startswith("county_report-"):
+        plan = plan_sent_down(congress, int(key.split("-")[1]))
+    return plan if plan and is_sealed(plan) else None
 
 
 def current_finals(plan: Plan) -> dict[str, FinalVersion]:

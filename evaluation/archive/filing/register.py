@@ -12,7 +12,8 @@ from functools import partial
 from django.core import serializers
 from django.core.files.base import ContentFile
 from django.db import transaction
-from django.db.models import Count, Q
+from django.db.models import Count, Exists, OuterRef, Q, Value
+from django.db.models.functions import Replace
 
 from documents.stored_pictures import as_handed_out
 from evaluation.archive.models import Paper, PrunedPapers
@@ -45,13 +46,10 @@ def pending_papers(plan: Plan) -> list[Paper]:
     sent = plan.copies_kept.filter(is_sent=True).values("paper")
     papers = plan.papers.filter(~Q(pk__in=printed_anew) | Q(pk__in=sent), pending=True)
     papers = papers.select_related("assessment__mandate__deputy", "letter__number", "final")
-    last = {(paper.kind, paper.file_name): paper for paper in papers}
-
-    def is_of_other_text(pdf: Paper) -> bool:
-        word = last.get((pdf.kind, f"{pdf.file_name.removesuffix('.pdf')}.docx"))
-        return word is not None and word.pk > pdf.pk
-
-    return [paper for paper in last.values() if paper.uploaded or not is_of_other_text(paper)]
+    word = Replace(OuterRef("file_name"), Value(".pdf"), Value(".docx"))
+    newer_text = plan.papers.filter(pk__gt=OuterRef("pk"), kind=OuterRef("kind"), file_name=word)
+    papers = papers.exclude(Exists(newer_text), uploaded=False, file_name__endswith=".pdf")
+    return list({(paper.kind, paper.file_name): paper for paper in papers}.values())
 
 
 def content_of(paper: Paper) -> bytes:

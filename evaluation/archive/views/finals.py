@@ -16,7 +16,7 @@ from documents.forms.answering import posted
 from evaluation.archive import actions
 from evaluation.archive.bundles.of_record import KEPT_BESIDE
 from evaluation.archive.comparing.uploads import CERTIFIED, warnings_of
-from evaluation.archive.filing.finals import file_of, versions_of
+from evaluation.archive.filing.finals import file_of, sealed_plan_of, versions_of
 from evaluation.archive.filing.use import holder_of, holder_of_paper
 from evaluation.archive.forms.archive import FinalVersionForm, WithdrawalForm
 from evaluation.archive.letters.issuing import letter_of
@@ -47,7 +47,7 @@ class PaperPage(NamedTuple):
         versions = list(versions_of(congress, plan, entry.key).select_related("uploaded_by__user").reverse())
         final = next((version for version in versions if not version.withdrawn_because), None)
         letter = letter_of(congress, plan, entry.key)
-        sealed = bool(plan and is_sealed(plan))
+        sealed = bool(sealed_plan_of(congress, plan, entry.key))
         context = {
             **self._asdict(), "versions": versions, "final": final, "letter": letter, "sealed": sealed,
             "can_be_issued": KINDS[entry.kind].letter and (plan is None or plan.state in OUT),

@@ -38,9 +38,9 @@ from evaluation.figures.returns.contents import (
     without_result,
 )
 from evaluation.figures.returns.own_deputies import rows_about, unconfirmed_names
-from evaluation.figures.returns.queries import current_returns, day_due, lower_offices, plan_sent_down
+from evaluation.figures.returns.queries import current_returns, day_due, lower_offices
 from evaluation.figures.returns.reading.offices import short_name
-from evaluation.plan.from_above import plans_to_hand_down
+from evaluation.plan.from_above import plan_sent_down, plans_to_hand_down
 from evaluation.plan.models import Plan, ScheduleEntry
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Stage

@@ -20,7 +20,7 @@ from evaluation.figures.returns.contents import Contents
 from evaluation.figures.returns.models import OfficeReturn, ReturnFile
 from evaluation.figures.returns.own_deputies import rows_about
 from evaluation.figures.returns.presenters import ShownPart, shown_parts
-from evaluation.figures.returns.queries import lower_offices, plan_sent_down
+from evaluation.figures.returns.queries import lower_offices
 from evaluation.figures.returns.reading.assembling import ReadFile
 from evaluation.figures.returns.reading.files import (
     ALL_ADDED,
@@ -35,6 +35,7 @@ from evaluation.figures.returns.reading.files import (
 from evaluation.figures.returns.reading.offices import Offices
 from evaluation.figures.returns.reading.parts import row_in_words
 from evaluation.figures.returns.reading.tables import VOTES
+from evaluation.plan.from_above import plan_sent_down
 from evaluation.plan.parties import level_word
 from evaluation.plan.queries import rules_of
 from evaluation.roster.actions.tables import RETENTION

@@ -6,7 +6,6 @@ from django.db.models import Q, QuerySet
 
 from evaluation.figures.returns.contents import USUAL_SCALE, Scale
 from evaluation.figures.returns.models import OfficeReturn, ReturnsDue, ReturnWay
-from evaluation.plan.from_above import plans_to_hand_down
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import PlanState, SubjectKind
@@ -35,11 +34,6 @@ def visible_to(member: Membership) -> QuerySet[OfficeReturn]:
 
 def day_due(congress: Congress, year: int) -> date | None:
     return ReturnsDue.objects.filter(congress=congress, year=year).values_list("due_on", flat=True).first()
-
-
-def plan_sent_down(congress: Congress, year: int) -> Plan | None:
-    """Return the plan that the lower offices carry out."""
-    return plans_to_hand_down().filter(congress=congress, year=year, state=PlanState.SENT_DOWN).order_by("pk").last()
 
 
 def scale_of_year(congress: Congress, year: int) -> Scale:

@@ -18,7 +18,7 @@ from evaluation.figures.returns.contents import Contents, LevelFigures, NamedRes
 from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
 from evaluation.result.models import Result
-from evaluation.roster.models import Term
+from evaluation.roster.models import Congress, Term
 from tests.evaluation.figures.county.test_what_leaves import summary_rows, votes
 from tests.evaluation.figures.returns.test_days_and_calls import days_ago, preview, save
 from tests.evaluation.single.typed import words_in
@@ -223,3 +223,10 @@ def test_the_report_names_the_share_that_a_town_missed_where_the_countys_own_is_
     county.gets(people.town, LevelFigures("district", 0), LevelFigures("town", 18, 3, 3, 0, 9))
     county.gets(people.neighbour, LevelFigures("district", 0), LevelFigures("town", None, 6))
     assert "每年述职的代表不少于三分之一。未达到" in words_in(county.browser.get(reverse("county_report")))
+
+
+def test_a_town_that_heard_nobody_is_among_those_that_have_reported(county, people):
+    Congress.objects.create(parent=people.district, code="late", name="桐湾乡", level=people.town.level)
+    county.gets(people.town, LevelFigures("district", 6, 2))
+    county.gets(people.neighbour, LevelFigures("district", 3, 0), meetings=0)
+    assert "已报送情况的2个乡镇中的1个和" in words_in(county.browser.get(reverse("county_report")))

@@ -17,9 +17,10 @@ from evaluation.archive.actions import (
     file_supplement,
     seal_bundle,
     upload_final,
+    withdraw_final,
 )
 from evaluation.archive.bundles.index import index_rows
-from evaluation.archive.errors import NothingToCorrect, Sealed
+from evaluation.archive.errors import NothingToCorrect, NothingToSupplement, Sealed
 from evaluation.archive.models import Supplement
 from evaluation.archive.queries import bundles_visible_to
 from evaluation.figures.returns.contents import LevelFigures
@@ -266,6 +267,8 @@ def test_a_supplement_holds_no_pdf_of_an_older_text(county, people):
     county.gets(people.neighbour, LevelFigures("district", 3, 1))
     later = county.browser.get(reverse("county_report"), asked).content
     assert files_in(file_supplement(plan=county.plan, reason="补报", by=by)) & {later, b"%PDF"} == {later}
+    with pytest.raises(NothingToSupplement):
+        file_supplement(plan=county.plan, reason="再补", by=by)
 
 
 def test_the_archive_names_what_is_older_than_the_last_return(county, people):
@@ -288,3 +291,19 @@ def test_the_archive_names_what_is_older_than_the_last_return(county, people):
     assert named() == ["档案包"]
     correct_bundle(bundle=bundle, reason="补报", by=people.superior)
     assert named() == []
+
+
+@pytest.mark.parametrize("tail", ["", "-higher"])
+def test_a_sealed_final_version_is_not_withdrawn(county, people, tail):
+    key = f"county_report-{county.year}{tail}"
+
+    def is_offered():
+        page = county.browser.get(reverse("final_version", args=["office", key])).text
+        return reverse("withdraw_final", args=["office", key]) in page
+
+    sign(county, tail)
+    assert is_offered()
+    seal(county)
+    assert not is_offered()
+    with pytest.raises(Sealed):
+        withdraw_final(congress=people.district, key=key, reason="误传", by=people.superior)

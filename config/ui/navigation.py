@@ -35,6 +35,7 @@ PERSONAL = _pages(BESIDE_NAME)
 OF_STAGE = {entry.url_name: entry.stage for entry in menu_entries if entry.stage}
 SEE_STAGES = {role for entry in menu_entries if entry.stage for role in entry.roles}
 OPTIONAL = {entry.url_name: entry.optional for entry in menu_entries if entry.optional}
+_PATHS = {entry.url_name: [f"/{path}/" for path in entry.paths] for entry in menu_entries}
 MORE = pgettext_lazy("menu", "More")
 CODE = re.compile(r"/[A-Z0-9]+/")
 CURRENT = SafeString(' aria-current="page"')
@@ -120,7 +121,7 @@ def _menu(
 ) -> Menu:
     def items(lines: tuple[Line, ...]) -> Items[MenuItem]:
         return Items(
-            MenuItem(str(label), url, path == url or (url != "/" and path.startswith(url)))
+            MenuItem(str(label), url, path == url or (url != "/" and path.startswith((url, *_PATHS[name]))))
             for name, label, roles in lines
             if role in roles and unused.isdisjoint((OF_STAGE.get(name), OPTIONAL.get(name))) and (url := _url(name))
         )

@@ -26,7 +26,10 @@ add_menu_entry(
     MenuArea(_("Statistics"), order=65), "figures", _("Statistics"), {Role.ORGANISER, Role.PRESIDIUM}, optional=OPTIONAL
 )
 add_guide(Chapter.ALL_YEAR, "read-the-statistics", order=65, paths=["figures"])
-add_menu_entry(EVALUATION, "returns_home", _("Annual returns"), {Role.ORGANISER, Role.PRESIDIUM}, order=95)
-add_guide(Chapter.EVALUATION, "sum-up-the-towns", order=75, paths=["subordinates", "annual-return", "returns"])
+_RETURNS = ("subordinates", "annual-return", "returns")
+add_menu_entry(
+    EVALUATION, "returns_home", _("Annual returns"), {Role.ORGANISER, Role.PRESIDIUM}, order=95, paths=_RETURNS
+)
+add_guide(Chapter.EVALUATION, "sum-up-the-towns", order=75, paths=_RETURNS)
 add_menu_entry(EVALUATION, "term_table", _("The whole term"), {Role.ORGANISER, Role.PRESIDIUM}, order=90)
 add_guide(Chapter.EVALUATION, "see-the-whole-term", order=72, paths=["term-table"])

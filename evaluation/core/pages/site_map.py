@@ -55,6 +55,7 @@ class MenuEntry:
     order: int
     stage: str  # hidden in offices whose plans never have this stage
     optional: OptionalArea | None = None
+    paths: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,9 +121,10 @@ def add_menu_entry(
     order: int = 0,
     stage: str = "",
     optional: OptionalArea | None = None,
+    paths: tuple[str, ...] = (),
 ) -> None:
-    """Show a page to these roles. The view still checks access itself."""
-    insort(menu_entries, MenuEntry(area, url_name, label, frozenset(roles), order, stage, optional), key=_ORDER)
+    """Show a page to these roles. The view still checks access itself. `paths`: where else it is the current one."""
+    insort(menu_entries, MenuEntry(area, url_name, label, frozenset(roles), order, stage, optional, paths), key=_ORDER)
 
 
 def optional_areas() -> list[OptionalArea]:

@@ -230,3 +230,8 @@ def test_a_town_that_heard_nobody_is_among_those_that_have_reported(county, peop
     county.gets(people.town, LevelFigures("district", 6, 2))
     county.gets(people.neighbour, LevelFigures("district", 3, 0), meetings=0)
     assert "已报送情况的2个乡镇中的1个和" in words_in(county.browser.get(reverse("county_report")))
+
+
+@pytest.mark.parametrize("page", ["subordinates", "returns_in", "own_return"])
+def test_the_menu_says_where_the_pages_on_returns_are(county, page):
+    assert f'href="{reverse("returns_home")}" aria-current="page"' in county.browser.get(reverse(page)).text

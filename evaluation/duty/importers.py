@@ -30,7 +30,7 @@ from evaluation.duty.queries import begun_in, start_of
 from evaluation.duty.states import THERE, ActivityState, Answer, Presence
 from evaluation.duty.transitions import PLAN, RECORD_ATTENDANCE
 from evaluation.roster.errors import ImportBuiltOn
-from evaluation.roster.importing.differences import Row
+from evaluation.roster.importing.differences import Differences, Row
 from evaluation.roster.importing.importer import Saved, check_not_built_on, year_of_most
 from evaluation.roster.importing.replacing import CHANGED_BY_HAND, History, Replacement, ReplacingImporter
 from evaluation.roster.models import Mandate, Membership, TableImport
@@ -181,15 +181,24 @@ class GridImporter(ReplacingImporter):
         findings.all = [
             finding for finding in findings.all if finding.row not in places or not finding.facts.get("recorded")
         ]
-        if replacement.in_part:  # an activity's name and day are everybody's
-            differences.staying += [pair for pair in differences.changed if pair[0].is_heading]
-            differences.changed = [pair for pair in differences.changed if not pair[0].is_heading]
+        if replacement.in_part:
+            self._keep_headings(differences)
         redated = {before.source.activity.pk for before, _after in differences.changed if not before.source.mandate}
         occasions = [_occasion(column, redated) for column in self.columns]
         vanished = {row.source.activity.pk for row in differences.gone if not row.source.mandate}
         self._moves = ledger_repeats(self.by.congress, occasions, findings, redated | vanished)
         rows = (*differences.outgoing, *differences.incoming)
         replacement.notes = self.issued({span_of_activity(row.source.activity)[0].year for row in rows})
+
+    def _keep_headings(self, differences: Differences) -> None:
+        """An activity's name and day are everybody's: only a column with all of its people corrects them."""
+        marks = {column.activity: column.marks for column in self.columns}
+        why = _("The spreadsheet has only some of its deputies. To change its name or day, import the whole column.")
+        for before, after in list(differences.changed):
+            activity = before.source.activity
+            if before.is_heading and activity.attendances.exclude(mandate__in=marks[activity]).exists():
+                differences.changed.remove((before, after))
+                differences.staying.append((replace(before, stays=why), after))
 
     def lock(self) -> None:
         PLAN.lock(self.by, self.by.congress)

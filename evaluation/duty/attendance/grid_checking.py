@@ -58,11 +58,11 @@ class GridCheck:
         cells = [(record, cell) for record in self.reading.records for cell in _cells(record)]
         events = dict.fromkeys(cell.event for _record, cell in cells if cell.entry)
         columns = {event: column for event in events if (column := self._column(event))}
-        self._match_near(list(columns.values()))
         held = {day: in_office(self.seats, day, self.congress.level) for day in {c.first for c in columns.values()}}
         for record in self.reading.records:
             if deputy := self._deputy(record, list(held)):
                 self._row(record, deputy, columns, held)
+        self._match_near(list(columns.values()))
         saved = [column for column in columns.values() if column.marks]
         self._check_apart(saved)
         for column in saved:
@@ -99,23 +99,21 @@ class GridCheck:
         return GridActivity(event, first, event.last or first, kind, activity) if kind else None
 
     def _match_near(self, columns: list[GridActivity]) -> None:
-        """A new column may be an activity that the system has a few days apart, unless another column is that one."""
+        """A new column may be an activity that the system has on another day, unless another column is that one."""
         free = [each for each in self.known if all(column.activity != each for column in columns)]
         for column in (column for column in columns if column.activity is None):
-            for activity in sorted(free, key=lambda each: abs(self.known[each] - column.first)):
-                is_alike = activity.kind == column.kind or squeezed(activity.title) == squeezed(column.event.title)
-                if is_alike and self._is_near(column, activity):
+            free.sort(key=lambda each: abs(self.known[each] - column.first))
+            named = [each for each in free if squeezed(each.title) == squeezed(column.event.title)]
+            near = [each for each in free if (each.kind == column.kind or each in named) and _is_near(column, each)]
+            for activity in dict.fromkeys([*near, *_marked_alike(column, named)[:1]]):
+                if self._is_same(column, activity):
                     column.activity = activity
                     free.remove(activity)
                     break
 
-    def _is_near(self, column: GridActivity, activity: Activity) -> bool:
-        first, last = span_of_activity(activity)
-        days = column.first, column.last
-        if column.first not in days_near(activity.kind, first, last) and first not in days_near(column.kind, *days):
-            return False
+    def _is_same(self, column: GridActivity, activity: Activity) -> bool:
         reason = _("Is “%(heading)s” the activity that the system has as “%(title)s” on %(day)s?")
-        reason %= {"heading": column.event.heading, "title": activity.title, "day": date_format(first)}
+        reason %= {"heading": column.event.heading, "title": activity.title, "day": date_format(self.known[activity])}
         return is_same(self.findings, f"value:near:{activity.pk} {column.event.heading}"[:70] + ":", reason)
 
     def _refuse(self, event: Event, reason: str) -> None:
@@ -184,8 +182,8 @@ class GridCheck:
     def _announce(self, column: GridActivity) -> None:
         event, activity = column.event, column.activity
         about = {
-            "title": activity.title if activity else event.title, "day": date_format(column.first),
-            "kind": Kind(column.kind).label,
+            "title": activity.title if activity else event.title, "kind": Kind(column.kind).label,
+            "day": date_format(self.known[activity] if activity else column.first),
             "invited": len(column.marks), "came": sum(mark.presence in THERE for mark in column.marks.values()),
         }  # fmt: skip
         if activity is None:
@@ -220,6 +218,22 @@ class GridCheck:
 
 def _cells(record: Record) -> tuple[GridCell, ...]:
     return cast("tuple[GridCell, ...]", record.values["marks"] or ())
+
+
+def _is_near(column: GridActivity, activity: Activity) -> bool:
+    first, last = span_of_activity(activity)
+    days = column.first, column.last
+    return column.first in days_near(activity.kind, first, last) or first in days_near(column.kind, *days)
+
+
+def _marked_alike(column: GridActivity, activities: list[Activity]) -> list[Activity]:
+    """Those of its year with the same people, of whom at most one is recorded otherwise."""
+    of_year = [each for each in activities if span_of_activity(each)[0].year == column.first.year]
+    rows: dict[int, dict[int, bool]] = defaultdict(dict)
+    for row in Attendance.objects.filter(activity__in=of_year).exclude(presence=Presence.UNKNOWN):
+        rows[row.activity_id][row.mandate_id] = _differs(row, column)
+    alike = {pk for pk, differs in rows.items() if differs.keys() == column.marks.keys() and sum(differs.values()) <= 1}
+    return [each for each in of_year if each.pk in alike]
 
 
 def _differs(row: Attendance, column: GridActivity) -> bool:

@@ -103,7 +103,7 @@ class Contact(NamedTuple):
     """A department's contact person."""
 
     department: str
-    name: str
+    name: str = ""  # none where the unit replies on paper
     phone: str = ""
 
 
@@ -113,7 +113,7 @@ def add_departments(*, congress: Congress, contacts: Sequence[Contact], by: Memb
     new = []
     for contact in contacts:
         department, _made = Department.objects.get_or_create(congress=congress, name=contact.department)
-        if department.memberships.filter(user__name=contact.name, ended_at=None).exists():
+        if not contact.name or department.memberships.filter(user__name=contact.name, ended_at=None).exists():
             continue
         username = next(name for name in _numbered(pinyin_of(contact.name)[:140] or "department") if not _taken(name))
         user = User.objects.create(

@@ -104,6 +104,8 @@ def _replace(importer: ReplacingImporter, table: TableImport, replacement: Repla
     saved, differences = importer.replace(replacement), replacement.differences
     if not saved.undo and not saved.removed:
         earlier.update(replaced_by=None)
+        if differences.staying:
+            return Saved(_("Nothing was changed: the records that differ from the spreadsheet stay as they are."))
         return Saved(_("Nothing was changed: the earlier import already had all of it."))
     counts = {"new": len(differences.new), "changed": len(differences.visibly_changed), "gone": len(differences.gone)}
     message = _("Earlier import replaced. Added: %(new)s. Changed: %(changed)s. Removed: %(gone)s.")

@@ -20,8 +20,9 @@ class DepartmentsForm(forms.Form):
         """Parse one contact per line. The error for a missing name gives the line number."""
         lines = [BETWEEN_CELLS.split(line.strip()) for line in self.cleaned_data["lines"].splitlines() if line.strip()]
         for number, cells in enumerate(lines, 1):
-            name_missing = len(cells) < 2  # noqa: PLR2004 - a department and a person
-            if name_missing or any(len(cell) > room for cell, room in zip(cells, (60, 60, 30), strict=False)):
-                error = _("Line %(number)s could not be read. It needs a unit, a contact and a phone number.")
+            if not cells[0] or any(len(cell) > room for cell, room in zip(cells, (60, 60, 30), strict=False)):
+                error = _(
+                    "Line %(number)s could not be read. Write the unit, then its contact and phone number, if any."
+                )
                 raise forms.ValidationError(error, params={"number": number})
         return [Contact(*cells[:3]) for cells in lines]

@@ -6,6 +6,7 @@ from django.contrib import messages
 from django.db.models import Prefetch
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods
 
@@ -31,7 +32,8 @@ def departments(request: MemberRequest) -> HttpResponse:
 
     def add(*, lines: list[Contact], by: Membership) -> None:
         new = actions.add_departments(congress=by.congress, contacts=lines, by=by)
-        messages.success(request, ngettext("%d person was added.", "%d people were added.", len(new)) % len(new))
+        added = ngettext("%d person was added.", "%d people were added.", len(new)) % len(new)
+        messages.success(request, added if new else _("Saved."))
 
     page = partial(render_list, request, table, "roster/departments.html", excel=request.method == "GET")
     return answer(request, add, DepartmentsForm(posted(request)), template=page, then=redirect("departments"))

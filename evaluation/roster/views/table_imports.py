@@ -99,12 +99,22 @@ def _confirm(request: MemberRequest, importer: Importer, table: TableImport) -> 
     else:
         is_as_shown = reading.is_settled and digest == ImportPage(reading, {}, {}).digest
     if not is_as_shown:
-        messages.warning(request, _("Nothing was imported yet. Your changes are in the preview: check it again."))
+        messages.warning(request, _why_another_look(table, replacement))
     elif importer.at_once is None or len(reading.records) <= importer.at_once:
         return _save(request, importer, table, reading, replacement)
     else:
         actions.save_later(table, digest, replacing=is_replacing)
     return redirect("table_import", table.pk)
+
+
+def _why_another_look(table: TableImport, replacement: Replacement | None) -> str:
+    last = replacement.replaced[-1] if replacement and replacement.replaced else None
+    if last and last.saved_at and last.saved_at > table.made_at and last.by_id != table.by_id:
+        return _(
+            "Nothing was imported yet. %(name)s imported “%(file)s” after your upload. "
+            "Your spreadsheet may undo those corrections: check the preview again."
+        ) % {"name": last.by.user.name, "file": last.file_name}
+    return _("Nothing was imported yet. Your changes are in the preview: check it again.")
 
 
 def _read(importer: Importer, table: TableImport) -> Reading:

@@ -10,7 +10,7 @@ from django.utils.timezone import localdate
 
 from evaluation.core import tables
 from evaluation.core.pages.moves import possible
-from evaluation.roster.models import Membership
+from evaluation.roster.models import Department, Membership
 from evaluation.suggestion import actions
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.queries import visible_to
@@ -122,7 +122,10 @@ def test_departments_come_from_a_pasted_table(people: People, signed_in: SignedI
     page = client.get(reverse("departments")).content.decode()
     assert "路平 0710-5550101" in page
     assert "教育局" in page
-    assert client.post(reverse("departments"), {"lines": "水利局"}).context["form"].errors
+    assert client.post(reverse("departments"), {"lines": "局" * 61}).context["form"].errors
+    assert client.post(reverse("departments"), {"lines": "，文晓"}).context["form"].errors
+    client.post(reverse("departments"), {"lines": "水利局"})
+    assert not Department.objects.get(name="水利局").memberships.exists()
 
 
 def test_promises_are_listed_for_whoever_sees_their_suggestion(

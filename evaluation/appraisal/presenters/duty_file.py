@@ -75,7 +75,8 @@ class DutyFile:
         for pk, kind, day, title, item, origin in self._verified:
             if day.year not in years:
                 continue
-            rows.append((day.year, kind, item, origin, 1))
+            if origin != Origin.LEDGER or pk not in self._points_by_record[1]:
+                rows.append((day.year, kind, item, origin, 1))
             if kind not in {*PROPOSALS, Kind.HONOUR}:
                 continue
             if origin != Origin.LEDGER or f"record:{pk}" not in repeated(day.year):
@@ -122,7 +123,7 @@ class DutyFile:
             for pk, kind, day, title, item, origin in self._verified
             if item != OPENING_ITEM and kind not in APART
         ]
-        points, twice = self._points_by_record() if work else ({}, set())
+        points, twice = self._points_by_record if work else ({}, set())
         for pk, origin, day, kind, title in work:
             if origin != Origin.LEDGER or pk not in twice:
                 scored = _("%(title)s (points: %(points)s)") % {
@@ -132,8 +133,9 @@ class DutyFile:
                 rows.append((day, kind, scored if points.get(pk) else title))
         return [DoneRow(day=day, kind=str(Kind(kind).label), title=title) for day, kind, title in sorted(rows)]
 
+    @cached_property
     def _points_by_record(self) -> tuple[dict[int, Decimal], set[int]]:
-        """Return what each record scored, and those that only repeat something else on record."""
+        """What each record scored, and those that only repeat something else on record."""
         entries = Entry.objects.filter(held_with(self.mandate), key__startswith="record:").order_by("pk")
         points: dict[int, Decimal] = defaultdict(Decimal)
         limits = {}

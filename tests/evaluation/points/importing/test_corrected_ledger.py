@@ -7,6 +7,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
+from evaluation.appraisal.presenters.duty_file import DutyFile
 from evaluation.duty.actions import record_sentence, strike_record
 from evaluation.duty.actions.taking_back import delete_record
 from evaluation.duty.attendance.grid import grid_layout
@@ -313,3 +314,11 @@ def test_one_row_with_a_later_day_is_neither_added_nor_moved_unasked(people, cle
     assert list(Record.objects.values_list("day", "state")) == before
     preview.post().answer("更正5月8日的记录").hurry()
     assert (points(people), Record.objects.filter(day__month=8).count()) == (sum(row[3] for row in earlier), 1)
+
+
+def test_a_row_that_repeats_an_activity_is_no_other_work_in_the_duty_file(people, clerk):
+    grid(clerk, ("姓名", "1月22日人代会"), (ME, "√")).add()
+    ledger(clerk, [*SESSION, FIRST[0]]).add()
+    assert points(people) == 35 + 5
+    (work,) = (words for year in DutyFile(people.deputy_mandate, people.insider).years for words in year.work)
+    assert "站" in work

@@ -6,7 +6,11 @@ from django.utils.translation import gettext_lazy as _
 from documents.forms.limits import LongTextField
 from evaluation.roster.actions import Contact
 
-BETWEEN_CELLS = re.compile(r"[\s,，、;；]+")
+BETWEEN_CELLS = re.compile(r"[\s,，、;；:：]+")
+_SERIAL = re.compile(r"^ *[(（]?(?:\d{1,3}|[一二三四五六七八九十]+)(?:[.．、,，)）]\s?|\s)")
+_HEADING = re.compile(r"序号|编号|(?:承办)?(?:单位|部门)(?:名称)?|.*(?:名单|通讯录|表)")
+_PHONE = re.compile(r"([+(（]?\d[\d ()（）\-－/转]{3,})$")
+_UNIT = re.compile(r"[省市县区].+[委办联会院部]|.+(?:局|政府|委员会|办公室|办事处|街道|中心|公司)")
 
 
 class DepartmentsForm(forms.Form):
@@ -17,12 +21,30 @@ class DepartmentsForm(forms.Form):
     )
 
     def clean_lines(self) -> list[Contact]:
-        """Parse one contact per line. The error for a missing name gives the line number."""
-        lines = [BETWEEN_CELLS.split(line.strip()) for line in self.cleaned_data["lines"].splitlines() if line.strip()]
-        for number, cells in enumerate(lines, 1):
-            if not cells[0] or any(len(cell) > room for cell, room in zip(cells, (60, 60, 30), strict=False)):
+        """Parse one contact per line. The error gives the line number."""
+        contacts = []
+        for number, line in enumerate(self.cleaned_data["lines"].splitlines(), 1):
+            if (read := _contacts_in(line)) is None:
                 error = _(
                     "Line %(number)s could not be read. Write the unit, then its contact and phone number, if any."
                 )
                 raise forms.ValidationError(error, params={"number": number})
-        return [Contact(*cells[:3]) for cells in lines]
+            contacts += read
+        return contacts
+
+
+def _contacts_in(line: str) -> list[Contact] | None:
+    """None where it is unclear what is the unit and who its contact."""
+    words, *phone = _PHONE.split(_SERIAL.sub("", line).rstrip().rstrip("。"))[:2]
+    unit, *rest = BETWEEN_CELLS.split(words.strip(" 　"))
+    rest = list(filter(None, rest))
+    if not (unit or rest or phone) or _HEADING.fullmatch(unit):
+        return []
+    if not phone and any(map(_UNIT.fullmatch, rest)):
+        read = [Contact(name) for name in (unit, *rest)]
+    elif (phone and not rest) or sum(len(cell) > 1 for cell in rest) > 1:  # a name of two characters may be spaced
+        return None
+    else:
+        read = [Contact(unit, "".join(rest), *phone)]
+    fits = all(len(cell) <= room for contact in read for cell, room in zip(contact, (60, 60, 30), strict=True))
+    return read if unit and fits else None

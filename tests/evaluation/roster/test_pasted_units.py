@@ -1,0 +1,28 @@
+"""Handling units are pasted as the office has them."""
+
+import pytest
+
+from evaluation.roster.actions import Contact
+from evaluation.roster.forms.departments import DepartmentsForm
+
+
+@pytest.mark.parametrize(
+    ("pasted", "read"),
+    [
+        ("序号\t承办单位\t联系人\t电话\n1\t县交通局\t冯假甲\t5550101", [("县交通局", "冯假甲", "5550101")]),
+        ("承办单位名单\n3. 县水利局\n5、县林业局\n（六）县残联", [("县水利局",), ("县林业局",), ("县残联",)]),
+        ("县民政局、县发改委、县残联。", [("县民政局",), ("县发改委",), ("县残联",)]),
+        ("县住建局 陈 假 138 0000 0000", [("县住建局", "陈假", "138 0000 0000")]),
+        ("教育局：文晓，", [("教育局", "文晓")]),
+        ("120急救中心、文晓", [("120急救中心", "文晓")]),
+    ],
+)
+def test_headings_and_numbers_are_no_units(pasted, read):
+    form = DepartmentsForm({"lines": pasted})
+    assert form.is_valid()
+    assert form.cleaned_data["lines"] == [Contact(*cells) for cells in read]
+
+
+@pytest.mark.parametrize("line", ["教育局\t文晓\t科长\t5550101", "教育局\t\t5550101", "2\t\t文晓", "\t文晓\t5550101"])
+def test_a_line_in_doubt_is_named(line):
+    assert "第2行" in DepartmentsForm({"lines": f"水利局\n{line}"}).errors["lines"][0]

@@ -19,6 +19,7 @@ from evaluation.duty.actions.attendance import marks_in, record_attendance
 from evaluation.duty.actions.taking_back import delete_activity
 from evaluation.duty.attendance.grid import GridCell, grid_layout
 from evaluation.duty.attendance.grid_checking import GridActivity, GridCheck
+from evaluation.duty.attendance.missed import check_missed
 from evaluation.duty.attendance.near_days import Occasion, ledger_repeats, move_records, span_of_activity
 from evaluation.duty.attendance.seating import count_list
 from evaluation.duty.attendance.sheet import ATTENDANCE
@@ -69,6 +70,7 @@ class AttendanceImporter(ReplacingImporter):
         self._marks, activity = marks_in(reading, self.activity), self.activity
         occasion = Occasion(activity.title, activity.kind, *span_of_activity(activity), _came(self._marks))
         self._moves = ledger_repeats(self.by.congress, [occasion], reading.findings)
+        check_missed(self.by.congress, [(occasion, self._marks)], reading.findings)
 
     def save(self, reading: Reading) -> Saved:
         activity, _same = RECORD_ATTENDANCE.lock(self.by, self.activity)
@@ -140,6 +142,7 @@ class GridImporter(ReplacingImporter):
         self.columns = GridCheck(reading, self.by.congress, self.year).run()
         occasions = [_occasion(column) for column in self.columns]
         self._moves = ledger_repeats(self.by.congress, occasions, reading.findings, adding=1)
+        check_missed(self.by.congress, [(_occasion(each), each.marks) for each in self.columns], reading.findings)
 
     def save(self, reading: Reading) -> Saved:  # noqa: ARG002 - `check` has read it
         PLAN.lock(self.by, self.by.congress)

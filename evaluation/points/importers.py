@@ -33,7 +33,7 @@ from evaluation.points.appraised import too_late_for_appraisal
 from evaluation.points.counting import ALL_SO_FAR, CENT, WORTHLESS
 from evaluation.points.errors import NoTable
 from evaluation.points.importing.corrections import LedgerComparison, changed_points, replaced_by, stored_rows
-from evaluation.points.importing.doubts import pair_redated, without_deleted
+from evaluation.points.importing.doubts import pair_redated, without_deleted, without_missed
 from evaluation.points.importing.kept_files import BALANCES, balances_layout, kept_ledger_layout
 from evaluation.points.importing.near_days import put_on_activity_days
 from evaluation.points.importing.own_totals import OwnTotals, ScoredRow, Stored
@@ -205,6 +205,7 @@ class LedgerImporter(ReplacingImporter):
             reason = _("Rows that were imported before and are left out: %(count)s.") % {"count": repeated}
             reading.findings.warn("refused", 0, reason=reason, adding=1)
         rows = without_deleted(self.by.congress_id, rows, reading.findings)
+        rows = without_missed(self.by.congress_id, self.rules, rows, reading.findings)
         if refused := sum(bool(each.row.refused) for each in rows if each.is_new):
             reason = _("Rows that are kept as refused claims and count nowhere: %(count)s.") % {"count": refused}
             reading.findings.warn("refused", 0, reason=reason)

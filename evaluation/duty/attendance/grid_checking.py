@@ -227,8 +227,13 @@ def _is_near(column: GridActivity, activity: Activity) -> bool:
 
 
 def _marked_alike(column: GridActivity, activities: list[Activity]) -> list[Activity]:
-    """Those of its year with the same people, of whom at most one is recorded otherwise."""
+    """Those of its year with the same people, of whom at most one is recorded otherwise.
+
+    Where the title recurs in that year, only those of its month.
+    """
     of_year = [each for each in activities if span_of_activity(each)[0].year == column.first.year]
+    if len(of_year) > 1:
+        of_year = [each for each in of_year if span_of_activity(each)[0].month == column.first.month]
     rows: dict[int, dict[int, bool]] = defaultdict(dict)
     for row in Attendance.objects.filter(activity__in=of_year).exclude(presence=Presence.UNKNOWN):
         rows[row.activity_id][row.mandate_id] = _differs(row, column)

@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
@@ -52,6 +52,14 @@ class Occasion(NamedTuple):
     came: Collection[int]
 
 
+def ledger_of(congress: Congress) -> QuerySet[Record]:
+    return Record.objects.filter(congress=congress, origin=Origin.LEDGER, state=RecordState.VERIFIED, item="")
+
+
+def kinds_alike(congress: Congress, year: int, kind: str) -> set[str]:
+    return {kind, *(alike for ask in SCORED_ALIKE for alike in ask(congress, year, kind))}
+
+
 def ledger_repeats(
     congress: Congress, occasions: Sequence[Occasion], findings: Findings, redated: Collection[int] = (), **facts: int
 ) -> dict[int, date]:
@@ -59,10 +67,10 @@ def ledger_repeats(
 
     `redated` are the IDs of activities that will not keep the day that they have.
     """
-    ledger = Record.objects.filter(congress=congress, origin=Origin.LEDGER, state=RecordState.VERIFIED, item="")
+    ledger = ledger_of(congress)
     moves: dict[int, date] = {}
     for title, kind, first, last, came in occasions if ledger.exists() else ():
-        kinds = {kind, *(alike for ask in SCORED_ALIKE for alike in ask(congress, first.year, kind))}
+        kinds = kinds_alike(congress, first.year, kind)
         attended = Attendance.objects.filter(
             mandate=OuterRef("mandate"), presence__in=THERE, activity__kind__in=kinds,
             activity__begins_at__date=OuterRef("day"),

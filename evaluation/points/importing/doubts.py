@@ -1,17 +1,24 @@
-"""Questions about a ledger's new rows that may be none: one was deleted here, or has a corrected day."""
+"""Questions about a ledger's new rows that may be none: one was deleted here, was missed, or has a corrected day."""
 
 from collections import defaultdict
 from collections.abc import Sequence
 from datetime import date
 from typing import TYPE_CHECKING
 
+from django.db.models import Exists, OuterRef
+from django.db.models.functions import TruncDate
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from evaluation.core.models import AuditEvent
+from evaluation.duty.attendance.missed import BOTH, BY_ATTENDANCE, ask_about_missed
+from evaluation.duty.attendance.near_days import span_of_activity
+from evaluation.duty.models import Activity, Attendance
+from evaluation.duty.states import THERE, ActivityState, Presence
 from evaluation.duty.transitions import DELETE_RECORD
 from evaluation.points.importing.own_totals import ScoredRow
 from evaluation.points.ledger.entering import LedgerRow
+from evaluation.points.rules import Table
 from evaluation.roster.importing.replacing import FEW_ROWS, Replacement
 from evaluation.table_reader.findings import Findings
 
@@ -42,6 +49,35 @@ def without_deleted(congress_id: int, rows: Sequence[ScoredRow], findings: Findi
         return was_deleted and _ask(findings, scored, reason, (_LEAVE_OUT, _AGAIN)) == _LEAVE_OUT
 
     return [scored for scored in rows if not stays_out(scored)]
+
+
+def without_missed(congress_id: int, rules: Table, rows: Sequence[ScoredRow], findings: Findings) -> list[ScoredRow]:
+    """Ask about each activity that the deputy of a new row missed, and return the rows that are to be imported."""
+    new: dict[int, list[ScoredRow]] = defaultdict(list)
+    for scored in rows:
+        if scored.is_new and not (scored.row.refused or scored.row.item):
+            new[scored.row.mandate].append(scored)
+    came = Attendance.objects.filter(
+        mandate=OuterRef("mandate"), presence__in=THERE, activity__kind=OuterRef("activity__kind"),
+        activity__begins_at__date=OuterRef("day"),
+    )  # fmt: skip
+    absences = Attendance.objects.annotate(day=TruncDate("activity__begins_at")).filter(
+        ~Exists(came), activity__congress=congress_id, activity__state=ActivityState.HELD, presence=Presence.ABSENT,
+        activity__begins_at__year__in={int(each.row.day[:4]) for own in new.values() for each in own},
+    )  # fmt: skip
+    missed: dict[Activity, list[ScoredRow]] = defaultdict(list)
+    for absence in absences.prefetch_related("activity").order_by("activity"):
+        first, last = map(date.isoformat, span_of_activity(activity := absence.activity))
+        for scored in new[absence.mandate_id]:
+            row = scored.row
+            if first <= row.day <= last and rules.counting(row.kind, row.role) == rules.counting(activity.kind):
+                missed[activity].append(scored)
+    left_out = set[int]()
+    for activity, own in missed.items():
+        day, names = span_of_activity(activity)[0], sorted({each.name for each in own})
+        if ask_about_missed(findings, activity.title, day, names, BY_ATTENDANCE, BOTH) == BY_ATTENDANCE:
+            left_out.update(map(id, own))
+    return [scored for scored in rows if id(scored) not in left_out]
 
 
 def _but_for_day(row: LedgerRow) -> tuple[object, ...]:

@@ -99,7 +99,7 @@ def _confirm(request: MemberRequest, importer: Importer, table: TableImport) -> 
     else:
         is_as_shown = reading.is_settled and digest == ImportPage(reading, {}, {}).digest
     if not is_as_shown:
-        messages.warning(request, _why_another_look(table, replacement))
+        messages.warning(request, _why_another_look(table))
     elif importer.at_once is None or len(reading.records) <= importer.at_once:
         return _save(request, importer, table, reading, replacement)
     else:
@@ -107,9 +107,14 @@ def _confirm(request: MemberRequest, importer: Importer, table: TableImport) -> 
     return redirect("table_import", table.pk)
 
 
-def _why_another_look(table: TableImport, replacement: Replacement | None) -> str:
-    last = replacement.replaced[-1] if replacement and replacement.replaced else None
-    if last and last.saved_at and last.saved_at > table.made_at and last.by_id != table.by_id:
+def _why_another_look(table: TableImport) -> str:
+    alike = TableImport.objects.filter(UNDO_TABLE_IMPORT.who(table.by), kind=table.kind, target=table.target)
+    if (
+        last := alike.filter(saved_at__gt=table.made_at, undone_at=None)
+        .exclude(by=table.by)
+        .order_by("saved_at")
+        .last()
+    ):
         return _(
             "Nothing was imported yet. %(name)s imported “%(file)s” after your upload. "
             "Your spreadsheet may undo those corrections: check the preview again."

@@ -39,10 +39,12 @@ def test_a_whole_column_corrects_the_day_once_the_clerk_says_so(clerk, day):
     assert days() == [day]
 
 
-def test_an_activity_may_be_held_again(clerk):
+def test_a_title_that_recurs_is_not_asked_about_every_month(clerk):
     column(clerk, "10月20日水利视察").answer(OTHER).add()
     column(clerk, "11月21日水利视察", [("唐小溪", "缺席"), ("苏映荷", "出席")]).add()
-    assert days() == [19, 20, 21]
+    column(clerk, "12月22日水利视察").add()
+    assert days() == [19, 20, 21, 22]
+    assert column(clerk, "12月2日水利视察").page.value_questions
 
 
 def test_some_rows_move_no_day_and_the_pages_say_so(clerk):
@@ -60,3 +62,10 @@ def test_a_clerk_is_told_whose_import_came_between(people, clerk):
     column(colleague, "9月19日水利视察", [MARKS[0], ("苏映荷", "出席")]).replace()
     page = clerk.post(mine.url, {"replace": mine.page.replacement.digest}, follow=True)
     assert "经办乙在您上传之后" in page.text
+
+
+def test_so_is_one_who_only_adds(people):
+    clerk, colleague = map(sign_in, (people.insider, join(make_user("other", "经办乙"), people.town, Role.ORGANISER)))
+    mine = column(clerk, "9月19日水利视察")
+    column(colleague, "9月19日水利视察").add()
+    assert "经办乙在您上传之后" in clerk.post(mine.url, {"confirm": mine.page.digest}, follow=True).text

@@ -1,0 +1,42 @@
+"""The ledger has somebody at an activity that they missed by the attendance list."""
+
+import pytest
+
+from evaluation.duty.models import Record
+from tests.evaluation.points.importing.test_corrected_ledger import ME, SESSION, grid, ledger
+from tests.evaluation.points.office import adopt
+from tests.people import sign_in
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def clerk(people):
+    adopt(people, "shigu")
+    return sign_in(people.insider)
+
+
+@pytest.mark.parametrize("mark", ["缺席", "请假"])
+@pytest.mark.parametrize(
+    ("ledger_first", "answer", "kept"), [(False, "以考勤为准", 0), (False, "两项都保留", 1), (True, "两项都保留", 1)]
+)
+def test_the_later_file_asks_once(clerk, mark, ledger_first, answer, kept):
+    rows = ("姓名", "1月20日至22日人代会"), (ME, mark), ("苏映荷", "出席")
+    files = [lambda: grid(clerk, *rows), lambda: ledger(clerk, SESSION)]
+    first, second = files[::-1] if ledger_first else files
+    first().add()
+    preview = second()
+    (question,) = preview.page.value_questions
+    assert (ME in question.label, preview.page.can_add) == (True, False)
+    preview.answer(answer).add()
+    assert Record.objects.count() == kept
+    assert not second().page.value_questions
+
+
+@pytest.mark.parametrize("ledger_first", [False, True])
+def test_a_row_may_be_the_other_activity_of_that_day(clerk, ledger_first):
+    rows = ("姓名", "5月12日视察河道", "5月12日视察学校"), (ME, "出席", "缺席")
+    files = [lambda: grid(clerk, *rows), lambda: ledger(clerk, [(ME, "5月12日", "参加视察或者执法检查", 4)])]
+    first, second = files[::-1] if ledger_first else files
+    first().add()
+    assert not second().page.value_questions

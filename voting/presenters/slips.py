@@ -14,6 +14,7 @@ from django.urls import reverse
 from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import gettext as _
 
+from documents.addresses import is_local_address
 from voting.slips.sheet import Wording
 
 if TYPE_CHECKING:
@@ -72,7 +73,19 @@ def address_errors(address: str) -> list[str]:
             _("On a phone, the address %(host)s means the phone itself, so no phone can open the ballot.")
             % {"host": host}
         ]
-    return []
+    return certificate_errors(address)
+
+
+def certificate_errors(address: str) -> list[str]:
+    """A laptop answers by http or by https, as it was started."""
+    is_own = settings.LISTENS_ON and not settings.BEHIND_PROXY and is_local_address(address)
+    if not is_own or address.startswith("https:") == settings.TLS:
+        return []
+    return [
+        _("The hall address begins with http, but the site was started with a certificate. Save the address again.")
+        if settings.TLS
+        else _("The hall address begins with https. Start the site with its certificate, or save the address again.")
+    ]
 
 
 def _is_local(host: str) -> bool:

@@ -29,7 +29,7 @@ from config.serving.programs import PYTHON, Prepared, Web, beat, is_used, only_p
 from config.serving.supervisor import CannotKeepAlive, Process, Supervisor, guarded
 from documents.portable import without_quick_edit, write_whole
 from evaluation.core.installation import demonstration
-from evaluation.core.installation.addresses import OPEN_TO_PHONES, PHONES_REFUSED
+from evaluation.core.installation.addresses import OPEN_TO_PHONES, PHONES_REFUSED, THIS_COMPUTER
 from evaluation.core.installation.ports import PORTS
 
 ANY_ADDRESS = "0.0.0.0"  # noqa: S104 - for the phones of a hall
@@ -153,6 +153,8 @@ class Command(BaseCommand):
     def _try_phones(self, asked: Web) -> None:
         """Take back the opening to phones if their address cannot be used; the page with the button then says why."""
         PHONES_REFUSED.unlink(missing_ok=True)
+        if asked.host not in THIS_COMPUTER:  # open anyway: a button to close it would do nothing
+            OPEN_TO_PHONES.unlink(missing_ok=True)
         if not OPEN_TO_PHONES.exists():
             return
         web = listening(asked, opened=True)

@@ -13,6 +13,7 @@ OPEN_TO_PHONES = settings.DATA_DIR / "open-to-phones"
 """While this file exists, `manage.py serve` listens on all interfaces. The server polls for it."""
 PHONES_REFUSED = settings.DATA_DIR / "phones-refused"
 """Holds the address that `manage.py serve` could not listen on, after it went back to this computer alone."""
+THIS_COMPUTER = frozenset({"127.0.0.1", "localhost", "::1"})
 ASK_FOR_ADDRESS = 0x8915  # SIOCGIFADDR of Linux (Debian, Kylin, UOS)
 
 
@@ -49,7 +50,7 @@ def by_interface() -> Iterator[str]:
 
 def answers_phones() -> bool:
     """Whether the site listens beyond localhost. True if it was not started by `manage.py serve`."""
-    return settings.LISTENS_ON not in {"127.0.0.1", "localhost", "::1"}
+    return settings.LISTENS_ON not in THIS_COMPUTER
 
 
 def can_be_switched() -> bool:

@@ -11,11 +11,12 @@ from evaluation.meeting.presenters.further_votes import FurtherVotes
 from evaluation.meeting.presenters.shortfalls import Shortfalls, can_fall_short
 from evaluation.meeting.queries import poll_of, rules_of, visible_to
 from evaluation.meeting.sittings import other_sittings
-from evaluation.meeting.states import MeetingState
+from evaluation.meeting.states import NOT_OVER, MeetingState
 from evaluation.meeting.transitions import ADD_VOTE, CHANGE, JOIN_SITTINGS
 from evaluation.plan.states import Participation, PlanState
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.seats.holding import end_of
+from voting.presenters.slips import certificate_errors
 
 register = template.Library()
 
@@ -55,6 +56,11 @@ def minute_taker_link(context: template.Context, meeting: Meeting, looks: str = 
 @register.simple_tag(takes_context=True)
 def may_join_sittings(context: template.Context, meeting: Meeting) -> bool:
     return other_sittings(meeting).exists() and allowed(context["request"].membership, JOIN_SITTINGS, meeting)
+
+
+@register.simple_tag
+def hall_errors(meeting: Meeting) -> list[str]:
+    return certificate_errors(meeting.hall_address) if meeting.state in NOT_OVER else []
 
 
 @register.simple_tag

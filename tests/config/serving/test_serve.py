@@ -269,3 +269,10 @@ def test_the_worker_takes_over_from_the_demonstration_and_the_site_stays():
         assert (site.popen.pid, said) == (before, [])
     finally:
         supervisor.stop()
+
+
+def test_a_site_that_is_started_for_the_network_forgets_the_button(used_data, sites):
+    (marker := used_data / "open-to-phones").touch()
+    sites.append(site := Site(used_data, free_port(), HOST="127.0.0.2", PHONE_HOST="127.0.0.2"))
+    wait_until(lambda: answers(site.port, "127.0.0.2"))
+    assert not marker.exists()

@@ -21,6 +21,7 @@ from evaluation.core.installation import addresses
 from evaluation.core.installation.addresses import own_addresses
 from tests.evaluation.meeting.hall import Hall
 from tests.people import People
+from voting.presenters.slips import address_errors
 
 Make = Callable[..., Hall]
 
@@ -136,3 +137,27 @@ def test_an_installed_program_names_itself_and_keeps_its_port(settings, tmp_path
     main()
     words = capsys.readouterr().out.splitlines()[-1].split()
     assert (words[:2], "--free-port" in words) == (["duty-evaluation", "serve"], has_own_port)
+
+
+@pytest.mark.parametrize("is_demo", [False, True])
+@pytest.mark.parametrize(("file", "flag"), [("Makefile", "DEMO=no"), ("other", "--without-demo")])
+def test_the_printed_line_adds_no_demo_and_leaves_the_opening_to_the_button(settings, tmp_path, is_demo, file, flag):
+    settings.DATA_DIR = settings.BASE_DIR = tmp_path
+    for name in [file, *["demonstration"] * is_demo]:
+        (tmp_path / name).touch()
+    call_command("hall_certificate", "192.168.1.5", stdout=(said := StringIO()))
+    line = said.getvalue().splitlines()[-1]
+    assert (flag in line, "host" in line.lower()) == (not is_demo, False)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("scheme", ["http", "https"])
+def test_an_address_that_was_saved_for_the_other_kind_of_start_is_named(hall, people, signed_in, settings, scheme):
+    meeting, clerk = hall().prepare().meeting, signed_in(people.insider)
+    pages = [reverse(name, args=[meeting.code]) for name in ("set_hall_address", "meeting", "run_sheet")]
+    clerk.post(pages[0], {"address": f"{scheme}://192.168.1.5:8000"})
+    settings.LISTENS_ON = "192.168.1.5"
+    for settings.TLS in (False, True):
+        is_other = (scheme == "https") != settings.TLS
+        assert ["证书启动" in clerk.get(page).text for page in pages] == [is_other] * 3
+        assert bool(address_errors(f"{scheme}://192.168.1.5:8000")) == is_other

@@ -17,6 +17,7 @@ from django.utils.translation import gettext as _
 
 from documents.portable import write_whole
 from evaluation.core.installation.addresses import own_addresses
+from evaluation.core.installation.demonstration import is_demonstration
 from evaluation.core.installation.ports import PORT
 
 DAYS = 90
@@ -35,14 +36,15 @@ class Command(BaseCommand):
         write_whole(secret, _key_bytes(key))
         write_whole(certificate, _certificate(key, names).public_bytes(serialization.Encoding.PEM))
         facts = {"names": ", ".join(names), "days": DAYS}
-        self.stdout.write(
-            _("Certificate created for %(names)s, valid for %(days)s days. Start the site with it:") % facts
-        )
+        self.stdout.write(_("Certificate created for %(names)s, valid for %(days)s days.") % facts)
+        self.stdout.write(_("Stop the site, and start it with this line whenever phones vote:"))
+        is_real = not is_demonstration()
         if (settings.BASE_DIR / "Makefile").exists():
-            self.stdout.write(f"make run HOST=0.0.0.0 CERTIFICATE={certificate} CERTIFICATE_KEY={secret}")
+            self.stdout.write(f"make run {'DEMO=no ' * is_real}CERTIFICATE={certificate} CERTIFICATE_KEY={secret}")
         else:
             start = f"{sys.argv[0]} serve" + " --free-port" * (settings.DATA_DIR / PORT).exists()
-            self.stdout.write(f'{start} --host 0.0.0.0 --certificate "{certificate}" --key "{secret}"')
+            start += " --without-demo" * is_real
+            self.stdout.write(f'{start} --certificate "{certificate}" --key "{secret}"')
 
 
 def _key_bytes(key: ec.EllipticCurvePrivateKey) -> bytes:

@@ -109,11 +109,15 @@ class Contact(NamedTuple):
 
 @action(ADD_DEPARTMENTS)
 def add_departments(*, congress: Congress, contacts: Sequence[Contact], by: Membership) -> Logged[list[Membership]]:
-    """Add departments and create passwordless accounts for their contacts. Existing accounts are kept."""
+    """Add departments and create passwordless accounts for their contacts. A known one gets its new number."""
     new = []
     for contact in contacts:
         department, _made = Department.objects.get_or_create(congress=congress, name=contact.department)
-        if not contact.name or department.memberships.filter(user__name=contact.name, ended_at=None).exists():
+        known = department.memberships.filter(user__name=contact.name, ended_at=None).values("user")
+        if contact.phone:  # not of somebody with another role, whose notices would go to it
+            others = Membership.objects.exclude(role=Role.DEPARTMENT, congress=congress).values("user")
+            User.objects.filter(pk__in=known).exclude(pk__in=others).update(phone=contact.phone)
+        if not contact.name or known.exists():
             continue
         username = next(name for name in _numbered(pinyin_of(contact.name)[:140] or "department") if not _taken(name))
         user = User.objects.create(

@@ -8,9 +8,15 @@ from evaluation.roster.actions import Contact
 
 BETWEEN_CELLS = re.compile(r"[\s,，、;；:：]+")
 _SERIAL = re.compile(r"^ *[(（]?(?:\d{1,3}|[一二三四五六七八九十]+)(?:[.．、,，)）]\s?|\s)")
-_HEADING = re.compile(r"序号|编号|(?:承办)?(?:单位|部门)(?:名称)?|.*(?:名单|通讯录|表)")
-_PHONE = re.compile(r"([+(（]?\d[\d ()（）\-－/转]{3,})$")
-_UNIT = re.compile(r"[省市县区].+[委办联会院部]|.+(?:局|政府|委员会|办公室|办事处|街道|中心|公司)")
+_HEADING = re.compile(
+    r"序号|编号|(?:.[直属]|承办|政府)?部门|.*(?:单位|名称|名单|通讯录|表)|(?:乡镇|街道|村|社区|[()（）])+"
+)
+_PHONE = re.compile(r"([+(（]?\d[\d ()（）\-－/转]{2,}\d)(?=[\s,，、;；]|$)")
+_COLUMN = re.compile(r"单位|部门|名称|姓名|联[系络]|负责人|电话")
+_LABEL = re.compile(r"(?:^(?:承办)?单位|联系人|(?:联系)?电话|手机)[:：]")
+_BRACKETED_CONTACT = re.compile(r"[(（](\D+[\d -]{4,})[)）]\s*$")
+_QUOTED_CELL = re.compile(r'"([^"\t]*)"')  # as Excel copies one with a line break
+_UNIT = re.compile(r"[省市县区乡镇].+[委办联会院部站所]|.+(?:局|政府|委员会|办公室|办事处|街道|中心|公司)")
 
 
 class DepartmentsForm(forms.Form):
@@ -23,7 +29,8 @@ class DepartmentsForm(forms.Form):
     def clean_lines(self) -> list[Contact]:
         """Parse one contact per line. The error gives the line number."""
         contacts = []
-        for number, line in enumerate(self.cleaned_data["lines"].splitlines(), 1):
+        pasted = _QUOTED_CELL.sub(lambda cell: "".join(cell[1].split()), self.cleaned_data["lines"])
+        for number, line in enumerate(pasted.splitlines(), 1):
             if (read := _contacts_in(line)) is None:
                 error = _(
                     "Line %(number)s could not be read. Write the unit, then its contact and phone number, if any."
@@ -35,10 +42,12 @@ class DepartmentsForm(forms.Form):
 
 def _contacts_in(line: str) -> list[Contact] | None:
     """None where it is unclear what is the unit and who its contact."""
+    line = _LABEL.sub(" ", _BRACKETED_CONTACT.sub(r" \1", line))
     words, *phone = _PHONE.split(_SERIAL.sub("", line).rstrip().rstrip("。"))[:2]
     unit, *rest = BETWEEN_CELLS.split(words.strip(" 　"))
     rest = list(filter(None, rest))
-    if not (unit or rest or phone) or _HEADING.fullmatch(unit):
+    is_heading = _HEADING.fullmatch(unit) and (not rest or any(map(_COLUMN.search, rest)))
+    if not phone and (is_heading or not (unit or rest)):
         return []
     if not phone and any(map(_UNIT.fullmatch, rest)):
         read = [Contact(name) for name in (unit, *rest)]

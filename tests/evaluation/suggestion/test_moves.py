@@ -126,6 +126,8 @@ def test_departments_come_from_a_pasted_table(people: People, signed_in: SignedI
     assert client.post(reverse("departments"), {"lines": "，文晓"}).context["form"].errors
     client.post(reverse("departments"), {"lines": "水利局"})
     assert not Department.objects.get(name="水利局").memberships.exists()
+    for pasted in ("交通运输局\t路平\t0710-5550199", "交通运输局\t路平"):
+        assert "0710-5550199" in client.post(reverse("departments"), {"lines": pasted}, follow=True).text
 
 
 def test_promises_are_listed_for_whoever_sees_their_suggestion(

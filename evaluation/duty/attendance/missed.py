@@ -15,17 +15,19 @@ from evaluation.table_reader.findings import Findings
 BY_ATTENDANCE, BOTH = "以考勤为准", "两项都保留"  # answers are kept, and read in either language
 
 
-def ask_about_missed(findings: Findings, title: str, day: date, names: Sequence[str], *choices: str) -> str | None:
-    """The office's answer, which is remembered. Until there is one, the preview asks."""
-    question = f"value:missed:{day} {'、'.join(names)}"[:71]
-    if (answer := findings.answers.get(question)) in choices:
-        return answer
+def missed_question(day: str, *about: str) -> str:
+    """Its answer is remembered."""
+    return f"value:missed:{day} {' '.join(about)}"[:71]
+
+
+def ask_about_missed(findings: Findings, question: str, title: str, day: date, names: str, *choices: str) -> None:
+    if findings.answers.get(question) in choices:
+        return
     reason = _(
         "By the attendance list %(names)s missed “%(title)s” on %(day)s, but the ledger has such work on that day. "
-        "If you keep both, both count until you correct the one that is wrong."
-    ) % {"names": join_words(names), "title": title, "day": date_format(day)}
+        "If you keep both, both count until you import the wrong one again, corrected."
+    ) % {"names": names, "title": title, "day": date_format(day)}
     findings.warn("refused", 0, "", reason=reason, question=question, choices="\n".join(choices), doubt=1)
-    return None
 
 
 def check_missed(congress: Congress, every: Sequence[tuple[Occasion, Collection[int]]], findings: Findings) -> None:
@@ -38,4 +40,6 @@ def check_missed(congress: Congress, every: Sequence[tuple[Occasion, Collection[
         rows = ledger.filter(mandate__in=absent, kind__in=kinds, day__range=(occasion.first, occasion.last))
         if listed := set(rows.values_list("mandate", flat=True)):
             names = names_by_mandate(congress.pk)
-            ask_about_missed(findings, occasion.title, occasion.first, sorted(names[pk] for pk in listed), BOTH)
+            who = sorted(names[pk] for pk in listed)
+            question = missed_question(str(occasion.first), *who)
+            ask_about_missed(findings, question, occasion.title, occasion.first, join_words(who), BOTH)

@@ -1,7 +1,9 @@
 """One activity under two days: a grid dates a session by its first day, and a ledger by its last."""
 
+import re
 from collections import defaultdict
 from collections.abc import Callable, Collection, Mapping, Sequence
+from contextlib import suppress
 from datetime import date, timedelta
 from typing import NamedTuple
 
@@ -14,7 +16,7 @@ from evaluation.duty.kinds import Kind
 from evaluation.duty.models import Activity, Attendance, Record
 from evaluation.duty.records.adding import month_of
 from evaluation.duty.states import THERE, Origin, RecordState
-from evaluation.roster.models import Congress
+from evaluation.roster.models import Congress, KnownAnswer
 from evaluation.table_reader.findings import Findings
 
 SAME, OTHER = "同一次活动", "另一次活动"
@@ -69,13 +71,16 @@ def ledger_repeats(
     """
     ledger = ledger_of(congress)
     moves: dict[int, date] = {}
+    former = [(each.title, span_of_activity(each)[0]) for each in Activity.objects.filter(pk__in=redated)]
     for title, kind, first, last, came in occasions if ledger.exists() else ():
         kinds = kinds_alike(congress, first.year, kind)
         attended = Attendance.objects.filter(
             mandate=OuterRef("mandate"), presence__in=THERE, activity__kind__in=kinds,
             activity__begins_at__date=OuterRef("day"),
         ).exclude(activity__in=redated)  # fmt: skip
-        near = ledger.filter(Q(day=first) | Q(~Exists(attended), day__in=days_near(kind, first, last)), kind__in=kinds)
+        days = days_near(kind, first, last)
+        days += [day for old, day in former if old == title and first == _nearest(occasions, title, day)]
+        near = ledger.filter(Q(day=first) | Q(~Exists(attended), day__in=days), kind__in=kinds)
         rows = [row for row in near.values_list("pk", "mandate", "day", "title") if row[1] in came]
         matched = {mandate for _pk, mandate, day, _title in rows if day == first}
         by_day: dict[date, dict[int, str]] = defaultdict(dict)
@@ -89,6 +94,10 @@ def ledger_repeats(
     return moves
 
 
+def _nearest(occasions: Sequence[Occasion], title: str, day: date) -> date:
+    return min((each.first for each in occasions if each.title == title), key=lambda first: abs(first - day))
+
+
 def is_repeat(findings: Findings, rows: Sequence[str], day: date, title: str, first: date, **facts: int) -> bool:
     """Whether the ledger's `rows` of a day are the activity of another. The answer is remembered."""
     reason = _(
@@ -96,6 +105,17 @@ def is_repeat(findings: Findings, rows: Sequence[str], day: date, title: str, fi
         "If it is the same activity, it counts once."
     ) % {"row": rows[0], "day": date_format(day), "title": title, "first": date_format(first), "count": len(rows)}
     return is_same(findings, f"value:near:{day} / {first} {title}"[:71], reason, **facts)
+
+
+def days_called_same(congress_id: int) -> dict[date, list[date]]:
+    """By an activity's day: the ledger's days of which the office has said so, in whichever import."""
+    said = KnownAnswer.objects.filter(congress=congress_id, question__startswith="value:near:", answer=SAME)
+    days = defaultdict(list)
+    for question in said.order_by("question").values_list("question", flat=True):
+        if found := re.match(r"value:near:(\d{4}-\d\d-\d\d) / (\d{4}-\d\d-\d\d)", question):
+            with suppress(ValueError):
+                days[date.fromisoformat(found[2])].append(date.fromisoformat(found[1]))
+    return days
 
 
 def move_records(congress: Congress, moves: Mapping[int, date]) -> dict[str, str]:

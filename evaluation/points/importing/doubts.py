@@ -11,9 +11,9 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from evaluation.core.models import AuditEvent
-from evaluation.duty.attendance.missed import BOTH, BY_ATTENDANCE, ask_about_missed
+from evaluation.duty.attendance.missed import BOTH, BY_ATTENDANCE, ask_about_missed, missed_question
 from evaluation.duty.attendance.near_days import span_of_activity
-from evaluation.duty.models import Activity, Attendance
+from evaluation.duty.models import Attendance
 from evaluation.duty.states import THERE, ActivityState, Presence
 from evaluation.duty.transitions import DELETE_RECORD
 from evaluation.points.importing.own_totals import ScoredRow
@@ -52,7 +52,7 @@ def without_deleted(congress_id: int, rows: Sequence[ScoredRow], findings: Findi
 
 
 def without_missed(congress_id: int, rules: Table, rows: Sequence[ScoredRow], findings: Findings) -> list[ScoredRow]:
-    """Ask about each activity that the deputy of a new row missed, and return the rows that are to be imported."""
+    """Ask about each new row whose deputy missed that activity, and return the rows that are to be imported."""
     new: dict[int, list[ScoredRow]] = defaultdict(list)
     for scored in rows:
         if scored.is_new and not (scored.row.refused or scored.row.item):
@@ -65,19 +65,21 @@ def without_missed(congress_id: int, rules: Table, rows: Sequence[ScoredRow], fi
         ~Exists(came), activity__congress=congress_id, activity__state=ActivityState.HELD, presence=Presence.ABSENT,
         activity__begins_at__year__in={int(each.row.day[:4]) for own in new.values() for each in own},
     )  # fmt: skip
-    missed: dict[Activity, list[ScoredRow]] = defaultdict(list)
-    for absence in absences.prefetch_related("activity").order_by("activity"):
-        first, last = map(date.isoformat, span_of_activity(activity := absence.activity))
+    for absence in absences.prefetch_related("activity").order_by("activity", "mandate"):
+        first, last = span_of_activity(activity := absence.activity)
+        line = rules.counting(activity.kind)
         for scored in new[absence.mandate_id]:
-            row = scored.row
-            if first <= row.day <= last and rules.counting(row.kind, row.role) == rules.counting(activity.kind):
-                missed[activity].append(scored)
-    left_out = set[int]()
-    for activity, own in missed.items():
-        day, names = span_of_activity(activity)[0], sorted({each.name for each in own})
-        if ask_about_missed(findings, activity.title, day, names, BY_ATTENDANCE, BOTH) == BY_ATTENDANCE:
-            left_out.update(map(id, own))
-    return [scored for scored in rows if id(scored) not in left_out]
+            if str(first) <= (row := scored.row).day <= str(last) and rules.counting(row.kind, row.role) == line:
+                ask_about_missed(findings, _missed(scored), activity.title, first, scored.name, BY_ATTENDANCE, BOTH)
+    kept = [each for each in rows if not each.is_new or findings.answers.get(_missed(each)) != BY_ATTENDANCE]
+    if count := len(rows) - len(kept):
+        findings.warn("refused", 0, reason=_("Rows left out because you chose the attendance list: %s.") % count)
+    return kept
+
+
+def _missed(scored: ScoredRow) -> str:
+    """By the row alone, so that the answer holds when its activity gets another day."""
+    return missed_question(scored.row.day, scored.name, *scored.row.title.split())
 
 
 def _but_for_day(row: LedgerRow) -> tuple[object, ...]:

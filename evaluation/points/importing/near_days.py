@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 from functools import cache
 
-from evaluation.duty.attendance.near_days import days_near, is_repeat, span_of_activity
+from evaluation.duty.attendance.near_days import days_called_same, days_near, is_repeat, span_of_activity
 from evaluation.duty.models import Activity, Attendance
 from evaluation.duty.states import THERE, ActivityState
 from evaluation.points.importing.own_totals import ScoredRow
@@ -22,10 +22,11 @@ def put_on_activity_days(congress_id: int, rules: Table, rows: Sequence[ScoredRo
     years = {int(day[:4]) for _line, day in listed}
     held = Activity.objects.filter(congress=congress_id, state=ActivityState.HELD, begins_at__year__in=years)
     activities = [(each, line_of(each.kind), *span_of_activity(each)) for each in held if line_of(each.kind)]
+    far = days_called_same(congress_id)
     near = [
         (activity, line, first, day)
         for activity, line, first, last in activities
-        for day in (first, *days_near(activity.kind, first, last))
+        for day in dict.fromkeys((first, *days_near(activity.kind, first, last), *far[first]))
         if (line, day.isoformat()) in listed
     ]
     if all(first == day for _activity, _line, first, day in near):

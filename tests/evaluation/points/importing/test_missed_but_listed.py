@@ -4,7 +4,7 @@ import pytest
 
 from evaluation.duty.models import Record
 from tests.evaluation.points.importing.test_corrected_ledger import ME, SESSION, grid, ledger
-from tests.evaluation.points.office import adopt
+from tests.evaluation.points.office import adopt, points
 from tests.people import sign_in
 
 pytestmark = pytest.mark.slow
@@ -40,3 +40,14 @@ def test_a_row_may_be_the_other_activity_of_that_day(clerk, ledger_first):
     first, second = files[::-1] if ledger_first else files
     first().add()
     assert not second().page.value_questions
+
+
+def test_a_day_that_moves_by_a_week_takes_the_ledger_along_and_revives_no_row(people, clerk):
+    marks = (ME, "出席"), ("苏映荷", "缺席")
+    rows = [(name, "5月10日", "参加视察或者执法检查", 4) for name, _mark in marks]
+    grid(clerk, ("姓名", "5月10日视察"), *marks).add()
+    ledger(clerk, rows).answer("以考勤为准").add()
+    grid(clerk, ("姓名", "5月17日视察"), *marks).answer("同一次活动").replace()
+    assert points(people) == 4
+    ledger(clerk, rows).answer("同一次活动").replace()
+    assert (points(people), Record.objects.filter(state="verified").count()) == (4, 1)

@@ -23,7 +23,7 @@ from evaluation.duty.kinds import OPENING_ITEM, Kind
 from evaluation.duty.models import Attendance, Record
 from evaluation.duty.states import THERE, ActivityState, Answer, Origin, Presence
 from evaluation.plan.parties import level_label
-from evaluation.points.ledger.work import APART, WorkRow, repeated_in_ledger, verified_records, work_by_year
+from evaluation.points.ledger.work import APART, WorkRow, repeated_in_ledger, verified_records, work_by_year, work_namer
 from evaluation.points.models import Entry
 from evaluation.points.wording import number
 from evaluation.rectification.states import ItemState
@@ -35,6 +35,10 @@ from evaluation.suggestion.queries import visible_to as suggestions_visible_to
 from evaluation.suggestion.states import State as SuggestionState
 
 PROPOSALS = (Kind.SUGGESTION, Kind.MOTION)
+
+
+def _with_quantity(title: str, quantity: int) -> str:
+    return _("%(title)s, quantity %(count)s") % {"title": title, "count": quantity} if quantity > 1 else title
 
 
 class DutyFile:
@@ -65,14 +69,14 @@ class DutyFile:
         return not any(year.reports and not year.other_term for year in self.years)
 
     @cached_property
-    def _verified(self) -> list[tuple[int, str, date, str, str, str]]:
+    def _verified(self) -> list[tuple[int, str, date, str, str, str, int]]:
         records = verified_records(Record.objects.filter(held_with(self.mandate))).order_by("day")
-        return list(records.values_list("pk", "kind", "day", "title", "item", "origin"))
+        return list(records.values_list("pk", "kind", "day", "title", "item", "origin", "quantity"))
 
     def _records(self, years: dict[int, FileYear]) -> None:
         rows: list[WorkRow] = []
         repeated = cache(partial(repeated_in_ledger, self.mandate))
-        for pk, kind, day, title, item, origin in self._verified:
+        for pk, kind, day, title, item, origin, _quantity in self._verified:
             if day.year not in years:
                 continue
             if origin != Origin.LEDGER or pk not in self._points_by_record[1]:
@@ -117,10 +121,12 @@ class DutyFile:
             "activity__begins_at", "activity__kind", "activity__title", "presence", "answer"
         ):
             missed = _("%(title)s (on leave)") if answer == Answer.EXCUSED else _("%(title)s (absent)")
-            rows.append((timezone.localdate(begins), kind, title if presence in THERE else missed % {"title": title}))
+            words = title if presence in THERE else missed % {"title": title}
+            rows.append((timezone.localdate(begins), str(Kind(kind).label), words))
+        name_of = work_namer(self.deputy.congress)
         work = [
-            (pk, origin, day, kind, title)
-            for pk, kind, day, title, item, origin in self._verified
+            (pk, origin, day, name_of(day.year, kind, item, origin), _with_quantity(title, quantity))
+            for pk, kind, day, title, item, origin, quantity in self._verified
             if item != OPENING_ITEM and kind not in APART
         ]
         points, twice = self._points_by_record if work else ({}, set())
@@ -131,7 +137,7 @@ class DutyFile:
                     "points": number(points.get(pk, Decimal())),
                 }
                 rows.append((day, kind, scored if points.get(pk) else title))
-        return [DoneRow(day=day, kind=str(Kind(kind).label), title=title) for day, kind, title in sorted(rows)]
+        return [DoneRow(day=day, kind=kind, title=title) for day, kind, title in sorted(rows)]
 
     @cached_property
     def _points_by_record(self) -> tuple[dict[int, Decimal], set[int]]:

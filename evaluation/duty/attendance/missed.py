@@ -3,11 +3,12 @@
 from collections.abc import Collection, Sequence
 from datetime import date
 
+from django.db.models import Exists, Q
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from evaluation.core.wording import join_words
-from evaluation.duty.attendance.near_days import Occasion, kinds_alike, ledger_of
+from evaluation.duty.attendance.near_days import Occasion, attended_that_day, days_near, kinds_alike, ledger_of
 from evaluation.roster.models import Congress
 from evaluation.roster.queries.names import names_by_mandate
 from evaluation.table_reader.findings import Findings
@@ -24,7 +25,7 @@ def ask_about_missed(findings: Findings, question: str, title: str, day: date, n
     if findings.answers.get(question) in choices:
         return
     reason = _(
-        "By the attendance list %(names)s missed “%(title)s” on %(day)s, but the ledger has such work on that day. "
+        "By the attendance list %(names)s missed “%(title)s” on %(day)s, but the ledger has such work about then. "
         "If you keep both, both count until you import the wrong one again, corrected."
     ) % {"names": names, "title": title, "day": date_format(day)}
     findings.warn("refused", 0, "", reason=reason, question=question, choices="\n".join(choices), doubt=1)
@@ -35,10 +36,10 @@ def check_missed(congress: Congress, every: Sequence[tuple[Occasion, Collection[
     ledger = ledger_of(congress)
     for occasion, marked in every if ledger.exists() else ():
         kinds = kinds_alike(congress, occasion.first.year, occasion.kind)
-        came = (each.came for each, _marked in every if each.first == occasion.first and each.kind in kinds)
-        absent = set(marked).difference(*came)
-        rows = ledger.filter(mandate__in=absent, kind__in=kinds, day__range=(occasion.first, occasion.last))
-        if listed := set(rows.values_list("mandate", flat=True)):
+        came = {(pk, each.first) for each, _marked in every if each.kind in kinds for pk in each.came}
+        near = Q(~Exists(attended_that_day(kinds)), day__in=days_near(occasion.kind, occasion.first, occasion.last))
+        rows = ledger.filter(Q(day=occasion.first) | near, mandate__in={*marked} - {*occasion.came}, kind__in=kinds)
+        if listed := {pk for pk, day in rows.values_list("mandate", "day") if (pk, day) not in came}:
             names = names_by_mandate(congress.pk)
             who = sorted(names[pk] for pk in listed)
             question = missed_question(str(occasion.first), *who)

@@ -62,6 +62,12 @@ def kinds_alike(congress: Congress, year: int, kind: str) -> set[str]:
     return {kind, *(alike for ask in SCORED_ALIKE for alike in ask(congress, year, kind))}
 
 
+def attended_that_day(kinds: Collection[str]) -> QuerySet[Attendance]:
+    """For a query of records."""
+    own = Attendance.objects.filter(mandate=OuterRef("mandate"), presence__in=THERE, activity__kind__in=kinds)
+    return own.filter(activity__begins_at__date=OuterRef("day"))
+
+
 def ledger_repeats(
     congress: Congress, occasions: Sequence[Occasion], findings: Findings, redated: Collection[int] = (), **facts: int
 ) -> dict[int, date]:
@@ -74,10 +80,7 @@ def ledger_repeats(
     former = [(each.title, span_of_activity(each)[0]) for each in Activity.objects.filter(pk__in=redated)]
     for title, kind, first, last, came in occasions if ledger.exists() else ():
         kinds = kinds_alike(congress, first.year, kind)
-        attended = Attendance.objects.filter(
-            mandate=OuterRef("mandate"), presence__in=THERE, activity__kind__in=kinds,
-            activity__begins_at__date=OuterRef("day"),
-        ).exclude(activity__in=redated)  # fmt: skip
+        attended = attended_that_day(kinds).exclude(activity__in=redated)
         days = days_near(kind, first, last)
         days += [day for old, day in former if old == title and first == _nearest(occasions, title, day)]
         near = ledger.filter(Q(day=first) | Q(~Exists(attended), day__in=days), kind__in=kinds)

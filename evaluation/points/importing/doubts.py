@@ -3,17 +3,16 @@
 from collections import defaultdict
 from collections.abc import Sequence
 from datetime import date
+from functools import cache
 from typing import TYPE_CHECKING
 
-from django.db.models import Exists, OuterRef
-from django.db.models.functions import TruncDate
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from evaluation.core.models import AuditEvent
 from evaluation.duty.attendance.missed import BOTH, BY_ATTENDANCE, ask_about_missed, missed_question
-from evaluation.duty.attendance.near_days import span_of_activity
-from evaluation.duty.models import Attendance
+from evaluation.duty.attendance.near_days import days_called_same, days_near, span_of_activity
+from evaluation.duty.models import Activity, Attendance
 from evaluation.duty.states import THERE, ActivityState, Presence
 from evaluation.duty.transitions import DELETE_RECORD
 from evaluation.points.importing.own_totals import ScoredRow
@@ -52,34 +51,36 @@ def without_deleted(congress_id: int, rows: Sequence[ScoredRow], findings: Findi
 
 
 def without_missed(congress_id: int, rules: Table, rows: Sequence[ScoredRow], findings: Findings) -> list[ScoredRow]:
-    """Ask about each new row whose deputy missed that activity, and return the rows that are to be imported."""
-    new: dict[int, list[ScoredRow]] = defaultdict(list)
-    for scored in rows:
-        if scored.is_new and not (scored.row.refused or scored.row.item):
-            new[scored.row.mandate].append(scored)
-    came = Attendance.objects.filter(
-        mandate=OuterRef("mandate"), presence__in=THERE, activity__kind=OuterRef("activity__kind"),
-        activity__begins_at__date=OuterRef("day"),
-    )  # fmt: skip
-    absences = Attendance.objects.annotate(day=TruncDate("activity__begins_at")).filter(
-        ~Exists(came), activity__congress=congress_id, activity__state=ActivityState.HELD, presence=Presence.ABSENT,
-        activity__begins_at__year__in={int(each.row.day[:4]) for own in new.values() for each in own},
-    )  # fmt: skip
-    for absence in absences.prefetch_related("activity").order_by("activity", "mandate"):
-        first, last = span_of_activity(activity := absence.activity)
-        line = rules.counting(activity.kind)
-        for scored in new[absence.mandate_id]:
-            if str(first) <= (row := scored.row).day <= str(last) and rules.counting(row.kind, row.role) == line:
-                ask_about_missed(findings, _missed(scored), activity.title, first, scored.name, BY_ATTENDANCE, BOTH)
-    kept = [each for each in rows if not each.is_new or findings.answers.get(_missed(each)) != BY_ATTENDANCE]
+    """Ask about each new row whose deputy missed such an activity, and return the rows that are to be imported."""
+    item_of = cache(lambda kind, role="": line.title if (line := rules.counting(kind, role)) else kind)
+
+    def question(scored: ScoredRow) -> str:
+        """By the row alone, so that the answer holds when its activity gets another day."""
+        return missed_question(
+            scored.row.day, scored.name, scored.row.item or item_of(scored.row.kind, scored.row.role)
+        )
+
+    new = {
+        (row.mandate, item_of(row.kind, row.role), row.day): each
+        for each in rows
+        if each.is_new and not ((row := each.row).refused or row.item)
+    }
+    years, far = {int(day[:4]) for _mandate, _item, day in new}, days_called_same(congress_id)
+    held = Activity.objects.filter(congress=congress_id, state=ActivityState.HELD, begins_at__year__in=years)
+    activities = {each.pk: (each, item_of(each.kind), *span_of_activity(each)) for each in held}
+    marked = Attendance.objects.filter(activity__in=activities).order_by("pk").values_list("activity", "mandate")
+    for pk, mandate in marked.filter(presence__in=THERE).iterator():
+        _activity, item, first, _last = activities[pk]
+        new.pop((mandate, item, str(first)), None)
+    for pk, mandate in marked.filter(presence=Presence.ABSENT):
+        activity, item, first, last = activities[pk]
+        for day in (first, *days_near(activity.kind, first, last), *far[first]):
+            if scored := new.pop((mandate, item, str(day)), None):
+                ask_about_missed(findings, question(scored), activity.title, first, scored.name, BY_ATTENDANCE, BOTH)
+    kept = [each for each in rows if not each.is_new or findings.answers.get(question(each)) != BY_ATTENDANCE]
     if count := len(rows) - len(kept):
         findings.warn("refused", 0, reason=_("Rows left out because you chose the attendance list: %s.") % count)
     return kept
-
-
-def _missed(scored: ScoredRow) -> str:
-    """By the row alone, so that the answer holds when its activity gets another day."""
-    return missed_question(scored.row.day, scored.name, *scored.row.title.split())
 
 
 def _but_for_day(row: LedgerRow) -> tuple[object, ...]:

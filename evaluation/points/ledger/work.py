@@ -1,7 +1,7 @@
 """Duty records counted by what they are, for statistics and duty files."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from functools import cache
 
 from django.db.models import QuerySet
@@ -32,7 +32,7 @@ def repeated_in_ledger(mandate: Mandate, year: int) -> set[str]:
     return {entry.key for entry in entries if entry.role == TWICE}
 
 
-def work_by_year(congress: Congress, rows: Iterable[WorkRow]) -> dict[int, Counter[str]]:
+def work_namer(congress: Congress) -> Callable[[int, str, str, str], str]:
     """A ledger's row goes by its item in the points table: of “视察、调研”, nobody has said which it was."""
 
     @cache
@@ -40,10 +40,18 @@ def work_by_year(congress: Congress, rows: Iterable[WorkRow]) -> dict[int, Count
         table = table_of(congress, year)
         return table.rules if table else None
 
-    counts: dict[int, Counter[str]] = defaultdict(Counter)
-    for year, kind, item, origin, count in (row for row in rows if row[1] not in APART):
+    def name_of(year: int, kind: str, item: str, origin: str) -> str:
         line = None
         if origin == Origin.LEDGER and (rules := rules_of(year)):
             line = rules.named(item) if item else rules.counting(kind)
-        counts[year][line.title if line else str(Kind(kind).label)] += count
+        return line.title if line else str(Kind(kind).label)
+
+    return name_of
+
+
+def work_by_year(congress: Congress, rows: Iterable[WorkRow]) -> dict[int, Counter[str]]:
+    counts: dict[int, Counter[str]] = defaultdict(Counter)
+    name_of = work_namer(congress)
+    for year, kind, item, origin, count in (row for row in rows if row[1] not in APART):
+        counts[year][name_of(year, kind, item, origin)] += count
     return counts

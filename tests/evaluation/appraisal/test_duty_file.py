@@ -161,3 +161,11 @@ def test_a_suggestion_in_a_ledger_and_in_the_list_is_listed_once(people: People)
         row = record(mandate=mandate, kind="suggestion", day=date(year, 3, 1), title=written, source=f"row:{number}")
         Record.objects.filter(pk=row.pk).update(origin=Origin.LEDGER)
     assert year_of(mandate, people, year).proposals == ["提出关于养老的建议", title]
+
+
+def test_a_ledgers_row_goes_by_its_item_and_gives_its_quantity(people):
+    adopt(people, "shigu")
+    enter(people, "station_duty")
+    Record.objects.update(origin=Origin.LEDGER, kind="inspection", item="", quantity=3)
+    (row,) = DutyFile(people.deputy_mandate, people.insider).done
+    assert ("执法检查" in row.kind, "数量3" in row.title) == (True, True)

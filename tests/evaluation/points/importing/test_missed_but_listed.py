@@ -1,11 +1,13 @@
 """The ledger has somebody at an activity that they missed by the attendance list."""
 
 import pytest
+from django.urls import reverse
 
 from evaluation.duty.models import Record
 from tests.evaluation.points.importing.test_corrected_ledger import ME, SESSION, grid, ledger
 from tests.evaluation.points.office import adopt, points
 from tests.people import sign_in
+from tests.replacing import Preview
 
 pytestmark = pytest.mark.slow
 
@@ -51,3 +53,24 @@ def test_a_day_that_moves_by_a_week_takes_the_ledger_along_and_revives_no_row(pe
     assert points(people) == 4
     ledger(clerk, rows).answer("同一次活动").replace()
     assert (points(people), Record.objects.filter(state="verified").count()) == (4, 1)
+
+
+@pytest.mark.parametrize("ledger_first", [False, True])
+@pytest.mark.parametrize(("other", "asks"), [("5月13日视察学校", 0), ("8月13日视察学校", 1)])
+def test_so_does_a_row_a_day_off_unless_they_came_that_day(clerk, ledger_first, other, asks):
+    rows = ("姓名", "5月12日视察河道", other), (ME, "缺席", "出席")
+    files = [lambda: grid(clerk, *rows), lambda: ledger(clerk, [(ME, "5月13日", "参加视察或者执法检查", 4)])]
+    first, second = files[::-1] if ledger_first else files
+    first().add()
+    assert len(second().page.value_questions) == asks
+
+
+def test_the_answer_holds_for_a_reworded_row(clerk):
+    def described(words):
+        rows = [("姓名", "日期", "项目", "说明"), (ME, "5月12日", "参加视察或者执法检查", words)]
+        return Preview(clerk, reverse("import_ledger", query={"year": 2025}), rows)
+
+    grid(clerk, ("姓名", "5月12日视察河道"), (ME, "缺席")).add()
+    described("").answer("以考勤为准").add()
+    described("河道").add()
+    assert not Record.objects.exists()

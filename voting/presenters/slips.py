@@ -82,9 +82,9 @@ def certificate_errors(address: str) -> list[str]:
     if not is_own or address.startswith("https:") == settings.TLS:
         return []
     return [
-        _("The hall address begins with http, but the site was started with a certificate. Save the address again.")
+        _("The hall address begins with http, but the site was started with a certificate. Choose the https one.")
         if settings.TLS
-        else _("The hall address begins with https. Start the site with its certificate, or save the address again.")
+        else _("The hall address begins with https. Start the site as hall_certificate says, or choose the http one.")
     ]
 
 

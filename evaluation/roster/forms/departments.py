@@ -32,9 +32,7 @@ class DepartmentsForm(forms.Form):
         pasted = _QUOTED_CELL.sub(lambda cell: "".join(cell[1].split()), self.cleaned_data["lines"])
         for number, line in enumerate(pasted.splitlines(), 1):
             if (read := _contacts_in(line)) is None:
-                error = _(
-                    "Line %(number)s could not be read. Write the unit, then its contact and phone number, if any."
-                )
+                error = _("Line %(number)s could not be read. Write the unit alone, or unit, contact and phone number.")
                 raise forms.ValidationError(error, params={"number": number})
             contacts += read
         return contacts

@@ -161,3 +161,12 @@ def test_an_address_that_was_saved_for_the_other_kind_of_start_is_named(hall, pe
         is_other = (scheme == "https") != settings.TLS
         assert ["证书启动" in clerk.get(page).text for page in pages] == [is_other] * 3
         assert bool(address_errors(f"{scheme}://192.168.1.5:8000")) == is_other
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("host", "waits"), [("127.0.0.1", True), ("192.168.1.5", False)])
+def test_whoever_closes_the_address_that_they_use_gets_the_other(people, signed_in, settings, host, waits):
+    settings.ALLOWED_HOSTS = [host]
+    sent = {"opened": "no", "next": "/meetings/"}
+    page = signed_in(people.insider).post(reverse("open_to_phones"), sent, HTTP_HOST=f"{host}:8441", SERVER_PORT=8441)
+    assert ("自动继续" in page.text, 'href="http://127.0.0.1:8441/meetings/"' in page.text) == (waits, not waits)

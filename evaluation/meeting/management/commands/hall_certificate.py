@@ -37,7 +37,7 @@ class Command(BaseCommand):
         write_whole(certificate, _certificate(key, names).public_bytes(serialization.Encoding.PEM))
         facts = {"names": ", ".join(names), "days": DAYS}
         self.stdout.write(_("Certificate created for %(names)s, valid for %(days)s days.") % facts)
-        self.stdout.write(_("Stop the site, and start it with this line whenever phones vote:"))
+        self.stdout.write(_("Stop the site. Whenever phones vote, start it so, with your DATA_DIR and PORT, if any:"))
         is_real = not is_demonstration()
         if (settings.BASE_DIR / "Makefile").exists():
             self.stdout.write(f"make run {'DEMO=no ' * is_real}CERTIFICATE={certificate} CERTIFICATE_KEY={secret}")

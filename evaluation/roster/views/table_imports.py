@@ -109,12 +109,8 @@ def _confirm(request: MemberRequest, importer: Importer, table: TableImport) -> 
 
 def _why_another_look(table: TableImport) -> str:
     alike = TableImport.objects.filter(UNDO_TABLE_IMPORT.who(table.by), kind=table.kind, target=table.target)
-    if (
-        last := alike.filter(saved_at__gt=table.made_at, undone_at=None)
-        .exclude(by=table.by)
-        .order_by("saved_at")
-        .last()
-    ):
+    since = alike.filter(saved_at__gt=table.made_at, undone_at=None).exclude(by=table.by)
+    if last := since.order_by("saved_at").last():
         return _(
             "Nothing was imported yet. %(name)s imported “%(file)s” after your upload. "
             "Your spreadsheet may undo those corrections: check the preview again."

@@ -2,8 +2,10 @@
 
 import pytest
 
-from evaluation.roster.actions import Contact
+from evaluation.roster.actions import Contact, add_departments
 from evaluation.roster.forms.departments import DepartmentsForm
+from evaluation.roster.states import Role
+from tests.people import join
 
 
 @pytest.mark.parametrize(
@@ -33,3 +35,14 @@ def test_headings_and_numbers_are_no_units(pasted, read):
 @pytest.mark.parametrize("line", ["教育局\t文晓\t科长\t5550101", "教育局\t\t5550101", "2\t\t文晓", "\t文晓\t5550101"])
 def test_a_line_in_doubt_is_named(line):
     assert "第2行" in DepartmentsForm({"lines": f"水利局\n{line}"}).errors["lines"][0]
+
+
+def test_a_contact_with_another_role_keeps_their_number(people):
+    def paste(phone):
+        return add_departments(congress=people.town, contacts=[Contact("教育局", "文晓", phone)], by=people.insider)
+
+    (contact,) = paste("5550101")
+    join(contact.user, people.town, Role.PRESIDIUM)
+    paste("5550199")
+    contact.user.refresh_from_db()
+    assert contact.user.phone == "5550101"

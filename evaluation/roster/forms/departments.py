@@ -11,7 +11,9 @@ _SERIAL = re.compile(r"^ *[(（]?(?:\d{1,3}|[一二三四五六七八九十]+)(?
 _HEADING = re.compile(
     r"序号|编号|(?:.[直属]|承办|政府)?部门|.*(?:单位|名称|名单|通讯录|表)|(?:乡镇|街道|村|社区|[()（）])+"
 )
-_PHONE = re.compile(r"([+(（]?\d[\d ()（）\-－/转]{2,}\d)(?=[\s,，、;；]|$)")
+_PHONE = re.compile(r"(?!(?<=\w)\d\d? )([+(（]?\d[\d ()（）\-－/转]{2,}\d)(?=[\s,，、;；]|$)")  # not the 2 of 张伟2
+# what else stands in the number's place: 内线801, 5550101（办）, a dash, or a word for none
+_OTHER_PHONE = re.compile(r".*[\dA-Za-z].*|\W+|暂?[无缺]|没有|待[定补]|同上|不详|未[知定]")
 _COLUMN = re.compile(r"单位|部门|名称|姓名|联[系络]|负责人|电话")
 _LABEL = re.compile(r"(?:^(?:承办)?单位|联系人|(?:联系)?电话|手机)[:：]")
 _BRACKETED_CONTACT = re.compile(r"[(（](\D+[\d -]{4,})[)）]\s*$")
@@ -41,7 +43,7 @@ class DepartmentsForm(forms.Form):
 def _contacts_in(line: str) -> list[Contact] | None:
     """None where it is unclear what is the unit and who its contact."""
     line = _LABEL.sub(" ", _BRACKETED_CONTACT.sub(r" \1", line))
-    words, *phone = _PHONE.split(_SERIAL.sub("", line).rstrip().rstrip("。"))[:2]
+    words, *phone = _split_at_phone(_SERIAL.sub("", line).rstrip().rstrip("。"))
     unit, *rest = BETWEEN_CELLS.split(words.strip(" 　"))
     rest = list(filter(None, rest))
     is_heading = _HEADING.fullmatch(unit) and (not rest or any(map(_COLUMN.search, rest)))
@@ -55,3 +57,16 @@ def _contacts_in(line: str) -> list[Contact] | None:
         read = [Contact(unit, "".join(rest), *phone)]
     fits = all(len(cell) <= room for contact in read for cell, room in zip(contact, (60, 60, 30), strict=True))
     return read if unit and fits else None
+
+
+def _split_at_phone(line: str) -> list[str]:
+    """The text before the number, and the number if there is one."""
+    found = _PHONE.split(line)[:2]
+    for gap in list(BETWEEN_CELLS.finditer(found[0]))[1:]:
+        before, after = line[: gap.start()], line[gap.end() :]
+        cell = BETWEEN_CELLS.split(after)[0]
+        name = "".join(BETWEEN_CELLS.split(before.strip())[1:])
+        is_name = (len(name) > 1 or cell.isascii()) and not (_UNIT.fullmatch(name) or _COLUMN.match(name))
+        if is_name and _OTHER_PHONE.fullmatch(cell) and not _PHONE.match(after):
+            return [before, cell]
+    return found

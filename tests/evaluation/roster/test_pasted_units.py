@@ -23,6 +23,8 @@ from tests.people import join
         ('2\t"镇便民\r\n服务中心"\t假己', [("镇便民服务中心", "假己")]),
         ("公安部门\n驻镇单位 假丁\n承办单位：县水利局", [("公安部门",), ("驻镇单位", "假丁"), ("县水利局",)]),
         ("县12345热线 文晓 5550101 周一值班", [("县12345热线", "文晓", "5550101")]),
+        ("单位 联系人 电话1\n教育局 文晓2 5550101", [("教育局", "文晓2", "5550101")]),
+        ("教育局 甲 1", [("教育局", "甲", "1")]),
         ("120急救中心、文晓", [("120急救中心", "文晓")]),
     ],
 )
@@ -30,6 +32,16 @@ def test_headings_and_numbers_are_no_units(pasted, read):
     form = DepartmentsForm({"lines": pasted})
     assert form.is_valid()
     assert form.cleaned_data["lines"] == [Contact(*cells) for cells in read]
+
+
+@pytest.mark.parametrize(
+    "phone", ["无", "暂无", "待定", "同上", "—", "0", "110", "5550101（办）", "内线8001", "555.0101"]
+)
+@pytest.mark.parametrize("line", ["教育局 文晓 {}", "1\t教育局\t文　晓\t{}\t周一值班"])
+def test_the_number_is_kept_as_written(line, phone):
+    form = DepartmentsForm({"lines": line.format(phone)})
+    assert form.is_valid()
+    assert form.cleaned_data["lines"] == [Contact("教育局", "文晓", phone)]
 
 
 @pytest.mark.parametrize("line", ["教育局\t文晓\t科长\t5550101", "教育局\t\t5550101", "2\t\t文晓", "\t文晓\t5550101"])

@@ -1,7 +1,7 @@
 """The duty file (履职档案): a deputy's whole term on one page, year by year."""
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from datetime import date
 from decimal import Decimal
 from functools import cache, partial
@@ -23,7 +23,7 @@ from evaluation.duty.kinds import OPENING_ITEM, Kind
 from evaluation.duty.models import Attendance, Record
 from evaluation.duty.states import THERE, ActivityState, Answer, Origin, Presence
 from evaluation.plan.parties import level_label
-from evaluation.points.ledger.work import APART, WorkRow, repeated_in_ledger, verified_records, work_by_year, work_namer
+from evaluation.points.ledger.work import APART, repeated_in_ledger, verified_records, work_namer
 from evaluation.points.models import Entry
 from evaluation.points.wording import number
 from evaluation.rectification.states import ItemState
@@ -41,12 +41,23 @@ def _with_quantity(title: str, quantity: int) -> str:
     return _("%(title)s, quantity %(count)s") % {"title": title, "count": quantity} if quantity > 1 else title
 
 
+def _counted(kind: str, quantities: list[int]) -> str:
+    facts = {"kind": kind, "count": len(quantities), "total": sum(quantities)}
+    if sum(quantities) > len(quantities):
+        return _("%(kind)s (records: %(count)s, quantity %(total)s)") % facts
+    return _("%(kind)s (records: %(count)s)") % facts
+
+
 class DutyFile:
     """One mandate's duty file, limited to what the user is allowed to see elsewhere."""
 
     def __init__(self, mandate: Mandate, reader: Membership) -> None:
         self.mandate, self.reader, self.deputy = mandate, reader, mandate.deputy
         self.is_own = reader.role == Role.DEPUTY
+
+    @cached_property
+    def _name_of(self) -> Callable[[int, str, str, str], str]:
+        return work_namer(self.deputy.congress)
 
     @property
     def level(self) -> str:
@@ -74,20 +85,19 @@ class DutyFile:
         return list(records.values_list("pk", "kind", "day", "title", "item", "origin", "quantity"))
 
     def _records(self, years: dict[int, FileYear]) -> None:
-        rows: list[WorkRow] = []
+        quantities: dict[tuple[int, str], list[int]] = defaultdict(list)
         repeated = cache(partial(repeated_in_ledger, self.mandate))
-        for pk, kind, day, title, item, origin, _quantity in self._verified:
+        for pk, kind, day, title, item, origin, quantity in self._verified:
             if day.year not in years:
                 continue
-            if origin != Origin.LEDGER or pk not in self._points_by_record[1]:
-                rows.append((day.year, kind, item, origin, 1))
+            if kind not in APART and not self._repeats(pk, origin):
+                quantities[day.year, self._name_of(day.year, kind, item, origin)].append(quantity)
             if kind not in {*PROPOSALS, Kind.HONOUR}:
                 continue
             if origin != Origin.LEDGER or f"record:{pk}" not in repeated(day.year):
                 (years[day.year].honours if kind == Kind.HONOUR else years[day.year].proposals).append(title)
-        words = _("%(kind)s (records: %(count)s)")
-        for year, counts in work_by_year(self.deputy.congress, rows).items():
-            years[year].work = [words % {"kind": kind, "count": count} for kind, count in counts.most_common()]
+        for (year, name), each in sorted(quantities.items(), key=lambda pair: -len(pair[1])):
+            years[year].work.append(_counted(name, each))
 
     def _commendations(self, years: dict[int, FileYear]) -> None:
         for year in years.values():
@@ -117,39 +127,38 @@ class DutyFile:
             Q(presence__in=THERE) | Q(presence=Presence.ABSENT)
         )
         rows = []
-        for begins, kind, title, presence, answer in marked.values_list(
-            "activity__begins_at", "activity__kind", "activity__title", "presence", "answer"
+        for pk, begins, kind, title, presence, answer in marked.values_list(
+            "pk", "activity__begins_at", "activity__kind", "activity__title", "presence", "answer"
         ):
             missed = _("%(title)s (on leave)") if answer == Answer.EXCUSED else _("%(title)s (absent)")
             words = title if presence in THERE else missed % {"title": title}
-            rows.append((timezone.localdate(begins), str(Kind(kind).label), words))
-        name_of = work_namer(self.deputy.congress)
-        work = [
-            (pk, origin, day, name_of(day.year, kind, item, origin), _with_quantity(title, quantity))
+            rows.append((timezone.localdate(begins), str(Kind(kind).label), self._scored(words, f"attendance:{pk}")))
+        name_of = self._name_of
+        rows += [
+            (day, name_of(day.year, kind, item, origin), self._scored(_with_quantity(title, quantity), f"record:{pk}"))
             for pk, kind, day, title, item, origin, quantity in self._verified
-            if item != OPENING_ITEM and kind not in APART
+            if item != OPENING_ITEM and kind not in APART and not self._repeats(pk, origin)
         ]
-        points, twice = self._points_by_record if work else ({}, set())
-        for pk, origin, day, kind, title in work:
-            if origin != Origin.LEDGER or pk not in twice:
-                scored = _("%(title)s (points: %(points)s)") % {
-                    "title": title,
-                    "points": number(points.get(pk, Decimal())),
-                }
-                rows.append((day, kind, scored if points.get(pk) else title))
         return [DoneRow(day=day, kind=kind, title=title) for day, kind, title in sorted(rows)]
 
+    def _scored(self, title: str, source: str) -> str:
+        points = self._points[0].get(source)
+        return _("%(title)s (points: %(points)s)") % {"title": title, "points": number(points)} if points else title
+
+    def _repeats(self, record: int, origin: str) -> bool:
+        return origin == Origin.LEDGER and f"record:{record}" in self._points[1]
+
     @cached_property
-    def _points_by_record(self) -> tuple[dict[int, Decimal], set[int]]:
-        """What each record scored, and those that only repeat something else on record."""
-        entries = Entry.objects.filter(held_with(self.mandate), key__startswith="record:").order_by("pk")
-        points: dict[int, Decimal] = defaultdict(Decimal)
+    def _points(self) -> tuple[dict[str, Decimal], set[str]]:
+        """What each record and attendance scored, and those that only repeat something else on record."""
+        entries = Entry.objects.filter(held_with(self.mandate)).order_by("pk")
+        points: dict[str, Decimal] = defaultdict(Decimal)
         limits = {}
         for key, scored, limited_by in entries.values_list("key", "points", "limited_by"):
-            pk = int(key.split(":")[1])
-            points[pk] += scored
-            limits[pk] = limited_by
-        return points, {pk for pk, limit in limits.items() if limit == "twice" and not points[pk]}
+            source = ":".join(key.split(":")[:2])
+            points[source] += scored
+            limits[source] = limited_by
+        return points, {source for source, limit in limits.items() if limit == "twice" and not points[source]}
 
     @property
     def appraisals(self) -> QuerySet[DeputyAppraisal]:

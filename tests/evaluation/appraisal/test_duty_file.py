@@ -16,6 +16,7 @@ from evaluation.duty.models import Activity, Record
 from evaluation.duty.records.adding import record
 from evaluation.duty.states import Origin
 from evaluation.plan.states import PlanState
+from evaluation.points.models import Entry
 from evaluation.roster.models import Mandate
 from evaluation.roster.states import Role
 from evaluation.suggestion.models import Signer, Suggestion
@@ -169,3 +170,16 @@ def test_a_ledgers_row_goes_by_its_item_and_gives_its_quantity(people):
     Record.objects.update(origin=Origin.LEDGER, kind="inspection", item="", quantity=3)
     (row,) = DutyFile(people.deputy_mandate, people.insider).done
     assert ("执法检查" in row.kind, "数量3" in row.title) == (True, True)
+    (work,) = duty_file(DutyFile(people.deputy_mandate, people.insider)).work
+    assert work.endswith("（1条记录，数量共3）。")
+
+
+def test_an_attended_activity_has_its_points(people):
+    adopt(people, "shigu")
+    activity = make_activity(people.insider, days=-1)
+    Activity.objects.update(state="held", begins_at="2025-05-06 09:00+08:00", ends_at="2025-05-06 11:00+08:00")
+    activity.attendances.filter(mandate=people.deputy_mandate).update(presence="present", spoke=True)
+    points(people)
+    scored = sum(entry.points for entry in Entry.objects.filter(mandate=people.deputy_mandate, key__startswith="att"))
+    (row,) = DutyFile(people.deputy_mandate, people.insider).done
+    assert row.title == f"代表履职培训（{float(scored):g}分）"

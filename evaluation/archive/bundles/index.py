@@ -142,7 +142,7 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
     for paper in filed:
         final, letter = paper.final, getattr(paper, "letter", None)
         about = paper.assessment.subject.name if paper.assessment else ""
-        day, number = paper.written_on, ""
+        day, number = _day_of(paper), ""
         if paper.kind == "archive_index" or paper.final_id in listed:
             continue
         if final:
@@ -189,6 +189,12 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
         )
 
 
+def _day_of(paper: Paper) -> date | None:
+    """A sum that was made for the bundle bears no day: it dates from its making."""
+    is_sum = paper.kind == "county_report" and not paper.uploaded
+    return paper.written_on or (localdate(paper.made_at) if is_sum else None)
+
+
 def _sent_up_remark(paper: Paper) -> str:
     is_sent_up = paper.kind == "county_report" and paper.file_name.startswith(SENT_UP)
     return f"上报件，{'定稿' if paper.uploaded else '下载时留存'}" if is_sent_up else ""
@@ -197,7 +203,7 @@ def _sent_up_remark(paper: Paper) -> str:
 def _title_and_day(plan: Plan, paper: Paper) -> tuple[str, date | None]:
     """Of a file on a county's sum: those of the final version that it copies, else its own."""
     signed = Paper.objects.filter(final__congress=plan.congress_id, kind=paper.kind, sha256=paper.sha256)
-    own = stem_of(paper).removeprefix(SENT_UP), paper.written_on
+    own = stem_of(paper).removeprefix(SENT_UP), _day_of(paper)
     return signed.values_list("final__title", "written_on").last() or own
 
 

@@ -117,6 +117,9 @@ def test_the_bundle_holds_the_summary_as_it_stands_and_lists_it(county, people, 
     county.gets(people.neighbour, LevelFigures("district", 3, 1))
     correction = correct_bundle(bundle=bundle, reason="补报", by=people.superior)
     assert sum("报告" in row.title for row in index_rows(county.plan)) == 1
+    assert {row.date for row in index_rows(county.plan) if "汇总" in row.file_name} == {
+        f"{timezone.localdate():%Y%m%d}"
+    }
     (listed,) = (row.file_name for row in index_rows(county.plan) if "汇总表" in row.title)
     with zipfile.ZipFile(correction.file.path) as sealed:
         (name,) = (name for name in sealed.namelist() if name.endswith(listed))

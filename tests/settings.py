@@ -6,8 +6,15 @@ DATABASE_URL and CELERY_BROKER_URL choose the database and the broker, as in an 
 import atexit
 import os
 import shutil
+import sys
 import tempfile
 from pathlib import Path
+
+# Coverage keeps its probes: each removal looks through all modules. Slipcover's own option for this does not reach
+# the workers of xdist, so it is set here, before the product is imported.
+for _finder in sys.meta_path:
+    if hasattr(_finder, "sci"):
+        _finder.sci.d_miss_threshold = -1
 
 _data = Path(tempfile.mkdtemp(prefix="duty-test-"))
 atexit.register(shutil.rmtree, _data, ignore_errors=True)

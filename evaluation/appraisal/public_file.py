@@ -7,7 +7,9 @@ from dataclasses import dataclass, field
 
 from evaluation.duty.kinds import Kind
 from evaluation.duty.models import Record
+from evaluation.duty.queries import facts_of
 from evaluation.duty.states import RecordState
+from evaluation.points.ledger.work import once_each
 from evaluation.roster.models import Mandate
 
 SUGGESTED = (Kind.SUGGESTION, Kind.MOTION)
@@ -22,13 +24,13 @@ class PublicYear:
 
 
 def public_years(mandate: Mandate) -> list[PublicYear]:
-    """The latest year first; two queries."""
+    """The latest year first."""
     found = {known.year: PublicYear(known.year, known.came) for known in mandate.duty_years.all()}
     counted = Record.objects.filter(mandate=mandate, state=RecordState.VERIFIED, kind__in=(*SUGGESTED, Kind.HONOUR))
-    for kind, day, title in counted.order_by("day", "pk").values_list("kind", "day", "title"):
-        year = found.setdefault(day.year, PublicYear(day.year))
-        if kind == Kind.HONOUR:
-            year.honours.append(title)
+    for fact in once_each(mandate.deputy.congress, facts_of(counted.order_by("day", "pk"))):
+        year = found.setdefault(fact.day.year, PublicYear(fact.day.year))
+        if fact.kind == Kind.HONOUR:
+            year.honours.append(fact.title)
         else:
-            year.suggested += 1
+            year.suggested += fact.quantity
     return sorted(found.values(), key=lambda year: -year.year)

@@ -6,11 +6,14 @@ class PointsConfig(AppConfig):
     label = "points"
 
     def ready(self) -> None:
+        from evaluation.duty.records import repeats  # noqa: PLC0415
         from evaluation.duty.records.own_lines import TABLES  # noqa: PLC0415
         from evaluation.points import reversals, todos  # noqa: F401, PLC0415 - registers to-dos once models are loaded
         from evaluation.points.claimable import lines_to_claim  # noqa: PLC0415
         from evaluation.points.ledger.posting import follow_seats  # noqa: PLC0415
+        from evaluation.points.ledger.work import once_each  # noqa: PLC0415
         from evaluation.roster.seats.changes import on_seat_change  # noqa: PLC0415
 
         on_seat_change(follow_seats)
         TABLES.append(lines_to_claim)
+        repeats.once_each = once_each

@@ -74,7 +74,7 @@ class LedgerImporter(ReplacingImporter):
     button = gettext_lazy("Import ledger")
     caution = format_lazy(
         "{} {} {}",
-        gettext_lazy("What the system already has for the same deputy, item and day counts only once."),
+        gettext_lazy("The same deputy, item and day count only once, and so does a suggestion that is listed already."),
         gettext_lazy("To move a row to another person, upload the whole ledger."),
         READERS_OF_RECORDS,
     )

@@ -1,4 +1,4 @@
-"""Queries for the public site. Disabled sections are never shown. Each page takes at most five queries."""
+"""Queries for the public site. Disabled sections are never shown. A page takes five queries, more with a ledger."""
 
 from datetime import date
 from typing import Any
@@ -16,6 +16,7 @@ from evaluation.duty.queries import verified
 from evaluation.duty.states import ActivityState
 from evaluation.plan.models import Plan
 from evaluation.plan.states import SubjectKind
+from evaluation.points.ledger.work import once_each
 from evaluation.public.models import Article, Picture, Site
 from evaluation.public.states import Part
 from evaluation.result.models import Result
@@ -65,7 +66,7 @@ def deeds_of(mandate: Mandate, congress: Congress, year: int) -> dict[str, int]:
     """Count a deputy's work in a year by kind label, excluding leave, lateness, absence and breaches."""
     found: dict[str, int] = {}
     of_any_term: Any = Mandate.objects.filter(deputy=mandate.deputy_id).values("pk")  # a subquery
-    for fact in verified(congress, date(year, 1, 1), date(year, 12, 31), of_any_term):
+    for fact in once_each(congress, verified(congress, date(year, 1, 1), date(year, 12, 31), of_any_term)):
         if fact.kind not in NO_DEED:
             label = str(Kind(fact.kind).label)
             found[label] = found.get(label, 0) + fact.quantity

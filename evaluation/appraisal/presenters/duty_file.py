@@ -2,9 +2,9 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Iterator
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
-from functools import cache, partial
 
 from django.db.models import Q, QuerySet, prefetch_related_objects
 from django.utils import timezone
@@ -19,13 +19,15 @@ from evaluation.appraisal.presenters.file_year import FileYear as FileYear  # no
 from evaluation.appraisal.presenters.file_year import Summary as Summary  # noqa: PLC0414
 from evaluation.appraisal.presenters.term_years import marginal_years, service_of, years_of
 from evaluation.appraisal.queries import rows_visible_to
-from evaluation.duty.kinds import OPENING_ITEM, Kind
+from evaluation.core.wording import join_clauses
+from evaluation.duty.kinds import Kind, Part
 from evaluation.duty.models import Attendance, Record
+from evaluation.duty.queries import Fact, facts_of
 from evaluation.duty.states import THERE, ActivityState, Answer, Origin, Presence
 from evaluation.plan.parties import level_label
-from evaluation.points.ledger.work import APART, repeated_in_ledger, verified_records, work_namer
+from evaluation.points.ledger.work import APART, once_each, verified_records, work_namer
 from evaluation.points.models import Entry
-from evaluation.points.wording import number
+from evaluation.points.wording import LIMITS, number
 from evaluation.rectification.states import ItemState
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.seats.levels import held_with
@@ -37,7 +39,14 @@ from evaluation.suggestion.states import State as SuggestionState
 PROPOSALS = (Kind.SUGGESTION, Kind.MOTION)
 
 
-def _with_quantity(title: str, quantity: int) -> str:
+@dataclass
+class _Score:
+    points: Decimal = Decimal()
+    limits: dict[str, str] = field(default_factory=dict)  # the latest of each entry's key
+
+
+def _with_quantity(fact: Fact) -> str:
+    title, quantity = fact.title, fact.opinions or fact.quantity
     return _("%(title)s, quantity %(count)s") % {"title": title, "count": quantity} if quantity > 1 else title
 
 
@@ -56,7 +65,7 @@ class DutyFile:
         self.is_own = reader.role == Role.DEPUTY
 
     @cached_property
-    def _name_of(self) -> Callable[[int, str, str, str], str]:
+    def _namer(self) -> Callable[..., str]:
         return work_namer(self.deputy.congress)
 
     @property
@@ -80,22 +89,30 @@ class DutyFile:
         return not any(year.reports and not year.other_term for year in self.years)
 
     @cached_property
-    def _verified(self) -> list[tuple[int, str, date, str, str, str, int]]:
-        records = verified_records(Record.objects.filter(held_with(self.mandate))).order_by("day")
-        return list(records.values_list("pk", "kind", "day", "title", "item", "origin", "quantity"))
+    def _verified(self) -> list[Fact]:
+        """Each thing once. For other work than that listed apart, the posted points tell: that needs no new count."""
+        facts = list(facts_of(verified_records(Record.objects.filter(held_with(self.mandate))).order_by("day")))
+        work = [fact for fact in facts if fact.kind not in APART and not self._repeats(fact)]
+        return [*work, *once_each(self.deputy.congress, (fact for fact in facts if fact.kind in APART))]
+
+    def _name_of(self, fact: Fact) -> str:
+        return self._namer(fact.day.year, fact.kind, fact.item, fact.origin, fact.role)
 
     def _records(self, years: dict[int, FileYear]) -> None:
         quantities: dict[tuple[int, str], list[int]] = defaultdict(list)
-        repeated = cache(partial(repeated_in_ledger, self.mandate))
-        for pk, kind, day, title, item, origin, quantity in self._verified:
-            if day.year not in years:
+        for fact in self._verified:
+            if (of_year := years.get(fact.day.year)) is None:
                 continue
-            if kind not in APART and not self._repeats(pk, origin):
-                quantities[day.year, self._name_of(day.year, kind, item, origin)].append(quantity)
-            if kind not in {*PROPOSALS, Kind.HONOUR}:
-                continue
-            if origin != Origin.LEDGER or f"record:{pk}" not in repeated(day.year):
-                (years[day.year].honours if kind == Kind.HONOUR else years[day.year].proposals).append(title)
+            if fact.kind not in APART:
+                quantities[of_year.year, self._name_of(fact)].append(fact.quantity)
+            elif fact.kind == Kind.HONOUR:
+                of_year.honours.append(_with_quantity(fact))
+                of_year.untitled_honours += fact.quantity - 1
+            elif fact.kind in PROPOSALS:
+                if fact.part == Part.CO_SIGNER:
+                    of_year.co_signed.add(len(of_year.proposals))
+                of_year.proposals.append(_with_quantity(fact))
+                of_year.untitled_proposals += fact.quantity - 1
         for (year, name), each in sorted(quantities.items(), key=lambda pair: -len(pair[1])):
             years[year].work.append(_counted(name, each))
 
@@ -130,35 +147,42 @@ class DutyFile:
         for pk, begins, kind, title, presence, answer in marked.values_list(
             "pk", "activity__begins_at", "activity__kind", "activity__title", "presence", "answer"
         ):
-            missed = _("%(title)s (on leave)") if answer == Answer.EXCUSED else _("%(title)s (absent)")
-            words = title if presence in THERE else missed % {"title": title}
-            rows.append((timezone.localdate(begins), str(Kind(kind).label), self._scored(words, f"attendance:{pk}")))
-        name_of = self._name_of
+            missed = pgettext("duty file", "on leave") if answer == Answer.EXCUSED else pgettext("duty file", "absent")
+            marks: dict[str, str] = {Presence.ABSENT: missed, Presence.PARTLY: str(Presence.PARTLY.label)}
+            words = self._scored(title, f"attendance:{pk}", marks.get(presence, ""))
+            rows.append((timezone.localdate(begins), str(Kind(kind).label), words))
         rows += [
-            (day, name_of(day.year, kind, item, origin), self._scored(_with_quantity(title, quantity), f"record:{pk}"))
-            for pk, kind, day, title, item, origin, quantity in self._verified
-            if item != OPENING_ITEM and kind not in APART and not self._repeats(pk, origin)
+            (fact.day, self._name_of(fact), self._scored(_with_quantity(fact), fact.key))
+            for fact in self._verified
+            # what is listed apart stands here too if it scored, so that the lines add up
+            if fact.kind not in APART or (fact.kind != Kind.BREACH and self._scores[fact.key].points)
         ]
         return [DoneRow(day=day, kind=kind, title=title) for day, kind, title in sorted(rows)]
 
-    def _scored(self, title: str, source: str) -> str:
-        points = self._points[0].get(source)
-        return _("%(title)s (points: %(points)s)") % {"title": title, "points": number(points)} if points else title
+    def _scored(self, title: str, source: str, mark: str = "") -> str:
+        score = self._scores[source]
+        points = pgettext("duty file", "points: %s") % number(score.points) if score.points else ""
+        limits = (str(words) for limit, words in LIMITS.items() if limit in score.limits.values())
+        notes = join_clauses(filter(None, (mark, points, *limits)))
+        return _("%(title)s (%(state)s)") % {"title": title, "state": notes} if notes else title
 
-    def _repeats(self, record: int, origin: str) -> bool:
-        return origin == Origin.LEDGER and f"record:{record}" in self._points[1]
+    def _repeats(self, fact: Fact) -> bool:
+        """Whether it is a ledger's row that only repeats something else on record."""
+        if fact.origin != Origin.LEDGER:
+            return False
+        score = self._scores[fact.key]
+        return "twice" in score.limits.values() and not score.points
 
     @cached_property
-    def _points(self) -> tuple[dict[str, Decimal], set[str]]:
-        """What each record and attendance scored, and those that only repeat something else on record."""
+    def _scores(self) -> dict[str, _Score]:
+        """Of each record and attendance."""
         entries = Entry.objects.filter(held_with(self.mandate)).order_by("pk")
-        points: dict[str, Decimal] = defaultdict(Decimal)
-        limits = {}
-        for key, scored, limited_by in entries.values_list("key", "points", "limited_by"):
-            source = ":".join(key.split(":")[:2])
-            points[source] += scored
-            limits[source] = limited_by
-        return points, {source for source, limit in limits.items() if limit == "twice" and not points[source]}
+        scores: dict[str, _Score] = defaultdict(_Score)
+        for key, points, limited_by in entries.values_list("key", "points", "limited_by"):
+            score = scores[":".join(key.split(":")[:2])]
+            score.points += points
+            score.limits[key] = limited_by
+        return scores
 
     @property
     def appraisals(self) -> QuerySet[DeputyAppraisal]:
@@ -181,7 +205,7 @@ class DutyFile:
         listed = len(items) + len(earlier) + inherited
         yield _("Invitations this term: %(count)s") % {"count": invited}, _("attended"), came, _("of them")
         yield _("Problems listed for rectification: %(count)s") % {"count": listed}, _("completed"), solved, ""
-        proposals = sum(len(year.proposals) for year in years)
+        proposals = sum(year.proposal_count for year in years)
         if any(year.followed for year in years):
             solved = sum(year.solved for year in years)
             yield (
@@ -192,7 +216,7 @@ class DutyFile:
             )
         else:
             yield _("Suggestions and motions"), "", proposals, ""
-        yield _("Honours"), "", sum(len(year.honours) for year in years), ""
+        yield _("Honours"), "", sum(len(year.honours) + year.untitled_honours for year in years), ""
 
     @property
     def since(self) -> date:

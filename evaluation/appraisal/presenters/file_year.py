@@ -13,6 +13,7 @@ from documents.moved import former_call
 from documents.speaking import term_in_words
 from evaluation.appraisal.rules import NOT_APPRAISED
 from evaluation.core.wording import join_clauses, join_words, labelled
+from evaluation.duty.kinds import Part
 from evaluation.plan.states import Participation
 from evaluation.rectification.models import Item
 from evaluation.rectification.states import ItemState
@@ -68,6 +69,13 @@ class FileYear:
     is_commended: bool = False  # in the annual appraisal
     inherited: list[tuple[int, str, str]] = field(default_factory=list)  # open in the lists of other terms: `problems`
     raised_in: dict[str, int] = field(default_factory=dict)  # by the code of an item that was carried into this year
+    untitled_proposals: int = 0  # one title can stand for several
+    untitled_honours: int = 0
+    co_signed: set[int] = field(default_factory=set)  # places in `proposals`
+
+    @property
+    def proposal_count(self) -> int:
+        return len(self.proposals) + self.untitled_proposals
 
     @property
     def is_blank(self) -> bool:
@@ -221,11 +229,12 @@ class FileYear:
     @property
     def proposals_in_words(self) -> list[str]:
         """Return the titles, each with what became of it where that is on record."""
-        words = _("%(title)s (%(state)s)")
-        return [
-            words % {"title": title, "state": self.handled[title]} if title in self.handled else title
-            for title in self.proposals
-        ]
+        told = []
+        for place, title in enumerate(self.proposals):
+            part = str(Part.CO_SIGNER.label) if place in self.co_signed else ""
+            notes = join_clauses(filter(None, (part, self.handled.get(title))))
+            told.append(_("%(title)s (%(state)s)") % {"title": title, "state": notes} if notes else title)
+        return told
 
 
 def outstanding_problem(item: Item) -> str:

@@ -175,7 +175,7 @@ class GridCheck:
         for column in columns:
             key = column.activity or (column.first, re.sub(r"[上下]午|\s", "", column.event.title))
             if seen[key] & column.marks.keys():
-                reason = _("An earlier column is the same activity. Give it another day, or keep one column for both.")
+                reason = _("An earlier column is the same activity. Merge them, half-days too, or correct its day.")
                 self._refuse(column.event, reason)
             seen[key] |= column.marks.keys()
 

@@ -1,14 +1,16 @@
 """Duty records counted by what they are, for statistics and duty files."""
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable
-from functools import cache
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
+from functools import cache, partial
+from math import ceil
 
 from django.db.models import QuerySet
 
 from evaluation.duty.kinds import OPENING_ITEM, SIGNED, Kind
 from evaluation.duty.models import Record
-from evaluation.duty.queries import WITHOUT_SEAT
+from evaluation.duty.queries import WITHOUT_SEAT, Fact
 from evaluation.duty.states import Origin, RecordState
 from evaluation.points.counting import TWICE
 from evaluation.points.ledger.facts import done_in
@@ -24,15 +26,29 @@ def verified_records(records: QuerySet[Record]) -> QuerySet[Record]:
     return records.filter(state=RecordState.VERIFIED).exclude(item=OPENING_ITEM).exclude(WITHOUT_SEAT)
 
 
+def _quantities_left(congress: Congress, mandate: int, year: int) -> dict[str, int]:
+    table = table_of(congress, year)
+    entries = done_in(congress, year, [mandate], table.rules)[mandate].entries if table else []
+    return {entry.key: 0 if entry.role == TWICE else max(ceil(entry.quantity), 1) for entry in entries}
+
+
 def repeated_in_ledger(mandate: Mandate, year: int) -> set[str]:
     """The fact keys of a ledger's rows that score nothing because they repeat what is on record already."""
-    congress = mandate.deputy.congress
-    table = table_of(congress, year)
-    entries = done_in(congress, year, [mandate.pk], table.rules)[mandate.pk].entries if table else []
-    return {entry.key for entry in entries if entry.role == TWICE}
+    return {key for key, left in _quantities_left(mandate.deputy.congress, mandate.pk, year).items() if not left}
 
 
-def work_namer(congress: Congress) -> Callable[[int, str, str, str], str]:
+def once_each(congress: Congress, facts: Iterable[Fact]) -> Iterator[Fact]:
+    """The facts as they are told: a ledger's row without what is on record already."""
+    left_in = cache(partial(_quantities_left, congress))
+    for fact in list(facts):
+        # a report at a meeting is no duty record, so its row is the only one here
+        if fact.origin != Origin.LEDGER or fact.kind == Kind.REPORT_TO_VOTERS:
+            yield fact
+        elif left := left_in(fact.mandate_id, fact.day.year).get(fact.key, fact.quantity):
+            yield replace(fact, quantity=min(fact.quantity, left))
+
+
+def work_namer(congress: Congress) -> Callable[..., str]:
     """A ledger's row goes by its item in the points table: of “视察、调研”, nobody has said which it was."""
 
     @cache
@@ -40,10 +56,10 @@ def work_namer(congress: Congress) -> Callable[[int, str, str, str], str]:
         table = table_of(congress, year)
         return table.rules if table else None
 
-    def name_of(year: int, kind: str, item: str, origin: str) -> str:
+    def name_of(year: int, kind: str, item: str, origin: str, role: str = "") -> str:
         line = None
         if origin == Origin.LEDGER and (rules := rules_of(year)):
-            line = rules.named(item) if item else rules.counting(kind)
+            line = rules.named(item) if item else rules.counting(kind, role)
         return line.title if line else str(Kind(kind).label)
 
     return name_of

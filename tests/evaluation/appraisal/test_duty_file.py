@@ -1,5 +1,6 @@
 """The duty file shows a whole term, and to nobody what they may not see elsewhere."""
 
+import re
 from datetime import date
 from zipfile import ZipFile
 
@@ -11,12 +12,15 @@ from evaluation.appraisal.actions import ask_for_files, begin_appraisal, finalis
 from evaluation.appraisal.models import FileKit, YearOutcome
 from evaluation.appraisal.papers.duty_files import duty_file
 from evaluation.appraisal.presenters.duty_file import DutyFile, FileYear
+from evaluation.appraisal.public_file import public_years
 from evaluation.core.models import Job
 from evaluation.duty.models import Activity, Record
 from evaluation.duty.records.adding import record
 from evaluation.duty.states import Origin
 from evaluation.plan.states import PlanState
 from evaluation.points.models import Entry
+from evaluation.public import queries as public
+from evaluation.report.queries import deeds_of
 from evaluation.roster.models import Mandate
 from evaluation.roster.states import Role
 from evaluation.suggestion.models import Signer, Suggestion
@@ -183,3 +187,48 @@ def test_an_attended_activity_has_its_points(people):
     scored = sum(entry.points for entry in Entry.objects.filter(mandate=people.deputy_mandate, key__startswith="att"))
     (row,) = DutyFile(people.deputy_mandate, people.insider).done
     assert row.title == f"代表履职培训（{float(scored):g}分）"
+
+
+@pytest.mark.parametrize(("in_ledger", "in_list"), [(3, 0), (3, 1), (2, 2)])
+def test_a_ledgers_row_counts_as_many_suggestions_as_it_states(people, in_ledger, in_list):
+    mandate, day = people.deputy_mandate, date(2025, 5, 6)
+    adopt(people)
+    for kind in ("suggestion", "honour"):
+        record(mandate=mandate, kind=kind, day=day, title="修路等", source=f"row:{kind}")
+    Record.objects.update(origin=Origin.LEDGER, quantity=in_ledger)
+    for number in range(in_list):
+        record(mandate=mandate, kind="suggestion", day=day, title=f"建议{number}", source=f"suggestion:{number}")
+    points(people)
+    file = DutyFile(mandate, people.insider)
+    assert [figure[2] for figure in file.figures][2:] == [in_ledger, in_ledger]
+    assert sum(year.suggested for year in public_years(mandate)) == in_ledger
+    assert f"议案和建议{in_ledger}件" in sign_in(people.insider).get(reverse("duty_file", args=[mandate.pk])).text
+    assert public.deeds_of(mandate, people.town, 2025)["代表建议"] == in_ledger
+    drafted = deeds_of(make_assessment(make_plan(people.town, year=2025), mandate))
+    assert sum(deed.quantity for deed in drafted if deed.kind == "suggestion") == in_ledger
+    lines = [row.title for row in file.done if "建议" in row.kind]
+    assert sum(int(found[1]) if (found := re.search(r"数量(\d)", line)) else 1 for line in lines) == in_ledger
+    listed = sum(float(scored) for row in file.done for scored in re.findall(r"([\d.]+)分", row.title))
+    assert listed == sum(entry.points for entry in Entry.objects.filter(key__startswith="record:")) > 0
+
+
+def test_the_file_says_why_something_scored_less(people):
+    adopt(people, "default")
+    enter(people, "station_duty")
+    Record.objects.update(quantity=90)
+    points(people)
+    activity = make_activity(people.insider, days=-1)
+    Activity.objects.update(state="held")
+    activity.attendances.update(presence="partly")
+    capped, late = DutyFile(people.deputy_mandate, people.insider).done
+    assert (capped.title[-3:], late.title) == ("封顶）", "代表履职培训（迟到或早退）")
+
+
+def test_whoever_seconded_is_not_said_to_have_led(people):
+    adopt(people, "default")
+    mandate = people.deputy_mandate
+    record(mandate=mandate, kind="motion", day=date(2025, 5, 6), title="修路", source="row:1")
+    Record.objects.update(origin=Origin.LEDGER, role="附议", part="co_signer")
+    points(people)
+    paper = duty_file(DutyFile(mandate, people.insider))
+    assert ([row.kind for row in paper.done], paper.proposals) == (["附议议案"], ("2025年：修路（附议）",))

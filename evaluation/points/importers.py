@@ -35,13 +35,14 @@ from evaluation.points.errors import NoTable
 from evaluation.points.importing.corrections import LedgerComparison, changed_points, replaced_by, stored_rows
 from evaluation.points.importing.doubts import pair_redated, without_deleted, without_missed
 from evaluation.points.importing.kept_files import BALANCES, balances_layout, kept_ledger_layout
+from evaluation.points.importing.listed import warn_of_listed
 from evaluation.points.importing.near_days import put_on_activity_days
 from evaluation.points.importing.own_totals import OwnTotals, ScoredRow, Stored
 from evaluation.points.ledger.entering import LedgerRow, Meaning, meaning_of, records_of
 from evaluation.points.models import LedgerImport, Quarter
 from evaluation.points.presenters.quarters import title_of
 from evaluation.points.queries import rules_of, table_of
-from evaluation.points.rules import OPENING, TOTALS_ALONE, Line, Table
+from evaluation.points.rules import CO_SIGNER, OPENING, TOTALS_ALONE, Line, Table
 from evaluation.points.schemes import line_for
 from evaluation.points.transitions import IMPORT_LEDGER
 from evaluation.roster.importing.differences import Row
@@ -53,6 +54,7 @@ from evaluation.table_reader.layouts import Layout
 from evaluation.table_reader.records import Reading, Record
 from voting.count.scoring import decimal_text
 
+_SECONDED = re.compile(r"(?!.*(?:领衔|牵头|第一|单独|[或、和及/])).*(?:附议|联名).*")
 LONGEST_ROLE = 20
 MOST_CHANGED = 20  # rows named
 MOST_IN_A_ROW = 999
@@ -206,6 +208,7 @@ class LedgerImporter(ReplacingImporter):
             reading.findings.warn("refused", 0, reason=reason, adding=1)
         rows = without_deleted(self.by.congress_id, rows, reading.findings)
         rows = without_missed(self.by.congress_id, self.rules, rows, reading.findings)
+        warn_of_listed(self.by.congress, self.rules, rows, reading.findings)
         if refused := sum(bool(each.row.refused) for each in rows if each.is_new):
             reason = _("Rows that are kept as refused claims and count nowhere: %(count)s.") % {"count": refused}
             reading.findings.warn("refused", 0, reason=reason)
@@ -246,12 +249,14 @@ class LedgerImporter(ReplacingImporter):
             congress=self.by.congress_id, origin=Origin.LEDGER, day__range=(min(days), max(days))
         ).exclude(state=RecordState.WITHDRAWN)
         known: defaultdict[tuple[object, ...], list[Stored]] = defaultdict(list)
-        columns = "pk", "checked_points", "mandate", "day", "kind", "item", "role", "quantity", "amount"
-        for pk, checked, mandate, day, *what, quantity, amount in (
+        columns = "pk", "checked_points", "title", "mandate", "day", "kind", "item", "role", "quantity", "amount"
+        titles = {}
+        for pk, checked, title, mandate, day, *what, quantity, amount in (
             earlier.order_by("pk").values_list(*columns).iterator()
         ):
             key = mandate, day.isoformat(), *what, Decimal(quantity) if amount is None else amount
             known[key].append(Stored(f"record:{pk}", checked))
+            titles[f"record:{pk}"] = title
         for each in rows:
             row = each.row
             # earlier releases took no quantity from a row's words
@@ -259,6 +264,12 @@ class LedgerImporter(ReplacingImporter):
             dates = filter(None, (row.day, each.written_day))
             keys = ((row.mandate, day, row.kind, row.item, row.role, number) for day in dates for number in quantities)
             each.stored = next((known[key].pop(0) for key in keys if known[key]), None)
+        for each in rows:
+            if each.stored is None and (row := each.row).role == CO_SIGNER:  # nor a role from its item's
+                alike = known[row.mandate, row.day, row.kind, row.item, "", Decimal(row.quantity)]
+                each.stored = next(
+                    (alike.pop(at) for at, old in enumerate(alike) if titles[old.key] == row.title), None
+                )
             each.is_new = each.stored is None
         return [each.row for each in rows if each.is_new]
 
@@ -272,6 +283,8 @@ class LedgerImporter(ReplacingImporter):
         if mandate is None or None in (item, quantity, role):
             return None
         line, meaning = self._meaning(item, role[:LONGEST_ROLE])
+        if line.is_signed and not meaning.role and _SECONDED.fullmatch(reading.cell(f"cell:{record.row}:item") or ""):
+            line, meaning = self._meaning(item, CO_SIGNER)
         if line.granted:
             _refuse(reading, record, "item", _("Everybody has these points already. Leave the row out."))
             return None

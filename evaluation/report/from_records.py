@@ -136,6 +136,8 @@ def _sentence(deed: VerifiedRecord) -> str:
         said = f"我{counted}"
     elif (said, counted) == TOOK_PART and deed.name[-2:] in title:  # the title says what it was
         said = "我参加了“{title}”"
+    elif deed.quantity > 1 and deed.kind in {Kind.MOTION, Kind.SUGGESTION}:  # several have no one title
+        said = said.replace("《{title}》", "（{title}）")
     words = said.format(name=deed.name, title=title, jointly="联名" if deed.part == Part.CO_SIGNER else "")
     number = f"，共{deed.quantity}{_unit(deed.kind)}" if deed.quantity > 1 else ""
     opinions = f"，收集意见{deed.opinions}条" if deed.opinions else ""

@@ -77,7 +77,7 @@ class OwnTotals:
         for scored in rows:
             years[int(scored.row.day[:4])][scored.row.mandate].append(scored)
         for year, people in years.items():
-            for mandate, entries in _alone(rules, people) if alone else _with_stored(congress, year, rules, people):
+            for mandate, entries in _alone(rules, people) if alone else with_stored(congress, year, rules, people):
                 name = people[mandate][0].name + (f" {year}" if len(years) > 1 else "")
                 awards = count(rules, entries).awards
                 self._compare(name, people[mandate], awards)
@@ -164,7 +164,7 @@ class OwnTotals:
             }
 
 
-def _with_stored(
+def with_stored(
     congress: Congress, year: int, rules: Table, people: dict[int, list[ScoredRow]]
 ) -> Iterator[tuple[int, list[Entry]]]:
     mandates = list(people)

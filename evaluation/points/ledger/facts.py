@@ -33,6 +33,7 @@ from evaluation.roster.seats.levels import sharing_work
 
 ROLES = {Part.LEAD: LEAD, Part.CO_SIGNER: CO_SIGNER}  # the role names used in points tables
 UNTIL_ACCEPTED = timedelta(days=31)  # a suggestion that is dated later than this after a row is another. Our choice
+_FURTHER = re.compile(r"(?<!\w)另计(?!\w)|(?:建议|议案)另计$")  # the office says that a row repeats nothing
 Counting = Callable[[str, str], Line | None]
 Signers = Mapping[tuple[str, date, str], int]  # kind, day and title of a suggestion or motion → how many signed
 
@@ -149,6 +150,8 @@ def _beyond(known: YearEntries, further: Iterable[Entry], lines: Mapping[str, Li
 
 def _may_repeat(row: Entry, known: Entry, titles: Mapping[str, str]) -> bool:
     """A ledger seldom dates a suggestion as the list does. A row that names one is matched by its title."""
+    if _FURTHER.search(titles[row.key]):
+        return False
     if row.day == known.day:
         return True
     if named := re.search(r"关于(.+?)的?(?:建议|议案)", titles[row.key]):

@@ -20,6 +20,7 @@ from evaluation.duty.states import Origin
 from evaluation.plan.states import PlanState
 from evaluation.points.models import Entry
 from evaluation.public import queries as public
+from evaluation.report.from_records import paragraphs_by_item
 from evaluation.report.queries import deeds_of
 from evaluation.roster.models import Mandate
 from evaluation.roster.states import Role
@@ -206,6 +207,7 @@ def test_a_ledgers_row_counts_as_many_suggestions_as_it_states(people, in_ledger
     assert public.deeds_of(mandate, people.town, 2025)["代表建议"] == in_ledger
     drafted = deeds_of(make_assessment(make_plan(people.town, year=2025), mandate))
     assert sum(deed.quantity for deed in drafted if deed.kind == "suggestion") == in_ledger
+    assert "《修路等》，共" not in str(paragraphs_by_item([], drafted))
     lines = [row.title for row in file.done if "建议" in row.kind]
     assert sum(int(found[1]) if (found := re.search(r"数量(\d)", line)) else 1 for line in lines) == in_ledger
     listed = sum(float(scored) for row in file.done for scored in re.findall(r"([\d.]+)分", row.title))

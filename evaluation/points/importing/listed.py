@@ -1,0 +1,47 @@
+"""Tells which of a ledger's suggestions are taken for those that the list has already."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from decimal import Decimal
+
+from django.utils.translation import gettext as _
+
+from evaluation.core.wording import join_words
+from evaluation.duty.kinds import Kind
+from evaluation.points.counting import TWICE
+from evaluation.points.importing.own_totals import ScoredRow, with_stored
+from evaluation.points.rules import Table
+from evaluation.points.wording import number
+from evaluation.roster.models import Congress
+from evaluation.table_reader.findings import Findings
+
+_MOST_NAMED = 20
+
+
+def warn_of_listed(congress: Congress, rules: Table, rows: Sequence[ScoredRow], findings: Findings) -> None:
+    words = _("%(name)s (%(title)s: %(count)s)")
+    named = [
+        words % {"name": each.name, "title": each.row.title, "count": number(count)}
+        for each, count in _repeated(congress, rules, rows)
+    ]
+    if named:
+        reason = _(
+            "Taken for suggestions or motions on record, and not counted again: %s. "
+            "If they are further ones, write 另计 in the row's remark and upload the ledger again."
+        )
+        findings.warn(
+            "refused", 0, reason=reason % (join_words(named[:_MOST_NAMED]) + "…" * (len(named) > _MOST_NAMED))
+        )
+
+
+def _repeated(congress: Congress, rules: Table, rows: Sequence[ScoredRow]) -> Iterator[tuple[ScoredRow, Decimal]]:
+    new = {each.key: each for each in rows if each.is_new and each.row.kind in {Kind.SUGGESTION, Kind.MOTION}}
+    years: dict[int, dict[int, list[ScoredRow]]] = defaultdict(lambda: defaultdict(list))
+    for each in new.values():
+        years[int(each.row.day[:4])][each.row.mandate].append(each)
+    for year, people in years.items():
+        entries = {one.key: one for _mandate, done in with_stored(congress, year, rules, people) for one in done}
+        for key in sorted(entries.keys() & new.keys()):
+            left = 0 if entries[key].role == TWICE else entries[key].quantity
+            if (count := Decimal(new[key].row.quantity) - left) >= 1:  # less is a co-signer's share
+                yield new[key], count

@@ -39,10 +39,11 @@ from evaluation.points.importing.listed import warn_of_listed
 from evaluation.points.importing.near_days import put_on_activity_days
 from evaluation.points.importing.own_totals import OwnTotals, ScoredRow, Stored
 from evaluation.points.ledger.entering import LedgerRow, Meaning, meaning_of, records_of
+from evaluation.points.ledger.facts import FURTHER
 from evaluation.points.models import LedgerImport, Quarter
 from evaluation.points.presenters.quarters import title_of
 from evaluation.points.queries import rules_of, table_of
-from evaluation.points.rules import CO_SIGNER, OPENING, TOTALS_ALONE, Line, Table
+from evaluation.points.rules import CO_SIGNER, LEAD, OPENING, TOTALS_ALONE, Line, Table
 from evaluation.points.schemes import line_for
 from evaluation.points.transitions import IMPORT_LEDGER
 from evaluation.roster.importing.differences import Row
@@ -54,7 +55,10 @@ from evaluation.table_reader.layouts import Layout
 from evaluation.table_reader.records import Reading, Record
 from voting.count.scoring import decimal_text
 
-_SECONDED = re.compile(r"(?!.*(?:领衔|牵头|第一|单独|[或、和及/])).*(?:附议|联名).*")
+_ROLE_IN_ITEM = {
+    CO_SIGNER: re.compile(r"(?!.*(?:领衔|牵头|第一|单独|[或、和及/])).*(?:附议|联名)"),
+    LEAD: re.compile(r"(?!.*(?:附议|联名|或)).*领衔"),
+}
 LONGEST_ROLE = 20
 MOST_CHANGED = 20  # rows named
 MOST_IN_A_ROW = 999
@@ -265,7 +269,8 @@ class LedgerImporter(ReplacingImporter):
             keys = ((row.mandate, day, row.kind, row.item, row.role, number) for day in dates for number in quantities)
             each.stored = next((known[key].pop(0) for key in keys if known[key]), None)
         for each in rows:
-            if each.stored is None and (row := each.row).role == CO_SIGNER:  # nor a role from its item's
+            # earlier releases took no role from the words of an item
+            if each.stored is None and (row := each.row).role in _ROLE_IN_ITEM:
                 alike = known[row.mandate, row.day, row.kind, row.item, "", Decimal(row.quantity)]
                 each.stored = next(
                     (alike.pop(at) for at, old in enumerate(alike) if titles[old.key] == row.title), None
@@ -283,15 +288,16 @@ class LedgerImporter(ReplacingImporter):
         if mandate is None or None in (item, quantity, role):
             return None
         line, meaning = self._meaning(item, role[:LONGEST_ROLE])
-        if line.is_signed and not meaning.role and _SECONDED.fullmatch(reading.cell(f"cell:{record.row}:item") or ""):
-            line, meaning = self._meaning(item, CO_SIGNER)
+        written = reading.cell(f"cell:{record.row}:item") or line.title
+        if line.is_signed and not meaning.role and written != line.title:
+            line, meaning = self._meaning(item, _role_in(written))
         if line.granted:
             _refuse(reading, record, "item", _("Everybody has these points already. Leave the row out."))
             return None
         if not CENT <= quantity <= MOST_IN_A_ROW:
             _refuse(reading, record, "quantity", _("Enter a quantity between 0.01 and 999."))
             return None
-        title = clean_text(str(values["note"] or reading.cell(f"cell:{record.row}:item") or line.title)[:120], 120)
+        title = clean_text(_title(written, str(values["note"] or ""))[:120], 120)
         own = "" if values["own"] is None else str(values["own"])
         row = LedgerRow(mandate.pk, day.isoformat(), *meaning, decimal_text(Fraction(quantity)), title, own=own)
         if role not in WORTHLESS and (values["points"] != 0 or line.worth(meaning.role) <= 0):
@@ -397,6 +403,14 @@ class BalancesImporter(LedgerImporter):
             mandate.pk, (ends if until else begins).isoformat(), Kind.OTHER.value, OPENING_ITEM,
             ALL_SO_FAR if until else "", str(record.values["points"]), OPENING.title,
         )  # fmt: skip
+
+
+def _role_in(item: str) -> str:
+    return next((role for role, words in _ROLE_IN_ITEM.items() if words.match(item)), "")
+
+
+def _title(item: str, note: str) -> str:
+    return f"{item}（另计）" if FURTHER.fullmatch(note) else note or item
 
 
 def _find_meaning(rules: Table, written: str, role: str) -> tuple[Line, Meaning]:

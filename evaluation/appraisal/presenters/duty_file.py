@@ -50,6 +50,10 @@ def _with_quantity(fact: Fact) -> str:
     return _("%(title)s, quantity %(count)s") % {"title": title, "count": quantity} if quantity > 1 else title
 
 
+def _part_of(fact: Fact) -> str:
+    return str(Part.CO_SIGNER.label) if fact.part == Part.CO_SIGNER else ""
+
+
 def _counted(kind: str, quantities: list[int]) -> str:
     facts = {"kind": kind, "count": len(quantities), "total": sum(quantities)}
     if sum(quantities) > len(quantities):
@@ -152,10 +156,10 @@ class DutyFile:
             words = self._scored(title, f"attendance:{pk}", marks.get(presence, ""))
             rows.append((timezone.localdate(begins), str(Kind(kind).label), words))
         rows += [
-            (fact.day, self._name_of(fact), self._scored(_with_quantity(fact), fact.key))
+            (fact.day, self._name_of(fact), self._scored(_with_quantity(fact), fact.key, _part_of(fact)))
             for fact in self._verified
-            # what is listed apart stands here too if it scored, so that the lines add up
-            if fact.kind not in APART or (fact.kind != Kind.BREACH and self._scores[fact.key].points)
+            # what is listed apart stands here too if the points table has it, so that the lines add up
+            if fact.kind not in APART or (fact.kind != Kind.BREACH and self._scores[fact.key].limits)
         ]
         return [DoneRow(day=day, kind=kind, title=title) for day, kind, title in sorted(rows)]
 

@@ -4,9 +4,9 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
+from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
-from evaluation.core.wording import join_words
 from evaluation.duty.kinds import Kind
 from evaluation.points.counting import TWICE
 from evaluation.points.importing.own_totals import ScoredRow, with_stored
@@ -15,23 +15,21 @@ from evaluation.points.wording import number
 from evaluation.roster.models import Congress
 from evaluation.table_reader.findings import Findings
 
-_MOST_NAMED = 20
+_MOST_NAMED = 20  # the latest, which are the likeliest to be further ones
 
 
 def warn_of_listed(congress: Congress, rules: Table, rows: Sequence[ScoredRow], findings: Findings) -> None:
-    words = _("%(name)s (%(title)s: %(count)s)")
-    named = [
-        words % {"name": each.name, "title": each.row.title, "count": number(count)}
-        for each, count in _repeated(congress, rules, rows)
-    ]
-    if named:
+    words = _("%(name)s, %(day)s, %(title)s: %(count)s not counted again.")
+    repeated = list(_repeated(congress, rules, rows))
+    if repeated:
         reason = _(
-            "Taken for suggestions or motions on record, and not counted again: %s. "
-            "If they are further ones, write 另计 in the row's remark and upload the ledger again."
+            "Rows that are taken for suggestions or motions on record: %s. "
+            "If one is a further one, add （另计） in the column that is read as 说明, and upload the ledger again."
         )
-        findings.warn(
-            "refused", 0, reason=reason % (join_words(named[:_MOST_NAMED]) + "…" * (len(named) > _MOST_NAMED))
-        )
+        findings.warn("refused", 0, reason=reason % len(repeated))
+    for each, count in sorted(repeated, key=lambda pair: pair[0].row.day, reverse=True)[:_MOST_NAMED]:
+        about = {"name": each.name, "day": date_format(each.fact.day), "title": each.row.title, "count": number(count)}
+        findings.warn("refused", 0, reason=words % about)
 
 
 def _repeated(congress: Congress, rules: Table, rows: Sequence[ScoredRow]) -> Iterator[tuple[ScoredRow, Decimal]]:

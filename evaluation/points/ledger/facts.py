@@ -33,7 +33,9 @@ from evaluation.roster.seats.levels import sharing_work
 
 ROLES = {Part.LEAD: LEAD, Part.CO_SIGNER: CO_SIGNER}  # the role names used in points tables
 UNTIL_ACCEPTED = timedelta(days=31)  # a suggestion that is dated later than this after a row is another. Our choice
-_FURTHER = re.compile(r"(?<!\w)另计(?!\w)|(?:建议|议案)另计$")  # the office says that a row repeats nothing
+# in a row's title: the office says that it repeats nothing
+FURTHER = re.compile(r"[\s,，;；(（“]*(?:(?<!\w)|(?<=建议|议案))另计(?!\w)[\s,，;；:：。)）”]*")
+_LEADS = {LEAD: True, FIRST_OF_SEVERAL: True, CO_SIGNER: False, AMONG_OTHERS: False}
 Counting = Callable[[str, str], Line | None]
 Signers = Mapping[tuple[str, date, str], int]  # kind, day and title of a suggestion or motion → how many signed
 
@@ -129,16 +131,24 @@ def _beyond(known: YearEntries, further: Iterable[Entry], lines: Mapping[str, Li
         line = lines[entry.line]
         return entry.line, None if line.is_signed else entry.day, line.worth(entry.role)
 
+    def vagueness(entry: Entry) -> tuple[bool, bool]:
+        """Rows that name their suggestion choose first, then those with a role."""
+        return not (lines[entry.line].is_signed and _subject(known.titles[entry.key])), entry.role not in _LEADS
+
     unmatched: dict[tuple[str, date | None, Decimal], dict[Entry, Decimal]] = defaultdict(dict)
     for entry in sorted(known.entries, key=lambda entry: entry.day):
         unmatched[occasion(entry)][entry] = ZERO if entry.role in WORTHLESS else entry.quantity
-    for entry in sorted(further, key=lambda entry: entry.day):
-        repeated, others = ZERO, unmatched[occasion(entry)]
-        for other in others:
+    by_day, matched = sorted(further, key=lambda entry: entry.day), {}
+    for entry in sorted((entry for entry in by_day if occasion(entry) in unmatched), key=vagueness):
+        repeated, others, subject = ZERO, unmatched[occasion(entry)], _subject(known.titles[entry.key])
+        for other in sorted(others, key=lambda other: subject not in known.titles[other.key]):
             if _may_repeat(entry, other, known.titles):
                 taken = max(min(others[other], entry.quantity - repeated), ZERO)
                 others[other] -= taken
                 repeated += taken
+        matched[entry.key] = repeated
+    for entry in by_day:
+        repeated = matched.get(entry.key, ZERO)
         checked = entry.checked  # what is known scores by the table; the row adds the rest of the office's score
         if repeated and checked is not None:
             checked -= half_up(lines[entry.line].worth(entry.role) * repeated, 2)
@@ -148,15 +158,20 @@ def _beyond(known: YearEntries, further: Iterable[Entry], lines: Mapping[str, Li
             yield replace(entry, quantity=entry.quantity - repeated, checked=checked)
 
 
+def _subject(title: str) -> str:
+    return found[1] if (found := re.search(r"关于(.+?)的?(?:建议|议案)", title)) else ""
+
+
 def _may_repeat(row: Entry, known: Entry, titles: Mapping[str, str]) -> bool:
     """A ledger seldom dates a suggestion as the list does. A row that names one is matched by its title."""
-    if _FURTHER.search(titles[row.key]):
+    if FURTHER.search(titles[row.key]):
         return False
-    if row.day == known.day:
+    named = _subject(titles[row.key])
+    if named and named in titles[known.key]:
         return True
-    if named := re.search(r"关于(.+?)的?(?:建议|议案)", titles[row.key]):
-        return named[1] in titles[known.key]
-    return known.day <= row.day + UNTIL_ACCEPTED
+    if {_LEADS.get(row.role), _LEADS.get(known.role)} == {True, False}:
+        return False
+    return row.day == known.day or (not named and known.day <= row.day + UNTIL_ACCEPTED)
 
 
 def _signers(congress: Congress, year: int) -> Signers:

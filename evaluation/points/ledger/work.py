@@ -13,7 +13,7 @@ from evaluation.duty.models import Record
 from evaluation.duty.queries import WITHOUT_SEAT, Fact
 from evaluation.duty.states import Origin, RecordState
 from evaluation.points.counting import TWICE
-from evaluation.points.ledger.facts import done_in
+from evaluation.points.ledger.facts import FURTHER, done_in
 from evaluation.points.queries import table_of
 from evaluation.points.rules import Table
 from evaluation.roster.models import Congress, Mandate
@@ -45,7 +45,7 @@ def once_each(congress: Congress, facts: Iterable[Fact]) -> Iterator[Fact]:
         if fact.origin != Origin.LEDGER or fact.kind == Kind.REPORT_TO_VOTERS:
             yield fact
         elif left := left_in(fact.mandate_id, fact.day.year).get(fact.key, fact.quantity):
-            yield replace(fact, quantity=min(fact.quantity, left))
+            yield replace(fact, quantity=min(fact.quantity, left), title=FURTHER.sub(" ", fact.title).strip())
 
 
 def work_namer(congress: Congress) -> Callable[..., str]:

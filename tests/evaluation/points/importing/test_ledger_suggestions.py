@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 
+from evaluation.appraisal.presenters.duty_file import DutyFile
 from evaluation.duty.models import Record
 from evaluation.duty.records.adding import record
 from tests.evaluation.points.office import adopt, confirm, points, upload
@@ -32,7 +33,7 @@ def test_the_preview_names_a_row_that_counts_less(clerk, people, note, added):
     record(mandate=people.deputy_mandate, kind="suggestion", day=date(2025, 1, 20), title="修路", source="suggestion:1")
     before = points(people)
     preview = upload(clerk, HEADING, ("唐小溪", "2025-07-08", "提出代表建议", 2, note))
-    assert (f"唐小溪（{note}，1件）" in clerk.get(preview).text) == (added == 3)
+    assert (f"唐小溪，2025年7月8日，{note}：有1件" in clerk.get(preview).text) == (added == 3)
     confirm(clerk, preview)
     assert points(people) - before == added
 
@@ -53,3 +54,42 @@ def test_seconded_rows_are_known_again(clerk, is_of_earlier_release):
     preview = matched(clerk, "附议建议", "提出代表建议", "进站接待群众")
     confirm(clerk, preview)
     assert Record.objects.filter(kind="suggestion", state="verified").count() == 2
+
+
+@pytest.mark.parametrize(
+    ("item", "listed_as", "total"),
+    [
+        ("领衔提出建议", "co_signer", 6),
+        ("附议建议", "lead", 6),
+        ("领衔提出建议", "lead", 3),
+        ("提出代表建议", "co_signer", 3),
+    ],
+)
+def test_one_that_was_led_is_not_one_that_was_seconded(clerk, people, item, listed_as, total):
+    record(mandate=people.deputy_mandate, kind="suggestion", day=date(2025, 1, 20), title="养老", source="suggestion:1")
+    Record.objects.update(part=listed_as)
+    confirm(clerk, matched(clerk, item))
+    assert points(people) == total
+
+
+def test_the_duty_file_lists_capped_rows_too_and_leaves_the_marker_out(clerk, people):
+    notes = ("另计", "（另计）", "修路，另计", "闭会期间建议另计", "另计：养老")
+    rows = (("唐小溪", f"2025-07-0{day}", "提出代表建议", 1, note) for day, note in enumerate(notes, 1))
+    confirm(clerk, upload(clerk, HEADING, *rows))
+    points(people)
+    titles = [row.title for row in DutyFile(people.deputy_mandate, people.insider).done]
+    assert titles == [*["提出代表建议（3分）"] * 2, "修路（3分）", "闭会期间建议（3分）", "养老（项目封顶）"]
+
+
+@pytest.mark.parametrize("note", ["关于路灯的建议", "人代会"])
+def test_a_row_without_a_role_leaves_the_seconded_ones_to_their_row(clerk, people, note):
+    for title, part in {"修路": "co_signer", "路灯": "lead", "水渠": "co_signer"}.items():
+        record(mandate=people.deputy_mandate, kind="suggestion", day=date(2025, 3, 12), title=title, source=title)
+        Record.objects.filter(title=title).update(part=part)
+    rows = (
+        ("唐小溪", "2025-03-12", "提出代表建议", 1, note, ""),
+        ("唐小溪", "2025-03-13", "提出代表建议", 2, "", "附议"),
+    )
+    confirm(clerk, upload(clerk, (*HEADING, "角色"), *rows))
+    assert points(people) == 9
+    assert sum("附议" in row.title for row in DutyFile(people.deputy_mandate, people.insider).done) == 2

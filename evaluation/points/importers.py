@@ -35,11 +35,10 @@ from evaluation.points.errors import NoTable
 from evaluation.points.importing.corrections import LedgerComparison, changed_points, replaced_by, stored_rows
 from evaluation.points.importing.doubts import pair_redated, without_deleted, without_missed
 from evaluation.points.importing.kept_files import BALANCES, balances_layout, kept_ledger_layout
-from evaluation.points.importing.listed import warn_of_listed
+from evaluation.points.importing.listed import ask_about_listed, mark_further
 from evaluation.points.importing.near_days import put_on_activity_days
 from evaluation.points.importing.own_totals import OwnTotals, ScoredRow, Stored
 from evaluation.points.ledger.entering import LedgerRow, Meaning, meaning_of, records_of
-from evaluation.points.ledger.facts import FURTHER
 from evaluation.points.models import LedgerImport, Quarter
 from evaluation.points.presenters.quarters import title_of
 from evaluation.points.queries import rules_of, table_of
@@ -160,8 +159,18 @@ class LedgerImporter(ReplacingImporter):
             pair_redated(replacement, self._corrected)
         differences = replacement.differences
         outgoing, incoming = [row.source for row in differences.outgoing], self._incoming(replacement)
+        self._ask_about_listed(replacement)
         replacement.totals = changed_points(self.by.congress, outgoing, incoming)
         replacement.notes = self.issued({int(each.row.day[:4]) for each in (*outgoing, *incoming)})
+
+    def _ask_about_listed(self, replacement: Replacement) -> None:
+        """Also about unchanged rows: the list of suggestions may have come since."""
+        chosen, differences = {done.pk for done in replacement.replaced}, replacement.differences
+        keys = {f"record:{row.source.pk}" for row in replacement.stored if row.imported in chosen and not row.stays}
+        again = {each.stored.key: each for each in self._corrected if each.stored and each.stored.key in keys}
+        rows = {each.key: each for each in (*again.values(), *self._incoming(replacement))}
+        without = {*again, *(f"record:{row.source.pk}" for row in differences.outgoing)}
+        ask_about_listed(self.by.congress, self.rules, list(rows.values()), replacement.reading.findings, without)
 
     def _check_figures(self, reading: Reading) -> None:
         if any(each.points is not None or each.total is not None for each in self._corrected):
@@ -212,7 +221,8 @@ class LedgerImporter(ReplacingImporter):
             reading.findings.warn("refused", 0, reason=reason, adding=1)
         rows = without_deleted(self.by.congress_id, rows, reading.findings)
         rows = without_missed(self.by.congress_id, self.rules, rows, reading.findings)
-        warn_of_listed(self.by.congress, self.rules, rows, reading.findings)
+        mark_further(rows, reading.findings.answers)
+        ask_about_listed(self.by.congress, self.rules, [each for each in rows if each.is_new], reading.findings)
         if refused := sum(bool(each.row.refused) for each in rows if each.is_new):
             reason = _("Rows that are kept as refused claims and count nowhere: %(count)s.") % {"count": refused}
             reading.findings.warn("refused", 0, reason=reason)
@@ -297,7 +307,7 @@ class LedgerImporter(ReplacingImporter):
         if not CENT <= quantity <= MOST_IN_A_ROW:
             _refuse(reading, record, "quantity", _("Enter a quantity between 0.01 and 999."))
             return None
-        title = clean_text(_title(written, str(values["note"] or ""))[:120], 120)
+        title = clean_text(str(values["note"] or written)[:120], 120)
         own = "" if values["own"] is None else str(values["own"])
         row = LedgerRow(mandate.pk, day.isoformat(), *meaning, decimal_text(Fraction(quantity)), title, own=own)
         if role not in WORTHLESS and (values["points"] != 0 or line.worth(meaning.role) <= 0):
@@ -407,10 +417,6 @@ class BalancesImporter(LedgerImporter):
 
 def _role_in(item: str) -> str:
     return next((role for role, words in _ROLE_IN_ITEM.items() if words.match(item)), "")
-
-
-def _title(item: str, note: str) -> str:
-    return f"{item}（另计）" if FURTHER.fullmatch(note) else note or item
 
 
 def _find_meaning(rules: Table, written: str, role: str) -> tuple[Line, Meaning]:

@@ -135,3 +135,9 @@ def limits_of(outcome: Outcome) -> str:
     """What was not counted in full, and why."""
     limited = (total for total in outcome.lines if total.limited_by)
     return join_clauses(labelled(total.line.title, LIMITS[total.limited_by]) for total in limited if total.limited_by)
+
+
+def with_quantity(title: str, quantity: Decimal, line: Line) -> str:
+    """走访选民（3次）."""
+    unit = pgettext("after a number", "half-day") if line.unit == "half_day" else UNITS[line.unit]
+    return gettext("%(title)s (%(count)s × %(unit)s)") % {"title": title, "count": number(quantity), "unit": unit}

@@ -14,6 +14,7 @@ from documents.errors import Refusal
 from evaluation.core import todos
 from evaluation.core.errors import DayInFuture, DayTooEarly
 from evaluation.core.recording import recording
+from evaluation.duty.records.repeats import count_later_rows
 from evaluation.roster.errors import PreviewGone
 from evaluation.roster.importing.differences import Row
 from evaluation.roster.importing.importer import Importer, Saved, check_not_built_on
@@ -200,6 +201,13 @@ class SuggestionsImporter(ReplacingImporter):
 
     def _run(self, checking: ListCheck) -> None:
         self.listed, self.updates, self._keys = checking.run(), checking.updates, checking.keys
+        if warning := self._about_ledger():
+            checking.reading.findings.warn("refused", 0, reason=warning)
+
+    def _about_ledger(self) -> str:
+        raised = ((mandate.pk, each.raised_on) for each in self.listed for mandate in each.mandates)
+        words = _("Later rows of the ledger that may be taken for these: %s. Upload it again to say which are not.")
+        return words % count if (count := count_later_rows(self.by.congress_id, raised)) else ""
 
     def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:  # noqa: ARG002 - `check` has read it
         return ListComparison(cast("ListCheck", self._checking), history).rows()
@@ -273,6 +281,7 @@ class SuggestionsImporter(ReplacingImporter):
         message = _("Suggestions imported: %(made)s. Already recorded: %(known)s.") % counts
         if count := len(self.updates) + sum(bool(row.outcome) for row in self.listed):
             message += _(" Replies or ratings were recorded for %(count)s.") % {"count": count}
+        message = f"{message} {self._about_ledger()}".strip()
         if self._corrections:
             undo |= {"steps": self._added_steps, "corrected": last_steps(self._corrected)}
         return Saved(message, undo if self.listed or self.updates or self._keys or self._corrections else None)

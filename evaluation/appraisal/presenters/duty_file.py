@@ -25,9 +25,10 @@ from evaluation.duty.models import Attendance, Record
 from evaluation.duty.queries import Fact, facts_of
 from evaluation.duty.states import THERE, ActivityState, Answer, Origin, Presence
 from evaluation.plan.parties import level_label
-from evaluation.points.ledger.work import APART, once_each, verified_records, work_namer
+from evaluation.points.ledger.work import APART, ledger_lines, once_each, verified_records
 from evaluation.points.models import Entry
-from evaluation.points.wording import LIMITS, number
+from evaluation.points.rules import Line
+from evaluation.points.wording import LIMITS, number, with_quantity
 from evaluation.rectification.states import ItemState
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.seats.levels import held_with
@@ -69,8 +70,8 @@ class DutyFile:
         self.is_own = reader.role == Role.DEPUTY
 
     @cached_property
-    def _namer(self) -> Callable[..., str]:
-        return work_namer(self.deputy.congress)
+    def _lines(self) -> Callable[..., Line | None]:
+        return ledger_lines(self.deputy.congress)
 
     @property
     def level(self) -> str:
@@ -99,16 +100,38 @@ class DutyFile:
         work = [fact for fact in facts if fact.kind not in APART and not self._repeats(fact)]
         return [*work, *once_each(self.deputy.congress, (fact for fact in facts if fact.kind in APART))]
 
+    def _line_of(self, fact: Fact) -> Line | None:
+        return self._lines(fact.day.year, fact.kind, fact.item, fact.origin, fact.role)
+
+    @cached_property
+    def _ledgers_names(self) -> dict[tuple[int, str], str]:
+        """What a year's ledger calls each kind that has an item to itself."""
+        lines = ((fact, self._line_of(fact)) for fact in self._verified if not fact.item)
+        own = ((fact, line) for fact, line in lines if line and line.counts == (fact.kind,) and not line.role)
+        return {(fact.day.year, fact.kind): line.title for fact, line in own}
+
+    def _name_of_kind(self, day: date, kind: str) -> str:
+        return self._ledgers_names.get((day.year, kind)) or str(Kind(kind).label)
+
     def _name_of(self, fact: Fact) -> str:
-        return self._namer(fact.day.year, fact.kind, fact.item, fact.origin, fact.role)
+        if line := self._line_of(fact):
+            return line.title
+        return str(Kind(fact.kind).label) if fact.part else self._name_of_kind(fact.day, fact.kind)
+
+    def _summed(self, name: str, facts: list[Fact]) -> str:
+        """A ledger counts in its item's unit. The quantity of another record may be households or opinions."""
+        line = next(filter(None, map(self._line_of, facts)), None)
+        if line and all(self._line_of(fact) or (fact.quantity, line.unit) == (1, "time") for fact in facts):
+            return with_quantity(name, Decimal(sum(fact.amount or fact.quantity for fact in facts)), line)
+        return _counted(name, [fact.quantity for fact in facts])
 
     def _records(self, years: dict[int, FileYear]) -> None:
-        quantities: dict[tuple[int, str], list[int]] = defaultdict(list)
+        work: dict[tuple[int, str], list[Fact]] = defaultdict(list)
         for fact in self._verified:
             if (of_year := years.get(fact.day.year)) is None:
                 continue
             if fact.kind not in APART:
-                quantities[of_year.year, self._name_of(fact)].append(fact.quantity)
+                work[of_year.year, self._name_of(fact)].append(fact)
             elif fact.kind == Kind.HONOUR:
                 of_year.honours.append(_with_quantity(fact))
                 of_year.untitled_honours += fact.quantity - 1
@@ -117,8 +140,8 @@ class DutyFile:
                     of_year.co_signed.add(len(of_year.proposals))
                 of_year.proposals.append(_with_quantity(fact))
                 of_year.untitled_proposals += fact.quantity - 1
-        for (year, name), each in sorted(quantities.items(), key=lambda pair: -len(pair[1])):
-            years[year].work.append(_counted(name, each))
+        for (year, name), each in sorted(work.items(), key=lambda pair: -len(pair[1])):
+            years[year].work.append(self._summed(name, each))
 
     def _commendations(self, years: dict[int, FileYear]) -> None:
         for year in years.values():
@@ -154,7 +177,8 @@ class DutyFile:
             missed = pgettext("duty file", "on leave") if answer == Answer.EXCUSED else pgettext("duty file", "absent")
             marks: dict[str, str] = {Presence.ABSENT: missed, Presence.PARTLY: str(Presence.PARTLY.label)}
             words = self._scored(title, f"attendance:{pk}", marks.get(presence, ""))
-            rows.append((timezone.localdate(begins), str(Kind(kind).label), words))
+            day = timezone.localdate(begins)
+            rows.append((day, self._name_of_kind(day, kind), words))
         rows += [
             (fact.day, self._name_of(fact), self._scored(_with_quantity(fact), fact.key, _part_of(fact)))
             for fact in self._verified

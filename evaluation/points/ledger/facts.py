@@ -1,10 +1,9 @@
 """Converts duty facts into entries for scoring."""
 
-import re
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from datetime import date, timedelta
+from datetime import date
 from decimal import Decimal
 from functools import cache
 
@@ -14,6 +13,7 @@ from evaluation.core.rounding import half_up
 from evaluation.duty.kinds import OPENING_ITEM, Kind, Part
 from evaluation.duty.models import Decision, Record
 from evaluation.duty.queries import Fact, facts_of, verified
+from evaluation.duty.records.repeats import FURTHER, UNTIL_ACCEPTED, is_long_after, subject_in
 from evaluation.duty.states import Origin, Reason, RecordState
 from evaluation.points.counting import OWN_JOB, REFUSED, TWICE, WORTHLESS, Entry
 from evaluation.points.ledger.reports import REPORTED, reports_given
@@ -32,9 +32,6 @@ from evaluation.roster.models import Congress
 from evaluation.roster.seats.levels import sharing_work
 
 ROLES = {Part.LEAD: LEAD, Part.CO_SIGNER: CO_SIGNER}  # the role names used in points tables
-UNTIL_ACCEPTED = timedelta(days=31)  # a suggestion that is dated later than this after a row is another. Our choice
-# in a row's title: the office says that it repeats nothing
-FURTHER = re.compile(r"[\s,，;；(（“]*(?:(?<!\w)|(?<=建议|议案))另计(?!\w)[\s,，;；:：。)）”]*")
 _LEADS = {LEAD: True, FIRST_OF_SEVERAL: True, CO_SIGNER: False, AMONG_OTHERS: False}
 Counting = Callable[[str, str], Line | None]
 Signers = Mapping[tuple[str, date, str], int]  # kind, day and title of a suggestion or motion → how many signed
@@ -42,11 +39,15 @@ Signers = Mapping[tuple[str, date, str], int]  # kind, day and title of a sugges
 
 @dataclass(frozen=True, slots=True)
 class YearEntries:
-    """What one deputy did in a year, with the titles by key. No line scores the `uncounted` facts."""
+    """What one deputy did in a year, with the titles by key. No line scores the `uncounted` facts.
+
+    `repeated`: what each of a ledger's rows is taken for, wholly or in part.
+    """
 
     entries: list[Entry]
     titles: dict[str, str]
     uncounted: list[Fact] = field(default_factory=list)
+    repeated: dict[str, list[Entry]] = field(default_factory=dict)
 
 
 def entry_of(
@@ -133,19 +134,22 @@ def _beyond(known: YearEntries, further: Iterable[Entry], lines: Mapping[str, Li
 
     def vagueness(entry: Entry) -> tuple[bool, bool]:
         """Rows that name their suggestion choose first, then those with a role."""
-        return not (lines[entry.line].is_signed and _subject(known.titles[entry.key])), entry.role not in _LEADS
+        return not (lines[entry.line].is_signed and subject_in(known.titles[entry.key])), entry.role not in _LEADS
 
     unmatched: dict[tuple[str, date | None, Decimal], dict[Entry, Decimal]] = defaultdict(dict)
     for entry in sorted(known.entries, key=lambda entry: entry.day):
         unmatched[occasion(entry)][entry] = ZERO if entry.role in WORTHLESS else entry.quantity
     by_day, matched = sorted(further, key=lambda entry: entry.day), {}
     for entry in sorted((entry for entry in by_day if occasion(entry) in unmatched), key=vagueness):
-        repeated, others, subject = ZERO, unmatched[occasion(entry)], _subject(known.titles[entry.key])
-        for other in sorted(others, key=lambda other: subject not in known.titles[other.key]):
-            if _may_repeat(entry, other, known.titles):
-                taken = max(min(others[other], entry.quantity - repeated), ZERO)
+        repeated, others, subject = ZERO, unmatched[occasion(entry)], subject_in(known.titles[entry.key])
+        for other in sorted(
+            others, key=lambda one: (subject not in known.titles[one.key], is_long_after(entry.day, one.day))
+        ):
+            taken = min(others[other], entry.quantity - repeated)
+            if taken > 0 and _may_repeat(entry, other, known.titles):
                 others[other] -= taken
                 repeated += taken
+                known.repeated.setdefault(entry.key, []).append(other)
         matched[entry.key] = repeated
     for entry in by_day:
         repeated = matched.get(entry.key, ZERO)
@@ -158,15 +162,11 @@ def _beyond(known: YearEntries, further: Iterable[Entry], lines: Mapping[str, Li
             yield replace(entry, quantity=entry.quantity - repeated, checked=checked)
 
 
-def _subject(title: str) -> str:
-    return found[1] if (found := re.search(r"关于(.+?)的?(?:建议|议案)", title)) else ""
-
-
 def _may_repeat(row: Entry, known: Entry, titles: Mapping[str, str]) -> bool:
     """A ledger seldom dates a suggestion as the list does. A row that names one is matched by its title."""
-    if FURTHER.search(titles[row.key]):
+    if titles[row.key].endswith(FURTHER) and is_long_after(row.day, known.day):
         return False
-    named = _subject(titles[row.key])
+    named = subject_in(titles[row.key])
     if named and named in titles[known.key]:
         return True
     if {_LEADS.get(row.role), _LEADS.get(known.role)} == {True, False}:

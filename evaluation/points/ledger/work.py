@@ -11,11 +11,12 @@ from django.db.models import QuerySet
 from evaluation.duty.kinds import OPENING_ITEM, SIGNED, Kind
 from evaluation.duty.models import Record
 from evaluation.duty.queries import WITHOUT_SEAT, Fact
+from evaluation.duty.records.repeats import FURTHER
 from evaluation.duty.states import Origin, RecordState
 from evaluation.points.counting import TWICE
-from evaluation.points.ledger.facts import FURTHER, done_in
+from evaluation.points.ledger.facts import done_in
 from evaluation.points.queries import table_of
-from evaluation.points.rules import Table
+from evaluation.points.rules import Line, Table
 from evaluation.roster.models import Congress, Mandate
 
 APART = (*SIGNED, Kind.HONOUR, Kind.BREACH)  # listed by themselves, or no work
@@ -45,10 +46,10 @@ def once_each(congress: Congress, facts: Iterable[Fact]) -> Iterator[Fact]:
         if fact.origin != Origin.LEDGER or fact.kind == Kind.REPORT_TO_VOTERS:
             yield fact
         elif left := left_in(fact.mandate_id, fact.day.year).get(fact.key, fact.quantity):
-            yield replace(fact, quantity=min(fact.quantity, left), title=FURTHER.sub(" ", fact.title).strip())
+            yield replace(fact, quantity=min(fact.quantity, left), title=fact.title.removesuffix(FURTHER))
 
 
-def work_namer(congress: Congress) -> Callable[..., str]:
+def ledger_lines(congress: Congress) -> Callable[..., Line | None]:
     """A ledger's row goes by its item in the points table: of “视察、调研”, nobody has said which it was."""
 
     @cache
@@ -56,18 +57,18 @@ def work_namer(congress: Congress) -> Callable[..., str]:
         table = table_of(congress, year)
         return table.rules if table else None
 
-    def name_of(year: int, kind: str, item: str, origin: str, role: str = "") -> str:
-        line = None
+    def line_of(year: int, kind: str, item: str, origin: str, role: str = "") -> Line | None:
         if origin == Origin.LEDGER and (rules := rules_of(year)):
-            line = rules.named(item) if item else rules.counting(kind, role)
-        return line.title if line else str(Kind(kind).label)
+            return rules.named(item) if item else rules.counting(kind, role)
+        return None
 
-    return name_of
+    return line_of
 
 
 def work_by_year(congress: Congress, rows: Iterable[WorkRow]) -> dict[int, Counter[str]]:
     counts: dict[int, Counter[str]] = defaultdict(Counter)
-    name_of = work_namer(congress)
+    line_of = ledger_lines(congress)
     for year, kind, item, origin, count in (row for row in rows if row[1] not in APART):
-        counts[year][name_of(year, kind, item, origin)] += count
+        line = line_of(year, kind, item, origin)
+        counts[year][line.title if line else str(Kind(kind).label)] += count
     return counts

@@ -22,7 +22,7 @@ from evaluation.points.models import Entry, YearScore
 from evaluation.points.presenters.years import YearTab, year_label
 from evaluation.points.queries import addresses_of, duty_years, scores_of, table_of
 from evaluation.points.rules import BASE, OPENING, TOTALS_ALONE, ZERO, Table
-from evaluation.points.wording import LIMITS, number, words_of
+from evaluation.points.wording import LIMITS, number, with_quantity, words_of
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.queries import mandates_visible_to
 from evaluation.roster.seats.levels import one_each
@@ -175,8 +175,12 @@ class DeputyPage:
         """Yield each heading with its total and the lines that have entries. Lines from earlier tables come last."""
         entries: dict[str, list[Entry]] = {}
         titles = automatic_titles(self.mandate)  # the ledger keeps a title that has since become confidential
+        several = {(entry.key, entry.line): entry.quantity for entry in self._done.entries if entry.quantity > 1}
+        of_table = {line.code: line for line in (self.rules or TOTALS_ALONE).lines}
         for entry in sorted(self._entries(), key=lambda entry: (entry.day, entry.pk)):
             entry.title = titles.get(":".join(entry.key.split(":")[:2]), entry.title)
+            if (quantity := several.get((entry.key, entry.line))) and entry.line in of_table and not entry.turn:
+                entry.title = with_quantity(entry.title, quantity, of_table[entry.line])
             entries.setdefault(entry.line, []).append(entry)
         links = self.links
         as_checked = Record.objects.filter(mandate=self.mandate, day__year=self.year, checked_points__isnull=False)

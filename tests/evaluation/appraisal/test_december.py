@@ -84,7 +84,7 @@ def test_a_ledger_shows_in_the_statistics_and_the_duty_file(office):
     assert "履职记录（含台账导入）3条" in [part.title for part in all_parts(office.town, 2025)]  # one is the fixture's
     paper = duty_file(DutyFile(office.deputy_mandate, office.insider))
     text = "".join(lines_of(render(paper)))
-    assert "视察、调研、执法检查（2条记录）" in text
+    assert "视察、调研、执法检查（2次）" in text
     assert "None" not in text
     assert {year.invited for year in paper.years} == {None}
 

@@ -176,7 +176,17 @@ def test_a_ledgers_row_goes_by_its_item_and_gives_its_quantity(people):
     (row,) = DutyFile(people.deputy_mandate, people.insider).done
     assert ("执法检查" in row.kind, "数量3" in row.title) == (True, True)
     (work,) = duty_file(DutyFile(people.deputy_mandate, people.insider)).work
-    assert work.endswith("（1条记录，数量共3）。")
+    assert work.endswith("（3次）。")
+
+
+def test_a_kind_has_one_name_in_a_year_with_a_ledger(people):
+    adopt(people, "shigu")
+    enter(people, "station_duty")
+    Record.objects.update(origin=Origin.LEDGER, quantity=2)
+    enter(people, "station_duty", day=date(2025, 8, 1))
+    file = DutyFile(people.deputy_mandate, people.insider)
+    (name,) = {row.kind for row in file.done}
+    assert [words for year in file.years for words in year.work] == [f"{name}（3次）"]
 
 
 def test_an_attended_activity_has_its_points(people):

@@ -322,4 +322,4 @@ def test_a_row_that_repeats_an_activity_is_no_other_work_in_the_duty_file(people
     assert points(people) == 35 + 5
     (work,) = (words for year in DutyFile(people.deputy_mandate, people.insider).years for words in year.work)
     assert "站" in work
-    assert work.endswith("（1条记录）")
+    assert work.endswith("（1次）")

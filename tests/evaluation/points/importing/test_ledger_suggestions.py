@@ -3,14 +3,18 @@
 from datetime import date
 
 import pytest
+from django.urls import reverse
 
 from evaluation.appraisal.presenters.duty_file import DutyFile
 from evaluation.duty.models import Record
 from evaluation.duty.records.adding import record
+from evaluation.roster.models import Mandate
 from tests.evaluation.points.office import adopt, confirm, points, upload
 from tests.people import sign_in
+from tests.replacing import Preview
 
 HEADING = ("姓名", "日期", "项目", "数量", "备注")
+LISTED, FURTHER = "含已登记的，不重复计算", "是另外提出的"
 pytestmark = pytest.mark.slow
 
 
@@ -28,14 +32,67 @@ def matched(clerk, *items):
     return preview
 
 
-@pytest.mark.parametrize(("note", "added"), [("闭会期间建议", 3), ("闭会期间建议，另计", 6), ("不另计", 3)])
-def test_the_preview_names_a_row_that_counts_less(clerk, people, note, added):
-    record(mandate=people.deputy_mandate, kind="suggestion", day=date(2025, 1, 20), title="修路", source="suggestion:1")
-    before = points(people)
-    preview = upload(clerk, HEADING, ("唐小溪", "2025-07-08", "提出代表建议", 2, note))
-    assert (f"唐小溪，2025年7月8日，{note}：有1件" in clerk.get(preview).text) == (added == 3)
-    confirm(clerk, preview)
-    assert points(people) - before == added
+def listed(mandate, month=1):
+    record(mandate=mandate, kind="suggestion", day=date(2025, month, 20), title="修路", source=f"{mandate.pk}:{month}")
+
+
+def ledger(clerk, day="07-08", names=("唐小溪",), count=2):
+    rows = ((name, f"2025-{day}", "提出代表建议", count, "闭会期间建议") for name in names)
+    return Preview(clerk, reverse("import_ledger", query={"year": 2025}), [HEADING, *rows])
+
+
+@pytest.mark.parametrize(("answer", "total"), [(LISTED, 6), (FURTHER, 9)])
+@pytest.mark.parametrize("ledger_came_first", [False, True])
+def test_a_row_long_after_a_listed_one_is_asked_about_once(clerk, people, answer, total, ledger_came_first):
+    if ledger_came_first:
+        ledger(clerk).add()
+    listed(people.deputy_mandate)
+    preview = ledger(clerk)
+    (question,) = preview.page.value_questions
+    assert "第2行唐小溪已登记2025年1月20日“修路”" in question.label
+    assert not preview.page.can_add
+    preview.answer(answer).hurry()
+    assert points(people) == total
+    again = ledger(clerk)
+    assert (again.page.value_questions, again.changes) == ([], [])
+    assert not any("另计" in row.title for row in DutyFile(people.deputy_mandate, people.insider).done)
+
+
+def test_a_further_one_stays_so_when_its_day_is_corrected_and_counts_once_when_it_is_listed(clerk, people):
+    listed(people.deputy_mandate)
+    ledger(clerk, count=1).answer(FURTHER).add()
+    ledger(clerk, "07-09", count=1).answer(FURTHER).replace()
+    assert points(people) == 6
+    listed(people.deputy_mandate, month=7)
+    assert points(people) == 6
+
+
+def test_a_row_near_a_listed_one_is_only_named(clerk, people):
+    for month in (1, 7):
+        listed(people.deputy_mandate, month)
+    preview = ledger(clerk, count=1)
+    assert "第2行唐小溪已登记2025年7月20日“修路”，日期相近" in clerk.get(preview.url).text
+    preview.add()
+    assert points(people) == 6
+
+
+def test_rows_of_one_day_and_wording_share_a_question_unless_the_office_parts_them(clerk, people):
+    other = Mandate.objects.get(deputy__name="苏映荷")
+    for mandate in (people.deputy_mandate, other):
+        listed(mandate)
+    preview = ledger(clerk, "12-31", ("唐小溪", "苏映荷"))
+    assert len(preview.page.value_questions) == 1
+    first, second = preview.answer("逐人确认").page.value_questions
+    preview.post(**{first.key: FURTHER, second.key: LISTED}).add()
+    assert points(people) == 9
+    assert Record.objects.get(mandate=other, origin="ledger").title == "闭会期间建议"
+
+
+def test_the_page_of_points_gives_a_rows_quantity(clerk, people):
+    ledger(clerk).add()
+    points(people)
+    page = clerk.get(reverse("points_of", args=[people.deputy_mandate.pk], query={"year": 2025}))
+    assert "闭会期间建议（2件）" in page.text
 
 
 @pytest.mark.parametrize(
@@ -66,14 +123,14 @@ def test_seconded_rows_are_known_again(clerk, is_of_earlier_release):
     ],
 )
 def test_one_that_was_led_is_not_one_that_was_seconded(clerk, people, item, listed_as, total):
-    record(mandate=people.deputy_mandate, kind="suggestion", day=date(2025, 1, 20), title="养老", source="suggestion:1")
+    record(mandate=people.deputy_mandate, kind="suggestion", day=date(2025, 6, 20), title="养老", source="suggestion:1")
     Record.objects.update(part=listed_as)
     confirm(clerk, matched(clerk, item))
     assert points(people) == total
 
 
-def test_the_duty_file_lists_capped_rows_too_and_leaves_the_marker_out(clerk, people):
-    notes = ("另计", "（另计）", "修路，另计", "闭会期间建议另计", "另计：养老")
+def test_the_duty_file_lists_capped_rows_too(clerk, people):
+    notes = ("", "", "修路", "闭会期间建议", "养老")
     rows = (("唐小溪", f"2025-07-0{day}", "提出代表建议", 1, note) for day, note in enumerate(notes, 1))
     confirm(clerk, upload(clerk, HEADING, *rows))
     points(people)

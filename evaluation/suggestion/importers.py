@@ -198,14 +198,17 @@ class SuggestionsImporter(ReplacingImporter):
         self._as_read = list(reading.findings.all)
         self._checking = checking = ListCheck(reading, self.intake)
         self._run(checking)
+        if warning := self._about_ledger():
+            reading.findings.warn("refused", 0, reason=warning)
 
     def _run(self, checking: ListCheck) -> None:
         self.listed, self.updates, self._keys = checking.run(), checking.updates, checking.keys
-        if warning := self._about_ledger():
-            checking.reading.findings.warn("refused", 0, reason=warning)
 
     def _about_ledger(self) -> str:
-        raised = ((mandate.pk, each.raised_on) for each in self.listed for mandate in each.mandates)
+        raised = [(mandate.pk, each.raised_on) for each in self.listed for mandate in each.mandates]
+        for each in self._corrections:
+            added = set(each.saved.mandates) - set(each.stored.particulars.mandates)
+            raised += [(mandate.pk, each.saved.raised_on) for mandate in added]
         words = _("Later rows of the ledger that may be taken for these: %s. Upload it again to say which are not.")
         return words % count if (count := count_later_rows(self.by.congress_id, raised)) else ""
 
@@ -236,6 +239,7 @@ class SuggestionsImporter(ReplacingImporter):
         versions += [version for each in self._corrections for version in (each.stored.particulars, each.saved)]
         self._years = {version.raised_on.year for version in versions}
         replacement.notes = self.issued(self._years | {row.raised_on.year for row in self.listed})
+        replacement.notes += filter(None, [self._about_ledger()])
 
     @property
     def _corrected(self) -> list[int]:

@@ -23,8 +23,10 @@ from evaluation.core.wording import join_clauses
 from evaluation.duty.kinds import Kind, Part
 from evaluation.duty.models import Attendance, Record
 from evaluation.duty.queries import Fact, facts_of
+from evaluation.duty.records.repeats import only_counts
 from evaluation.duty.states import THERE, ActivityState, Answer, Origin, Presence
 from evaluation.plan.parties import level_label
+from evaluation.points.ledger.facts import ROLES
 from evaluation.points.ledger.work import APART, ledger_lines, once_each, verified_records
 from evaluation.points.models import Entry
 from evaluation.points.rules import Line
@@ -49,6 +51,13 @@ class _Score:
 def _with_quantity(fact: Fact) -> str:
     title, quantity = fact.title, fact.opinions or fact.quantity
     return _("%(title)s, quantity %(count)s") % {"title": title, "count": quantity} if quantity > 1 else title
+
+
+def _proposal(fact: Fact) -> str:
+    if fact.origin == Origin.LEDGER and only_counts(fact.title):
+        facts = {"kind": Kind(fact.kind).label, "count": fact.quantity}
+        return _("%(kind)s: %(count)s, without titles in the ledger") % facts
+    return _with_quantity(fact)
 
 
 def _part_of(fact: Fact) -> str:
@@ -104,19 +113,18 @@ class DutyFile:
         return self._lines(fact.day.year, fact.kind, fact.item, fact.origin, fact.role)
 
     @cached_property
-    def _ledgers_names(self) -> dict[tuple[int, str], str]:
-        """What a year's ledger calls each kind that has an item to itself."""
-        lines = ((fact, self._line_of(fact)) for fact in self._verified if not fact.item)
-        own = ((fact, line) for fact, line in lines if line and line.counts == (fact.kind,) and not line.role)
-        return {(fact.day.year, fact.kind): line.title for fact, line in own}
+    def _kinds_in_ledger(self) -> set[tuple[int, str]]:
+        return {(fact.day.year, fact.kind) for fact in self._verified if fact.origin == Origin.LEDGER}
 
-    def _name_of_kind(self, day: date, kind: str) -> str:
-        return self._ledgers_names.get((day.year, kind)) or str(Kind(kind).label)
+    def _name_of_kind(self, day: date, kind: str, role: str = "") -> str:
+        """What that year's ledger calls it, if it has an item to itself."""
+        line = (day.year, kind) in self._kinds_in_ledger and self._lines(day.year, kind, "", Origin.LEDGER, role)
+        return line.title if line and line.counts == (kind,) and kind != Kind.OTHER else str(Kind(kind).label)
 
     def _name_of(self, fact: Fact) -> str:
         if line := self._line_of(fact):
             return line.title
-        return str(Kind(fact.kind).label) if fact.part else self._name_of_kind(fact.day, fact.kind)
+        return self._name_of_kind(fact.day, fact.kind, ROLES[Part(fact.part)] if fact.part else fact.role)
 
     def _summed(self, name: str, facts: list[Fact]) -> str:
         """A ledger counts in its item's unit. The quantity of another record may be households or opinions."""
@@ -138,7 +146,7 @@ class DutyFile:
             elif fact.kind in PROPOSALS:
                 if fact.part == Part.CO_SIGNER:
                     of_year.co_signed.add(len(of_year.proposals))
-                of_year.proposals.append(_with_quantity(fact))
+                of_year.proposals.append(_proposal(fact))
                 of_year.untitled_proposals += fact.quantity - 1
         for (year, name), each in sorted(work.items(), key=lambda pair: -len(pair[1])):
             years[year].work.append(self._summed(name, each))

@@ -11,26 +11,55 @@ from evaluation.duty.states import Origin, RecordState
 from evaluation.roster.models import Congress
 
 UNTIL_ACCEPTED = timedelta(days=31)  # a suggestion that is dated later than this after a row is another. Our choice
-FURTHER = "（另计）"  # ends a row's title: the office says that it repeats no suggestion from longer before
+_SAME_SITTING = timedelta(days=7)  # a row later than this after a suggestion may be another. Our choice
+FURTHER = "（另计）"  # ends a row's title: the office says that it repeats nothing that `is_in_doubt`
+_AND_OTHERS = re.compile(r"(?:建议|议案)\W?等")
+_COUNTING = re.compile(
+    r"[\W\d一两二三四五六七八九十共件条年月]|提[出交]?|领衔|附议|联名|代表|人代会|[闭大]会|会议|期间|建议|议案"
+    r"|全年|[上下]半年|季?度|[合累]?计"
+)
 once_each: Callable[[Congress, Iterable[Fact]], Iterator[Fact]]  # set when the site starts
 
 
 def subject_in(title: str) -> str:
-    return found[1] if (found := re.search(r"关于(.+?)的?(?:建议|议案)", title)) else ""
+    found = re.search(r"关于(.+?)的?(?:建议|议案)", title)
+    return found[1] if found and not _AND_OTHERS.search(title) else ""
 
 
-def is_long_after(row: date, known: date) -> bool:
-    return row - known > UNTIL_ACCEPTED
+def only_counts(title: str) -> bool:
+    """全年共3件, 闭会期间建议, 关于修路的建议等3件."""
+    return bool(_AND_OTHERS.search(title)) or not _COUNTING.sub("", title)
+
+
+def is_years_total(title: str) -> bool:
+    return bool(re.search("全年|年度|累计", title)) and only_counts(title.removesuffix(FURTHER))
+
+
+def names_it(row: str, listed: str) -> bool:
+    """Also in another order: 石桥维修 is 维修石桥."""
+    subject = subject_in(row)
+    return bool(subject) and (subject in listed or sorted(subject) == sorted(subject_in(listed)))
+
+
+def is_worded_alike(row: str, listed: str) -> bool:
+    """More than half of the shorter subject's characters are in the other."""
+    one, other = set(subject_in(row)), set(subject_in(listed) or listed)
+    return 2 * len(one & other) > min(len(one), len(other))
+
+
+def is_in_doubt(row: str, listed: str, after: timedelta) -> bool:
+    """Whether only the office can tell that a row, dated so long `after` a listed suggestion, repeats it."""
+    return bool(after) and not names_it(row, listed) if subject_in(row) else after > _SAME_SITTING
 
 
 def count_later_rows(congress_id: int, raised: Iterable[tuple[int, date]]) -> int:
-    """The ledger's rows without a title that may pass for suggestions raised long before: (mandate, day) of each."""
+    """The ledger's rows without a title that may pass for suggestions raised weeks before: (mandate, day) of each."""
     first = {(mandate, day.year): day for mandate, day in sorted(raised, reverse=True)}
     rows = Record.objects.filter(
         congress=congress_id, origin=Origin.LEDGER, kind=Kind.SUGGESTION, state=RecordState.VERIFIED,
         day__year__in={year for _mandate, year in first},
     ).exclude(title__endswith=FURTHER)  # fmt: skip
     return sum(
-        is_long_after(day, first.get((mandate, day.year), day)) and not subject_in(title)
+        day - first.get((mandate, day.year), day) > _SAME_SITTING and not subject_in(title)
         for mandate, day, title in rows.values_list("mandate", "day", "title")
     )

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from datetime import date
 from typing import NamedTuple
 
 from django.utils.formats import date_format
@@ -9,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.core.wording import join_clauses, join_words
 from evaluation.duty.kinds import Kind
-from evaluation.duty.records.repeats import FURTHER, is_long_after, subject_in
+from evaluation.duty.records.repeats import FURTHER, is_in_doubt, names_it
 from evaluation.points.importing.own_totals import ScoredRow
 from evaluation.points.ledger.facts import done_in
 from evaluation.points.ledger.posting import AT_ONCE
@@ -27,27 +28,31 @@ _LISTED, _FURTHER, _BY_DEPUTY = (
 
 
 class _Guess(NamedTuple):
-    """A row that is taken for a suggestion of another day. `is_late`: too long after it to go unasked."""
+    """A row that is taken for a suggestion of another day."""
 
     row: ScoredRow
     words: str
-    is_late: bool
+    is_asked: bool
 
 
-def _untitled(rows: Sequence[ScoredRow]) -> list[ScoredRow]:
-    raised = (each for each in rows if each.row.kind in {Kind.SUGGESTION, Kind.MOTION})
-    return [each for each in raised if not subject_in(each.row.title)]
-
-
-def _question(scored: ScoredRow, answers: Mapping[str, str]) -> str:
-    """One for all rows of a day and a wording, such as the totals at the end of a year. Its answer is remembered."""
-    common = f"value:row:{scored.row.day} “{scored.row.title[:24]}”"
-    return f"{common} {scored.name[:16]}" if answers.get(common) == _BY_DEPUTY else common
+def _raised(rows: Sequence[ScoredRow]) -> list[ScoredRow]:
+    return [each for each in rows if each.row.kind in {Kind.SUGGESTION, Kind.MOTION}]
 
 
 def mark_further(rows: Sequence[ScoredRow], answers: Mapping[str, str]) -> None:
-    for each in _untitled(rows):
-        if answers.get(_question(each, answers)) == _FURTHER:
+    """Give each row its question, and apply the answer, which is remembered.
+
+    The rows of one day and wording share a question, such as the totals at the end of a year.
+    """
+    alike: dict[str, set[str]] = defaultdict(set)
+    keyed = [(f"value:row:{each.row.day} “{each.row.title[:24]}”", each) for each in _raised(rows)]
+    for key, each in keyed:
+        alike[key].add(each.name[:16])
+    for key, each in keyed:
+        own, common = f"{key} {each.name[:16]}", f"{key} {min(alike[key])}等{len(alike[key])}人"
+        is_alone = len(alike[key]) == 1 or own in answers or answers.get(common) == _BY_DEPUTY
+        each.question = own if is_alone else common
+        if answers.get(each.question) == _FURTHER:
             each.row = each.row._replace(title=each.row.title[: 120 - len(FURTHER)] + FURTHER)
 
 
@@ -58,8 +63,8 @@ def ask_about_listed(
     guesses = list(_guesses(congress, rules, rows, findings, without))
     asked: dict[str, list[_Guess]] = defaultdict(list)
     for guess in guesses:
-        question = _question(guess.row, findings.answers)
-        if guess.is_late and findings.answers.get(question) != _LISTED:
+        question = guess.row.question
+        if guess.is_asked and findings.answers.get(question) != _LISTED:
             asked[question].append(guess)
     for question, alike in asked.items():
         row, deputies = alike[0].row, len({guess.row.row.mandate for guess in alike})
@@ -69,7 +74,7 @@ def ask_about_listed(
         reason %= {"title": row.row.title, "day": date_format(row.fact.day), "rows": join_clauses(named)}
         choices = (_LISTED, _FURTHER, _BY_DEPUTY) if deputies > 1 else (_LISTED, _FURTHER)
         findings.warn("refused", 0, reason=reason, question=question, choices="\n".join(choices), doubt=1)
-    near = sorted((guess for guess in guesses if not guess.is_late), key=lambda guess: guess.row.row.day)
+    near = sorted((guess for guess in guesses if not guess.is_asked), key=lambda guess: guess.row.row.day)
     for guess in near[-_MOST_NAMED:]:  # the latest are the likeliest to be further ones
         reason = _("Not counted again: %s. If it is a further one, give its title in the ledger, as 关于……的建议.")
         findings.warn("refused", 0, reason=reason % guess.words)
@@ -78,9 +83,9 @@ def ask_about_listed(
 def _guesses(
     congress: Congress, rules: Table, rows: Sequence[ScoredRow], findings: Findings, without: Collection[str]
 ) -> Iterator[_Guess]:
-    untitled = {each.key: each for each in _untitled(rows)}
+    raised = {each.key: each for each in _raised(rows)}
     years: dict[str, dict[int, list[ScoredRow]]] = defaultdict(dict)
-    for each in untitled.values():
+    for each in raised.values():
         years[each.row.day[:4]][each.row.mandate] = []
     for each in rows:
         if each.row.mandate in (people := years[each.row.day[:4]]) and not each.row.refused:
@@ -91,10 +96,16 @@ def _guesses(
             batch = mandates[start : start + AT_ONCE]
             unsaved = (each.fact for pk in batch for each in people[pk])
             for done in done_in(congress, int(year), batch, rules, unsaved, without).values():
-                for key in sorted(done.repeated.keys() & untitled.keys()):
-                    each, listed = untitled.pop(key), done.repeated[key]
-                    if any(one.day != each.fact.day for one in listed):
-                        titles = join_words(f"{date_format(one.day)}“{done.titles[one.key]}”" for one in listed)
-                        about = {"row": row_in_sentence(each.place, findings), "name": each.name, "listed": titles}
-                        is_late = any(is_long_after(each.fact.day, one.day) for one in listed)
-                        yield _Guess(each, _("row %(row)s, %(name)s, who has %(listed)s on record") % about, is_late)
+                for key in sorted(done.repeated.keys() & raised.keys()):
+                    each = raised.pop(key)
+                    listed = [(one.day, done.titles[one.key]) for one in done.repeated[key]]
+                    yield from _guess(each, listed, findings)
+
+
+def _guess(scored: ScoredRow, listed: Sequence[tuple[date, str]], findings: Findings) -> Iterator[_Guess]:
+    row = scored.fact
+    if any(day != row.day and not names_it(row.title, title) for day, title in listed):
+        titles = join_words(f"{date_format(day)}“{title}”" for day, title in listed)
+        about = {"row": row_in_sentence(scored.place, findings), "name": scored.name, "listed": titles}
+        is_asked = any(is_in_doubt(row.title, title, row.day - day) for day, title in listed)
+        yield _Guess(scored, _("row %(row)s, %(name)s, who has %(listed)s on record") % about, is_asked)

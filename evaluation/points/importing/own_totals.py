@@ -48,6 +48,7 @@ class ScoredRow:
     is_count_inferred: bool = False
     stored: Stored | None = None
     written_day: str = ""  # where the row was put on the day of the activity that it repeats
+    question: str = ""  # of a suggestion: whether it is a further one
 
     @property
     def key(self) -> str:

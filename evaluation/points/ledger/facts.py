@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
-from functools import cache
+from functools import cache, partial
 
 from django.db.models import Count, Q
 
@@ -13,7 +13,15 @@ from evaluation.core.rounding import half_up
 from evaluation.duty.kinds import OPENING_ITEM, Kind, Part
 from evaluation.duty.models import Decision, Record
 from evaluation.duty.queries import Fact, facts_of, verified
-from evaluation.duty.records.repeats import FURTHER, UNTIL_ACCEPTED, is_long_after, subject_in
+from evaluation.duty.records.repeats import (
+    FURTHER,
+    UNTIL_ACCEPTED,
+    is_in_doubt,
+    is_worded_alike,
+    is_years_total,
+    names_it,
+    subject_in,
+)
 from evaluation.duty.states import Origin, Reason, RecordState
 from evaluation.points.counting import OWN_JOB, REFUSED, TWICE, WORTHLESS, Entry
 from evaluation.points.ledger.reports import REPORTED, reports_given
@@ -32,6 +40,7 @@ from evaluation.roster.models import Congress
 from evaluation.roster.seats.levels import sharing_work
 
 ROLES = {Part.LEAD: LEAD, Part.CO_SIGNER: CO_SIGNER}  # the role names used in points tables
+_TOTALS = "totals"  # a year's total of suggestions also includes the other rows of its ledger
 _LEADS = {LEAD: True, FIRST_OF_SEVERAL: True, CO_SIGNER: False, AMONG_OTHERS: False}
 Counting = Callable[[str, str], Line | None]
 Signers = Mapping[tuple[str, date, str], int]  # kind, day and title of a suggestion or motion → how many signed
@@ -108,7 +117,7 @@ def done_in(
     counted = (*stored, *reports_given(year, held), *openings, *unsaved)
     signers = _signers(congress, year) if any(AMONG_OTHERS in line.by_role for line in rules.lines) else {}
     years = {mandate: YearEntries([], {}) for mandate in mandates}
-    second_hand: dict[int, dict[str, list[Entry]]] = defaultdict(lambda: {REPORTED: [], Origin.LEDGER: []})
+    second_hand: dict[int, dict[str, list[Entry]]] = defaultdict(lambda: {REPORTED: [], Origin.LEDGER: [], _TOTALS: []})
     facts = (*((fact, "") for fact in counted), *((fact, why) for fact, why in apart if why))
     for mandate, fact, worthless in ((pk, one, why) for one, why in facts for pk in shared[one.mandate_id]):
         done, signed_by = years[mandate], signers.get((fact.kind, fact.day, fact.title), 1)
@@ -118,9 +127,10 @@ def done_in(
             continue
         done.titles[fact.key] = fact.title
         may_repeat = fact.origin in {REPORTED, Origin.LEDGER} and not worthless and fact.item != OPENING_ITEM
-        (second_hand[mandate][fact.origin] if may_repeat else done.entries).append(entry)
+        is_total = may_repeat and fact.kind in {Kind.SUGGESTION, Kind.MOTION} and is_years_total(fact.title)
+        (second_hand[mandate][_TOTALS if is_total else fact.origin] if may_repeat else done.entries).append(entry)
     for mandate, origins in second_hand.items():
-        for entries in origins.values():
+        for entries in filter(None, origins.values()):
             years[mandate].entries.extend(list(_beyond(years[mandate], entries, lines)))
     return years
 
@@ -132,19 +142,18 @@ def _beyond(known: YearEntries, further: Iterable[Entry], lines: Mapping[str, Li
         line = lines[entry.line]
         return entry.line, None if line.is_signed else entry.day, line.worth(entry.role)
 
-    def vagueness(entry: Entry) -> tuple[bool, bool]:
-        """Rows that name their suggestion choose first, then those with a role."""
-        return not (lines[entry.line].is_signed and subject_in(known.titles[entry.key])), entry.role not in _LEADS
+    def vagueness(entry: Entry) -> tuple[bool, bool, bool]:
+        """Rows that name their suggestion choose first, then those with a role, then those that leave no doubt."""
+        unnamed, doubted = min(_distance(known.titles, entry, other) for other in unmatched[occasion(entry)])
+        return unnamed, entry.role not in _LEADS, doubted
 
     unmatched: dict[tuple[str, date | None, Decimal], dict[Entry, Decimal]] = defaultdict(dict)
     for entry in sorted(known.entries, key=lambda entry: entry.day):
         unmatched[occasion(entry)][entry] = ZERO if entry.role in WORTHLESS else entry.quantity
     by_day, matched = sorted(further, key=lambda entry: entry.day), {}
     for entry in sorted((entry for entry in by_day if occasion(entry) in unmatched), key=vagueness):
-        repeated, others, subject = ZERO, unmatched[occasion(entry)], subject_in(known.titles[entry.key])
-        for other in sorted(
-            others, key=lambda one: (subject not in known.titles[one.key], is_long_after(entry.day, one.day))
-        ):
+        repeated, others = ZERO, unmatched[occasion(entry)]
+        for other in sorted(others, key=partial(_distance, known.titles, entry)):
             taken = min(others[other], entry.quantity - repeated)
             if taken > 0 and _may_repeat(entry, other, known.titles):
                 others[other] -= taken
@@ -162,16 +171,23 @@ def _beyond(known: YearEntries, further: Iterable[Entry], lines: Mapping[str, Li
             yield replace(entry, quantity=entry.quantity - repeated, checked=checked)
 
 
+def _distance(titles: Mapping[str, str], row: Entry, known: Entry) -> tuple[bool, bool]:
+    written, listed = titles[row.key], titles[known.key]
+    return not names_it(written, listed), is_in_doubt(written, listed, row.day - known.day)
+
+
 def _may_repeat(row: Entry, known: Entry, titles: Mapping[str, str]) -> bool:
     """A ledger seldom dates a suggestion as the list does. A row that names one is matched by its title."""
-    if titles[row.key].endswith(FURTHER) and is_long_after(row.day, known.day):
-        return False
-    named = subject_in(titles[row.key])
-    if named and named in titles[known.key]:
+    written, listed, after = titles[row.key], titles[known.key], row.day - known.day
+    if names_it(written, listed):
         return True
     if {_LEADS.get(row.role), _LEADS.get(known.role)} == {True, False}:
         return False
-    return row.day == known.day or (not named and known.day <= row.day + UNTIL_ACCEPTED)
+    if written.endswith(FURTHER) and is_in_doubt(written, listed, after):
+        return False
+    if after and subject_in(written):
+        return abs(after) <= UNTIL_ACCEPTED and is_worded_alike(written, listed)
+    return after >= -UNTIL_ACCEPTED
 
 
 def _signers(congress: Congress, year: int) -> Signers:

@@ -68,6 +68,13 @@ def test_a_list_that_comes_after_the_ledger_warns_of_its_later_rows(people, cler
     assert ("积分台账中有1行" in preview.add().summary) == warns
 
 
+def test_a_corrected_signer_is_warned_of_likewise(people, clerk):
+    record(mandate=people.deputy_mandate, kind="suggestion", day=date(2026, 7, 20), title="提建议", source="row:1")
+    Record.objects.update(origin="ledger")
+    upload(clerk, BUS).add()
+    assert "积分台账中有1行" in clerk.get(upload(clerk, (*BUS[:2], "唐小溪", BUS[3])).url).text
+
+
 def test_another_session_s_list_is_not_offered(clerk):
     upload(clerk, LAMPS).add()
     assert upload(clerk, LAMPS, series="四次会议").page.replacement is None

@@ -88,6 +88,42 @@ def test_rows_of_one_day_and_wording_share_a_question_unless_the_office_parts_th
     assert Record.objects.get(mandate=other, origin="ledger").title == "闭会期间建议"
 
 
+def test_an_answer_for_one_deputy_is_none_for_another(clerk, people):
+    for mandate in (people.deputy_mandate, Mandate.objects.get(deputy__name="苏映荷")):
+        listed(mandate)
+    ledger(clerk).answer(LISTED).add()
+    (question,) = ledger(clerk, names=("唐小溪", "苏映荷")).page.value_questions
+    assert ("苏映荷" in question.label, "唐小溪" in question.label) == (True, False)
+
+
+@pytest.mark.parametrize(
+    ("rows", "answer", "added"),
+    [
+        ([("02-11", 1, "《关于石桥维修的建议》")], "", []),
+        ([("02-11", 1, "关于修缮石桥的建议")], LISTED, []),
+        ([("02-11", 1, "关于维修木桥的建议")], FURTHER, ["关于维修木桥的建议"]),
+        ([("02-09", 1, "关于维修木桥的建议"), ("02-11", 1, "关于维修石桥的建议")], "", ["关于维修木桥的建议"]),
+        ([("03-05", 1, "垃圾清运")], FURTHER, ["垃圾清运"]),
+        ([("11-30", 3, "关于养老的建议等3件")], LISTED, ["代表建议1件，台账未逐件写明标题"]),
+        ([("06-03", 1, "关于清塘的建议"), ("11-30", 3, "全年共3件")], LISTED, ["关于清塘的建议"]),
+        ([("02-10", 2, ""), ("11-30", 3, "全年合计")], LISTED, ["代表建议1件，台账未逐件写明标题"]),
+    ],
+)
+def test_what_a_ledger_adds_to_the_list(clerk, people, rows, answer, added):
+    for title in ("关于维修石桥的建议", "关于养老的建议"):
+        record(mandate=people.deputy_mandate, kind="suggestion", day=date(2025, 2, 10), title=title, source=title)
+    Record.objects.update(part="lead")
+    rows = [("唐小溪", f"2025-{day}", "提出代表建议", count, note) for day, count, note in rows]
+    preview = Preview(clerk, reverse("import_ledger", query={"year": 2025}), [HEADING, *rows])
+    assert len(preview.page.value_questions) == bool(answer)
+    preview.answer(answer).add()
+    assert points(people) == 3 * (2 + len(added))
+    file = DutyFile(people.deputy_mandate, people.insider)
+    told = [title for year in file.years for title in year.proposals]
+    assert sorted(told) == sorted(["关于维修石桥的建议", "关于养老的建议", *added])
+    assert len({row.kind for row in file.done}) == 1
+
+
 def test_the_page_of_points_gives_a_rows_quantity(clerk, people):
     ledger(clerk).add()
     points(people)
@@ -123,7 +159,7 @@ def test_seconded_rows_are_known_again(clerk, is_of_earlier_release):
     ],
 )
 def test_one_that_was_led_is_not_one_that_was_seconded(clerk, people, item, listed_as, total):
-    record(mandate=people.deputy_mandate, kind="suggestion", day=date(2025, 6, 20), title="养老", source="suggestion:1")
+    record(mandate=people.deputy_mandate, kind="suggestion", day=date(2025, 7, 5), title="养老", source="suggestion:1")
     Record.objects.update(part=listed_as)
     confirm(clerk, matched(clerk, item))
     assert points(people) == total

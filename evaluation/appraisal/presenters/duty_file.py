@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 
@@ -23,7 +23,7 @@ from evaluation.core.wording import join_clauses
 from evaluation.duty.kinds import Kind, Part
 from evaluation.duty.models import Attendance, Record
 from evaluation.duty.queries import Fact, facts_of
-from evaluation.duty.records.repeats import only_counts
+from evaluation.duty.records.repeats import FURTHER, only_counts
 from evaluation.duty.states import THERE, ActivityState, Answer, Origin, Presence
 from evaluation.plan.parties import level_label
 from evaluation.points.ledger.facts import ROLES
@@ -103,9 +103,13 @@ class DutyFile:
         return not any(year.reports and not year.other_term for year in self.years)
 
     @cached_property
+    def _as_recorded(self) -> list[Fact]:
+        return list(facts_of(verified_records(Record.objects.filter(held_with(self.mandate))).order_by("day")))
+
+    @cached_property
     def _verified(self) -> list[Fact]:
         """Each thing once. For other work than that listed apart, the posted points tell: that needs no new count."""
-        facts = list(facts_of(verified_records(Record.objects.filter(held_with(self.mandate))).order_by("day")))
+        facts = self._as_recorded
         work = [fact for fact in facts if fact.kind not in APART and not self._repeats(fact)]
         return [*work, *once_each(self.deputy.congress, (fact for fact in facts if fact.kind in APART))]
 
@@ -187,13 +191,26 @@ class DutyFile:
             words = self._scored(title, f"attendance:{pk}", marks.get(presence, ""))
             day = timezone.localdate(begins)
             rows.append((day, self._name_of_kind(day, kind), words))
+        left = {fact.key: fact.quantity for fact in self._verified}
         rows += [
-            (fact.day, self._name_of(fact), self._scored(_with_quantity(fact), fact.key, _part_of(fact)))
-            for fact in self._verified
+            (fact.day, self._name_of(fact), words)
+            for fact in self._as_recorded
             # what is listed apart stands here too if the points table has it, so that the lines add up
             if fact.kind not in APART or (fact.kind != Kind.BREACH and self._scores[fact.key].limits)
+            if (words := self._told(fact, left.get(fact.key, 0)))
         ]
         return [DoneRow(day=day, kind=kind, title=title) for day, kind, title in sorted(rows)]
+
+    def _told(self, fact: Fact, left: int) -> str:
+        """`left`: how much of it repeats nothing."""
+        fact, points = replace(fact, title=fact.title.removesuffix(FURTHER)), self._scores[fact.key].points
+        if not left:
+            words = _("%(title)s (listed apart; the ledger's score differs by %(points)s)")
+            return words % {"title": fact.title, "points": number(points)} if points else ""
+        title = _with_quantity(fact)
+        if left < fact.quantity:
+            title = _("%(title)s, %(count)s besides those listed apart") % {"title": fact.title, "count": left}
+        return self._scored(title, fact.key, _part_of(fact))
 
     def _scored(self, title: str, source: str, mark: str = "") -> str:
         score = self._scores[source]
@@ -204,10 +221,7 @@ class DutyFile:
 
     def _repeats(self, fact: Fact) -> bool:
         """Whether it is a ledger's row that only repeats something else on record."""
-        if fact.origin != Origin.LEDGER:
-            return False
-        score = self._scores[fact.key]
-        return "twice" in score.limits.values() and not score.points
+        return fact.origin == Origin.LEDGER and "twice" in self._scores[fact.key].limits.values()
 
     @cached_property
     def _scores(self) -> dict[str, _Score]:

@@ -1,29 +1,22 @@
 """Converts duty facts into entries for scoring."""
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
-from functools import cache, partial
+from functools import cache
 
 from django.db.models import Count, Q
 
-from evaluation.core.rounding import half_up
 from evaluation.duty.kinds import OPENING_ITEM, Kind, Part
 from evaluation.duty.models import Decision, Record
 from evaluation.duty.queries import Fact, facts_of, verified
-from evaluation.duty.records.repeats import (
-    FURTHER,
-    UNTIL_ACCEPTED,
-    is_in_doubt,
-    is_worded_alike,
-    is_years_total,
-    names_it,
-    subject_in,
-)
+from evaluation.duty.records.repeats import UNTIL_ACCEPTED as UNTIL_ACCEPTED  # noqa: PLC0414 - released here
+from evaluation.duty.records.repeats import is_years_total
 from evaluation.duty.states import Origin, Reason, RecordState
-from evaluation.points.counting import OWN_JOB, REFUSED, TWICE, WORTHLESS, Entry
+from evaluation.points.counting import OWN_JOB, REFUSED, Entry
+from evaluation.points.ledger.matching import without_repeats
 from evaluation.points.ledger.reports import REPORTED, reports_given
 from evaluation.points.rules import (
     AMONG_OTHERS,
@@ -32,7 +25,6 @@ from evaluation.points.rules import (
     LEAD,
     ON_LEAVE,
     OPENING,
-    ZERO,
     Line,
     Table,
 )
@@ -41,7 +33,6 @@ from evaluation.roster.seats.levels import sharing_work
 
 ROLES = {Part.LEAD: LEAD, Part.CO_SIGNER: CO_SIGNER}  # the role names used in points tables
 _TOTALS = "totals"  # a year's total of suggestions also includes the other rows of its ledger
-_LEADS = {LEAD: True, FIRST_OF_SEVERAL: True, CO_SIGNER: False, AMONG_OTHERS: False}
 Counting = Callable[[str, str], Line | None]
 Signers = Mapping[tuple[str, date, str], int]  # kind, day and title of a suggestion or motion → how many signed
 
@@ -130,64 +121,10 @@ def done_in(
         is_total = may_repeat and fact.kind in {Kind.SUGGESTION, Kind.MOTION} and is_years_total(fact.title)
         (second_hand[mandate][_TOTALS if is_total else fact.origin] if may_repeat else done.entries).append(entry)
     for mandate, origins in second_hand.items():
-        for entries in filter(None, origins.values()):
-            years[mandate].entries.extend(list(_beyond(years[mandate], entries, lines)))
+        done = years[mandate]
+        entries, repeated = without_repeats(done.entries, origins.values(), done.titles, lines)
+        years[mandate] = replace(done, entries=entries, repeated=repeated)
     return years
-
-
-def _beyond(known: YearEntries, further: Iterable[Entry], lines: Mapping[str, Line]) -> Iterator[Entry]:
-    """The further entries, less what is known already: the same item, on the same occasion, for the same points."""
-
-    def occasion(entry: Entry) -> tuple[str, date | None, Decimal]:
-        line = lines[entry.line]
-        return entry.line, None if line.is_signed else entry.day, line.worth(entry.role)
-
-    def vagueness(entry: Entry) -> tuple[bool, bool, bool]:
-        """Rows that name their suggestion choose first, then those with a role, then those that leave no doubt."""
-        unnamed, doubted = min(_distance(known.titles, entry, other) for other in unmatched[occasion(entry)])
-        return unnamed, entry.role not in _LEADS, doubted
-
-    unmatched: dict[tuple[str, date | None, Decimal], dict[Entry, Decimal]] = defaultdict(dict)
-    for entry in sorted(known.entries, key=lambda entry: entry.day):
-        unmatched[occasion(entry)][entry] = ZERO if entry.role in WORTHLESS else entry.quantity
-    by_day, matched = sorted(further, key=lambda entry: entry.day), {}
-    for entry in sorted((entry for entry in by_day if occasion(entry) in unmatched), key=vagueness):
-        repeated, others = ZERO, unmatched[occasion(entry)]
-        for other in sorted(others, key=partial(_distance, known.titles, entry)):
-            taken = min(others[other], entry.quantity - repeated)
-            if taken > 0 and _may_repeat(entry, other, known.titles):
-                others[other] -= taken
-                repeated += taken
-                known.repeated.setdefault(entry.key, []).append(other)
-        matched[entry.key] = repeated
-    for entry in by_day:
-        repeated = matched.get(entry.key, ZERO)
-        checked = entry.checked  # what is known scores by the table; the row adds the rest of the office's score
-        if repeated and checked is not None:
-            checked -= half_up(lines[entry.line].worth(entry.role) * repeated, 2)
-        if repeated and repeated == entry.quantity:
-            yield replace(entry, role=TWICE, checked=checked)
-        else:
-            yield replace(entry, quantity=entry.quantity - repeated, checked=checked)
-
-
-def _distance(titles: Mapping[str, str], row: Entry, known: Entry) -> tuple[bool, bool]:
-    written, listed = titles[row.key], titles[known.key]
-    return not names_it(written, listed), is_in_doubt(written, listed, row.day - known.day)
-
-
-def _may_repeat(row: Entry, known: Entry, titles: Mapping[str, str]) -> bool:
-    """A ledger seldom dates a suggestion as the list does. A row that names one is matched by its title."""
-    written, listed, after = titles[row.key], titles[known.key], row.day - known.day
-    if names_it(written, listed):
-        return True
-    if {_LEADS.get(row.role), _LEADS.get(known.role)} == {True, False}:
-        return False
-    if written.endswith(FURTHER) and is_in_doubt(written, listed, after):
-        return False
-    if after and subject_in(written):
-        return abs(after) <= UNTIL_ACCEPTED and is_worded_alike(written, listed)
-    return after >= -UNTIL_ACCEPTED
 
 
 def _signers(congress: Congress, year: int) -> Signers:

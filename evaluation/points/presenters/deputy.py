@@ -175,7 +175,8 @@ class DeputyPage:
         """Yield each heading with its total and the lines that have entries. Lines from earlier tables come last."""
         entries: dict[str, list[Entry]] = {}
         titles = automatic_titles(self.mandate)  # the ledger keeps a title that has since become confidential
-        several = {(entry.key, entry.line): entry.quantity for entry in self._done.entries if entry.quantity > 1}
+        whole = (entry for entry in self._done.entries if entry.key not in self._done.repeated)
+        several = {(entry.key, entry.line): entry.quantity for entry in whole if entry.quantity > 1}
         of_table = {line.code: line for line in (self.rules or TOTALS_ALONE).lines}
         for entry in sorted(self._entries(), key=lambda entry: (entry.day, entry.pk)):
             entry.title = titles.get(":".join(entry.key.split(":")[:2]), entry.title)

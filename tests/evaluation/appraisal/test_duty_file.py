@@ -219,7 +219,7 @@ def test_a_ledgers_row_counts_as_many_suggestions_as_it_states(people, in_ledger
     assert sum(deed.quantity for deed in drafted if deed.kind == "suggestion") == in_ledger
     assert "《修路等》，共" not in str(paragraphs_by_item([], drafted))
     lines = [row.title for row in file.done if "建议" in row.kind]
-    assert sum(int(found[1]) if (found := re.search(r"数量(\d)", line)) else 1 for line in lines) == in_ledger
+    assert sum(int(found[1]) if (found := re.search(r"(?:数量|还有)(\d)", line)) else 1 for line in lines) == in_ledger
     listed = sum(float(scored) for row in file.done for scored in re.findall(r"([\d.]+)分", row.title))
     assert listed == sum(entry.points for entry in Entry.objects.filter(key__startswith="record:")) > 0
 

@@ -61,7 +61,7 @@ def test_a_suggestion_that_has_gone_on_is_corrected_but_not_deleted(people, cler
     ("month", "title", "warns"), [(7, "提建议", True), (1, "提建议", False), (7, "关于养老的建议", False)]
 )
 def test_a_list_that_comes_after_the_ledger_warns_of_its_later_rows(people, clerk, month, title, warns):
-    record(mandate=people.deputy_mandate, kind="suggestion", day=date(2026, month, 20), title=title, source="row:1")
+    record(mandate=people.deputy_mandate, kind="suggestion", day=date(2026, month, 14), title=title, source="row:1")
     Record.objects.update(origin="ledger")
     preview = upload(clerk, LAMPS)
     assert ("积分台账中有1行" in clerk.get(preview.url).text) == warns

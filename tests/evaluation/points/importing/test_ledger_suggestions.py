@@ -1,5 +1,6 @@
 """Suggestions in a ledger: who seconded them, and which of them the list has already."""
 
+import re
 from datetime import date
 
 import pytest
@@ -122,6 +123,27 @@ def test_what_a_ledger_adds_to_the_list(clerk, people, rows, answer, added):
     told = [title for year in file.years for title in year.proposals]
     assert sorted(told) == sorted(["关于维修石桥的建议", "关于养老的建议", *added])
     assert len({row.kind for row in file.done}) == 1
+
+
+@pytest.mark.parametrize(
+    ("rows", "total"),
+    [
+        ([("01-22", 1, "", 5)], 5),
+        ([("01-22", 1, "", 1)], 1),
+        ([("11-30", 4, "全年共4件", 20)], 20),
+        ([("01-20", 1, "", 5), ("06-15", 2, "闭会期间建议", 10)], 15),
+        ([("01-20", 1, "", 5), ("06-15", 1, "关于清塘的建议", 5), ("11-30", 3, "全年合计", 15)], 15),
+    ],
+)
+def test_a_ledgers_own_score_holds_for_what_is_listed_and_the_duty_file_adds_up(clerk, people, rows, total):
+    listed(people.deputy_mandate)
+    rows = [("唐小溪", f"2025-{day}", "提出代表建议", *rest) for day, *rest in rows]
+    preview = Preview(clerk, reverse("import_ledger", query={"year": 2025}), [(*HEADING, "核定分"), *rows])
+    preview.answer(LISTED, "以台账为准").add()
+    assert points(people) == total
+    told = " ".join(row.title for row in DutyFile(people.deputy_mandate, people.insider).done)
+    assert sum(map(int, re.findall(r"(-?\d+)分", told))) == total
+    assert "件，数量" not in told
 
 
 def test_the_page_of_points_gives_a_rows_quantity(clerk, people):

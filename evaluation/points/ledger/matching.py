@@ -1,0 +1,99 @@
+"""Counts once what a ledger repeats: the same item, on the same occasion, for the same points."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from functools import partial
+
+from evaluation.core.rounding import half_up
+from evaluation.duty.records.repeats import FURTHER, UNTIL_ACCEPTED, is_in_doubt, is_worded_alike, names_it, subject_in
+from evaluation.points.counting import TWICE, WORTHLESS, Entry
+from evaluation.points.rules import AMONG_OTHERS, CO_SIGNER, FIRST_OF_SEVERAL, LEAD, ZERO, Line
+
+_LEADS = {LEAD: True, FIRST_OF_SEVERAL: True, CO_SIGNER: False, AMONG_OTHERS: False}
+
+
+def without_repeats(
+    known: list[Entry], sources: Iterable[Sequence[Entry]], titles: Mapping[str, str], lines: Mapping[str, Line]
+) -> tuple[list[Entry], dict[str, list[Entry]]]:
+    """Add each source's rows, less what is known by then. Also returns what each row is taken for.
+
+    Where the office has fixed a row's score, what is known keeps its full points and the row adds the rest.
+    """
+    repeated: dict[str, list[Entry]] = {}
+    rates: dict[str, Decimal] = {}  # the points for one unit, where an earlier source has fixed them
+
+    def rate(entry: Entry) -> Decimal:
+        own = lines[entry.line].worth(entry.role) if entry.checked is None else entry.checked / entry.quantity
+        return rates.get(entry.key, own)
+
+    for source in filter(None, sources):
+        rows = sorted(source, key=lambda entry: entry.day)
+        matches, fixed, added = _matches(known, rows, titles, lines), dict[str, Decimal](), []
+        for row in rows:
+            if not (taken := matches.get(row.key)):
+                added.append(row)
+                continue
+            repeated[row.key], left, checked = list(taken), row.quantity - sum(taken.values()), row.checked
+            if checked is not None:
+                checked -= sum(half_up(rate(other) * count, 2) for other, count in taken.items())
+                fixed |= {one.key: rate(row) for one in (row, *taken) if taken.get(one, row.quantity) == one.quantity}
+            rest = replace(row, quantity=left) if left else replace(row, role=TWICE)
+            added.append(replace(rest, checked=checked))
+        known = [
+            replace(one, checked=half_up(rate(one) * one.quantity, 2))
+            if one.key in fixed and one.checked is None
+            else one
+            for one in known
+        ] + added
+        rates |= fixed
+    return known, repeated
+
+
+def _matches(
+    known: Sequence[Entry], rows: Sequence[Entry], titles: Mapping[str, str], lines: Mapping[str, Line]
+) -> dict[str, dict[Entry, Decimal]]:
+    """How much of which known entries each row repeats."""
+
+    def occasion(entry: Entry) -> tuple[str, date | None, Decimal]:
+        line = lines[entry.line]
+        return entry.line, None if line.is_signed else entry.day, line.worth(entry.role)
+
+    def vagueness(entry: Entry) -> tuple[bool, bool, bool]:
+        """Rows that name their suggestion choose first, then those with a role, then those that leave no doubt."""
+        unnamed, doubted = min(_distance(titles, entry, other) for other in unmatched[occasion(entry)])
+        return unnamed, entry.role not in _LEADS, doubted
+
+    unmatched: dict[tuple[str, date | None, Decimal], dict[Entry, Decimal]] = defaultdict(dict)
+    for entry in sorted(known, key=lambda entry: entry.day):
+        unmatched[occasion(entry)][entry] = ZERO if entry.role in WORTHLESS else entry.quantity
+    matches: dict[str, dict[Entry, Decimal]] = defaultdict(dict)
+    for row in sorted((row for row in rows if occasion(row) in unmatched), key=vagueness):
+        others, own = unmatched[occasion(row)], matches[row.key]
+        for other in sorted(others, key=partial(_distance, titles, row)):
+            taken = min(others[other], row.quantity - sum(own.values()))
+            if taken > 0 and _may_repeat(row, other, titles):
+                others[other] -= taken
+                own[other] = taken
+    return matches
+
+
+def _distance(titles: Mapping[str, str], row: Entry, known: Entry) -> tuple[bool, bool]:
+    written, listed = titles[row.key], titles[known.key]
+    return not names_it(written, listed), is_in_doubt(written, listed, row.day - known.day)
+
+
+def _may_repeat(row: Entry, known: Entry, titles: Mapping[str, str]) -> bool:
+    """A ledger seldom dates a suggestion as the list does. A row that names one is matched by its title."""
+    written, listed, after = titles[row.key], titles[known.key], row.day - known.day
+    if names_it(written, listed):
+        return True
+    if {_LEADS.get(row.role), _LEADS.get(known.role)} == {True, False}:
+        return False
+    if written.endswith(FURTHER) and is_in_doubt(written, listed, after):
+        return False
+    if after and subject_in(written):
+        return abs(after) <= UNTIL_ACCEPTED and is_worded_alike(written, listed)
+    return after >= -UNTIL_ACCEPTED

@@ -1,5 +1,6 @@
 """The duty file (履职档案): a deputy's whole term on one page, year by year."""
 
+import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
@@ -23,7 +24,7 @@ from evaluation.core.wording import join_clauses
 from evaluation.duty.kinds import Kind, Part
 from evaluation.duty.models import Attendance, Record
 from evaluation.duty.queries import Fact, facts_of
-from evaluation.duty.records.repeats import FURTHER, only_counts
+from evaluation.duty.records.repeats import FURTHER, is_years_total, only_counts
 from evaluation.duty.states import THERE, ActivityState, Answer, Origin, Presence
 from evaluation.plan.parties import level_label
 from evaluation.points.ledger.facts import ROLES
@@ -50,7 +51,9 @@ class _Score:
 
 def _with_quantity(fact: Fact) -> str:
     title, quantity = fact.title, fact.opinions or fact.quantity
-    return _("%(title)s, quantity %(count)s") % {"title": title, "count": quantity} if quantity > 1 else title
+    if quantity <= 1 or re.search(rf"(?<![\d第]){quantity}[次件条]", title):
+        return title
+    return _("%(title)s, quantity %(count)s") % {"title": title, "count": quantity}
 
 
 def _proposal(fact: Fact) -> str:
@@ -108,10 +111,11 @@ class DutyFile:
 
     @cached_property
     def _verified(self) -> list[Fact]:
-        """Each thing once. For other work than that listed apart, the posted points tell: that needs no new count."""
+        """Each thing once. For a single piece of ordinary work, the posted points tell: that needs no new count."""
         facts = self._as_recorded
-        work = [fact for fact in facts if fact.kind not in APART and not self._repeats(fact)]
-        return [*work, *once_each(self.deputy.congress, (fact for fact in facts if fact.kind in APART))]
+        anew = {fact.key: fact for fact in facts if fact.kind in APART or is_years_total(fact.title)}
+        work = [fact for fact in facts if fact.key not in anew and not self._repeats(fact)]
+        return [*work, *once_each(self.deputy.congress, anew.values())]
 
     def _line_of(self, fact: Fact) -> Line | None:
         return self._lines(fact.day.year, fact.kind, fact.item, fact.origin, fact.role)

@@ -28,11 +28,14 @@ def subject_in(title: str) -> str:
 
 def only_counts(title: str) -> bool:
     """全年共3件, 闭会期间建议, 关于修路的建议等3件."""
-    return bool(_AND_OTHERS.search(title)) or not _COUNTING.sub("", title)
+    return bool(_AND_OTHERS.search(title)) or not _COUNTING.sub("", title.removesuffix(FURTHER))
 
 
 def is_years_total(title: str) -> bool:
-    return bool(re.search("全年|年度|累计", title)) and only_counts(title.removesuffix(FURTHER))
+    """全年合计, 全年参加视察2次; but not 全年工作会议 or 本月累计."""
+    return "全年" in title and (
+        only_counts(title) or bool(re.match(r"全年[^第]*[\d两三四五六七八九十][次件条]", title))
+    )
 
 
 def names_it(row: str, listed: str) -> bool:
@@ -49,17 +52,19 @@ def is_worded_alike(row: str, listed: str) -> bool:
 
 def is_in_doubt(row: str, listed: str, after: timedelta) -> bool:
     """Whether only the office can tell that a row, dated so long `after` a listed suggestion, repeats it."""
-    return bool(after) and not names_it(row, listed) if subject_in(row) else after > _SAME_SITTING
+    if subject_in(row):
+        return bool(after) and not names_it(row, listed)
+    return after > (_SAME_SITTING if only_counts(row) and "闭会" not in row else timedelta())
 
 
 def count_later_rows(congress_id: int, raised: Iterable[tuple[int, date]]) -> int:
-    """The ledger's rows without a title that may pass for suggestions raised weeks before: (mandate, day) of each."""
+    """The ledger's rows without a title that may pass for suggestions raised before: (mandate, day) of each."""
     first = {(mandate, day.year): day for mandate, day in sorted(raised, reverse=True)}
     rows = Record.objects.filter(
         congress=congress_id, origin=Origin.LEDGER, kind=Kind.SUGGESTION, state=RecordState.VERIFIED,
         day__year__in={year for _mandate, year in first},
     ).exclude(title__endswith=FURTHER)  # fmt: skip
     return sum(
-        day - first.get((mandate, day.year), day) > _SAME_SITTING and not subject_in(title)
+        not subject_in(title) and is_in_doubt(title, "", day - first.get((mandate, day.year), day))
         for mandate, day, title in rows.values_list("mandate", "day", "title")
     )

@@ -66,6 +66,7 @@ def ask_about_listed(
         question = guess.row.question
         if guess.is_asked and findings.answers.get(question) != _LISTED:
             asked[question].append(guess)
+    findings.keep_only([each for each in findings.all if each.facts.get("question") not in asked])  # asked for adding
     for question, alike in asked.items():
         row, deputies = alike[0].row, len({guess.row.row.mandate for guess in alike})
         named = [guess.words for guess in alike[:_MOST_IN_QUESTION]]

@@ -32,7 +32,7 @@ from evaluation.roster.models import Congress
 from evaluation.roster.seats.levels import sharing_work
 
 ROLES = {Part.LEAD: LEAD, Part.CO_SIGNER: CO_SIGNER}  # the role names used in points tables
-_TOTALS = "totals"  # a year's total of suggestions also includes the other rows of its ledger
+_TOTALS = "totals"  # a year's total also includes the other rows of its ledger
 Counting = Callable[[str, str], Line | None]
 Signers = Mapping[tuple[str, date, str], int]  # kind, day and title of a suggestion or motion → how many signed
 
@@ -118,7 +118,7 @@ def done_in(
             continue
         done.titles[fact.key] = fact.title
         may_repeat = fact.origin in {REPORTED, Origin.LEDGER} and not worthless and fact.item != OPENING_ITEM
-        is_total = may_repeat and fact.kind in {Kind.SUGGESTION, Kind.MOTION} and is_years_total(fact.title)
+        is_total = may_repeat and fact.origin == Origin.LEDGER and is_years_total(fact.title)
         (second_hand[mandate][_TOTALS if is_total else fact.origin] if may_repeat else done.entries).append(entry)
     for mandate, origins in second_hand.items():
         done = years[mandate]

@@ -8,7 +8,15 @@ from decimal import Decimal
 from functools import partial
 
 from evaluation.core.rounding import half_up
-from evaluation.duty.records.repeats import FURTHER, UNTIL_ACCEPTED, is_in_doubt, is_worded_alike, names_it, subject_in
+from evaluation.duty.records.repeats import (
+    FURTHER,
+    UNTIL_ACCEPTED,
+    is_in_doubt,
+    is_worded_alike,
+    is_years_total,
+    names_it,
+    subject_in,
+)
 from evaluation.points.counting import TWICE, WORTHLESS, Entry
 from evaluation.points.rules import AMONG_OTHERS, CO_SIGNER, FIRST_OF_SEVERAL, LEAD, ZERO, Line
 
@@ -20,46 +28,42 @@ def without_repeats(
 ) -> tuple[list[Entry], dict[str, list[Entry]]]:
     """Add each source's rows, less what is known by then. Also returns what each row is taken for.
 
-    Where the office has fixed a row's score, what is known keeps its full points and the row adds the rest.
+    Where the office has fixed a row's score, it holds for what the row repeats.
     """
     repeated: dict[str, list[Entry]] = {}
-    rates: dict[str, Decimal] = {}  # the points for one unit, where an earlier source has fixed them
-
-    def rate(entry: Entry) -> Decimal:
-        own = lines[entry.line].worth(entry.role) if entry.checked is None else entry.checked / entry.quantity
-        return rates.get(entry.key, own)
-
     for source in filter(None, sources):
         rows = sorted(source, key=lambda entry: entry.day)
-        matches, fixed, added = _matches(known, rows, titles, lines), dict[str, Decimal](), []
+        matches, fixed, added = _matches(known, rows, titles, lines), dict[Entry, Decimal](), []
         for row in rows:
-            if not (taken := matches.get(row.key)):
-                added.append(row)
-                continue
-            repeated[row.key], left, checked = list(taken), row.quantity - sum(taken.values()), row.checked
-            if checked is not None:
-                checked -= sum(half_up(rate(other) * count, 2) for other, count in taken.items())
-                fixed |= {one.key: rate(row) for one in (row, *taken) if taken.get(one, row.quantity) == one.quantity}
-            rest = replace(row, quantity=left) if left else replace(row, role=TWICE)
-            added.append(replace(rest, checked=checked))
-        known = [
-            replace(one, checked=half_up(rate(one) * one.quantity, 2))
-            if one.key in fixed and one.checked is None
-            else one
-            for one in known
-        ] + added
-        rates |= fixed
+            if taken := matches.get(row.key):
+                repeated[row.key] = list(taken)
+            added.append(_rest(row, taken, lines[row.line], fixed) if taken else row)
+        known = [*(replace(one, checked=fixed[one]) if one in fixed else one for one in known), *added]
     return known, repeated
+
+
+def _rest(row: Entry, taken: Mapping[Entry, Decimal], line: Line, fixed: dict[Entry, Decimal]) -> Entry:
+    """What is left of the row. Each entry that it wholly repeats gets its share of the row's score, in `fixed`."""
+    left, checked = row.quantity, row.checked
+    for other, count in taken.items():
+        if checked is not None and count == other.quantity:
+            fixed[other] = half_up(checked * count / left, 2)
+            checked -= fixed[other]
+        elif checked is not None:
+            checked -= half_up(line.worth(row.role) * count, 2)
+        left -= count
+    return replace(row, quantity=left, checked=checked) if left else replace(row, role=TWICE, checked=checked)
 
 
 def _matches(
     known: Sequence[Entry], rows: Sequence[Entry], titles: Mapping[str, str], lines: Mapping[str, Line]
 ) -> dict[str, dict[Entry, Decimal]]:
     """How much of which known entries each row repeats."""
+    are_totals = all(is_years_total(titles[row.key]) for row in rows)
 
     def occasion(entry: Entry) -> tuple[str, date | None, Decimal]:
         line = lines[entry.line]
-        return entry.line, None if line.is_signed else entry.day, line.worth(entry.role)
+        return entry.line, None if line.is_signed or are_totals else entry.day, line.worth(entry.role)
 
     def vagueness(entry: Entry) -> tuple[bool, bool, bool]:
         """Rows that name their suggestion choose first, then those with a role, then those that leave no doubt."""

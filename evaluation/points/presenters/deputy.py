@@ -57,7 +57,9 @@ class LineOfYear:
     def rows(self) -> Iterator[dict[str, Any]]:
         for entry in self.entries:
             limit = LIMITS.get(entry.limited_by)  # type: ignore[call-overload]
-            note = limit if limit and (entry.points != entry.claimed or entry.limited_by == "opening") else ""
+            note = (
+                limit if limit and (entry.points != entry.claimed or entry.limited_by in {"opening", "twice"}) else ""
+            )
             label = labelled(pgettext("points", "Correction"), note) if entry.turn and note else note
             label = label or (pgettext("points", "Correction") if entry.turn else "")
             link = self.links.get(":".join(entry.key.split(":")[:2]), "")

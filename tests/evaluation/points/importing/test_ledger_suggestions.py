@@ -9,6 +9,7 @@ from django.urls import reverse
 from evaluation.appraisal.presenters.duty_file import DutyFile
 from evaluation.duty.models import Record
 from evaluation.duty.records.adding import record
+from evaluation.points.wording import LIMITS
 from evaluation.roster.models import Mandate
 from tests.evaluation.points.office import adopt, confirm, points, upload
 from tests.people import sign_in
@@ -104,6 +105,7 @@ def test_an_answer_for_one_deputy_is_none_for_another(clerk, people):
         ([("02-11", 1, "关于修缮石桥的建议")], LISTED, []),
         ([("02-11", 1, "关于维修木桥的建议")], FURTHER, ["关于维修木桥的建议"]),
         ([("02-09", 1, "关于维修木桥的建议"), ("02-11", 1, "关于维修石桥的建议")], "", ["关于维修木桥的建议"]),
+        ([("02-14", 1, "垃圾清运")], FURTHER, ["垃圾清运"]),
         ([("03-05", 1, "垃圾清运")], FURTHER, ["垃圾清运"]),
         ([("11-30", 3, "关于养老的建议等3件")], LISTED, ["代表建议1件，台账未逐件写明标题"]),
         ([("06-03", 1, "关于清塘的建议"), ("11-30", 3, "全年共3件")], LISTED, ["关于清塘的建议"]),
@@ -143,7 +145,24 @@ def test_a_ledgers_own_score_holds_for_what_is_listed_and_the_duty_file_adds_up(
     assert points(people) == total
     told = " ".join(row.title for row in DutyFile(people.deputy_mandate, people.insider).done)
     assert sum(map(int, re.findall(r"(-?\d+)分", told))) == total
-    assert "件，数量" not in told
+    assert not re.search("件，数量|补差", told)
+    page = clerk.get(reverse("points_of", args=[people.deputy_mandate.pk], query={"year": 2025}))
+    assert (str(LIMITS["twice"]) in page.text) == (rows[0][3] == 1)
+
+
+@pytest.mark.parametrize(("note", "includes"), [("全年参加视察3次", True), ("全年第3次视察", False)])
+def test_a_years_total_of_activities_includes_those_on_record(clerk, people, note, includes):
+    for month in (4, 9):
+        record(
+            mandate=people.deputy_mandate, kind="inspection", day=date(2025, month, 8), title="河", source=f"{month}"
+        )
+    row = ("唐小溪", "2025-11-30", "视察", note, 12)
+    heading = ("姓名", "日期", "项目", "备注", "核定分")
+    Preview(clerk, reverse("import_ledger", query={"year": 2025}), [heading, row]).answer("以台账为准").add()
+    points(people)
+    told = [row.title for row in DutyFile(people.deputy_mandate, people.insider).done]
+    assert (told == ["河（4分）", "河（4分）", f"{note}，除已另列的外还有1项（4分）"]) == includes
+    assert (f"{note}（12分）" in told) != includes
 
 
 def test_the_page_of_points_gives_a_rows_quantity(clerk, people):

@@ -33,7 +33,7 @@ from evaluation.points.appraised import too_late_for_appraisal
 from evaluation.points.counting import ALL_SO_FAR, CENT, WORTHLESS
 from evaluation.points.errors import NoTable
 from evaluation.points.importing.corrections import LedgerComparison, changed_points, replaced_by, stored_rows
-from evaluation.points.importing.doubts import pair_redated, without_deleted, without_missed
+from evaluation.points.importing.doubts import pair_redated, without_deleted, without_missed, without_sums
 from evaluation.points.importing.kept_files import BALANCES, balances_layout, kept_ledger_layout
 from evaluation.points.importing.listed import ask_about_listed, mark_further
 from evaluation.points.importing.near_days import put_on_activity_days
@@ -221,6 +221,7 @@ class LedgerImporter(ReplacingImporter):
             reading.findings.warn("refused", 0, reason=reason, adding=1)
         rows = without_deleted(self.by.congress_id, rows, reading.findings)
         rows = without_missed(self.by.congress_id, self.rules, rows, reading.findings)
+        rows = without_sums(self.rules, rows, reading.findings)
         mark_further(rows, reading.findings.answers)
         ask_about_listed(self.by.congress, self.rules, [each for each in rows if each.is_new], reading.findings)
         if refused := sum(bool(each.row.refused) for each in rows if each.is_new):

@@ -194,7 +194,7 @@ class DutyFile:
             marks: dict[str, str] = {Presence.ABSENT: missed, Presence.PARTLY: str(Presence.PARTLY.label)}
             words = self._scored(title, f"attendance:{pk}", marks.get(presence, ""))
             day = timezone.localdate(begins)
-            rows.append((day, self._name_of_kind(day, kind), words))
+            rows.append((day, self._name_of_kind(day, kind) if presence in THERE else str(Kind(kind).label), words))
         left = {fact.key: fact.quantity for fact in self._verified}
         rows += [
             (fact.day, self._name_of(fact), words)

@@ -1,4 +1,7 @@
-"""A ledger's row can repeat what is on record already. Only the points table can tell, so `evaluation.points` does."""
+"""A ledger's row can repeat what is on record already. Here is what its words and its day say of that.
+
+Which records it repeats depends on the points table too, so `evaluation.points` tells.
+"""
 
 import re
 from collections.abc import Callable, Iterable, Iterator

@@ -1,7 +1,9 @@
-"""Questions about a ledger's new rows that may be none: one was deleted here, was missed, or has a corrected day."""
+"""Questions about a ledger's new rows that may be none: one was deleted here, was missed, is a sum, or is redated."""
 
+import re
 from collections import defaultdict
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 from functools import cache
 from typing import TYPE_CHECKING
@@ -13,6 +15,7 @@ from evaluation.core.models import AuditEvent
 from evaluation.duty.attendance.missed import BOTH, BY_ATTENDANCE, ask_about_missed, missed_question
 from evaluation.duty.attendance.near_days import days_called_same, days_near, span_of_activity
 from evaluation.duty.models import Activity, Attendance
+from evaluation.duty.records.repeats import is_years_total
 from evaluation.duty.states import THERE, ActivityState, Presence
 from evaluation.duty.transitions import DELETE_RECORD
 from evaluation.points.importing.own_totals import ScoredRow
@@ -25,6 +28,8 @@ if TYPE_CHECKING:
     from evaluation.roster.importing.differences import Row
 
 _LEAVE_OUT, _AGAIN, _ANOTHER = "不再导入", "重新导入", "另一条记录"  # answers are kept, and read in either language
+_IS_SUM, _BESIDES = "是合计，不导入", "是另外的活动"
+_LIKE_SUM = re.compile(r"[全半]年|[年季]度|[合累共小总]计|(?<![第\d十])(?:[2-9两三四五六七八九十]|\d\d)次(?!会)")
 
 
 def _ask(findings: Findings, scored: ScoredRow, reason: str, choices: Sequence[str]) -> str | None:
@@ -81,6 +86,43 @@ def without_missed(congress_id: int, rules: Table, rows: Sequence[ScoredRow], fi
     if count := len(rows) - len(kept):
         findings.warn("refused", 0, reason=_("Rows left out because you chose the attendance list: %s.") % count)
     return kept
+
+
+def without_sums(rules: Table, rows: Sequence[ScoredRow], findings: Findings) -> list[ScoredRow]:
+    """Ask about new rows that may add up attended activities. A year's total with its count includes them unasked."""
+    doubted = [
+        each
+        for each in rows
+        if each.is_new and not (each.row.refused or each.row.item)
+        if _LIKE_SUM.search(each.row.title) and not (is_years_total(each.row.title) and each.fact.quantity > 1)
+    ]
+    item_of = cache(lambda kind: line.code if (line := rules.counting(kind)) else kind)
+    marks = Attendance.objects.filter(
+        mandate__in={each.row.mandate for each in doubted}, presence__in=THERE, activity__state=ActivityState.HELD,
+        activity__begins_at__year__in={int(each.row.day[:4]) for each in doubted},
+    )  # fmt: skip
+    attended: dict[tuple[int, str, int], set[date]] = defaultdict(set)
+    for mandate, kind, day in marks.values_list("mandate", "activity__kind", "activity__begins_at__date"):
+        attended[mandate, item_of(kind), day.year].add(day)
+    asked: dict[tuple[date, str], list[ScoredRow]] = defaultdict(list)
+    for each in doubted:
+        day = each.fact.day
+        if (
+            day not in (days := attended[each.row.mandate, item_of(each.row.kind), day.year])
+            and min({day, *days}) < day
+        ):
+            asked[day, each.row.title].append(each)
+    left_out = set()
+    reason = _(
+        "%(name)s, %(day)s, %(title)s: does this add up activities that the attendance list has? "
+        "For its own count and score to hold, write it as 全年……N次."
+    )
+    for alike in asked.values():
+        names = list(dict.fromkeys(each.name for each in alike))
+        together = replace(alike[0], name=names[0] + f"等{len(names)}人" * (len(names) > 1))
+        if _ask(findings, together, reason, (_IS_SUM, _BESIDES)) == _IS_SUM:
+            left_out |= {each.key for each in alike}
+    return [each for each in rows if each.key not in left_out]
 
 
 def _but_for_day(row: LedgerRow) -> tuple[object, ...]:

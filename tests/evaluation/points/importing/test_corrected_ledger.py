@@ -323,3 +323,23 @@ def test_a_row_that_repeats_an_activity_is_no_other_work_in_the_duty_file(people
     (work,) = (words for year in DutyFile(people.deputy_mandate, people.insider).years for words in year.work)
     assert "站" in work
     assert work.endswith("（1次）")
+
+
+@pytest.mark.parametrize(
+    ("day", "note", "answer", "kept"),
+    [
+        ("6月30日", "上半年参加2次", "是合计，不导入", 0),
+        ("12月1日", "全年合计", "是合计，不导入", 0),
+        ("12月1日", "参加视察两次", "是另外的活动", 1),
+        ("12月1日", "全年参加2次", "", 1),
+        ("12月1日", "第2次视察", "", 1),
+        ("3月12日", "一季度视察", "", 1),
+    ],
+)
+def test_a_row_that_may_add_up_attendance_is_asked_about(clerk, day, note, answer, kept):
+    grid(clerk, ("姓名", "3月12日视察", "6月18日视察"), (ME, "√", "√")).add()
+    rows = [("姓名", "日期", "项目", "说明"), (ME, day, "视察", note)]
+    preview = Preview(clerk, reverse("import_ledger", query={"year": 2025}), rows)
+    assert preview.page.can_add != bool(answer)
+    preview.answer(answer).add()
+    assert Record.objects.count() == kept

@@ -12,6 +12,7 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from evaluation.core.models import AuditEvent
+from evaluation.core.wording import join_words
 from evaluation.duty.attendance.missed import BOTH, BY_ATTENDANCE, ask_about_missed, missed_question
 from evaluation.duty.attendance.near_days import days_called_same, days_near, span_of_activity
 from evaluation.duty.models import Activity, Attendance
@@ -22,6 +23,7 @@ from evaluation.points.importing.own_totals import ScoredRow
 from evaluation.points.ledger.entering import LedgerRow
 from evaluation.points.rules import Table
 from evaluation.roster.importing.replacing import FEW_ROWS, Replacement
+from evaluation.roster.wording import row_label
 from evaluation.table_reader.findings import Findings
 
 if TYPE_CHECKING:
@@ -94,9 +96,9 @@ def without_sums(rules: Table, rows: Sequence[ScoredRow], findings: Findings) ->
         each
         for each in rows
         if each.is_new and not (each.row.refused or each.row.item)
-        if _LIKE_SUM.search(each.row.title) and not (is_years_total(each.row.title) and each.fact.quantity > 1)
+        if (not is_years_total(each.row.title) if float(each.row.quantity) > 1 else _LIKE_SUM.search(each.row.title))
     ]
-    item_of = cache(lambda kind: line.code if (line := rules.counting(kind)) else kind)
+    item_of = cache(lambda kind: line.title if (line := rules.counting(kind)) else kind)
     marks = Attendance.objects.filter(
         mandate__in={each.row.mandate for each in doubted}, presence__in=THERE, activity__state=ActivityState.HELD,
         activity__begins_at__year__in={int(each.row.day[:4]) for each in doubted},
@@ -104,25 +106,27 @@ def without_sums(rules: Table, rows: Sequence[ScoredRow], findings: Findings) ->
     attended: dict[tuple[int, str, int], set[date]] = defaultdict(set)
     for mandate, kind, day in marks.values_list("mandate", "activity__kind", "activity__begins_at__date"):
         attended[mandate, item_of(kind), day.year].add(day)
-    asked: dict[tuple[date, str], list[ScoredRow]] = defaultdict(list)
+    asked: dict[tuple[date, str, int], list[ScoredRow]] = defaultdict(list)
     for each in doubted:
-        day = each.fact.day
-        if (
-            day not in (days := attended[each.row.mandate, item_of(each.row.kind), day.year])
-            and min({day, *days}) < day
-        ):
-            asked[day, each.row.title].append(each)
+        day, item = each.fact.day, item_of(each.row.kind)
+        days = attended[each.row.mandate, item, day.year]
+        if day not in days and (before := sum(one < day for one in days)):
+            title = item if each.row.title in item else f"{item}，{each.row.title}"
+            asked[day, title, max(each.fact.quantity - before, 0)].append(each)
     left_out = set()
     reason = _(
         "%(name)s, %(day)s, %(title)s: does this add up activities that the attendance list has? "
         "For its own count and score to hold, write it as 全年……N次."
     )
-    for alike in asked.values():
+    for (_day, title, more), alike in asked.items():
         names = list(dict.fromkeys(each.name for each in alike))
-        together = replace(alike[0], name=names[0] + f"等{len(names)}人" * (len(names) > 1))
+        row = alike[0].row._replace(title=f"比考勤多{more}次，{title}" if more else title)
+        together = replace(alike[0], name=names[0] + f"等{len(names)}人" * (len(names) > 1), row=row)
         if _ask(findings, together, reason, (_IS_SUM, _BESIDES)) == _IS_SUM:
-            left_out |= {each.key for each in alike}
-    return [each for each in rows if each.key not in left_out]
+            left_out |= {each.place for each in alike}
+    if places := join_words(str(row_label(place, findings)) for place in sorted(left_out)):
+        findings.warn("refused", 0, reason=_("These rows are left out as sums of attendance: %s.") % places)
+    return [each for each in rows if each.place not in left_out]
 
 
 def _but_for_day(row: LedgerRow) -> tuple[object, ...]:

@@ -343,3 +343,18 @@ def test_a_row_that_may_add_up_attendance_is_asked_about(clerk, day, note, answe
     assert preview.page.can_add != bool(answer)
     preview.answer(answer).add()
     assert Record.objects.count() == kept
+
+
+def test_bare_quantities_are_asked_about_item_by_item(clerk):
+    grid(clerk, ("姓名", "3月12日视察", "6月18日视察", "7月9日培训"), (ME, "√", "√", "√")).add()
+    rows = [
+        ("姓名", "日期", "项目", "数量", "说明"),
+        *((ME, "11月30日", item, 2, "1-11月") for item in ("视察", "参加学习培训")),
+    ]
+    preview = Preview(clerk, reverse("import_ledger", query={"year": 2025}), rows)
+    same, more = preview.page.value_questions
+    assert ("比考勤多" in same.label, "比考勤多1次" in more.label) == (False, True)
+    preview.post(**{same.key: "是合计，不导入", more.key: "是另外的活动"})
+    assert "第2行已选为考勤的合计" in clerk.get(preview.url).text
+    preview.add()
+    assert Record.objects.get().kind == "training"

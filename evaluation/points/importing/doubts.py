@@ -1,4 +1,4 @@
-"""Questions about a ledger's new rows that may be none: one was deleted here, was missed, is a sum, or is redated."""
+"""Questions about a ledger's rows that may be none: one was deleted here, was missed, is a sum, or is redated."""
 
 import re
 from collections import defaultdict
@@ -9,6 +9,7 @@ from functools import cache
 from typing import TYPE_CHECKING
 
 from django.utils.formats import date_format
+from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
 from evaluation.core.models import AuditEvent
@@ -34,9 +35,12 @@ _IS_SUM, _BESIDES = "是合计，不导入", "是另外的活动"
 _LIKE_SUM = re.compile(r"[全半]年|[年季]度|[合累共小总]计|(?<![第\d十])(?:[2-9两三四五六七八九十]|\d\d)次(?!会)")
 
 
-def _ask(findings: Findings, scored: ScoredRow, reason: str, choices: Sequence[str]) -> str | None:
+def _ask(
+    findings: Findings, scored: ScoredRow, reason: str, choices: Sequence[str], *, once: bool = False
+) -> str | None:
     row = scored.row
-    question = f"value:row:{scored.name[:16]} {row.day} {row.title[:20]} {choices[0]}:"
+    about = row.title[:32] if once else f"{row.title[:20]} {choices[0]}:"  # with the colon it is not remembered
+    question = f"value:row:{scored.name[:16]} {row.day} {about}"
     if (answer := findings.answers.get(question)) in choices:
         return answer
     reason %= {"name": scored.name, "day": date_format(date.fromisoformat(row.day)), "title": row.title}
@@ -91,11 +95,11 @@ def without_missed(congress_id: int, rules: Table, rows: Sequence[ScoredRow], fi
 
 
 def without_sums(rules: Table, rows: Sequence[ScoredRow], findings: Findings) -> list[ScoredRow]:
-    """Ask about new rows that may add up attended activities. A year's total with its count includes them unasked."""
+    """Ask once about rows that may add up attended activities. A year's total with its count includes them unasked."""
     doubted = [
         each
         for each in rows
-        if each.is_new and not (each.row.refused or each.row.item)
+        if not (each.row.refused or each.row.item)
         if (not is_years_total(each.row.title) if float(each.row.quantity) > 1 else _LIKE_SUM.search(each.row.title))
     ]
     item_of = cache(lambda kind: line.title if (line := rules.counting(kind)) else kind)
@@ -110,9 +114,9 @@ def without_sums(rules: Table, rows: Sequence[ScoredRow], findings: Findings) ->
     for each in doubted:
         day, item = each.fact.day, item_of(each.row.kind)
         days = attended[each.row.mandate, item, day.year]
-        if day not in days and (before := sum(one < day for one in days)):
-            title = item if each.row.title in item else f"{item}，{each.row.title}"
-            asked[day, title, max(each.fact.quantity - before, 0)].append(each)
+        if any(one < day for one in days) and (day not in days or each.fact.quantity > 1):
+            title = item if each.row.title in item else f"{Truncator(item).chars(10)}，{each.row.title}"
+            asked[day, title, max(each.fact.quantity - sum(one <= day for one in days), 0)].append(each)
     left_out = set()
     reason = _(
         "%(name)s, %(day)s, %(title)s: does this add up activities that the attendance list has? "
@@ -122,7 +126,7 @@ def without_sums(rules: Table, rows: Sequence[ScoredRow], findings: Findings) ->
         names = list(dict.fromkeys(each.name for each in alike))
         row = alike[0].row._replace(title=f"比考勤多{more}次，{title}" if more else title)
         together = replace(alike[0], name=names[0] + f"等{len(names)}人" * (len(names) > 1), row=row)
-        if _ask(findings, together, reason, (_IS_SUM, _BESIDES)) == _IS_SUM:
+        if _ask(findings, together, reason, (_IS_SUM, _BESIDES), once=True) == _IS_SUM:
             left_out |= {each.place for each in alike}
     if places := join_words(str(row_label(place, findings)) for place in sorted(left_out)):
         findings.warn("refused", 0, reason=_("These rows are left out as sums of attendance: %s.") % places)

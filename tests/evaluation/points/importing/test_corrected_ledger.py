@@ -358,3 +358,17 @@ def test_bare_quantities_are_asked_about_item_by_item(clerk):
     assert "第2行已选为考勤的合计" in clerk.get(preview.url).text
     preview.add()
     assert Record.objects.get().kind == "training"
+
+
+def test_a_sum_on_its_last_day_stays_out_and_a_stored_row_can_become_one(clerk):
+    def sent(*notes):
+        rows = [("姓名", "日期", "项目", "数量", "说明"), *((ME, "6月18日", "视察", 2, note) for note in notes)]
+        return Preview(clerk, reverse("import_ledger", query={"year": 2025}), [*rows, (ME, "7月1日", "捐款", 1, "")])
+
+    grid(clerk, ("姓名", "3月12日视察", "6月18日视察"), (ME, "√", "√")).add()
+    preview = sent("视察合计", "水库")
+    total, further = preview.page.value_questions
+    preview.post(**{total.key: "是合计，不导入", further.key: "是另外的活动"}).add()
+    again = sent("视察合计", "水库")
+    assert (again.page.value_questions, again.changes) == ([], [])
+    assert sent("上半年").answer("是合计，不导入").changes == [("删除", ME)]

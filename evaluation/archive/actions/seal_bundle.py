@@ -5,11 +5,12 @@ from datetime import date
 from django.utils import timezone
 
 from evaluation.archive.actions.copies import compare_copies, keep_sent, make_way
-from evaluation.archive.actions.filing import file_paper, file_papers
+from evaluation.archive.actions.filing import file_paper, file_papers, file_pdfs
 from evaluation.archive.actions.storing import free_name
 from evaluation.archive.actions.sum_of_returns import file_sum
 from evaluation.archive.bundles.contents import bundle_entries
 from evaluation.archive.bundles.index import index_rows
+from evaluation.archive.bundles.of_record import papers
 from evaluation.archive.bundles.writing import is_same, write_to
 from evaluation.archive.catalogue import upward_report
 from evaluation.archive.comparing.outdated import watched
@@ -91,6 +92,8 @@ def _write(plan: Plan, by: Membership, corrects: Bundle | None = None, reason: s
         file_sum(plan, by)
     if corrects and is_same(corrects, bundle_entries(plan), index_rows(plan)):
         raise NothingToCorrect
+    if plan.state == PlanState.SENT_DOWN:
+        file_pdfs(plan, [paper for paper in papers(plan) if paper.kind == "county_report"], by, lambda _done: None)
     bundle = Bundle(plan=plan, corrects=corrects, reason=reason, sealed_by=by)
     entries, rows = bundle_entries(plan, of_correction=bool(corrects)), index_rows(plan, of_correction=bool(corrects))
     write_to(bundle, plan, entries, rows, corrects=corrects.sha256 if corrects else None)

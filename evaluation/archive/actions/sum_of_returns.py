@@ -44,6 +44,7 @@ def file_sum(plan: Plan, by: Membership) -> None:
         name, data = stated_year.summary_file(plan.congress, plan.year)
         filed.append(file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, by=by).pk)
     outdone = Q(written_on=None)  # what was downloaded for the city has its day
+    outdone &= ~Q(uploaded=False, file_name__endswith=".pdf")  # it counts as long as its Word file does
     if signed := final_file(plan.congress, f"{entry.key}-higher"):
         name, data = SENT_UP + signed[0], signed[1]
         filed.append(file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, uploaded=True, by=by).pk)

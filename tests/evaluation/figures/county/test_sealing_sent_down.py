@@ -2,6 +2,7 @@
 
 import zipfile
 from datetime import timedelta
+from unittest.mock import Mock
 
 import pytest
 import time_machine
@@ -15,11 +16,13 @@ from evaluation.archive.actions import (
     file_paper,
     file_papers,
     file_supplement,
+    filing,
     seal_bundle,
     upload_final,
     withdraw_final,
 )
 from evaluation.archive.bundles.index import index_rows
+from evaluation.archive.bundles.writing import sealed_index
 from evaluation.archive.errors import NothingToCorrect, NothingToSupplement, Sealed
 from evaluation.archive.models import Supplement
 from evaluation.archive.queries import bundles_visible_to
@@ -59,7 +62,7 @@ def seal(county):
 
 def text_in(bundle, word):
     with zipfile.ZipFile(bundle.file.path) as sealed:
-        (name,) = (name for name in sealed.namelist() if word in name.rpartition("/")[2])
+        (name,) = (name for name in sealed.namelist() if word in name.rpartition("/")[2] and name.endswith(".docx"))
         return "".join(lines_of_draft(sealed.read(name)))
 
 
@@ -310,3 +313,22 @@ def test_a_sealed_final_version_is_not_withdrawn(county, people, tail):
     assert not is_offered()
     with pytest.raises(Sealed):
         withdraw_final(congress=people.district, key=key, reason="误传", by=people.superior)
+
+
+def test_the_index_counts_the_pages_of_the_report_as_it_is_sealed(county, people, monkeypatch):
+    def pages():
+        return [row.pages for row in sealed_index(county.plan) if "报告" in row.title]
+
+    pdfs = [b"/Type /Page " * count for count in (2, 3)]
+    monkeypatch.setattr(filing, "why_no_archival_pdf", str)
+    monkeypatch.setattr(filing, "to_pdf", Mock(side_effect=[[pdf] for pdf in pdfs]))
+    bundle, by = seal(county), people.superior
+    assert pages() == [2]
+    with pytest.raises(NothingToCorrect):
+        correct_bundle(bundle=bundle, reason="补报", by=by)
+    county.gets(people.neighbour, LevelFigures("district", 3, 1))
+    bundle = correct_bundle(bundle=bundle, reason="补报", by=by)
+    assert (pages(), files_in(bundle) & {*pdfs}) == ([3], {pdfs[1]})
+    sign(county, "")
+    bundle = correct_bundle(bundle=bundle, reason="定稿", by=by)
+    assert (pages(), files_in(bundle) & {*pdfs}) == ([None], set())

@@ -23,12 +23,12 @@ from evaluation.figures.county.adding import (
     withheld_in,
 )
 from evaluation.figures.county.tables import (
-    REST_OF_ROSTER,
     Figures,
     coverage_notes,
     figures_by_level,
     figures_of_row,
     gaps_in,
+    name_of_rest,
     offices_under_share,
     rest_of_roster,
     summary_name,
@@ -64,7 +64,7 @@ def report_of(account: Account) -> CountyReport:
     with in_chinese():
         figures = _year_sum(account, by_office)
         rest = {key: str(count) for key, count in rest_of_roster(account).items()}
-        of_roster = [OfficeFiguresRow(office=str(REST_OF_ROSTER), **rest)] if rest else []
+        of_roster = [OfficeFiguresRow(office=name_of_rest(account), **rest)] if rest else []
         rows = (
             _row(name + "（未报送）" * (not row.contents), figures_of_row(account, row))
             for name, row in zip(names, account.rows, strict=True)

@@ -7,7 +7,7 @@ from fractions import Fraction
 
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, ngettext, pgettext
+from django.utils.translation import ngettext, pgettext
 
 from documents.form_sheets import Part, RuledTable, form_as_xlsx
 from documents.speaking import in_chinese
@@ -46,7 +46,6 @@ from evaluation.roster.lower_offices import place_of
 from evaluation.roster.models import Congress
 from evaluation.roster.states import Level
 
-REST_OF_ROSTER = gettext_lazy("By the roster, not divided by office")
 _OF_TERM = frozenset({"in_term", "coverage"})
 
 
@@ -327,6 +326,19 @@ def rest_of_roster(account: Account) -> dict[str, int]:
     return {key: count for key, count in rest.items() if count > 0}
 
 
+def name_of_rest(account: Account) -> str:
+    """Name the row of `rest_of_roster`, with the level of its deputies if they are all of one."""
+    stated = [each for row in account.lower for each in row.levels]
+    levels = []
+    for level, total in figures_by_level(account).items():
+        below = _figures([], [each for each in stated if each.level == level])
+        if (total.deputies or 0) > (below.deputies or 0) or (total.in_term or 0) > (below.in_term or 0):
+            levels.append(level)
+    if len(levels) == 1 and levels[0]:
+        return _("Deputies (%s) counted under no office") % level_label(levels[0], account.congress)
+    return _("Deputies counted under no office")
+
+
 def offices_table(account: Account) -> Sheet:
     """A row for each of `account.rows`, one for `rest_of_roster`, then their sum."""
 
@@ -350,7 +362,7 @@ def offices_table(account: Account) -> Sheet:
         for row in account.rows
     ]
     if rest := rest_of_roster(account):
-        rows.append([str(REST_OF_ROSTER), "", *cells(replace(figures_of([]), **rest))])  # type: ignore[arg-type]  # counts
+        rows.append([name_of_rest(account), "", *cells(replace(figures_of([]), **rest))])  # type: ignore[arg-type]  # counts
     counts = {"received": len(account.lower) - len(account.missing), "of": len(account.lower)}
     total: list[Value] = [_("Total"), _("%(received)s of %(of)s received") % counts, *cells(total_of(account))]
     return Sheet(_("By office"), heading, [*rows, total])

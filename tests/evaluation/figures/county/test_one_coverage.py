@@ -119,8 +119,8 @@ def test_the_reason_for_withholding_is_the_earlier_download(county, people):
 
 def test_the_roster_is_not_called_the_rest_where_no_office_states_its_deputies(county, people):
     county.gets(people.town, LevelFigures("district", reported=2), names=(3, 4))
-    assert offices_table(county.account).rows[-2][:5:4] == ["按名册计（未分单位）", 12]
-    assert "按名册计（未分单位）" in words_in(county.browser.get(reverse("county_report")))
+    assert offices_table(county.account).rows[-2][:5:4] == ["未计入各单位的区人大代表", 12]
+    assert "未计入各单位的区人大代表" in words_in(county.browser.get(reverse("county_report")))
 
 
 def test_the_plan_that_was_sent_down_gives_the_least_share_and_a_meetings_rules(county, people):
@@ -213,7 +213,7 @@ def test_the_reasons_for_leaving_out_are_of_both_kinds_where_there_are_two(count
 def test_reports_that_only_the_roster_knows_are_not_those_of_other_deputies(county, people):
     for town, heard in ((people.town, 3), (people.neighbour, 4)):
         county.gets(town, LevelFigures("district", 6, 1, 1, 0, 1), names=(heard,))
-    assert offices_table(county.account).rows[-2][0] == "按名册计（未分单位）"
+    assert offices_table(county.account).rows[-2][0] == "未计入各单位的区人大代表"
 
 
 def test_the_report_names_the_share_that_a_town_missed_where_the_countys_own_is_unknown(county, people):
@@ -235,3 +235,9 @@ def test_a_town_that_heard_nobody_is_among_those_that_have_reported(county, peop
 @pytest.mark.parametrize("page", ["subordinates", "returns_in", "own_return"])
 def test_the_menu_says_where_the_pages_on_returns_are(county, page):
     assert f'href="{reverse("returns_home")}" aria-current="page"' in county.browser.get(reverse(page)).text
+
+
+def test_the_rosters_row_names_no_level_if_it_holds_two(county, people):
+    county.gets(people.town, LevelFigures("city", 1, 1, 1, 0, 1), LevelFigures("district", 6, 1, 1, 0, 1))
+    names = [offices_table(replace(county.account, seats_above={"city": seats})).rows[-2][0] for seats in (1, 2)]
+    assert names == ["未计入各单位的区人大代表", "未计入各单位的人大代表"]

@@ -91,8 +91,8 @@ def test_the_report_agrees_with_its_annex_and_says_what_it_leaves_out(county):
 def test_deputies_whom_only_the_roster_counts_have_a_row_and_are_not_ascribed_to_the_returns(county, people):
     Congress.objects.create(name="北山镇人大", code="beishan", level=Level.TOWN, parent=people.district)
     sheet = load_workbook(io.BytesIO(county.get(reverse("returns_summary")).content)).active
-    assert next(row for row in sheet.values if row[0] == "按名册计（未分单位）")[4] == 5
-    assert "按名册计（未分单位）" in county.get(reverse("subordinates")).text
+    assert next(row for row in sheet.values if row[0] == "未计入各单位的区人大代表")[4] == 5
+    assert "未计入各单位的区人大代表" in county.get(reverse("subordinates")).text
     report = words_in(county.get(reverse("county_report")))
     assert "本届以来，累计已有至少26名代表述职。" in report
     assert "北山镇尚未报送，除按名册统计的人数外，未计入本报告。" in report

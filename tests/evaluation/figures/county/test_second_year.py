@@ -42,7 +42,7 @@ def test_a_deputy_confirmed_last_year_stands_in_the_row_of_the_office_that_heard
     county.gets(people.town, LevelFigures("district", 6, 2), names=(3, 4), year=county.year - 1)
     county.gets(people.town, LevelFigures("district", 6, 1), names=(5,))
     rows = in_term(county)
-    assert (rows["青禾镇"], rows["按名册计（未分单位）"], rows["合计"]) == ("至少3*", 3, "至少6*")
+    assert (rows["青禾镇"], rows["未计入各单位的区人大代表"], rows["合计"]) == ("至少3*", 3, "至少6*")
 
 
 def test_a_deputy_whom_two_offices_heard_in_different_years_counts_once(county, people):

@@ -27,6 +27,10 @@ class ShownPart:
     heading: Sequence[str]
     rows: list[list[ShownCell]]
 
+    @property
+    def has_unknown(self) -> bool:
+        return any(cell.is_unknown for cells in self.rows for cell in cells)
+
 
 def shown_parts(contents: Contents) -> list[ShownPart]:
     """Return the tables that the workbook of these contents would have."""

@@ -182,3 +182,15 @@ def test_the_preview_queries_a_grade_that_the_rule_sent_down_does_not_give(peopl
     Plan.objects.filter(pk=plan.pk).update(state=PlanState.SENT_DOWN)
     ((_place, _column, reason),) = drop(client, 青禾=contents).context["page"].warnings
     assert reason == "郑庚峰的等次报为“满意”，按下发方案的等次评定办法应为“基本满意”，请向报送单位核实。"
+
+
+def test_a_stored_return_folds_its_results_below_warnings_figures_and_actions(people, year):
+    named = (NamedResult("", "闻书远", "town", votes=(("满意", 9), ("不满意", 1))),)
+    contents = Contents("", year, 1, 30, (LevelFigures("town", 9, 1),), named, missing=("东湖乡",))
+    stored, client = store_return(sender=people.town, contents=contents, by=people.superior), sign_in(people.superior)
+    page = client.get(reverse("office_return", args=[stored.code])).text.partition("<main")[2]
+    shown, _tag, folded = page.partition("<details>")
+    assert shown.index("东湖乡") < shown.index("二、代表述职")
+    assert (reverse("return_typed") in shown, "闻书远" in shown, "闻书远" in folded) == (True, False, True)
+    assert "有缺项" in folded.partition("</summary>")[0]
+    assert "<details>" not in upload(client, "青禾镇.xlsx", filled_workbook(contents)).text.partition("<main")[2]

@@ -23,6 +23,7 @@ from evaluation.duty.attendance.missed import check_missed
 from evaluation.duty.attendance.near_days import Occasion, ledger_repeats, move_records, span_of_activity
 from evaluation.duty.attendance.seating import count_list
 from evaluation.duty.attendance.sheet import ATTENDANCE
+from evaluation.duty.attendance.summed_rows import SHARED_QUESTIONS, retitle, stored_sums
 from evaluation.duty.attendance.sums import sum_up, sum_up_years
 from evaluation.duty.attendance.text import Mark
 from evaluation.duty.corrections import CHANGED, ImportedAttendance, StoredEntry, recount_activities
@@ -48,6 +49,7 @@ class AttendanceImporter(ReplacingImporter):
     kind = "attendance"
     button = gettext_lazy("Import attendance")
     caution = gettext_lazy("Anyone absent who has not asked for leave counts as absent without leave.")
+    shares = SHARED_QUESTIONS
     totals_are = gettext_lazy("Activities attended, in these spreadsheets")
 
     def __init__(self, by: Membership, target: str = "") -> None:
@@ -57,6 +59,7 @@ class AttendanceImporter(ReplacingImporter):
         self._marks: dict[int, Mark] = {}
         self._staying: set[int] = set()  # mandates whose entries a replacement leaves alone
         self._moves: dict[int, date] = {}
+        self._sums: dict[int, str] = {}
 
     @property
     def layout(self) -> Layout:
@@ -70,6 +73,7 @@ class AttendanceImporter(ReplacingImporter):
         self._marks, activity = marks_in(reading, self.activity), self.activity
         occasion = Occasion(activity.title, activity.kind, *span_of_activity(activity), _came(self._marks))
         self._moves = ledger_repeats(self.by.congress, [occasion], reading.findings)
+        self._sums = stored_sums(self.by.congress, [occasion], reading.findings, self._moves)
         check_missed(self.by.congress, [(occasion, self._marks)], reading.findings)
 
     def save(self, reading: Reading) -> Saved:
@@ -78,9 +82,9 @@ class AttendanceImporter(ReplacingImporter):
         marks = {pk: mark for pk, mark in marks_in(reading, activity).items() if pk not in self._staying}
         record_attendance(activity=activity, by=self.by, marks=marks)
         changed = changes(before, snapshot(activity.attendances.all(), CHANGED))
-        moved = move_records(self.by.congress, self._moves)
-        undo = {"state": state, "rows": changed, "ledger": moved}
-        return Saved(_("Attendance recorded."), undo if changed or moved else None)
+        ledger = {"ledger": move_records(self.by.congress, self._moves), "sums": retitle(self._sums)}
+        undo = {"state": state, "rows": changed, **ledger}
+        return Saved(_("Attendance recorded."), undo if changed or any(ledger.values()) else None)
 
     def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:  # noqa: ARG002 - `check` has read it
         imported = ImportedAttendance(history, lambda undo: [undo | {"activity": self.activity.pk}])
@@ -115,6 +119,7 @@ class GridImporter(ReplacingImporter):
     kind = "attendance-grid"
     button = gettext_lazy("Import attendance")
     caution = gettext_lazy("A new activity counts as half a day, unless its heading gives several days or “全天”.")
+    shares = SHARED_QUESTIONS
     totals_are = AttendanceImporter.totals_are
 
     def __init__(self, by: Membership, target: str = "") -> None:
@@ -125,6 +130,7 @@ class GridImporter(ReplacingImporter):
         self.year = int(target)
         self.columns: list[GridActivity] = []
         self._moves: dict[int, date] = {}
+        self._sums: dict[int, str] = {}
 
     @property
     def layout(self) -> Layout:
@@ -142,6 +148,7 @@ class GridImporter(ReplacingImporter):
         self.columns = GridCheck(reading, self.by.congress, self.year).run()
         occasions = [_occasion(column) for column in self.columns]
         self._moves = ledger_repeats(self.by.congress, occasions, reading.findings, adding=1)
+        self._sums = stored_sums(self.by.congress, occasions, reading.findings, self._moves)
         check_missed(self.by.congress, [(_occasion(each), each.marks) for each in self.columns], reading.findings)
 
     def save(self, reading: Reading) -> Saved:  # noqa: ARG002 - `check` has read it
@@ -149,8 +156,8 @@ class GridImporter(ReplacingImporter):
         changed = [undo for undo in map(self._save_column, self.columns) if undo["rows"] or undo["dropped"]]
         counts = {"count": len(self.columns), "new": sum(column.activity is None for column in self.columns)}
         message = _("Attendance recorded for %(count)s activities, of which %(new)s are new.") % counts
-        moved = move_records(self.by.congress, self._moves)
-        return Saved(message, {"activities": changed, "ledger": moved} if changed or moved else None)
+        ledger = {"ledger": move_records(self.by.congress, self._moves), "sums": retitle(self._sums)}
+        return Saved(message, {"activities": changed, **ledger} if changed or any(ledger.values()) else None)
 
     def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:  # noqa: ARG002 - `check` has read it
         """The entries; and the headings of activities that a grid made, which a corrected one may rename or move."""
@@ -302,6 +309,7 @@ def _came(marks: dict[int, Mark]) -> set[int]:
 
 def _move_back(done: TableImport) -> None:
     move_records(done.congress, {int(pk): date.fromisoformat(day) for pk, day in done.undo.get("ledger", {}).items()})
+    retitle({int(pk): title for pk, title in done.undo.get("sums", {}).items()})
 
 
 def _invite(activity: Activity, mandates: Iterable[int]) -> None:

@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 from functools import cache, lru_cache, partial
-from typing import Any, cast
+from typing import Any, ClassVar, cast
 
 from django.db.models import Q, QuerySet
 from django.urls import reverse
@@ -21,8 +21,9 @@ from django.utils.translation import gettext_lazy
 
 from evaluation.core.recording import event_day_error
 from evaluation.core.texts import clean_text
-from evaluation.core.wording import join_words
+from evaluation.core.wording import join_clauses, join_words, labelled
 from evaluation.duty.attendance.near_days import SCORED_ALIKE
+from evaluation.duty.attendance.summed_rows import SHARED_QUESTIONS
 from evaluation.duty.forms import READERS_OF_RECORDS
 from evaluation.duty.kinds import OPENING_ITEM, Kind
 from evaluation.duty.models import Record as DutyRecord
@@ -33,7 +34,7 @@ from evaluation.points.appraised import too_late_for_appraisal
 from evaluation.points.counting import ALL_SO_FAR, CENT, WORTHLESS
 from evaluation.points.errors import NoTable
 from evaluation.points.importing.corrections import LedgerComparison, changed_points, replaced_by, stored_rows
-from evaluation.points.importing.doubts import pair_redated, without_deleted, without_missed, without_sums
+from evaluation.points.importing.doubts import mark_sums, pair_redated, without_deleted, without_missed
 from evaluation.points.importing.kept_files import BALANCES, balances_layout, kept_ledger_layout
 from evaluation.points.importing.listed import ask_about_listed, mark_further
 from evaluation.points.importing.near_days import put_on_activity_days
@@ -86,6 +87,7 @@ class LedgerImporter(ReplacingImporter):
     instead_of_undoing = gettext_lazy("Import the corrected spreadsheet, and select “Replace earlier import”.")
     our_total = gettext_lazy("The same rows, counted here")
     totals_are = gettext_lazy("Points for the year")
+    shares: ClassVar[tuple[str, ...]] = SHARED_QUESTIONS
     sure_likeness = 1  # the same deputy, day and item
 
     def __init__(self, by: Membership, target: str = "") -> None:
@@ -216,7 +218,7 @@ class LedgerImporter(ReplacingImporter):
     def _rows_in(self, reading: Reading) -> list[ScoredRow]:
         rows = [self._scored(reading, record, row) for record in reading.records if (row := self._row(reading, record))]
         put_on_activity_days(self.by.congress_id, self.rules, rows, reading.findings)
-        rows = without_sums(self.rules, rows, reading.findings)
+        mark_sums(self.by.congress, rows, reading.findings)
         if repeated := len(rows) - len(self._unknown(rows)):
             reason = _("Rows that were imported before and are left out: %(count)s.") % {"count": repeated}
             reading.findings.warn("refused", 0, reason=reason, adding=1)
@@ -248,6 +250,11 @@ class LedgerImporter(ReplacingImporter):
             each.row = _as_scored(each)
         compared = OwnTotals(self.by.congress, self.rules, rows, reading.findings)
         reading.totals[:] = OwnTotals(self.by.congress, self.rules, rows, reading.findings, alone=True).totals
+        pairs = zip(compared.totals, reading.totals, strict=True)
+        if other := [labelled(year.name, year.ours) for year, own in pairs if year.ours != own.ours]:
+            reason = _("With what the system has besides, such as attendance and deductions, the year comes to: %s.")
+            named = join_clauses(other[:MOST_CHANGED]) + "…" * (len(other) > MOST_CHANGED)
+            reading.findings.warn("refused", 0, reason=reason % named, adding=1)
         if changed := compared.changed:
             reason = _(
                 "These rows were imported before and keep their points unless you replace that import: %(rows)s."
@@ -334,6 +341,7 @@ class BalancesImporter(LedgerImporter):
     """The target is a year, or the day of it up to which the balances cover everything."""
 
     kind = "balances"
+    shares = ()
     sure_likeness = 0
     button = gettext_lazy("Import opening balances")
     our_total = gettext_lazy("After the import")

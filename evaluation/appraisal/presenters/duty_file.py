@@ -24,7 +24,7 @@ from evaluation.core.wording import join_clauses
 from evaluation.duty.kinds import Kind, Part
 from evaluation.duty.models import Attendance, Record
 from evaluation.duty.queries import Fact, facts_of
-from evaluation.duty.records.repeats import FURTHER, is_years_total, only_counts
+from evaluation.duty.records.row_words import is_sum, only_counts, subjects_in, unmarked
 from evaluation.duty.states import THERE, ActivityState, Answer, Origin, Presence
 from evaluation.plan.parties import level_label
 from evaluation.points.ledger.facts import ROLES
@@ -51,7 +51,7 @@ class _Score:
 
 def _with_quantity(fact: Fact) -> str:
     title, quantity = fact.title, fact.opinions or fact.quantity
-    if quantity <= 1 or re.search(rf"(?<![\d第]){quantity}[次件条]", title):
+    if quantity in {0, 1, len(subjects_in(title))} or re.search(rf"(?<![\d第]){quantity}[次件条]", title):
         return title
     return _("%(title)s, quantity %(count)s") % {"title": title, "count": quantity}
 
@@ -113,20 +113,16 @@ class DutyFile:
     def _verified(self) -> list[Fact]:
         """Each thing once. For a single piece of ordinary work, the posted points tell: that needs no new count."""
         facts = self._as_recorded
-        anew = {fact.key: fact for fact in facts if fact.kind in APART or is_years_total(fact.title)}
+        anew = {fact.key: fact for fact in facts if fact.kind in APART or fact.quantity > 1 or is_sum(fact.title)}
         work = [fact for fact in facts if fact.key not in anew and not self._repeats(fact)]
         return [*work, *once_each(self.deputy.congress, anew.values())]
 
     def _line_of(self, fact: Fact) -> Line | None:
         return self._lines(fact.day.year, fact.kind, fact.item, fact.origin, fact.role)
 
-    @cached_property
-    def _kinds_in_ledger(self) -> set[tuple[int, str]]:
-        return {(fact.day.year, fact.kind) for fact in self._verified if fact.origin == Origin.LEDGER}
-
     def _name_of_kind(self, day: date, kind: str, role: str = "") -> str:
-        """What that year's ledger calls it, if it has an item to itself."""
-        line = (day.year, kind) in self._kinds_in_ledger and self._lines(day.year, kind, "", Origin.LEDGER, role)
+        """What that year's points table calls it, if it has an item to itself."""
+        line = self._lines(day.year, kind, "", Origin.LEDGER, role)
         return line.title if line and line.counts == (kind,) and kind != Kind.OTHER else str(Kind(kind).label)
 
     def _name_of(self, fact: Fact) -> str:
@@ -207,7 +203,7 @@ class DutyFile:
 
     def _told(self, fact: Fact, left: int) -> str:
         """`left`: how much of it repeats nothing."""
-        fact, points = replace(fact, title=fact.title.removesuffix(FURTHER)), self._scores[fact.key].points
+        fact, points = replace(fact, title=unmarked(fact.title)), self._scores[fact.key].points
         if not left:
             words = _("%(title)s (listed apart; the ledger's score differs by %(points)s)")
             return words % {"title": fact.title, "points": number(points)} if points else ""

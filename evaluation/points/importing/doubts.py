@@ -1,46 +1,38 @@
 """Questions about a ledger's rows that may be none: one was deleted here, was missed, is a sum, or is redated."""
 
-import re
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import replace
 from datetime import date
 from functools import cache
 from typing import TYPE_CHECKING
 
 from django.utils.formats import date_format
-from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
 from evaluation.core.models import AuditEvent
-from evaluation.core.wording import join_words
 from evaluation.duty.attendance.missed import BOTH, BY_ATTENDANCE, ask_about_missed, missed_question
 from evaluation.duty.attendance.near_days import days_called_same, days_near, span_of_activity
+from evaluation.duty.attendance.summed_rows import Written, marked_sums
 from evaluation.duty.models import Activity, Attendance
-from evaluation.duty.records.repeats import is_years_total
 from evaluation.duty.states import THERE, ActivityState, Presence
 from evaluation.duty.transitions import DELETE_RECORD
 from evaluation.points.importing.own_totals import ScoredRow
 from evaluation.points.ledger.entering import LedgerRow
 from evaluation.points.rules import Table
 from evaluation.roster.importing.replacing import FEW_ROWS, Replacement
-from evaluation.roster.wording import row_label
+from evaluation.roster.models import Congress
+from evaluation.roster.wording import row_in_sentence
 from evaluation.table_reader.findings import Findings
 
 if TYPE_CHECKING:
     from evaluation.roster.importing.differences import Row
 
 _LEAVE_OUT, _AGAIN, _ANOTHER = "不再导入", "重新导入", "另一条记录"  # answers are kept, and read in either language
-_IS_SUM, _BESIDES = "是合计，不导入", "是另外的活动"
-_LIKE_SUM = re.compile(r"[全半]年|[年季]度|[合累共小总]计|(?<![第\d十])(?:[2-9两三四五六七八九十]|\d\d)次(?!会)")
 
 
-def _ask(
-    findings: Findings, scored: ScoredRow, reason: str, choices: Sequence[str], *, once: bool = False
-) -> str | None:
+def _ask(findings: Findings, scored: ScoredRow, reason: str, choices: Sequence[str]) -> str | None:
     row = scored.row
-    about = row.title[:32] if once else f"{row.title[:20]} {choices[0]}:"  # with the colon it is not remembered
-    question = f"value:row:{scored.name[:16]} {row.day} {about}"
+    question = f"value:row:{scored.name[:16]} {row.day} {row.title[:20]} {choices[0]}:"  # the colon: not remembered
     if (answer := findings.answers.get(question)) in choices:
         return answer
     reason %= {"name": scored.name, "day": date_format(date.fromisoformat(row.day)), "title": row.title}
@@ -94,43 +86,16 @@ def without_missed(congress_id: int, rules: Table, rows: Sequence[ScoredRow], fi
     return kept
 
 
-def without_sums(rules: Table, rows: Sequence[ScoredRow], findings: Findings) -> list[ScoredRow]:
-    """Ask once about rows that may add up attended activities. A year's total with its count includes them unasked."""
-    doubted = [
-        each
+def mark_sums(congress: Congress, rows: Sequence[ScoredRow], findings: Findings) -> None:
+    written = [
+        Written(each.place, row.mandate, date.fromisoformat(row.day), row.kind, row.title, float(row.quantity))
         for each in rows
-        if not (each.row.refused or each.row.item)
-        if (not is_years_total(each.row.title) if float(each.row.quantity) > 1 else _LIKE_SUM.search(each.row.title))
+        if not ((row := each.row).refused or row.item)
     ]
-    item_of = cache(lambda kind: line.title if (line := rules.counting(kind)) else kind)
-    marks = Attendance.objects.filter(
-        mandate__in={each.row.mandate for each in doubted}, presence__in=THERE, activity__state=ActivityState.HELD,
-        activity__begins_at__year__in={int(each.row.day[:4]) for each in doubted},
-    )  # fmt: skip
-    attended: dict[tuple[int, str, int], set[date]] = defaultdict(set)
-    for mandate, kind, day in marks.values_list("mandate", "activity__kind", "activity__begins_at__date"):
-        attended[mandate, item_of(kind), day.year].add(day)
-    asked: dict[tuple[date, str, int], list[ScoredRow]] = defaultdict(list)
-    for each in doubted:
-        day, item = each.fact.day, item_of(each.row.kind)
-        days = attended[each.row.mandate, item, day.year]
-        if any(one < day for one in days) and (day not in days or each.fact.quantity > 1):
-            title = item if each.row.title in item else f"{Truncator(item).chars(10)}，{each.row.title}"
-            asked[day, title, max(each.fact.quantity - sum(one <= day for one in days), 0)].append(each)
-    left_out = set()
-    reason = _(
-        "%(name)s, %(day)s, %(title)s: does this add up activities that the attendance list has? "
-        "For its own count and score to hold, write it as 全年……N次."
-    )
-    for (_day, title, more), alike in asked.items():
-        names = list(dict.fromkeys(each.name for each in alike))
-        row = alike[0].row._replace(title=f"比考勤多{more}次，{title}" if more else title)
-        together = replace(alike[0], name=names[0] + f"等{len(names)}人" * (len(names) > 1), row=row)
-        if _ask(findings, together, reason, (_IS_SUM, _BESIDES), once=True) == _IS_SUM:
-            left_out |= {each.place for each in alike}
-    if places := join_words(str(row_label(place, findings)) for place in sorted(left_out)):
-        findings.warn("refused", 0, reason=_("These rows are left out as sums of attendance: %s.") % places)
-    return [each for each in rows if each.place not in left_out]
+    sums = marked_sums(congress, written, findings, place=lambda row: _("row %s, ") % row_in_sentence(row, findings))
+    for each in rows:
+        if each.place in sums:
+            each.row = each.row._replace(title=sums[each.place])
 
 
 def _but_for_day(row: LedgerRow) -> tuple[object, ...]:

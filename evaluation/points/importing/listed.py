@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.core.wording import join_clauses, join_words
 from evaluation.duty.kinds import Kind
-from evaluation.duty.records.repeats import FURTHER, is_in_doubt, names_it
+from evaluation.duty.records.row_words import BY_DEPUTY, FURTHER, is_in_doubt, names_it, with_mark
 from evaluation.points.importing.own_totals import ScoredRow
 from evaluation.points.ledger.facts import done_in
 from evaluation.points.ledger.posting import AT_ONCE
@@ -20,11 +20,7 @@ from evaluation.roster.wording import row_in_sentence
 from evaluation.table_reader.findings import Findings
 
 _MOST_NAMED, _MOST_IN_QUESTION = 20, 3
-_LISTED, _FURTHER, _BY_DEPUTY = (
-    "含已登记的，不重复计算",
-    "是另外提出的",
-    "逐人确认",
-)  # read in either language
+_LISTED, _FURTHER = "含已登记的，不重复计算", "是另外提出的"  # read in either language
 
 
 class _Guess(NamedTuple):
@@ -50,10 +46,10 @@ def mark_further(rows: Sequence[ScoredRow], answers: Mapping[str, str]) -> None:
         alike[key].add(each.name[:16])
     for key, each in keyed:
         own, common = f"{key} {each.name[:16]}", f"{key} {min(alike[key])}等{len(alike[key])}人"
-        is_alone = len(alike[key]) == 1 or own in answers or answers.get(common) == _BY_DEPUTY
+        is_alone = len(alike[key]) == 1 or own in answers or answers.get(common) == BY_DEPUTY
         each.question = own if is_alone else common
         if answers.get(each.question) == _FURTHER:
-            each.row = each.row._replace(title=each.row.title[: 120 - len(FURTHER)] + FURTHER)
+            each.row = each.row._replace(title=with_mark(each.row.title, FURTHER))
 
 
 def ask_about_listed(
@@ -73,7 +69,7 @@ def ask_about_listed(
         named += [_("%s rows in all") % len(alike)] if len(alike) > _MOST_IN_QUESTION else []
         reason = _("“%(title)s” of %(day)s (%(rows)s). Does it include what is on record, or is it a further one?")
         reason %= {"title": row.row.title, "day": date_format(row.fact.day), "rows": join_clauses(named)}
-        choices = (_LISTED, _FURTHER, _BY_DEPUTY) if deputies > 1 else (_LISTED, _FURTHER)
+        choices = (_LISTED, _FURTHER, BY_DEPUTY) if deputies > 1 else (_LISTED, _FURTHER)
         findings.warn("refused", 0, reason=reason, question=question, choices="\n".join(choices), doubt=1)
     near = sorted((guess for guess in guesses if not guess.is_asked), key=lambda guess: guess.row.row.day)
     for guess in near[-_MOST_NAMED:]:  # the latest are the likeliest to be further ones

@@ -12,8 +12,8 @@ from django.db.models import Count, Q
 from evaluation.duty.kinds import OPENING_ITEM, Kind, Part
 from evaluation.duty.models import Decision, Record
 from evaluation.duty.queries import Fact, facts_of, verified
-from evaluation.duty.records.repeats import UNTIL_ACCEPTED as UNTIL_ACCEPTED  # noqa: PLC0414 - released here
-from evaluation.duty.records.repeats import is_years_total
+from evaluation.duty.records.row_words import UNTIL_ACCEPTED as UNTIL_ACCEPTED  # noqa: PLC0414 - released here
+from evaluation.duty.records.row_words import is_sum, is_years_total, months_in
 from evaluation.duty.states import Origin, Reason, RecordState
 from evaluation.points.counting import OWN_JOB, REFUSED, Entry
 from evaluation.points.ledger.matching import without_repeats
@@ -32,7 +32,6 @@ from evaluation.roster.models import Congress
 from evaluation.roster.seats.levels import sharing_work
 
 ROLES = {Part.LEAD: LEAD, Part.CO_SIGNER: CO_SIGNER}  # the role names used in points tables
-_TOTALS = "totals"  # a year's total also includes the other rows of its ledger
 Counting = Callable[[str, str], Line | None]
 Signers = Mapping[tuple[str, date, str], int]  # kind, day and title of a suggestion or motion → how many signed
 
@@ -108,7 +107,7 @@ def done_in(
     counted = (*stored, *reports_given(year, held), *openings, *unsaved)
     signers = _signers(congress, year) if any(AMONG_OTHERS in line.by_role for line in rules.lines) else {}
     years = {mandate: YearEntries([], {}) for mandate in mandates}
-    second_hand: dict[int, dict[str, list[Entry]]] = defaultdict(lambda: {REPORTED: [], Origin.LEDGER: [], _TOTALS: []})
+    second_hand: dict[int, dict[int, list[Entry]]] = defaultdict(lambda: defaultdict(list))
     facts = (*((fact, "") for fact in counted), *((fact, why) for fact, why in apart if why))
     for mandate, fact, worthless in ((pk, one, why) for one, why in facts for pk in shared[one.mandate_id]):
         done, signed_by = years[mandate], signers.get((fact.kind, fact.day, fact.title), 1)
@@ -118,13 +117,21 @@ def done_in(
             continue
         done.titles[fact.key] = fact.title
         may_repeat = fact.origin in {REPORTED, Origin.LEDGER} and not worthless and fact.item != OPENING_ITEM
-        is_total = may_repeat and fact.origin == Origin.LEDGER and is_years_total(fact.title)
-        (second_hand[mandate][_TOTALS if is_total else fact.origin] if may_repeat else done.entries).append(entry)
-    for mandate, origins in second_hand.items():
+        (second_hand[mandate][_turn(fact)] if may_repeat else done.entries).append(entry)
+    for mandate, turns in second_hand.items():
         done = years[mandate]
-        entries, repeated = without_repeats(done.entries, origins.values(), done.titles, lines)
+        entries, repeated = without_repeats(done.entries, (turns[turn] for turn in sorted(turns)), done.titles, lines)
         years[mandate] = replace(done, entries=entries, repeated=repeated)
     return years
+
+
+def _turn(fact: Fact) -> int:
+    """Reports, then a ledger's rows, then its sums by the months that they name: each includes those before."""
+    if fact.origin == REPORTED:
+        return -1
+    if not is_sum(fact.title):
+        return 0
+    return 13 if is_years_total(fact.title) else len(months_in(fact.title, fact.day))
 
 
 def _signers(congress: Congress, year: int) -> Signers:

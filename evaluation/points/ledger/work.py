@@ -11,10 +11,10 @@ from django.db.models import QuerySet
 from evaluation.duty.kinds import OPENING_ITEM, SIGNED, Kind
 from evaluation.duty.models import Record
 from evaluation.duty.queries import WITHOUT_SEAT, Fact
-from evaluation.duty.records.repeats import FURTHER
+from evaluation.duty.records.row_words import unmarked, without_listed
 from evaluation.duty.states import Origin, RecordState
 from evaluation.points.counting import TWICE
-from evaluation.points.ledger.facts import done_in
+from evaluation.points.ledger.facts import YearEntries, done_in
 from evaluation.points.queries import table_of
 from evaluation.points.rules import Line, Table
 from evaluation.roster.models import Congress, Mandate
@@ -27,26 +27,35 @@ def verified_records(records: QuerySet[Record]) -> QuerySet[Record]:
     return records.filter(state=RecordState.VERIFIED).exclude(item=OPENING_ITEM).exclude(WITHOUT_SEAT)
 
 
-def _quantities_left(congress: Congress, mandate: int, year: int) -> dict[str, int]:
+def _left(congress: Congress, mandate: int, year: int) -> dict[str, tuple[int, list[str]]]:
+    """Of each entry: the quantity that repeats nothing, and the titles of what the rest repeats."""
     table = table_of(congress, year)
-    entries = done_in(congress, year, [mandate], table.rules)[mandate].entries if table else []
-    return {entry.key: 0 if entry.role == TWICE else max(ceil(entry.quantity), 1) for entry in entries}
+    done = done_in(congress, year, [mandate], table.rules)[mandate] if table else YearEntries([], {})
+    return {
+        entry.key: (
+            0 if entry.role == TWICE else max(ceil(entry.quantity), 1),
+            [done.titles[other.key] for other in done.repeated.get(entry.key, ())],
+        )
+        for entry in done.entries
+    }
 
 
 def repeated_in_ledger(mandate: Mandate, year: int) -> set[str]:
     """The fact keys of a ledger's rows that score nothing because they repeat what is on record already."""
-    return {key for key, left in _quantities_left(mandate.deputy.congress, mandate.pk, year).items() if not left}
+    return {key for key, (left, _of) in _left(mandate.deputy.congress, mandate.pk, year).items() if not left}
 
 
 def once_each(congress: Congress, facts: Iterable[Fact]) -> Iterator[Fact]:
     """The facts as they are told: a ledger's row without what is on record already."""
-    left_in = cache(partial(_quantities_left, congress))
+    left_in = cache(partial(_left, congress))
     for fact in list(facts):
         # a report at a meeting is no duty record, so its row is the only one here
         if fact.origin != Origin.LEDGER or fact.kind == Kind.REPORT_TO_VOTERS:
             yield fact
-        elif left := left_in(fact.mandate_id, fact.day.year).get(fact.key, fact.quantity):
-            yield replace(fact, quantity=min(fact.quantity, left), title=fact.title.removesuffix(FURTHER))
+            continue
+        left, listed = left_in(fact.mandate_id, fact.day.year).get(fact.key, (fact.quantity, []))
+        if left:
+            yield replace(fact, quantity=min(fact.quantity, left), title=without_listed(unmarked(fact.title), listed))
 
 
 def ledger_lines(congress: Congress) -> Callable[..., Line | None]:

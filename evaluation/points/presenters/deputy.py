@@ -17,6 +17,8 @@ from evaluation.core.wording import labelled
 from evaluation.duty.kinds import Kind
 from evaluation.duty.models import DutyYear, Record
 from evaluation.duty.records.adding import automatic_titles
+from evaluation.duty.records.row_words import unmarked
+from evaluation.points.counting import TWICE
 from evaluation.points.ledger.facts import YearEntries, done_in
 from evaluation.points.models import Entry, YearScore
 from evaluation.points.presenters.years import YearTab, year_label
@@ -44,6 +46,7 @@ class LineOfYear:
     entries: list[Entry] = field(default_factory=list)
     links: Mapping[str, str] = field(default_factory=dict)
     asked: bool = False
+    repeats: Mapping[str, list[Entry]] = field(default_factory=dict)  # by an entry's key: rows that only repeat it
 
     @property
     def is_open(self) -> bool:
@@ -62,8 +65,13 @@ class LineOfYear:
             )
             label = labelled(pgettext("points", "Correction"), note) if entry.turn and note else note
             label = label or (pgettext("points", "Correction") if entry.turn else "")
-            link = self.links.get(":".join(entry.key.split(":")[:2]), "")
-            yield {"link": link, "day": entry.day, "title": entry.title, "points": signed(entry.points), "note": label}
+            yield {
+                "link": self._link(entry), "day": entry.day, "title": entry.title, "points": signed(entry.points),
+                "note": label, "repeats": [(row.title, self._link(row)) for row in self.repeats.get(entry.key, ())],
+            }  # fmt: skip
+
+    def _link(self, entry: Entry) -> str:
+        return self.links.get(":".join(entry.key.split(":")[:2]), "")
 
 
 def signed(points: Decimal) -> str:
@@ -163,29 +171,50 @@ class DeputyPage:
     def _entries(self) -> Iterator[Entry]:
         """Yield the ledger's entries with today's day and title, which a correction changes without posting.
 
-        One that scored nothing and no longer holds has no counter-entry, and is left out.
+        One that scored nothing and no longer holds has no counter-entry, and is left out. What a ledger repeats has
+        its corrections added up, as has the ledger's row: they depend on which of the two came first.
         """
+        repeated, shown = self._done.repeated, dict[object, Entry]()
+        paired = {*repeated, *(other.key for others in repeated.values() for other in others)}
         days = {(entry.key, entry.line): entry.day for entry in self._done.entries}
         for entry in Entry.objects.filter(mandate=self.mandate, year=self.year):
             if day := days.get((entry.key, entry.line)):
                 entry.day, entry.title = day, self._done.titles.get(entry.key, entry.title)
-            if day or entry.points or entry.line == BASE.code:
-                yield entry
+            place = (entry.key, entry.line) if entry.key in paired else entry.pk
+            if earlier := shown.get(place):
+                entry.points, entry.turn = entry.points + earlier.points, 0
+            if day or entry.points or earlier or entry.line == BASE.code:
+                shown[place] = entry
+        yield from shown.values()
 
-    @property
-    def headings(self) -> Iterator[tuple[str, str, list[LineOfYear]]]:
-        """Yield each heading with its total and the lines that have entries. Lines from earlier tables come last."""
+    def _by_line(self) -> tuple[dict[str, list[Entry]], dict[str, list[Entry]]]:
+        """Return the entries under each line's code, and `LineOfYear.repeats`."""
         entries: dict[str, list[Entry]] = {}
+        repeats: dict[str, list[Entry]] = {}
         titles = automatic_titles(self.mandate)  # the ledger keeps a title that has since become confidential
-        whole = (entry for entry in self._done.entries if entry.key not in self._done.repeated)
+        repeated = self._done.repeated
+        surplus = {one.key: one.quantity for one in self._done.entries if one.key in repeated and one.role != TWICE}
+        whole = (entry for entry in self._done.entries if entry.key not in repeated)
         several = {(entry.key, entry.line): entry.quantity for entry in whole if entry.quantity > 1}
         of_table = {line.code: line for line in (self.rules or TOTALS_ALONE).lines}
         for entry in sorted(self._entries(), key=lambda entry: (entry.day, entry.pk)):
             entry.title = titles.get(":".join(entry.key.split(":")[:2]), entry.title)
             if (quantity := several.get((entry.key, entry.line))) and entry.line in of_table and not entry.turn:
                 entry.title = with_quantity(entry.title, quantity, of_table[entry.line])
+            if left := surplus.get(entry.key):
+                entry.title = _("%(title)s, %(count)s more") % {"title": unmarked(entry.title), "count": number(left)}
+            elif not entry.points and entry.key in repeated:
+                entry.title = unmarked(entry.title)
+                for other in repeated[entry.key]:
+                    repeats.setdefault(other.key, []).append(entry)
+                continue
             entries.setdefault(entry.line, []).append(entry)
-        links = self.links
+        return entries, repeats
+
+    @property
+    def headings(self) -> Iterator[tuple[str, str, list[LineOfYear]]]:
+        """Yield each heading with its total and the lines that have entries. Lines from earlier tables come last."""
+        (entries, repeats), links = self._by_line(), self.links
         as_checked = Record.objects.filter(mandate=self.mandate, day__year=self.year, checked_points__isnull=False)
         checked = {f"record:{pk}" for pk in as_checked.values_list("pk", flat=True)} if entries else set()
         rules = (
@@ -205,7 +234,13 @@ class DeputyPage:
             done = (line for line in heading.lines if line.code in entries)
             lines = [
                 LineOfYear(
-                    line.code, line.title, rules[line.code], entries.pop(line.code), links, line.code == self.line
+                    line.code,
+                    line.title,
+                    rules[line.code],
+                    entries.pop(line.code),
+                    links,
+                    line.code == self.line,
+                    repeats,
                 )
                 for line in done
             ]

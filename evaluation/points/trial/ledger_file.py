@@ -7,6 +7,7 @@ from decimal import Decimal
 from functools import cache
 from typing import TYPE_CHECKING, cast
 
+from evaluation.duty.records.row_words import TIMES, subjects_in
 from evaluation.points.counting import WORTHLESS, Entry
 from evaluation.points.rules import Table
 from evaluation.points.schemes import line_for, presets
@@ -21,7 +22,6 @@ if TYPE_CHECKING:
 
 MOST = 1_000_000  # of anything in one row
 COUNTED = r"(?<![第\d.一二三四五六七八九十])(\d{1,3}|[一二两三四五六七八九十]{1,3})[条件]"  # 收集群众意见3条
-_TIMES_IN_YEAR = r"(?<!\S)全年[^第\s]*?(\d{1,3}|[两三四五六七八九十]{1,3})次(?!会)"  # 三次会议 is one
 read_whole_day = read_first_date
 _SAME_ROLE = {"联名": "附议", "联名人": "附议", "附议人": "附议", "领衔人": "领衔"}
 
@@ -123,16 +123,19 @@ def _complete(reader: ListReader, table: Table | None) -> None:
 
 
 def _count_from_words(reader: ListReader, record: Record, table: Table) -> None:
-    """Without a quantity, a year's total or an item scored by the piece takes the one number that its words give."""
+    """Without a quantity, a row takes the one number that its words give, or the number of its titles."""
     cells = reader.line_of(record).cells
     if squeezed(cells.get("quantity")) or not record.values["item"]:
         return
-    words = f"{squeezed(cells.get('item'))} {squeezed(cells.get('note'))}"
-    times = set(re.findall(_TIMES_IN_YEAR, words))
-    counts = set(re.findall(COUNTED, words)) or times
-    line = line_for(table, str(record.values["item"])) if len(counts) == 1 else None
-    if line and (line.unit == "item" or counts == times):
-        record.values["quantity"] = _quantity(counts.pop()) or record.values["quantity"]
+    item, note = squeezed(cells.get("item")), squeezed(cells.get("note"))
+    pieces, titles = set(re.findall(COUNTED, f"{item} {note}")), len(subjects_in(note))
+    times = set(re.findall(TIMES, f"{item} {note}" if "全年" in item else note))
+    if (pieces or times or titles > 1) and (line := line_for(table, str(record.values["item"]))):
+        counts = pieces if line.unit == "item" else set()
+        counts = counts or (times if line.unit == "time" or "全年" in item + note else set())
+        counts = counts or ({titles} if line.is_signed else set())
+        if len(counts) == 1:
+            record.values["quantity"] = _quantity(counts.pop()) or record.values["quantity"]
 
 
 def ledger_of(reading: Reading, table: Table) -> Ledger:

@@ -53,7 +53,8 @@ def keep_answers(importer: Importer, table: TableImport, answers: Mapping[str, s
     # an empty cell ("value:FIELD:") means something else in every table
     lasting = {key for key in answers if key.startswith(("column:", "value:")) and not key.endswith(":")}
     lasting = set(filter(importer.remembers, lasting))
-    remember(table.congress_id, importer.memory, {key: answers[key] for key in lasting}, undone)
+    remember(table.congress_id, importer.memory, {key: answers[key] for key in lasting})
+    importer.known_answers().filter(question__in=undone).delete()
     own = table.answers | {key: answer for key, answer in answers.items() if key not in lasting}
     table.answers = {question: answer for question, answer in own.items() if question not in undone}
     table.save(update_fields=["answers"])

@@ -8,6 +8,7 @@ from datetime import date
 from functools import cached_property
 from typing import Any, ClassVar
 
+from django.db.models import Q, QuerySet
 from django.http import HttpResponse
 from django.utils import timezone
 from django.utils.functional import Promise
@@ -50,6 +51,7 @@ class Importer(ABC):
     caution: ClassVar[Promise | str] = ""  # shown above the button
     our_total: ClassVar[Promise] = gettext_lazy("After the import")  # heads `Comparison.ours`
     at_once: ClassVar[int | None] = None  # a confirmed table with more rows is saved by a worker
+    shares: ClassVar[tuple[str, ...]] = ()  # how questions begin whose answers hold in whichever table they were given
 
     def __init_subclass__(cls) -> None:
         if hasattr(cls, "kind"):
@@ -128,9 +130,13 @@ class Importer(ABC):
                 known[trait] += [value] if value else []
         return {name: [Namesake(printed, *same[printed]) for printed in same] for name, same in people.items()}
 
+    def known_answers(self) -> QuerySet[KnownAnswer]:
+        ours = Q(*(Q(question__startswith=start) for start in self.shares), memory=self.memory, _connector=Q.OR)
+        return KnownAnswer.objects.filter(ours, congress=self.by.congress_id)
+
     def remembered(self) -> dict[str, str]:
-        known = KnownAnswer.objects.filter(congress=self.by.congress_id, memory=self.memory)
-        return {key: answer for key, answer in known.values_list("question", "answer") if self.remembers(key)}
+        known = self.known_answers().values_list("question", "answer")
+        return {key: answer for key, answer in known if self.remembers(key)}
 
     def read(self, data: bytes, answers: dict[str, str] | None = None, *, checked: bool = True) -> Reading:
         """Read a file, with what this office answered before. Only a `checked` one may be shown or saved.

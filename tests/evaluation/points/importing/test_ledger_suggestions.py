@@ -9,7 +9,6 @@ from django.urls import reverse
 from evaluation.appraisal.presenters.duty_file import DutyFile
 from evaluation.duty.models import Record
 from evaluation.duty.records.adding import record
-from evaluation.points.wording import LIMITS
 from evaluation.roster.models import Mandate
 from tests.evaluation.points.office import adopt, confirm, points, upload
 from tests.people import sign_in
@@ -105,6 +104,8 @@ def test_an_answer_for_one_deputy_is_none_for_another(clerk, people):
         ([("02-11", 1, "关于修缮石桥的建议")], LISTED, []),
         ([("02-11", 1, "关于维修木桥的建议")], FURTHER, ["关于维修木桥的建议"]),
         ([("02-09", 1, "关于维修木桥的建议"), ("02-11", 1, "关于维修石桥的建议")], "", ["关于维修木桥的建议"]),
+        ([("02-11", "", "关于清塘的建议、关于养老的建议")], "", ["关于清塘的建议"]),
+        ([("02-11", 2, "《关于维修石桥的建议》《关于养老的建议》")], "", []),
         ([("02-14", 1, "垃圾清运")], FURTHER, ["垃圾清运"]),
         ([("03-05", 1, "垃圾清运")], FURTHER, ["垃圾清运"]),
         ([("11-30", 3, "关于养老的建议等3件")], LISTED, ["代表建议1件，台账未逐件写明标题"]),
@@ -147,7 +148,7 @@ def test_a_ledgers_own_score_holds_for_what_is_listed_and_the_duty_file_adds_up(
     assert sum(map(int, re.findall(r"(-?\d+)分", told))) == total
     assert not re.search("件，数量|补差", told)
     page = clerk.get(reverse("points_of", args=[people.deputy_mandate.pk], query={"year": 2025}))
-    assert (str(LIMITS["twice"]) in page.text) == (rows[0][3] == 1)
+    assert ("另有记载，只计一次" in page.text) == (rows[0][3] == 1)
 
 
 @pytest.mark.parametrize(("note", "includes"), [("全年参加视察3次", True), ("全年第3次视察", False)])

@@ -40,6 +40,8 @@ from evaluation.suggestion.queries import RuleBook
 from evaluation.suggestion.recording import reply_before_receipt
 from evaluation.suggestion.replies.matching import WaitingSuggestions
 from evaluation.suggestion.replies.sheet import paper_replies_layout, replies_layout, typed_in
+from evaluation.suggestion.series import between_after
+from evaluation.suggestion.states import Kind
 from evaluation.suggestion.transitions import ANSWER, IMPORT
 from evaluation.table_reader.layouts import Layout
 from evaluation.table_reader.records import Reading, Record
@@ -194,9 +196,21 @@ class SuggestionsImporter(ReplacingImporter):
             raise PreviewGone
         return intake
 
+    def series_of(self, data: bytes, raised_on: "date | None") -> str:
+        """Return the only session that has rows of this list, by number, title and year, if it has at least half."""
+        rows = [record.values for record in self.read(data, checked=False).records]
+        days = [cast("date | None", row["raised_on"]) or raised_on for row in rows]
+        keys = {(row["number"], row["title"], day.year) for row, day in zip(rows, days, strict=True) if day}
+        alike = Suggestion.objects.filter(congress=self.by.congress_id, title__in=[row["title"] for row in rows])
+        stored = alike.filter(kind=Kind.SUGGESTION).values_list("series", "number", "title", "made_at__year")
+        matches = [series for series, *key in stored if tuple(key) in keys]
+        sessions = set(matches) - set(map(between_after, matches))
+        return sessions.pop() if len(sessions) == 1 and 2 * len(matches) >= len(rows) else ""
+
     def check(self, reading: Reading) -> None:
         self._as_read = list(reading.findings.all)
         self._checking = checking = ListCheck(reading, self.intake)
+        vars(self)["caution"] = _("Session: %s. ") % checking.intake.series + str(type(self).caution)
         self._run(checking)
         if warning := self._about_ledger():
             reading.findings.warn("refused", 0, reason=warning)

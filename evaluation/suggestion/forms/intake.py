@@ -26,8 +26,9 @@ class IntakeForm(forms.Form):
     series = forms.CharField(
         label=_("Session"),
         max_length=60,
+        required=False,
         widget=forms.TextInput({"list": "sessions"}),
-        help_text=_("Numbering is by session, for example “十五届人大三次会议” or “闭会期间”."),
+        help_text=_("For example “十五届人大三次会议” or “闭会期间”. Leave blank for a list that you imported before."),
     )
     raised_on = DayField(label=_("Raised on"), required=False, help_text=_("For rows that have no date of their own."))
     accepted_on = DayField(

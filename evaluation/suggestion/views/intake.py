@@ -2,10 +2,12 @@
 
 from typing import Any
 
+from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Max
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
@@ -30,6 +32,9 @@ def import_suggestions(request: MemberRequest) -> HttpResponse:
     @transaction.atomic
     def receive(file: Any, texts: list[Any], **session: Any) -> HttpResponse:
         data = file.read()
+        session["series"] = session["series"] or importer.series_of(data, session["raised_on"])
+        if not session["series"]:
+            raise ValidationError({"series": _("Enter the session: the suggestions on record do not tell it.")})
         keep_intake(by, files=[(text.name, text.read()) for text in texts], **session)
         if not texts:
             return receive_table(request, importer, file.name, data)

@@ -362,3 +362,22 @@ def test_the_preview_of_replies_points_out_one_dated_before_its_receipt(people, 
     head = ("识别码", "答复", "答复类别", "联系人和电话", "答复日期")
     sent = SimpleUploadedFile("答复.xlsx", workbook(head, (bus.code, "暂难办理", "C", "文晓", "2026-05-10")))
     assert "答复日期早于签收日期" in clerk.post(reverse("answer_by_table"), {"file": sent}, follow=True).text
+
+
+def test_a_list_that_comes_again_tells_its_session(clerk):
+    confirm(clerk, upload(clerk, LAMPS, BUS))
+    confirm(clerk, upload(clerk, (*LAMPS[:2], "关于架桥的建议", *LAMPS[3:]), series="闭会期间"))
+    corrected = (*BUS[:2], "关于增开校车的建议", *BUS[3:])
+    assert f"会次：{SERIES}。" in upload(clerk, LAMPS, corrected, series="").text
+    Suggestion.objects.filter(number=13).update(series=f"{SERIES}闭会期间")
+    assert f"会次：{SERIES}。" in upload(clerk, LAMPS, BUS, series="").text
+
+
+def test_the_session_is_asked_for_where_the_list_does_not_tell_it(clerk):
+    confirm(clerk, upload(clerk, LAMPS))
+    confirm(clerk, upload(clerk, BUS, series="十五届人大四次会议"))
+    new = [(number, number, f"关于修{number}号路的建议", *BUS[3:]) for number in (20, 21)]
+    of_another_year = (*LAMPS[:5], "2025年1月12日", *LAMPS[6:])
+    for rows in (new, [LAMPS, *new], [LAMPS, BUS], [of_another_year]):
+        assert "请填写会次" in upload(clerk, *rows, series="").context["form"].errors["series"][0]
+    assert not Intake.objects.exists()

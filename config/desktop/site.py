@@ -1,6 +1,7 @@
 """Starts the site and opens it in the browser, and stops it."""
 
 import os
+import ssl
 import time
 import webbrowser
 from collections.abc import Iterator
@@ -11,6 +12,7 @@ from typing import Final
 
 from config.desktop.commands import LOG, Logged
 from config.desktop.telling import Trouble, tell, telling_meanwhile
+from config.options.environment import Environment
 from config.serving.markers import STOP, clear_markers, running_address
 from config.serving.programs import is_used
 from documents.portable import locked
@@ -20,6 +22,7 @@ STOPS_WITHIN: Final = 300  # seconds; an upgrade is finished first
 _PAUSE: Final = 0.2
 _STARTING: Final = "正在启动，浏览器会自动打开。升级后第一次启动可能需要几分钟。"
 _BUSY: Final = "未能启动：这份数据正由另一个程序使用，例如正在恢复备份。请等它结束后再试。"
+_DAMAGED: Final = "会场证书无法读取，本次不带证书启动。请技术人员用 hall_certificate 命令重新生成。"
 _STILL_RUNS: Final = "未能停止：程序仍在运行。请稍后再试，或重新启动电脑。"
 
 
@@ -76,7 +79,7 @@ def _turn(folder: Path) -> Iterator[bool]:
 def _serve(folder: Path) -> None:
     clear_markers(folder)
     port = [] if os.environ.get("PORT") else ["--free-port"]
-    site = Logged(folder, "serve", "--without-demo", *port, log=folder / LOG)
+    site = Logged(folder, "serve", "--without-demo", *port, *_certificate_flags(folder), log=folder / LOG)
     with telling_meanwhile(_STARTING):
         while not (address := running_address(folder)) and site.process.poll() is None:
             time.sleep(_PAUSE)
@@ -84,6 +87,22 @@ def _serve(folder: Path) -> None:
         Thread(target=_open, args=[address], daemon=True).start()
     if failure := site.failure():
         raise Trouble(f"{'程序意外停止，数据已保留。' if address else '未能启动。'}\n{failure}")
+
+
+def _certificate_flags(folder: Path) -> list[str]:
+    """Return the flags for what `hall_certificate` made, unless the environment provides for https.
+
+    One that has expired or names another address still serves: browsers warn as before, and printed slips stay valid.
+    """
+    certificate, key = folder / "hall.pem", folder / "hall.key"
+    if not certificate.exists() or os.environ.get("CERTIFICATE") or Environment().bool("BEHIND_PROXY", default=False):
+        return []
+    try:
+        ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(certificate, key)
+    except OSError:
+        tell(_DAMAGED, "error")
+        return []
+    return [f"--certificate={certificate}", f"--key={key}"]
 
 
 def _open(address: str) -> None:

@@ -7,8 +7,11 @@ import sys
 from contextlib import closing
 from queue import Queue
 from threading import Thread
+from unittest.mock import MagicMock
 
 import pytest
+import time_machine
+from django.core.management import call_command
 
 from config.desktop import __main__ as entries
 from config.desktop import site, taking_over
@@ -82,6 +85,27 @@ def test_two_clicks_start_one_site_on_a_free_port_and_it_can_be_stopped(data, tm
     assert not answers(chosen)
     assert (ends, told) == ([0, 0], [("info", "已停止运行，数据均已保留。")])
     assert (data / "start.log").read_text(encoding="utf-8").count(" serve ") == 1
+
+
+@pytest.mark.parametrize("case", ["made", "expired", "removed", "damaged", "CERTIFICATE", "BEHIND_PROXY"])
+def test_the_menu_starts_with_the_certificate_of_the_hall(data, settings, monkeypatch, case):
+    data.mkdir()
+    settings.DATA_DIR = data
+    with time_machine.travel("2020-01-01" if case == "expired" else "2026-12-26"):
+        call_command("hall_certificate", "192.168.1.5")
+    if case == "removed":
+        call_command("hall_certificate", "--remove")
+    elif case == "damaged":
+        (data / "hall.key").write_text("")
+    elif case.isupper():
+        monkeypatch.setenv(case, "yes")
+    for name in ("Logged", "tell", "telling_meanwhile"):
+        monkeypatch.setattr(site, name, MagicMock())
+    site.Logged.return_value.failure.return_value = ""
+    site.start(data)
+    flags = (f"--certificate={data / 'hall.pem'}", f"--key={data / 'hall.key'}")
+    assert site.Logged.call_args.args[4:] == (flags if case in {"made", "expired"} else ())
+    assert site.tell.called == (case == "damaged")
 
 
 def test_stopping_what_never_ran_makes_no_folder(data, told):

@@ -52,6 +52,13 @@ def test_cookies_are_for_https_only_where_there_is_https() -> None:
     assert city["SECURE_HSTS_SECONDS"] >= 31_536_000
 
 
+def test_the_cookies_of_a_hall_s_https_do_not_block_those_of_its_http() -> None:
+    plain, secure = (security_settings(environ.Env(), tls=tls, behind_proxy=False) for tls in (False, True))
+    city = security_settings(environ.Env(), tls=True, behind_proxy=True)
+    for name in ("SESSION_COOKIE_NAME", "CSRF_COOKIE_NAME"):
+        assert city[name] == plain[name] != secure[name]
+
+
 def test_the_queue_needs_no_server_and_carries_json_only(tmp_path: Path) -> None:
     chosen = celery_settings(environ.Env(), tmp_path, EMBEDDED, "a")
     assert Path(chosen["CELERY_BROKER_TRANSPORT_OPTIONS"]["data_folder_in"]).is_relative_to(tmp_path)

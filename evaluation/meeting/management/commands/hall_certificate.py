@@ -28,16 +28,22 @@ class Command(BaseCommand):
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("address", nargs="*", help="addresses or names; without any, those this computer has now")
+        parser.add_argument("--remove", action="store_true", help="delete the certificate, to go back to http")
 
     def handle(self, *_args: Any, **options: Any) -> None:
+        certificate, secret = settings.DATA_DIR / "hall.pem", settings.DATA_DIR / "hall.key"
+        if options.get("remove"):
+            certificate.unlink(missing_ok=True)
+            secret.unlink(missing_ok=True)
+            self.stdout.write(_("Certificate removed. Restart the site now, and choose the http address for the hall."))
+            return
         names = options["address"] or [*own_addresses(), "127.0.0.1"]
         key = ec.generate_private_key(ec.SECP256R1())
-        certificate, secret = settings.DATA_DIR / "hall.pem", settings.DATA_DIR / "hall.key"
         write_whole(secret, _key_bytes(key))
         write_whole(certificate, _certificate(key, names).public_bytes(serialization.Encoding.PEM))
         facts = {"names": ", ".join(names), "days": DAYS}
         self.stdout.write(_("Certificate created for %(names)s, valid for %(days)s days.") % facts)
-        self.stdout.write(_("Stop the site. Whenever phones vote, start it so, with your DATA_DIR and PORT, if any:"))
+        self.stdout.write(_("Stop the site and start it from the menu. Without a menu (add any DATA_DIR and PORT):"))
         is_real = not is_demonstration()
         if (settings.BASE_DIR / "Makefile").exists():
             self.stdout.write(f"make run {'DEMO=no ' * is_real}CERTIFICATE={certificate} CERTIFICATE_KEY={secret}")

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Literal, assert_never, cast
 from documents.statements.count import ballots
 from documents.statements.parts import in_a_row
 from documents.statements.result import results, was_told
-from documents.statements.speeches import ADDRESSES
+from documents.statements.speeches import ADDRESSES, on_the_agenda
 
 if TYPE_CHECKING:
     from documents.facts import MeetingRecord, ResultBulletin, Round, SpokenRow
@@ -135,7 +135,7 @@ def business(minutes: "OfMinutes") -> str:
     done = (
         met(shared, minutes.title, minutes.place),
         hearing_of(shared, len(heard), heard) if heard else "",
-        f"进行{discussing(shared)}" if minutes.spoken or minutes.discussed else "",
+        f"进行{discussing(shared)}" if minutes.spoken or minutes.discussion == "held" else "",
         f"开展{shared.words.secret_vote}" if minutes.issued and not minutes.title.endswith("票决") else "",
     )
     chair = f"会议由{minutes.host}主持。" if minutes.host else ""
@@ -176,9 +176,17 @@ def what_was_said(shared: "Round", spoken: Iterable["SpokenRow"]) -> str:
 
 
 def unminuted_discussion(minutes: "OfMinutes") -> str:
-    """Return the sentence for questions and comments of which no word was typed; empty unless they took place."""
+    """Return the sentence for questions and comments of which no word was typed; empty if the agenda has none."""
     step = agenda_words(minutes.round.words, decides=minutes.round.decides)["questions"]
-    return f"会议进行了{step}。" if minutes.discussed else ""
+    match minutes.discussion:
+        case "held":
+            return f"会议进行了{step}。"
+        case "foreseen":
+            return on_the_agenda(step)
+        case "":
+            return ""
+        case _:
+            assert_never(minutes.discussion)
 
 
 def the_vote(minutes: "OfMinutes") -> str:
@@ -194,8 +202,7 @@ def vote_held(minutes: "OfMinutes") -> str:
         return f"会上没有形成{words.vote}结果。"
     secret = "" if minutes.recorded else f"会议以无记名方式进行{words.vote}。"
     told = minutes.announcement if minutes.recorded else was_told(shared, read_out=bool(minutes.outcomes))
-    figures = ballots(words, count).replace("，无效票0张", "")
-    return f"{secret}{figures}{minutes.way}{minutes.recorded}{told}"
+    return f"{secret}{ballots(words, count)}{minutes.way}{minutes.recorded}{told}"
 
 
 def opening(record: "MeetingRecord") -> str:

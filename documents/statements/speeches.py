@@ -13,6 +13,7 @@ class SpeechRow(NamedTuple):
     kind: Address
     speaker: str = ""
     text: str = ""
+    is_foreseen: bool = False  # only the agenda tells of it
 
 
 def paragraphs_of(speeches: Iterable[SpeechRow], kind: Address) -> list[str]:
@@ -21,7 +22,14 @@ def paragraphs_of(speeches: Iterable[SpeechRow], kind: Address) -> list[str]:
     return [line.strip() for text in texts for line in text.splitlines() if line.strip()]
 
 
+def on_the_agenda(step: str) -> str:
+    """Return what can be said of a step of which nothing was recorded."""
+    return f"会议议程安排了{step}。"
+
+
 def _who_spoke(speech: SpeechRow) -> str:
+    if speech.is_foreseen:
+        return on_the_agenda(ADDRESSES[speech.kind])
     match speech.kind:
         case "investigation":
             return f"{speech.speaker}作了调查报告。" if speech.speaker else "会议听取了调查报告。"

@@ -16,7 +16,7 @@ def parts(summary: "MeetingSummary") -> tuple[tuple[PartRow, ...], tuple[PartRow
     shared, demands = summary.round, summary.text_of("demands")
     before = (
         (hall_words(shared).hearing, _heard(summary)),
-        (f"{discussing(shared)}{'和提问' if summary.spoken or summary.discussed else '意见'}", _discussed(summary)),
+        (f"{discussing(shared)}{'和提问' if summary.spoken or summary.discussion else '意见'}", _discussed(summary)),
         (shared.words.secret_vote, summary.vote_held),
     )
     closing = last_item(pledge=bool(summary.pledges), leadership=True)

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from typing import Any
 
-from documents.statements.speeches import leader_commented
+from documents.statements.speeches import ADDRESSES, SpeechRow, leader_commented
 from evaluation.meeting.count.recorded_words import announcement_words, recorded_words
 from evaluation.meeting.models import Meeting, RecordedTally
 from evaluation.meeting.proceedings.spelling import respelling
@@ -37,14 +37,19 @@ def as_recorded(minutes: dict[str, Any], tally: RecordedTally) -> dict[str, Any]
 
 
 def _speeches_as_stated(minutes: dict[str, Any], meeting: Meeting) -> dict[str, Any]:
-    """Without a run sheet, the named leader's speech stands as made."""
+    """Without a run sheet, the plan's speeches stand as items of the agenda, and the named leader's as made."""
     if meeting.adds_to_id or done_steps(meeting):
         return {}
-    rules = rules_of(meeting)
+    rules, minuted = rules_of(meeting), {row.kind for row in minutes["speeches"]}
+    foreseen = [
+        SpeechRow(kind, is_foreseen=True)
+        for kind in ADDRESSES
+        if kind in rules.sequence and kind not in {*minuted, "leadership"}
+    ]
     is_called = rules.leadership_remarks or "leadership" in rules.sequence
     leader = respelling(meeting)(meeting.commenting_leader) if is_called else ""
     stated = (leader_commented(leader, decides=minutes["round"].decides),) if leader else ()
-    return {"leaders": minutes["leaders"] or stated}
+    return {"speeches": (*minutes["speeches"], *foreseen), "leaders": minutes["leaders"] or stated}
 
 
 def _is_vote_alone(plan: Plan) -> bool:

@@ -9,7 +9,7 @@ from documents.vocabulary import reword
 from evaluation.meeting import steps
 from evaluation.meeting.models import AgendaItem, Attendee, Meeting, StepDone, line_of
 from evaluation.meeting.proceedings.spelling import respelling
-from evaluation.meeting.queries import agenda_of, done_steps, is_absent, is_short, left_out_of
+from evaluation.meeting.queries import agenda_of, done_steps, is_absent, is_short, left_out_of, rules_of
 from evaluation.meeting.recorded import AS_RECORDED
 from evaluation.meeting.states import ClockState, Presence
 from evaluation.meeting.steps import Step
@@ -69,16 +69,21 @@ def proceedings(meeting: Meeting) -> dict[str, Any]:
         "skipped": tuple(skipped),
         "excused": tuple(ReasonRow(name=person.name, reason=_leave(person)) for person in excused),
         "speeches": tuple(speeches),
-        "discussed": _was_discussed(meeting, done),
+        "discussion": _discussion(meeting, done),
         "leader_spoke": steps.LEADERSHIP in done and not _skipped(done[steps.LEADERSHIP]),
         "opened": (steps.SIGN_IN if is_short(meeting) else steps.QUORUM) in done,
         "closed": steps.CLOSE in done,
     }
 
 
-def _was_discussed(meeting: Meeting, done: Mapping[str, StepDone]) -> bool:
+def _discussion(meeting: Meeting, done: Mapping[str, StepDone]) -> str:
+    """Return what is known of questions and comments: "held", "foreseen", or nothing if they were all skipped."""
+    if meeting.adds_to_id or steps.QUESTIONS not in rules_of(meeting).sequence:
+        return ""
     turns = (done.get(Step(steps.QUESTIONS, item.order).key) for item in agenda_of(meeting))
-    return not meeting.adds_to_id and any(turn and not _skipped(turn) for turn in turns)
+    if taken := [turn for turn in turns if turn]:
+        return "" if all(map(_skipped, taken)) else "held"
+    return "foreseen"
 
 
 def silent_at(meeting: Meeting) -> set[str]:

@@ -34,11 +34,11 @@ def test_the_minutes_name_the_guests_and_the_leader_who_comments(people, signed_
         assert ("镇党委副书记许志强" in words, "沈长河作了点评。" in words, "表态" in words) == (True, True, False)
 
 
-def test_the_minutes_of_a_review_name_no_speech_that_only_its_plan_has(people, signed_in):
+def test_the_minutes_of_a_review_name_the_speeches_of_its_plan_as_foreseen(people, signed_in):
     rate(running_review(people.insider), people.insider, 20)
     for kind in MINUTES:
         words = paper(signed_in(people.insider), Meeting.objects.get(), kind)
-        assert ("调查报告" in words, "表态发言" in words, "点评" in words) == (False, False, False)
+        assert ("安排了听取调查报告" in words, "安排了表态发言" in words, "点评" in words) == (True, True, False)
 
 
 def test_letters_hand_over_no_opinions_where_there_are_none(people):

@@ -12,8 +12,6 @@ import environ
 
 def security_settings(env: environ.Env, *, tls: bool, behind_proxy: bool) -> dict[str, Any]:
     """Cookies, transport, passwords, locks."""
-    # A hall may go back to http, where a browser neither sends a secure cookie nor takes another of its name.
-    prefix = "__Secure-" if tls and not behind_proxy else ""
     return {
         "SECURE_HSTS_SECONDS": 31_536_000 if tls else 0,  # a hall's plain http must stay reachable
         "SECURE_SSL_REDIRECT": False,  # the proxy's or the port's business
@@ -23,13 +21,13 @@ def security_settings(env: environ.Env, *, tls: bool, behind_proxy: bool) -> dic
         "SECURE_CROSS_ORIGIN_OPENER_POLICY": "same-origin" if tls else None,  # browsers ignore it on plain http
         "X_FRAME_OPTIONS": "DENY",
         "SESSION_ENGINE": "evaluation.account.sessions",
-        "SESSION_COOKIE_NAME": f"{prefix}sessionid",
         "SESSION_COOKIE_SECURE": tls,
         "SESSION_COOKIE_HTTPONLY": True,
         "SESSION_COOKIE_SAMESITE": "Lax",
         "SESSION_COOKIE_AGE": 12 * 3600,  # a working day, however busy
         "SESSION_EXPIRE_AT_BROWSER_CLOSE": True,
-        "CSRF_COOKIE_NAME": f"{prefix}csrftoken",
+        # a hall may go back to http, where no page can replace a secure cookie until the browser drops it
+        **({"CSRF_COOKIE_AGE": None} if tls and not behind_proxy else {}),
         "CSRF_COOKIE_SECURE": tls,
         "CSRF_COOKIE_HTTPONLY": True,
         "CSRF_TRUSTED_ORIGINS": env.list("TRUSTED_ORIGINS", default=[]),

@@ -52,11 +52,9 @@ def test_cookies_are_for_https_only_where_there_is_https() -> None:
     assert city["SECURE_HSTS_SECONDS"] >= 31_536_000
 
 
-def test_the_cookies_of_a_hall_s_https_do_not_block_those_of_its_http() -> None:
-    plain, secure = (security_settings(environ.Env(), tls=tls, behind_proxy=False) for tls in (False, True))
-    city = security_settings(environ.Env(), tls=True, behind_proxy=True)
-    for name in ("SESSION_COOKIE_NAME", "CSRF_COOKIE_NAME"):
-        assert city[name] == plain[name] != secure[name]
+def test_the_cookies_of_a_hall_s_https_end_with_the_browser() -> None:
+    hall = security_settings(environ.Env(), tls=True, behind_proxy=False)
+    assert (hall["CSRF_COOKIE_AGE"], hall["SESSION_EXPIRE_AT_BROWSER_CLOSE"]) == (None, True)
 
 
 def test_the_queue_needs_no_server_and_carries_json_only(tmp_path: Path) -> None:

@@ -35,7 +35,7 @@ class Command(BaseCommand):
         if options.get("remove"):
             certificate.unlink(missing_ok=True)
             secret.unlink(missing_ok=True)
-            self.stdout.write(_("Certificate removed. Restart the site now, and choose the http address for the hall."))
+            self.stdout.write(_("Certificate removed. Restart the site and all browsers, and choose the http address."))
             return
         names = options["address"] or [*own_addresses(), "127.0.0.1"]
         key = ec.generate_private_key(ec.SECP256R1())

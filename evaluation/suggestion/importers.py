@@ -210,7 +210,7 @@ class SuggestionsImporter(ReplacingImporter):
     def check(self, reading: Reading) -> None:
         self._as_read = list(reading.findings.all)
         self._checking = checking = ListCheck(reading, self.intake)
-        vars(self)["caution"] = _("Session: %s. ") % checking.intake.series + str(type(self).caution)
+        self.caution = _("Session: %s. ") % checking.intake.series + str(type(self).caution)
         self._run(checking)
         if warning := self._about_ledger():
             reading.findings.warn("refused", 0, reason=warning)

@@ -48,7 +48,7 @@ class Importer(ABC):
 
     kind: ClassVar[str]
     button: ClassVar[Promise]
-    caution: ClassVar[Promise | str] = ""  # shown above the button
+    caution: Promise | str = ""  # shown above the button
     our_total: ClassVar[Promise] = gettext_lazy("After the import")  # heads `Comparison.ours`
     at_once: ClassVar[int | None] = None  # a confirmed table with more rows is saved by a worker
     shares: ClassVar[tuple[str, ...]] = ()  # how questions begin whose answers hold in whichever table they were given

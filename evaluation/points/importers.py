@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Hashable
+from collections.abc import Callable, Hashable
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -28,6 +28,7 @@ from evaluation.duty.forms import READERS_OF_RECORDS
 from evaluation.duty.kinds import OPENING_ITEM, Kind
 from evaluation.duty.models import Record as DutyRecord
 from evaluation.duty.records.mandates import MandatesByName, span_of
+from evaluation.duty.records.row_words import months_in, unmarked
 from evaluation.duty.states import Origin, Reason, RecordState
 from evaluation.points.actions.ledgers import import_ledger, withdraw_ledger
 from evaluation.points.appraised import too_late_for_appraisal
@@ -39,6 +40,7 @@ from evaluation.points.importing.kept_files import BALANCES, balances_layout, ke
 from evaluation.points.importing.listed import ask_about_listed, mark_further
 from evaluation.points.importing.near_days import put_on_activity_days
 from evaluation.points.importing.own_totals import OwnTotals, ScoredRow, Stored
+from evaluation.points.importing.periods import period_in
 from evaluation.points.ledger.entering import LedgerRow, Meaning, meaning_of, records_of
 from evaluation.points.models import LedgerImport, Quarter
 from evaluation.points.presenters.quarters import title_of
@@ -299,10 +301,12 @@ class LedgerImporter(ReplacingImporter):
     def _row(self, reading: Reading, record: Record) -> LedgerRow | None:
         values: dict[str, Any] = record.values
         name, day, item, quantity, role = (values[key] for key in ("name", "day", "item", "quantity", "role"))
-        if error := event_day_error(day):
+        period = period_in(reading.cell(f"cell:{record.row}:day")) if day else ""
+        first = date(day.year, months_in(period, day)[0], 1) if period else day
+        if error := event_day_error(first):
             _refuse(reading, record, "day", error)
             return None
-        mandate = self._mandate(reading, record, day, day, "day") if name and day else None
+        mandate = self._mandate(reading, record, first, day, "day") if name and day else None
         if mandate is None or None in (item, quantity, role):
             return None
         line, meaning = self._meaning(item, role[:LONGEST_ROLE])
@@ -315,7 +319,11 @@ class LedgerImporter(ReplacingImporter):
         if not CENT <= quantity <= MOST_IN_A_ROW:
             _refuse(reading, record, "quantity", _("Enter a quantity between 0.01 and 999."))
             return None
-        title = clean_text(str(values["note"] or written)[:120], 120)
+        title = str(values["note"] or written)
+        title = clean_text((title if period in title else period + title)[:120], 120)
+        if period:
+            last = span_of(mandate, first, min(day, self.today))[1]
+            day = self._days_of_periods(day.year).get((mandate.pk, meaning.kind, quantity, title), last)
         own = "" if values["own"] is None else str(values["own"])
         row = LedgerRow(mandate.pk, day.isoformat(), *meaning, decimal_text(Fraction(quantity)), title, own=own)
         if role not in WORTHLESS and (values["points"] != 0 or line.worth(meaning.role) <= 0):
@@ -323,6 +331,13 @@ class LedgerImporter(ReplacingImporter):
         said = f"{role} {values['verdict']} {values['note']}"
         reason = next((reason for words, reason in REASONS.items() if re.search(words, said)), Reason.OTHER)
         return row._replace(refused=reason.value, why=clean_text(values["verdict"][:300], 300) or "台账中未予计分")
+
+    @cached_property
+    def _days_of_periods(self) -> Callable[[int], dict[tuple[object, ...], date]]:
+        """A row whose period had not ended got the day of its import, and keeps it when it comes again."""
+        records = DutyRecord.objects.filter(congress=self.by.congress_id, origin=Origin.LEDGER)
+        rows = records.exclude(state=RecordState.WITHDRAWN).values_list("mandate", "kind", "quantity", "title", "day")
+        return cache(lambda year: {(*key, unmarked(title)): day for *key, title, day in rows.filter(day__year=year)})
 
     def _mandate(self, reading: Reading, record: Record, first: date, last: date, field: str) -> Mandate | None:
         name = str(record.values["name"])

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any, cast
 from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
@@ -161,7 +162,7 @@ class SuggestionsImporter(ReplacingImporter):
 
     kind = "suggestions"
     button = gettext_lazy("Import suggestions")
-    caution = gettext_lazy("They are saved as accepted, and all deputies can read them.")
+    caution: Promise | str = gettext_lazy("They are saved as accepted, and all deputies can read them.")
     rows_named_by = gettext_lazy("Suggestion number")
     totals_are = gettext_lazy("Suggestions in these spreadsheets")
     at_once = 100

@@ -40,6 +40,7 @@ class Column:
     for_all   if the column is missing, somebody is asked for one value for all rows
     yearless  a day such as 12月21日 is of the one year that the title or the sheet's name states
     keeps_dashes  “/” and “无” are not taken for an empty cell
+    gist      the part of an unknown value that is asked about
     """
 
     field: str
@@ -61,6 +62,7 @@ class Column:
     for_all: bool = False
     yearless: bool = False
     keeps_dashes: bool = False
+    gist: Callable[[str], str] = str
 
     @property
     def may_recur(self) -> bool:

@@ -454,6 +454,7 @@ class ListReader:
             return None
         value = column.read(self._with_year(cell, word) if column.yearless else cell)
         if value is None and column.choices:
+            text = text if self.answer(key, text) else column.gist(text)
             value = column.read(answer) if (answer := self.answer(key, text)) else None
             if value is None:
                 self.ask(line.row, key, word, text, "" if column.wrong == "unreadable" else column.wrong)

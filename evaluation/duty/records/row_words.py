@@ -4,12 +4,13 @@ import re
 from collections.abc import Iterable
 from datetime import date, timedelta
 
+from evaluation.duty.attendance.grid import KINDS
 from evaluation.table_reader.layouts import read_number
 
 UNTIL_ACCEPTED = timedelta(days=31)  # a suggestion that is dated later than this after a row is another. Our choice
 _SAME_SITTING = timedelta(days=7)  # a row later than this after a suggestion may be another. Our choice
 FURTHER = "（另计）"  # ends a row's title: the office says that it repeats nothing that `is_in_doubt`
-SUMMED = "（含考勤）"  # ends a row's title: the office says that it adds up activities
+SUMMED = "（合计）"  # ends a row's title: the office says that it includes what is on record
 BY_DEPUTY = "逐人确认"  # the answer that parts a question about several rows
 # 视察2次, 参加两次视察; but not 第2次, 五届三次 or 三次会议
 TIMES = (
@@ -21,10 +22,11 @@ _MONTH = r"(1[0-2]|0?[1-9]|十[一二]?|[一二三四五六七八九])"
 _MONTHS = re.compile(
     rf"(?<![\d十至到止])(?:{_MONTH}月?[-—–－~～至到]+)?{_MONTH}月(?![\d一二三四五六七八九十]+[日号]|[底末前])"
 )
+PERIOD = rf"全年|[上下]半年|[第前]?[1-4一二三四]季度|{_MONTHS.pattern}份?"
 _AND_OTHERS = re.compile(r"(?:建议|议案)\W?等")
 _COUNTING = re.compile(
     r"[\W\d一两二三四五六七八九十共件条年月]|提[出交]?|领衔|附议|联名|代表|人代会|[闭大]会|会议|期间|建议|议案"
-    r"|全年|[上下]半年|季?度|[合累]?计"
+    r"|全年|[上下]半年|第?.季度|度|份|至|[合累]?计"
 )
 
 
@@ -71,7 +73,14 @@ def months_in(title: str, day: date) -> range:
     if months := [int(read_number(month, "") or 0) for found in _MONTHS.findall(title) for month in found if month]:
         return range(min(months), max(months) + 1)
     spans = {"上半年": (1, 6), "下半年": (7, 12), "本月": (day.month,) * 2, "全年": (1, 12), "累计": (1, day.month)}
-    return next((range(first, last + 1) for word, (first, last) in spans.items() if word in title), range(0))
+    named = (span for word, span in spans.items() if re.search(f"{word}(?!第)", title))  # 全年第3次 is one
+    return next((range(first, last + 1) for first, last in named), range(0))
+
+
+def kinds_in(title: str) -> set[str]:
+    """The kinds of activity that a sum names side by side: 视察、调研2次."""
+    named: set[str] = {kind for kind, words in KINDS.items() if re.search(words, title)}
+    return named if len(named) > 1 else set()
 
 
 def is_within(day: date, row: str, dated: date) -> bool:

@@ -10,6 +10,7 @@ from functools import partial
 
 from django.utils.translation import gettext as _
 
+from evaluation.points.importing.periods import end_of_period
 from evaluation.points.rules import Table
 from evaluation.points.trial.ledger_file import ledger_layout
 from evaluation.table_reader.cells import NOTHING, squeezed
@@ -121,7 +122,7 @@ def kept_ledger_layout(table: Table, year: int) -> Layout:
     """As a ledger that is tried, with each row's description and own points. “2月16日” is a day of `year`."""
 
     def day(value: object) -> date | None:
-        return read_first_date(in_year(value, year) or value)
+        return read_first_date(in_year(value, year) or value) or end_of_period(value, year)
 
     tried = ledger_layout(table)
     changes = {"day": {"read": day}, "item": {"choices": tuple(line.title for line in table.lines if not line.granted)}}
@@ -145,6 +146,7 @@ def kept_ledger_layout(table: Table, year: int) -> Layout:
 
     def complete(reader: ListReader) -> None:
         _take_last_check(reader)
+        _take_year_of_periods(reader)
         if tried.complete:
             tried.complete(reader)
         _take_subtotals(reader)
@@ -152,6 +154,13 @@ def kept_ledger_layout(table: Table, year: int) -> Layout:
 
     passed_over = f"{POSTS}|{WHEREABOUTS}"
     return replace(tried, columns=columns, passed_over=passed_over, carried=("name",), complete=complete)
+
+
+def _take_year_of_periods(reader: ListReader) -> None:
+    years = reader.header.years
+    for record in reader.records if len(years) == 1 else ():
+        if last := end_of_period(reader.line_of(record).cells.get("day"), *years):
+            record.values["day"] = last
 
 
 def _checked_points(value: object) -> Decimal | None:

@@ -4,11 +4,12 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
-from datetime import date
 from decimal import Decimal
 from functools import partial
 
 from evaluation.core.rounding import half_up
+from evaluation.duty.attendance.near_days import DAYS_APART
+from evaluation.duty.kinds import Kind
 from evaluation.duty.records.row_words import (
     FURTHER,
     SUMMED,
@@ -17,12 +18,16 @@ from evaluation.duty.records.row_words import (
     is_sum,
     is_within,
     is_worded_alike,
+    kinds_in,
+    months_in,
     names_it,
+    only_counts,
     subjects_in,
 )
 from evaluation.points.counting import TWICE, WORTHLESS, Entry
 from evaluation.points.rules import AMONG_OTHERS, CO_SIGNER, FIRST_OF_SEVERAL, LEAD, ZERO, Line
 
+_MISSED = frozenset({Kind.ABSENT, Kind.LEAVE, Kind.SESSION_LEAVE, Kind.LATE})
 _LEADS = {LEAD: True, FIRST_OF_SEVERAL: True, CO_SIGNER: False, AMONG_OTHERS: False}
 
 
@@ -62,47 +67,55 @@ def _matches(
     known: Sequence[Entry], rows: Sequence[Entry], titles: Mapping[str, str], lines: Mapping[str, Line]
 ) -> dict[str, dict[Entry, Decimal]]:
     """How much of which known entries each row repeats."""
-    sums = {row for row in rows if is_sum(titles[row.key])}
-    summed = {row.line for row in sums}
+    by_line: dict[str, list[Entry]] = defaultdict(list)
+    for entry in sorted((entry for entry in known if entry.role not in WORTHLESS), key=lambda entry: entry.day):
+        by_line[entry.line].append(entry)
+    candidates = {
+        row: sorted(others, key=partial(_distance, titles, row))
+        for row in rows
+        if (others := _candidates(row, titles[row.key], by_line, lines))
+    }
 
-    def occasion(entry: Entry) -> tuple[str, date | None, Decimal]:
-        line = lines[entry.line]
-        return entry.line, None if line.is_signed or entry.line in summed else entry.day, line.worth(entry.role)
-
-    def vagueness(entry: Entry) -> tuple[bool, ...]:
+    def vagueness(row: Entry) -> tuple[object, ...]:
         """Rows that name their suggestion choose first, then those with a role, then those that leave no doubt."""
-        unnamed, doubted = min(_distance(titles, entry, other) for other in unmatched[occasion(entry)])
-        return entry in sums, unnamed, entry.role not in _LEADS, doubted
+        unnamed, *doubts = _distance(titles, row, candidates[row][0])
+        breadth = len({other.line for other in candidates[row]})
+        return is_sum(titles[row.key]), breadth, unnamed, row.role not in _LEADS, doubts
 
-    unmatched: dict[tuple[str, date | None, Decimal], dict[Entry, Decimal]] = defaultdict(dict)
-    for entry in sorted(known, key=lambda entry: entry.day):
-        unmatched[occasion(entry)][entry] = ZERO if entry.role in WORTHLESS else entry.quantity
+    unmatched = {other: other.quantity for others in candidates.values() for other in others}
     matches: dict[str, dict[Entry, Decimal]] = defaultdict(dict)
-    for row in sorted((row for row in rows if occasion(row) in unmatched), key=vagueness):
-        others, own = unmatched[occasion(row)], matches[row.key]
-        line = lines[row.line]
-        most = sum(others.values(), ZERO) if row in sums and _lacks_count(row, titles[row.key], line) else row.quantity
-        for other in sorted(others, key=partial(_distance, titles, row)):
-            taken = min(others[other], most - sum(own.values()))
-            if (
-                taken > 0
-                and (line.is_signed or row in sums or row.day == other.day)
-                and _may_repeat(row, other, titles)
-            ):
-                others[other] -= taken
-                own[other] = taken
+    for row in sorted(candidates, key=vagueness):
+        left = Decimal("Infinity") if _lacks_count(row, titles[row.key], lines[row.line]) else row.quantity
+        for other in candidates[row]:
+            if (taken := min(unmatched[other], left)) > 0 and _may_repeat(row, other, titles):
+                unmatched[other] -= taken
+                left -= taken
+                matches[row.key][other] = taken
     return matches
+
+
+def _candidates(row: Entry, title: str, known: Mapping[str, list[Entry]], lines: Mapping[str, Line]) -> list[Entry]:
+    """Those of its item and worth: of any day for a suggestion or a sum, of a near one for an absence."""
+    line, alike = lines[row.line], known.get(row.line, [])
+    if not (line.is_signed or is_sum(title)):
+        apart = DAYS_APART if _MISSED.intersection(line.counts) else 0
+        alike = [other for other in alike if abs((other.day - row.day).days) <= apart]
+    alike = [other for other in alike if line.worth(other.role) == line.worth(row.role)]
+    if is_sum(title) and (kinds := kinds_in(title)).intersection(line.counts):
+        named = (code for code in known if code != row.line and kinds.intersection(lines[code].counts))
+        alike += [other for code in named for other in known[code]]
+    return alike
 
 
 def _lacks_count(row: Entry, title: str, line: Line) -> bool:
     """A sum that states only its score, which is that of several."""
-    is_of_several = (row.checked or ZERO) >= 2 * line.worth(row.role) > 0
+    is_of_several = is_sum(title) and (row.checked or ZERO) >= 2 * line.worth(row.role) > 0
     return is_of_several and row.quantity == 1 and not re.search("[1一][次件条]", title)
 
 
-def _distance(titles: Mapping[str, str], row: Entry, known: Entry) -> tuple[bool, bool]:
+def _distance(titles: Mapping[str, str], row: Entry, known: Entry) -> tuple[bool, bool, bool]:
     written, listed = titles[row.key], titles[known.key]
-    return not names_it(written, listed), is_in_doubt(written, listed, row.day - known.day)
+    return not names_it(written, listed), is_in_doubt(written, listed, row.day - known.day), row.day != known.day
 
 
 def _may_repeat(row: Entry, known: Entry, titles: Mapping[str, str]) -> bool:
@@ -118,4 +131,5 @@ def _may_repeat(row: Entry, known: Entry, titles: Mapping[str, str]) -> bool:
         return False
     if after and subjects_in(written):
         return abs(after) <= UNTIL_ACCEPTED and is_worded_alike(written, listed)
-    return after >= -UNTIL_ACCEPTED
+    months = months_in(written, row.day) if after and only_counts(written) else ()
+    return after >= -UNTIL_ACCEPTED and (not months or known.day.month in months)

@@ -7,7 +7,7 @@ from decimal import Decimal
 from functools import cache
 from typing import TYPE_CHECKING, cast
 
-from evaluation.duty.records.row_words import TIMES, subjects_in
+from evaluation.duty.records.row_words import PERIOD, TIMES, subjects_in
 from evaluation.points.counting import WORTHLESS, Entry
 from evaluation.points.rules import Table
 from evaluation.points.schemes import line_for, presets
@@ -43,7 +43,7 @@ def ledger_layout(table: Table | None = None) -> Layout:
 
     @cache
     def item(text: str) -> str | None:
-        names = (text, re.sub(rf"\(?{COUNTED}\)?$", "", text))
+        names = (text, _item_alone(text))
         return next((name for name in names if table is None or line_for(table, name)), None)
 
     columns = (
@@ -63,6 +63,7 @@ def ledger_layout(table: Table | None = None) -> Layout:
             like=r"^(?:履职|积分|活动)?(?:项目|事项|类别|类型)(?:名称)?$",
             read=lambda value: item(squeezed(value)),
             wrong="item_unknown",
+            gist=_item_alone,
             needed=True,
             choices=tuple(line.title for line in table.lines) if table else (),
         ),
@@ -90,6 +91,11 @@ def ledger_layout(table: Table | None = None) -> Layout:
         "ledger", columns, people=of_deputies, passed_over=rf"{POSTS}|^(?:[积得]分|分[值数])$",
         complete=lambda reader: _complete(reader, table),
     )  # fmt: skip
+
+
+def _item_alone(text: str) -> str:
+    """Of 上半年参加调研共3次: 参加调研."""
+    return re.sub(rf"^(?:{PERIOD})|\(?(?:共计?|[合累]计)?(?:{COUNTED}|{TIMES})\)?$", "", text) or text
 
 
 def _roles(tables: Iterable[Table]) -> set[str]:
@@ -129,7 +135,7 @@ def _count_from_words(reader: ListReader, record: Record, table: Table) -> None:
         return
     item, note = squeezed(cells.get("item")), squeezed(cells.get("note"))
     pieces, titles = set(re.findall(COUNTED, f"{item} {note}")), len(subjects_in(note))
-    times = set(re.findall(TIMES, f"{item} {note}" if "全年" in item else note))
+    times = set(re.findall(TIMES, note if "次" in item and table.named(item) else f"{item} {note}"))
     if (pieces or times or titles > 1) and (line := line_for(table, str(record.values["item"]))):
         counts = pieces if line.unit == "item" else set()
         counts = counts or (times if line.unit == "time" or "全年" in item + note else set())

@@ -3,11 +3,13 @@
 from datetime import date
 
 import pytest
+import time_machine
 from django.urls import reverse
 
 from evaluation.appraisal.presenters.duty_file import DutyFile
 from evaluation.duty.models import Record
 from evaluation.duty.records.row_words import months_in
+from evaluation.points.models import Entry
 from evaluation.points.presenters.deputy import DeputyPage
 from evaluation.roster.models import Mandate
 from tests.evaluation.points.office import adopt, points
@@ -17,7 +19,7 @@ from tests.replacing import Preview, undo
 pytestmark = pytest.mark.slow
 ME, OTHER = "唐小溪", "苏映荷"
 BY_TABLE = 4  # points for an inspection; the ledger gives 5
-INCLUDES, BESIDES, OWN = "含考勤中的，不重复计算", "是另外的活动", "以台账为准"
+INCLUDES, BESIDES, OWN = "含已有记录，不重复计算", "是另外的", "以台账为准"
 
 
 @pytest.fixture
@@ -51,7 +53,9 @@ def ledger(clerk, *rows, item="视察"):
         ([("6月18日", 2, "视察合计", 10)], INCLUDES, 10),
         ([("7月10日", 2, "二季度", 10)], INCLUDES, 10 + BY_TABLE),
         ([("3月12日", 1, "水库", 5), ("11月30日", 2, "", 10)], INCLUDES, 15),
-        ([("6月30日", 3, "累计", 15), ("11月30日", 4, "累计", 20)], INCLUDES, 20),
+        ([("上半年", 3, "", 15)], INCLUDES, 15),
+        ([("3月", "", "", 5)], INCLUDES, 5 + BY_TABLE),
+        ([("2025年", "", "视察3次", 15)], "", 15),
     ],
 )
 def test_a_sum_adds_only_its_surplus_and_is_asked_about_once(clerk, people, rows, answer, total, is_grid_first):
@@ -72,10 +76,55 @@ def test_a_sum_of_one_goes_with_the_others_of_its_day_also_when_sent_alone(clerk
     mine = ME, "11月30日", 1, "", 5
     preview = ledger(clerk, mine, (OTHER, "11月30日", 3, "", 15))
     (question,) = preview.answer(OWN).page.value_questions
-    assert f"第2行{ME}（台账1，考勤1）、第3行{OTHER}（台账3，考勤2）" in question.label
+    assert f"第2行{ME}（本行数量1，已有记录1条）、第3行{OTHER}（本行数量3，已有记录2条）" in question.label
     preview.answer(INCLUDES, OWN).add()
     assert points(people) == 5
     assert ME not in {name for _what, name in ledger(clerk, mine).changes}
+
+
+@pytest.mark.parametrize("is_one_file", [True, False])
+def test_a_period_includes_the_ledger_s_own_rows_in_it(clerk, people, is_one_file):
+    *earlier, last = (ME, "4月1日", 1, "", 5), (ME, "6月30日", 3, "累计", 15), (ME, "1-11月", 4, "", 20)
+    for rows in [[*earlier, last]] if is_one_file else [earlier, [last]]:
+        ledger(clerk, *rows).answer(INCLUDES, OWN).add()
+    assert points(people) == 20
+
+
+@pytest.mark.parametrize("period", ["上半年", "全年"])
+def test_a_sum_of_two_kinds_includes_both(clerk, people, period):
+    rows = ("姓名", "3月12日视察", "6月18日调研"), (ME, "√", "√")
+    Preview(clerk, reverse("import_attendance_grid"), rows, year=2025).add()
+    ledger(clerk, (ME, period, "", "参加视察、调研2次", 10)).answer(INCLUDES, OWN).add()
+    assert points(people) == 10
+
+
+def test_an_item_is_matched_once_whatever_its_period_and_count(clerk):
+    items = "参加调研3次", "下半年下村摸情况共2次", "下村摸情况4次"
+    rows = [("姓名", "日期", "项目"), *((ME, f"{month}月9日", item) for month, item in enumerate(items, 1))]
+    preview = Preview(clerk, reverse("import_ledger", query={"year": 2025}), rows)
+    assert len(preview.page.value_questions) == 1
+    preview.answer("参加调研").add()
+    assert list(Record.objects.order_by("day").values_list("quantity", flat=True)) == [3, 2, 4]
+
+
+def test_a_running_period_is_dated_today_and_known_again_later(people):
+    adopt(people, "shigu")
+    row, year = (ME, "全年", 2, "", 10), 2025
+    for day in (10, 20):
+        with time_machine.travel(date(year, 1, day)):
+            ledger(sign_in(people.insider), row).answer(OWN).add()
+    assert Record.objects.get().day == date(year, 1, 10)
+
+
+@pytest.mark.parametrize(("days", "absences"), [(["6月17日"], 1), (["6月17日", "6月18日"], 2), (["7月1日"], 2)])
+def test_an_absence_a_day_off_is_deducted_once(clerk, people, days, absences):
+    grid(clerk, ("√", "缺席")).add()
+    ledger(clerk, *((ME, day, 1, "", -5) for day in days), item="无故缺席").answer(OWN).add()
+    points(people)
+    assert (
+        Entry.objects.filter(mandate=people.deputy_mandate, claimed__lt=0).exclude(limited_by="twice").count()
+        == absences
+    )
 
 
 def test_each_deputy_can_have_an_answer(clerk, people):
@@ -100,7 +149,7 @@ def test_an_answer_given_with_the_grid_is_changed_with_the_ledger(clerk, people)
 def test_undoing_the_grid_leaves_the_ledger_as_it_was(clerk):
     ledger(clerk, (ME, "11月30日", 2, "水库", 10)).answer(OWN).add()
     done = grid(clerk).answer(INCLUDES).add()
-    assert Record.objects.get().title == "水库（含考勤）"
+    assert Record.objects.get().title == "水库（合计）"
     undo(clerk, done)
     assert Record.objects.get().title == "水库"
 

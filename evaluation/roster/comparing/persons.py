@@ -99,6 +99,8 @@ class Identifier(Generic[R, P]):
             equals = [entries[other] for other in claims if claims[other] == claim]
             if known.former_term and any(self._are_rivals(entry, other) for other in equals):
                 continue
+            if known.former_term and _is_contradicted(entry.row, known, [marks for _person, marks in people]):
+                continue
             if all(two_mandates(entry.row, earlier.row) for earlier in done if earlier.person == person):
                 entry.person = person
                 done.append(entry)
@@ -165,6 +167,14 @@ def _claims(rows: Sequence[Marks], people: Sequence[Marks], *, alone: bool) -> d
 def _grounds(row: Marks, known: Marks, *, alone: bool) -> tuple[bool, ...]:
     """Return what speaks for a match, the strongest ground first."""
     return likeness(row, known) == "same", same_seat(row, known), resembles(row, known, alone=alone)
+
+
+def _is_contradicted(row: AnyRow, known: Marks, namesakes: Sequence[Marks]) -> bool:
+    """Return whether a row says "not re-elected" or has a namesake's job, and no phone or birth month settles it."""
+    marks = marks_of(row)
+    other_jobs = {other.unit for other in namesakes if not two_people(marks, other)} - {"", known.unit}
+    is_newcomer = isinstance(row, DeputyRow) and row.re_elected is False
+    return (is_newcomer or marks.unit in other_jobs) and likeness(marks, known) != "same"
 
 
 def _take_into_first(repeat: Entry[R, P], namesakes: list[Entry[R, P]]) -> Finding:

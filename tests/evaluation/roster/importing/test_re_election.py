@@ -76,3 +76,18 @@ def test_a_doubtful_row_stands_beside_its_candidates_and_no_button_answers_sever
 def test_the_digests_of_repeats_that_a_release_stored_still_match():
     before = "Marks(phone='', birth_month='', sex='', unit='', trade='', group='一组')"
     assert repr(Marks(group="一组", constituency="第1选区")) == before
+
+
+@pytest.mark.parametrize(
+    ("row", "questions"),
+    [
+        ((*SINGLE, None, "电商", "否"), 1),
+        ((*SINGLE, None, "电商", "是"), 0),
+        ((*SINGLE, "1970.02", "电商", "否"), 0),
+        ((*EAST, None, "西村卫生室", "是"), 1),
+        ((*EAST, None, "东村小学", "是"), 0),
+    ],
+)
+def test_the_seat_does_not_decide_for_a_newcomer_or_against_a_namesakes_job(elected, row, questions):
+    shown = preview_of(elected.town, read_for(elected.town, workbook((*HEADER, "是否连任"), row)))
+    assert (shown.unanswered, shown.steps[0].person is None) == (questions, bool(questions))

@@ -25,6 +25,7 @@ _NO_REPORT = (
 )
 _PROBLEM = r"^(?!.*(?:情况|数|是否)).*(?:问题|不足)$|^整改事项$"
 _STATE = r"^(?:问题)?(?:整改|落实|完成)+(?:情况|状态|结果|进展)$|^是否.*(?:整改|完成|销号)"
+_ONLY_OPEN = r"(?:尚?未|没有|正在|继续|持续)?(?:整改|完成|办结|销号|解决|落实|进行|办理|推进)*中?"
 _OPINIONS = r"(?:选民|群众|评议|主要)*(?:提出?的?)?(?:意见[和及与、]?建议|意见|建议)"
 _ABOUT_PERSON = {*PERSONAL_COLUMNS, "group", "group_role", "constituency", "level", "re_elected", "started_on"}
 
@@ -74,6 +75,14 @@ def _state(value: object) -> str | None:
         return OPEN
     is_done = re.fullmatch(r"(?:已经?)?(?:全部)?(?:整改)?(?:完成|完毕|到位|办结|销号|解决|落实)(?:整改)?|已整改", text)
     return DONE if is_done or read_yes(text) else None
+
+
+def _with_progress(problem: str, state: object) -> str:
+    """Return an open problem with the list's words on its state, where they say more than that it is open."""
+    text = squeezed(state).rstrip("。")
+    if re.fullmatch(_ONLY_OPEN, text) or read_yes(text) is False:
+        return problem
+    return f"{problem.rstrip('。')}（原表整改情况：{read_text(state)}）"
 
 
 def _vote_cells(reader: ListReader, record: Record) -> dict[str, str]:
@@ -230,8 +239,8 @@ def _complete(reader: ListReader) -> None:
             reader.findings.error("value_missing", record.row, reader.header.word("year") or "年度", field="year")
         if values["problem"] and not squeezed(cells.get("state")):
             reader.findings.warn("problem_stays_open", record.row, reader.header.word("problem"))
-        if values["state"] == OPEN and not values["problem"]:
-            values["problem"] = "表中未写明具体问题"
+        if values["state"] == OPEN:
+            values["problem"] = _with_progress(str(values["problem"] or "表中未写明具体问题"), cells.get("state"))
         if values["grade"] == REPORTED:
             values["grade"] = ""
         reports.append(record)

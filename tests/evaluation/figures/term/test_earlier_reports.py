@@ -242,3 +242,15 @@ def test_an_answer_about_one_wording_is_not_proposed_for_another(people, signed_
 def test_the_preview_says_that_several_problems_in_a_cell_are_one_item(people, words, is_told):
     reading = ReportsImporter(people.insider).read(LIST.replace("联系选民不够经常", words).encode())
     assert ["按一项" in reason_of(warning) for warning in reading.warnings] == [True] * is_told
+
+
+@pytest.mark.parametrize("state", ["第2项已完成，第1项未完成", "部分完成", "第2项已完成"])
+def test_the_lists_words_on_what_is_done_stand_with_an_open_problem(people, signed_in, state):
+    office = signed_in(people.insider)
+    preview = upload(office, reverse("import_reports"), "table", LIST.replace("未完成", state))
+    if questions := office.get(preview).context["page"].value_questions:
+        office.post(preview, {questions[0].key: "未完成"})
+    confirm(office, preview)
+    expected = f"联系选民不够经常（原表整改情况：{state}）"
+    assert expected in office.get(reverse("term_table")).text
+    assert expected in TermChange(people.insider).sheet()[1][0]

@@ -91,7 +91,7 @@ def _who_reported(report: "PresidiumReport") -> str:
         return ""
     seated = share = ""
     if coverage:
-        held = f"第{coverage.former_term}届任内有" if coverage.former_term else "现有"
+        held = f"述职时有第{coverage.former_term}届" if coverage.former_term else "现有"
         seated = f"{held}{coverage.deputies}{coverage.seated}名。"
         share = f"，占代表总数的{SHARES.get(Fraction(count, coverage.seated)) or _percent(count, coverage.seated)}"
     when = "本次" if report.joined or report.title else "今年"
@@ -476,7 +476,7 @@ def _changes_to_the_list(report: "PresidiumReport") -> str:
     lists = {
         deferred: _with_reasons(report.deferred),
         withdrawn: _with_reasons(tuple(row for row in report.withdrawn if not row.with_term)),
-        f"因任期届满未参加{words.review}": "、".join(row.name for row in report.withdrawn if row.with_term),
+        f"至任期届满时未参加{words.review}": "、".join(row.name for row in report.withdrawn if row.with_term),
         f"调整出{'本年度述职' if shared.about_deputies else ''}名单": replaced,
     }
     left = (f"{what}的有：{names}。" for what, names in lists.items() if names)

@@ -1,11 +1,13 @@
 """Who was absent is not counted as heard, and a change of term loses no order and ends no seat early."""
 
+from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from documents.facts.upward import Coverage
 from documents.papers import render
 from evaluation.appraisal.presenters.term_years import years_of
 from evaluation.archive.papers.year import presidium_report
@@ -139,7 +141,9 @@ def test_a_report_after_the_election_speaks_of_the_term_that_ended(people):
     report = presidium_report(Plan.objects.get())
     text = "".join(lines_of(render(report)))
     assert report.next_steps == ()
-    assert ("因任期届满未参加述职评议的有：阿依古丽·买买提。" in text, "资格终止" in text) == (True, False)
+    assert ("至任期届满时未参加述职评议的有：阿依古丽·买买提。" in text, "资格终止" in text) == (True, False)
+    coverage = Coverage(deputies="镇人大代表", seated=12, heard=1, has_years_left=False, former_term="十五")
+    assert "述职时有第十五届镇人大代表12名。" in "".join(lines_of(render(replace(report, coverage=coverage))))
     seat.delete()  # until the new roster is there, nobody is known to have left
     assert presidium_report(plan).next_steps
 

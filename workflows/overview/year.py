@@ -210,6 +210,8 @@ class Year:
         is_done_early = stage in self.plan.on_paper or (stage in ENTERED_ELSEWHERE and self._done_on(stage))
         if is_done_early or self.plan.state == PlanState.FINISHED or self.is_passed(stage):
             return "done"
+        if self.plan.state == PlanState.RUNNING and self._done_on(stage):  # for some deputies
+            return "now"
         if steps and steps[0].is_strict and not steps[0].was_reached:
             return "next"
         # reports are reviewed as they come in: without days of its own the review begins with the drafting

@@ -8,7 +8,7 @@ import pytest
 import time_machine
 from django.test import Client
 from django.urls import reverse
-from django.utils.timezone import localdate
+from django.utils.timezone import localdate, now
 
 from evaluation.core.models import Todo
 from evaluation.opinion.actions import close_collection
@@ -17,7 +17,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import PlanState, Stage
 from evaluation.report.actions import return_report
 from evaluation.roster.models import Membership
-from tests.factories import make_activity, publish
+from tests.factories import make_activity, make_result, publish
 from tests.people import People
 from tests.workflows import play
 from tests.workflows.conftest import Committed
@@ -281,3 +281,9 @@ def test_a_leaders_own_report_is_outstanding_like_any_other(people, committed):
         publish(plan=plan, by=people.insider)
     home = HomePage(people.colleague, [people.colleague_as_deputy], localdate())
     assert [(each.done, each.missing) for each in home.waiting if each.of] == [(0, 2)]
+
+
+def test_feedback_that_some_have_had_goes_on_while_others_await_their_meeting(ours: Assessment, people: People) -> None:
+    make_result(ours, ("称职", 28), notified_at=now())
+    states = {stage["label"]: stage["state"] for stage in Year(Plan.objects.get(), people.insider).stages}
+    assert (states[Stage.FEEDBACK.label], states[Stage.RECTIFICATION.label]) == ("now", "next")

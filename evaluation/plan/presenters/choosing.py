@@ -202,8 +202,8 @@ def _history(mandate: Mandate, years: set[int]) -> str:
     since = mandate.started_on or mandate.term.started_on
     facts = {"since": since.year, "last": max(years, default=None)}
     if years:
-        return _("deputy since %(since)s, last reported in %(last)s") % facts
-    return _("deputy since %(since)s, has not reported yet") % facts
+        return _("serving this term since %(since)s, last reported in %(last)s") % facts
+    return _("serving this term since %(since)s, has not reported yet") % facts
 
 
 def _about(group: GroupProposal | None) -> str:

@@ -64,7 +64,7 @@ def test_who_has_reported_is_not_ticked_again_and_the_year_is_shown(people: Peop
         choices = [choice for _group, _about, group in answer.context["choosing"].groups for choice in group]
         again = next(choice for choice in choices if choice.mandate == people.deputy_mandate)
         assert not again.checked
-        assert "2024年任代表，上次述职2025年" in answer.content.decode()
+        assert "本届任期自2024年起，上次述职2025年" in answer.content.decode()
         assert any(choice.checked for choice in choices)
 
 
@@ -75,7 +75,7 @@ def test_who_was_heard_is_not_proposed_before_the_year_is_sealed(people: People,
     local = {"reporting_level": {"value": ["town", "district"]}}
     edit_plan(plan=plan, lock_version=0, parameters=local, by=people.insider)
     answer = signed_in(people.insider).get(f"/plans/{plan.code}/deputies/")
-    assert "2024年任代表，上次述职2026年" in answer.content.decode()
+    assert "本届任期自2024年起，上次述职2026年" in answer.content.decode()
     assert people.deputy_mandate.pk not in answer.context["choosing"].chosen
 
 

@@ -99,7 +99,7 @@ class StatedForm(forms.Form):
                 self._add(f"{level}_{APART}", APART, same.apart or None, in_term)
 
     def _add(self, name: str, field: str, recorded: int | None, below: int | None) -> None:
-        hint = gettext("Not on record") if recorded is None else gettext("On record: %s") % recorded
+        hint = gettext("Not counted here") if recorded is None else gettext("On record: %s") % recorded
         if below:
             self._shares[name] = recorded or 0, below
             hint = gettext("This congress alone. %(hint)s. The lower offices' %(below)s are added.") % {

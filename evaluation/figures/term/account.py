@@ -22,6 +22,7 @@ from evaluation.plan.models import Plan
 from evaluation.plan.selection.matching import names_by_plan, untied_results
 from evaluation.plan.selection.reporting_again import plans_with_the_rule, years_to_repeat
 from evaluation.points.queries import years_touched
+from evaluation.rectification.states import ItemState
 from evaluation.roster.models import Mandate, Membership, Term
 from evaluation.roster.presenters.composition import Line, Part, per_cent
 from evaluation.roster.queries import mandates_visible_to
@@ -105,11 +106,15 @@ class DeputyTerm:
             return "—" if told else _("Not in office")
         outcome, origin = outcome + mark_of(told), origin_of(told)
         words = _("%(outcome)s (%(origin)s)") % {"outcome": outcome, "origin": origin} if origin else outcome
-        return "\n".join([words, *told.votes_without_grade, *self.order_in(year)])
+        return "\n".join([words, *told.votes_without_grade, *self.notes_in(year)])
 
-    def order_in(self, year: int) -> list[str]:
-        """Return the order to report again that the year's result brought, if any."""
-        return [_("Must report again the next year")] if year in self.repeats else []
+    def notes_in(self, year: int) -> list[str]:
+        """Return the order to report again that the year's result brought, and how many problems were discontinued."""
+        told = self.years[year]
+        ended = sum(item.state == ItemState.ENDED for item in told.items)
+        ended += bool(told.imported and told.imported.problem and told.imported.has_dropped_problem)
+        notes = [_("Must report again the next year")] if year in self.repeats else []
+        return [*notes, _("Items discontinued: %(count)s") % {"count": ended}] if ended else notes
 
 
 def origin_of(year: FileYear) -> str:

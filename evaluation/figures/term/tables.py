@@ -36,7 +36,7 @@ class _YearColumn(Column):
         if origin := origin_of(told):
             lines[0] += format_html(' <small class="soft nowrap">{}</small>', origin)
         details = [format_html('<small class="nowrap">{}</small>', votes) for votes in told.votes_without_grade]
-        details += [format_html('<span class="state wait">{}</span>', order) for order in record.order_in(self.year)]
+        details += [format_html('<span class="state wait">{}</span>', note) for note in record.notes_in(self.year)]
         lines[1:1] = details
         return SafeString("<br>".join(lines))
 

@@ -178,3 +178,11 @@ def test_the_table_tells_leave_from_absence(people, signed_in):
     assert "| 受邀4次 参加1次 请假3次 |" in paper
     assert "| 受邀4次 参加1次 |" in paper
     assert "| — |" in paper
+
+
+def test_a_discontinued_problem_is_noted_in_its_year(people, signed_in):
+    office, address = signed_in(people.insider), reverse("term_table")
+    send(office, LIST)
+    people.deputy_mandate.prior_reports.update(is_settled=True, is_dropped=True)
+    for text in (office.get(address).text, printed(office, address), excel(office, address)):
+        assert text.count("终止整改1项") == 1

@@ -89,17 +89,17 @@ def visible_to(by: Membership) -> QuerySet[Item]:
 
 
 def earlier_problems(by: Membership) -> QuerySet[PriorReport]:
-    """Return the reports of the office's list of earlier years whose problem was open when it was imported.
+    """Return the reports of the office's list of earlier years that name a problem.
 
-    They have no plan, so no `Item` and no to-do. Each stays open until the office says that it `is_settled`.
+    They have no plan, so no `Item` and no to-do. Each is open unless it came as `is_rectified` or `is_settled` since.
     """
-    reports = PriorReport.objects.filter(result_is_readable(by), is_rectified=False).exclude(problem="")
+    reports = PriorReport.objects.filter(result_is_readable(by)).exclude(problem="")
     return reports.select_related("mandate__deputy").order_by("year", "pk")
 
 
 def open_earlier_problems(by: Membership) -> QuerySet[PriorReport]:
     """Return those of `earlier_problems` that count wherever open items do."""
-    return earlier_problems(by).filter(is_settled=False)
+    return earlier_problems(by).filter(is_rectified=False, is_settled=False)
 
 
 def lists_visible_to(by: Membership) -> QuerySet[Assessment]:

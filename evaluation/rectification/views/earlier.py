@@ -18,7 +18,7 @@ from evaluation.roster.requests import MemberRequest
 @only_who_may(SETTLE_EARLIER)
 def settle_earlier_problem(request: MemberRequest, number: int) -> HttpResponse:
     """Mark the problem as done, with `drop` as discontinued, or with `reopen` as open again."""
-    report = get_object_or_404(earlier_problems(request.membership), pk=number)
+    report = get_object_or_404(earlier_problems(request.membership), pk=number, is_rectified=False)
     is_settled = "reopen" not in request.POST
     earlier.settle_earlier_problem(
         report=report, is_settled=is_settled, is_dropped="drop" in request.POST, by=request.membership

@@ -111,7 +111,7 @@ def _earlier_shown(request: MemberRequest, show: str, year: int | None, group: i
     """Return the imported problems that belong under the same tab, filters and search as the items."""
     if show not in {"open", "all"} or request.membership.role not in READERS:
         return []
-    wanted = Q(is_settled=False) if show == "open" else Q()
+    wanted = Q(is_rectified=False, is_settled=False) if show == "open" else Q()
     if year:
         wanted &= Q(year=year)
     if group is not None:

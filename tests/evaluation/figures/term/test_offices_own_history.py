@@ -160,3 +160,12 @@ def test_the_file_of_a_past_term_keeps_the_post_of_that_time(people, signed_in):
     for mandate, post in zip(mandates, ("西山村会计", "南桥社区主任"), strict=True):
         assert duty_file(DutyFile(Mandate.objects.get(pk=mandate.pk), people.insider)).post == post
         assert post in signed_in(people.insider).get(reverse("duty_file", args=[mandate.pk])).text
+
+
+def test_a_problem_that_was_imported_as_done_is_listed_under_all_and_not_denied(people, signed_in):
+    office = signed_in(people.insider)
+    send(office, "年度,姓名,结果,存在问题,整改情况\n2025,唐小溪,满意,走访少,已整改")
+    assert "走访少" not in office.get(reverse("list_items")).text
+    card = office.get(reverse("list_items"), {"show": "all"}).text.partition("走访少")[2].partition("</li>")[0]
+    assert ("state ok" in card, "<button" in card) == (True, False)
+    assert "系统未统计此项" in office.get(reverse("own_return"), {"year": 2025}).text

@@ -181,7 +181,7 @@ class LedgerImporter(ReplacingImporter):
             compared = OwnTotals(self.by.congress, self.rules, self._corrected, reading.findings, alone=True)
             reading.totals[:] = compared.totals
             if compared.differing and reading.findings.answers.get(WHOSE_FIGURES) not in {OF_LEDGER, OF_TABLE}:
-                reading.findings.warn("refused", 0, "", **_whose_figures(compared.differing), doubt=1)
+                reading.findings.warn("refused", 0, "", **_whose_figures(compared), doubt=1)
 
     def _incoming(self, replacement: Replacement) -> list[ScoredRow]:
         return [row.source for row in replacement.differences.incoming]
@@ -264,7 +264,7 @@ class LedgerImporter(ReplacingImporter):
             rows_named = join_words(changed[:MOST_CHANGED]) + "…" * (len(changed) > MOST_CHANGED)
             reading.findings.warn("refused", 0, reason=reason % {"rows": rows_named}, adding=1)
         if compared.differing and chosen not in {OF_LEDGER, OF_TABLE}:
-            reading.findings.error("refused", 0, "", **_whose_figures(compared.differing), adding=1)
+            reading.findings.error("refused", 0, "", **_whose_figures(compared), adding=1)
 
     def _unknown(self, rows: list[ScoredRow]) -> list[LedgerRow]:
         """A ledger grows through the year, and is imported again with its old rows. A struck row stays struck."""
@@ -455,9 +455,11 @@ def _as_scored(scored: ScoredRow) -> LedgerRow:
     return scored.row._replace(checked=str(scored.points)) if is_scored else scored.row
 
 
-def _whose_figures(differing: int) -> dict[str, str]:
+def _whose_figures(compared: OwnTotals) -> dict[str, str]:
     reason = _("Rows that the points table scores otherwise than your ledger: %(count)s. Whose figures count?")
-    return {"reason": reason % {"count": differing}, "question": WHOSE_FIGURES, "choices": f"{OF_LEDGER}\n{OF_TABLE}"}
+    rows = join_words(compared.first_differing) + "…" * (compared.differing > len(compared.first_differing))
+    reason %= {"count": compared.differing}
+    return {"reason": f"{reason} {rows}", "question": WHOSE_FIGURES, "choices": f"{OF_LEDGER}\n{OF_TABLE}"}
 
 
 def _imported(done: TableImport) -> LedgerImport:

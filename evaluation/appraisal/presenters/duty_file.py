@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 
-from django.db.models import Q, QuerySet, prefetch_related_objects
+from django.db.models import Q, QuerySet, Sum, prefetch_related_objects
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
@@ -30,7 +30,7 @@ from evaluation.plan.parties import level_label
 from evaluation.points.ledger.facts import ROLES
 from evaluation.points.ledger.work import APART, ledger_lines, once_each, verified_records
 from evaluation.points.models import Entry
-from evaluation.points.rules import Line
+from evaluation.points.rules import BASE, Line
 from evaluation.points.wording import LIMITS, number, with_quantity
 from evaluation.rectification.states import ItemState
 from evaluation.roster.models import Mandate, Membership
@@ -199,7 +199,15 @@ class DutyFile:
             if fact.kind not in APART or (fact.kind != Kind.BREACH and self._scores[fact.key].limits)
             if (words := self._told(fact, left.get(fact.key, 0)))
         ]
-        return [DoneRow(day=day, kind=kind, title=title) for day, kind, title in sorted(rows)]
+        return [DoneRow(day=day, kind=kind, title=title) for day, kind, title in sorted([*rows, *self._granted()])]
+
+    def _granted(self) -> Iterator[tuple[date, str, str]]:
+        """What the points table begins a year with, so that the lines add up."""
+        entries = Entry.objects.filter(mandate=self.mandate, key="start").order_by()
+        for day, title, points in entries.values_list("day", "title").annotate(Sum("points")):
+            if points:
+                words = {"title": title, "state": pgettext("duty file", "points: %s") % number(points)}
+                yield max(day, self.since), BASE.title, _("%(title)s (%(state)s)") % words
 
     def _told(self, fact: Fact, left: int) -> str:
         """`left`: how much of it repeats nothing."""

@@ -75,22 +75,30 @@ def marked_sums(
             sums |= {row.key: with_mark(row.title, SUMMED) for row in alike}
         elif answer != _BESIDES:
             each = _("%(row)s (ledger: %(count)s, records: %(records)s)")
-            named = join_words(
+            named = [
                 each
                 % {"row": place(row.key) + names[row.mandate], "count": f"{row.quantity:g}", "records": doubted[row]}
                 for row in alike[:_MOST_NAMED]
-            )
-            reason = _("Does the ledger's “%(title)s” (%(kind)s, %(day)s) include what is on record? %(rows)s")
-            reason %= {
-                "title": alike[0].title, "kind": Kind(alike[0].kind).label, "day": date_format(alike[0].day),
-                "rows": named + (_(" and others, %s rows") % len(alike)) * (len(alike) > _MOST_NAMED),
-            }  # fmt: skip
-            choices = [_INCLUDES, _BESIDES, *[BY_DEPUTY] * (len({row.mandate for row in alike}) > 1)]
-            findings.warn("refused", 0, reason=reason, question=question, choices="\n".join(choices), doubt=1)
+            ]
+            _ask(findings, question, alike, join_words(named))
     if sums:
-        reason = _("Rows of the ledger that are sums, of which only the surplus is added: %s.")
+        reason = _("Rows of the ledger that you called sums, of which only the surplus is added: %s.")
         findings.warn("refused", 0, reason=reason % len(sums))
     return sums
+
+
+def _ask(findings: Findings, question: str, rows: Sequence[Written], named: str) -> None:
+    """Rows that name their months are proposed as sums."""
+    first = rows[0]
+    has_months = bool(months_in(first.title, first.day))
+    reason = _("Does the ledger's “%(title)s” (%(about)s) include what is on record? %(rows)s") % {
+        "title": first.title,
+        "about": join_words([str(Kind(first.kind).label), *([] if has_months else [date_format(first.day)])]),
+        "rows": named + (_(" and others, %s rows") % len(rows)) * (len(rows) > _MOST_NAMED),
+    }
+    choices = "\n".join([_INCLUDES, _BESIDES, *[BY_DEPUTY] * (len({row.mandate for row in rows}) > 1)])
+    proposed = _INCLUDES if has_months else ""
+    findings.warn("refused", 0, reason=reason, question=question, choices=choices, proposed=proposed, doubt=1)
 
 
 def _question(row: Written) -> str:

@@ -72,9 +72,11 @@ def months_in(title: str, day: date) -> range:
         return range(1 if found[1] else last - 2, last + 1)
     if months := [int(read_number(month, "") or 0) for found in _MONTHS.findall(title) for month in found if month]:
         return range(min(months), max(months) + 1)
-    spans = {"上半年": (1, 6), "下半年": (7, 12), "本月": (day.month,) * 2, "全年": (1, 12), "累计": (1, day.month)}
-    named = (span for word, span in spans.items() if re.search(f"{word}(?!第)", title))  # 全年第3次 is one
-    return next((range(first, last + 1) for first, last in named), range(0))
+    spans = {"上半年": (1, 6), "下半年": (7, 12), "本月": (day.month,) * 2, "全年": (1, 12)}
+    months = [month for word in spans if re.search(f"{word}(?!第)", title) for month in spans[word]]  # not 全年第3次
+    if not months and re.search("累计(?!第)", title):
+        months = [1, day.month]
+    return range(min(months), max(months) + 1) if months else range(0)
 
 
 def kinds_in(title: str) -> set[str]:

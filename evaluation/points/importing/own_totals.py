@@ -72,6 +72,7 @@ class OwnTotals:
         self, congress: Congress, rules: Table, rows: Sequence[ScoredRow], findings: Findings, *, alone: bool = False
     ) -> None:
         self.findings, self.differing, self._is_alone = findings, 0, alone
+        self.first_differing: list[str] = []
         self.totals: list[Comparison] = []
         self.changed: list[str] = []
         years: dict[int, dict[int, list[ScoredRow]]] = defaultdict(lambda: defaultdict(list))
@@ -95,10 +96,7 @@ class OwnTotals:
             has = award.points if award else ZERO
             uncut = award.claimed if award and award.limited_by else has
             if stated not in {has, uncut if checked is None else checked}:
-                yield _("row %(row)s, %(name)s (%(has)s here, %(stated)s in your ledger)") % {
-                    "row": row_label(each.place, self.findings), "name": each.name, "has": number(has),
-                    "stated": number(stated),
-                }  # fmt: skip
+                yield self._both(each, has, stated)
 
     def _compare(self, name: str, rows: Sequence[ScoredRow], awards: Sequence[Award]) -> None:
         stated = list(
@@ -124,6 +122,16 @@ class OwnTotals:
             Comparison(name, number(theirs), number(ours), join_clauses(reasons) if theirs != ours else "")
         )
 
+    def _note(self, row: ScoredRow, by_table: Decimal | None) -> None:
+        if row.points is not None and by_table is not None and row.points != by_table:
+            self.differing += 1
+            self.first_differing += [self._both(row, by_table, row.points)] if self.differing <= MOST_ROWS else []
+
+    def _both(self, row: ScoredRow, has: Decimal, stated: Decimal) -> str:
+        return _("row %(row)s, %(name)s (%(has)s here, %(stated)s in your ledger)") % {
+            "row": row_label(row.place, self.findings), "name": row.name, "has": number(has), "stated": number(stated),
+        }  # fmt: skip
+
     def _reasons(self, rows: Sequence[ScoredRow], awards: Sequence[Award]) -> Iterator[str]:
         """Their amounts add up to the difference between our total and the sum of the rows."""
         by_key = {award.entry.key: award for award in awards if award.entry}
@@ -137,9 +145,10 @@ class OwnTotals:
                     causes[str(LIMITS["refused"])].append((each.place, difference))
             elif award is None or award.limited_by in _KNOWN:
                 elsewhere += difference
-                self.differing += bool(award and each.points is not None and award.claimed != each.points)
+                self._note(each, award.claimed if award else None)
             elif difference:
-                self.differing += each.points is not None
+                repeated = Decimal(each.row.quantity) - award.entry.quantity if award.entry else ZERO
+                self._note(each, award.points + repeated * award.line.worth(each.row.role))
                 cause = LIMITS[award.limited_by] if award.limited_by else _("Scored otherwise by the points table")
                 causes[_("No score in the ledger") if each.points is None else str(cause)].append(
                     (each.place, difference)

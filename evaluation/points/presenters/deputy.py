@@ -1,5 +1,6 @@
 """Presenters for one deputy's points and ledger entries in a year."""
 
+import re
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
@@ -199,7 +200,8 @@ class DeputyPage:
         of_table = {line.code: line for line in (self.rules or TOTALS_ALONE).lines}
         for entry in sorted(self._entries(), key=lambda entry: (entry.day, entry.pk)):
             entry.title = titles.get(":".join(entry.key.split(":")[:2]), entry.title)
-            if (quantity := several.get((entry.key, entry.line))) and entry.line in of_table and not entry.turn:
+            quantity = several.get((entry.key, entry.line)) if entry.line in of_table and not entry.turn else None
+            if quantity and not re.search(rf"(?<![\d第]){number(quantity)}[次件条]", entry.title):
                 entry.title = with_quantity(entry.title, quantity, of_table[entry.line])
             if left := surplus.get(entry.key):
                 entry.title = _("%(title)s, %(count)s more") % {"title": unmarked(entry.title), "count": number(left)}

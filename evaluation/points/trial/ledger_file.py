@@ -7,7 +7,7 @@ from decimal import Decimal
 from functools import cache
 from typing import TYPE_CHECKING, cast
 
-from evaluation.duty.records.row_words import PERIOD, TIMES, subjects_in
+from evaluation.duty.records.row_words import PERIOD, TIMES, kinds_in, subjects_in
 from evaluation.points.counting import WORTHLESS, Entry
 from evaluation.points.rules import Table
 from evaluation.points.schemes import line_for, presets
@@ -129,19 +129,30 @@ def _complete(reader: ListReader, table: Table | None) -> None:
 
 
 def _count_from_words(reader: ListReader, record: Record, table: Table) -> None:
-    """Without a quantity, a row takes the one number that its words give, or the number of its titles."""
+    """Without a quantity, a row takes the number that its words give, or the number of its titles."""
     cells = reader.line_of(record).cells
     if squeezed(cells.get("quantity")) or not record.values["item"]:
         return
     item, note = squeezed(cells.get("item")), squeezed(cells.get("note"))
-    pieces, titles = set(re.findall(COUNTED, f"{item} {note}")), len(subjects_in(note))
-    times = set(re.findall(TIMES, note if "次" in item and table.named(item) else f"{item} {note}"))
-    if (pieces or times or titles > 1) and (line := line_for(table, str(record.values["item"]))):
-        counts = pieces if line.unit == "item" else set()
-        counts = counts or (times if line.unit == "time" or "全年" in item + note else set())
-        counts = counts or ({titles} if line.is_signed else set())
-        if len(counts) == 1:
-            record.values["quantity"] = _quantity(counts.pop()) or record.values["quantity"]
+    pieces, titles = _counts(COUNTED, note) or _counts(COUNTED, item), len(subjects_in(note))
+    times = _counts(TIMES, note) or ([] if "次" not in item or table.named(item) else _counts(TIMES, item))
+    if not (pieces or times or titles > 1) or not (line := line_for(table, str(record.values["item"]))):
+        return
+    count: Decimal | int = titles * line.is_signed
+    if pieces and line.unit == "item":  # 收集意见5条，解决3条 are not eight
+        are_parts = len(re.findall(f"(?:建议|议案){COUNTED}", note or item)) == len(pieces)
+        count = sum(pieces) if are_parts and line.is_signed else pieces[0] * (len(set(pieces)) == 1)
+    elif times and (line.unit == "time" or "全年" in item + note):
+        count = sum(times)
+    record.values["quantity"] = Decimal(count) or record.values["quantity"]
+
+
+def _counts(pattern: str, words: str) -> list[Decimal]:
+    """Of 共3次 or 3次，其中…, only the total. 视察、调研各1次 has two."""
+    words = re.split(r"其中|(?<=[次条件])[(（]", words, maxsplit=1)[0]
+    found = re.findall(f"[共计]{pattern}", words) or re.findall(pattern, words)
+    each = len(kinds_in(words)) if len(found) == 1 and re.search(f"各{pattern}", words) else 1
+    return [count for text in found * (each or 1) if (count := _quantity(text))]
 
 
 def ledger_of(reading: Reading, table: Table) -> Ledger:

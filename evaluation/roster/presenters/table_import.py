@@ -95,7 +95,8 @@ class ImportPage:
         if findings[0].code == "year_missing":
             own = [str(timezone.localdate().year - back) for back in (*range(YEARS_BACK + 1), -1)]
         choices = own or self._columns[str(findings[0].facts["field"])].choices
-        return Question(key, label, [(word, word) for word in choices], self._earlier.get(key, ""))
+        proposed = self._earlier.get(key, str(findings[0].facts.get("proposed", "")))
+        return Question(key, label, [(word, word) for word in choices], proposed)
 
     @property
     def column_questions(self) -> list[Question]:

@@ -1,5 +1,6 @@
 """A ledger's row that adds up attendance gives the same points, whichever file comes first."""
 
+import re
 from datetime import date
 
 import pytest
@@ -11,6 +12,7 @@ from evaluation.duty.models import Record
 from evaluation.duty.records.row_words import months_in
 from evaluation.points.models import Entry
 from evaluation.points.presenters.deputy import DeputyPage
+from evaluation.points.schemes import presets
 from evaluation.roster.models import Mandate
 from tests.evaluation.points.office import adopt, points
 from tests.people import sign_in
@@ -107,6 +109,42 @@ def test_an_item_is_matched_once_whatever_its_period_and_count(clerk):
     assert list(Record.objects.order_by("day").values_list("quantity", flat=True)) == [3, 2, 4]
 
 
+@pytest.mark.parametrize(
+    ("item", "note", "count"),
+    [
+        ("视察", "视察1次、调研1次", 2),
+        ("视察", "视察、调研各2次", 4),
+        ("视察", "视察1次、调研2次，共3次", 3),
+        ("视察", "参加3次，其中夜查1次", 3),
+        ("视察", "参加3次（水库2次、河道1次）", 3),
+        ("视察", "五届三次会议前第2次视察", 1),
+        ("提出代表建议", "道路建议1件、路灯建议1件", 2),
+        ("提出代表建议", "建议2件，办结2件", 2),
+    ],
+)
+def test_several_counts_in_one_row(clerk, item, note, count):
+    (record,) = ledger(clerk, (ME, "11月30日", "", note, ""), item=item).page.reading.records
+    assert record.values["quantity"] == count
+
+
+@pytest.mark.parametrize("more", [0, 1])
+def test_a_period_is_proposed_as_a_sum_whose_score_is_queried_only_if_it_differs(clerk, more):
+    grid(clerk).add()
+    preview = ledger(clerk, (ME, "一季度", 2, "", 2 * BY_TABLE + more))
+    assert INCLUDES in [question.proposed for question in preview.page.value_questions]
+    assert [f"第2行{ME}" in question.label for question in preview.answer(INCLUDES).page.value_questions] == [
+        True
+    ] * more
+
+
+def test_the_duty_file_has_the_points_that_a_year_begins_with(clerk, people):
+    adopt(people, next(key for key, table in presets().items() if any(line.granted for line in table.lines)))
+    grid(clerk).add()
+    total = points(people)
+    told = " ".join(row.title for row in DutyFile(people.deputy_mandate, people.insider).done if row.day.year == 2025)
+    assert sum(map(float, re.findall(r"(-?[\d.]+)分", told))) == total
+
+
 def test_a_running_period_is_dated_today_and_known_again_later(people):
     adopt(people, "shigu")
     row, year = (ME, "全年", 2, "", 10), 2025
@@ -190,6 +228,7 @@ def test_the_preview_names_years_that_come_to_more_or_less_than_the_ledger(clerk
         ("1—11月", (1, 11)),
         ("三月至十一月", (3, 11)),
         ("前三季度", (1, 9)),
+        ("上半年2次、下半年1次", (1, 12)),
         ("本季度", (10, 12)),
         ("10月份", (10, 10)),
         ("截至10月底累计", (1, 11)),

@@ -28,6 +28,7 @@ from evaluation.figures.county.stated import APART
 from evaluation.figures.county.traces import Trace
 from evaluation.figures.models import OfficeReturn, ReturnedDeputy, ReturnWay
 from evaluation.figures.returns.checks import earlier_ratings, totals_count_ratings
+from evaluation.figures.returns.completing import without_rows
 from evaluation.figures.returns.contents import (
     ORAL,
     WRITTEN,
@@ -242,6 +243,13 @@ def _is_rated(row: NamedResult) -> bool:
     return bool(row.votes or row.grade)
 
 
+def _misspelt(named: Sequence[_Confirmed]) -> list[_Confirmed]:
+    """Return the rows of deputies who count under another name in the same return."""
+    in_order = sorted(named, key=lambda each: (_is_rated(each.row), each.at))
+    names = {(each.stored, each.seat): each.row.name for each in in_order}
+    return [each for each in named if each.row.name != names[each.stored, each.seat]]
+
+
 def account_of(congress: Congress, year: int, reader: Membership | None = None) -> Account:
     """A town's year is its own meetings. A county's has the returns of its towns too, and no deputy twice."""
     received = {stored.sender_id: stored for stored in current_returns(congress, year)}
@@ -261,6 +269,8 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
         for pk, at, _mandate, deputy, level in rows
         if pk in by_key
     ]
+    misspelt = _misspelt(named)
+    named = [each for each in named if each not in misspelt]
     counting = {each.seat: each for each in sorted(named, key=lambda each: (_is_rated(each.row), each.stored, each.at))}
     twice = {seat: row for seat, row in own.reporters.items() if seat in counting}
     outdone = [row for seat, row in twice.items() if _is_rated(counting[seat].row) and not _is_rated(row)]
@@ -272,7 +282,9 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
     plan = plan_sent_down(congress, year)
     in_use = {row.level for row in below[1:]} | {*(rules_of(plan).reporting_level if plan else ())}
     counted = {
-        office.pk: with_levels(_without(received[office.pk], repeated, unlisted), _asked(congress, office, in_use))
+        office.pk: with_levels(
+            _without(received[office.pk], repeated, unlisted, misspelt), _asked(congress, office, in_use)
+        )
         for office in offices
         if office.pk in received
     }
@@ -448,9 +460,14 @@ def as_read_by(reader: Membership, account: Account) -> Account:
     return replace(seen, own=None, own_records=None) if _holds_own_result(reader, account.year) else seen
 
 
-def _without(stored: OfficeReturn, repeated: Sequence[_Confirmed], unlisted: Sequence[_Confirmed]) -> Contents:
+def _without(
+    stored: OfficeReturn, repeated: Sequence[_Confirmed], unlisted: Sequence[_Confirmed], misspelt: Sequence[_Confirmed]
+) -> Contents:
     """Leave out who counts in another return, and only the row of who is listed at the congress's own meeting."""
     contents = stored.contents
+    if doubles := [each.row for each in misspelt if each.stored == stored.pk]:
+        contents = replace(contents, levels=without_rows(contents, doubles).levels)
+        unlisted = [*unlisted, *misspelt]
     positions, rows_gone = ({each.at for each in rows if each.stored == stored.pk} for rows in (repeated, unlisted))
     gone = Counter((contents.named[position].level, contents.named[position].delivery) for position in positions)
 

@@ -4,7 +4,7 @@ Joined, the later part wins wherever it says something, and nobody who is named 
 """
 
 from collections import Counter
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import fields, replace
 
 from evaluation.figures.returns import columns
@@ -84,14 +84,24 @@ def left_the_list(later: Contents, earlier: Contents) -> list[NamedResult]:
     return [row for row in earlier.named if _overlaps(row.level, levels) and not any(map(row.may_be, later.named))]
 
 
-def without_rows(contents: Contents, rows: Collection[NamedResult]) -> Contents:
-    """Take the rows out, also of a level's figures if those only count its names."""
+def without_rows(contents: Contents, rows: Collection[NamedResult], coming: Sequence[NamedResult] = ()) -> Contents:
+    """Take the rows out, also of a level's figures that count its names. Those `coming` may take their places."""
     named = tuple(row for row in contents.named if row not in rows)
     levels = (
-        _recounted(LevelFigures(row.level), LevelFigures(row.level), named) if _is_only_counted(row, contents) else row
+        _recounted(LevelFigures(row.level), LevelFigures(row.level), named)
+        if _is_only_counted(row, contents)
+        else _lowered(row, contents, (*named, *coming))
         for row in contents.levels
     )
     return replace(contents, named=named, levels=tuple(levels))
+
+
+def respelt(earlier: Contents, later: Contents, roster_names: Mapping[NamedResult, str]) -> Contents:
+    """Give a confirmed row of `earlier` its name on the roster, where only `later` has that name, in its place."""
+    renamed = {row: replace(row, name=roster_names.get(row, row.name)) for row in left_the_list(later, earlier)}
+    new = [row for row in later.named if not any(map(row.may_be, earlier.named))]
+    corrected = {before: row for before, row in renamed.items() if any(map(row.may_be, new))}
+    return replace(earlier, named=tuple(corrected.get(row, row) for row in earlier.named))
 
 
 def giving_way(later: Contents, earlier: Contents) -> Contents | None:
@@ -188,6 +198,18 @@ def _recounted(row: LevelFigures, before: LevelFigures, named: Sequence[NamedRes
     if len(listed) == reported and not ways[""]:
         return LevelFigures(row.level, None, reported, ways[ORAL], ways[WRITTEN])
     return row if reported == row.reported else LevelFigures(row.level, reported=reported)
+
+
+def _lowered(row: LevelFigures, contents: Contents, named: Sequence[NamedResult]) -> LevelFigures:
+    """Lower a number of reports that equals the list's length to `named`, but not below those who are rated."""
+    before, now = ([each for each in rows if each.level == row.level] for rows in (contents.named, named))
+    kept = replace(contents, named=tuple(each for each in before if each in now))
+    reported = max(persons_in(now), _size([each for each in _results(kept) if _overlaps(each.level, [row.level])]))
+    if not reported < persons_in(before) == row.reported:
+        return row
+    all_or_none: dict[int | None, int] = {row.reported: reported, 0: 0}
+    orally, in_writing = all_or_none.get(row.orally), all_or_none.get(row.in_writing)
+    return replace(row, reported=reported, orally=orally, in_writing=in_writing)
 
 
 def _level_completed(row: LevelFigures, before: LevelFigures) -> LevelFigures:

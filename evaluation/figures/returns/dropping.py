@@ -18,7 +18,7 @@ from evaluation.figures.returns.adding import in_words
 from evaluation.figures.returns.checks import grades_against, with_reasons
 from evaluation.figures.returns.contents import Contents
 from evaluation.figures.returns.models import OfficeReturn, ReturnFile
-from evaluation.figures.returns.own_deputies import rows_about
+from evaluation.figures.returns.own_deputies import roster_names, rows_about
 from evaluation.figures.returns.presenters import ShownPart, shown_parts
 from evaluation.figures.returns.queries import lower_offices
 from evaluation.figures.returns.reading.assembling import ReadFile
@@ -157,10 +157,11 @@ class Preview:
             else:
                 self._counting[each.sender.name] = each
         own = rows_about(by, [*self._counting.values()])
+        names = roster_names([*self._counting.values()])
         stored = {
             office: Stored(
                 replace(each.contents, filled_on=each.filled_on), each.filled_on or each.received_on,
-                replaced[each.sender_id], each.reasons, may_be_read=not own[each.pk],
+                replaced[each.sender_id], each.reasons, may_be_read=not own[each.pk], roster_names=names[each.pk],
             )
             for office, each in self._counting.items()
         }  # fmt: skip

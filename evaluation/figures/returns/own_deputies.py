@@ -132,6 +132,16 @@ def _confirmed() -> QuerySet[ReturnedDeputy]:
     return ReturnedDeputy.objects.filter(office_return__replaced_at=None)
 
 
+def roster_names(returns: Sequence[OfficeReturn]) -> dict[int, dict[NamedResult, str]]:
+    """Return, for each return, the name that the roster has for each of its confirmed rows."""
+    rows = {stored.pk: stored.contents.named for stored in returns}
+    names: dict[int, dict[NamedResult, str]] = defaultdict(dict)
+    answers = ReturnedDeputy.objects.filter(office_return__in=returns).exclude(mandate=None)
+    for pk, position, name in answers.values_list("office_return", "position", "mandate__deputy__name"):
+        names[pk][rows[pk][position]] = _bare(name)
+    return names
+
+
 def years_returned(mandates: Mandates) -> dict[int, set[int]]:
     """Mandate → the years for which a lower office has reported the deputy."""
     years: dict[int, set[int]] = defaultdict(set)

@@ -15,7 +15,7 @@ from documents.forms.limits import MAX_REQUEST
 from evaluation.archive.errors import OwnReturnedResult
 from evaluation.figures.returns.adding import added, in_words, lacking_in, may_be_another_meeting, parts_of
 from evaluation.figures.returns.checks import conflicts_in
-from evaluation.figures.returns.completing import completed, giving_way, lacking, left_the_list, without_rows
+from evaluation.figures.returns.completing import completed, giving_way, lacking, left_the_list, respelt, without_rows
 from evaluation.figures.returns.contents import Contents, NamedResult
 from evaluation.figures.returns.errors import TooManyReturns
 from evaluation.figures.returns.reading.assembling import ReadFile, ReadReturn, read_returns
@@ -63,6 +63,7 @@ class Stored:
     replaced: Sequence[Contents] = ()
     reasons: Mapping[str, str] = field(default_factory=dict)
     may_be_read: bool = True  # in full, by the clerk; else only a colleague replaces it
+    roster_names: Mapping[NamedResult, str] = field(default_factory=dict)  # of its confirmed rows
 
 
 def unpacked(uploads: Sequence[tuple[str, bytes]]) -> list[Dropped]:
@@ -332,7 +333,8 @@ def _joined_by_list(read: ReadReturn, stored: Stored) -> dict[str, ReadReturn | 
 
 def _joined(read: ReadReturn, stored: Stored, gone: Sequence[NamedResult] = ()) -> tuple[ReadReturn | None, str]:
     """Return the two as one if they can be joined, and what the clerk should know of that."""
-    earlier = without_rows(stored.contents, gone) if gone else stored.contents
+    earlier = without_rows(stored.contents, gone, read.contents.named) if gone else stored.contents
+    earlier = respelt(earlier, read.contents, stored.roster_names)
     if (whole := completed(read.contents, earlier)) is None:
         return None, ""
     if whole == stored.contents:

@@ -111,3 +111,10 @@ def test_the_return_gives_the_known_part_of_the_voters_and_problems(county, peop
     county.gets(people.town, LevelFigures("district", 6, 1), problems_raised=None, problems_solved=None)
     county.gets(people.neighbour, LevelFigures("district", 3, 1))
     assert "已填报单位的合计：提出问题数2，已解决问题数1。" in county.file()
+
+
+def test_two_spellings_that_are_confirmed_as_one_deputy_count_once(county, people):
+    rows = tuple(NamedResult(people.town.name, name, "district", votes=votes(5)) for name in ("代标3", "代表3"))
+    county.gets(people.town, LevelFigures("district", 6, 2, 2, 0, 4), names=(3, 3), named=rows)
+    (counted,) = (row.contents for row in county.account.lower if row.contents)
+    assert (counted.named, counted.levels[0]) == (rows[1:], LevelFigures("district", 6, 1, 1, 0, 4))

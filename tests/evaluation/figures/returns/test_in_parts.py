@@ -7,7 +7,7 @@ import pytest
 
 from evaluation.figures.models import OfficeReturn
 from evaluation.figures.returns.actions import confirm_deputies, store_return
-from evaluation.figures.returns.completing import completed, giving_way, lacking
+from evaluation.figures.returns.completing import completed, giving_way, lacking, without_rows
 from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal
 from evaluation.figures.returns.queries import current_returns
 from evaluation.roster.seats.reported import reported_years
@@ -207,3 +207,31 @@ def test_the_preview_of_a_return_that_she_may_not_replace_shows_no_results(peopl
     herself = join(make_user("shiwanqing", "石晚晴"), people.district, Role.ORGANISER)
     (file,) = drop(sign_in(herself), 青禾=replace(LIST, year=year)).context["page"].by_file
     assert [row.votes for row in file.rows] == [[]]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("names", "answer", "ways"),
+    [
+        (("石晚青", "闻书远"), JOIN, (2, 0)),
+        (("石晚青", "闻书远"), f"{JOIN}，删去石晚青", (2, 0)),
+        (("石晚青", "闻书远", "石晚晴"), f"{JOIN}，删去石晚青", (None, None)),
+    ],
+)
+def test_a_deputy_whose_name_is_corrected_counts_once(people, year, seat, names, answer, ways):
+    figures, rows = LevelFigures("district", 6, len(names), *ways, 4), [named(name, counts=votes(9)) for name in names]
+    earlier = replace(listing(*rows), year=year, levels=(figures,))
+    stored = store_return(sender=people.town, contents=earlier, by=people.superior)
+    confirm_deputies(congress=people.district, answers={(stored.pk, 0): seat.pk}, by=people.superior)
+    client = sign_in(people.superior)
+    preview = drop(client, 青禾=replace(LIST, year=year))
+    save(client, preview, **{choices_of(preview)[0]: answer})
+    contents = current_returns(people.district, year).get().contents
+    assert ({*contents.named}, contents.levels) == ({*LIST.named}, (replace(figures, reported=2),))
+
+
+@pytest.mark.parametrize(("stated", "unnamed", "left"), [(2, (), 1), (3, (), 3), (2, (total(41),), 2)])
+def test_a_removed_name_lowers_only_a_number_that_rests_on_the_list(stated, unnamed, left):
+    rows, levels = (named("石晚晴"), named("闻书远")), (LevelFigures("district", 6, stated, stated, 0, 4),)
+    contents = replace(TOTALS, levels=levels, named=rows, unnamed=unnamed)
+    assert without_rows(contents, rows[:1]).levels == (LevelFigures("district", 6, left, left, 0, 4),)

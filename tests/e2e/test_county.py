@@ -56,3 +56,18 @@ def test_a_town_sees_what_leaves_and_releases_it(desk, phone, people):
     assert ("阿依古丽" in named, "合计" in total) == (True, True)
     clerk.presses("报送云岚区人大").sees("统计表已报送")
     phone(people.insider).opens("/annual-return/").sees("已于")
+
+
+def test_the_download_of_a_return_asks_about_figures_that_are_not_saved(desk, people):
+    plan = make_plan(people.town, year=timezone.localdate().year)
+    make_result(make_assessment(plan, people.deputy_mandate), ("优秀", 17), ("称职", 7))
+    clerk, asked, files = desk(people.insider).opens("/annual-return/"), [], []
+    clerk.page.on("dialog", lambda dialog: (asked.append(dialog.message), dialog.dismiss()))
+    clerk.page.on("download", lambda file: files.append(file.url))
+    clerk.page.locator("[name=problems_raised]").fill("7")
+    clerk.control("下载统计表").click()
+    assert "未保存" in "".join(asked)
+    clerk.presses("保存数字")
+    with clerk.page.expect_download():
+        clerk.control("下载统计表").click()
+    assert (len(asked), len(files)) == (1, 1)

@@ -64,10 +64,10 @@
   };
   document.addEventListener("invalid", (event) => unfold(event.target), true);
 
-  // the button of one form would drop what was typed into another: ask first
+  // the button of one form would drop what was typed into another, and a marked download would lack it: ask first
   const warning = document.querySelector("script[data-unsaved]");
   const TYPED = "textarea, input[type=text], input[type=tel], input[type=date], input[type=file]";
-  document.addEventListener("submit", (event) => {
+  const askAboutUnsaved = (event) => {
     if (!warning || event.defaultPrevented) return;
     const unsaved = [...document.querySelectorAll(TYPED)].find((field) => {
       const other = field.form && field.form !== event.target && field.form.method === "post";
@@ -83,7 +83,9 @@
       unfold(unsaved);
       unsaved.focus();
     }
-  });
+  };
+  document.addEventListener("submit", askAboutUnsaved);
+  for (const link of document.querySelectorAll("a[data-needs-saved]")) link.addEventListener("click", askAboutUnsaved);
 
   // a second click on a slow line must not send a form twice
   document.addEventListener("submit", (event) => {

@@ -23,6 +23,7 @@ from evaluation.archive.style.templating import render_own
 from evaluation.meeting.models import RecordedTally
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.facts import vocabulary_of
+from evaluation.plan.states import PlanState
 from evaluation.result.models import Withdrawal
 from voting.book import verifier
 from voting.models import Poll
@@ -42,6 +43,8 @@ def bundle_entries(plan: Plan, *, of_correction: bool = False) -> Iterator[Bundl
         yield BundleEntry.of(Folder.BALLOT_BOOK, "verify.py", verifier())
     index = partial(archive_index, plan, of_correction=of_correction)
     yield BundleEntry(Folder.INDEX, "归档目录.docx", lambda: (render_own(plan.congress, index()),))
+    if plan.state == PlanState.SENT_DOWN:  # the towns hold the meetings
+        return
     yield BundleEntry(Folder.TABLES, "参会人员.csv", lambda: attendance_table(plan))
     yield BundleEntry(Folder.TABLES, f"{words_of(vocabulary_of(plan)).vote}结果.csv", lambda: results_table(plan))
     yield BundleEntry(Folder.TABLES, "整改事项.csv", lambda: items_table(plan))

@@ -2,6 +2,7 @@
 
 import zipfile
 from datetime import timedelta
+from pathlib import Path
 from unittest.mock import Mock
 
 import pytest
@@ -9,6 +10,7 @@ import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
+from documents.bundle.verify import verify
 from documents.finals import lines_of_draft
 from documents.layout.plain_text import text_as_word
 from evaluation.archive.actions import (
@@ -332,3 +334,10 @@ def test_the_index_counts_the_pages_of_the_report_as_it_is_sealed(county, people
     sign(county, "")
     bundle = correct_bundle(bundle=bundle, reason="定稿", by=by)
     assert (pages(), files_in(bundle) & {*pdfs}) == ([None], set())
+
+
+def test_a_plan_that_only_towns_carried_out_is_sealed_without_empty_tables(county):
+    path = Path(seal(county).file.path)
+    assert verify(path) == []
+    with zipfile.ZipFile(path) as sealed:
+        assert [name for name in sealed.namelist() if "数据表" in name] == []

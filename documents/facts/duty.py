@@ -166,6 +166,7 @@ class TermSheet(Paper):
         words += f"本届未述职{self.not_covered}人。"
         if self.left:
             words += f"另有届内离任{self.left}人，其中已述职{self.left_covered}人。"
+        words += "以上只统计有姓名记录的述职，不含只报人数的。"
         return f"{words}累计述职：{self.progress}。" if self.covered else words
 
     @property

@@ -23,3 +23,10 @@ def test_the_terms_table_counts_both_reports_of_one_year(people):
     county.gets(people.town, LevelFigures("district", 6, 2, 2, 0, 5), names=(0, 5), office=people.town.name)
     page, paper = (county.browser.get(reverse("term_table"), query) for query in ({}, {"as": "word"}))
     assert [words.count("已述职2次") for words in (page.text, words_in(paper))] == [1, 1]
+
+
+def test_the_terms_table_says_beside_its_total_that_it_counts_names(people):
+    county = County(people)
+    page, paper = (county.browser.get(reverse("term_table"), query) for query in ({}, {"as": "word"}))
+    assert "不含只报人数的" in page.text.partition("<table")[0]
+    assert "不含只报人数的。累计述职" in words_in(paper)

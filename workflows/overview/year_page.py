@@ -1,6 +1,6 @@
 """A year on one page to hand upward: four figures and what the pictures of the year say, drawn on A4."""
 
-from django.db.models import Max, Sum
+from django.db.models import Sum
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
@@ -11,6 +11,8 @@ from documents.pictures.chart import ROW, TEXT, TITLE, draw_chart, height_of
 from documents.pictures.drawing import GOLD, LINE, PAGE, RED, SOFT, Drawing, width_of
 from documents.pictures.patterns import defs
 from documents.pictures.tally import MOST, draw_tally
+from evaluation.archive.papers.year_results import ballots_in_all
+from evaluation.result.models import Result
 from evaluation.result.raised_counts import number_counted
 from evaluation.roster.office import organiser_of, staff_office_of
 from workflows.overview.year_charts import YearCharts
@@ -48,13 +50,16 @@ class YearPage:
         """The four that say most, of those that the plan has."""
         counts = self.year.counts
         counted = self.year.assessments.annotate(passed_on=number_counted())
-        sums = counted.aggregate(most=Max("result__returned"), opinions=Sum("passed_on"))
-        opinions, voted = (sums["opinions"] or 0) * self.year.inside, sums["most"] or 0
+        opinions = counted.aggregate(opinions=Sum("passed_on", default=0))["opinions"] * self.year.inside
+        rated = list(Result.objects.filter(assessment__in=self.year.assessments))
+        voted = ballots_in_all(rated)["present"]
+        is_one_vote = any(result.present == voted for result in rated)
+        people = pgettext("counted", "people") if is_one_vote else pgettext("counted", "attendances")
         deputies, reports = pgettext("counted", "deputies"), pgettext("counted", "reports")
         found = [
             (_("Deputies reporting"), counts["deputies"], deputies),
             (_("Voter opinions"), opinions, pgettext("counted", "opinions")),
-            (_("Took part in the vote"), voted, pgettext("counted", "people")),
+            (_("Took part in the vote"), voted, people),
             (_("Problems resolved"), self.charts.solved[0], pgettext("counted", "problems")),
         ]
         more = [(_("Reports accepted"), counts["accepted"], reports), (_("Evaluated"), counts["graded"], deputies)]

@@ -11,6 +11,7 @@ from evaluation.opinion.models import Opinion
 from evaluation.plan.models import Plan
 from evaluation.rectification.models import Item
 from evaluation.rectification.states import ItemSource, ItemState
+from evaluation.result.models import Result
 from evaluation.roster.models import Membership
 from tests.architecture.reading import Page
 from tests.factories import make_assessment, make_plan, make_result
@@ -105,3 +106,15 @@ def test_each_export_of_the_year_says_which_list_it_gives(counted, people, signe
     page = Page("/", signed_in(people.insider).get(f"/year/{counted.code}/").text)
     assert len(page.root.xpath("//a[contains(@href, 'columns=choose')]")) == 2
     assert not page.links_twice()
+
+
+def test_the_page_adds_up_those_present_at_all_meetings(counted, people):
+    assert ("参加测评", 28, "人") in page_of(counted, people.insider).figures
+    Result.objects.filter(assessment__mandate__deputy__name__in=NAMES[:2]).update(poll_code="S-2", due=30, present=30)
+    assert ("参加测评", 58, "人次") in page_of(counted, people.insider).figures
+
+
+def test_opinions_gathered_on_paper_are_not_drawn_as_missing(counted, people):
+    assert "已征求意见" in dict(YearCharts(Year(counted, people.insider)).progress["rows"])
+    counted.on_paper = {"opinions": "2026-11-20"}
+    assert "已征求意见" not in dict(YearCharts(Year(counted, people.insider)).progress["rows"])

@@ -107,6 +107,12 @@ def chart_of(rows: Sequence[Standing], head: object) -> dict[str, Any]:
     words = _("Problems raised: %(raised)s. Still open: %(open)s, overdue: %(overdue)s, disputed: %(disputed)s")
     raised = total.raised - sum(row.repeated for row in rows)
     title = words % {"raised": raised, "open": total.still_open, "overdue": overdue, "disputed": total.disputed}
+    otherwise = (
+        (_("; carried over: %s"), total.carried - (total.raised - raised)),
+        (_("; discontinued: %s"), total.ended),
+        (_("; not taken up: %s"), total.not_taken_up),
+    )
+    title += "".join(clause % count for clause, count in otherwise if count > 0)
     if total.undecided:
         title += _("; awaiting a decision: %(undecided)s") % {"undecided": total.undecided}
     if raised != total.raised:

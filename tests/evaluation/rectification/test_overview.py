@@ -132,6 +132,8 @@ def test_several_items_are_signed_off_at_once_beside_their_photographs(assessmen
     [
         (ProblemCounts(still_open=6, undecided=12), "群众有异议0项；另有12项未定处理意见"),
         (ProblemCounts(still_open=6, solved=12), "群众有异议0项"),
+        (ProblemCounts(still_open=6, solved=11, carried=1), "群众有异议0项；转入下一年1项"),
+        (ProblemCounts(still_open=6, ended=2, not_taken_up=10), "群众有异议0项；终止整改2项；未列入整改10项"),
     ],
 )
 def test_the_title_of_the_chart_does_not_pass_undecided_problems_off_as_finished(counts, ending):

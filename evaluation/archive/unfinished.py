@@ -22,7 +22,7 @@ from evaluation.opinion.catalogue import forums
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.outstanding import still_collecting, still_waiting
 from evaluation.opinion.queries import TO_CARRY, released
-from evaluation.opinion.states import Channel
+from evaluation.opinion.states import TO_BE_READ, Channel
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of, taking_part
 from evaluation.plan.states import Participation, Stage
@@ -38,6 +38,7 @@ from evaluation.result import todos as result
 from evaluation.result.letters import unrated_with_letter
 from evaluation.result.models import Result
 from evaluation.result.queries import last_day_to_object
+from evaluation.result.raised.gathering import spoken
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Membership
 
@@ -143,7 +144,7 @@ def _of_plan(plan: Plan, reader: Membership | None, *, stored: bool) -> Unfinish
     ]
     if meetings := list(plan.meetings.filter(state=MeetingState.UNDER_WAY).values_list("title", flat=True)):
         running.append(labelled(_("Meetings that were not closed, and so have no minutes"), join_words(meetings)))
-    running += still_collecting(taking_part(plan))
+    running += still_collecting(taking_part(plan)) + _unread_remarks(plan)
     if tied := _tied(plan):
         running.append(_line(_("Tied, and no run-off has decided it"), dict.fromkeys(tied)))
     unlisted = {name: None for kind in (rectification.LIST, rectification.PLAN) for name in names.get(kind.name, ())}
@@ -157,6 +158,14 @@ def _of_plan(plan: Plan, reader: Membership | None, *, stored: bool) -> Unfinish
     unread = [too_late % {"waiting": line} for line in still_waiting(plan.assessments.all())]
     continuing = [*still_heard(plan), *unread, *_opinions_to_carry(plan), *going_on(plan, reader), *planning, *others]
     return Unfinished(first, running, continuing, pages)
+
+
+def _unread_remarks(plan: Plan) -> list[str]:
+    """Return a line about the remarks from the hall that wait for the office, or none. No to-do names them."""
+    remarks = spoken().filter(agenda_item__assessment__plan=plan, state__in=TO_BE_READ)
+    names = list(remarks.values_list(subject_name("agenda_item__assessment__"), flat=True))
+    what = _("Remarks from the hall (%(count)s) that wait to be checked") % {"count": len(names)}
+    return [_line(what, dict.fromkeys(names))] if names else []
 
 
 def _opinions_to_carry(plan: Plan) -> list[str]:

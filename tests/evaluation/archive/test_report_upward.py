@@ -14,7 +14,7 @@ from evaluation.archive.papers.year import presidium_report, result_bulletin
 from evaluation.archive.unfinished import unfinished
 from evaluation.core.forms.scans import ScannedFile
 from evaluation.core.recording import recording
-from evaluation.meeting.models import AgendaItem, Meeting
+from evaluation.meeting.models import AgendaItem, Meeting, Remark
 from evaluation.meeting.papers.minutes import meeting_record, meeting_summary
 from evaluation.opinion.models import Opinion
 from evaluation.plan.actions import defer_assessment
@@ -245,3 +245,28 @@ def test_another_addressee_is_chosen_before_anything_is_recorded(finished, peopl
     assert [line for line in said().splitlines() if "日" not in line] == [
         line for line in chosen.splitlines() if "日" not in line
     ]
+
+
+@pytest.fixture
+def unread_remark(finished, people):
+    meeting = Meeting.objects.create(plan=finished.plan, title="述职评议大会", starts_at=timezone.now())
+    place = AgendaItem.objects.create(meeting=meeting, assessment=finished, order=1)
+    return Remark.objects.create(agenda_item=place, kind="comment", text="走访偏少", state="unread", by=people.insider)
+
+
+@pytest.mark.usefixtures("unread_remark")
+def test_sealing_says_that_it_cuts_off_an_unread_remark_from_the_hall(finished):
+    assert unfinished(finished.plan).running == [f"会上发言1条待审核：{finished.subject.name}"]
+    Remark.objects.update(state="kept")
+    assert unfinished(finished.plan).running == []
+
+
+@pytest.mark.usefixtures("unread_remark")
+@pytest.mark.parametrize("route", ["report_upward", "measures_sheet"])
+def test_a_sealed_year_does_not_link_to_the_sheet_of_opinions(finished, people, route):
+    clerk, address = sign_in(people.insider), reverse(route, args=[finished.plan.code])
+    sheet = reverse("opinion_sheet", args=[finished.plan.code])
+    assert sheet in clerk.get(address).text
+    seal_bundle(plan=finished.plan, by=people.insider, cut_off=True)
+    page = clerk.get(address).text
+    assert ("1条意见待审核" in page, sheet in page) == (True, False)

@@ -90,6 +90,9 @@ class StatedForm(forms.Form):
                 name = f"{level}_{field}"
                 if field == "reported" or not (same or below):
                     self._add(name, field, getattr(row, field), stated_sum(each.reported for each in below))
+                    if field == "reported_in_term" and row.reported_in_term is None and row.known_in_term:
+                        least = gettext("at least %(figure)s") % {"figure": row.known_in_term}
+                        self.fields[name].help_text = gettext("On record: %s") % least
                 elif name in stated:
                     self._add(name, field, None, None)
                     self.fields[name].label = gettext("%s, with the lower offices") % _LABELS[field]

@@ -152,3 +152,10 @@ def test_no_row_without_a_level_stays_once_its_deputies_are_stated_by_level():
     recorded = Contents("青禾镇人大", 2026, levels=(LevelFigures("", reported=4),))
     assert as_stated(recorded, {"town_reported": 4, "_reported": 0}).levels == (LevelFigures("town", reported=4),)
     assert as_stated(recorded, {"_reported": 0}).levels == (LevelFigures("", reported=0),)
+
+
+def test_an_office_that_starts_mid_term_is_told_how_many_reports_are_on_record(people):
+    year = timezone.localdate().year
+    Term.objects.filter(pk=people.term.pk).update(started_on=date(year - 2, 1, 10))
+    make_result(make_assessment(make_plan(people.town, year=year), people.deputy_mandate), *votes(20))
+    assert "系统记录：至少1" in sign_in(people.insider).get(reverse("own_return")).text

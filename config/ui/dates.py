@@ -93,7 +93,8 @@ def _short(day: date, today: date) -> str:
         5: pgettext("short weekday", "Sat"),
         6: pgettext("short weekday", "Sun"),
     }[day.weekday()]
-    clear = day.year == today.year or abs((day - today).days) <= YEARLESS
+    # a far day of this year would read like the near one of the next or last year
+    clear = abs((day - today).days) <= (364 - YEARLESS if day.year == today.year else YEARLESS)
     # Translators: day and month in Django's date format characters, without the weekday
     month = date_format(day, _("j M") if clear else _("j M Y"))
     return _("%(weekday)s %(day)s") % {"weekday": weekday, "day": month}

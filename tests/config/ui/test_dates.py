@@ -46,6 +46,7 @@ def test_a_date_as_people_say_it(value: date, chinese: str, english: str) -> Non
     ("value", "chinese"),
     [
         (date(2026, 11, 16), "11月16日 周一（已逾期2天）"),
+        (date(2026, 2, 6), "2026年2月6日 周五（已逾期285天）"),
         (date(2026, 9, 1), "9月1日 周二（已逾期78天）"),
         (datetime(2026, 11, 18, 9, 30, tzinfo=SHANGHAI), "11月18日 周三 09:30（已逾期）"),
     ],

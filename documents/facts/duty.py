@@ -79,9 +79,14 @@ class FileYearRow:
 class DoneRow:
     """An activity that a deputy attended, or other work that was verified."""
 
-    day: Annotated[date, P("履职日期", "day of the activity")]
+    day: date
     kind: Annotated[str, P("活动类别", "activity type (视察, 学习培训)")]
     title: Annotated[str, P("活动名称", "activity name")]
+    period: str = ""  # of a row that sums up several
+
+    @property
+    def when(self) -> Annotated[date | str, P("履职日期", "day of the activity")]:
+        return self.period or self.day
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -24,7 +24,7 @@ from evaluation.core.wording import join_clauses
 from evaluation.duty.kinds import Kind, Part
 from evaluation.duty.models import Attendance, Record
 from evaluation.duty.queries import Fact, facts_of
-from evaluation.duty.records.row_words import is_sum, only_counts, subjects_in, unmarked
+from evaluation.duty.records.row_words import is_sum, only_counts, period_of, subjects_in, unmarked
 from evaluation.duty.states import THERE, ActivityState, Answer, Origin, Presence
 from evaluation.plan.parties import level_label
 from evaluation.points.ledger.facts import ROLES
@@ -190,24 +190,27 @@ class DutyFile:
             marks: dict[str, str] = {Presence.ABSENT: missed, Presence.PARTLY: str(Presence.PARTLY.label)}
             words = self._scored(title, f"attendance:{pk}", marks.get(presence, ""))
             day = timezone.localdate(begins)
-            rows.append((day, self._name_of_kind(day, kind) if presence in THERE else str(Kind(kind).label), words))
+            rows.append((day, self._name_of_kind(day, kind) if presence in THERE else str(Kind(kind).label), words, ""))
         left = {fact.key: fact.quantity for fact in self._verified}
         rows += [
-            (fact.day, self._name_of(fact), words)
+            (fact.day, self._name_of(fact), words, period_of(fact.title, fact.day))
             for fact in self._as_recorded
             # what is listed apart stands here too if the points table has it, so that the lines add up
             if fact.kind not in APART or (fact.kind != Kind.BREACH and self._scores[fact.key].limits)
             if (words := self._told(fact, left.get(fact.key, 0)))
         ]
-        return [DoneRow(day=day, kind=kind, title=title) for day, kind, title in sorted([*rows, *self._granted()])]
+        return [
+            DoneRow(day=day, kind=kind, title=title, period=period)
+            for day, kind, title, period in sorted([*rows, *self._granted()])
+        ]
 
-    def _granted(self) -> Iterator[tuple[date, str, str]]:
+    def _granted(self) -> Iterator[tuple[date, str, str, str]]:
         """What the points table begins a year with, so that the lines add up."""
         entries = Entry.objects.filter(mandate=self.mandate, key="start").order_by()
         for day, title, points in entries.values_list("day", "title").annotate(Sum("points")):
             if points:
                 words = {"title": title, "state": pgettext("duty file", "points: %s") % number(points)}
-                yield max(day, self.since), BASE.title, _("%(title)s (%(state)s)") % words
+                yield max(day, self.since), BASE.title, _("%(title)s (%(state)s)") % words, ""
 
     def _told(self, fact: Fact, left: int) -> str:
         """`left`: how much of it repeats nothing."""

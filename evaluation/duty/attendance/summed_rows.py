@@ -78,26 +78,38 @@ def marked_sums(
             named = [
                 each
                 % {"row": place(row.key) + names[row.mandate], "count": f"{row.quantity:g}", "records": doubted[row]}
-                for row in alike[:_MOST_NAMED]
+                for row in alike
             ]
-            _ask(findings, question, alike, join_words(named))
-    if sums:
+            _ask(findings, question, alike, _first_few(named))
+    if taken := [f"{names[row.mandate]}“{row.title}”" for row in doubted if row.key in sums]:
         reason = _("Rows of the ledger that you called sums, of which only the surplus is added: %s.")
-        findings.warn("refused", 0, reason=reason % len(sums))
-    return sums
+        findings.warn("refused", 0, reason=reason % _first_few(taken))
+    alone = (row for row in rows if row not in doubted and _counts_a_period(row))
+    return sums | {
+        row.key: with_mark(row.title, SUMMED) for row in alone if findings.answers.get(_question(row)) != _BESIDES
+    }
+
+
+def _counts_a_period(row: Written) -> bool:
+    """上半年视察2次. Unless the office says otherwise, it includes what is recorded for its months later."""
+    has_count = row.kind not in SIGNED and (row.quantity > 1 or re.search(f"{TIMES}|[合小总]计", row.title))
+    return bool(has_count and months_in(row.title, row.day)) and not is_years_total(row.title)
+
+
+def _first_few(rows: Sequence[str]) -> str:
+    return join_words(rows[:_MOST_NAMED]) + (_(" and others, %s rows") % len(rows)) * (len(rows) > _MOST_NAMED)
 
 
 def _ask(findings: Findings, question: str, rows: Sequence[Written], named: str) -> None:
-    """Rows that name their months are proposed as sums."""
     first = rows[0]
     has_months = bool(months_in(first.title, first.day))
     reason = _("Does the ledger's “%(title)s” (%(about)s) include what is on record? %(rows)s") % {
         "title": first.title,
         "about": join_words([str(Kind(first.kind).label), *([] if has_months else [date_format(first.day)])]),
-        "rows": named + (_(" and others, %s rows") % len(rows)) * (len(rows) > _MOST_NAMED),
+        "rows": named,
     }
     choices = "\n".join([_INCLUDES, _BESIDES, *[BY_DEPUTY] * (len({row.mandate for row in rows}) > 1)])
-    proposed = _INCLUDES if has_months else ""
+    proposed = _INCLUDES if any(map(_counts_a_period, rows)) else ""
     findings.warn("refused", 0, reason=reason, question=question, choices=choices, proposed=proposed, doubt=1)
 
 
@@ -138,8 +150,9 @@ def _in_doubt(
             days |= {other.day for other in others if len(months(other.title, other.day)) < span}
         else:
             days -= {other.day for other in others} - {row.day}
+        is_single = row.quantity <= 1 and row.day in days and not _counts_a_period(row)
         days = {day for day in days if day.year == row.day.year and is_within(day, row.title, row.day)}
-        if (row.quantity > 1 or row.day not in days) and (days if span else days - {row.day}):
+        if not is_single and (days if span else days - {row.day}):
             doubted[row] = len(days)
     return doubted
 
@@ -167,7 +180,8 @@ def stored_sums(
     stored = _written(ledger_of(congress).filter(day__year__in={each.first.year for each in coming}))
     rows = [row._replace(day=moves.get(row.key, row.day), title=row.title.removesuffix(SUMMED)) for row in stored]
     sums = marked_sums(congress, rows, findings, coming)
-    return {row.key: sums[row.key] for row in stored if sums.get(row.key, row.title) != row.title}
+    titles = {row.key: sums.get(row.key, row.title) for row in rows}
+    return {row.key: titles[row.key] for row in stored if titles[row.key] != row.title}
 
 
 def retitle(titles: Mapping[int, str]) -> dict[str, str]:

@@ -65,6 +65,12 @@ def is_sum(title: str) -> bool:
     return title.endswith(SUMMED) or is_years_total(title)
 
 
+def period_of(title: str, day: date) -> str:
+    """What stands in place of a sum's day: 2026年上半年. Nothing for another row, or one with several periods."""
+    named = [found[0] for found in re.finditer(PERIOD, title)] if is_sum(title) else []
+    return f"{day.year}年{named[0]}" if len(named) == 1 else ""
+
+
 def months_in(title: str, day: date) -> range:
     """The months that a row of this day names: 上半年, 三季度, 1-11月. Empty if it names none."""
     if found := re.search(r"(前)?([1-4一二三四本])个?季度", title):

@@ -107,7 +107,9 @@ class OwnTotals:
             return
         ours, summed = sum((award.points for award in awards), ZERO), sum((each.points or ZERO for each in rows), ZERO)
         # several are either the subtotals of quarters, or a running total
-        theirs = summed if not stated or sum(stated) == summed else stated[-1]
+        last = max((each.place for each in rows if each.total is not None), default=0)
+        so_far = sum((each.points or ZERO for each in rows if each.place <= last), ZERO)
+        theirs = summed if not stated or sum(stated) in {summed, so_far} else stated[-1]
         if self._is_alone and (not stated or theirs == summed):  # a sum of rows has no points to begin the year with
             awards = [award for award in awards if award.entry]
             ours = sum((award.points for award in awards), ZERO)

@@ -18,7 +18,7 @@ from evaluation.core.wording import labelled
 from evaluation.duty.kinds import Kind
 from evaluation.duty.models import DutyYear, Record
 from evaluation.duty.records.adding import automatic_titles
-from evaluation.duty.records.row_words import unmarked
+from evaluation.duty.records.row_words import period_of, unmarked
 from evaluation.points.counting import TWICE
 from evaluation.points.ledger.facts import YearEntries, done_in
 from evaluation.points.models import Entry, YearScore
@@ -48,6 +48,7 @@ class LineOfYear:
     links: Mapping[str, str] = field(default_factory=dict)
     asked: bool = False
     repeats: Mapping[str, list[Entry]] = field(default_factory=dict)  # by an entry's key: rows that only repeat it
+    titles: Mapping[str, str] = field(default_factory=dict)  # by an entry's key, as recorded
 
     @property
     def is_open(self) -> bool:
@@ -69,6 +70,7 @@ class LineOfYear:
             yield {
                 "link": self._link(entry), "day": entry.day, "title": entry.title, "points": signed(entry.points),
                 "note": label, "repeats": [(row.title, self._link(row)) for row in self.repeats.get(entry.key, ())],
+                "period": period_of(self.titles.get(entry.key, ""), entry.day),
             }  # fmt: skip
 
     def _link(self, entry: Entry) -> str:
@@ -199,14 +201,13 @@ class DeputyPage:
         several = {(entry.key, entry.line): entry.quantity for entry in whole if entry.quantity > 1}
         of_table = {line.code: line for line in (self.rules or TOTALS_ALONE).lines}
         for entry in sorted(self._entries(), key=lambda entry: (entry.day, entry.pk)):
-            entry.title = titles.get(":".join(entry.key.split(":")[:2]), entry.title)
+            entry.title = unmarked(titles.get(":".join(entry.key.split(":")[:2]), entry.title))
             quantity = several.get((entry.key, entry.line)) if entry.line in of_table and not entry.turn else None
             if quantity and not re.search(rf"(?<![\d第]){number(quantity)}[次件条]", entry.title):
                 entry.title = with_quantity(entry.title, quantity, of_table[entry.line])
             if left := surplus.get(entry.key):
-                entry.title = _("%(title)s, %(count)s more") % {"title": unmarked(entry.title), "count": number(left)}
+                entry.title = _("%(title)s, %(count)s more") % {"title": entry.title, "count": number(left)}
             elif not entry.points and entry.key in repeated:
-                entry.title = unmarked(entry.title)
                 for other in repeated[entry.key]:
                     repeats.setdefault(other.key, []).append(entry)
                 continue
@@ -236,16 +237,11 @@ class DeputyPage:
             done = (line for line in heading.lines if line.code in entries)
             lines = [
                 LineOfYear(
-                    line.code,
-                    line.title,
-                    rules[line.code],
-                    entries.pop(line.code),
-                    links,
-                    line.code == self.line,
-                    repeats,
+                    line.code, line.title, rules[line.code], entries.pop(line.code), links, line.code == self.line,
+                    repeats, self._done.titles,
                 )
                 for line in done
-            ]
+            ]  # fmt: skip
             if lines:
                 yield heading.title, _sum(lines), lines
         if earlier := [

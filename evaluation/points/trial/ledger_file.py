@@ -7,6 +7,7 @@ from decimal import Decimal
 from functools import cache
 from typing import TYPE_CHECKING, cast
 
+from evaluation.duty.attendance.grid import KINDS
 from evaluation.duty.records.row_words import PERIOD, TIMES, kinds_in, subjects_in
 from evaluation.points.counting import WORTHLESS, Entry
 from evaluation.points.rules import Table
@@ -22,6 +23,7 @@ if TYPE_CHECKING:
 
 MOST = 1_000_000  # of anything in one row
 COUNTED = r"(?<![第\d.一二三四五六七八九十])(\d{1,3}|[一二两三四五六七八九十]{1,3})[条件]"  # 收集群众意见3条
+_NOT_TAKING_PART = "[未缺假迟写]|早退|发言|报告|心得|建议|议案|意见|授课|主讲|列席.*人[代民]"
 read_whole_day = read_first_date
 _SAME_ROLE = {"联名": "附议", "联名人": "附议", "附议人": "附议", "领衔人": "领衔"}
 
@@ -122,10 +124,19 @@ def _complete(reader: ListReader, table: Table | None) -> None:
                 reader.ask(record.row, "role", reader.header.word("role"), role)
     for record in reader.records if table else ():
         _count_from_words(reader, record, cast("Table", table))
+    for finding in (each for each in reader.findings.all if table and each.code == "item_unknown"):
+        finding.facts["proposed"] = _likely_item(cast("Table", table), str(finding.facts["value"]))
     rows = {str(record.values["name"]): record.row for record in reader.records}
     for name, row in rows.items():
         if (bare := name.partition("（")[0]) != name and bare in rows:
             reader.findings.warn("name_variant", row, reader.header.word("name"), name=name, other=bare, field="name")
+
+
+def _likely_item(table: Table, written: str) -> str:
+    """Only where the words say that somebody took part in one kind of activity."""
+    kinds = [kind for kind, words in KINDS.items() if re.search(words, written)]
+    lines = [table.counting(kind) for kind in kinds if not re.search(_NOT_TAKING_PART, written)]
+    return lines[0].title if lines and lines[0] and lines.count(lines[0]) == len(lines) else ""
 
 
 def _count_from_words(reader: ListReader, record: Record, table: Table) -> None:

@@ -55,6 +55,8 @@ def ledger(clerk, *rows, item="视察"):
         ([("6月18日", 2, "视察合计", 10)], INCLUDES, 10),
         ([("7月10日", 2, "二季度", 10)], INCLUDES, 10 + BY_TABLE),
         ([("3月12日", 1, "水库", 5), ("11月30日", 2, "", 10)], INCLUDES, 15),
+        ([("上半年", 2, "", 10)], BESIDES, 10 + 2 * BY_TABLE),
+        ([("6月18日", 1, "视察一季度重点项目", 5)], "", 5 + BY_TABLE),
         ([("上半年", 3, "", 15)], INCLUDES, 15),
         ([("3月", "", "", 5)], INCLUDES, 5 + BY_TABLE),
         ([("2025年", "", "视察3次", 15)], "", 15),
@@ -143,6 +145,33 @@ def test_the_duty_file_has_the_points_that_a_year_begins_with(clerk, people):
     total = points(people)
     told = " ".join(row.title for row in DutyFile(people.deputy_mandate, people.insider).done if row.day.year == 2025)
     assert sum(map(float, re.findall(r"(-?[\d.]+)分", told))) == total
+
+
+def test_a_period_includes_a_row_that_comes_later_and_stands_in_place_of_its_day(clerk, people):
+    ledger(clerk, (ME, "1-6月", 2, "", 10)).answer(OWN).add()
+    ledger(clerk, (ME, "3月3日", 1, "水库", 5)).answer(OWN).add()
+    assert points(people) == 10
+    assert [row.when for row in DutyFile(people.deputy_mandate, people.insider).done] == [
+        date(2025, 3, 3),
+        "2025年1-6月",
+    ]
+    assert (
+        ">2025年1-6月<" in clerk.get(reverse("points_of", args=[people.deputy_mandate.pk], query={"year": 2025})).text
+    )
+
+
+def test_a_subtotal_with_rows_after_it_agrees(clerk):
+    rows = [(ME, "3月3日", "视察", 4), ("小计", "", "", 4), (ME, "5月3日", "视察", 4)]
+    preview = Preview(clerk, reverse("import_ledger", query={"year": 2025}), [("姓名", "日期", "项目", "得分"), *rows])
+    assert [(total.theirs, total.ours) for total in preview.page.reading.totals] == [("8", "8")]
+
+
+@pytest.mark.parametrize(
+    ("item", "proposed"), [("参加乡村振兴调研", "参加调研"), ("未参加乡村调研", ""), ("下村调研并走访", "")]
+)
+def test_an_item_is_proposed_only_for_taking_part_in_one_kind(clerk, item, proposed):
+    (question,) = ledger(clerk, (ME, "3月3日", 1, "", ""), item=item).page.value_questions
+    assert question.proposed == proposed
 
 
 def test_a_running_period_is_dated_today_and_known_again_later(people):

@@ -41,11 +41,11 @@ from evaluation.suggestion.queries import RuleBook
 from evaluation.suggestion.recording import reply_before_receipt
 from evaluation.suggestion.replies.matching import WaitingSuggestions
 from evaluation.suggestion.replies.sheet import paper_replies_layout, replies_layout, typed_in
-from evaluation.suggestion.series import between_after
+from evaluation.suggestion.series import between_after, sessions_in
 from evaluation.suggestion.states import Kind
 from evaluation.suggestion.transitions import ANSWER, IMPORT
 from evaluation.table_reader.layouts import Layout
-from evaluation.table_reader.records import Reading, Record
+from evaluation.table_reader.records import Reading, Record, read_records
 
 if TYPE_CHECKING:
     from datetime import date
@@ -198,15 +198,31 @@ class SuggestionsImporter(ReplacingImporter):
         return intake
 
     def series_of(self, data: bytes, raised_on: "date | None") -> str:
-        """Return the only session that has rows of this list, by number, title and year, if it has at least half."""
+        """Return the only session that has rows of this list, by number, title and year, if it has at least half.
+
+        Where none has any, it is the one in the list's title.
+        """
         rows = [record.values for record in self.read(data, checked=False).records]
         days = [cast("date | None", row["raised_on"]) or raised_on for row in rows]
         keys = {(row["number"], row["title"], day.year) for row, day in zip(rows, days, strict=True) if day}
         alike = Suggestion.objects.filter(congress=self.by.congress_id, title__in=[row["title"] for row in rows])
         stored = alike.filter(kind=Kind.SUGGESTION).values_list("series", "number", "title", "made_at__year")
         matches = [series for series, *key in stored if tuple(key) in keys]
+        if not matches:
+            return self._series_in_title(data)
         sessions = set(matches) - set(map(between_after, matches))
         return sessions.pop() if len(sessions) == 1 and 2 * len(matches) >= len(rows) else ""
+
+    def _series_in_title(self, data: bytes) -> str:
+        """As it is spelled on record, if it is."""
+        titles: list[str] = []
+        read_records(data, replace(self.layout, complete=lambda reader: titles.append(reader.header.title)))
+        if len(named := sessions_in(" ".join(titles))) != 1:
+            return ""
+        known = (
+            Suggestion.objects.filter(congress=self.by.congress_id).order_by("series").values_list("series", flat=True)
+        )
+        return next((one for one in known.distinct() if sessions_in(one) == named), min(named))
 
     def check(self, reading: Reading) -> None:
         self._as_read = list(reading.findings.all)

@@ -1,5 +1,6 @@
 """The numbering series (会次) to propose for a suggestion. The yearly report counts by it."""
 
+import re
 from collections import defaultdict
 from datetime import date, timedelta
 from itertools import pairwise
@@ -18,6 +19,17 @@ _LONGEST_SESSION = timedelta(days=7)  # days further apart say nothing about tho
 def between_after(session: str) -> str:
     """Return the series of what a session's list holds from after the session: 十五届人大三次会议闭会期间."""
     return session[:56] + _BETWEEN
+
+
+def sessions_in(title: str) -> set[str]:
+    """Return the sessions that a title names, in one spelling; none if it is about the time between two."""
+    number = r"([一二三四五六七八九十]{1,3})"
+    named = (
+        []
+        if re.search(f"{BETWEEN_MARK}|以来", title)
+        else re.findall(f"{number}届(?:人大|人民代表大会)?第?{number}次", title)
+    )
+    return {f"{term}届人大{session}次会议" for term, session in named}
 
 
 class KnownSeries:

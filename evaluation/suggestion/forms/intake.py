@@ -28,7 +28,7 @@ class IntakeForm(forms.Form):
         max_length=60,
         required=False,
         widget=forms.TextInput({"list": "sessions"}),
-        help_text=_("For example “十五届人大三次会议” or “闭会期间”. Leave blank for a list that you imported before."),
+        help_text=_("For example “十五届人大三次会议” or “闭会期间”. Not needed if the title names it, or you resend."),
     )
     raised_on = DayField(label=_("Raised on"), required=False, help_text=_("For rows that have no date of their own."))
     accepted_on = DayField(

@@ -381,3 +381,16 @@ def test_the_session_is_asked_for_where_the_list_does_not_tell_it(clerk):
     for rows in (new, [LAMPS, *new], [LAMPS, BUS], [of_another_year]):
         assert "请填写会次" in upload(clerk, *rows, series="").context["form"].errors["series"][0]
     assert not Intake.objects.exists()
+
+
+@pytest.mark.parametrize(
+    ("title", "words"),
+    [
+        ("镇第十五届人民代表大会第三次会议建议目录", "会次：镇十五届三次会议。"),
+        ("镇十五届人大四次会议建议目录", "会次：十五届人大四次会议。"),
+        ("镇十五届人大三次会议闭会期间建议目录", "请填写会次"),
+    ],
+)
+def test_a_new_list_s_title_tells_its_session(clerk, title, words):
+    confirm(clerk, upload(clerk, LAMPS, series="镇十五届三次会议"))
+    assert words in upload(clerk, series="", file=SimpleUploadedFile("目录.xlsx", workbook((title,), HEAD, BUS))).text

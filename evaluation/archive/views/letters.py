@@ -15,10 +15,11 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.downloads import download
 from documents.facts import KINDS, Form
-from documents.finals import media_type
+from documents.finals import lines_of_draft, media_type
 from documents.forms import merging
 from documents.forms.seen import decides_on
 from documents.forms.stale_pages import remember
+from documents.papers import render as render_paper
 from evaluation.archive import actions
 from evaluation.archive.comparing.outdated import outdated_among
 from evaluation.archive.comparing.uploads import warnings_of
@@ -82,6 +83,20 @@ class Draft(NamedTuple):
         final = current_final(self.letter.congress, self.plan, self.entry.key)
         return [final.pk] if final else [*lines_of_facts(self.entry)]
 
+    def _changed_by_signing(self) -> dict[str, list[str]]:
+        """Return the paragraphs that only the draft has, and only a letter signed today: it names no past deadline."""
+        if self.letter.number or self.entry.kind not in ("feedback_letter", "cover_letter", "rectify_notice"):
+            return {}
+        facts = self.entry.facts()
+        signed = facts.as_signed_on(timezone.localdate())
+        if signed == facts:
+            return {}
+        before, after = (lines_of_draft(render_paper(paper)) for paper in (facts, signed))
+        return {
+            "only_drafted": [line for line in before if line not in after],
+            "only_issued": [line for line in after if line not in before],
+        }
+
     def page(self) -> dict[str, object]:
         final = current_final(self.letter.congress, self.plan, self.entry.key)
         page = {**self._asdict(), "words": self.words, "withdrawal": WithdrawalForm(), "final": final}
@@ -94,7 +109,7 @@ class Draft(NamedTuple):
         page["replaced"] = replaced_by(self.letter)
         if self.entry.kind in UPWARD and self.letter.number:
             page["stale"] = stale_record(UpwardReport.objects.filter(plan=self.plan).first())
-        return page | (warnings_of(final, self.entry, self.letter) if final else {})
+        return page | (warnings_of(final, self.entry, self.letter) if final else self._changed_by_signing())
 
 
 def _draft(request: MemberRequest, code: str, key: str, transition: Transition[Congress]) -> Draft:

@@ -194,3 +194,15 @@ def test_a_subjects_page_shows_the_stages_that_were_done_on_paper(insider, signe
     record_paper_stages(plan=plan, on_paper=dict.fromkeys(stages, days_ago(0)), by=insider)
     page = client.get(address).text
     assert (page.count("本环节线下完成"), page.count("（可不补录）")) == (6, 3)
+
+
+@pytest.mark.parametrize("kind", LETTERS[:2])
+@pytest.mark.parametrize("days", [1, 60])
+def test_the_page_of_a_draft_says_what_signing_it_today_changes(client, insider, kind, days):
+    plan = running_review(insider, names=UNITS[:1], days=days)
+    rate(plan, insider, best=16, days=days)
+    client.force_login(insider.user)
+    page = client.get(reverse("letter", args=[plan.code, f"{kind}-{plan.assessments.get().code}"])).content.decode()
+    due, end = measures_due(plan, days_ago(days)), due_on(plan, "rectification")
+    said = ("草稿：", f"制定整改方案，于{day_words(due)}前", f"于{day_words(end)}前完成整改")
+    assert [words in page for words in said] == [days == 60] * 3

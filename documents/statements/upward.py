@@ -513,7 +513,7 @@ def _objection(report: "PresidiumReport", row: "ObjectionRow") -> str:
 def table_title(report: "PresidiumReport") -> str:
     shared, vote = report.round, report.round.words.vote
     if report.title:
-        return f"{report.title}{vote}情况表"
+        return f"{report.title.removesuffix(vote)}{vote}情况表"
     about = f"{shared.deputies}述职" if shared.about_deputies and not shared.own_name else shared.scope
     return f"{shared.year}年{about.removesuffix(vote)}{vote}情况表"
 

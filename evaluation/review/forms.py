@@ -14,7 +14,7 @@ from documents.speaking import plain_language
 from evaluation.core.forms.doubts import question
 from evaluation.meeting.forms.meeting import DetailFields
 from evaluation.plan.actions.bare_names import TypedName
-from evaluation.plan.forms.subjects import checked_subjects
+from evaluation.plan.forms.subjects import checked_subjects, name_doubts
 from evaluation.plan.models import Assessment
 from evaluation.plan.schemes.shipped import review_presets
 from evaluation.plan.states import Stage
@@ -62,7 +62,8 @@ class StartForm(forms.Form):
             preset = review_presets()[self.cleaned_data["scheme"]]
             due = preset.around_meeting[Stage.DRAFTING].around(self.cleaned_data["meeting_on"])[1]
             late = gettext("For this meeting the draft reports were due on %s, which has passed.") % date_format(due)
-            question(self, [late] if due < timezone.localdate() else [])
+            doubts = name_doubts(self.cleaned_data["names"], preset.subjects)
+            question(self, [*doubts, late] if due < timezone.localdate() else doubts)
         return {name: value for name, value in self.cleaned_data.items() if name in self.declared_fields}
 
 

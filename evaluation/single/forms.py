@@ -8,6 +8,7 @@ from typing import Any
 
 from django import forms
 from django.utils import timezone
+from django.utils.text import format_lazy
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
@@ -36,7 +37,7 @@ from evaluation.plan.forms.people import (
     told_apart,
     written_apart,
 )
-from evaluation.plan.forms.subjects import HELP, checked_subjects
+from evaluation.plan.forms.subjects import HELP, checked_subjects, name_doubts
 from evaluation.plan.kinds import BASES, OPERATORS
 from evaluation.plan.parameters import PARAMETERS
 from evaluation.plan.parties import evaluators_under, is_session, seated_deputies, voting_members
@@ -64,6 +65,7 @@ FEWEST_GRADES, MOST_GRADES = 2, 6
 MOST_REPORTING, MOST_VOTERS = 60, 1000
 FEWEST_VOTERS: int = PARAMETERS["smallest_group"].default
 LONGEST_LIST = 30_000  # characters
+_ONE_SHARE = _("One share only. For one per grade, start from “Plans” or “Work reviews”.")
 FOLDED = (
     "held_by",
     "minutes_limit",
@@ -103,7 +105,9 @@ class DetailsForm(DetailFields):
     place = forms.CharField(label=_("Place"), max_length=120)
     reporting = LongTextField(
         label=_("Who reports, or what is rated"),
-        help_text=_("Type or paste names in speaking order. A post may follow a name. Units and projects: one a line."),
+        help_text=_(
+            "Names in speaking order; a post may follow. Units, projects: one a line, “name: who is in charge”."
+        ),
         longest=LONGEST_LIST,
         widget=forms.Textarea(attrs={"rows": 6}),
     )
@@ -169,6 +173,7 @@ class DetailsForm(DetailFields):
             for typed in (written_apart(reporting)[0] if are_people(self.subject_kind) else "", guests_apart(voters)[0])
             for name, word in perhaps_posts(typed)
         ]
+        doubts += name_doubts(self.cleaned_data.get("reporting", ()), self.subject_kind)
         if names := join_words(perhaps_guests(voters)):
             doubts.append(gettext("These people vote: %s. (Put each guest on a line of their own.)") % names)
         return [self._known.restored(doubt) for doubt in doubts]
@@ -208,7 +213,11 @@ class OutlineForm(DetailsForm, BallotFields):
     rule = forms.ChoiceField(label=_("Grading rule"), widget=forms.RadioSelect)
     share = ShareField(
         label=_("Our own threshold"),
-        help_text=_("Such as 60% or 2/3. The best grade is given whose votes, with those for better ones, reach it."),
+        help_text=format_lazy(
+            "{} {}",
+            _("Such as 60% or 2/3. The best grade is given whose votes, with those for better ones, reach it."),
+            _ONE_SHARE,
+        ),
         max_length=12,
         required=False,
     )
@@ -388,13 +397,14 @@ class OutlineForm(DetailsForm, BallotFields):
         return {"outline": outline, "from_roster": data["from_roster"]}
 
     def _title(self, *, decides: bool) -> str:
-        """One that was offered and left as it was follows the other answers."""
+        """One that was offered and left as it was follows the other answers. Projects never get an earlier year."""
         data, title = self.cleaned_data, str(self.cleaned_data["title"])
         if title == usual_title():
             title = title if self.before else usual_title(data["day"])
             return reword(title.replace("代表述职评议会", "票决会") if decides else title, data["subjects"])
-        is_offered = not self.before and title == projects_title(timezone.localdate())
-        return projects_title(data["day"]) if is_offered else title
+        today = timezone.localdate()
+        is_offered = not self.before and title == projects_title(today)
+        return projects_title(max(data["day"], today)) if is_offered else title
 
     def _check_rule(self, key: str, scale: tuple[str, ...], spec: BallotSpec) -> None:
         if key in KNOWN and not all(step["share"] for step in KNOWN[key].facts(scale)["steps"]):
@@ -407,6 +417,8 @@ class OutlineForm(DetailsForm, BallotFields):
     def _threshold(self) -> Threshold | None:
         data = self.cleaned_data
         share, op = data.get("share"), data.get("share_op") or ">="
+        if share is None and len(re.findall("[%％/／]|分之", self["share"].data or "")) > 1:
+            self.add_error("share", _ONE_SHARE)
         if share is None or not (share or data["rule"] == OWN_SHARE):
             return None
         if data["rule"] != OWN_SHARE:

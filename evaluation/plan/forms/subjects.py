@@ -19,6 +19,7 @@ _SERIAL = re.compile(
 _BEGINS_A_NAME = re.compile(r"\d+[ 　、]|[一二三四五六七八九十]+、")  # as well: 120 急救站, 一、二级公路
 _BEFORE_POST = re.compile(r"\t|(?<!\d)[:：]|[:：](?!\d)")  # not the colon of 1:500
 _HEADING = re.compile(r"(?:序号\s*)?(?:姓名|(?:单位|部门|项目|事项)?名称|被评议(?:单位|部门|人员))(?:\s.*)?")
+_GAP = re.compile(r"[^ -~] [^ -~]")  # not beside a figure or a Latin letter: 提档 30 公里
 HELP = {
     SubjectKind.DEPARTMENT: _("One unit a line. Its head may follow a colon."),
     SubjectKind.OFFICIAL: _("One person a line. The post may follow a colon."),
@@ -54,6 +55,14 @@ def checked_subjects(text: str, subjects: str) -> tuple[TypedName, ...]:
     if errors := list(subject_errors(names)):
         raise forms.ValidationError(errors)
     return tuple(names)
+
+
+def name_doubts(names: Iterable[TypedName], subjects: str) -> list[str]:
+    """Return what must be confirmed of each unit or project where a space may stand for the colon."""
+    if subjects not in (SubjectKind.DEPARTMENT, SubjectKind.MATTER):
+        return []
+    doubt = _("The whole line “%s” is the name. (Put a colon before who is in charge.)")
+    return [doubt % name for name, post in names if not post and _GAP.search(name)]
 
 
 class SubjectsForm(forms.Form):

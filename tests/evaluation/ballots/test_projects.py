@@ -96,3 +96,16 @@ def test_a_run_off_is_not_dated_before_its_first_vote(clerk):
 def test_the_summary_of_a_meeting_named_for_its_vote_does_not_repeat_it(clerk):
     meeting = tied_projects(clerk)
     assert "开展票决" not in replace(meeting_summary(meeting), title="民生实事项目票决").business
+
+
+@pytest.mark.slow
+def test_projects_chosen_last_december_keep_the_year_that_was_shown(clerk):
+    title = clerk.get(reverse("hold_meeting", query={"for": "projects"})).context["form"]["title"].value()
+    december = day(0).replace(year=day(0).year - 1, month=12, day=10)
+    assert hold(clerk, title=title, day=december, subjects="matter", reporting="修路\n养老").title == title
+
+
+@pytest.mark.slow
+def test_the_attached_table_names_the_vote_once(clerk):
+    report = replace(presidium_report(tied_projects(clerk).plan), title="民生实事项目票决")
+    assert report.table_title == "民生实事项目票决情况表"

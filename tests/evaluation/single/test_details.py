@@ -169,3 +169,10 @@ def test_the_reason_for_a_correction_names_nobody_whose_result_is_private(clerk,
 def test_the_chair_calls_on_the_leader_who_comments_but_never_on_themself(clerk, chair, leader, said):
     meeting = hold(clerk, leadership_remarks="on", host_name=chair, commenting_leader=leader)
     assert said in paper(clerk, meeting, "host_script")
+
+
+@pytest.mark.parametrize("share", ["80%、60%", "2/3 1/2"])
+def test_a_share_for_each_grade_is_refused_with_where_to_set_it(clerk, share):
+    form = clerk.post(reverse("hold_meeting"), answers(rule="share", share=share)).context["form"]
+    assert "“工作评议”" in form["share"].help_text
+    assert "“工作评议”" in "".join(form.errors["share"])

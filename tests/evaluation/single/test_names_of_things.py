@@ -8,9 +8,10 @@ from evaluation.meeting.queries import agenda_of, rules_of
 from evaluation.opinion.importers import OpinionsImporter
 from evaluation.plan.actions.bare_names import TypedName
 from evaluation.plan.forms.subjects import as_lines, subjects_in
+from evaluation.plan.schemes.shipped import review_presets
 from evaluation.result.tally.upload import read_tally
 from tests.evaluation.review.reviews import running_review
-from tests.evaluation.single.typed import confirming, day, hold, pack, revise, sheet
+from tests.evaluation.single.typed import answers, confirming, day, hold, pack, revise, sheet
 
 pytestmark = pytest.mark.pages
 THINGS = [
@@ -66,3 +67,17 @@ def test_a_list_of_opinions_names_things_as_they_are(people):
     table = "\n".join(["评议对象,方式,日期,意见", *(f"{name},座谈,{day(0)},进度偏慢" for name in THINGS[:3])])
     reading = OpinionsImporter(people.insider, plan.code).read(table.encode())
     assert ([record.values["name"] for record in reading.records], reading.errors) == (THINGS[:3], [])
+
+
+@pytest.mark.parametrize(("subjects", "line"), [("department", "县教育局 局长 胡军"), ("matter", "甲路改造　县交通局")])
+def test_words_after_a_space_join_a_name_only_when_confirmed(clerk, subjects, line):
+    names = "\n".join([line, "城乡 供水：水利局", *THINGS])
+    scheme = next(key for key, preset in review_presets().items() if preset.subjects == subjects)
+    for route, typed in {
+        "hold_meeting": answers(subjects=subjects, reporting=names, evaluators=""),
+        "start_review": {"scheme": scheme, "names": names, "meeting_on": day(90)},
+    }.items():
+        page = clerk.post(reverse(route), typed)
+        assert page.content.decode().count("整行都是名称") == 1
+        assert f"“{' '.join(line.split())}”整行都是名称" in page.content.decode()
+        confirming(clerk, reverse(route), typed)

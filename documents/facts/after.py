@@ -270,7 +270,7 @@ class RectifyReport(OfItems, ByDeputy):
 
     @property
     def disputed_count(self) -> Annotated[int, P("异议数", "problems signed off that a voter says are not solved")]:
-        return sum(1 for item in self.items if item.state == DISPUTED)
+        return sum(1 for item in self.items if item.state.startswith(DISPUTED))
 
     @property
     def discontinued_count(self) -> Annotated[int, P("终止数", "problems discontinued because the mandate ended")]:

@@ -13,6 +13,7 @@ if TYPE_CHECKING:
     from documents.facts.upward import EarlierMeasures, MeasureRow, OpenRow
 
 ITEM_RETURNED = "申请销号后被退回"
+ITEM_UPHELD = "经核实维持销号"
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -75,7 +76,7 @@ def problems_accounted(
         if overdue:
             due = f"{each}已逾期" if overdue == counts.raised else f"有{overdue}项已逾期，其余{due}"
         return f"{whole}{own}，{each}已制定整改措施，{due}。{_resumed(reopened)}"
-    upheld = f"（其中经核实维持销号{counts.upheld}项）" if counts.upheld else ""
+    upheld = f"（其中{ITEM_UPHELD}{counts.upheld}项）" if counts.upheld else ""
     names = "、".join(map(_open_with, still_open))
     others = (
         ("已办结", counts.solved, ""),

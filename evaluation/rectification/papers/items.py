@@ -22,7 +22,13 @@ from documents.facts import (
     RectifyReport,
 )
 from documents.facts.after import COMPLETED, DISPUTED
-from documents.statements.problems import ITEM_RETURNED, item_reopened, problems_accounted, problems_not_taken_up
+from documents.statements.problems import (
+    ITEM_RETURNED,
+    ITEM_UPHELD,
+    item_reopened,
+    problems_accounted,
+    problems_not_taken_up,
+)
 from evaluation.cases.models import Step
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.days import day_of
@@ -97,16 +103,23 @@ def reasons_given(accounts: Iterable[Account]) -> str:
 
 
 def _progress(item: Item) -> str:
-    """What was reported. A returned claim gives way to the next, and one whose sign-off was taken back to that fact."""
+    """What was reported. A returned claim gives way to the next, and one whose sign-off was taken back to that fact.
+
+    One that a voter disputed is told again once the work is finished.
+    """
     told: dict[Step, str] = {}
+    kept: list[Step] = []
     for step in item.steps.all():
-        claims = [earlier for earlier in told if earlier.action in {HAND_IN.name, FINISH.name}]
+        is_disputed = step.action == REOPEN.name and item.disputes.filter(reopening=step).exists()
+        if is_disputed and item.state == ItemState.CLOSED:
+            kept = list(told)
+        claims = [earlier for earlier in told if earlier.action in {HAND_IN.name, FINISH.name} and earlier not in kept]
         if claims and step.action in {HAND_IN.name, REOPEN.name}:
             del told[claims[-1]]
         if step.action in DEEDS and step.words:
             told[step] = _bare(step.words)
         elif step.action == REOPEN.name:
-            told[step] = item_reopened(disputed=item.disputes.filter(reopening=step).exists())
+            told[step] = item_reopened(disputed=is_disputed)
     deeds = [told[step] for step in sorted(told, key=lambda step: day_of(step.at) or date.min)]
     return "；".join([*deeds, ITEM_RETURNED] if item.state == ItemState.RETURNED else deeds)
 
@@ -119,7 +132,7 @@ def _row(item: Item) -> dict[str, Any]:
         "responsible": item.responsible,
         "due_on": item.due_on,
         "progress": _progress(item),
-        "state": state_words(item),
+        "state": state_words(item) + f"，{ITEM_UPHELD}" * (item.is_disputed and not item.awaits_ruling),
         "carried": item.source == ItemSource.LAST_YEAR,
     }
 

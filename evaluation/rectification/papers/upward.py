@@ -9,7 +9,7 @@ from django.db.models import Min, Q, prefetch_related_objects
 from django.utils import timezone
 
 from documents.facts.upward import EarlierMeasures, MeasureRow, OpenRow
-from documents.statements.problems import problems_without_sign_off
+from documents.statements.problems import ITEM_UPHELD, problems_without_sign_off
 from evaluation.core.texts import bare
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.days import day_of
@@ -138,7 +138,7 @@ def _reopened(items: Iterable[Item]) -> int:
 def _outcome(item: Item) -> str:
     """In the words of the account."""
     if item.is_disputed:
-        return "销号后群众有异议" + "，经核实维持销号" * (not item.awaits_ruling)
+        return "销号后群众有异议" + f"，{ITEM_UPHELD}" * (not item.awaits_ruling)
     return _OUTCOMES.get(item.state, "尚未办结")
 
 

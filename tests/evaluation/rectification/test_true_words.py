@@ -214,3 +214,25 @@ def test_the_ledger_names_a_deadline_that_was_moved_after_it_had_passed(item, pe
             typed = {"measure": "走访", "responsible": "本人", "due_on": due, "lock_version": item.lock_version}
             item = actions.plan_item(item=item, by=recording(people.insider, on=timezone.localdate()), **typed)
     assert ("到期后延期" in text_of(rectify_ledger(item.assessment.plan))) == bool(days_after)
+
+
+@pytest.mark.slow
+def test_a_sign_off_that_was_upheld_is_told_in_every_paper(assessment, five, people):
+    solved(five[ROAD], people.insider)
+    actions.confirm_resolved(code=CODES[ROAD], resolved=False, by=people.insider)
+    actions.uphold_item(dispute=Dispute.objects.get(), reason="已无积水", by=people.insider)
+    for paper in (rectify_report(assessment), rectify_ledger(assessment.plan), presidium_report(assessment.plan)):
+        assert "群众有异议，经核实维持销号" in text_of(paper)
+    assert "已办结0项，办结后群众有异议1项。" in text_of(rectify_report(assessment))
+
+
+@pytest.mark.slow
+def test_work_that_was_finished_after_a_dispute_has_both_accounts(assessment, five, people):
+    by = people.insider
+    item = solved(five[ROAD], by)
+    actions.confirm_resolved(code=CODES[ROAD], resolved=False, by=by)
+    actions.accept_dispute(dispute=Dispute.objects.get(), reason="属实", by=by)
+    actions.return_item(item=handed_in(item, by, "已清沟"), remarks="还差一段", by=by)
+    actions.sign_off_item(item=handed_in(item, by, "补清一段"), by=by)
+    for paper in (rectify_report(assessment), rectify_ledger(assessment.plan)):
+        assert paper.items[0].progress == "已办好；销号后群众提出异议，已恢复整改；补清一段"

@@ -4,6 +4,8 @@ from django.contrib import messages
 from django.db.models import Count, Exists, Q
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+from django.utils.html import format_html, format_html_join
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
@@ -73,12 +75,21 @@ def _plan(request: MemberRequest, code: str) -> Plan:
     return get_object_or_404(plans.annotate(has_earlier_problems=Exists(open_earlier_problems(by))), code=code)
 
 
+def _name_overdue(request: MemberRequest, sheet: ProgressSheet) -> None:
+    saved = Item.objects.filter(pk__in=[row.item.pk for row in sheet.filled_rows]).order_by("pk")
+    if late := [(reverse("item", args=[item.code]), item.title) for item in saved if item.is_late]:
+        said = _("These items are overdue. To set a new deadline, open one and choose “Change measure”: {}")
+        messages.warning(request, format_html(said, format_html_join(" · ", '<a href="{}">{}</a>', late)))
+
+
 def _answer(request: MemberRequest, sheet: ClosingSheet, template: str, message: str) -> HttpResponse:
     def then(_rows: int) -> HttpResponse:
         if sheet.closed:
             messages.success(request, _("Lists closed: %(count)s.") % {"count": len(sheet.closed)})
         for line in outstanding(list(sheet.closed)):
             messages.warning(request, line)
+        if isinstance(sheet, ProgressSheet):
+            _name_overdue(request, sheet)
         return redirect("year_of", sheet.plan.code)
 
     def facts() -> dict[str, object]:

@@ -256,3 +256,17 @@ def test_to_dos_are_written_once_for_all_new_measures(assessment, clerk):
     assert list(Todo.objects.filter(kind__startswith="rectification.").values_list("kind", flat=True)) == [
         "rectification.carry_out"
     ]
+
+
+def test_work_that_goes_on_after_its_deadline_leads_to_a_new_one(assessment, five, people, clerk):
+    by = people.insider
+    road, _clinic = solved(five[ROAD], by), handed_in(listed(five[CLINIC], by), by)
+    Item.objects.update(due_on=days_ago(1))
+    planned(listed(five[LAMPS], by), by)
+    actions.confirm_resolved(code=CODES[ROAD], resolved=False, by=by)
+    tab = fill(sheet(clerk, "progress", assessment.plan), ROAD, verdict="继续整改", finding="属实")
+    assert fill(fill(tab, CLINIC, verdict="销号"), LAMPS, text="已报修").press().status == 302
+    address = reverse("item", args=[road.code])
+    page = clerk.get(address).text
+    assert f'另定完成时限：<a href="{address}">{road.title}</a></p>' in page
+    assert "修改措施</summary>" in page

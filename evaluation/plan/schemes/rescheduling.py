@@ -55,13 +55,18 @@ def reschedule(schedule: Mapping[str, Days], today: date) -> dict[str, Days]:
     """The stages that are over, moved to today and after, and those that have to move to stay behind them.
 
     They end before the next stage that is not over; where there is none, with the year, or after `AT_LEAST`.
+    Where that leaves less than `AT_LEAST` after a meeting that is moved, all stages move.
     """
     over = {stage: days for stage, days in schedule.items() if days[1] < today}
     if not over:
         return {}
     begins, ended = min(first for first, _last in over.values()), max(last for _first, last in over.values())
     others = [last for stage, (_first, last) in schedule.items() if stage not in over]
-    until = min(others, default=max(date(today.year, 12, 31), today + AT_LEAST))
+    latest = max(date(today.year, 12, 31), today + AT_LEAST, *others)
+    until = min(others, default=latest)
+    if others and Stage.MEETING in over and until - today < over[Stage.MEETING][1] - begins + AT_LEAST:
+        over, until = dict(schedule), latest
+        begins, ended = min(first for first, _last in over.values()), max(others)
     took, room = (ended - begins).days, (until - today).days
 
     def moved(day: date) -> date:

@@ -85,3 +85,12 @@ def test_who_is_proposed_is_ticked_with_the_reason(people: People, signed_in: Si
 @pytest.mark.parametrize("left", [-1, 0, 1])
 def test_a_stage_is_not_over_on_its_last_day(left):
     assert bool(reschedule({"drafting": (TODAY - timedelta(9), TODAY + timedelta(left))}, TODAY)) is (left < 0)
+
+
+@pytest.mark.parametrize("day", [1, 9, 10, 11])
+def test_a_meeting_that_is_moved_leaves_time_before_and_after_it(people: People, day: int) -> None:
+    days = schedule_of(create_plan(congress=people.town, scheme="town", year=2026, by=people.insider))
+    today = date(2026, 12, day)
+    proposed = {**days, **reschedule(days, today)}
+    assert (proposed[Stage.MEETING][0] - today).days >= 14
+    assert (proposed[Stage.RECTIFICATION][1] - proposed[Stage.MEETING][1]).days >= 4

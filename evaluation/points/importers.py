@@ -28,7 +28,7 @@ from evaluation.duty.forms import READERS_OF_RECORDS
 from evaluation.duty.kinds import OPENING_ITEM, Kind
 from evaluation.duty.models import Record as DutyRecord
 from evaluation.duty.records.mandates import MandatesByName, span_of
-from evaluation.duty.records.row_words import months_in, unmarked
+from evaluation.duty.records.row_words import PERIOD, months_in, unmarked
 from evaluation.duty.states import Origin, Reason, RecordState
 from evaluation.points.actions.ledgers import import_ledger, withdraw_ledger
 from evaluation.points.appraised import too_late_for_appraisal
@@ -320,7 +320,8 @@ class LedgerImporter(ReplacingImporter):
             _refuse(reading, record, "quantity", _("Enter a quantity between 0.01 and 999."))
             return None
         title = str(values["note"] or written)
-        title = clean_text((title if period in title else period + title)[:120], 120)
+        is_told = not period or (re.search(PERIOD, title) and months_in(title, day) == months_in(period, day))
+        title = clean_text((title if is_told else period + title)[:120], 120)
         if period:
             last = span_of(mandate, first, min(day, self.today))[1]
             day = self._days_of_periods(day.year).get((mandate.pk, meaning.kind, quantity, title), last)

@@ -236,8 +236,10 @@ class DutyFile:
 
     @cached_property
     def _scores(self) -> dict[str, _Score]:
-        """Of each record and attendance."""
-        entries = Entry.objects.filter(held_with(self.mandate)).order_by("pk")
+        """Of each record and attendance. A deputy of two levels has them under both mandates, which count once."""
+        own = Entry.objects.filter(mandate=self.mandate)
+        once = Q(mandate=self.mandate) | ~Q(year__in=own.values("year"))
+        entries = Entry.objects.filter(held_with(self.mandate), once).order_by("pk")
         scores: dict[str, _Score] = defaultdict(_Score)
         for key, points, limited_by in entries.values_list("key", "points", "limited_by"):
             score = scores[":".join(key.split(":")[:2])]

@@ -15,6 +15,7 @@ from evaluation.core.models import AuditEvent
 from evaluation.core.rounding import half_up
 from evaluation.duty.kinds import OPENING_ITEM
 from evaluation.duty.models import Decision, Record
+from evaluation.duty.records.row_words import is_sum, months_in, unmarked
 from evaluation.duty.states import Origin, RecordState
 from evaluation.points.counting import count
 from evaluation.points.importing.own_totals import ScoredRow
@@ -93,7 +94,9 @@ class LedgerComparison:
         mandate, day, kind, item, role, quantity, title, checked, own, refused, why = row
         values = day, role, self._number(quantity), title, self._number(checked), self._number(own), refused, why
         cells = self._day(day), title, *self._described(kind, item, role, quantity, checked, own, why, title)
-        alike = (mandate, day, kind, item), (mandate, kind, item, title), (mandate, day, title)
+        months = is_sum(title) and months_in(title, self._day(day))  # a sum is known by its period, not its day
+        when, title = (day[:4], months) if months else day, unmarked(title)
+        alike = (mandate, when, kind, item), (mandate, kind, item, title), (mandate, day, title)
         return Row(self._key(row), values, self._names[mandate], cells, source, alike)
 
     def _describe(self, *written: str) -> tuple[str, ...]:

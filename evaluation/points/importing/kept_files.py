@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from evaluation.points.importing.periods import end_of_period
 from evaluation.points.rules import Table
 from evaluation.points.trial.ledger_file import ledger_layout
-from evaluation.table_reader.cells import NOTHING, squeezed
+from evaluation.table_reader.cells import NOTHING, squeezed, text_of
 from evaluation.table_reader.days import in_year, read_first_date
 from evaluation.table_reader.headers import plain_word
 from evaluation.table_reader.layouts import POSTS, Column, Layout, read_number
@@ -147,6 +147,7 @@ def kept_ledger_layout(table: Table, year: int) -> Layout:
     def complete(reader: ListReader) -> None:
         _take_last_check(reader)
         _take_year_of_periods(reader)
+        _take_description(reader)
         if tried.complete:
             tried.complete(reader)
         _take_subtotals(reader)
@@ -161,6 +162,17 @@ def _take_year_of_periods(reader: ListReader) -> None:
     for record in reader.records if len(years) == 1 else ():
         if last := end_of_period(reader.line_of(record).cells.get("day"), *years):
             record.values["day"] = last
+
+
+def _take_description(reader: ListReader) -> None:
+    """Beside a column of items, 履职内容 describes them. Alone it may be that column."""
+    word = next((word for word in reader.unknown if word.endswith("内容")), "")
+    if word and "note" not in reader.fields.values():
+        del reader.unknown[word]
+        reader.fields[word], place = "note", reader.header.words.index(word)
+        for record in reader.records:
+            text = text_of(reader.cell_at(record.row, place))
+            reader.line_of(record).cells["note"] = record.values["note"] = "" if text in NOTHING else text
 
 
 def _checked_points(value: object) -> Decimal | None:

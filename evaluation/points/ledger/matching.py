@@ -12,7 +12,6 @@ from evaluation.duty.attendance.near_days import DAYS_APART
 from evaluation.duty.kinds import Kind
 from evaluation.duty.records.row_words import (
     FURTHER,
-    SUMMED,
     UNTIL_ACCEPTED,
     is_in_doubt,
     is_sum,
@@ -87,7 +86,7 @@ def _matches(
     for row in sorted(candidates, key=vagueness):
         left = Decimal("Infinity") if _lacks_count(row, titles[row.key], lines[row.line]) else row.quantity
         for other in candidates[row]:
-            if (taken := min(unmatched[other], left)) > 0 and _may_repeat(row, other, titles):
+            if (taken := min(unmatched[other], left)) > 0 and _may_repeat(row, other, titles, lines[row.line]):
                 unmatched[other] -= taken
                 left -= taken
                 matches[row.key][other] = taken
@@ -118,10 +117,10 @@ def _distance(titles: Mapping[str, str], row: Entry, known: Entry) -> tuple[bool
     return not names_it(written, listed), is_in_doubt(written, listed, row.day - known.day), row.day != known.day
 
 
-def _may_repeat(row: Entry, known: Entry, titles: Mapping[str, str]) -> bool:
+def _may_repeat(row: Entry, known: Entry, titles: Mapping[str, str], line: Line) -> bool:
     """A ledger seldom dates a suggestion as the list does. A row that names one is matched by its title."""
     written, listed, after = titles[row.key], titles[known.key], row.day - known.day
-    if written.endswith(SUMMED):
+    if is_sum(written) and not line.is_signed:
         return is_within(known.day, written, row.day)
     if names_it(written, listed):
         return True

@@ -28,7 +28,7 @@ from evaluation.points.rules import BASE, OPENING, TOTALS_ALONE, ZERO, Table
 from evaluation.points.wording import LIMITS, number, with_quantity, words_of
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.queries import mandates_visible_to
-from evaluation.roster.seats.levels import one_each
+from evaluation.roster.seats.levels import held_with, one_each
 from evaluation.roster.states import Role
 
 MOST_ENTRIES = 12  # lines with more entries start collapsed
@@ -218,7 +218,7 @@ class DeputyPage:
     def headings(self) -> Iterator[tuple[str, str, list[LineOfYear]]]:
         """Yield each heading with its total and the lines that have entries. Lines from earlier tables come last."""
         (entries, repeats), links = self._by_line(), self.links
-        as_checked = Record.objects.filter(mandate=self.mandate, day__year=self.year, checked_points__isnull=False)
+        as_checked = Record.objects.filter(held_with(self.mandate), day__year=self.year, checked_points__isnull=False)
         checked = {f"record:{pk}" for pk in as_checked.values_list("pk", flat=True)} if entries else set()
         rules = (
             {line.code: words_of(line) for heading in self.rules.headings for line in heading.lines}

@@ -110,10 +110,13 @@ def _replace(importer: ReplacingImporter, table: TableImport, replacement: Repla
         return Saved(_("Nothing was changed: the earlier import already had all of it."))
     counts = {"new": len(differences.new), "changed": len(differences.visibly_changed), "gone": len(differences.gone)}
     message = _("Earlier import replaced. Added: %(new)s. Changed: %(changed)s. Removed: %(gone)s.")
-    if replacement.in_part:  # it has the rows of the earlier files now
+    if replacement.in_part:
+        message = _("Added: %(new)s. Corrected: %(changed)s. Nothing was removed.")
+    if replacement.in_part and not (differences.changed or differences.unchanged or differences.staying):
+        earlier.update(replaced_by=None)  # a supplement stays when they are replaced
+    elif replacement.in_part:  # it has the rows of the earlier files now
         names = dict.fromkeys(name for done in (*replacement.replaced, table) for name in done.file_name.split(" + "))
         TableImport.objects.filter(pk=table.pk).update(file_name=" + ".join(filter(None, names))[:120])
-        message = _("Added: %(new)s. Corrected: %(changed)s. Nothing was removed.")
     return replace(saved, message=message % counts)
 
 

@@ -40,7 +40,7 @@ def test_work_under_either_mandate_is_on_one_line_and_in_one_file(people, county
     assert points(people) == 10
     lines = publish_quarter(quarter=show(people), by=people.insider).lines.filter(mandate__deputy=county.deputy)
     assert [(line.mandate, line.points) for line in lines] == [(people.deputy_mandate, 10)]
-    assert len(DutyFile(people.deputy_mandate, people.insider).done) == 2
+    assert [row.title[-4:] for row in DutyFile(people.deputy_mandate, people.insider).done] == ["（5分）"] * 2
     assert len(zipfile.ZipFile(io.BytesIO(all_files(people.insider))).namelist()) == 4
 
 

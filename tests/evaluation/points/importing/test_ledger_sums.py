@@ -174,6 +174,38 @@ def test_an_item_is_proposed_only_for_taking_part_in_one_kind(clerk, item, propo
     assert question.proposed == proposed
 
 
+@pytest.mark.parametrize(
+    ("first", "later", "total"),
+    [
+        (("12月10日", 4, "全年4次", 20), ("12月20日", 1, "扫雪", 5), 25),
+        (("三季度", 3, "", 15), ("9月30日", 1, "水库", 5), 15),
+        (("11月10日", 4, "全年4次", 20), ("12月20日", 5, "全年5次", 25), 25),
+    ],
+)
+def test_a_supplement_beside_a_sum(clerk, people, first, later, total):
+    ledger(clerk, (ME, *first)).answer(OWN).add()
+    ledger(clerk, (ME, *later)).post(in_part="yes").answer(OWN).replace()
+    assert points(people) == total
+
+
+def test_a_supplement_outlasts_the_correction_of_the_ledger(clerk, people):
+    def sent(name, *rows):
+        rows = [("姓名", "日期", "项目"), *((*row, "视察") for row in rows)]
+        return Preview(clerk, reverse("import_ledger", query={"year": 2025}), rows, name=name)
+
+    kept = [(OTHER, f"{month}月9日") for month in range(1, 7)]
+    sent("台账.csv", *kept, (ME, "8月9日")).add()
+    sent("补充.csv", (ME, "11月6日")).post(in_part="yes").answer("另一条记录").replace()
+    sent("台账2.csv", *kept, (OTHER, "8月9日")).hurry()
+    assert Record.objects.get(mandate=people.deputy_mandate, state="verified").day == date(2025, 11, 6)
+
+
+def test_a_description_is_read_and_its_period_said_once(clerk):
+    rows = [("姓名", "时间", "项目", "履职内容"), (ME, "1-6月", "视察", "上半年视察共6次")]
+    Preview(clerk, reverse("import_ledger", query={"year": 2025}), rows).add()
+    assert Record.objects.values_list("title", "quantity").get() == ("上半年视察共6次（合计）", 6)
+
+
 def test_a_running_period_is_dated_today_and_known_again_later(people):
     adopt(people, "shigu")
     row, year = (ME, "全年", 2, "", 10), 2025

@@ -29,11 +29,14 @@ def slip_wording(poll: Poll, *, trial: bool = False) -> Wording:
     typed = hall + reverse("find_vote")
     if settings.BEHIND_PROXY:
         typed = (hall if ":" in urlsplit(hall).netloc else hall.removeprefix("https://")) + own
+    may_warn = hall.startswith("https:") and not settings.BEHIND_PROXY  # of a self-signed certificate
     return Wording(
         title=poll.title,
         lead=_("Scan with your phone to vote"),
         steps=(
-            _("1. Scan with the camera or a browser."),
+            _("1. Scan. If warned: Advanced, then proceed.")
+            if may_warn
+            else _("1. Scan with the camera or a browser."),
             _how_to_mark(poll.vote_rules.ballot.kind),
             _("3. One slip, one ballot. No one can trace it to you."),
         ),
@@ -84,7 +87,7 @@ def certificate_errors(address: str) -> list[str]:
     return [
         _("The hall address begins with http, but the site was started with a certificate. Choose the https one.")
         if settings.TLS
-        else _("The hall address begins with https. Start the site as hall_certificate says, or choose the http one.")
+        else _("The hall address begins with https. Run hall_certificate and restart, or choose http and reprint.")
     ]
 
 

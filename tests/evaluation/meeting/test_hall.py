@@ -21,7 +21,7 @@ from evaluation.core.installation import addresses
 from evaluation.core.installation.addresses import own_addresses
 from tests.evaluation.meeting.hall import Hall
 from tests.people import People
-from voting.presenters.slips import address_errors
+from voting.presenters.slips import address_errors, slip_wording
 
 Make = Callable[..., Hall]
 
@@ -42,6 +42,15 @@ def test_a_system_that_lists_no_interfaces_still_has_the_addresses_of_its_name(m
     monkeypatch.setattr(addresses, "by_name", lambda: ["192.168.1.5"])
     monkeypatch.setattr("socket.if_nameindex", Mock(side_effect=OSError))
     assert own_addresses() == ["192.168.1.5"]
+
+
+@pytest.mark.parametrize(
+    ("scheme", "proxy", "warns"), [("https", False, True), ("https", True, False), ("http", False, False)]
+)
+def test_a_slip_says_how_to_pass_the_warning_about_a_hall_s_certificate(settings, scheme, proxy, warns):
+    settings.BEHIND_PROXY = proxy
+    poll = Mock(hall_address=f"{scheme}://192.168.1.5:8000", code="AV2ANPQCG5", **{"vote_rules.ballot.kind": "grade"})
+    assert ("高级" in slip_wording(poll).steps[0]) == warns
 
 
 def test_the_system_knows_its_loopback_at_least() -> None:

@@ -140,6 +140,7 @@ REASONS: dict[str, Promise] = {
     "start_impossible": _("%(name)s cannot have taken office on %(day)s: that is after today or after the end."),
     "mandate_ended": _("%(name)s's mandate for this term has ended and will not be changed."),
     "left_early": _("%(name)s left the previous term early, on %(day)s. Check that they were elected again."),
+    "re_elected_unknown": _("%(name)s is marked as re-elected but is not on the previous roster. Check the name."),
     "second_mandate": _("%(name)s already has a mandate at another level this term. A second will be added."),
 }
 

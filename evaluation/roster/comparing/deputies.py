@@ -14,6 +14,7 @@ from evaluation.roster.parsing import DeputyRow, Finding, Severity
 from evaluation.roster.parsing.identity import Marks, marks_of
 from evaluation.roster.seats.holding import end_of, start_of
 from evaluation.roster.seats.re_election import with_re_election
+from evaluation.table_reader.names import meant_by
 from evaluation.table_reader.remarks import first_day, last_day
 from evaluation.table_reader.rows import DETAIL_NAMES
 
@@ -49,7 +50,22 @@ def compare(
         if step.new_mandate and not held and entry.person and entry.person.pk in left:
             about: dict[str, str | int] = {"name": entry.row.name, "day": left[entry.person.pk].isoformat()}
             findings.append(Finding(Severity.WARNING, "left_early", entry.row.row, facts=about))
+    findings.extend(_unknown_re_elected(steps, term, {deputy.pk: deputy.name for deputy, _known in known}, earlier))
     return steps, findings, identified
+
+
+def _unknown_re_elected(
+    steps: list[Step[DeputyRow, Deputy]], term: Term, names: dict[int, str], earlier: dict[int, dict[str, Mandate]]
+) -> Iterable[Finding]:
+    """Warn of new names marked as re-elected, where the previous term's roster of their level is on record."""
+    previous = [seat for seats in earlier.values() for seat in seats.values() if seat.term.number == term.number - 1]
+    listed = {step.row.name for step in steps}
+    unknown = listed - set(names.values())
+    for row in (step.row for step in steps if step.row.re_elected and step.row.name in unknown):
+        if former := {names[seat.deputy_id] for seat in previous if seat.level == row.level}:
+            _is_exact, similar = meant_by(row.name, former - listed)
+            about: dict[str, str | int] = {"name": row.name, "field": "name", "suggested": "\n".join(similar)}
+            yield Finding(Severity.WARNING, "re_elected_unknown", row.row, facts=about)
 
 
 def first_day_in(term: Term, row: DeputyRow) -> date:

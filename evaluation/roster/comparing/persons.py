@@ -33,6 +33,7 @@ class Question:
     candidates: Sequence[Marks]
     answer: int | None = None
     candidate_rows: Sequence[int] = ()
+    re_elected: bool | None = None  # as the row states it
 
     @property
     def key(self) -> str:
@@ -133,7 +134,8 @@ class Identifier(Generic[R, P]):
         question = Question(entry.row.row, entry.row.name, marks, [known for known, _who in options])
         chosen = int(answer) if answer.isdecimal() and int(answer) <= len(options) else None
         rows = [who.row.row if isinstance(who, Entry) else 0 for _known, who in options]
-        found.questions.append(replace(question, answer=chosen, candidate_rows=rows))
+        re_elected = getattr(entry.row, "re_elected", None)
+        found.questions.append(replace(question, answer=chosen, candidate_rows=rows, re_elected=re_elected))
         if chosen:
             _marks, who = options[chosen - 1]
             if isinstance(who, Entry):

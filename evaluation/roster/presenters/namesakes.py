@@ -39,6 +39,11 @@ def comparison_of(question: Question, row_label: Callable[[int], int | str]) -> 
         cells = [(head, texts[head], bool(texts[head]) and own[head] not in {"", texts[head]}) for head in headings]
         label = _("Spreadsheet row %(row)s") % {"row": row_label(row)} if row else _stored(everybody[number])
         people.append(ComparedPerson(number, label, cells))
+    if question.re_elected is not None and any(marks.former_term for marks in question.candidates):
+        heading, stated = _("re-elected").capitalize(), _("yes") if question.re_elected else _("no")
+        headings.append(heading)
+        for person in people:
+            person.cells.append((heading, "", False) if person.number else (heading, stated, not question.re_elected))
     return Comparison(question, headings, people)
 
 

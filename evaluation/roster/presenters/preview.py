@@ -231,7 +231,8 @@ class PreviewPage:
         leave = str(finding.facts.get("leave", ""))
         name = "" if leave else self.parsed.cell(f"cell:{finding.row}:name")
         place = self._row_label(finding.row)
-        return CellLine(finding.row, place, finding.column, reason_of(finding), key, value, other, name, leave)
+        reason, similar = reason_of(finding), tuple(str(finding.facts.get("suggested", "")).splitlines())
+        return CellLine(finding.row, place, finding.column, reason, key, value, other, name, leave, suggested=similar)
 
     def _person(self, row: Any, what: list[str]) -> PersonLine:
         return PersonLine(row.row, self._row_label(row.row), row.name, what)

@@ -91,3 +91,30 @@ def test_the_digests_of_repeats_that_a_release_stored_still_match():
 def test_the_seat_does_not_decide_for_a_newcomer_or_against_a_namesakes_job(elected, row, questions):
     shown = preview_of(elected.town, read_for(elected.town, workbook((*HEADER, "是否连任"), row)))
     assert (shown.unanswered, shown.steps[0].person is None) == (questions, bool(questions))
+
+
+@pytest.mark.parametrize("said", ["是", "否"])
+def test_a_question_shows_what_the_row_says_of_re_election(elected, said):
+    data = workbook((*HEADER, "是否连任"), ("贾独名", "男", "西片组", "西2选区", None, None, said))
+    row, former = PreviewPage(preview_of(elected.town, read_for(elected.town, data))).comparisons[0].people
+    assert (row.cells[-1], former.cells[-1]) == (("是否连任", said, said == "否"), ("是否连任", "", False))
+
+
+def test_a_re_elected_name_that_the_former_term_lacks_can_be_corrected(elected):
+    rows = [("贾独明", *SINGLE[1:], "是"), ("柳承安", *SINGLE[1:], "否"), (*BARE, "是")]
+    upload = {"table": SimpleUploadedFile("名册.xlsx", workbook((*HEADER[:4], "是否连任"), *rows))}
+    office = sign_in(elected.insider)
+    page = office.post(reverse("import_roster"), upload, follow=True)
+    level, name = page.context["page"].warnings
+    assert (name.key, name.suggested) == ("cell:2:name", ("贾独名",))
+    assert "贾独明填为连任，但上一届名册中没有此人" in page.text
+    answers = {"cell:2:name": "贾独明", "answer": "cell:2:name=贾独名"}
+    url = reverse("answer_table", args=[page.context["table"].pk])
+    corrected = office.post(url, answers, follow=True).context["page"]
+    assert (corrected.warnings, [line.what[0] for line in corrected.changed]) == ([level], ["连任"] * 2)
+
+
+def test_re_election_is_not_doubted_without_the_former_roster(people):
+    data = workbook((*HEADER[:4], "是否连任"), (*SINGLE, "是"))
+    warnings = preview_of(people.town, read_for(people.town, data)).warnings
+    assert [warning.code for warning in warnings] == ["level_unsaid"]

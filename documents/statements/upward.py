@@ -473,10 +473,11 @@ def _changes_to_the_list(report: "PresidiumReport") -> str:
     replaced = "、".join(
         row.name + (f"（{note}）" if note else "") for row, note in zip(report.replaced, notes, strict=True)
     )
+    unheard = f"列入{'本次' if report.title else '本年度'}述职名单、至任期届满时未参加{words.review}"
     lists = {
         deferred: _with_reasons(report.deferred),
         withdrawn: _with_reasons(tuple(row for row in report.withdrawn if not row.with_term)),
-        f"至任期届满时未参加{words.review}": "、".join(row.name for row in report.withdrawn if row.with_term),
+        unheard: "、".join(row.name for row in report.withdrawn if row.with_term),
         f"调整出{'本年度述职' if shared.about_deputies else ''}名单": replaced,
     }
     left = (f"{what}的有：{names}。" for what, names in lists.items() if names)

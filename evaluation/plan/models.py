@@ -9,6 +9,7 @@ from evaluation.core.codes import CodeField
 from evaluation.plan.states import NO_YEAR, Delivery, Participation, PlanState, Process, Stage, SubjectKind
 from evaluation.plan.subjects import KINDS, Subject
 from evaluation.roster.models import Congress, Department, DeputyGroup, Mandate, Membership, Term
+from evaluation.roster.seats.holding import TERM_ENDED
 from evaluation.roster.stroke_field import StrokesField
 
 
@@ -293,6 +294,15 @@ class Assessment(models.Model):
     @property
     def subject(self) -> Subject:
         return KINDS[self.kind](self)
+
+    @property
+    def ended_with_term(self) -> bool:
+        return self.participation == Participation.WITHDRAWN and self.participation_reason in TERM_ENDED
+
+    def get_participation_display(self) -> str:  # type: ignore[no-redef]  # Django lets a model override it
+        """Tell a term that ran out from a mandate that ended early: the deputy may have been elected again."""
+        label = _("Term ended before reporting") if self.ended_with_term else Participation(self.participation).label
+        return str(label)
 
 
 class Closing(models.Model):

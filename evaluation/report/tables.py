@@ -22,6 +22,7 @@ class ReportsTable(Table):
         "accepted__words_low",
         "assessment__code",
         "assessment__participation",
+        "assessment__participation_reason",
         "assessment__plan__year",
         "assessment__plan__state",
         "assessment__plan__on_paper",

@@ -7,9 +7,8 @@ from django.utils.translation import gettext as _
 
 from evaluation.archive.papers.joined import joined_plans
 from evaluation.meeting.models import way_of
-from evaluation.plan.models import Plan
+from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import assessments_seen_by, counted_in, rules_of
-from evaluation.plan.states import Participation
 from evaluation.plan.subjects import subject_name
 from evaluation.rectification.problems.account import accounts_of
 from evaluation.rectification.queries import lists_visible_to
@@ -37,7 +36,8 @@ def results_table(plan: Plan, reader: Membership) -> "Table":
     results = {pk: values for pk, *values in readable.values_list("assessment", *figures)}
     deputies = seen.annotate(reads_items=Q(pk__in=lists_visible_to(reader).filter(plan__in=plans).values("pk")))
     listed = deputies.order_by(F("plan__part_of").asc(nulls_first=True), "plan", "order", "pk").values_list(
-        "pk", subject_name(), "group__name", "participation", "report__accepted__words_low", "reads_items",
+        "pk", subject_name(), "group__name", "participation", "participation_reason",
+        "report__accepted__words_low", "reads_items",
     )  # fmt: skip
     accounts = accounts_of(lists_visible_to(reader).filter(plan__in=plans))
     heading = [
@@ -52,15 +52,15 @@ def results_table(plan: Plan, reader: Membership) -> "Table":
         _("Problems raised"),
         _("Problems closed"),
     ]
-    labels = {value: str(label) for value, label in Participation.choices}
     rows: list[list[Value]] = []
     by_hand: list[str | None] = []
-    for pk, name, group, part, words, reads_items in listed:
+    for pk, name, group, part, reason, words, reads_items in listed:
         *outcome, times_typed = results.get(pk, [None] * len(figures))
         votes = [counts.get((pk, grade)) for grade in marks]
         account = accounts[pk].counts
         problems = [account.raised, account.solved] if reads_items else [None, None]
-        rows.append([name, group, labels[part], words, *votes, *outcome, *problems])
+        label = Assessment(participation=part, participation_reason=reason).get_participation_display()
+        rows.append([name, group, label, words, *votes, *outcome, *problems])
         by_hand.append(None if times_typed is None else way_of(times_typed))
     if not all(each.is_plain_vote for each in every):
         summaries = {result.assessment_id: result.summary for result in readable}

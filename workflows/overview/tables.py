@@ -162,7 +162,8 @@ class YearTable(Table):
         if record.is_late:
             parts.append(format_html('<span class="state late">{}</span>', gettext("late")))
         if record.participation != Participation.ACTIVE:
-            words, reason = record.get_participation_display(), self.year.inside and record.participation_reason
+            words = record.get_participation_display()
+            reason = self.year.inside and not record.ended_with_term and record.participation_reason
             parts.append(format_html('<p class="soft">{}</p>', labelled(words, reason) if reason else words))
         return SafeString(" ".join(parts))
 

@@ -323,7 +323,9 @@ class PlanPage:
         listed = self.plan.assessments.select_related("mandate__deputy", "group", "reviewer__user")
         if not self.is_draft:
             shown = "code", "plan", "participation", "delivery", "group__name", "reviewer__user__name"
-            listed = listed.only(*shown, "reviewer__role", "reviewer__ended_at", *subject_columns())
+            listed = listed.only(
+                *shown, "participation_reason", "reviewer__role", "reviewer__ended_at", *subject_columns()
+            )
         page = Paginator(listed.order_by("order", "pk"), ON_A_PAGE).get_page(self.page_number)
         if self.is_draft:
             for about in page:

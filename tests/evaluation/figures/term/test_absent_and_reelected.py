@@ -24,6 +24,7 @@ from tests.evaluation.figures.term.test_offices_own_history import AGAIN, VOTES,
 from tests.evaluation.roster.importing.test_table_imports import confirm, upload
 from tests.factories import make_assessment, make_plan, make_result
 from tests.golden.reading_back import lines_of
+from workflows.overview.results_table import results_table
 
 HEAD = "2024年述职\n姓名,性别,选区,日期,应到,参评人数,满意,不满意,满意率,选民意见,小组意见,备注\n"
 MARK = "须于次年再次述职"
@@ -141,7 +142,8 @@ def test_a_report_after_the_election_speaks_of_the_term_that_ended(people):
     report = presidium_report(Plan.objects.get())
     text = "".join(lines_of(render(report)))
     assert report.next_steps == ()
-    assert ("至任期届满时未参加述职评议的有：阿依古丽·买买提。" in text, "资格终止" in text) == (True, False)
+    unheard = "列入本年度述职名单、至任期届满时未参加述职评议的有：阿依古丽·买买提。"
+    assert (unheard in text, "资格终止" in text) == (True, False)
     coverage = Coverage(deputies="镇人大代表", seated=12, heard=1, has_years_left=False, former_term="十五")
     assert "述职时有第十五届镇人大代表12名。" in "".join(lines_of(render(replace(report, coverage=coverage))))
     seat.delete()  # until the new roster is there, nobody is known to have left
@@ -162,3 +164,16 @@ def test_a_problem_that_went_on_into_the_next_term_is_open_in_its_own_until_it_i
     assert "列入整改1个问题" in signed_in(by).get(reverse("duty_file", args=[about.mandate_id])).text
     Item.objects.filter(pk=carried.pk).update(state="closed")
     assert shown() == []
+
+
+def test_a_deputy_whose_term_ran_out_is_not_said_to_have_lost_the_mandate(people, signed_in):
+    plan = poor_result(people, notified_at=timezone.now())
+    Plan.objects.update(term=people.term)
+    about = make_assessment(plan, people.other_mandate)
+    re_elect(people)
+    office = signed_in(people.insider)
+    pages = [office.get(url, follow=True).text for url in (reverse("assessment", args=[about.code]), reverse("year"))]
+    for text in (*pages, str(results_table(plan, people.insider))):
+        assert ("届满未述职" in text, "代表资格终止" in text, "届满。" in text) == (True, False, False)
+    plan.assessments.update(participation_reason="调离")
+    assert "代表资格终止" in str(results_table(plan, people.insider))

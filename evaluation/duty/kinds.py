@@ -64,6 +64,14 @@ ACTIVITIES = (
     Kind.GROUP_ACTIVITY, Kind.SUGGESTION_FOLLOW_UP, Kind.FORUM, Kind.STATION_DUTY, Kind.VISIT_VOTERS,
     Kind.THEMED_ACTIVITY, Kind.VOLUNTEERING, Kind.VISIT_NEEDY, Kind.OTHER,
 )  # fmt: skip
+# How an office's files name them.
+ACTIVITY_WORDS = {
+    Kind.COMMITTEE_SESSION: "常委会(?:第.*次)?会议|列席.*(?:常委会|主席团)|主席团会议",
+    Kind.TRAINING: "培训", Kind.LAW_CHECK: "执法检查", Kind.SUGGESTION_FOLLOW_UP: "督办|建议办理",
+    Kind.INSPECTION: "视察", Kind.RESEARCH: "调研", Kind.FORUM: "座谈|听证", Kind.STATION_DUTY: "进站|接待",
+    Kind.VISIT_VOTERS: "走访", Kind.VISIT_NEEDY: "慰问", Kind.VOLUNTEERING: "志愿", Kind.THEMED_ACTIVITY: "主题",
+    Kind.GROUP_ACTIVITY: "小组活动", Kind.SESSION: "人代会|人民代表大会|届(?:人大)?第?.{1,3}次会议",
+}  # fmt: skip
 # Kinds that deputies enter themselves, because the office would not know about them.
 CLAIMS = (
     Kind.VISIT_VOTERS, Kind.OPINION_COLLECTED, Kind.STATION_DUTY, Kind.THEMED_ACTIVITY, Kind.REPORT_TO_VOTERS,

@@ -9,7 +9,7 @@ from itertools import zip_longest
 from evaluation.duty.attendance.sheet import ATTENDANCE, CHOICES
 from evaluation.duty.attendance.text import ABSENT, PARTLY, PRESENT, Mark
 from evaluation.duty.attendance.words import LEAVE, Entry, entry_in, legend_in
-from evaluation.duty.kinds import Kind
+from evaluation.duty.kinds import ACTIVITY_WORDS, Kind
 from evaluation.table_reader.cells import NOTHING, is_formula, squeezed, text_of
 from evaluation.table_reader.days import in_year, read_date, year_in
 from evaluation.table_reader.headers import FIELDS, SEARCHED_LINES, plain_word, word_of
@@ -23,13 +23,7 @@ NOT_INVITED, NO_EVENT = "未邀请", "不导入此列"
 NAME = ATTENDANCE.columns[0]
 WORDS = dict(zip((PRESENT, PARTLY, LEAVE, ABSENT), CHOICES, strict=True))
 # the first that fits: a 小组视察 is an inspection
-KINDS = {
-    Kind.COMMITTEE_SESSION: "常委会(?:第.*次)?会议|列席.*(?:常委会|主席团)|主席团会议",
-    Kind.TRAINING: "培训", Kind.LAW_CHECK: "执法检查", Kind.SUGGESTION_FOLLOW_UP: "督办|建议办理",
-    Kind.INSPECTION: "视察", Kind.RESEARCH: "调研", Kind.FORUM: "座谈|听证", Kind.STATION_DUTY: "进站|接待",
-    Kind.VISIT_VOTERS: "走访", Kind.VISIT_NEEDY: "慰问", Kind.VOLUNTEERING: "志愿", Kind.THEMED_ACTIVITY: "主题",
-    Kind.GROUP_ACTIVITY: "小组活动", Kind.SESSION: "人代会|人民代表大会|届(?:人大)?第?.{1,3}次会议",
-}  # fmt: skip
+KINDS = ACTIVITY_WORDS
 _SUMS = r"[次天]数|率$|^(?:应[到出参].*|请假|缺[席勤]|迟到|早退|备注|说明|签[名字]|[积得总]分|排名)$"
 _NUMERAL = r"[\d一二三四五六七八九十]{1,3}"
 _DAY = re.compile(

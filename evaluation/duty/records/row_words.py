@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable
 from datetime import date, timedelta
 
-from evaluation.duty.attendance.grid import KINDS
+from evaluation.duty.kinds import ACTIVITY_WORDS
 from evaluation.table_reader.layouts import read_number
 
 UNTIL_ACCEPTED = timedelta(days=31)  # a suggestion that is dated later than this after a row is another. Our choice
@@ -87,7 +87,7 @@ def months_in(title: str, day: date) -> range:
 
 def kinds_in(title: str) -> set[str]:
     """The kinds of activity that a sum names side by side: 视察、调研2次."""
-    named: set[str] = {kind for kind, words in KINDS.items() if re.search(words, title)}
+    named: set[str] = {kind for kind, words in ACTIVITY_WORDS.items() if re.search(words, title)}
     return named if len(named) > 1 else set()
 
 

@@ -7,7 +7,7 @@ from decimal import Decimal
 from functools import cache
 from typing import TYPE_CHECKING, cast
 
-from evaluation.duty.attendance.grid import KINDS
+from evaluation.duty.kinds import ACTIVITY_WORDS
 from evaluation.duty.records.row_words import PERIOD, TIMES, kinds_in, subjects_in
 from evaluation.points.counting import WORTHLESS, Entry
 from evaluation.points.rules import Table
@@ -134,7 +134,7 @@ def _complete(reader: ListReader, table: Table | None) -> None:
 
 def _likely_item(table: Table, written: str) -> str:
     """Only where the words say that somebody took part in one kind of activity."""
-    kinds = [kind for kind, words in KINDS.items() if re.search(words, written)]
+    kinds = [kind for kind, words in ACTIVITY_WORDS.items() if re.search(words, written)]
     lines = [table.counting(kind) for kind in kinds if not re.search(_NOT_TAKING_PART, written)]
     return lines[0].title if lines and lines[0] and lines.count(lines[0]) == len(lines) else ""
 

@@ -66,6 +66,10 @@ MOST_REPORTING, MOST_VOTERS = 60, 1000
 FEWEST_VOTERS: int = PARAMETERS["smallest_group"].default
 LONGEST_LIST = 30_000  # characters
 _ONE_SHARE = _("One share only. For one per grade, start from “Plans” or “Work reviews”.")
+_NOT_PROJECTS = _(
+    "This vote is on deputies, not projects. "
+    "(For projects, choose “Reports or projects” under “Who or what is rated”. It cannot be changed later.)"
+)
 FOLDED = (
     "held_by",
     "minutes_limit",
@@ -387,6 +391,8 @@ class OutlineForm(DetailsForm, BallotFields):
             self.add_error("held_by", _("The name reads like a session of the congress. Choose who holds the meeting."))
             return data
         doubts = self.post_doubts() + new_doubts(outline, self.before, printed=self.printed)
+        if not self.before and outline.subjects == DEPUTY and ballot.spec.is_election:
+            doubts.append(str(_NOT_PROJECTS))
         doubts += correction_doubts(self.meeting, outline.reporting)
         doubts += organisers_namesakes(self.congress.pk, outline, self.before) if self.congress else ()
         names = [person.name for person in (*outline.reporting, *outline.voters)]

@@ -77,3 +77,13 @@ def test_a_page_that_becomes_a_vote_on_projects_asks_openly_and_drops_the_last_m
     for held_by, chosen, voters in (("session", "", "deputies"), ("organiser", "committee", "committee")):
         confirming(clerk, address, typed | {"held_by": held_by, "evaluators": chosen, "asks_who_votes": "1"})
         assert rules_of(Meeting.objects.latest("pk")).evaluators == voters
+
+
+@pytest.mark.parametrize("kind", ["choose", "for_against"])
+def test_a_vote_on_projects_that_are_entered_as_deputies_is_asked_about_once(clerk, kind):
+    typed = {"subjects": "deputy", "ballot_kind": kind, "reporting": "河道治理：县水利局\n农村供水：县住建局"}
+    assert "“对象类别”改选为“专项报告、民生实事项目”" in asked(clerk, **typed)
+    assert "对象类别" not in asked(clerk, **typed | {"subjects": "matter"})
+    address = reverse("revise_meeting", args=[hold(clerk, **PROJECTS | typed).code])
+    shown = {field.html_name: field.value() for field in clerk.get(address).context["form"] if field.value()}
+    assert clerk.post(address, shown).status_code == 302

@@ -24,7 +24,7 @@ from evaluation.rectification.models import Decision, Item
 from evaluation.rectification.problems.courses import latest_of
 from evaluation.rectification.problems.following import cause_to_end, referred_to, set_aside_for, source_of
 from evaluation.rectification.problems.raised import answering_voters, voters_behind
-from evaluation.rectification.queries import DONE, has_left_office, visible_to
+from evaluation.rectification.queries import DONE, has_left_office, is_sealed, visible_to
 from evaluation.rectification.signers import name_of_actor
 from evaluation.rectification.states import DisputeState, ItemSource, ItemState
 from evaluation.rectification.transitions import (
@@ -95,6 +95,12 @@ class ItemPage:
     @cached_property
     def reopenable(self) -> bool:
         return REOPEN in self._offered
+
+    @property
+    def is_sealed_as_done(self) -> bool:
+        """Whether the reader is an organiser whom only the sealed archive keeps from reopening it."""
+        is_final = self.item.state == ItemState.CLOSED and is_sealed(self.item.assessment) and not self.reopenable
+        return is_final and self.reader.role == Role.ORGANISER and self.decides
 
     @cached_property
     def endable(self) -> bool:

@@ -31,10 +31,12 @@ from evaluation.rectification.sheets.closing import ClosingSheet
 from evaluation.rectification.sheets.headings import PROBLEM, PROGRESS, STATUS
 from evaluation.rectification.signers import OFFICE
 from evaluation.rectification.states import DisputeState, ItemState
+from evaluation.rectification.transitions import REOPEN, RETURN
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 
 _AT_WORK = (ItemState.UNDER_WAY, ItemState.RETURNED)
+_NEWS = DEEDS | {REOPEN.name, RETURN.name}
 _ORDER = ("-assessment__plan__year", "assessment__plan", "assessment__order", "pk")
 
 
@@ -52,7 +54,7 @@ def _open_items(plan: Plan, by: Membership) -> list[Any]:
     followed = Q(assessment__plan=plan, assessment__plan__state__in=FOLLOWED) | of_earlier_years(plan)
     rows = with_disputes(items().filter(of(recorder)(by), followed))
     rows = rows.filter(Q(state__in=[*_AT_WORK, ItemState.HANDED_IN]) | Q(awaits_ruling=True))
-    reports = Prefetch("steps", Step.objects.filter(action__in=DEEDS).order_by("-pk"), to_attr="reports")
+    reports = Prefetch("steps", Step.objects.filter(action__in=_NEWS).order_by("-pk"), to_attr="reports")
     answers = Prefetch("disputes", Dispute.objects.filter(state=DisputeState.WAITING), to_attr="answers")
     return list(rows.prefetch_related(reports, answers, "evidence").order_by(*_ORDER))
 

@@ -11,7 +11,7 @@ from evaluation.core.models import Todo
 from evaluation.core.recording import recording
 from evaluation.core.todos import refresh
 from evaluation.opinion.models import Opinion
-from evaluation.plan.models import Assessment
+from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import Stage, SubjectKind
 from evaluation.rectification import actions
 from evaluation.rectification.models import Dispute, Item, ListClosing
@@ -20,6 +20,7 @@ from evaluation.rectification.problems.account import account_of
 from evaluation.rectification.todos import holds_up
 from evaluation.result.actions import write_letter
 from evaluation.roster.models import Mandate
+from evaluation.station.models import Station
 from tests.evaluation.rectification.five import (
     CLINIC,
     CODES,
@@ -270,3 +271,26 @@ def test_work_that_goes_on_after_its_deadline_leads_to_a_new_one(assessment, fiv
     page = clerk.get(address).text
     assert f'另定完成时限：<a href="{address}">{road.title}</a></p>' in page
     assert "修改措施</summary>" in page
+
+
+def test_a_refuted_claim_is_not_the_latest_news_of_its_row(assessment, five, people, clerk):
+    by = people.insider
+    actions.reopen_item(item=solved(five[LAMPS], by), reason="三盏不亮", by=by)
+    actions.return_item(item=handed_in(listed(five[ROAD], by), by), remarks="仍有积水", by=by)
+    page = clerk.get(reverse("progress_sheet", args=[assessment.plan.code])).text
+    assert [words in page for words in ("恢复整改 · 三盏不亮", "退回 · 仍有积水", "已办好")] == [True, True, False]
+
+
+def test_an_item_sealed_as_done_tells_the_office_where_a_complaint_goes(assessment, five, people, clerk, signed_in):
+    early, why = reverse("item", args=[solved(five[LAMPS], people.insider).code]), "不能恢复整改"
+    late = handed_in(listed(five[ROAD], people.insider), people.insider)
+    assert why not in clerk.get(early).text
+    ListClosing.objects.create(assessment=assessment, turn=1, closed_by=people.insider, closed_at=timezone.now())
+    Plan.objects.update(state="finished")
+    actions.sign_off_item(item=late, by=people.insider)
+    assert why in clerk.get(early).text
+    assert why not in clerk.get(reverse("item", args=[late.code])).text + signed_in(people.deputy).get(early).text
+    assert "添加联络站" in clerk.get(reverse("stations")).text
+    Tab(clerk, reverse("add_station"), "name").enter("name", "镇联络站").enter("address", "镇政府").press()
+    Tab(clerk, reverse("hear", args=[Station.objects.get().code]), "text").enter("text", "三盏不亮").press()
+    assert Station.objects.get().concerns.get().text == "三盏不亮"

@@ -3,18 +3,19 @@
 from dataclasses import replace
 
 from django.db.models import Q
+from django.utils.timezone import localdate
 
 from documents.facts import CountyReport
 from evaluation.archive.actions.filing import file_paper
 from evaluation.archive.actions.supplements import file_supplement
 from evaluation.archive.bundles.index import SENT_UP
 from evaluation.archive.filing.finals import file_of, stem_of
-from evaluation.archive.letters.issuing import fixed_record, record_of
+from evaluation.archive.letters.issuing import Record, fixed_record, make_draft
 from evaluation.archive.letters.outgoing import final_file, find_paper
 from evaluation.archive.models import FinalVersion
 from evaluation.archive.papers import stated_year
 from evaluation.plan.models import Plan
-from evaluation.plan.papers.registry import ready_made
+from evaluation.plan.papers.registry import Entry, ready_made
 from evaluation.roster.models import Membership
 
 
@@ -27,8 +28,18 @@ def supplement_sum(plan: Plan, final: FinalVersion, by: Membership) -> None:
         file_supplement(plan=plan, papers=[paper], reason=stem_of(final), by=by)
 
 
+def _dated_report(plan: Plan, entry: Entry, facts: CountyReport) -> Record:
+    """Return the report with today's date; while its text is that of the filed one, with the day of that filing."""
+    draft = make_draft(plan.congress, replace(entry, facts=ready_made(facts)))
+    if filed := plan.papers.filter(kind=entry.kind, file_name=draft.name, is_obsolete=False).last():
+        as_filed = replace(facts, made_on=localdate(filed.made_at))
+        earlier = make_draft(plan.congress, replace(entry, facts=ready_made(as_filed)))
+        draft = earlier if earlier.is_in(filed) else draft
+    return Record(draft.name, draft.data)
+
+
 def file_sum(plan: Plan, by: Membership) -> None:
-    """File the table of the towns' returns, and the report as it was signed or issued; else as of now, undated."""
+    """File the table of the towns' returns, and the report as it was signed or issued; else as of now."""
     entry = find_paper(plan.congress, None, f"county_report-{plan.year}")
     facts = entry.facts() if entry else None
     if not (entry and isinstance(facts, CountyReport)):
@@ -36,9 +47,7 @@ def file_sum(plan: Plan, by: Membership) -> None:
     record = fixed_record(plan.congress, None, entry)
     if record is None and not facts.figures.received:
         return
-    name, data, uploaded = record or record_of(
-        plan.congress, None, replace(entry, facts=ready_made(replace(facts, made_on=None)))
-    )
+    name, data, uploaded = record or _dated_report(plan, entry, facts)
     filed = [file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, uploaded=uploaded, by=by).pk]
     if facts.figures.received:
         name, data = stated_year.summary_file(plan.congress, plan.year)

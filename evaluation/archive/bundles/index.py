@@ -6,6 +6,7 @@ from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
+from django.utils.dateparse import parse_date
 from django.utils.timezone import localdate
 
 from documents.bundle import IndexRow, archive_code
@@ -36,9 +37,11 @@ from evaluation.plan.papers.facts import round_of
 from evaluation.plan.parameters import Rules
 from evaluation.plan.parties import covering_body, holding_group, session_presidium, upward_parties
 from evaluation.plan.queries import approval_of, rules_of
+from evaluation.plan.schemes.of_record import own_scheme
 from evaluation.rectification.models import Item
 from evaluation.result.letters import letters_delivered
 from evaluation.roster.office import signature_of
+from evaluation.table_reader.cells import read_day
 
 OF_ITEMS = frozenset({"rectify_plan", "rectify_report"})
 BY_THE_DEPUTY = OF_ITEMS | {"duty_report"}
@@ -155,7 +158,7 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
             remark, pages = "定稿" if paper.uploaded else MADE_AFTERWARDS, None
         elif paper.uploaded:
             title, remark, pages = plan.title, "上传原件", None
-            day = approval.decided_on if (approval := approval_of(plan)) else day
+            day = approval.decided_on if (approval := approval_of(plan)) else day or _day_under_scheme(plan)
         elif paper.file_name.endswith(".docx"):
             beside = printed.get((paper.kind, f"{stem_of(paper)}.pdf"))
             title = title_about(paper.kind, content_of(paper), about or meetings.get(paper.meeting_code, ""))
@@ -190,9 +193,15 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
 
 
 def _day_of(paper: Paper) -> date | None:
-    """A sum that was made for the bundle bears no day: it dates from its making."""
+    """A sum that was made for the bundle dates from its making."""
     is_sum = paper.kind == "county_report" and not paper.uploaded
     return paper.written_on or (localdate(paper.made_at) if is_sum else None)
+
+
+def _day_under_scheme(plan: Plan) -> date | None:
+    """Return the day that stands alone in the last line of the office's own scheme."""
+    scheme = own_scheme(plan)
+    return parse_date(read_day(scheme.text.rpartition("\n")[2]) or "") if scheme else None
 
 
 def _sent_up_remark(paper: Paper) -> str:

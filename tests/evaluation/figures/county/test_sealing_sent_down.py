@@ -31,7 +31,7 @@ from evaluation.archive.queries import bundles_visible_to
 from evaluation.figures.returns.contents import LevelFigures
 from evaluation.plan.actions import copy_plan, unpublish_plan
 from evaluation.plan.errors import InUse
-from evaluation.plan.models import Plan
+from evaluation.plan.models import Plan, SchemeText
 from evaluation.plan.states import PlanState
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.states import Role
@@ -341,3 +341,26 @@ def test_a_plan_that_only_towns_carried_out_is_sealed_without_empty_tables(count
     assert verify(path) == []
     with zipfile.ZipFile(path) as sealed:
         assert [name for name in sealed.namelist() if "数据表" in name] == []
+
+
+def test_the_sealed_report_bears_its_day_in_the_index_until_its_text_changes(county, people):
+    def check_is_of_today(bundle):
+        today = timezone.localdate()
+        assert f"{today.year}年{today.month}月{today.day}日" in text_in(bundle, "汇总报告")
+        assert [row.date for row in index_rows(county.plan) if "报告" in row.title] == [f"{today:%Y%m%d}"]
+
+    check_is_of_today(bundle := seal(county))
+    with time_machine.travel(timezone.now() + timedelta(1)):
+        with pytest.raises(NothingToCorrect):
+            correct_bundle(bundle=bundle, reason="补报", by=people.superior)
+        county.gets(people.neighbour, LevelFigures("district", 3, 1))
+        check_is_of_today(correct_bundle(bundle=bundle, reason="补报", by=people.superior))
+
+
+@pytest.mark.parametrize(
+    ("ending", "day"), [("2026年10月9日", "1009"), ("2026年10月9日前报送。", "0000"), ("2026年2月30日", "0000")]
+)
+def test_a_scheme_without_a_recorded_day_is_listed_by_the_day_under_it(county, ending, day):
+    SchemeText.objects.create(plan=county.plan, text=f"实施方案\n区人大常委会\n{ending}", is_of_record=True)
+    seal(county)
+    assert [row.date[4:] for row in index_rows(county.plan) if row.remark == "上传原件"] == [day]

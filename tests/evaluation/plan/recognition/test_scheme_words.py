@@ -7,6 +7,8 @@ from evaluation.plan.actions import read_plan
 from evaluation.plan.errors import NoScheme
 from evaluation.plan.forms.confirming import ConfirmForm
 from evaluation.plan.recognition import clean
+from evaluation.plan.recognition.schedule import schedule
+from evaluation.plan.recognition.text import SchemeText
 from evaluation.plan.schemes.from_text import read, scheme_in
 
 FIRST = """青禾镇代表述职工作实施方案
@@ -117,3 +119,18 @@ def test_content_items_need_no_numbers_under_their_title():
 def test_voters_who_comment_are_those_who_vote_unless_others_are_named(sentence, who):
     scheme = scheme_in(f"县人大代表述职评议方案\n一、方法\n{sentence}", "county")
     assert scheme.parameters["evaluators"]["value"] == who
+
+
+@pytest.mark.parametrize(
+    ("words", "ends"),
+    [
+        ("各镇、街道于12月5日前完成述职评议，12月15日前将统计表报区人大常委会代表工委。", "12-05"),
+        ("11月底前全部完成代表述职测评。", "11-30"),
+        ("11月20日召开述职评议会。12月5日前完成述职评议。", "11-20"),
+        ("12月5日前完成述职评议材料归档。", None),
+        ("完成述职评议后，于12月15日前报送统计表。", None),
+    ],
+)
+def test_a_deadline_for_finishing_the_evaluation_ends_the_meetings(words, ends):
+    meeting = schedule(SchemeText(f"方案\n{words}"), 2026).get("meeting")
+    assert (meeting and f"{meeting.last:%m-%d}") == ends

@@ -30,6 +30,7 @@ from evaluation.table_reader.names import names_in, person_in
 _LARGEST_FIGURE = 9_999_999
 _NOT_OURS = "none"
 REASON_HELP = _("If this is right, give the reason, such as a resignation. The sum shows it.")
+_NAMES_STAY = _("Names already reported with results stay. Put a misspelt one right under “Confirm your own deputies”.")
 _OF_OFFICE = {
     "meetings": _("Evaluation meetings held"),
     "voters": _("Voters who attended"),
@@ -145,6 +146,8 @@ class TypedForm(forms.Form):
             self.fields[f"{level}_names"] = LongTextField(
                 label=_("Names of those who reported"), required=False, widget=forms.Textarea(attrs={"rows": 2})
             )
+            if any(row.level == level and (row.votes or row.grade) for row in before.named):
+                self.fields[f"{level}_names"].help_text = _NAMES_STAY
 
     @property
     def groups(self) -> Iterator[tuple[object, list[forms.BoundField]]]:

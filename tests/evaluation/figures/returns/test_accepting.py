@@ -194,3 +194,11 @@ def test_a_stored_return_folds_its_results_below_warnings_figures_and_actions(pe
     assert (reverse("return_typed") in shown, "闻书远" in shown, "闻书远" in folded) == (True, False, True)
     assert "有缺项" in folded.partition("</summary>")[0]
     assert "<details>" not in upload(client, "青禾镇.xlsx", filled_workbook(contents)).text.partition("<main")[2]
+
+
+@pytest.mark.parametrize("grade", ["", "满意"])
+def test_the_names_field_says_that_those_it_does_not_show_stay(people, year, grade):
+    named = (NamedResult("青禾镇", "王伟", "district", grade=grade),)
+    store_return(sender=people.town, contents=Contents("青禾镇", year, named=named), by=people.superior)
+    page = sign_in(people.superior).get(reverse("return_typed"), {"office": "qinghe"})
+    assert page.text.count("不必重填") == bool(grade)

@@ -64,7 +64,7 @@ ACTIVITIES = (
     Kind.GROUP_ACTIVITY, Kind.SUGGESTION_FOLLOW_UP, Kind.FORUM, Kind.STATION_DUTY, Kind.VISIT_VOTERS,
     Kind.THEMED_ACTIVITY, Kind.VOLUNTEERING, Kind.VISIT_NEEDY, Kind.OTHER,
 )  # fmt: skip
-# How an office's files name them.
+# How an office's files name them. The first that fits holds: a 小组视察 is an inspection.
 ACTIVITY_WORDS = {
     Kind.COMMITTEE_SESSION: "常委会(?:第.*次)?会议|列席.*(?:常委会|主席团)|主席团会议",
     Kind.TRAINING: "培训", Kind.LAW_CHECK: "执法检查", Kind.SUGGESTION_FOLLOW_UP: "督办|建议办理",

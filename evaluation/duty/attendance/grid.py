@@ -22,7 +22,6 @@ from evaluation.table_reader.sheets import Cells
 NOT_INVITED, NO_EVENT = "未邀请", "不导入此列"
 NAME = ATTENDANCE.columns[0]
 WORDS = dict(zip((PRESENT, PARTLY, LEAVE, ABSENT), CHOICES, strict=True))
-# the first that fits: a 小组视察 is an inspection
 KINDS = ACTIVITY_WORDS
 _SUMS = r"[次天]数|率$|^(?:应[到出参].*|请假|缺[席勤]|迟到|早退|备注|说明|签[名字]|[积得总]分|排名)$"
 _NUMERAL = r"[\d一二三四五六七八九十]{1,3}"

@@ -1,5 +1,6 @@
 """Questions about a ledger's rows that may be none: one was deleted here, was missed, is a sum, or is redated."""
 
+import re
 from collections import defaultdict
 from collections.abc import Sequence
 from datetime import date
@@ -14,6 +15,7 @@ from evaluation.duty.attendance.missed import BOTH, BY_ATTENDANCE, ask_about_mis
 from evaluation.duty.attendance.near_days import days_called_same, days_near, span_of_activity
 from evaluation.duty.attendance.summed_rows import Written, marked_sums
 from evaluation.duty.models import Activity, Attendance
+from evaluation.duty.records.row_words import TIMES, unmarked
 from evaluation.duty.states import THERE, ActivityState, Presence
 from evaluation.duty.transitions import DELETE_RECORD
 from evaluation.points.importing.own_totals import ScoredRow
@@ -30,12 +32,12 @@ if TYPE_CHECKING:
 _LEAVE_OUT, _AGAIN, _ANOTHER = "不再导入", "重新导入", "另一条记录"  # answers are kept, and read in either language
 
 
-def _ask(findings: Findings, scored: ScoredRow, reason: str, choices: Sequence[str]) -> str | None:
+def _ask(findings: Findings, scored: ScoredRow, reason: str, choices: Sequence[str], **facts: str) -> str | None:
     row = scored.row
     question = f"value:row:{scored.name[:16]} {row.day} {row.title[:20]} {choices[0]}:"  # the colon: not remembered
     if (answer := findings.answers.get(question)) in choices:
         return answer
-    reason %= {"name": scored.name, "day": date_format(date.fromisoformat(row.day)), "title": row.title}
+    reason %= {"name": scored.name, "day": date_format(date.fromisoformat(row.day)), "title": row.title, **facts}
     findings.warn("refused", 0, reason=reason, question=question, choices="\n".join(choices), doubt=1)
     return None
 
@@ -98,6 +100,25 @@ def mark_sums(congress: Congress, rows: Sequence[ScoredRow], findings: Findings)
             each.row = each.row._replace(title=sums[each.place])
 
 
+def _corrects(row: LedgerRow) -> str:
+    day = date.fromisoformat(row.day)
+    return f"更正{day.month}月{day.day}日的记录"
+
+
+def part_reworded(replacement: Replacement) -> None:
+    """Ask before a partial ledger's row replaces one in other words, if either counts several: they may share a day."""
+    differences = replacement.differences
+    reason = _("%(name)s, %(day)s, %(title)s: is this another record, or a correction of “%(old)s”?")
+    for before, after in list(differences.changed):
+        rows = old, _new = before.source.row, after.source.row
+        wordings = {re.sub(TIMES, "", unmarked(row.title)) for row in rows}
+        if len(wordings) > 1 and any(float(row.quantity) > 1 for row in rows):
+            choices = _ANOTHER, _corrects(old)
+            if _ask(replacement.reading.findings, after.source, reason, choices, old=old.title) == _ANOTHER:
+                differences.changed.remove((before, after))
+                differences.new.append(after)
+
+
 def _but_for_day(row: LedgerRow) -> tuple[object, ...]:
     return row.mandate, row.kind, row.item, row.title
 
@@ -113,9 +134,9 @@ def pair_redated(replacement: Replacement, listed: Sequence[ScoredRow]) -> None:
     in_file = {(each.row.mandate, each.row.kind, each.row.day) for each in listed}
     lacking: dict[tuple[object, ...], dict[str, Row]] = defaultdict(dict)
     for row in stored:
-        old, day = row.source.row, date.fromisoformat(row.source.row.day)
+        old = row.source.row
         if not row.stays and (old.mandate, old.kind, old.day) not in in_file:
-            lacking[_but_for_day(old)][f"更正{day.month}月{day.day}日的记录"] = row
+            lacking[_but_for_day(old)][_corrects(old)] = row
     reason = _("%(name)s, %(day)s, %(title)s: is this another record, or a corrected day?")
     for row in list(differences.new):
         if (alike := lacking[_but_for_day(row.source.row)]) and row.source.row.day <= last_day:

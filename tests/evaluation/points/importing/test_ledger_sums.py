@@ -188,6 +188,22 @@ def test_a_supplement_beside_a_sum(clerk, people, first, later, total):
     assert points(people) == total
 
 
+@pytest.mark.parametrize(
+    ("later", "answer", "total"),
+    [
+        (("6月30日", 1, "水库", 5), "另一条记录", 20),
+        (("二季度", 3, "", 15), "另一条记录", 30),
+        (("6月30日", 1, "水库", 5), "更正6月30日的记录", 5),
+        (("上半年", 4, "视察4次", 20), "", 20),
+    ],
+)
+def test_a_supplement_in_other_words_replaces_a_count_only_when_told(clerk, people, later, answer, total):
+    grid(clerk).add()
+    ledger(clerk, (ME, "上半年", 3, "视察3次", 15)).answer(BESIDES, OWN).add()
+    ledger(clerk, (ME, *later)).post(in_part="yes").answer(BESIDES, OWN, answer).replace()
+    assert points(people) == total + 2 * BY_TABLE
+
+
 def test_a_supplement_outlasts_the_correction_of_the_ledger(clerk, people):
     def sent(name, *rows):
         rows = [("姓名", "日期", "项目"), *((*row, "视察") for row in rows)]

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterable
 from dataclasses import replace
 from datetime import date
+from operator import ne
 
 from django.db.models import F, Subquery
 
@@ -11,7 +12,7 @@ from evaluation.roster.comparing.persons import Identified, Identifier
 from evaluation.roster.comparing.steps import Answers, Change, Step, differences
 from evaluation.roster.models import Congress, Deputy, Mandate, Term
 from evaluation.roster.parsing import DeputyRow, Finding, Severity
-from evaluation.roster.parsing.identity import Marks, marks_of
+from evaluation.roster.parsing.identity import Marks, likeness, marks_of, same_seat
 from evaluation.roster.seats.holding import end_of, start_of
 from evaluation.roster.seats.re_election import with_re_election
 from evaluation.table_reader.names import meant_by
@@ -44,6 +45,8 @@ def compare(
             last = seats.get(entry.row.level)
             step.is_returning = last is not None or not held
             step.is_re_elected = last is not None and _sat_until(last, term) and entry.row.re_elected is not False
+            if last and last.constituency:
+                step.moves = differences([("constituency", last.constituency.name, entry.row.constituency)])
         steps.append(step)
         findings.extend(_odd(step, held))
         findings.extend(_impossible_start(step, term))
@@ -51,7 +54,20 @@ def compare(
             about: dict[str, str | int] = {"name": entry.row.name, "day": left[entry.person.pk].isoformat()}
             findings.append(Finding(Severity.WARNING, "left_early", entry.row.row, facts=about))
     findings.extend(_unknown_re_elected(steps, term, {deputy.pk: deputy.name for deputy, _known in known}, earlier))
+    sitting = {pk for pk, held in mandates.items() if any(mandate.ended_on is None for mandate in held)}
+    unlisted = sitting - {step.person.pk for step in steps if step.person}
+    findings.extend(_respelt(steps, {deputy.name: marks for deputy, marks in known if deputy.pk in unlisted}))
     return steps, findings, identified
+
+
+def _respelt(steps: list[Step[DeputyRow, Deputy]], unlisted: dict[str, Marks]) -> Iterable[Finding]:
+    """Warn of a new seat that looks like that of a sitting deputy whom the table lacks, but for one character."""
+    for row in (step.row for step in steps if step.new_mandate):
+        marks = marks_of(row)
+        for name, known in unlisted.items():
+            is_near = len(name) == len(row.name) and sum(map(ne, name, row.name)) == 1
+            if is_near and (same_seat(marks, known) or likeness(marks, known) == "same"):
+                yield Finding(Severity.WARNING, "respelt", row.row, facts={"name": row.name, "stored": name})
 
 
 def _unknown_re_elected(

@@ -43,6 +43,7 @@ class Step(Generic[R, P]):
     first: int = 0  # the row that began this person: somebody new with two mandates has two lines
     is_returning: bool = False  # the new mandate follows one of an earlier term
     is_re_elected: bool = False  # and that one ran to the end of the previous term
+    moves: list[Change] = field(default_factory=list)  # from that mandate; only shown
 
     @property
     def outcome(self) -> str:

@@ -242,7 +242,7 @@ class PreviewPage:
         return row_label(row, self.parsed.account)
 
     def _changes(self, step: Any) -> list[str]:
-        words = [self._change(change) for change in step.changes]
+        words = [self._change(change) for change in (*step.moves, *step.changes)]
         if step.is_returning:
             words.insert(0, _("Re-elected to this term") if step.is_re_elected else _("Elected again"))
         elif step.new_mandate:

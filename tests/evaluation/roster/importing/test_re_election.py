@@ -118,3 +118,24 @@ def test_re_election_is_not_doubted_without_the_former_roster(people):
     data = workbook((*HEADER[:4], "是否连任"), (*SINGLE, "是"))
     warnings = preview_of(people.town, read_for(people.town, data)).warnings
     assert [warning.code for warning in warnings] == ["level_unsaid"]
+
+
+@pytest.mark.parametrize(
+    ("rows", "doubted"),
+    [
+        ([SINGLE], True),
+        ([("贾都明", *SINGLE[1:])], True),
+        ([("贾都明", "女", *SINGLE[2:])], False),
+        ([("贾都明", *BARE[1:])], False),
+        ([SINGLE, ("贾独明", *SINGLE[1:])], False),
+    ],
+)
+def test_a_corrected_name_is_not_added_without_a_word(elected, rows, doubted):
+    take(elected, workbook(HEADER, ("贾独明", *SINGLE[1:])))
+    warnings = PreviewPage(preview(elected, *rows)).warnings
+    assert any("名册中的贾独明" in line.reason for line in warnings) == doubted
+
+
+def test_the_preview_shows_a_returning_deputy_s_new_constituency(elected):
+    (line,) = PreviewPage(preview(elected, (*SINGLE[:3], "东9选区", "1970.02"))).changed
+    assert line.what == ["连任", "选区：东2选区 → 东9选区"]

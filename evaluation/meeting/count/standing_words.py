@@ -157,9 +157,10 @@ class StandingsTable:
     rows: list[TableRow]
 
 
-def by_rank(standing: Standing) -> tuple[bool, int, bool, bool]:
+def by_rank(standing: Standing) -> tuple[int, ...]:
     """A key for sorting; equals stay in the order of the ballot, unless a run-off has parted them."""
-    return standing.rank is None, standing.rank or 0, not standing.chosen, bool(standing.last)
+    later = (-votes for votes in standing.run_offs)
+    return standing.rank is None, standing.rank or 0, not standing.chosen, bool(standing.last), *later
 
 
 def rank_cell(standing: Standing) -> str:

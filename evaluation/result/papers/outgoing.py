@@ -9,6 +9,7 @@ from documents.facts import CoverLetter, DecisionNotice, NewsBrief
 from documents.statements.feedback import has_opinions
 from documents.vocabulary import PEOPLE
 from evaluation.meeting.count.corrections import with_aftermath
+from evaluation.meeting.count.standing_words import by_rank
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.papers import where
 from evaluation.meeting.papers.minutes import meeting_summary
@@ -27,12 +28,12 @@ NAMED_TOPICS = 3
 
 
 def chosen_projects(meeting: Meeting) -> tuple[str, ...]:
-    """In the order of the ballot; none while a result is not public or a tie is open."""
+    """The most votes first; none while a result is not public or a tie is open."""
     results = list(results_of(meeting))
     standings = [(result.assessment.subject.name, result.standing) for result in results if result.standing]
     if any(standing.chosen is None for _name, standing in standings) or _private(results):
         return ()
-    return tuple(name for name, standing in standings if standing.chosen)
+    return tuple(name for name, standing in sorted(standings, key=lambda pair: by_rank(pair[1])) if standing.chosen)
 
 
 def _private(results: list[Result]) -> list[Result]:

@@ -109,3 +109,12 @@ def test_projects_chosen_last_december_keep_the_year_that_was_shown(clerk):
 def test_the_attached_table_names_the_vote_once(clerk):
     report = replace(presidium_report(tied_projects(clerk).plan), title="民生实事项目票决")
     assert report.table_title == "民生实事项目票决情况表"
+
+
+@pytest.mark.slow
+def test_the_winners_of_a_run_off_stand_in_the_order_of_its_votes(clerk):
+    typed = {"subjects": "matter", "ballot_kind": "choose", "seats": 2, "evaluators": "committee"}
+    meeting = hold(clerk, title=usual_title(), reporting="修路\n养老\n托育", day=day(0), **typed)
+    record(clerk, meeting, 30, (18,), (18,), (18,))
+    record(clerk, add_vote(clerk, meeting, run_off="yes"), 30, (17,), (28,), (9,))
+    assert "1.养老\n2.修路\n现予公告。" in paper(clerk, meeting, "decision_notice")

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from django import forms
+from django.utils.timezone import localdate
 from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
@@ -203,7 +204,8 @@ class TallyForm(DetailFields):
     def is_meeting_known(self) -> bool:
         """Whether its details are filled in and right, so that the page can fold them away."""
         details = [self[name] for name in ("title", "held_on", "place", "held_at")] + self.details
-        is_stated = self.is_bound or self.meeting is not None  # a proposal has to be seen
+        # a proposal has to be seen, and so has another day than today: the meeting may have been put off
+        is_stated = localdate(self.meeting.starts_at) == localdate() if self.meeting else self.is_bound
         return is_stated and all(field.value() for field in details[:3]) and not any(field.errors for field in details)
 
     def clean(self) -> dict[str, Any]:

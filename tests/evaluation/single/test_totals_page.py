@@ -84,3 +84,9 @@ def test_ballots_that_are_unreadable_or_disagree_are_named(clerk, meeting):
     assert "多出：11 × 1" in errors(ballots=BALLOTS, ballots_again="11\n11\n20\n39")["ballots_again"]
     assert list(errors(ballots="", ballots_again=BALLOTS)) == ["returned", "ballots_again"]
     assert list(errors((3,), ballots=BALLOTS)) == ["0"]
+
+
+@pytest.mark.parametrize("days", [0, -14])
+def test_the_day_is_folded_away_only_on_that_day(clerk, days):
+    meeting = hold(clerk, reporting="柳承安", day=day(days))
+    assert clerk.get(reverse("record_tally", args=[meeting.code])).context["form"].is_meeting_known == (not days)

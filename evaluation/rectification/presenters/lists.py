@@ -61,7 +61,7 @@ def plans_with_sheets(by: Membership) -> list[Plan]:
     has_items = Exists(Item.objects.filter(OPEN, assessment__plan=OuterRef("pk")))
     running = with_step(Stage.RECTIFICATION, "pk") & Q(state=PlanState.RUNNING)
     plans = Plan.objects.filter(running | has_items, congress=by.congress_id, state__in=FOLLOWED)
-    return list(plans.only("code", "title").order_by("-year", "-pk"))
+    return list(plans.only("code", "title", "year").order_by("-year", "-pk"))
 
 
 def named_counts(counts: ProblemCounts) -> list[tuple[str, int]]:

@@ -41,6 +41,7 @@ from evaluation.points.importing.listed import ask_about_listed, mark_further
 from evaluation.points.importing.near_days import put_on_activity_days
 from evaluation.points.importing.own_totals import OwnTotals, ScoredRow, Stored
 from evaluation.points.importing.periods import period_in
+from evaluation.points.importing.within_sums import ask_about_sums, mark_forgotten
 from evaluation.points.ledger.entering import LedgerRow, Meaning, meaning_of, records_of
 from evaluation.points.models import LedgerImport, Quarter
 from evaluation.points.presenters.quarters import title_of
@@ -221,12 +222,14 @@ class LedgerImporter(ReplacingImporter):
     def _rows_in(self, reading: Reading) -> list[ScoredRow]:
         rows = [self._scored(reading, record, row) for record in reading.records if (row := self._row(reading, record))]
         put_on_activity_days(self.by.congress_id, self.rules, rows, reading.findings)
+        mark_forgotten(rows, reading.findings)
         mark_sums(self.by.congress, rows, reading.findings)
         if repeated := len(rows) - len(self._unknown(rows)):
             reason = _("Rows that were imported before and are left out: %(count)s.") % {"count": repeated}
             reading.findings.warn("refused", 0, reason=reason, adding=1)
         rows = without_deleted(self.by.congress_id, rows, reading.findings)
         rows = without_missed(self.by.congress_id, self.rules, rows, reading.findings)
+        ask_about_sums(self.by.congress, rows, reading.findings)
         mark_further(rows, reading.findings.answers)
         ask_about_listed(self.by.congress, self.rules, [each for each in rows if each.is_new], reading.findings)
         if refused := sum(bool(each.row.refused) for each in rows if each.is_new):

@@ -41,6 +41,7 @@ class Column:
     yearless  a day such as 12月21日 is of the one year that the title or the sheet's name states
     keeps_dashes  “/” and “无” are not taken for an empty cell
     gist      the part of an unknown value that is asked about
+    in_words  what a preview shows of a cell in place of its value, if anything
     """
 
     field: str
@@ -63,6 +64,7 @@ class Column:
     yearless: bool = False
     keeps_dashes: bool = False
     gist: Callable[[str], str] = str
+    in_words: Callable[[str], str] | None = None
 
     @property
     def may_recur(self) -> bool:

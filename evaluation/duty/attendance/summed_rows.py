@@ -19,6 +19,7 @@ from evaluation.duty.kinds import SIGNED, Kind
 from evaluation.duty.models import Attendance, Record
 from evaluation.duty.records.row_words import (
     BY_DEPUTY,
+    FURTHER,
     SUMMED,
     TIMES,
     is_within,
@@ -34,7 +35,7 @@ from evaluation.table_reader.findings import Findings
 
 _SUM = "value:sum:"
 SHARED_QUESTIONS = _SUM, "value:near:"  # by ledgers and attendance lists
-_INCLUDES, _BESIDES = "含已有记录，不重复计算", "是另外的"  # answers are kept, and read in either language
+_INCLUDES, BESIDES = "含已有记录，不重复计算", "是另外的"  # answers are kept, and read in either language
 _LIKE_SUM = re.compile(rf"半年|[年季]度|[合共小总]计|汇总|{TIMES}")
 _MOST_NAMED = 3
 
@@ -73,7 +74,7 @@ def marked_sums(
     for question, alike in asked.items():
         if (answer := findings.answers.get(question)) == _INCLUDES:
             sums |= {row.key: with_mark(row.title, SUMMED) for row in alike}
-        elif answer != _BESIDES:
+        elif answer != BESIDES:
             each = _("%(row)s (ledger: %(count)s, records: %(records)s)")
             named = [
                 each
@@ -86,7 +87,7 @@ def marked_sums(
         findings.warn("refused", 0, reason=reason % _first_few(taken))
     alone = (row for row in rows if row not in doubted and _counts_a_period(row))
     return sums | {
-        row.key: with_mark(row.title, SUMMED) for row in alone if findings.answers.get(_question(row)) != _BESIDES
+        row.key: with_mark(row.title, SUMMED) for row in alone if findings.answers.get(_question(row)) != BESIDES
     }
 
 
@@ -108,7 +109,7 @@ def _ask(findings: Findings, question: str, rows: Sequence[Written], named: str)
         "about": join_words([str(Kind(first.kind).label), *([] if has_months else [date_format(first.day)])]),
         "rows": named,
     }
-    choices = "\n".join([_INCLUDES, _BESIDES, *[BY_DEPUTY] * (len({row.mandate for row in rows}) > 1)])
+    choices = "\n".join([_INCLUDES, BESIDES, *[BY_DEPUTY] * (len({row.mandate for row in rows}) > 1)])
     proposed = _INCLUDES if any(map(_counts_a_period, rows)) else ""
     findings.warn("refused", 0, reason=reason, question=question, choices=choices, proposed=proposed, doubt=1)
 
@@ -145,7 +146,7 @@ def _in_doubt(
         kinds, named = alike(row.day.year, row.kind), kinds_in(row.title)
         kinds = kinds | named if kinds & named else kinds
         days = {day for kind, day in came[row.mandate] if kind in kinds}
-        others = [other for other in recorded[row.mandate] if other.kind in kinds]
+        others = [other for other in recorded[row.mandate] if other.kind in kinds and FURTHER not in other.title]
         if span:
             days |= {other.day for other in others if len(months(other.title, other.day)) < span}
         else:

@@ -9,7 +9,7 @@ from evaluation.table_reader.layouts import read_number
 
 UNTIL_ACCEPTED = timedelta(days=31)  # a suggestion that is dated later than this after a row is another. Our choice
 _SAME_SITTING = timedelta(days=7)  # a row later than this after a suggestion may be another. Our choice
-FURTHER = "（另计）"  # ends a row's title: the office says that it repeats nothing that `is_in_doubt`
+FURTHER = "（另计）"  # ends a row's title: the office says that it is in no sum, and repeats nothing `is_in_doubt`
 SUMMED = "（合计）"  # ends a row's title: the office says that it includes what is on record
 BY_DEPUTY = "逐人确认"  # the answer that parts a question about several rows
 # 视察2次, 参加两次视察; but not 第2次, 五届三次 or 三次会议

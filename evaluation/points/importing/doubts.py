@@ -3,7 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, timedelta
 from functools import cache
 from typing import TYPE_CHECKING
 
@@ -30,15 +30,20 @@ if TYPE_CHECKING:
     from evaluation.roster.importing.differences import Row
 
 _LEAVE_OUT, _AGAIN, _ANOTHER = "不再导入", "重新导入", "另一条记录"  # answers are kept, and read in either language
+_SLIP = timedelta(days=31)  # a mistyped day is seldom further off. Our choice
 
 
-def _ask(findings: Findings, scored: ScoredRow, reason: str, choices: Sequence[str], **facts: str) -> str | None:
+def _ask(
+    findings: Findings, scored: ScoredRow, reason: str, choices: Sequence[str], proposed: str = "", **facts: str
+) -> str | None:
     row = scored.row
     question = f"value:row:{scored.name[:16]} {row.day} {row.title[:20]} {choices[0]}:"  # the colon: not remembered
     if (answer := findings.answers.get(question)) in choices:
         return answer
     reason %= {"name": scored.name, "day": date_format(date.fromisoformat(row.day)), "title": row.title, **facts}
-    findings.warn("refused", 0, reason=reason, question=question, choices="\n".join(choices), doubt=1)
+    findings.warn(
+        "refused", 0, reason=reason, question=question, choices="\n".join(choices), proposed=proposed, doubt=1
+    )
     return None
 
 
@@ -140,7 +145,9 @@ def pair_redated(replacement: Replacement, listed: Sequence[ScoredRow]) -> None:
     reason = _("%(name)s, %(day)s, %(title)s: is this another record, or a corrected day?")
     for row in list(differences.new):
         if (alike := lacking[_but_for_day(row.source.row)]) and row.source.row.day <= last_day:
-            answer = _ask(replacement.reading.findings, row.source, reason, (_ANOTHER, *alike))
+            day = date.fromisoformat(row.source.row.day)
+            is_far = all(abs(day - date.fromisoformat(old.source.row.day)) > _SLIP for old in alike.values())
+            answer = _ask(replacement.reading.findings, row.source, reason, (_ANOTHER, *alike), _ANOTHER * is_far)
             if answer in alike:
                 differences.new.remove(row)
                 differences.changed.append((alike.pop(answer), row))

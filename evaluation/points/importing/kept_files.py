@@ -10,7 +10,7 @@ from functools import partial
 
 from django.utils.translation import gettext as _
 
-from evaluation.points.importing.periods import end_of_period
+from evaluation.points.importing.periods import end_of_period, period_in
 from evaluation.points.rules import Table
 from evaluation.points.trial.ledger_file import ledger_layout
 from evaluation.table_reader.cells import NOTHING, squeezed, text_of
@@ -125,7 +125,10 @@ def kept_ledger_layout(table: Table, year: int) -> Layout:
         return read_first_date(in_year(value, year) or value) or end_of_period(value, year)
 
     tried = ledger_layout(table)
-    changes = {"day": {"read": day}, "item": {"choices": tuple(line.title for line in table.lines if not line.granted)}}
+    changes = {
+        "day": {"read": day, "in_words": period_in},
+        "item": {"choices": tuple(line.title for line in table.lines if not line.granted)},
+    }
     columns = [replace(column, **changes.get(column.field, {})) for column in tried.columns]  # type: ignore[arg-type]
     columns += [
         Column("note", ("说明", "备注", "摘要", "具体内容"), empty=""),

@@ -7,7 +7,7 @@ from decimal import Decimal
 from functools import cache
 from typing import TYPE_CHECKING, cast
 
-from evaluation.duty.kinds import ACTIVITY_WORDS
+from evaluation.duty.kinds import ACTIVITY_WORDS, Kind
 from evaluation.duty.records.row_words import PERIOD, TIMES, kinds_in, subjects_in
 from evaluation.points.counting import WORTHLESS, Entry
 from evaluation.points.rules import Table
@@ -133,7 +133,9 @@ def _complete(reader: ListReader, table: Table | None) -> None:
 
 
 def _likely_item(table: Table, written: str) -> str:
-    """Only where the words say that somebody took part in one kind of activity."""
+    """Only where the words say that somebody took part in one kind of activity, or made a suggestion."""
+    if re.match("提[出交](?:代表)?建议[《“:：]", written):
+        return line.title if (line := table.counting(Kind.SUGGESTION)) else ""
     kinds = [kind for kind, words in ACTIVITY_WORDS.items() if re.search(words, written)]
     lines = [table.counting(kind) for kind in kinds if not re.search(_NOT_TAKING_PART, written)]
     return lines[0].title if lines and lines[0] and lines.count(lines[0]) == len(lines) else ""
@@ -153,9 +155,16 @@ def _count_from_words(reader: ListReader, record: Record, table: Table) -> None:
     if pieces and line.unit == "item":  # 收集意见5条，解决3条 are not eight
         are_parts = len(re.findall(f"(?:建议|议案){COUNTED}", note or item)) == len(pieces)
         count = sum(pieces) if are_parts and line.is_signed else pieces[0] * (len(set(pieces)) == 1)
-    elif times and (line.unit == "time" or "全年" in item + note):
+    elif times and (line.unit == "time" or "全年" in item + note or (line.unit == "item" and _names_occasions(note))):
         count = sum(times)
     record.values["quantity"] = Decimal(count) or record.values["quantity"]
+
+
+def _names_occasions(note: str) -> bool:
+    """For an item that is counted by the piece, 走访3次 is three, as three rows would be. 协调3次 is one matter."""
+    return "次" not in note or bool(
+        re.search(rf"^[共计]*{TIMES}|{PERIOD}|收集|{'|'.join(ACTIVITY_WORDS.values())}", note)
+    )
 
 
 def _counts(pattern: str, words: str) -> list[Decimal]:

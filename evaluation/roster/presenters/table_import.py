@@ -16,7 +16,7 @@ from evaluation.roster.presenters.replacement import ReplacementPage
 from evaluation.roster.wording import reason_of, reason_on_sheet, row_in_sentence, row_label
 from evaluation.table_reader.headers import plain_word
 from evaluation.table_reader.layouts import Column
-from evaluation.table_reader.records import Comparison, Reading
+from evaluation.table_reader.records import Comparison, Reading, Record
 from evaluation.table_reader.rows import FURTHER_NAME, SHEET
 
 MOST_SLIPS = 3  # rows with one unknown word that are still offered for correction one by one
@@ -140,6 +140,11 @@ class ImportPage:
         }
         return [column for column in columns if column.needed or column.field in filled]
 
+    def _cell(self, record: Record, column: Column, chosen: dict[object, str]) -> str:
+        value = record.values[column.field]
+        words = column.in_words(self.reading.cell(f"cell:{record.row}:{column.field}")) if column.in_words else ""
+        return words or _shown(chosen.get(value, value))
+
     @property
     def rows(self) -> list[tuple[int | str, list[tuple[str, str]]]]:
         """The first records: the row, and (heading, value) of each cell."""
@@ -152,7 +157,7 @@ class ImportPage:
             (
                 row_label(record.row, self.reading.findings),
                 [
-                    (column.words[0], _shown(chosen.get(record.values[column.field], record.values[column.field])))
+                    (column.words[0], self._cell(record, column, chosen))
                     for column, chosen in zip(columns, words, strict=True)
                 ],
             )

@@ -22,6 +22,7 @@ pytestmark = pytest.mark.slow
 ME, OTHER = "唐小溪", "苏映荷"
 BY_TABLE = 4  # points for an inspection; the ledger gives 5
 INCLUDES, BESIDES, OWN = "含已有记录，不重复计算", "是另外的", "以台账为准"
+AMONG = "已含在其中，不重复计算"
 
 
 @pytest.fixture
@@ -122,6 +123,9 @@ def test_an_item_is_matched_once_whatever_its_period_and_count(clerk):
         ("视察", "五届三次会议前第2次视察", 1),
         ("提出代表建议", "道路建议1件、路灯建议1件", 2),
         ("提出代表建议", "建议2件，办结2件", 2),
+        ("收集意见", "走访选民3次", 3),
+        ("收集意见3次", "", 3),
+        ("收集意见", "路灯问题，协调3次", 1),
     ],
 )
 def test_several_counts_in_one_row(clerk, item, note, count):
@@ -149,7 +153,7 @@ def test_the_duty_file_has_the_points_that_a_year_begins_with(clerk, people):
 
 def test_a_period_includes_a_row_that_comes_later_and_stands_in_place_of_its_day(clerk, people):
     ledger(clerk, (ME, "1-6月", 2, "", 10)).answer(OWN).add()
-    ledger(clerk, (ME, "3月3日", 1, "水库", 5)).answer(OWN).add()
+    ledger(clerk, (ME, "3月3日", 1, "水库", 5)).answer(AMONG, OWN).add()
     assert points(people) == 10
     assert [row.when for row in DutyFile(people.deputy_mandate, people.insider).done] == [
         date(2025, 3, 3),
@@ -160,6 +164,25 @@ def test_a_period_includes_a_row_that_comes_later_and_stands_in_place_of_its_day
     )
 
 
+@pytest.mark.parametrize("period", ["上半年", "全年"])
+def test_a_forgotten_row_can_be_added_to_a_sum_and_stays_so(clerk, people, period):
+    rows = (ME, period, "", "视察2次", 10), (ME, "3月3日", 1, "水库", 5)
+    first = ledger(clerk, rows[0]).answer(OWN)
+    assert ("日期", period) in first.page.rows[0][1]
+    first.add()
+    ledger(clerk, rows[1]).answer(BESIDES, OWN).add()
+    assert points(people) == 15
+    whole = ledger(clerk, *rows)
+    assert (whole.page.value_questions, whole.changes) == ([], [])
+
+
+@pytest.mark.parametrize(("day", "proposed"), [("12月18日", "另一条记录"), ("6月9日", "")])
+def test_a_row_of_a_distant_day_is_proposed_as_another(clerk, day, proposed):
+    ledger(clerk, (ME, "5月9日", 1, "", "")).add()
+    (question,) = ledger(clerk, (ME, day, 1, "", "")).post(in_part="yes").page.value_questions
+    assert question.proposed == proposed
+
+
 def test_a_subtotal_with_rows_after_it_agrees(clerk):
     rows = [(ME, "3月3日", "视察", 4), ("小计", "", "", 4), (ME, "5月3日", "视察", 4)]
     preview = Preview(clerk, reverse("import_ledger", query={"year": 2025}), [("姓名", "日期", "项目", "得分"), *rows])
@@ -167,7 +190,13 @@ def test_a_subtotal_with_rows_after_it_agrees(clerk):
 
 
 @pytest.mark.parametrize(
-    ("item", "proposed"), [("参加乡村振兴调研", "参加调研"), ("未参加乡村调研", ""), ("下村调研并走访", "")]
+    ("item", "proposed"),
+    [
+        ("参加乡村振兴调研", "参加调研"),
+        ("未参加乡村调研", ""),
+        ("下村调研并走访", ""),
+        ("提出建议《关于路灯的建议》", "提出代表建议"),
+    ],
 )
 def test_an_item_is_proposed_only_for_taking_part_in_one_kind(clerk, item, proposed):
     (question,) = ledger(clerk, (ME, "3月3日", 1, "", ""), item=item).page.value_questions
@@ -184,7 +213,7 @@ def test_an_item_is_proposed_only_for_taking_part_in_one_kind(clerk, item, propo
 )
 def test_a_supplement_beside_a_sum(clerk, people, first, later, total):
     ledger(clerk, (ME, *first)).answer(OWN).add()
-    ledger(clerk, (ME, *later)).post(in_part="yes").answer(OWN).replace()
+    ledger(clerk, (ME, *later)).post(in_part="yes").answer(AMONG, OWN).replace()
     assert points(people) == total
 
 

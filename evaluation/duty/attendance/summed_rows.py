@@ -26,6 +26,7 @@ from evaluation.duty.records.row_words import (
     is_years_total,
     kinds_in,
     months_in,
+    unmarked,
     with_mark,
 )
 from evaluation.duty.states import THERE, ActivityState, RecordState
@@ -116,7 +117,7 @@ def _ask(findings: Findings, question: str, rows: Sequence[Written], named: str)
 
 def _question(row: Written) -> str:
     with translation.override("zh-hans"):
-        return f"{_SUM}{row.day} {Kind(row.kind).label[:10]}“{re.sub(TIMES, '', row.title)[:20]}”"
+        return f"{_SUM}{row.day} {Kind(row.kind).label[:10]}“{re.sub(TIMES, '', unmarked(row.title))[:20]}”"
 
 
 def _in_doubt(

@@ -35,7 +35,7 @@ def with_mark(title: str, mark: str) -> str:
 
 
 def unmarked(title: str) -> str:
-    return title.removesuffix(FURTHER).removesuffix(SUMMED)
+    return title.removesuffix(SUMMED).removesuffix(FURTHER)
 
 
 def subjects_in(title: str) -> list[str]:
@@ -95,6 +95,18 @@ def is_within(day: date, row: str, dated: date) -> bool:
     """Whether a sum that is `dated` so includes this day of its year. A month's first day may stand for the month."""
     months = months_in(row, dated)
     return day.month in months and (day <= dated or dated.day == 1) if months else day <= dated
+
+
+def may_include(total: str, dated: date, row: str, day: date, *, is_several: bool) -> bool:
+    """Whether a sum may include another row. A period is stored on its last day, so its words decide."""
+    is_count = is_several or is_sum(row) or re.search(TIMES, row)
+    is_as_long = is_count and months_covered(row, day) >= max(months_covered(total, dated), 1)
+    return FURTHER not in row and not is_as_long and is_within(day, total, dated)
+
+
+def months_covered(title: str, day: date) -> int:
+    """A year's total has one more than twelve, as it includes every other sum."""
+    return 13 if is_years_total(title) else len(months_in(title, day))
 
 
 def names_it(row: str, listed: str) -> bool:

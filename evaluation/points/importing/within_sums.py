@@ -1,4 +1,4 @@
-"""A dated row that comes after a sum for its months is among that sum, or was forgotten. Only the office can tell."""
+"""A row that comes after a sum for its months is among that sum, or was forgotten. Only the office can tell."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -13,7 +13,7 @@ from evaluation.duty.attendance.near_days import kinds_alike, ledger_of
 from evaluation.duty.attendance.summed_rows import BESIDES
 from evaluation.duty.kinds import SIGNED
 from evaluation.duty.models import Record
-from evaluation.duty.records.row_words import FURTHER, SUMMED, is_sum, is_within, kinds_in, unmarked, with_mark
+from evaluation.duty.records.row_words import FURTHER, SUMMED, is_sum, kinds_in, may_include, unmarked, with_mark
 from evaluation.points.importing.own_totals import ScoredRow
 from evaluation.roster.models import Congress
 from evaluation.table_reader.findings import Findings
@@ -41,11 +41,17 @@ def ask_about_sums(congress: Congress, rows: Sequence[ScoredRow], findings: Find
     alike = cache(partial(kinds_alike, congress))
     for each in (each for each in rows if each.is_new and each.row.mandate in sums):
         row, day = each.row, date.fromisoformat(each.row.day)
-        if row.refused or is_sum(row.title) or findings.answers.get(_question(each)) in {_AMONG, BESIDES}:
+        if row.refused or findings.answers.get(_question(each)) in {_AMONG, BESIDES}:
             continue
         for record in sums[row.mandate]:
             is_alike = alike(day.year, row.kind) & {record.kind, *kinds_in(record.title)}
-            if is_alike and record.day.year == day.year and is_within(day, record.title, record.day):
+            is_inside = may_include(record.title, record.day, row.title, day, is_several=float(row.quantity) > 1)
+            if (
+                is_alike
+                and is_inside
+                and record.day.year == day.year
+                and not (is_sum(row.title) and row.title == record.title)
+            ):
                 reason = _("%(name)s, %(day)s, %(title)s: does the earlier row “%(sum)s” include this?")
                 reason %= {"name": each.name, "day": date_format(day), "title": row.title, "sum": record.title}
                 question, choices = _question(each), f"{_AMONG}\n{BESIDES}"

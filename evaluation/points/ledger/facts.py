@@ -13,7 +13,7 @@ from evaluation.duty.kinds import OPENING_ITEM, Kind, Part
 from evaluation.duty.models import Decision, Record
 from evaluation.duty.queries import Fact, facts_of, verified
 from evaluation.duty.records.row_words import UNTIL_ACCEPTED as UNTIL_ACCEPTED  # noqa: PLC0414 - released here
-from evaluation.duty.records.row_words import is_sum, is_years_total, months_in
+from evaluation.duty.records.row_words import is_sum, months_covered
 from evaluation.duty.states import Origin, Reason, RecordState
 from evaluation.points.counting import OWN_JOB, REFUSED, Entry
 from evaluation.points.ledger.matching import without_repeats
@@ -129,9 +129,7 @@ def _turn(fact: Fact) -> int:
     """Reports, then a ledger's rows, then its sums by the months that they name: each includes those before."""
     if fact.origin == REPORTED:
         return -1
-    if not is_sum(fact.title):
-        return 0
-    return 13 if is_years_total(fact.title) else len(months_in(fact.title, fact.day))
+    return months_covered(fact.title, fact.day) if is_sum(fact.title) else 0
 
 
 def _signers(congress: Congress, year: int) -> Signers:

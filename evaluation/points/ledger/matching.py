@@ -15,9 +15,9 @@ from evaluation.duty.records.row_words import (
     UNTIL_ACCEPTED,
     is_in_doubt,
     is_sum,
-    is_within,
     is_worded_alike,
     kinds_in,
+    may_include,
     months_in,
     names_it,
     only_counts,
@@ -121,7 +121,7 @@ def _may_repeat(row: Entry, known: Entry, titles: Mapping[str, str], line: Line)
     """A ledger seldom dates a suggestion as the list does. A row that names one is matched by its title."""
     written, listed, after = titles[row.key], titles[known.key], row.day - known.day
     if is_sum(written) and not line.is_signed:
-        return is_within(known.day, written, row.day) and not listed.endswith(FURTHER)
+        return may_include(written, row.day, listed, known.day, is_several=known.quantity > 1)
     if names_it(written, listed):
         return True
     if {_LEADS.get(row.role), _LEADS.get(known.role)} == {True, False}:

@@ -183,6 +183,25 @@ def test_a_row_of_a_distant_day_is_proposed_as_another(clerk, day, proposed):
     assert question.proposed == proposed
 
 
+@pytest.mark.parametrize("order", ["together", "longer first", "shorter first"])
+@pytest.mark.parametrize("shorter", ["一季度", "二季度"])
+@pytest.mark.parametrize(("answers", "total"), [((INCLUDES, AMONG), 15), ((BESIDES,), 25)])
+def test_two_periods_follow_the_answer_in_any_order(clerk, people, order, shorter, answers, total):
+    rows = [(ME, "1-6月", 3, "", 15), (ME, shorter, 2, "水库", 10)]
+    files = {"together": [rows], "longer first": zip(rows), "shorter first": zip(rows[::-1])}
+    for file in files[order]:
+        ledger(clerk, *file).answer(*answers, OWN).add()
+    assert points(people) == total
+    whole = ledger(clerk, *rows)
+    assert whole.answer(*answers).changes == []
+
+
+def test_a_corrected_sum_is_not_asked_whether_it_includes_itself(clerk):
+    ledger(clerk, (ME, "三季度", 3, "", ""), (ME, "8月1日", 1, "", "")).answer(INCLUDES).add()
+    preview = ledger(clerk, (ME, "三季度", 4, "", "")).post(undo="value:sum:2025-09-30 视察“三季度视察”")
+    assert not [question for question in preview.page.value_questions if (AMONG, AMONG) in question.choices]
+
+
 def test_a_subtotal_with_rows_after_it_agrees(clerk):
     rows = [(ME, "3月3日", "视察", 4), ("小计", "", "", 4), (ME, "5月3日", "视察", 4)]
     preview = Preview(clerk, reverse("import_ledger", query={"year": 2025}), [("姓名", "日期", "项目", "得分"), *rows])

@@ -141,9 +141,10 @@ REASONS: dict[str, Promise] = {
     "mandate_ended": _("%(name)s's mandate for this term has ended and will not be changed."),
     "left_early": _("%(name)s left the previous term early, on %(day)s. Check that they were elected again."),
     "re_elected_unknown": _("%(name)s is marked as re-elected but is not on the previous roster. Check the name."),
+    "like_former": _("%(name)s will be a new person, but looks like %(suggested)s of the previous term."),
     "respelt": _(
         "%(name)s will be added beside %(stored)s, who is not in the file. "
-        "If they are one person, first correct the name on the roster (or delete it, if re-elected), then import."
+        "If they are one person, delete the mistyped one from the roster."
     ),
     "second_mandate": _("%(name)s already has a mandate at another level this term. A second will be added."),
 }

@@ -8,6 +8,7 @@ from evaluation.roster.errors import OpenQuestions, PreviewStale, TableErrors
 from evaluation.roster.models import Congress, KnownRepeat, Membership, RosterImport
 from evaluation.roster.parsing import ParsedTable
 from evaluation.roster.saving import mark_namesakes, save_deputies, save_listed
+from evaluation.roster.saving.names import record_correction
 from evaluation.roster.saving.undoing import difference, rows_of
 from evaluation.roster.seats.changes import changing_seats
 from evaluation.roster.standing_aside import stays_aside
@@ -33,7 +34,6 @@ def import_roster(
     OpenQuestions while it is doubtful who votes or who is meant, NoTerm, and PreviewStale when somebody changed
     the roster in between.
     """
-    before = rows_of(congress)
     preview = preview_of(congress, parsed, answers)
     if preview.errors or preview.kind is None:
         raise TableErrors(count=len(preview.errors))
@@ -41,6 +41,8 @@ def import_roster(
         raise OpenQuestions(count=preview.unanswered)
     if shown and shown != preview.digest:
         raise PreviewStale
+    _correct_names(preview, by)
+    before = rows_of(congress)
     if preview.kind == "deputies" and preview.term is not None:
         with following_leaders(congress.pk, by), changing_seats(congress.pk):
             save_deputies(congress, preview.term, preview.steps)
@@ -56,3 +58,11 @@ def import_roster(
         RosterImport.objects.filter(pk__in=list(older)).delete()
     counts = {name: len(getattr(preview, name)) for name in ("created", "changed", "left_alone", "warnings")}
     return Logged(preview, {"kind": preview.kind, **counts})
+
+
+def _correct_names(preview: Preview, by: Membership) -> None:
+    """A corrected name also reaches accounts and papers, so undoing the import keeps it."""
+    names = {step.person: step.row.name for step in preview.steps if step.person and step.person.name != step.row.name}
+    for person, name in names.items():
+        record_correction(person, was=person.name, now=name, by=by)
+        person.refresh_from_db()

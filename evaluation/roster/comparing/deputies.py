@@ -3,16 +3,16 @@
 from collections.abc import Collection, Iterable
 from dataclasses import replace
 from datetime import date
-from operator import ne
 
 from django.db.models import F, Subquery
 
 from evaluation.core.recording import event_day_error
 from evaluation.roster.comparing.persons import Identified, Identifier
+from evaluation.roster.comparing.respelt import ask_about_names, name_warnings
 from evaluation.roster.comparing.steps import Answers, Change, Step, differences
 from evaluation.roster.models import Congress, Deputy, Mandate, Term
 from evaluation.roster.parsing import DeputyRow, Finding, Severity
-from evaluation.roster.parsing.identity import Marks, likeness, marks_of, same_seat
+from evaluation.roster.parsing.identity import Marks, marks_of
 from evaluation.roster.seats.holding import end_of, start_of
 from evaluation.roster.seats.re_election import with_re_election
 from evaluation.table_reader.names import meant_by
@@ -36,6 +36,11 @@ def compare(
         for deputy in Deputy.objects.filter(congress=congress)
     ]
     identified = Identifier(known, answers, decided).identify(rows)
+    listed = {entry.row.name for entry in identified.entries}
+    unlisted = {deputy: marks for deputy, marks in known if deputy.name not in listed}
+    sitting = {one: marks for one, marks in unlisted.items() if any(not m.ended_on for m in mandates.get(one.pk, ()))}
+    former = {deputy: marks for deputy, marks in unlisted.items() if marks.former_term == term.number - 1 > 0}
+    ask_about_names(identified, sitting, answers)
     left = _left_early(congress, term)
     for entry in identified.entries:
         held = mandates.get(entry.person.pk, []) if entry.person else []
@@ -54,20 +59,9 @@ def compare(
             about: dict[str, str | int] = {"name": entry.row.name, "day": left[entry.person.pk].isoformat()}
             findings.append(Finding(Severity.WARNING, "left_early", entry.row.row, facts=about))
     findings.extend(_unknown_re_elected(steps, term, {deputy.pk: deputy.name for deputy, _known in known}, earlier))
-    sitting = {pk for pk, held in mandates.items() if any(mandate.ended_on is None for mandate in held)}
-    unlisted = sitting - {step.person.pk for step in steps if step.person}
-    findings.extend(_respelt(steps, {deputy.name: marks for deputy, marks in known if deputy.pk in unlisted}))
+    warned = {finding.row for finding in findings if finding.code == "re_elected_unknown"}
+    findings.extend(name_warnings([step for step in steps if step.row.row not in warned], sitting, former))
     return steps, findings, identified
-
-
-def _respelt(steps: list[Step[DeputyRow, Deputy]], unlisted: dict[str, Marks]) -> Iterable[Finding]:
-    """Warn of a new seat that looks like that of a sitting deputy whom the table lacks, but for one character."""
-    for row in (step.row for step in steps if step.new_mandate):
-        marks = marks_of(row)
-        for name, known in unlisted.items():
-            is_near = len(name) == len(row.name) and sum(map(ne, name, row.name)) == 1
-            if is_near and (same_seat(marks, known) or likeness(marks, known) == "same"):
-                yield Finding(Severity.WARNING, "respelt", row.row, facts={"name": row.name, "stored": name})
 
 
 def _unknown_re_elected(
@@ -137,7 +131,8 @@ def _step(row: DeputyRow, deputy: Deputy | None, held: list[Mandate]) -> Step[De
     if deputy is None:
         return Step(row, None, new_mandate=True, new_years=row.reported)
     mandate = next((m for m in held if m.level == row.level), None)
-    step = Step(row, deputy, differences((name, getattr(deputy, name), getattr(row, name)) for name in DETAIL_NAMES))
+    fields = "name", *DETAIL_NAMES
+    step = Step(row, deputy, differences((name, getattr(deputy, name), getattr(row, name)) for name in fields))
     if mandate is None:
         step.new_mandate, step.new_years = True, row.reported
         return step

@@ -34,6 +34,7 @@ class Question:
     answer: int | None = None
     candidate_rows: Sequence[int] = ()
     re_elected: bool | None = None  # as the row states it
+    stored: str = ""  # the candidate's name, if the row would correct it
 
     @property
     def key(self) -> str:

@@ -1,6 +1,7 @@
 """Whether two entries of one name are one person. A name alone never decides."""
 
 from dataclasses import dataclass, field, replace
+from operator import ne
 from typing import Literal
 
 from evaluation.table_reader.rows import AnyRow, DeputyRow
@@ -93,6 +94,12 @@ def same_seat(row: Marks, known: Marks) -> bool:
     if not any(seat) or seat not in known.seats:
         return False
     return not differ & {"birth_month", "sex"} if all(seat) else not differ
+
+
+def is_respelt(name: str, row: Marks, stored: str, known: Marks) -> bool:
+    """Return whether the names differ in one character, and all else says that they are one person."""
+    is_near = len(name) == len(stored) and sum(map(ne, name, stored)) == 1
+    return is_near and (same_seat(row, known) or likeness(row, known) == "same")
 
 
 def resembles(row: Marks, known: Marks, *, alone: bool) -> bool:

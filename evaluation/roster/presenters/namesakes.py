@@ -38,6 +38,8 @@ def comparison_of(question: Question, row_label: Callable[[int], int | str]) -> 
         texts = details[number]
         cells = [(head, texts[head], bool(texts[head]) and own[head] not in {"", texts[head]}) for head in headings]
         label = _("Spreadsheet row %(row)s") % {"row": row_label(row)} if row else _stored(everybody[number])
+        if number and question.stored:
+            label = _("On the roster as %s") % question.stored
         people.append(ComparedPerson(number, label, cells))
     if question.re_elected is not None and any(marks.former_term for marks in question.candidates):
         heading, stated = _("re-elected").capitalize(), _("yes") if question.re_elected else _("no")

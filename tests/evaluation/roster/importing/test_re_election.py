@@ -6,6 +6,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
+from evaluation.roster.actions import import_roster
 from evaluation.roster.comparing import preview_of
 from evaluation.roster.importing.read_for import read_for
 from evaluation.roster.models import Mandate
@@ -132,8 +133,23 @@ def test_re_election_is_not_doubted_without_the_former_roster(people):
 )
 def test_a_corrected_name_is_not_added_without_a_word(elected, rows, doubted):
     take(elected, workbook(HEADER, ("贾独明", *SINGLE[1:])))
-    warnings = PreviewPage(preview(elected, *rows)).warnings
-    assert any("名册中的贾独明" in line.reason for line in warnings) == doubted
+    shown = preview(elected, *rows)
+    warned = sum("名册中的贾独明" in line.reason for line in PreviewPage(shown).warnings)
+    assert warned + shown.unanswered == doubted
+
+
+@pytest.mark.parametrize(("answer", "names"), [("1", ["郝晓燕"]), ("0", ["郝小燕", "郝晓燕"])])
+def test_a_roster_that_comes_again_corrects_a_name_when_told(elected, answer, names):
+    take(elected, workbook(HEADER, ("郝小燕", *EAST[1:])))
+    parsed = read_for(elected.town, workbook(HEADER, ("郝晓燕", *EAST[1:])))
+    assert "郝小燕" in PreviewPage(preview_of(elected.town, parsed)).comparisons[0].people[1].label
+    import_roster(congress=elected.town, parsed=parsed, answers={"person:2": answer}, by=elected.insider)
+    assert sorted(Mandate.objects.filter(term__number=16).values_list("deputy__name", flat=True)) == names
+
+
+def test_a_former_deputy_s_mistyped_name_is_queried_without_a_column_on_re_election(elected):
+    warnings = PreviewPage(preview(elected, ("贾独明", *SINGLE[1:]))).warnings
+    assert ("贾独名",) in [line.suggested for line in warnings]
 
 
 def test_the_preview_shows_a_returning_deputy_s_new_constituency(elected):

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import date
 
-from django.db.models import Max, ProtectedError, Q, QuerySet
+from django.db.models import F, Max, ProtectedError, Q, QuerySet
 from django.utils import timezone
 
 from evaluation.core.actions import atomic_action
@@ -141,8 +141,16 @@ def correct_tally(
         "day_before": str(timezone.localdate(meeting.starts_at)),
         "day": str(sheet.held_on),
     }
+    _move_run_offs(meeting, sheet)
     tally = _enter(meeting, sheet, by, corrects=former, reason=reason, fault=fault, voided_poll=former.voided_poll)
     return Logged(tally, facts)
+
+
+def _move_run_offs(meeting: Meeting, sheet: SignedSheet) -> None:
+    """Those on paper that shared the meeting's day and place go on sharing them."""
+    day = timezone.localdate(meeting.starts_at)
+    within = meeting.additions.filter(run_off_seats__gt=0, poll_code="", starts_at__date=day, place=meeting.place)
+    within.update(starts_at=F("starts_at") + (sheet.held_on - day), place=sheet.place)
 
 
 def _changed(before: SignedSheet, sheet: SignedSheet) -> set[str]:

@@ -17,8 +17,8 @@ from evaluation.meeting.models import Meeting
 from evaluation.meeting.papers.minutes import meeting_summary
 from evaluation.plan.actions import add_step
 from evaluation.single.forms import usual_title
-from tests.evaluation.ballots.counted import add_vote, page_text, record
-from tests.evaluation.single.typed import answers, day, hold, pack, paper
+from tests.evaluation.ballots.counted import add_vote, page_text, record, totals
+from tests.evaluation.single.typed import answers, confirming, day, hold, pack, paper
 from tests.golden.reading_back import lines_of
 
 
@@ -118,3 +118,17 @@ def test_the_winners_of_a_run_off_stand_in_the_order_of_its_votes(clerk):
     record(clerk, meeting, 30, (18,), (18,), (18,))
     record(clerk, add_vote(clerk, meeting, run_off="yes"), 30, (17,), (28,), (9,))
     assert "1.养老\n2.修路\n现予公告。" in paper(clerk, meeting, "decision_notice")
+
+
+@pytest.mark.slow
+def test_a_run_off_of_the_same_day_follows_a_corrected_day(clerk):
+    meeting = tied_projects(clerk)
+    record(clerk, add_vote(clerk, meeting, run_off="yes"), 30, (13,), (17,))
+    address = reverse("correct_tally", args=[meeting.code])
+    typed = {
+        "corrects": clerk.get(address).context["form"]["corrects"].value(),
+        "reason": "日期录错",
+        "place": "影剧院",
+    }
+    confirming(clerk, address, totals(meeting, 30, (25,), (16,), (16,), held_on=day(-1), **typed))
+    assert list(Meeting.objects.values_list("starts_at__date", "place")) == [(day(-1), "影剧院")] * 2

@@ -157,7 +157,14 @@ def _of_plan(plan: Plan, reader: Membership | None, *, stored: bool) -> Unfinish
     too_late = _("%(waiting)s. Read them first: after sealing they can only be referred or set aside.")
     unread = [too_late % {"waiting": line} for line in still_waiting(plan.assessments.all())]
     continuing = [*still_heard(plan), *unread, *_opinions_to_carry(plan), *going_on(plan, reader), *planning, *others]
-    return Unfinished(first, running, continuing, pages)
+    return Unfinished(first, running, continuing + _left_undecided(plan), pages)
+
+
+def _left_undecided(plan: Plan) -> list[str]:
+    """Return a line about the problems of those whose mandate has ended, or none."""
+    names = dict(plan.assessments.filter(participation=Participation.WITHDRAWN).values_list("pk", subject_name()))
+    asked = [names[todo.subject_id] for todo in wanted(Assessment, names) if todo.kind == rectification.DECIDE.name]
+    return [_line(rectification.DECIDE.title, dict.fromkeys(asked))] if asked else []
 
 
 def _unread_remarks(plan: Plan) -> list[str]:

@@ -11,6 +11,7 @@ from django.utils import timezone
 from documents.papers import render
 from evaluation.archive.catalogue import entries
 from evaluation.archive.papers.year import presidium_report
+from evaluation.archive.unfinished import unfinished
 from evaluation.core.recording import recording
 from evaluation.core.todos import wanted
 from evaluation.meeting.models import AgendaItem, Meeting
@@ -172,6 +173,7 @@ def test_what_is_counted_of_a_deputy_who_left_the_list_can_be_found(assessment, 
     assert (f"问题总数中另有2项未列入本表：{other.subject.name}2项。" in annex) == is_counted
     assert presidium_report(assessment.plan).problems == (5 if is_counted else 3)
     assert [todo.kind for todo in wanted(Assessment, [other.pk])] == ["rectification.decide_problems"] * is_counted
+    assert any(other.subject.name in line for line in unfinished(assessment.plan).going_on)
     page = sign_in(people.insider).get(reverse("list_of_items", args=[other.code]))
     assert "不能列入整改" in page.text or not is_counted
     (summary,) = (entry for entry in entries(assessment.plan) if entry.key == f"opinion_summary-{other.code}")

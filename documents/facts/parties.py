@@ -52,6 +52,11 @@ class Voters:
         return short.get(self.kind, self.name)
 
     @property
+    def addressed(self) -> str:
+        """To their faces, 部分代表 are 各位代表."""
+        return f"各位{self.called.replace('部分', '')}"
+
+    @property
     def greeting(self) -> str:
         """How a speaker addresses them."""
         match self.kind:

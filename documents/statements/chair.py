@@ -248,7 +248,7 @@ def _questions(shared: "Round", speaker: "DeputyRow | None") -> str:
         asked = f"对{named}发表意见，做得好的可以肯定，做得不够的请直说"
     else:
         asked = f"围绕{named}的{words.duty}情况进行评议"
-    return f"下面请各位{shared.voters.called}{asked}，也可以提问，请{words.party}简要回答。请工作人员做好记录。"
+    return f"下面请{shared.voters.addressed}{asked}，也可以提问，请{words.party}简要回答。请工作人员做好记录。"
 
 
 def _rules_read(script: "HostScript") -> str:

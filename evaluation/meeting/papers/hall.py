@@ -79,8 +79,8 @@ def _addressee(meeting: Meeting, facts: Round) -> str:
     if facts.by_voters:
         groups = "各代表小组，" if _has_groups(meeting) else ""
         return (f"{meeting.group.name}，" if meeting.group else groups) + f"各{facts.voters_called}、{rated}"
-    called = (facts.voters if meeting.adds_to_id else facts.all_voters).called
-    voters = f"{facts.organiser}各组成人员" if called == "组成人员" else f"各位{called}"
+    invited = facts.voters if meeting.adds_to_id else facts.all_voters
+    voters = f"{facts.organiser}各组成人员" if invited.called == "组成人员" else invited.addressed
     return f"{voters}，{rated}" + ("，各列席人员" if guests_words(meeting) else "")
 
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from django.db.models import Min
+from django.db.models import Min, Q
 
 from documents.facts import (
     Deferral,
@@ -41,13 +41,14 @@ from evaluation.plan.papers.facts import (
     vocabulary_of,
 )
 from evaluation.plan.parameters import Rules, with_defaults
-from evaluation.plan.queries import approval_of, due_on, list_fingerprint, rules_of, schedule_of, taking_part
+from evaluation.plan.queries import approval_of, due_on, list_fingerprint, rules_of, schedule_of
 from evaluation.plan.schemes.of_record import own_scheme
 from evaluation.plan.schemes.rescheduling import Days
 from evaluation.plan.schemes.shipped import preset_named
 from evaluation.plan.states import OPTIONAL, Delivery, Participation, PlanState, Source, Stage
 from evaluation.plan.wording import default_title, how_decided, own_line_words, warnings_words
 from evaluation.roster.office import organiser_of, staff_office_of
+from evaluation.roster.seats.holding import TERM_ENDED
 
 STAGE_WORDS = {
     Stage.DEPLOYMENT: ("动员部署", "制定并印发方案，部署{w.review}有关工作。"),
@@ -63,6 +64,14 @@ STAGE_WORDS = {
     Stage.ARCHIVE: ("整理归档", "收集{w.review}材料，整理归档。"),
     Stage.REPORTING: ("总结上报", "汇总{w.vote}结果和{debate}情况，形成报告上报。"),
 }
+# the end of a term amends no plan
+_AS_PLANNED = Q(participation=Participation.ACTIVE) | Q(
+    participation=Participation.WITHDRAWN, participation_reason__in=TERM_ENDED
+)
+
+
+def _listed(plan: Plan) -> list[Assessment]:
+    return list(plan.assessments.filter(_AS_PLANNED).select_related("mandate__deputy", "group"))
 
 
 def _composition(rows: tuple[DeputyRow, ...]) -> str:
@@ -73,7 +82,7 @@ def _composition(rows: tuple[DeputyRow, ...]) -> str:
 def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> ImplementationPlan:
     """实施方案. `open_items` are what a later stage knows to be unsettled from the year before."""
     rules = rules_of(plan)
-    listed = list(taking_part(plan))
+    listed = _listed(plan)
     reporting = tuple(replace(deputy_row(about), post=post_words(about)) for about in listed)
     of_plan = _of_plan(plan, rules, listed)
     dates = schedule_of(plan)
@@ -241,7 +250,7 @@ def _status(plan: Plan) -> str:
         changed = (
             (plan.state != PlanState.SENT_DOWN and not approval.draft.endswith(list_fingerprint(plan)))
             or plan.amendments.exists()
-            or plan.assessments.exclude(participation=Participation.ACTIVE).exists()
+            or plan.assessments.exclude(_AS_PLANNED).exists()
         )
         return f"{day_words(approval.decided_on)}{approval.meeting}通过{'，后经调整' if changed else ''}"
     return "送审稿" if plan.state == PlanState.DRAFT else ""
@@ -252,7 +261,7 @@ def issuing_notice(plan: Plan, open_items: tuple[OpenItem, ...] = (), *, attache
     attached = implementation_plan(plan, open_items)
     approval = approval_of(plan)
     shared = attached.round
-    voters = f"{shared.organiser}各组成人员" if shared.voters_called == "组成人员" else f"各位{shared.voters_called}"
+    voters = f"{shared.organiser}各组成人员" if shared.voters_called == "组成人员" else shared.voters.addressed
     addressee = f"{voters}，{_readers(attached)}" if shared.voters.hold_office else _readers(attached)
     return IssuingNotice(
         round=shared,
@@ -286,7 +295,7 @@ def mobilisation_notice(plan: Plan) -> MobilisationNotice:
     dates = schedule_of(plan)
     collecting = dates.get(Stage.OPINIONS)
     meeting = dates.get(Stage.MEETING)
-    listed = list(taking_part(plan))
+    listed = _listed(plan)
     of_plan = _of_plan(plan, rules, listed)
     shared = round_of(plan)
     return MobilisationNotice(

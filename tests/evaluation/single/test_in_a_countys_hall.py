@@ -117,6 +117,11 @@ def test_other_people_are_not_returned_as_voters(clerk, people, called, voters):
     assert account_of(people.town, day(0).year).as_return().voters == voters
 
 
+def test_nobody_is_addressed_as_some_deputies(clerk):
+    words = pack(clerk, hold(clerk, evaluators="others", voters_name="常委会组成人员和部分区人大代表"))
+    assert ("各位常委会组成人员和区人大代表" in words, "各位常委会组成人员和部分" in words) == (True, False)
+
+
 def test_the_return_says_why_a_row_has_fewer_votes_than_people(clerk, people):
     address, note = reverse("own_return"), "差额为未投票和无效票"
     assert note not in clerk.get(address).text

@@ -13,6 +13,7 @@ from evaluation.appraisal.presenters.term_years import years_of
 from evaluation.archive.papers.year import presidium_report
 from evaluation.figures.term.columns import REPORTS
 from evaluation.plan.models import Plan
+from evaluation.plan.papers.scheme import implementation_plan, mobilisation_notice
 from evaluation.rectification.actions import add_item, carry_over_items
 from evaluation.rectification.models import Item
 from evaluation.roster.models import Mandate, PriorReport
@@ -170,7 +171,9 @@ def test_a_deputy_whose_term_ran_out_is_not_said_to_have_lost_the_mandate(people
     plan = poor_result(people, notified_at=timezone.now())
     Plan.objects.update(term=people.term)
     about = make_assessment(plan, people.other_mandate)
+    published = [paper(plan).reporting for paper in (implementation_plan, mobilisation_notice)]
     re_elect(people)
+    assert [paper(plan).reporting for paper in (implementation_plan, mobilisation_notice)] == published
     office = signed_in(people.insider)
     pages = [office.get(url, follow=True).text for url in (reverse("assessment", args=[about.code]), reverse("year"))]
     for text in (*pages, str(results_table(plan, people.insider))):

@@ -35,11 +35,12 @@ from evaluation.points.appraised import too_late_for_appraisal
 from evaluation.points.counting import ALL_SO_FAR, CENT, WORTHLESS
 from evaluation.points.errors import NoTable
 from evaluation.points.importing.corrections import LedgerComparison, changed_points, replaced_by, stored_rows
-from evaluation.points.importing.doubts import mark_sums, pair_redated, part_reworded, without_deleted, without_missed
+from evaluation.points.importing.doubts import mark_sums, without_deleted, without_missed
 from evaluation.points.importing.kept_files import BALANCES, balances_layout, kept_ledger_layout
 from evaluation.points.importing.listed import ask_about_listed, mark_further
 from evaluation.points.importing.near_days import put_on_activity_days
 from evaluation.points.importing.own_totals import OwnTotals, ScoredRow, Stored
+from evaluation.points.importing.partial_files import pair_redated, pair_renamed, part_reworded
 from evaluation.points.importing.periods import period_in
 from evaluation.points.importing.within_sums import ask_about_sums, mark_forgotten
 from evaluation.points.ledger.entering import LedgerRow, Meaning, meaning_of, records_of
@@ -162,6 +163,7 @@ class LedgerImporter(ReplacingImporter):
         self._check_figures(replacement.reading)
         if replacement.in_part:
             pair_redated(replacement, self._corrected)
+            pair_renamed(replacement, self._corrected)
             part_reworded(replacement)
         differences = replacement.differences
         outgoing, incoming = [row.source for row in differences.outgoing], self._incoming(replacement)

@@ -101,6 +101,8 @@ def may_include(total: str, dated: date, row: str, day: date, *, is_several: boo
     """Whether a sum may include another row. A period is stored on its last day, so its words decide."""
     is_count = is_several or is_sum(row) or re.search(TIMES, row)
     is_as_long = is_count and months_covered(row, day) >= max(months_covered(total, dated), 1)
+    if is_count and (months := months_in(row, day)) and months[-1] in months_in(total, dated):
+        day = min(day, max(dated, date(day.year, months[0], 1)))  # both may still have been running
     return FURTHER not in row and not is_as_long and is_within(day, total, dated)
 
 

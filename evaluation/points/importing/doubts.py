@@ -1,11 +1,8 @@
-"""Questions about a ledger's rows that may be none: one was deleted here, was missed, is a sum, or is redated."""
+"""Questions about a ledger's rows that may be none: one was deleted here, was missed, or is a sum."""
 
-import re
-from collections import defaultdict
 from collections.abc import Sequence
-from datetime import date, timedelta
+from datetime import date
 from functools import cache
-from typing import TYPE_CHECKING
 
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
@@ -15,25 +12,18 @@ from evaluation.duty.attendance.missed import BOTH, BY_ATTENDANCE, ask_about_mis
 from evaluation.duty.attendance.near_days import days_called_same, days_near, span_of_activity
 from evaluation.duty.attendance.summed_rows import Written, marked_sums
 from evaluation.duty.models import Activity, Attendance
-from evaluation.duty.records.row_words import TIMES, unmarked
 from evaluation.duty.states import THERE, ActivityState, Presence
 from evaluation.duty.transitions import DELETE_RECORD
 from evaluation.points.importing.own_totals import ScoredRow
-from evaluation.points.ledger.entering import LedgerRow
 from evaluation.points.rules import Table
-from evaluation.roster.importing.replacing import FEW_ROWS, Replacement
 from evaluation.roster.models import Congress
 from evaluation.roster.wording import row_in_sentence
 from evaluation.table_reader.findings import Findings
 
-if TYPE_CHECKING:
-    from evaluation.roster.importing.differences import Row
-
-_LEAVE_OUT, _AGAIN, _ANOTHER = "不再导入", "重新导入", "另一条记录"  # answers are kept, and read in either language
-_SLIP = timedelta(days=31)  # a mistyped day is seldom further off. Our choice
+_LEAVE_OUT, _AGAIN = "不再导入", "重新导入"  # answers are kept, and read in either language
 
 
-def _ask(
+def ask_about_row(
     findings: Findings, scored: ScoredRow, reason: str, choices: Sequence[str], proposed: str = "", **facts: str
 ) -> str | None:
     row = scored.row
@@ -55,7 +45,7 @@ def without_deleted(congress_id: int, rows: Sequence[ScoredRow], findings: Findi
 
     def stays_out(scored: ScoredRow) -> bool:
         was_deleted = scored.is_new and (scored.row.mandate, scored.row.kind, scored.row.day) in deleted
-        return was_deleted and _ask(findings, scored, reason, (_LEAVE_OUT, _AGAIN)) == _LEAVE_OUT
+        return was_deleted and ask_about_row(findings, scored, reason, (_LEAVE_OUT, _AGAIN)) == _LEAVE_OUT
 
     return [scored for scored in rows if not stays_out(scored)]
 
@@ -103,51 +93,3 @@ def mark_sums(congress: Congress, rows: Sequence[ScoredRow], findings: Findings)
     for each in rows:
         if each.place in sums:
             each.row = each.row._replace(title=sums[each.place])
-
-
-def _corrects(row: LedgerRow) -> str:
-    day = date.fromisoformat(row.day)
-    return f"更正{day.month}月{day.day}日的记录"
-
-
-def part_reworded(replacement: Replacement) -> None:
-    """Ask before a partial ledger's row replaces one in other words, if either counts several: they may share a day."""
-    differences = replacement.differences
-    reason = _("%(name)s, %(day)s, %(title)s: is this another record, or a correction of “%(old)s”?")
-    for before, after in list(differences.changed):
-        rows = old, _new = before.source.row, after.source.row
-        wordings = {re.sub(TIMES, "", unmarked(row.title)) for row in rows}
-        if len(wordings) > 1 and any(float(row.quantity) > 1 for row in rows):
-            choices = _ANOTHER, _corrects(old)
-            if _ask(replacement.reading.findings, after.source, reason, choices, old=old.title) == _ANOTHER:
-                differences.changed.remove((before, after))
-                differences.new.append(after)
-
-
-def _but_for_day(row: LedgerRow) -> tuple[object, ...]:
-    return row.mandate, row.kind, row.item, row.title
-
-
-def pair_redated(replacement: Replacement, listed: Sequence[ScoredRow]) -> None:
-    """Ask whether a new row of a partial ledger corrects the day of a stored one.
-
-    In a longer file, the rows after the last stored day are taken as new.
-    """
-    chosen, differences = {done.pk for done in replacement.replaced}, replacement.differences
-    stored = [row for row in replacement.stored if row.imported in chosen]
-    last_day = max(row.source.row.day for row in stored) if len(listed) > FEW_ROWS else date.max.isoformat()
-    in_file = {(each.row.mandate, each.row.kind, each.row.day) for each in listed}
-    lacking: dict[tuple[object, ...], dict[str, Row]] = defaultdict(dict)
-    for row in stored:
-        old = row.source.row
-        if not row.stays and (old.mandate, old.kind, old.day) not in in_file:
-            lacking[_but_for_day(old)][_corrects(old)] = row
-    reason = _("%(name)s, %(day)s, %(title)s: is this another record, or a corrected day?")
-    for row in list(differences.new):
-        if (alike := lacking[_but_for_day(row.source.row)]) and row.source.row.day <= last_day:
-            day = date.fromisoformat(row.source.row.day)
-            is_far = all(abs(day - date.fromisoformat(old.source.row.day)) > _SLIP for old in alike.values())
-            answer = _ask(replacement.reading.findings, row.source, reason, (_ANOTHER, *alike), _ANOTHER * is_far)
-            if answer in alike:
-                differences.new.remove(row)
-                differences.changed.append((alike.pop(answer), row))

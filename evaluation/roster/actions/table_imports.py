@@ -112,7 +112,7 @@ def _replace(importer: ReplacingImporter, table: TableImport, replacement: Repla
     message = _("Earlier import replaced. Added: %(new)s. Changed: %(changed)s. Removed: %(gone)s.")
     if replacement.in_part:
         message = _("Added: %(new)s. Corrected: %(changed)s. Nothing was removed.")
-    if replacement.in_part and not (differences.changed or differences.unchanged or differences.staying):
+    if replacement.in_part and not differences.changed:
         earlier.update(replaced_by=None)  # a supplement stays when they are replaced
     elif replacement.in_part:  # it has the rows of the earlier files now
         names = dict.fromkeys(name for done in (*replacement.replaced, table) for name in done.file_name.split(" + "))

@@ -51,7 +51,14 @@ class ReplacementPage:
     @property
     def contradicts(self) -> bool:
         """Whether plain adding would double or overwrite a stored row."""
-        return bool(self._changed or self._differences.overruled)
+        gone = {row.cells for row in self._differences.gone if self.has_most}
+        is_moved = any(row.cells in gone for row in self._differences.new)  # to another name
+        return bool(self._changed or self._differences.overruled or is_moved)
+
+    @property
+    def has_most(self) -> bool:
+        """Whether the file has more of the stored rows than it lacks: some may have been deleted on purpose."""
+        return self.unchanged > self.counts["gone"]
 
     def _rows(self) -> Iterator[ChangeRow]:
         """New rows come last: they are many, and seldom a surprise."""

@@ -252,16 +252,34 @@ def test_a_supplement_in_other_words_replaces_a_count_only_when_told(clerk, peop
     assert points(people) == total + 2 * BY_TABLE
 
 
-def test_a_supplement_outlasts_the_correction_of_the_ledger(clerk, people):
+@pytest.mark.parametrize("repeated", [0, 1])
+def test_a_supplement_outlasts_the_correction_of_the_ledger(clerk, people, repeated):
     def sent(name, *rows):
         rows = [("姓名", "日期", "项目"), *((*row, "视察") for row in rows)]
         return Preview(clerk, reverse("import_ledger", query={"year": 2025}), rows, name=name)
 
     kept = [(OTHER, f"{month}月9日") for month in range(1, 7)]
     sent("台账.csv", *kept, (ME, "8月9日")).add()
-    sent("补充.csv", (ME, "11月6日")).post(in_part="yes").answer("另一条记录").replace()
+    sent("补充.csv", *kept[:repeated], (ME, "11月6日")).post(in_part="yes").answer("另一条记录").replace()
     sent("台账2.csv", *kept, (OTHER, "8月9日")).hurry()
     assert Record.objects.get(mandate=people.deputy_mandate, state="verified").day == date(2025, 11, 6)
+
+
+def test_a_ledger_that_lacks_some_rows_asks_about_one_that_went_to_another_deputy(clerk, people):
+    kept = [(OTHER, f"{month}月9日", 1, "", "") for month in range(1, 10)]
+    ledger(clerk, *kept, (ME, "11月6日", 1, "水库", "")).add()
+    preview = ledger(clerk, *kept[:6], (OTHER, "11月6日", 1, "水库", ""))
+    assert (preview.page.changes.is_likely, preview.page.changes.contradicts) == (False, True)
+    preview.post(in_part="yes").answer(f"更正{ME}的记录").replace()
+    assert (points(people), Record.objects.filter(state="verified").count()) == (0, 10)
+
+
+def test_a_running_half_year_can_include_a_quarter_that_is_imported_later(people):
+    adopt(people, "shigu")
+    for day, row in (10, (ME, "下半年", 5, "", 25)), (28, (ME, "四季度", 3, "", 15)):
+        with time_machine.travel(date(2025, 12, day)):
+            ledger(sign_in(people.insider), row).answer(AMONG, OWN).add()
+    assert points(people) == 25
 
 
 def test_a_description_is_read_and_its_period_said_once(clerk):

@@ -21,7 +21,7 @@ from evaluation.core.forms.doubts import question
 from evaluation.plan.forms.rules import RulesForm, VersionForm
 from evaluation.plan.models import Plan
 from evaluation.plan.schemes.shipped import presets
-from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.states import OPTIONAL, PlanState, Stage
 
 
 class YearForm(forms.Form):
@@ -120,4 +120,12 @@ class AmendForm(ReasonForm, ScheduleForm, RulesForm):
     """Dates and those rules that publishing did not freeze, with the reason."""
 
     def changes(self) -> dict[str, Any]:
-        return {**super().changes(), "reason": self.cleaned_data["reason"]}
+        """A stage that gets its first dates is switched on."""
+        changes = {**super().changes(), "reason": self.cleaned_data["reason"]}
+        dated = {stage for stage in changes["schedule"] if not self.fields[f"{stage}__last"].initial}
+        if "stages" in self.keys and "stages" not in changes["parameters"]:
+            kept = set(self.parameters["stages"]["value"])
+            if dated.intersection(OPTIONAL) - kept:
+                stages = [stage.value for stage in Stage if stage in kept | dated.intersection(OPTIONAL)]
+                changes["parameters"]["stages"] = {"value": stages, "basis": ""}
+        return changes

@@ -317,3 +317,13 @@ def test_a_new_plan_can_be_copied_from_the_last_year(people, signed_in):
     older, last = (make_plan(people.town, year=year) for year in (2024, 2025))
     page = signed_in(people.insider).get("/plans/new/").text
     assert [f"/plans/{plan.code}/copy/" in page for plan in (older, last)] == [False, True]
+
+
+@pytest.mark.slow
+def test_dating_a_stage_that_the_plan_lacks_adds_it(plan, people, signed_in):
+    plan.parameters["stages"]["value"] = ["feedback"]
+    plan.save()
+    plan.schedule.filter(stage=Stage.OPINIONS).delete()
+    client, address = signed_in(people.insider), f"/plans/{plan.code}/amend/"
+    client.post(address, as_typed(client, address) | {"reason": "增加走访", "opinions__last": "2026-11-20"})
+    assert Plan.objects.get().parameters["stages"]["value"] == ["opinions", "feedback"]

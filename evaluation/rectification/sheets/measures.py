@@ -33,7 +33,7 @@ from evaluation.plan.queries import assessments, due_on, is_unrated, rules_of
 from evaluation.plan.recording import recorder
 from evaluation.plan.sheets.cells import DayCell, DeadlineCell, SubjectCell, TextCell
 from evaluation.plan.sheets.forms import SheetRow
-from evaluation.plan.states import PlanState, Source, Stage
+from evaluation.plan.states import Participation, PlanState, Source, Stage
 from evaluation.plan.todos import period_of
 from evaluation.rectification import actions
 from evaluation.rectification.actions.deciding import LONGEST_PROBLEM
@@ -49,7 +49,7 @@ from evaluation.rectification.sheets.closing import ClosingSheet
 from evaluation.rectification.sheets.headings import DEADLINE, MEASURE, PROBLEM, RESPONSIBLE
 from evaluation.rectification.signers import OFFICE
 from evaluation.rectification.states import ItemSource, ItemState
-from evaluation.rectification.todos import LIST
+from evaluation.rectification.todos import DECIDE, LIST
 from evaluation.rectification.transitions import ADD, PLAN, REOPEN_LIST
 from evaluation.result.raised.gathering import count_waiting
 from evaluation.result.work_deadline import limit_ends
@@ -363,6 +363,13 @@ class MeasuresSheet(ClosingSheet):
         asked = Todo.objects.filter(kind=LIST.name, period=period_of(self.plan)).values_list("subject_id", flat=True)
         owing = set(asked) - with_row
         return join_words(about.subject.name for about in self.open_lists if about.pk in owing)
+
+    @property
+    def left_undecided(self) -> list[Assessment]:
+        """Those who have left the round, and so have no rows, although problems of theirs await a decision."""
+        asked = Todo.objects.filter(kind=DECIDE.name, period=period_of(self.plan)).values("subject_id")
+        left = self.plan.assessments.filter(pk__in=asked, participation=Participation.WITHDRAWN)
+        return list(left.filter(recorder(self.request.membership)).select_related("mandate__deputy"))
 
     def _usual_deadline(self) -> date | None:
         """That of most of this year's measures; before any, the stage's last day if it is for the work itself.

@@ -13,7 +13,7 @@ from evaluation.archive.catalogue import entries
 from evaluation.archive.papers.year import presidium_report
 from evaluation.archive.unfinished import unfinished
 from evaluation.core.recording import recording
-from evaluation.core.todos import wanted
+from evaluation.core.todos import refresh, wanted
 from evaluation.meeting.models import AgendaItem, Meeting
 from evaluation.meeting.papers.minutes import meeting_record, meeting_summary
 from evaluation.opinion.models import Opinion
@@ -174,7 +174,10 @@ def test_what_is_counted_of_a_deputy_who_left_the_list_can_be_found(assessment, 
     assert presidium_report(assessment.plan).problems == (5 if is_counted else 3)
     assert [todo.kind for todo in wanted(Assessment, [other.pk])] == ["rectification.decide_problems"] * is_counted
     assert any(other.subject.name in line for line in unfinished(assessment.plan).going_on)
-    page = sign_in(people.insider).get(reverse("list_of_items", args=[other.code]))
+    refresh(Assessment, [other.pk])
+    office, address = sign_in(people.insider), reverse("list_of_items", args=[other.code])
+    assert (address in office.get(reverse("measures_sheet", args=[other.plan.code])).text) == is_counted
+    page = office.get(address)
     assert "不能列入整改" in page.text or not is_counted
     (summary,) = (entry for entry in entries(assessment.plan) if entry.key == f"opinion_summary-{other.code}")
     assert LAMPS in text_of(summary.facts())

@@ -127,10 +127,10 @@ def _this_year(figures: YearSum) -> str:
         divisions.append("、".join(f"{level}{number}名" for level, number in figures.levels))
     if figures.orally and figures.in_writing and figures.orally + figures.in_writing == count:
         divisions.append(f"口头述职{figures.orally}名、书面述职{figures.in_writing}名")
-    said = f"今年述职的代表中，{'；'.join(divisions)}。" if divisions else ""
+    said = f"本年度述职的代表中，{'；'.join(divisions)}。" if divisions else ""
     if figures.least_share and (share := figures.year_share):
         said += (
-            f"今年述职的{figures.share_of}占{_counted(figures)}{figures.share_of}总数的{share.percent}{_basis(share)}，"
+            f"本年度述职的{figures.share_of}占{_counted(figures)}{figures.share_of}总数的{share.percent}{_basis(share)}，"
         )
     if figures.least_share and (figures.year_share or figures.under_share):
         whom = "" if figures.year_share else f"述职的{figures.share_of}"

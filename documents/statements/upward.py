@@ -94,7 +94,7 @@ def _who_reported(report: "PresidiumReport") -> str:
         held = f"述职时有第{coverage.former_term}届" if coverage.former_term else "现有"
         seated = f"{held}{coverage.deputies}{coverage.seated}名。"
         share = f"，占代表总数的{SHARES.get(Fraction(count, coverage.seated)) or _percent(count, coverage.seated)}"
-    when = "本次" if report.joined or report.title else "今年"
+    when = "本次" if report.joined or report.title else "本年度"
     return f"{seated}{when}述职{count}名{share}{levels and '，其中'}{levels}。"
 
 

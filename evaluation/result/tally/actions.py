@@ -150,6 +150,7 @@ def _move_run_offs(meeting: Meeting, sheet: SignedSheet) -> None:
     """Those on paper that shared the meeting's day and place go on sharing them."""
     day = timezone.localdate(meeting.starts_at)
     within = meeting.additions.filter(run_off_seats__gt=0, poll_code="", starts_at__date=day, place=meeting.place)
+    RecordedTally.objects.filter(meeting__in=within, notified_on=day).update(notified_on=sheet.held_on)
     within.update(starts_at=F("starts_at") + (sheet.held_on - day), place=sheet.place)
 
 

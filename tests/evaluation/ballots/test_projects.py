@@ -132,3 +132,4 @@ def test_a_run_off_of_the_same_day_follows_a_corrected_day(clerk):
     }
     confirming(clerk, address, totals(meeting, 30, (25,), (16,), (16,), held_on=day(-1), **typed))
     assert list(Meeting.objects.values_list("starts_at__date", "place")) == [(day(-1), "影剧院")] * 2
+    assert meeting.additions.get().tallies.get().notified_on == day(-1)

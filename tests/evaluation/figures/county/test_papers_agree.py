@@ -83,7 +83,7 @@ def test_the_towns_report_gives_the_figures_stated_for_its_return(people, year):
     report = report_of(town, plan)
     assert "全年召开代表述职会议2场，参加评议的选民61人次。" in report
     assert "镇人大代表共40名，全年述职8名，本届以来累计已有30名述职，占75%。" in report
-    assert "今年述职3名" not in report
+    assert "本年度述职3名" not in report
     assert "全年共提出问题7项，已解决5项。" in report
     assert "共1项" not in report
     town.post(reverse("own_figures"), {"problems_raised": 7})

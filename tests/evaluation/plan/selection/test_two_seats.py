@@ -66,7 +66,7 @@ def test_an_earlier_report_counts_for_both_seats(people, seats, level):
 def test_the_report_counts_people(people, seats):
     PriorReport.objects.create(mandate=people.leader_mandate, year=YEAR - 1)
     report = _reported(people, seats["district"])
-    assert "人大代表4名。今年述职1名，占代表总数的四分之一" in str(parts(report))
+    assert "人大代表4名。本年度述职1名，占代表总数的四分之一" in str(parts(report))
     assert "安排其余2名代表述职。" in next_steps(report)
 
 

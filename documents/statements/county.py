@@ -129,9 +129,8 @@ def _this_year(figures: YearSum) -> str:
         divisions.append(f"口头述职{figures.orally}名、书面述职{figures.in_writing}名")
     said = f"本年度述职的代表中，{'；'.join(divisions)}。" if divisions else ""
     if figures.least_share and (share := figures.year_share):
-        said += (
-            f"本年度述职的{figures.share_of}占{_counted(figures)}{figures.share_of}总数的{share.percent}{_basis(share)}，"
-        )
+        said += f"本年度述职的{figures.share_of}占{_counted(figures)}{figures.share_of}总数的"
+        said += f"{share.percent}{_basis(share)}，"
     if figures.least_share and (figures.year_share or figures.under_share):
         whom = "" if figures.year_share else f"述职的{figures.share_of}"
         said += f"方案要求每年{whom}不少于{figures.least_share}。"

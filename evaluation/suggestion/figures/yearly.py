@@ -207,7 +207,7 @@ class Figures:
             Line(_("Replied on time"), replies["in_time"], replies["all"], leads=True),
             Line(str(State.SOLVED.label), counts["solved"], self.total - counts["together"]),
             *([planned] if planned.count else []),
-            Line(_("Completed without being resolved"), unsolved, self.total - counts["together"]),
+            Line(_("Completed, not recorded as solved"), unsolved, self.total - counts["together"]),
             Line(_("Discussed in person"), counts["in_person"], self.total),
             Line(_("Reply published"), counts["published"], self.total),
             Line(_("Handled again"), counts["handled_again"], self.total),

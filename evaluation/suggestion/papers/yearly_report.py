@@ -137,7 +137,7 @@ def _rated(figures: Figures, total: UnitFigures, counts: dict[str, int]) -> Iter
     yield _sentence([("交承办单位再次办理", counts["again"])])
     states = (
         ("已经解决", total.solved), ("答复正在解决或者列入计划但未登记完成时限", counts["planned"]),
-        ("已办结但问题未解决", counts["unsolved"] - counts["planned"]), ("仍在办理", counts["under_way"]),
+        ("已办结、未登记为已解决", counts["unsolved"] - counts["planned"]), ("仍在办理", counts["under_way"]),
     )  # fmt: skip
     yield _sentence(states, "目前，")
 

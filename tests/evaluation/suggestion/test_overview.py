@@ -232,9 +232,9 @@ def test_a_reply_that_plans_without_a_day_is_not_reported_as_unsolved_and_is_han
     confirm(clerk, upload(clerk, [ROWS[0], planned, refused]))
     report = handling_report(people.town, 2026)
     assert report.promised == ("目前没有登记限期办理的承诺事项。",)
-    assert "已经解决1件，答复正在解决或者列入计划但未登记完成时限1件，已办结但问题未解决1件。" in report.handled[-1]
+    assert "已经解决1件，答复正在解决或者列入计划但未登记完成时限1件，已办结、未登记为已解决1件。" in report.handled[-1]
     counts = {row.words: row.count for row in report.figures}
-    assert (counts["已办结但未解决"], counts["正在解决或列入计划，未登记完成时限"]) == (1, 1)
+    assert (counts["已办结、未登记为已解决"], counts["正在解决或列入计划，未登记完成时限"]) == (1, 1)
     handover = TermChange(people.insider)
     assert (handover.counts["suggestions"], handover.counts["planned"]) == (0, 1)
     state = "正在解决或列入计划，未登记完成时限"

@@ -165,4 +165,5 @@ def _proposed(offered: list[TableImport], stored: list[Row], listed: list[Row], 
     keys = {key for row in listed for key in (row.key, *row.alike[:sure])}
     sharing = {row.imported for row in stored if not keys.isdisjoint((row.key, *row.alike[:sure]))} - {0}
     names = {file_name, *(done.file_name for done in offered if done.pk in sharing)} - {""}
-    return sharing | {done.pk for done in offered if done.file_name in names}
+    keepers = {done.by_id for done in offered if done.pk in sharing or not sharing}  # a colleague's may be named alike
+    return sharing | {done.pk for done in offered if done.file_name in names and done.by_id in keepers}

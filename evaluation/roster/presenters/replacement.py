@@ -70,7 +70,7 @@ class ReplacementPage:
 
 
 def _change(what: str, before: Row | None, after: Row | None) -> ChangeRow:
-    name = next(row.name for row in (after, before) if row)
+    name = " → ".join(dict.fromkeys(row.name for row in (before, after) if row))
     return ChangeRow(what, name, _cells(before, after), _cells(after, before), before.stays if before else "")
 
 

@@ -270,8 +270,17 @@ def test_a_ledger_that_lacks_some_rows_asks_about_one_that_went_to_another_deput
     ledger(clerk, *kept, (ME, "11月6日", 1, "水库", "")).add()
     preview = ledger(clerk, *kept[:6], (OTHER, "11月6日", 1, "水库", ""))
     assert (preview.page.changes.is_likely, preview.page.changes.contradicts) == (False, True)
-    preview.post(in_part="yes").answer(f"更正{ME}的记录").replace()
+    assert preview.post(in_part="yes").answer(f"更正{ME}的记录").changes == [("修改", f"{ME} → {OTHER}")]
+    preview.replace()
     assert (points(people), Record.objects.filter(state="verified").count()) == (0, 10)
+
+
+def test_a_colleague_s_file_of_the_same_name_is_not_replaced_along(clerk, people):
+    rows = [(ME, f"{month}月9日", 1, "", "") for month in range(1, 7)]
+    own, other = ledger(clerk, *rows).add(), ledger(clerk, (OTHER, "11月6日", 1, "", "")).add()
+    other.by = people.colleague
+    other.save()
+    assert ledger(clerk, *rows[1:]).page.replacement.replaced == [own]
 
 
 def test_a_running_half_year_can_include_a_quarter_that_is_imported_later(people):

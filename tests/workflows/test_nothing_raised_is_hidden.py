@@ -40,10 +40,12 @@ def test_the_duty_file_does_not_call_a_dropped_measure_completed(people):
     assert (rectification_in_file(about, people.insider).state, list(file.figures)[1][2]) == ("终止整改1项", 0)
 
 
-def test_the_handover_list_counts_problems_that_await_a_decision(people):
+@pytest.mark.parametrize("participation", ["active", "withdrawn"])
+def test_the_handover_list_counts_problems_that_await_a_decision(people, participation):
     about = after_the_meeting(year_of(people))
     opinion = next(iter(raise_five(about).values()))
     actions.decide_problem(assessment=about, raised=opinion, problem="积水", reason="已转办", by=people.insider)
+    about.plan.assessments.filter(pk=about.pk).update(participation=participation)
     assert TermChange(people.insider).sheet()[1] == [
         [TANG, "评议中提出的问题", "4项", "未定处理意见", None, None, "", 2026, "", "", "在任", ""]
     ]

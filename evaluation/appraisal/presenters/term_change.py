@@ -59,8 +59,9 @@ class TermChange:
 
     def _undecided(self) -> list[tuple[str, int, int]]:
         """Return name, year and number wherever problems still await the office's decision."""
-        followed = Q(plan__state__in=FOLLOWED, participation=Participation.ACTIVE) & with_step(Stage.RECTIFICATION)
-        lists = lists_visible_to(self.by).filter(followed, decidable.holds)
+        followed = Q(participation=Participation.ACTIVE) & with_step(Stage.RECTIFICATION)
+        followed |= Q(participation=Participation.WITHDRAWN)
+        lists = lists_visible_to(self.by).filter(followed, decidable.holds, plan__state__in=FOLLOWED)
         lists = lists.exclude(plan__on_paper__has_key=Stage.RECTIFICATION.value)
         accounts = accounts_of(lists)
         named = lists.order_by(subject_order(), "pk").values_list("pk", subject_name(), "plan__year")

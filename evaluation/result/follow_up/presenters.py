@@ -31,5 +31,6 @@ def follow_up_of(result: Result, rules: Rules, by: Membership) -> FollowUp:
         and "report_again" in rules.after_poor
         and is_poor_result(result, rules)
         and not passed_again([result.assessment.repeats or result.assessment]),
-        publishes=result.publication_id is not None and allowed(by, PUBLISH, result.assessment.plan),
+        publishes=(result.publication_id is not None or rules.published_later)
+        and allowed(by, PUBLISH, result.assessment.plan),
     )

@@ -45,7 +45,7 @@ def test_the_handover_list_counts_problems_that_await_a_decision(people, partici
     about = after_the_meeting(year_of(people))
     opinion = next(iter(raise_five(about).values()))
     actions.decide_problem(assessment=about, raised=opinion, problem="积水", reason="已转办", by=people.insider)
-    about.plan.assessments.filter(pk=about.pk).update(participation=participation)
+    about.plan.assessments.filter(pk=about.pk).update(participation=participation, reports_in=None)
     assert TermChange(people.insider).sheet()[1] == [
         [TANG, "评议中提出的问题", "4项", "未定处理意见", None, None, "", 2026, "", "", "在任", ""]
     ]

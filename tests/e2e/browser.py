@@ -144,13 +144,15 @@ class Visitor:
 
     def opens(self, path: str) -> "Visitor":
         address = self.home + path if path.startswith("/") else path
-        try:
-            self.page.goto(address)
-        except Error as aborted:  # the page went on by itself, or by the last press, at this very moment
-            if not re.search("ERR_ABORTED|interrupted by another navigation", str(aborted)):
-                raise
-            self.page.wait_for_load_state("load")
-            self.page.goto(address)
+        for pause in (500, 2000, None):
+            try:
+                self.page.goto(address)
+                break
+            except Error as aborted:  # the page went on by itself, or by the last press, at this very moment
+                if not pause or not re.search("ERR_ABORTED|interrupted by another navigation", str(aborted)):
+                    raise
+                self.page.wait_for_timeout(pause)  # the request that was given up may still arrive, and cut the next
+                self.page.wait_for_load_state("load")
         return self.looks()
 
     def presses(self, words: str, *, within: Locator | None = None) -> "Visitor":

@@ -128,6 +128,7 @@ def test_a_practice_leaves_nothing(here: Hall, people: People, desk: Opens) -> N
 
 def test_trial_slips_that_are_shown_once_are_not_lost_on_a_slow_line(here: Hall, people: People, desk: Opens) -> None:
     clerk = desk(people.insider).opens(f"/meetings/{here.meeting.code}/").presses("用试投票演练全程")
+    clerk.page.goto("about:blank")  # the run sheet would load again with each step below
     here.meeting = Meeting.with_practice.get(practice_of=here.meeting)
     path = f"/meetings/{here.meeting.code}/"
     here.arrive().do("sign_in", "quorum", "scrutineers", "box", "report:1", "report:2").hand_out().do("slips")

@@ -42,6 +42,7 @@ from evaluation.points.importing.near_days import put_on_activity_days
 from evaluation.points.importing.own_totals import OwnTotals, ScoredRow, Stored
 from evaluation.points.importing.partial_files import pair_redated, pair_renamed, part_reworded
 from evaluation.points.importing.periods import period_in
+from evaluation.points.importing.shared_rows import file_of, keep_shared, records_behind, shared_with, sharing_after
 from evaluation.points.importing.within_sums import ask_about_sums, mark_forgotten
 from evaluation.points.ledger.entering import LedgerRow, Meaning, meaning_of, records_of
 from evaluation.points.models import LedgerImport, Quarter
@@ -132,11 +133,13 @@ class LedgerImporter(ReplacingImporter):
 
     def save(self, reading: Reading) -> Saved:
         IMPORT_LEDGER.lock(self.by, self.by.congress)
-        rows = self._unknown(self.rows if reading is self._checked else self._rows_in(reading))
+        listed = self.rows if reading is self._checked else self._rows_in(reading)
+        rows = self._unknown(listed)
         if not rows:
             return Saved(_("Nothing was added: every row had been imported before."))
         imported = import_ledger(congress=self.by.congress, rows=rows, by=self.by)
-        return Saved(_("Rows taken into the points ledger: %(count)s.") % {"count": len(rows)}, {"import": imported.pk})
+        undo = {"import": imported.pk, "shared": sorted(records_behind(listed))}
+        return Saved(_("Rows taken into the points ledger: %(count)s.") % {"count": len(rows)}, undo)
 
     def imports(self) -> QuerySet[TableImport]:
         own = TableImport.objects.filter(congress=self.by.congress_id, kind=self.kind)
@@ -165,6 +168,7 @@ class LedgerImporter(ReplacingImporter):
             pair_redated(replacement, self._corrected)
             pair_renamed(replacement, self._corrected)
             part_reworded(replacement)
+        keep_shared(replacement)
         differences = replacement.differences
         outgoing, incoming = [row.source for row in differences.outgoing], self._incoming(replacement)
         self._ask_about_listed(replacement)
@@ -195,11 +199,12 @@ class LedgerImporter(ReplacingImporter):
         IMPORT_LEDGER.lock(self.by, self.by.congress)
         outgoing = replacement.differences.outgoing
         replaced, rows = replaced_by(replacement.differences, self._incoming(replacement))
-        if not outgoing and not rows:
+        sharing, lets_go = sharing_after(replacement, self._corrected)
+        if not (outgoing or rows or lets_go):
             return Saved("")
         years = {int(row.source.row.day[:4]) for row in outgoing}
         imported = import_ledger(congress=self.by.congress, rows=rows, by=self.by, replaces=replaced, years=years)
-        return Saved("", {"import": imported.pk})
+        return Saved("", {"import": imported.pk, **sharing})
 
     def check_undo(self, done: TableImport) -> None:
         check_not_built_on(done, *_imported(done).years, now=str(self.instead_of_undoing))
@@ -211,7 +216,10 @@ class LedgerImporter(ReplacingImporter):
         )
         counted = records_of(imported).filter(state=RecordState.VERIFIED)
         doubt = _("%(quarter)s was published with points from this import. The published sheet keeps them.")
-        return [
+        shared = shared_with(self.imports().filter(undone_at=None, replaced_by=None).defer("data"))
+        later = {shared[pk]: None for pk in counted.values_list("pk", flat=True) if pk in shared} if shared else {}
+        lost = _("%(who)s has some of these rows too, in “%(file)s”. Import that file again after undoing.")
+        return [lost % file_of(other) for other in later] + [
             doubt % {"quarter": title_of(quarter)}
             for quarter in since
             if imported.replaces or counted.filter(day__year=quarter.year, day__lte=quarter.last_day).exists()

@@ -45,6 +45,10 @@ class StoredRow(NamedTuple):
 def stored_rows(congress_id: int, history: History, years: Collection[int], *, balances: bool) -> Iterator[StoredRow]:
     """The records of these years and of the earlier imports. Those entered by hand belong to no import."""
     owners = {str(done.undo["import"]): owner for done, owner in history}
+    now = {done.pk: owner for done, owner in history}
+    passed = {
+        int(pk): now[to] for done, _owner in history for pk, to in done.undo.get("passed", {}).items() if to in now
+    }
     spanned = LedgerImport.objects.filter(congress=congress_id, pk__in=owners).values_list("years", flat=True)
     years = {*years, *(year for own in spanned for year in own)}
     records = Record.objects.filter(
@@ -67,7 +71,7 @@ def stored_rows(congress_id: int, history: History, years: Collection[int], *, b
             "" if checked is None else str(checked), "" if own is None else str(own),
             *(refusals.get(pk, ()) if state == RecordState.NOT_COUNTED else ()),
         )  # fmt: skip
-        imported = owners.get(source.split(":")[1], 0) if source else 0
+        imported = passed.get(pk, owners.get(source.split(":")[1], 0)) if source else 0
         yield StoredRow(pk, intern(state), row, imported, pk in decided or state == RecordState.DISPUTED)
 
 

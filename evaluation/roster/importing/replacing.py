@@ -1,6 +1,7 @@
 """A corrected file takes the place of earlier imports. See docs/develop/add-an-importer.md."""
 
 from abc import abstractmethod
+from collections import Counter
 from collections.abc import Callable, Collection, Sequence
 from copy import copy
 from dataclasses import dataclass, field, replace
@@ -163,7 +164,11 @@ class ReplacingImporter(Importer):
 def _proposed(offered: list[TableImport], stored: list[Row], listed: list[Row], file_name: str, sure: int) -> set[int]:
     """Those that share a row with the file, and those named like it or like them. Another month's file is neither."""
     keys = {key for row in listed for key in (row.key, *row.alike[:sure])}
-    sharing = {row.imported for row in stored if not keys.isdisjoint((row.key, *row.alike[:sure]))} - {0}
+    shared = Counter(row.imported for row in stored if not keys.isdisjoint((row.key, *row.alike[:sure])))
+    sizes = Counter(row.imported for row in stored)
+    resending = {done.by_id for done in offered if 2 * shared[done.pk] >= sizes[done.pk]}
+    # a colleague's file may have a few of the same rows
+    sharing = {done.pk for done in offered if shared[done.pk] and (done.by_id in resending or not resending)}
     names = {file_name, *(done.file_name for done in offered if done.pk in sharing)} - {""}
     keepers = {done.by_id for done in offered if done.pk in sharing or not sharing}  # a colleague's may be named alike
     return sharing | {done.pk for done in offered if done.file_name in names and done.by_id in keepers}

@@ -1,0 +1,49 @@
+"""A row that two clerks have in their ledgers counts once, until both have deleted it."""
+
+import pytest
+from django.urls import reverse
+
+from tests.evaluation.points.importing.test_ledger_sums import BY_TABLE, ME, OTHER, ledger
+from tests.evaluation.points.office import adopt, points
+from tests.people import sign_in
+from tests.replacing import undo
+
+pytestmark = pytest.mark.slow
+SHARED = ME, "11月6日", 1, "", ""
+OWN = [[(OTHER, f"{month}月{day}日", 1, "", "") for month in range(1, 7)] for day in (2, 20)]
+
+
+@pytest.fixture
+def clerks(people):
+    adopt(people, "shigu")
+    people.colleague.role = people.insider.role
+    people.colleague.save()
+    return sign_in(people.insider), sign_in(people.colleague)
+
+
+@pytest.fixture
+def imports(clerks):
+    return [ledger(clerk, *own, SHARED).add() for clerk, own in zip(clerks, OWN, strict=True)]
+
+
+@pytest.mark.usefixtures("imports")
+@pytest.mark.parametrize("order", [(0, 1), (1, 0)])
+def test_it_goes_with_the_last_ledger_that_has_it(clerks, people, order):
+    for who, left in zip(order, (BY_TABLE, 0), strict=True):
+        done = ledger(clerks[who], *OWN[who]).replace()
+        assert points(people) == left
+    undo(clerks[order[1]], done)
+    assert points(people) == BY_TABLE
+
+
+def test_it_does_not_make_one_ledger_replace_the_other(clerks, imports, people):
+    preview = ledger(clerks[1], *OWN[1][1:], SHARED)
+    assert preview.page.replacement.replaced == [imports[1]]
+    preview.replace()
+    ledger(clerks[0], *OWN[0]).replace()
+    assert points(people) == BY_TABLE
+
+
+def test_undoing_the_first_import_warns_of_it(clerks, imports):
+    assert "撤销后请重新导入" in clerks[0].post(reverse("undo_table_import", args=[imports[0].pk])).text
+    assert [undo(clerks[0], done) for done in reversed(imports)] == [302, 302]

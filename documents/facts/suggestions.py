@@ -111,7 +111,7 @@ class UnitRow:
     supporting: Annotated[int, P("会办件数", "suggestions as supporting unit")]
     replied: Annotated[int, P("答复件数", "suggestions replied to")]
     in_time: Annotated[int, P("按期答复件数", "of these, on time")]
-    solved: Annotated[int, P("解决件数", "suggestions resolved")]
+    solved: Annotated[int | None, P("解决件数", "suggestions resolved")]
     rated: Annotated[int, P("评价件数", "suggestions rated")]
     content: Annotated[int, P("满意件数", "of these, satisfied or basically satisfied")]
     promised: Annotated[int, P("承诺项数", "number of promises")]

@@ -1,7 +1,7 @@
 """A year's figures for each handling unit."""
 
 from collections import Counter, defaultdict
-from dataclasses import astuple, dataclass, fields
+from dataclasses import astuple, dataclass, fields, replace
 
 from django.db.models import Count, IntegerField, OuterRef
 from django.db.models.functions import Coalesce
@@ -30,7 +30,7 @@ class UnitFigures:
     supporting: int = 0
     replied: int = 0
     in_time: int = 0
-    solved: int = 0
+    solved: int | None = 0  # None: not on record
     rated: int = 0
     content: int = 0
     promised: int = 0
@@ -38,11 +38,11 @@ class UnitFigures:
     missed: int = 0
 
     @property
-    def counts(self) -> tuple[int, ...]:
-        return astuple(self)[1:]
+    def counts(self) -> tuple[int | str, ...]:
+        return tuple("—" if count is None else count for count in astuple(self)[1:])
 
     @property
-    def cells(self) -> list[tuple[object, int]]:
+    def cells(self) -> list[tuple[object, int | str]]:
         return list(zip(HEADINGS[1:], self.counts, strict=True))
 
 
@@ -66,8 +66,12 @@ def unit_figures(figures: Figures) -> list[UnitFigures]:
         units[maker].update(promised=promises.total, kept=promises.kept, missed=promises.missed)
     names: dict[int | None, str] = dict(Department.objects.filter(congress=figures.congress).values_list("pk", "name"))
     rows = [UnitFigures(names.get(unit, "—"), **counts) for unit, counts in units.items() if counts.total()]
+    if not any(row.solved for row in rows) and figures.lacks_outcomes:
+        rows = [replace(row, solved=None) for row in rows]
     return sorted(rows, key=lambda row: (-row.leading, -row.supporting, natural_key(row.name)))
 
 
 def sum_of(rows: list[UnitFigures], name: str) -> UnitFigures:
-    return UnitFigures(name, *(sum(getattr(row, field.name) for row in rows) for field in fields(UnitFigures)[1:]))
+    sums = (sum(getattr(row, field.name) or 0 for row in rows) for field in fields(UnitFigures)[1:])
+    total = UnitFigures(name, *sums)
+    return replace(total, solved=None) if any(row.solved is None for row in rows) else total

@@ -111,6 +111,13 @@ class Figures:
     def total(self) -> int:
         return self.suggestions.count()
 
+    @cached_property
+    def lacks_outcomes(self) -> bool:
+        """Whether there are replies, and nothing on record says which of them solved anything."""
+        replies = Reply.objects.filter(self.in_scope("suggestion__"))
+        telling = ~Q(class_words="") | Q(is_done=True) | Q(suggestion__state=State.SOLVED)
+        return not replies.filter(telling).exists() and replies.exists()
+
     def blocks(self, *sections: str) -> list[Block]:
         """The non-empty blocks of the given `SECTIONS`, or of all sections in workflow order."""
         counting = {
@@ -201,13 +208,18 @@ class Figures:
             _("Being solved or planned, with no deadline recorded"), counts["planned"], self.total - counts["together"]
         )
         unsolved = counts["closed"] - planned.count
+        ends = [
+            Line(str(State.SOLVED.label), counts["solved"], self.total - counts["together"]),
+            *([planned] if planned.count else []),
+            Line(_("Completed, not recorded as solved"), unsolved, self.total - counts["together"]),
+        ]
+        if not counts["solved"] and self.lacks_outcomes:
+            ends = [Line(str(State.CLOSED.label), unsolved, self.total - counts["together"])]
         yield Block(_("Handled"), (
             Line(_("Merged with another suggestion"), counts["together"], self.total),
             Line(_("Replied"), replies["all"], self.total - counts["together"], leads=True),
             Line(_("Replied on time"), replies["in_time"], replies["all"], leads=True),
-            Line(str(State.SOLVED.label), counts["solved"], self.total - counts["together"]),
-            *([planned] if planned.count else []),
-            Line(_("Completed, not recorded as solved"), unsolved, self.total - counts["together"]),
+            *ends,
             Line(_("Discussed in person"), counts["in_person"], self.total),
             Line(_("Reply published"), counts["published"], self.total),
             Line(_("Handled again"), counts["handled_again"], self.total),

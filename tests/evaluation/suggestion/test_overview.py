@@ -251,3 +251,13 @@ def test_a_reply_that_plans_without_a_day_is_open_wherever_it_is_shown(people, c
     assert f'now">{state}<' in clerk.get(reverse("suggestion", args=[planned.code])).text
     years = DutyFile(planned.signers.get(leads=True).mandate, people.insider).years
     assert [year.handled[planned.title] for year in years if year.handled] == [state]
+
+
+@pytest.mark.slow
+def test_a_list_without_categories_gives_no_number_of_solved_suggestions(people, clerk):
+    confirm(clerk, upload(clerk, [(*row[:8], None, None, "满意") for row in ROWS[:3]]))
+    report = handling_report(people.town, 2026)
+    assert {unit.solved for unit in report.units} == {None}
+    assert report.handled[-1].endswith("目前，已办结3件。答复类别未作登记，解决情况未作统计。")
+    lines = [line.words for block in Figures(people.town, 2026).blocks("handling") for line in block.lines]
+    assert [words for words in lines if "解决" in words] == []

@@ -16,7 +16,7 @@ def run_off(held: RunOff) -> str:
     moot = "不再作为确定结果的依据。"
     if held.is_this:
         return f"前次投票的结果已有更正，原并列情况已改变，本次再次投票{moot}"
-    votes = "、".join(f"{name}得{count}票" for name, count in held.votes)
+    votes = "、".join(f"{name}得{count}票" for name, count in sorted(held.votes, key=lambda each: -each[1]))
     votes = f"，{votes}" if votes else ""
     if held.is_moot:
         return f"曾因并列进行再次投票{votes}；更正后原并列情况已改变，该次投票{moot}"

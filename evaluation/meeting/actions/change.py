@@ -13,6 +13,7 @@ from evaluation.meeting.actions.changes import keeping_changes
 from evaluation.meeting.actions.clock import stop_clock
 from evaluation.meeting.actions.desk import expect_again
 from evaluation.meeting.actions.follow import follow_list, follow_plan, take_back_vote
+from evaluation.meeting.actions.particulars import hand_on_particulars
 from evaluation.meeting.actions.prepare import create_meeting
 from evaluation.meeting.actions.roll import has_drawn
 from evaluation.meeting.actions.vote import renew_vote
@@ -65,6 +66,7 @@ def change_meeting(
     if meeting.state == MeetingState.CLOSED:
         if other_day or not beside_the_count(meeting, title or meeting.title).issuperset(changed):
             raise PartOfTheCount
+        hand_on_particulars(meeting, changed)
         _save(meeting, changed)
         return Logged(meeting, {"changed": " ".join(changed)})
     if starts_at is not None and other_day:

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import date
 
-from django.db.models import F, Max, ProtectedError, Q, QuerySet
+from django.db.models import Max, ProtectedError, Q, QuerySet
 from django.utils import timezone
 
 from evaluation.core.actions import atomic_action
@@ -16,6 +16,7 @@ from evaluation.core.wording import labelled
 from evaluation.meeting.actions import create_meeting
 from evaluation.meeting.actions.change import beside_the_count, change_meeting
 from evaluation.meeting.actions.follow import take_back_vote
+from evaluation.meeting.actions.particulars import hand_on_particulars
 from evaluation.meeting.beginning import about_to_begin, held_on_another_day
 from evaluation.meeting.models import DETAIL_NAMES, AgendaItem, Fault, Meeting, RecordedRow, RecordedTally, details_of
 from evaluation.meeting.queries import agenda_of, deputies_without_meeting, group_holding, left_out_of, poll_of
@@ -141,17 +142,8 @@ def correct_tally(
         "day_before": str(timezone.localdate(meeting.starts_at)),
         "day": str(sheet.held_on),
     }
-    _move_run_offs(meeting, sheet)
     tally = _enter(meeting, sheet, by, corrects=former, reason=reason, fault=fault, voided_poll=former.voided_poll)
     return Logged(tally, facts)
-
-
-def _move_run_offs(meeting: Meeting, sheet: SignedSheet) -> None:
-    """Those on paper that shared the meeting's day and place go on sharing them."""
-    day = timezone.localdate(meeting.starts_at)
-    within = meeting.additions.filter(run_off_seats__gt=0, poll_code="", starts_at__date=day, place=meeting.place)
-    RecordedTally.objects.filter(meeting__in=within, notified_on=day).update(notified_on=sheet.held_on)
-    within.update(starts_at=F("starts_at") + (sheet.held_on - day), place=sheet.place)
 
 
 def _changed(before: SignedSheet, sheet: SignedSheet) -> set[str]:
@@ -235,6 +227,7 @@ def _last_opened(poll: Poll | None) -> str:
 
 def _enter(meeting: Meeting, sheet: SignedSheet, by: Membership, **facts: object) -> RecordedTally:
     texts, former_day = ("title", "place", *DETAIL_NAMES), timezone.localdate(meeting.starts_at)
+    hand_on_particulars(meeting, {name: getattr(sheet, name) for name in (*texts, "starts_at")})
     for name in texts:
         setattr(meeting, name, getattr(sheet, name))
     meeting.starts_at, meeting.state, meeting.poll_code = sheet.starts_at, MeetingState.CLOSED, ""

@@ -36,7 +36,14 @@ def new_doubts(sheet: SignedSheet, before: SignedSheet | None, plan: Plan, meeti
     known = set(doubts_in(before, plan)) if before else set()
     undone = doubts_in_correction(sheet, meeting) if before and meeting else ()
     copied = same_as_other_halls(sheet, meeting) if meeting and not (before and before.totals == sheet.totals) else ()
-    return [doubt for doubt in (*doubts_in(sheet, plan), *undone, *copied) if doubt not in known]
+    early = _before_the_tie(sheet, meeting) if meeting else ()
+    return [doubt for doubt in (*doubts_in(sheet, plan), *undone, *copied, *early) if doubt not in known]
+
+
+def _before_the_tie(sheet: SignedSheet, meeting: Meeting) -> Iterator[str]:
+    first = meeting.adds_to if meeting.run_off_seats else None
+    if first and sheet.held_on < (day := timezone.localdate(first.starts_at)):
+        yield _("The run-off is dated before the first vote, %(day)s.") % {"day": date_format(day)}
 
 
 def same_as_other_halls(sheet: SignedSheet, meeting: Meeting) -> Iterator[str]:

@@ -121,6 +121,7 @@ def test_the_winners_of_a_run_off_stand_in_the_order_of_its_votes(clerk):
 
 
 @pytest.mark.slow
+@pytest.mark.time_machine("2027-06-15 10:00+08:00")  # yesterday is in the same year
 def test_a_run_off_of_the_same_day_follows_a_corrected_day(clerk):
     meeting = tied_projects(clerk)
     record(clerk, add_vote(clerk, meeting, run_off="yes"), 30, (13,), (17,))
@@ -133,3 +134,25 @@ def test_a_run_off_of_the_same_day_follows_a_corrected_day(clerk):
     confirming(clerk, address, totals(meeting, 30, (25,), (16,), (16,), held_on=day(-1), **typed))
     assert list(Meeting.objects.values_list("starts_at__date", "place")) == [(day(-1), "影剧院")] * 2
     assert meeting.additions.get().tallies.get().notified_on == day(-1)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("first", [25, 26])
+def test_a_corrected_name_and_place_reach_the_run_off_and_the_archive(clerk, first):
+    meeting = tied_projects(clerk)
+    record(clerk, add_vote(clerk, meeting, run_off="yes"), 30, (13,), (17,))
+    address = reverse("correct_tally", args=[meeting.code])
+    typed = {"corrects": clerk.get(address).context["form"]["corrects"].value(), "reason": "录错", "place": "影剧院"}
+    confirming(clerk, address, totals(meeting, 30, (first,), (16,), (16,), title="实事票决会", **typed))
+    again = meeting.additions.get()
+    assert (again.title, again.place, again.plan.title) == ("实事票决会（再次投票）", "影剧院", "实事票决会")
+    assert "托育得17票、养老得13票" in paper(clerk, meeting, "meeting_record")
+
+
+@pytest.mark.slow
+@pytest.mark.time_machine("2027-06-15 10:00+08:00")  # yesterday is in the same year
+def test_a_run_off_dated_before_the_tie_is_questioned(clerk):
+    again = add_vote(clerk, tied_projects(clerk), run_off="yes")
+    page = clerk.post(reverse("record_tally", args=[again.code]), totals(again, 30, (13,), (17,), held_on=day(-1)))
+    assert "早于第一次投票" in page.text
+    assert not again.tallies.exists()

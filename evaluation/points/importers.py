@@ -199,8 +199,8 @@ class LedgerImporter(ReplacingImporter):
         IMPORT_LEDGER.lock(self.by, self.by.congress)
         outgoing = replacement.differences.outgoing
         replaced, rows = replaced_by(replacement.differences, self._incoming(replacement))
-        sharing, lets_go = sharing_after(replacement, self._corrected)
-        if not (outgoing or rows or lets_go):
+        sharing, is_shared_otherwise = sharing_after(replacement, self._corrected)
+        if not (outgoing or rows or is_shared_otherwise):
             return Saved("")
         years = {int(row.source.row.day[:4]) for row in outgoing}
         imported = import_ledger(congress=self.by.congress, rows=rows, by=self.by, replaces=replaced, years=years)

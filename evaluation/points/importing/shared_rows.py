@@ -28,7 +28,7 @@ def file_of(done: TableImport) -> dict[str, str]:
 
 
 def keep_shared(replacement: Replacement) -> None:
-    differences, others = replacement.differences, _of_colleagues(replacement)
+    differences, others = replacement.differences, shared_with(_of_colleagues(replacement))
     why = _("%(who)s has this row too, in “%(file)s”")
     differences.staying += [
         (replace(row, stays=why % file_of(others[row.source.pk])), None)
@@ -39,18 +39,18 @@ def keep_shared(replacement: Replacement) -> None:
 
 
 def sharing_after(replacement: Replacement, rows: Iterable[ScoredRow]) -> tuple[dict[str, Any], bool]:
-    """The entries of its `undo`, and whether the file lets go of a shared row."""
-    others, before = _of_colleagues(replacement), shared_with(replacement.replaced).keys()
+    """The entries of its `undo`, and whether the file takes up or lets go of a shared row."""
+    others, before = shared_with(_of_colleagues(replacement)), shared_with(replacement.replaced).keys()
     deleted = (row.source.pk for row, listed in replacement.differences.staying if listed is None)
     passed = {str(pk): others[pk].pk for pk in deleted if pk in others}
     shared = records_behind(rows)
     if replacement.in_part:
         return {"shared": sorted(shared.union(before if replacement.differences.changed else ()))}, False
-    replaced = {done.pk for done in replacement.replaced}
-    foreign = {row.source.pk for row in replacement.stored if row.imported not in replaced}
-    return {"shared": sorted(shared & foreign), "passed": passed}, bool(passed or (before & foreign) - shared)
+    theirs = {done.pk for done in _of_colleagues(replacement)}
+    foreign = {row.source.pk for row in replacement.stored if row.imported in theirs}
+    return {"shared": sorted(shared & foreign), "passed": passed}, bool(passed or (before ^ shared) & foreign)
 
 
-def _of_colleagues(replacement: Replacement) -> dict[int, TableImport]:
+def _of_colleagues(replacement: Replacement) -> list[TableImport]:
     keepers = {done.by_id for done in replacement.replaced}
-    return shared_with(done for done in replacement.offered if done.by_id not in keepers)
+    return [done for done in replacement.offered if done.by_id not in keepers]

@@ -134,7 +134,7 @@ class ReplacingImporter(Importer):
             return None
         if chosen is None:
             likeness = self.sure_likeness + bool(self.sure_likeness and len(listed) <= FEW_ROWS)
-            chosen = _proposed(offered, stored, listed, file_name, likeness)
+            chosen = _proposed(offered, stored, listed, file_name, likeness, self.by.pk)
         chosen = set(chosen) & owners - {0}
         if not chosen:
             return Replacement(reading, offered, [])
@@ -161,11 +161,16 @@ class ReplacingImporter(Importer):
         return [(done, owners[done.pk]) for done in imports]
 
 
-def _proposed(offered: list[TableImport], stored: list[Row], listed: list[Row], file_name: str, sure: int) -> set[int]:
+def _proposed(
+    offered: list[TableImport], stored: list[Row], listed: list[Row], file_name: str, sure: int, sender: int
+) -> set[int]:
     """Those that share a row with the file, and those named like it or like them. Another month's file is neither."""
     keys = {key for row in listed for key in (row.key, *row.alike[:sure])}
     shared = Counter(row.imported for row in stored if not keys.isdisjoint((row.key, *row.alike[:sure])))
     sizes = Counter(row.imported for row in stored)
+    if sure:  # such rows count once whoever adds them, so each clerk can keep a file
+        alike = {pk for pk, count in shared.items() if 2 * count >= min(sizes[pk], len(listed))}
+        offered = [done for done in offered if done.by_id == sender or done.pk in alike]
     resending = {done.by_id for done in offered if 2 * shared[done.pk] >= sizes[done.pk]}
     # a colleague's file may have a few of the same rows
     sharing = {done.pk for done in offered if shared[done.pk] and (done.by_id in resending or not resending)}

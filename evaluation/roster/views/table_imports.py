@@ -84,8 +84,12 @@ def table_import(request: MemberRequest, number: int) -> HttpResponse:
     answers = answers_given(request.POST, reading) | _imports_chosen(request, importer)
     if actions.IN_PART in request.POST:
         answers[actions.IN_PART] = "yes" * bool(request.POST[actions.IN_PART])
+    was_unread = not reading.records
     del reading  # a long one is not held twice
     actions.keep_answers(importer, table, answers, request.POST.getlist("undo"))
+    if was_unread and not is_confirmed:  # the answers may have named the columns that tell its year
+        target = importer.target_of(importer.read(bytes(table.data), table.answers, checked=False))
+        TableImport.objects.filter(pk=table.pk).update(target=target)
     return _confirm(request, importer, table) if is_confirmed else redirect("table_import", number)
 
 

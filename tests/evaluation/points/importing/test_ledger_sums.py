@@ -390,3 +390,9 @@ def test_the_preview_names_years_that_come_to_more_or_less_than_the_ledger(clerk
 def test_the_months_that_a_row_names(title, months):
     named = months_in(title, date(2025, 11, 30))
     assert (*named[:1], *named[-1:]) == months
+
+
+def test_a_ledger_finds_its_year_once_its_columns_are_known(clerk):
+    rows = ("姓名", "日期", "干了啥"), (ME, "2025-11-06", "视察")
+    preview = Preview(clerk, reverse("import_ledger", query={"year": 2026}), rows)
+    assert preview.post(**{"column:干了啥": "item"}).add().target == "2025"

@@ -47,3 +47,19 @@ def test_it_does_not_make_one_ledger_replace_the_other(clerks, imports, people):
 def test_undoing_the_first_import_warns_of_it(clerks, imports):
     assert "撤销后请重新导入" in clerks[0].post(reverse("undo_table_import", args=[imports[0].pk])).text
     assert [undo(clerks[0], done) for done in reversed(imports)] == [302, 302]
+
+
+def test_other_words_for_it_do_not_join_the_ledgers(clerks, people):
+    first = ledger(clerks[0], *OWN[0], SHARED).add()
+    preview = ledger(clerks[1], *OWN[1], (*SHARED[:3], "视察水库", ""))
+    assert preview.page.replacement.replaced == []
+    preview.hurry()
+    assert (ledger(clerks[0], *OWN[0][1:], SHARED).page.replacement.replaced, points(people)) == ([first], BY_TABLE)
+
+
+def test_a_row_can_move_to_the_other_ledger(clerks, people):
+    ledger(clerks[0], *OWN[0], SHARED).add()
+    ledger(clerks[1], *OWN[1]).add()
+    ledger(clerks[1], *OWN[1], SHARED).replace()
+    ledger(clerks[0], *OWN[0]).replace()
+    assert points(people) == BY_TABLE

@@ -51,12 +51,16 @@ class AfterwardsForm(DetailFields):
         self.begins, is_known = timezone.localtime(meeting.starts_at), hour_is_known(meeting)
         self.initial = {"place": meeting.place, "hour": self.begins.time() if is_known else None, **details_of(meeting)}
         self.fields["place"] = deepcopy(MeetingForm.base_fields["place"])
+        if not (meeting.poll_code or meeting.adds_to_id):
+            self.fields["title"], self.initial["title"] = deepcopy(MeetingForm.base_fields["title"]), meeting.title
+            self.fields["title"].required = "title" in self.data or not self.is_bound  # a program need not send it
         self.fields["hour"].required = is_known
         self.order_fields([*DETAIL_NAMES, "hour", "place"])
         self.ask_leader_under()  # only the chair's script names that person
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data
+        data["title"] = data.get("title") or None
         if (hour := data.pop("hour", None)) is not None:
             data["starts_at"] = self.begins.replace(hour=hour.hour, minute=hour.minute)
         return data

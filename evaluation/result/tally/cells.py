@@ -83,6 +83,15 @@ class Cells:
             numbers = choice_row(numbers[0], returned=returned, invalid=invalid, blank=blank).grades
         return TotalsRow(numbers, blank, invalid, int(recused), int(away))
 
+    def abstentions(self, codes: Sequence[str], data: Mapping[str, Any]) -> dict[str, int]:
+        """The cells that follow where only the votes for one seat were typed: the other valid ballots chose nobody."""
+        others = (data.get(cell) for code in codes for cell in self.of_subject(code)[1:])
+        if (self.spec.kind, self.spec.seats) != ("choose", 1) or any(each is not None for each in others):
+            return {}
+        votes = {code: count for code in codes if (count := data.get(f"{code}-0")) is not None}
+        rest = (data.get("returned") or 0) - (data.get("invalid") or 0) - sum(votes.values())
+        return {f"{code}-blank": rest for code in votes if rest > 0}
+
     def typed(self, codes: Sequence[str], counted: Sequence[Counted]) -> dict[str, Any]:
         """The reverse of `read`, for the lines of these subjects."""
         cells: dict[str, Any] = {}

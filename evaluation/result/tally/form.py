@@ -216,6 +216,7 @@ class TallyForm(DetailFields):
         if any(name in self.errors for name in BALLOTS):  # empty rows are no second mistake
             return data
         self.figures = dict(data)
+        data |= self.cells.abstentions([about.code for about in self.deputies], data)
         rated = self.rated = {assessment: row for assessment in self.deputies if (row := self._row(assessment))}
         if data.get("notified") == LATER and not data.get("notified_on") and "notified_on" not in self.errors:
             self.add_error("notified_on", _("Enter the day on which the deputies were told."))

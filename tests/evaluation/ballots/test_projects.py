@@ -16,6 +16,7 @@ from evaluation.archive.unfinished import unfinished
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.papers.minutes import meeting_summary
 from evaluation.plan.actions import add_step
+from evaluation.result.tally.actions import sheet_of
 from evaluation.single.forms import usual_title
 from tests.evaluation.ballots.counted import add_vote, page_text, record, totals
 from tests.evaluation.single.typed import answers, confirming, day, hold, pack, paper
@@ -156,3 +157,20 @@ def test_a_run_off_dated_before_the_tie_is_questioned(clerk):
     page = clerk.post(reverse("record_tally", args=[again.code]), totals(again, 30, (13,), (17,), held_on=day(-1)))
     assert "早于第一次投票" in page.text
     assert not again.tallies.exists()
+
+
+@pytest.mark.slow
+def test_a_ballot_that_fills_the_one_seat_with_nobody_is_an_abstention(clerk):
+    again = add_vote(clerk, tied_projects(clerk), run_off="yes")
+    record(clerk, again, 30, (11,), (17,))
+    assert [(row.grades, row.blank) for row in sheet_of(again.tallies.get()).totals.rows] == [
+        ((11, 17), 2),
+        ((17, 11), 2),
+    ]
+
+
+@pytest.mark.slow
+def test_the_name_of_a_meeting_on_paper_is_changed_afterwards_where_its_place_is(clerk):
+    meeting = tied_projects(clerk)
+    clerk.post(reverse("change_meeting", args=[meeting.code]), {"title": "实事票决会", "place": "礼堂", "hour": "9:00"})
+    assert Meeting.objects.values_list("title", "place").get() == ("实事票决会", "礼堂")

@@ -465,7 +465,7 @@ def exceptions(report: "PresidiumReport") -> str:
 
 def _changes_to_the_list(report: "PresidiumReport") -> str:
     shared, words = report.round, report.round.words
-    deferred = f"未参加本次{words.vote}" if report.title else f"经批准缓期{words.oral}"
+    deferred = f"未参加本次{words.vote}" if report.title else f"缓期{words.oral}"
     withdrawn = f"因{'代表资格终止' if shared.about_deputies else '情况变化'}不再参加{words.review}"
     notes = (
         "，".join(filter(None, (row.reason, row.successor and f"名额调整给{row.successor}"))) for row in report.replaced

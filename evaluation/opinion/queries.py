@@ -19,7 +19,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import Rules
 from evaluation.plan.queries import current_closing, rules_of
 from evaluation.plan.relations import cases_of, interested, is_no_subject, of, office, oneself, reviewer
-from evaluation.plan.states import Participation, PlanState, Stage
+from evaluation.plan.states import IN_FORCE, Participation, PlanState, Stage
 from evaluation.plan.steps import with_step
 from evaluation.plan.transitions import in_open_year
 from evaluation.roster.models import Membership
@@ -338,3 +338,12 @@ def recent_posts(poster: OpinionPoster, day: date) -> int:
 def last_look_up_day(opinion: Opinion) -> date:
     """Until when its private code works."""
     return opinion.made_on + timedelta(days=Rules.of(opinion.assessment.plan.parameters).anonymous_lookup_days)
+
+
+def problems_put_off(by: Membership) -> QuerySet[Opinion]:
+    """Criticism of deputies who were deferred or replaced, until a later year has taken it over."""
+    copies = Opinion.objects.filter(
+        CARRIED, assessment__mandate__deputy=OuterRef("assessment__mandate__deputy"),
+        assessment__plan__year__gt=OuterRef("assessment__plan__year"), assessment__plan__state__in=IN_FORCE,
+    )  # fmt: skip
+    return visible_to(by).filter(TO_CARRY, ~Exists(copies), is_problem=True, assessment__plan__state__in=IN_FORCE)

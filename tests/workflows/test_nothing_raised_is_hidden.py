@@ -133,3 +133,15 @@ def test_last_years_open_problems_are_named_only_to_those_who_read_this_years(pe
     report_upward(plan=following, addressee="青禾县人大常委会", by=people.insider)
     outside = report_of(following)
     assert (f"尚未办结的是：{TANG}1项{deadline}。" in outside, "走访偏少" in outside) == (True, False)
+
+
+def test_criticism_of_a_deferred_deputy_is_handed_over_and_shown_to_the_leader(people):
+    about = after_the_meeting(year_of(people))
+    raise_five(about)
+    deferred = {"participation": "deferred", "participation_reason": "外出", "reports_in": None}
+    about.plan.assessments.filter(pk=about.pk).update(**deferred)
+    assert [row[:4] for row in TermChange(people.insider).sheet()[1]] == [
+        [TANG, "对未述职代表的意见", "5项", "未定处理意见"]
+    ]
+    for address in reverse("term_change"), reverse("term_table"), reverse("duty_file", args=[about.mandate_id]):
+        assert "因未述职尚未处理的意见5条" in sign_in(people.insider).get(address).text, address

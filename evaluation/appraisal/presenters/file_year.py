@@ -72,6 +72,7 @@ class FileYear:
     untitled_proposals: int = 0  # one title can stand for several
     untitled_honours: int = 0
     co_signed: set[int] = field(default_factory=set)  # places in `proposals`
+    put_off: int = 0  # critical opinions that wait for the deputy's report
 
     @property
     def proposal_count(self) -> int:
@@ -124,9 +125,8 @@ class FileYear:
             return Summary(" · ".join(filter(None, [*facts, _("Imported from the office's list")])), self.outcome, "ok")
         if self.participation == Participation.ACTIVE and not (self.reports or self.is_over):
             return Summary(_("Reporting this year"), pgettext("duty file", "In progress"), "wait")
-        return Summary(
-            self.outcome or (_("Nothing on record") if self.reports is None else _("Not on that year's list"))
-        )
+        said = self.outcome or (_("Nothing on record") if self.reports is None else _("Not on that year's list"))
+        return Summary(" · ".join(filter(None, (said, put_off_in_words(self.put_off)))))
 
     @property
     def grade(self) -> str:
@@ -248,3 +248,7 @@ def dated_problem(problem: str, year: int) -> str:
 
 def _votes_in_words(votes: Iterable[tuple[str, int]]) -> str:
     return join_words(_("%(grade)s: votes %(count)s") % {"grade": grade, "count": count} for grade, count in votes)
+
+
+def put_off_in_words(count: int) -> str:
+    return _("Opinions left open for want of a report: %(count)s") % {"count": count} if count else ""

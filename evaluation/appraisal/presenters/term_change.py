@@ -11,8 +11,10 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from documents.tables import Value
+from evaluation.appraisal.presenters.file_year import put_off_in_words
 from evaluation.appraisal.queries import without_mandate
 from evaluation.core.models import Todo
+from evaluation.opinion.queries import problems_put_off
 from evaluation.plan.states import Participation, Stage
 from evaluation.plan.steps import with_step
 from evaluation.plan.subjects import subject_name, subject_order
@@ -66,6 +68,15 @@ class TermChange:
         accounts = accounts_of(lists)
         named = lists.order_by(subject_order(), "pk").values_list("pk", subject_name(), "plan__year")
         return [(name, year, count) for pk, name, year in named if (count := len(accounts[pk].undecided))]
+
+    def _put_off(self) -> list[tuple[str, int, int]]:
+        """Return the same for those who were deferred or replaced."""
+        named = problems_put_off(self.by).order_by("assessment")
+        return list(named.values_list(subject_name("assessment__"), "assessment__plan__year").annotate(Count("pk")))
+
+    @cached_property
+    def put_off(self) -> str:
+        return put_off_in_words(problems_put_off(self.by).count())
 
     @cached_property
     def suggestions(self) -> QuerySet[Suggestion]:
@@ -137,9 +148,11 @@ class TermChange:
 
     def _undecided_rows(self) -> Iterator[list[Value]]:
         """By number: a charge that nobody has looked into does not go through many hands."""
-        for name, year, count in self._undecided():
-            matter = ngettext("%(count)s problem", "%(count)s problems", count) % {"count": count}
-            yield [name, _("Problems raised in the evaluation"), matter, _("Undecided"), None, None, "", year, ""]
+        kinds = _("Problems raised in the evaluation"), _("Opinions about a deputy who did not report")
+        for kind, rows in zip(kinds, (self._undecided(), self._put_off()), strict=True):
+            for name, year, count in rows:
+                matter = ngettext("%(count)s problem", "%(count)s problems", count) % {"count": count}
+                yield [name, kind, matter, _("Undecided"), None, None, "", year, ""]
 
     def _suggestion_rows(self) -> Iterator[list[Value]]:
         book = RuleBook(self.by.congress_id)

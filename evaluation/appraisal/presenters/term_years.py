@@ -17,6 +17,7 @@ from evaluation.appraisal.states import COMMENDED, AppraisalState
 from evaluation.core.wording import join_clauses
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import MeetingState
+from evaluation.opinion.queries import problems_put_off
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.queries import has_reported
@@ -202,6 +203,14 @@ class _Years:
         heirs = {row.pk: (heir, row.plan__year) for seat, row in of_seats if (heir := self._heir(seat))}
         if told_in or heirs:
             self._add_outcomes(told_in, heirs)
+        self._add_put_off(
+            {pk: told for pk, (told, _code) in told_in.items() if told.participation != Participation.ACTIVE}
+        )
+
+    def _add_put_off(self, absent: dict[int, FileYear]) -> None:
+        if absent:
+            for pk in problems_put_off(self.reader).filter(assessment__in=absent).values_list("assessment", flat=True):
+                absent[pk].put_off += 1
 
     def _add_outcomes(self, told_in: dict[int, tuple[FileYear, str]], heirs: dict[int, tuple[FileYear, int]]) -> None:
         """Add results and items by assessment ID. Of another term's problems only the open ones are told."""

@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from documents.facts.duty import FROM_A_LIST
 from documents.speaking import term_in_words
 from evaluation.appraisal.models import YearOutcome
-from evaluation.appraisal.presenters.file_year import FileYear, dated_problem
+from evaluation.appraisal.presenters.file_year import FileYear, dated_problem, put_off_in_words
 from evaluation.appraisal.presenters.term_years import marginal_years, scores_of, service_of, years_of
 from evaluation.appraisal.queries import has_left
 from evaluation.core.lists.name_order import name_key
@@ -114,6 +114,7 @@ class DeputyTerm:
         ended = sum(item.state == ItemState.ENDED for item in told.items)
         ended += bool(told.imported and told.imported.problem and told.imported.has_dropped_problem)
         notes = [_("Must report again the next year")] if year in self.repeats else []
+        notes += filter(None, [put_off_in_words(told.put_off)])
         return [*notes, _("Items discontinued: %(count)s") % {"count": ended}] if ended else notes
 
 

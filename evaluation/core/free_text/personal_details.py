@@ -68,6 +68,10 @@ OTHER_NUMBERS = (re.compile(r"(?<![\d.])\d{7,}(?![\d.元万亿米吨亩人平])|
 _OTHER_SPELLED = re.compile(rf"{_NUMERAL}{{7,}}")
 # How voters name themselves and their neighbours. Too bold for the prose of an office.
 _KIN = f"{_RELATIVE}|侄[子女]|外甥|亲戚|媳妇|老婆|老公|小舅子|孩子"
+_MY_KIN = (
+    rf"[我俺咱]们?家?的?(?:{_KIN}|老[头婆][子儿]?|老太婆|那口子|当家的|掌柜的|对象|男人|婆[娘姨]|闺女|丫头|亲家|丈[人母]娘?|"
+    "[大二三四小老表堂外岳]?[爹娘爸妈父母哥姐兄弟妹嫂叔婶伯舅姑姨爷奶姥公婆孙儿娃]{1,2}[子夫女]?)"
+)
 _TITLE = "主任|书记|支书|[村组队校站所科局镇]长|会计|老师|医生|大夫|经理|老板|大娘|大?[叔婶伯嫂哥姐]|婆婆|老汉"
 _CARER = "爷爷|奶奶|外[公婆]|姥[姥爷]|爸爸?|妈妈?|家[长属]"
 _ENDS_NAME = rf"(?![\u4e00-\u9fff])|{_AFTER_NAME}|电话|手机|[住在是把被讲占打收不没也都就又还想要]|建议|希望|认为"
@@ -86,6 +90,7 @@ SPOKEN_NAMES = (
     ),
     re.compile(rf"(?={_LONG_NAME}(?:家(?![长庭属电具乡])|的?(?:{_KIN})|[（(]))"),
     re.compile(rf"(?:{_NEXT_DOOR})的?{_SPOKEN}(?=家(?![长庭属电具乡])|一家|两口子|夫妇|的?(?:{_KIN})|说)"),
+    re.compile(rf"{_MY_KIN}(?P<it>{_SURNAME}{_GIVEN})"),
     re.compile(rf"的{_LONG_NAME}[也还都就]?(?:说|反映)"),
     re.compile(rf"[。！，\s]{_LONG_NAME}\s*$"),  # a signature
     re.compile(rf"{_SURNAME}(?:{_TITLE})|[老小]{_SURNAME}(?=家|说|头)"),

@@ -68,3 +68,13 @@ def test_the_sheet_releases_an_introduction_only_with_its_own_tick_or_wording(ab
     asked.enter("new0-looked", "on").enter("new2-wording", "小区常停水").press()
     assert summary(about) == [("收费不清楚", 1), ("小区常停水", 1)]
     assert [opinion.text for opinion in waiting()] == [texts[1]]
+
+
+@pytest.mark.parametrize(
+    "who",
+    ["俺家老头子", "我家那口子", "俺当家的", "我爹", "俺二舅", "我的闺女", "我公公", "咱表姐", "我对象", "我们家娃儿"],
+)
+@pytest.mark.parametrize("rest", ["的医保报不了", "跑了三趟"])
+def test_a_relative_is_masked_under_an_everyday_word(who, rest):
+    text = f"{who}刘德贵{rest}"
+    assert "德贵" not in anonymous_wording(text, marks_in(text))

@@ -181,6 +181,10 @@ class _Row(SheetRow):
         return bool(self.cleaned_data.get("reason") or self.cleaned_data.get("no_problem"))
 
     @property
+    def rewords_proposal(self) -> bool:
+        return bool(self.stored) and "problem" in self.changed_data
+
+    @property
     def is_taken_off(self) -> bool:
         """Whether the tick of a listed item was removed, and nothing else was entered."""
         is_listed = self.stored is not None and not self.stored.awaits_approval
@@ -263,7 +267,7 @@ class _Row(SheetRow):
             )
             return
         item = self._approve(self.stored, by) if self.stored else self._add(by)
-        if self.sets_measure and (self.stored or not item.measure):
+        if self.sets_measure and (item == self.stored or not item.measure):
             actions.plan_item(
                 item=item,
                 measure=typed["measure"],
@@ -277,6 +281,10 @@ class _Row(SheetRow):
         if not item.awaits_approval:
             return item
         typed = self.cleaned_data
+        listed = item.assessment.items.filter(problem=typed.get("problem", ""), is_proposal=False)
+        if self.rewords_proposal and (same := listed.first()):
+            actions.decide_problem(assessment=item.assessment, raised=item, problem=same.problem, part_of=same, by=by)
+            return self._joined(same)
         return actions.approve_item(
             item=item, problem=typed.get("problem", ""), due_on=typed["due_on"], lock_version=item.lock_version, by=by
         )
@@ -294,7 +302,10 @@ class _Row(SheetRow):
             source=self.sheet.cleaned_data["source"] or ItemSource.UNSTATED,
             by=recording(by, on=listed_on, owner=OFFICE) if listed_on else self.recorder(by, owner=OFFICE),
         )
-        if item.measure and typed["measure"] not in {"", item.measure}:
+        return self._joined(item)
+
+    def _joined(self, item: Item) -> Item:
+        if item.measure and self.cleaned_data["measure"] not in {"", item.measure}:
             words = gettext("This problem is on the list already, with the measure “%s”. Word it differently.")
             raise forms.ValidationError(words % item.measure)
         return item
@@ -350,6 +361,11 @@ class MeasuresSheet(ClosingSheet):
             del self.columns["responsible"]
         if not any(isinstance(row.raised, Candidate) and row.raised.is_point for row in self.problems):
             del self.columns["no_problem"]
+
+    @property
+    def filled_rows(self) -> list[SheetRow]:
+        """A reworded proposal comes last: it may become part of the item of another row."""
+        return sorted(super().filled_rows, key=lambda row: isinstance(row, _Row) and row.rewords_proposal)
 
     @property
     def unread(self) -> int:

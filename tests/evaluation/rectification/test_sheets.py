@@ -294,3 +294,13 @@ def test_an_item_sealed_as_done_tells_the_office_where_a_complaint_goes(assessme
     Tab(clerk, reverse("add_station"), "name").enter("name", "镇联络站").enter("address", "镇政府").press()
     Tab(clerk, reverse("hear", args=[Station.objects.get().code]), "text").enter("text", "三盏不亮").press()
     assert Station.objects.get().concerns.get().text == "三盏不亮"
+
+
+@pytest.mark.parametrize(("reworded", "kept"), [(ROAD, LAMPS), (LAMPS, ROAD)])
+def test_two_proposals_given_the_same_words_become_one_item(assessment, five, people, clerk, reworded, kept):
+    for problem in ROAD, LAMPS:
+        listed(five[problem], people.deputy)
+    tab = sheet(clerk, "measures", assessment.plan)
+    fill(tab, reworded, problem=kept, measure="催办", due_on=days_ago(-7)).press()
+    assert list(Item.objects.filter(problem__in=(ROAD, LAMPS)).values_list("problem", "measure")) == [(kept, "催办")]
+    assert account_of(assessment).counts.merged == 1

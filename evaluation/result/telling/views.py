@@ -1,5 +1,5 @@
 from django.contrib import messages
-from django.db.models import Q
+from django.db.models import Count, Q, QuerySet
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -9,6 +9,7 @@ from django.views.decorators.http import require_http_methods
 
 from evaluation.core.views import answer, only_for
 from evaluation.core.wording import join_words
+from evaluation.opinion.queries import read_by, released
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import plans_seen_by, rules_of
 from evaluation.plan.states import Stage
@@ -19,6 +20,8 @@ from evaluation.result.telling.sheet import TellingSheet
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
+
+_LONG_LETTER = 10  # opinions, each on a line of its own
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -47,11 +50,18 @@ def telling_sheet(request: MemberRequest, code: str) -> HttpResponse:
             "letters": letters if _has_letters(plan, by) else "",
             "only_the_rest": any(row.letter or row.is_untold for row in sheet.awaited)
             and Handover.objects.filter(result__assessment__plan=plan).exists(),
+            "ungrouped": _with_long_letters(plan, by),
             "has_step": has_step(plan, Stage.FEEDBACK),
             "plans_due": plans_due if plans_due and plans_due >= timezone.localdate() else None,
         }
 
     return answer(request, sheet.save, sheet, template="result/telling_sheet.html", facts=facts, then=then)
+
+
+def _with_long_letters(plan: Plan, by: Membership) -> QuerySet[Assessment]:
+    single = released().filter(assessment__plan=plan, topic=None, stands_alone=False).order_by().values("assessment")
+    many = single.annotate(lines=Count("pk")).filter(lines__gte=_LONG_LETTER).values("assessment")
+    return read_by(by).filter(pk__in=many, result__handovers=None).select_related("mandate__deputy")
 
 
 def _has_letters(plan: Plan, by: Membership) -> bool:

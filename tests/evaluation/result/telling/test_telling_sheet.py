@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from documents.statements.count import day_words
 from evaluation.core.models import Recording
+from evaluation.opinion.models import Opinion
 from evaluation.plan.states import SubjectKind
 from evaluation.result.models import Result, VoterRemark
 from evaluation.result.queries import notified_on
@@ -113,3 +114,11 @@ def test_queries_do_not_grow_with_rows(plan, people, signed_in):
             clerk.get(reverse("telling_sheet", args=[plan.code]))
         counts.append(len(queries))
     assert counts[1] == counts[2]
+
+
+def test_a_letter_with_many_single_opinions_leads_to_their_grouping(plan, people, signed_in):
+    many, few = plan.assessments.all()
+    for about in [many] * 10 + [few]:
+        Opinion.objects.create(assessment=about, text="修桥点赞", channel="web", heard_on=days_ago(1), state="kept")
+    page = signed_in(people.insider).get(reverse("telling_sheet", args=[plan.code])).text
+    assert [reverse("collate_opinions", args=[about.code]) in page for about in (many, few)] == [True, False]

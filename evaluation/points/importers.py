@@ -42,7 +42,14 @@ from evaluation.points.importing.near_days import put_on_activity_days
 from evaluation.points.importing.own_totals import OwnTotals, ScoredRow, Stored
 from evaluation.points.importing.partial_files import pair_redated, pair_renamed, part_reworded
 from evaluation.points.importing.periods import period_in
-from evaluation.points.importing.shared_rows import file_of, keep_shared, records_behind, shared_with, sharing_after
+from evaluation.points.importing.shared_rows import (
+    compare_shared,
+    file_of,
+    meet_colleagues,
+    records_behind,
+    shared_with,
+    sharing_after,
+)
 from evaluation.points.importing.within_sums import ask_about_sums, mark_forgotten
 from evaluation.points.ledger.entering import LedgerRow, Meaning, meaning_of, records_of
 from evaluation.points.models import LedgerImport, Quarter
@@ -168,12 +175,12 @@ class LedgerImporter(ReplacingImporter):
             pair_redated(replacement, self._corrected)
             pair_renamed(replacement, self._corrected)
             part_reworded(replacement)
-        keep_shared(replacement)
+        compare_shared(replacement)
         differences = replacement.differences
         outgoing, incoming = [row.source for row in differences.outgoing], self._incoming(replacement)
         self._ask_about_listed(replacement)
         replacement.totals = changed_points(self.by.congress, outgoing, incoming)
-        replacement.notes = self.issued({int(each.row.day[:4]) for each in (*outgoing, *incoming)})
+        replacement.notes += self.issued({int(each.row.day[:4]) for each in (*outgoing, *incoming)})
 
     def _ask_about_listed(self, replacement: Replacement) -> None:
         """Also about unchanged rows: the list of suggestions may have come since."""
@@ -234,7 +241,10 @@ class LedgerImporter(ReplacingImporter):
         put_on_activity_days(self.by.congress_id, self.rules, rows, reading.findings)
         mark_forgotten(rows, reading.findings)
         mark_sums(self.by.congress, rows, reading.findings)
-        if repeated := len(rows) - len(self._unknown(rows)):
+        unknown = self._unknown(rows)
+        if self.kind != BALANCES.kind and meet_colleagues(self.by, rows, reading.findings):
+            unknown = self._unknown(rows)
+        if repeated := len(rows) - len(unknown):
             reason = _("Rows that were imported before and are left out: %(count)s.") % {"count": repeated}
             reading.findings.warn("refused", 0, reason=reason, adding=1)
         rows = without_deleted(self.by.congress_id, rows, reading.findings)

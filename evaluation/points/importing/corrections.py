@@ -31,6 +31,8 @@ from evaluation.roster.importing.replacing import CHANGED_BY_HAND, History
 from evaluation.roster.models import Congress
 from evaluation.roster.queries.names import names_by_mandate
 
+POINTS_CELL = 5  # among the `Row.cells` of a ledger's row
+
 
 class StoredRow(NamedTuple):
     """A duty record as a ledger's row. `imported`: the import that has it; `is_decided`: by somebody, since."""

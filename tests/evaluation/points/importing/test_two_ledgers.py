@@ -63,3 +63,29 @@ def test_a_row_can_move_to_the_other_ledger(clerks, people):
     ledger(clerks[1], *OWN[1], SHARED).replace()
     ledger(clerks[0], *OWN[0]).replace()
     assert points(people) == BY_TABLE
+
+
+@pytest.mark.parametrize(("answer", "times"), [("同一次活动", 1), ("另一次活动", 2)])
+def test_a_colleague_s_row_of_a_near_day_is_asked_about(clerks, people, answer, times):
+    ledger(clerks[0], *OWN[0], SHARED).add()
+    rows = *OWN[1], (ME, "11月7日", 1, "视察水库", "")
+    ledger(clerks[1], *rows).answer(answer).add()
+    assert points(people) == times * BY_TABLE
+    ledger(clerks[1], *rows[1:]).replace()
+    assert points(people) == times * BY_TABLE
+
+
+@pytest.mark.usefixtures("imports")
+def test_the_second_clerk_corrects_its_score(clerks, people):
+    ledger(clerks[1], *OWN[1], (*SHARED[:3], "视察水库", 6)).answer("以台账为准").replace()
+    assert points(people) == 6
+
+
+@pytest.mark.usefixtures("imports")
+@pytest.mark.parametrize("who", [0, 1])
+@pytest.mark.parametrize(("row", "left"), [((ME, "11月26日"), BY_TABLE), ((OTHER, "11月6日"), 0)])
+def test_either_clerk_corrects_its_day_or_name_and_is_told_of_the_other_ledger(clerks, people, who, row, left):
+    preview = ledger(clerks[who], *OWN[who], (*row, *SHARED[2:]))
+    assert "请告知对方一并更正" in preview.page.replacement.notes[0]
+    preview.replace()
+    assert points(people) == left

@@ -229,7 +229,7 @@ def without_letter(plan: Plan) -> list[Assessment]:
     )
     kept = plan.papers.filter(kind="feedback_letter", assessment__isnull=False, is_obsolete=False)
     lacking = heard.exclude(pk__in=kept.values("assessment")).exclude(review_steps__step="letter")
-    return list(lacking.select_related("mandate__deputy").order_by("order", "pk"))
+    return list(lacking.filter(result__handovers=None).select_related("mandate__deputy").order_by("order", "pk"))
 
 
 def without_report(plan: Plan) -> list[str]:

@@ -6,6 +6,7 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from documents.statements.count import day_words
+from evaluation.archive.unfinished import without_letter
 from evaluation.core.models import Recording
 from evaluation.opinion.models import Opinion
 from evaluation.plan.states import SubjectKind
@@ -122,3 +123,10 @@ def test_a_letter_with_many_single_opinions_leads_to_their_grouping(plan, people
         Opinion.objects.create(assessment=about, text="修桥点赞", channel="web", heard_on=days_ago(1), state="kept")
     page = signed_in(people.insider).get(reverse("telling_sheet", args=[plan.code])).text
     assert [reverse("collate_opinions", args=[about.code]) in page for about in (many, few)] == [True, False]
+
+
+def test_sealing_does_not_miss_a_letter_that_was_handed_over(plan, people, signed_in):
+    sheet(signed_in(people.insider), plan).enter("day", str(days_ago(3))).press()
+    Result.objects.update(state="announced")
+    Result.objects.last().handovers.all().delete()
+    assert without_letter(plan) == [Result.objects.last().assessment]

@@ -10,6 +10,7 @@ class RunOff:
     votes: tuple[tuple[str, int], ...]
     is_moot: bool
     is_this: bool = False
+    ballots: tuple[int, int, int] | None = None  # issued, returned, invalid
 
 
 def run_off(held: RunOff) -> str:
@@ -20,4 +21,5 @@ def run_off(held: RunOff) -> str:
     votes = f"，{votes}" if votes else ""
     if held.is_moot:
         return f"曾因并列进行再次投票{votes}；更正后原并列情况已改变，该次投票{moot}"
-    return f"因并列进行了再次投票{votes}，以得票多者在前。"
+    ballots = "再次投票发出{}张，收回{}张，其中无效票{}张。".format(*held.ballots) if held.ballots else ""
+    return f"因并列进行了再次投票{votes}，以得票多者在前。{ballots}"

@@ -81,6 +81,8 @@ class Reader:
         record, own = self.record, self.own.heads
         of_own = "本会场" in sentence or "印制" in sentence
         ballots = own if of_own else self.box.heads
+        if record.run_off and sentence.startswith("再次投票发出"):
+            ballots = record.run_off.heads
         people = own if self.text.kind in MINUTES or not self.text.counted else ballots
         people = next((box.heads for box in record.boxes[1:] if sentence.startswith(f"{box.name}应到")), people)
         printed = own.due * (2 if self.own.way == "mixed" else 1)

@@ -90,7 +90,9 @@ def _run_offs(meeting: Meeting, codes: Codes, *, with_votes: bool) -> Iterator[R
         subjects = [each for each in (count.subjects if count else ()) if codes is None or each.ref in codes]
         votes = tuple((each.title, each.outcome.count.lines[0].grades[0]) for each in subjects if with_votes)
         if subjects and (added != meeting or added in moot):
-            yield RunOff(votes, is_moot=added in moot, is_this=added == meeting)
+            total = count.total if count and len(votes) > 1 else None
+            ballots = (total.issued, total.returned, total.invalid) if total else None
+            yield RunOff(votes, is_moot=added in moot, is_this=added == meeting, ballots=ballots)
 
 
 def decision_notes(meeting: Meeting, codes: Codes = None) -> Iterator[str]:

@@ -84,13 +84,19 @@ class Cells:
         return TotalsRow(numbers, blank, invalid, int(recused), int(away))
 
     def abstentions(self, codes: Sequence[str], data: Mapping[str, Any]) -> dict[str, int]:
-        """The cells that follow where only the votes for one seat were typed: the other valid ballots chose nobody."""
-        others = (data.get(cell) for code in codes for cell in self.of_subject(code)[1:])
-        if (self.spec.kind, self.spec.seats) != ("choose", 1) or any(each is not None for each in others):
+        """A ballot that chooses nobody is blank in every row. For one seat the votes tell how many there are."""
+        if self.spec.kind != "choose" or any(data.get(f"{code}-1") is not None for code in codes):
             return {}
         votes = {code: count for code in codes if (count := data.get(f"{code}-0")) is not None}
-        rest = (data.get("returned") or 0) - (data.get("invalid") or 0) - sum(votes.values())
-        return {f"{code}-blank": rest for code in votes if rest > 0}
+        first, *others = [data.get(f"{code}-blank") for code in votes] or [None]
+        invalid = data.get("invalid") or 0
+        if (
+            first is None
+            and self.spec.seats == 1
+            and all(data.get(f"{code}-invalid") in {None, invalid} for code in votes)
+        ):
+            first = max((data.get("returned") or 0) - invalid - sum(votes.values()), 0)
+        return {f"{code}-blank": first for code in votes} if first and set(others) <= {None} else {}
 
     def typed(self, codes: Sequence[str], counted: Sequence[Counted]) -> dict[str, Any]:
         """The reverse of `read`, for the lines of these subjects."""

@@ -17,8 +17,10 @@ from evaluation.meeting.count.standing_words import placing
 from evaluation.meeting.models import Meeting, RecordedTally
 from evaluation.meeting.queries import agenda_of
 from evaluation.meeting.recorded import graded_totals
+from evaluation.meeting.requirements.own_rules import rules_at
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
+from evaluation.plan.parameters import Rules
 from evaluation.plan.queries import rules_of, schedule_of
 from evaluation.plan.relations import reader
 from evaluation.plan.states import Stage
@@ -35,9 +37,23 @@ def new_doubts(sheet: SignedSheet, before: SignedSheet | None, plan: Plan, meeti
     """`before`: the sheet that is being corrected. What was unlikely in it is not questioned again."""
     known = set(doubts_in(before, plan)) if before else set()
     undone = doubts_in_correction(sheet, meeting) if before and meeting else ()
-    copied = same_as_other_halls(sheet, meeting) if meeting and not (before and before.totals == sheet.totals) else ()
+    is_as_before = before and before.totals == sheet.totals
+    copied = same_as_other_halls(sheet, meeting) if meeting and not is_as_before else ()
+    unfit = () if is_as_before else _unfit_abstentions(sheet, rules_at(meeting) if meeting else rules_of(plan))
     early = _before_the_tie(sheet, meeting) if meeting else ()
-    return [doubt for doubt in (*doubts_in(sheet, plan), *undone, *copied, *early) if doubt not in known]
+    return [doubt for doubt in (*doubts_in(sheet, plan), *undone, *copied, *early, *unfit) if doubt not in known]
+
+
+def _unfit_abstentions(sheet: SignedSheet, rules: Rules) -> Iterator[str]:
+    rows = sheet.totals.rows
+    if rules.ballot.kind != "choose" or len(marked := {sum(row.grades) for row in rows}) != 1:
+        return
+    ballots, votes = marked.pop(), sum(row.grades[0] for row in rows)
+    if not ballots <= votes <= ballots * (rules.ballot.seats or len(rows)):
+        words = _(
+            "%(votes)s votes in favour cannot come from %(ballots)s ballots with a choice. Check the abstentions."
+        )
+        yield words % {"votes": votes, "ballots": ballots}
 
 
 def _before_the_tie(sheet: SignedSheet, meeting: Meeting) -> Iterator[str]:

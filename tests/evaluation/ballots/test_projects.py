@@ -174,3 +174,22 @@ def test_the_name_of_a_meeting_on_paper_is_changed_afterwards_where_its_place_is
     meeting = tied_projects(clerk)
     clerk.post(reverse("change_meeting", args=[meeting.code]), {"title": "实事票决会", "place": "礼堂", "hour": "9:00"})
     assert Meeting.objects.values_list("title", "place").get() == ("实事票决会", "礼堂")
+
+
+@pytest.mark.slow
+def test_abstentions_for_one_seat_follow_a_correction_and_stand_in_the_minutes(clerk):
+    again = add_vote(clerk, tied_projects(clerk), run_off="yes")
+    record(clerk, again, 30, (11,), (17,))
+    form = clerk.get(reverse("correct_tally", args=[again.code])).context["form"]
+    assert [field.value() for field in form if field.name.endswith("-blank")] == [None, None]
+    assert "再次投票发出30张，收回30张，其中无效票0张。" in paper(clerk, again.adds_to, "meeting_record")
+
+
+@pytest.mark.slow
+def test_blank_ballots_for_several_seats_are_typed_once_and_missed_if_not(clerk):
+    typed = {"subjects": "matter", "ballot_kind": "choose", "seats": 2, "evaluators": "committee"}
+    meeting = hold(clerk, title=usual_title(), reporting="修路\n养老\n托育", day=day(0), **typed)
+    page = clerk.post(reverse("record_tally", args=[meeting.code]), totals(meeting, 30, (12,), (9,), (4,)))
+    assert "请核对弃权" in page.text
+    record(clerk, meeting, 30, (12,), (9,), (4,), **{f"{meeting.deputies.first().assessment.code}-blank": 10})
+    assert [row.blank for row in sheet_of(meeting.tallies.get()).totals.rows] == [10] * 3

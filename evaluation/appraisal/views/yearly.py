@@ -42,6 +42,7 @@ from evaluation.core.transitions import allowed
 from evaluation.core.views import answer, only_for, only_who_may, year_asked
 from evaluation.duty.queries import people_in
 from evaluation.points.ledger.posting import counts_quickly
+from evaluation.points.models import YearScore
 from evaluation.points.queries import is_running
 from evaluation.points.wording import number
 from evaluation.roster.accounts.audiences import READ_APPRAISALS, READ_DUTY_FILES
@@ -96,6 +97,8 @@ def appraisals(request: MemberRequest) -> HttpResponse:
     job = last_job(by.congress)
     facts |= {"job": job if is_running(job) else None, "kit": file_kits(by.congress_id).first()}
     year = year_asked(request)
+    if "year" not in request.GET and _is_last_year_due(by.congress_id, {each.year for each, _title in listed}):
+        year -= 1
     facts |= {"terms": by.congress.terms.all() if several else (), "term": term_of_year(by.congress_id, year)}
     initial = {"year": year, "scheme": "halves", "term": request.GET.get("term")}
     return answer(
@@ -241,3 +244,9 @@ def end_old_accounts(request: MemberRequest) -> HttpResponse:
     ended = actions.end_old_accounts(congress=request.membership.congress, by=request.membership)
     messages.success(request, ngettext("%d role has ended.", "%d roles have ended.", ended) % ended)
     return redirect("by_elections" if request.GET.get("from") == "by_elections" else "term_change")
+
+
+def _is_last_year_due(congress_id: int, appraised: set[int]) -> bool:
+    today = timezone.localdate()
+    scores = YearScore.objects.filter(mandate__term__congress=congress_id, year=today.year - 1)
+    return today.month in {1, 2, 3} and today.year - 1 not in appraised and scores.exists()

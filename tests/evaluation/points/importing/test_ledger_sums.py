@@ -396,3 +396,10 @@ def test_a_ledger_finds_its_year_once_its_columns_are_known(clerk):
     rows = ("姓名", "日期", "干了啥"), (ME, "2025-11-06", "视察")
     preview = Preview(clerk, reverse("import_ledger", query={"year": 2026}), rows)
     assert preview.post(**{"column:干了啥": "item"}).add().target == "2025"
+
+
+def test_in_january_the_appraisal_proposes_the_year_that_has_the_points(clerk, people):
+    ledger(clerk, (ME, "11月6日", 1, "", "")).add()
+    for day, year in ("2026-01-05", 2025), ("2026-11-05", 2026):
+        with time_machine.travel(day):
+            assert sign_in(people.insider).get("/appraisals/").context["form"].initial["year"] == year

@@ -341,9 +341,10 @@ def last_look_up_day(opinion: Opinion) -> date:
 
 
 def problems_put_off(by: Membership) -> QuerySet[Opinion]:
-    """Criticism of deputies who were deferred or replaced, until a later year has taken it over."""
+    """Criticism of deputies who were deferred or replaced, until a later year has read it."""
     copies = Opinion.objects.filter(
-        CARRIED, assessment__mandate__deputy=OuterRef("assessment__mandate__deputy"),
+        CARRIED, ~Q(state__in=TO_BE_READ) | TO_CARRY,
+        assessment__mandate__deputy=OuterRef("assessment__mandate__deputy"),
         assessment__plan__year__gt=OuterRef("assessment__plan__year"), assessment__plan__state__in=IN_FORCE,
     )  # fmt: skip
     return visible_to(by).filter(TO_CARRY, ~Exists(copies), is_problem=True, assessment__plan__state__in=IN_FORCE)

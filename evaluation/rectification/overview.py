@@ -18,6 +18,7 @@ from django.views.decorators.http import require_safe
 from documents.statements.problems import ProblemCounts, total_of
 from evaluation.core.tables import Column, NumberColumn, Table, number_of, render_list
 from evaluation.core.views import only_for, year_asked
+from evaluation.opinion.queries import problems_put_off
 from evaluation.plan.models import Assessment
 from evaluation.plan.states import PlanState
 from evaluation.rectification.models import Item
@@ -195,5 +196,6 @@ def rectification_overview(request: MemberRequest) -> HttpResponse:
     rows = by_year(reader) if way == "year" else by_group(reader, year) if way == "group" else by_congress(lower, year)
     context = {"ways": ways, "way": way, "years": years, "year": year, "days": DUE_WITHIN}
     context["earlier"] = open_earlier_problems(reader).count()
+    context["put_off"] = problems_put_off(reader).count()
     context["drawn"] = chart_of(rows, _("Scope"))
     return render_list(request, StandingsTable(rows), "rectification/overview.html", context)

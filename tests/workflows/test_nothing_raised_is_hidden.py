@@ -145,3 +145,4 @@ def test_criticism_of_a_deferred_deputy_is_handed_over_and_shown_to_the_leader(p
     ]
     for address in reverse("term_change"), reverse("term_table"), reverse("duty_file", args=[about.mandate_id]):
         assert "因未述职尚未处理的意见5条" in sign_in(people.insider).get(address).text, address
+    assert "因未述职尚未处理的意见5条" in sign_in(people.insider).get("/rectification/overview/").text

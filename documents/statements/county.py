@@ -78,6 +78,7 @@ class YearSum:
     deputies: int = 0  # as far as the offices state them
     has_rest: bool = False  # at some level, fewer are known to have reported in the term than there are
     without_result: int = 0  # of `reported`: neither in `scales` nor `withheld`; 0 if that is not known
+    heard_earlier: str = ""  # the deputies of missing offices whose earlier years count in the term
 
 
 def _basis(figure: Figure | Share) -> str:
@@ -159,7 +160,8 @@ def _not_in(report: "CountyReport") -> str:
     for deputies in dict.fromkeys(deputies for _office, deputies in levels):
         offices = tuple(office for office, of in levels if of == deputies)
         lacks.append(f"{_listed(offices, report.units)}未报送{deputies}的情况")
-    apart = "除按名册统计的人数外，" * bool(missing and report.figures.by_roster)
+    earlier = report.figures.heard_earlier and f"和往年已述职的{report.figures.heard_earlier}"
+    apart = f"除按名册统计的人数{earlier}外，" * bool(missing and report.figures.by_roster)
     return f"{'，'.join(lacks)}，{apart}{'未报送的部分' * bool(levels)}未计入本报告。" if lacks else ""
 
 

@@ -128,6 +128,7 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
     is_sized = all(each.deputies for each in account.results.totals)
     with_result = sum(scale.deputies or 0 for scale in scales) + withheld_in(leaving)
     with_result += 0 if account.own else account.rated_here_too
+    earlier = {level: None for row in account.lower if not row.contents for level in +account.absent_from(row)}
     return YearSum(
         received=len(account.lower) - len(account.missing),
         idle=sum(
@@ -163,6 +164,7 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         coverage_note="".join([*gaps_in(account), *coverage_notes(account)]),
         is_least=total.is_least,
         by_roster=any(same.seats for same in levels),
+        heard_earlier="、".join(_deputies_called(level, account.congress) for level in earlier),
         unit="人次" if account.counts_ratings else "名",
         share_of="、".join(_deputies_called(level, account.congress) for level in account.share_levels) or "代表",
         schemes=_schemes(account),

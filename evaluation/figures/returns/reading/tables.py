@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.figures.returns import columns
 from evaluation.figures.returns.contents import Counts
+from evaluation.figures.returns.reading.absent import words_of_absence
 from evaluation.figures.returns.reading.merged import counted_once
 from evaluation.figures.returns.reading.offices import Offices
 from evaluation.figures.returns.reading.parts import Block, Part
@@ -114,13 +115,23 @@ class Tables:
             rows.append(Row(record.row, header.row, is_named, part, office, (), values, dashed))
         once = {place: role for place, role in figures.items() if role in added_up}
         rows = [replace(row, votes=_votes(row, scale)) for row in counted_once(rows, once, header, sheet, findings)]
+        self.lines_read |= {row.row for row in rows}
+        rows = [row for row in rows if not self._is_absent(row, listed)]
         self.about[header.row] = rows
         self.rows += rows
         sums = (each for each in findings.skipped[skipped:] if each.why == "total")
         totals = [each.row for each in sums if re.search("[合总小共]计", each.text)]
         self._check_totals(listed, roles, grades, totals)
-        self.lines_read |= {row.row for row in rows} | {*totals}
+        self.lines_read |= {*totals}
         self._name_unread_columns(listed, roles, rows)
+
+    def _is_absent(self, row: Row, listed: SheetList) -> bool:
+        if not row.is_named or row.votes or GRADE.fullmatch(row.text("grade")):
+            return False
+        if words := words_of_absence(listed.header.words, listed.cells[row.row % SHEET - 1]):
+            reason = _("%(name)s is marked “%(words)s”, and is not counted as having reported.")
+            self._findings.warn("refused", row.row, reason=reason % {"name": row.text("name"), "words": words[:40]})
+        return bool(words)
 
     def _refuse_unknown_votes(self, row: int, line: Sequence[object], grades: Mapping[str, int]) -> None:
         """Beside other votes, 不详 would count as 0 and change the shares."""
@@ -142,6 +153,7 @@ class Tables:
         """What each column holds, by its place."""
         findings, header = self._findings, listed.header
         roles = roles_in(listed, layout, UNKNOWN, findings, beside=layout)
+        self._find_raised(listed, roles)
         roles = {place: PASSED if role == "other" else role for place, role in roles.items()}
         places = {role: place for place, role in roles.items()}
         for place, word in enumerate(header.words):
@@ -172,6 +184,16 @@ class Tables:
             grades = "、".join(roles[place] for place in counted)
             findings.warn("refused", header.row, reason=_("Read as grades, best first: %s") % grades)
         return roles
+
+    def _find_raised(self, listed: SheetList, roles: dict[int, str]) -> None:
+        """Beside solved problems, a column of opinions may hold those that were raised."""
+        raised, header = columns.RAISED, listed.header
+        for place, role in roles.items() if self._offices.levels and columns.SOLVED.field in roles.values() else ():
+            if role == "other" and "意见" in (word := header.word_at(place)) and raised.field not in roles.values():
+                reason = _("The column “%s” is not recognised. Which figure does it hold?") % word
+                choices = [raised.words[0], "不导入"]
+                if ask(self._findings, "figure", word, choices, at=(header.row, word), reason=reason) == choices[0]:
+                    roles[place] = raised.field
 
     def _figure_meant(self, listed: SheetList, place: int, layout: Layout, taken: Collection[str]) -> str:
         """Ask which of the return's figures a column holds that is not recognised."""

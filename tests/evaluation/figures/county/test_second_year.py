@@ -15,6 +15,7 @@ from evaluation.plan.states import PlanState
 from evaluation.roster.models import Deputy, Term
 from tests.evaluation.figures.county.test_one_coverage import County
 from tests.evaluation.figures.county.test_what_leaves import votes
+from tests.evaluation.single.typed import words_in
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import make_deputy, sign_in
 
@@ -118,3 +119,10 @@ def test_two_spellings_that_are_confirmed_as_one_deputy_count_once(county, peopl
     county.gets(people.town, LevelFigures("district", 6, 2, 2, 0, 4), names=(3, 3), named=rows)
     (counted,) = (row.contents for row in county.account.lower if row.contents)
     assert (counted.named, counted.levels[0]) == (rows[1:], LevelFigures("district", 6, 1, 1, 0, 4))
+
+
+def test_the_report_says_that_a_missing_office_s_earlier_years_count(county, people):
+    county.gets(people.town, LevelFigures("district", 6, 2), year=county.year - 1)
+    county.gets(people.neighbour, LevelFigures("district", 3, 1))
+    report = words_in(sign_in(people.superior).get(reverse("county_report")))
+    assert "除按名册统计的人数和往年已述职的区人大代表外，未计入本报告" in report

@@ -52,3 +52,28 @@ def test_the_clerk_may_leave_the_level_open_and_a_column_out(people):
 def test_two_names_cannot_share_one_result(people):
     shown = drop(sign_in(people.superior), ["姓名", "层级", "满意", "不满意"], ["梁文、谢芬", "区级", 30, 1])
     assert (shown.context["page"].to_save, "每名代表各占一行" in shown.text) == (0, True)
+
+
+@pytest.mark.parametrize(
+    ("heading", "cell", "count"),
+    [
+        ("备注", "因病请假，未述职", 1),
+        ("备注", "缓述", 1),
+        ("是否述职", "否", 1),
+        ("述职日期", "请假", 1),
+        ("测评结果", "未述职", 1),
+        ("备注", "请假，书面述职", 2),
+        ("备注", "去年未述职", 2),
+    ],
+)
+def test_a_deputy_who_is_marked_as_absent_has_not_reported(people, heading, cell, count):
+    browser = sign_in(people.superior)
+    rows = ["青禾镇", "梁文", "区级", 30, 1, None], ["青禾镇", "谢芬", "区级", None, None, cell]
+    shown = drop(browser, ["乡镇", "姓名", "层级", "满意", "不满意", heading], *rows)
+    assert ("不计入述职人数" in shown.text, len(answer(browser, shown, {}).named)) == (count == 1, count)
+
+
+def test_opinions_beside_solved_problems_may_be_those_that_were_raised(people):
+    browser = sign_in(people.superior)
+    shown = drop(browser, ["单位", "层级", "本年述职人数", "提出意见（条）", "已整改"], ["青禾镇", "区级", 2, 12, 9])
+    assert answer(browser, shown, {"提出意见": "提出问题数"}).problems_raised == 12

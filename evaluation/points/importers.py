@@ -34,6 +34,7 @@ from evaluation.points.actions.ledgers import import_ledger, withdraw_ledger
 from evaluation.points.appraised import too_late_for_appraisal
 from evaluation.points.counting import ALL_SO_FAR, CENT, WORTHLESS
 from evaluation.points.errors import NoTable
+from evaluation.points.importing.colleagues import meet_colleagues, without_corrected
 from evaluation.points.importing.corrections import LedgerComparison, changed_points, replaced_by, stored_rows
 from evaluation.points.importing.doubts import mark_sums, without_deleted, without_missed
 from evaluation.points.importing.kept_files import BALANCES, balances_layout, kept_ledger_layout
@@ -45,7 +46,6 @@ from evaluation.points.importing.periods import period_in
 from evaluation.points.importing.shared_rows import (
     compare_shared,
     file_of,
-    meet_colleagues,
     records_behind,
     shared_with,
     sharing_after,
@@ -247,6 +247,10 @@ class LedgerImporter(ReplacingImporter):
         if repeated := len(rows) - len(unknown):
             reason = _("Rows that were imported before and are left out: %(count)s.") % {"count": repeated}
             reading.findings.warn("refused", 0, reason=reason, adding=1)
+        of_colleagues = TableImport.objects.filter(congress=self.by.congress_id, kind=self.kind).exclude(by=self.by)
+        rows = without_corrected(
+            of_colleagues.filter(undone_at=None, undo__has_key="corrected"), rows, reading.findings
+        )
         rows = without_deleted(self.by.congress_id, rows, reading.findings)
         rows = without_missed(self.by.congress_id, self.rules, rows, reading.findings)
         ask_about_sums(self.by.congress, rows, reading.findings)

@@ -1,31 +1,21 @@
 """A row in the ledgers of two clerks has one record, which stays until both have deleted it.
 
 An import's `undo` lists under `shared` the records of other imports that its file has too, and under `passed` those
-that it deleted, each with the import that has it since.
+that it deleted, each with the import that has it since. Under `corrected` are those of both that it changed.
 """
 
-from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from dataclasses import replace
-from datetime import date
-from decimal import Decimal
 from typing import Any
 
-from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
-from evaluation.core.wording import join_clauses
-from evaluation.duty.attendance.near_days import days_near, is_same
-from evaluation.duty.models import Record
-from evaluation.duty.states import RecordState
 from evaluation.points.importing.corrections import POINTS_CELL
-from evaluation.points.importing.own_totals import MOST_ROWS, ScoredRow
-from evaluation.points.ledger.entering import LedgerRow, records_of
-from evaluation.points.models import LedgerImport
+from evaluation.points.importing.own_totals import ScoredRow
+from evaluation.points.ledger.entering import LedgerRow
 from evaluation.roster.importing.differences import Differences, Row
 from evaluation.roster.importing.replacing import Replacement
-from evaluation.roster.models import Membership, TableImport
-from evaluation.table_reader.findings import Findings
+from evaluation.roster.models import TableImport
 
 
 def records_behind(rows: Iterable[ScoredRow]) -> set[int]:
@@ -82,63 +72,18 @@ def _rescore(differences: Differences, theirs: list[Row]) -> None:
     differences.known = known
 
 
-def meet_colleagues(by: Membership, rows: Sequence[ScoredRow], findings: Findings) -> bool:
-    """Name the rows that a colleague has, and ask about those a few days apart. Returns whether any got her day."""
-    theirs = _colleagues_records(by, rows)
-    listed = {each.stored.key: each for each in rows if each.stored} if theirs else {}
-    both, unlisted, is_moved = [], defaultdict(list), False
-    for record in theirs:
-        if each := listed.get(f"record:{record.pk}"):
-            words = " / ".join(dict.fromkeys((each.row.title, record.title)))
-            both.append(f"{each.name} {date_format(record.day)} {words}")
-        else:
-            unlisted[record.mandate_id, record.kind, record.item, record.role, Decimal(record.quantity)].append(record)
-    if both:
-        named = join_clauses(both[:MOST_ROWS]) + "…" * (len(both) > MOST_ROWS)
-        findings.warn("refused", 0, reason=_("A colleague's ledger has these too. Each counts once: %s.") % named)
-    for each in (each for each in rows if unlisted and each.is_new and not each.written_day):
-        row = each.row
-        alike = unlisted[row.mandate, row.kind, row.item, row.role, Decimal(row.quantity)]
-        if same := next((record for record in alike if _is_same_deed(each, record, findings)), None):
-            alike.remove(same)
-            each.written_day, each.row, is_moved = row.day, row._replace(day=same.day.isoformat()), True
-    return is_moved
-
-
-def _colleagues_records(by: Membership, rows: Sequence[ScoredRow]) -> list[Record]:
-    """Of the years of these rows, but none of a colleague whose ledger they are for the most part."""
-    ledgers = LedgerImport.objects.filter(congress=by.congress_id, undone_at=None).exclude(by=by).only("by", "years")
-    years, kept = {int(each.row.day[:4]) for each in rows}, defaultdict[int | None, list[Record]](list)
-    for imported in ledgers:
-        if years.intersection(imported.years):
-            kept[imported.by_id] += records_of(imported).filter(state=RecordState.VERIFIED).order_by("pk")
-    listed = records_behind(rows) if kept else set()
-    return [record for own in kept.values() if 2 * sum(each.pk in listed for each in own) < len(own) for record in own]
-
-
-def _is_same_deed(scored: ScoredRow, record: Record, findings: Findings) -> bool:
-    row, day = scored.row, date.fromisoformat(scored.row.day)
-    if day not in days_near(record.kind, record.day, record.day):
-        return False
-    reason = _(
-        "%(name)s: “%(row)s” on %(day)s, and in a colleague's ledger “%(title)s” on %(other)s. The same activity?"
-    )
-    days = {"day": date_format(day), "other": date_format(record.day)}
-    reason %= {"name": scored.name, "row": row.title, "title": record.title, **days}
-    return is_same(findings, f"value:near:{scored.name} {day} / {record.day} {record.title}"[:71], reason)
-
-
 def sharing_after(replacement: Replacement, rows: Iterable[ScoredRow]) -> tuple[dict[str, Any], bool]:
     """The entries of its `undo`, and whether the file takes up or lets go of a shared row."""
     others, before = shared_with(_of_colleagues(replacement)), shared_with(replacement.replaced).keys()
     deleted = (row.source.pk for row, listed in replacement.differences.staying if listed is None)
     passed = {str(pk): others[pk].pk for pk in deleted if pk in others}
-    shared = records_behind(rows)
+    shared, changed = records_behind(rows), {old.source.pk for old, _new in replacement.differences.changed}
+    undo = {"passed": passed, "corrected": sorted(changed & {*others, *before})}
     if replacement.in_part:
-        return {"shared": sorted(shared.union(before if replacement.differences.changed else ()))}, False
+        return undo | {"shared": sorted(shared.union(before if changed else ()))}, False
     theirs = {done.pk for done in _of_colleagues(replacement)}
     foreign = {row.source.pk for row in replacement.stored if row.imported in theirs}
-    return {"shared": sorted(shared & foreign), "passed": passed}, bool(passed or (before ^ shared) & foreign)
+    return undo | {"shared": sorted(shared & foreign)}, bool(passed or (before ^ shared) & foreign)
 
 
 def _of_colleagues(replacement: Replacement) -> list[TableImport]:

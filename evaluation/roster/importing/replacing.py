@@ -170,6 +170,11 @@ def _proposed(
     sizes = Counter(row.imported for row in stored)
     if sure:  # such rows count once whoever adds them, so each clerk can keep a file
         alike = {pk for pk, count in shared.items() if 2 * count >= min(sizes[pk], len(listed))}
+        same = Counter(row.imported for row in stored if row.key in keys)
+        resent = [done for done in offered if 2 * same[done.pk] >= sizes[done.pk]]
+        if own := {done.file_name for done in resent if done.by_id == sender}:
+            whole = {pk for pk in same if 5 * same[pk] >= 4 * sizes[pk] and file_name not in own}
+            alike = whole | {done.pk for done in resent if done.file_name == file_name}
         offered = [done for done in offered if done.by_id == sender or done.pk in alike]
     resending = {done.by_id for done in offered if 2 * shared[done.pk] >= sizes[done.pk]}
     # a colleague's file may have a few of the same rows

@@ -89,3 +89,20 @@ def test_either_clerk_corrects_its_day_or_name_and_is_told_of_the_other_ledger(c
     assert "请告知对方一并更正" in preview.page.replacement.notes[0]
     preview.replace()
     assert points(people) == left
+
+
+@pytest.mark.usefixtures("imports")
+@pytest.mark.parametrize("who", [0, 1])
+@pytest.mark.parametrize(("answer", "times"), [("以同事更正的为准", 1), ("是另一件事，照常计入", 2)])
+def test_the_other_ledger_does_not_bring_the_uncorrected_row_back_unasked(clerks, people, who, answer, times):
+    ledger(clerks[who], *OWN[who], (ME, "11月26日", *SHARED[2:])).replace()
+    ledger(clerks[1 - who], *OWN[1 - who][1:], SHARED).answer(answer).replace()
+    assert points(people) == times * BY_TABLE
+
+
+def test_a_short_ledger_that_is_half_shared_is_not_replaced_along(clerks):
+    first = ledger(clerks[0], OWN[0][0], SHARED).add()
+    first.file_name = "她的台账.csv"
+    first.save()
+    own = ledger(clerks[1], *OWN[1], SHARED).add()
+    assert ledger(clerks[1], *OWN[1][1:], SHARED).page.replacement.replaced == [own]

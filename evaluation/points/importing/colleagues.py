@@ -1,0 +1,87 @@
+"""What the preview of a ledger says and asks about the rows of a colleague's."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from datetime import date
+from decimal import Decimal
+
+from django.db.models import QuerySet
+from django.utils.formats import date_format
+from django.utils.translation import gettext as _
+
+from evaluation.core.wording import join_clauses
+from evaluation.duty.attendance.near_days import days_near, is_same
+from evaluation.duty.models import Record
+from evaluation.duty.states import RecordState
+from evaluation.points.importing.own_totals import MOST_ROWS, ScoredRow
+from evaluation.points.importing.shared_rows import file_of, records_behind
+from evaluation.points.ledger.entering import records_of
+from evaluation.points.models import LedgerImport
+from evaluation.roster.models import Membership, TableImport
+from evaluation.table_reader.findings import Findings
+
+AS_CORRECTED, ANOTHER = "以同事更正的为准", "是另一件事，照常计入"
+
+
+def without_corrected(imports: QuerySet[TableImport], rows: list[ScoredRow], findings: Findings) -> list[ScoredRow]:
+    """Ask before a row comes back that one of these imports has corrected."""
+    by_record = {pk: done for done in imports.defer("data") for pk in done.undo.get("corrected", ())}
+    stale = set()
+    for record in Record.objects.filter(pk__in=by_record, state=RecordState.WITHDRAWN):
+        old = record.mandate_id, record.day.isoformat(), record.kind, record.item, record.role
+        for each in (each for each in rows if each.is_new and each.row[: len(old)] == old):
+            question = f"value:corrected:{each.name} {record.day} {each.row.title}"[:71]
+            if (answer := findings.answers.get(question)) not in {AS_CORRECTED, ANOTHER}:
+                reason = _("%(who)s has corrected “%(row)s” of %(name)s in “%(file)s”. Yours still differs from it.")
+                reason %= {"name": each.name, "row": f"{record.day} {each.row.title}", **file_of(by_record[record.pk])}
+                choices = f"{AS_CORRECTED}\n{ANOTHER}"
+                findings.warn("refused", 0, "", reason=reason, question=question, choices=choices, doubt=1)
+            if answer != ANOTHER:
+                stale.add(each.place)
+    return [each for each in rows if each.place not in stale]
+
+
+def meet_colleagues(by: Membership, rows: Sequence[ScoredRow], findings: Findings) -> bool:
+    """Name the rows that a colleague has, and ask about those a few days apart. Returns whether any got her day."""
+    theirs = _colleagues_records(by, rows)
+    listed = {each.stored.key: each for each in rows if each.stored} if theirs else {}
+    both, unlisted, is_moved = [], defaultdict(list), False
+    for record in theirs:
+        if each := listed.get(f"record:{record.pk}"):
+            words = " / ".join(dict.fromkeys((each.row.title, record.title)))
+            both.append(f"{each.name} {date_format(record.day)} {words}")
+        else:
+            unlisted[record.mandate_id, record.kind, record.item, record.role, Decimal(record.quantity)].append(record)
+    if both:
+        named = join_clauses(both[:MOST_ROWS]) + "…" * (len(both) > MOST_ROWS)
+        findings.warn("refused", 0, reason=_("A colleague's ledger has these too. Each counts once: %s.") % named)
+    for each in (each for each in rows if unlisted and each.is_new and not each.written_day):
+        row = each.row
+        alike = unlisted[row.mandate, row.kind, row.item, row.role, Decimal(row.quantity)]
+        if same := next((record for record in alike if _is_same_deed(each, record, findings)), None):
+            alike.remove(same)
+            each.written_day, each.row, is_moved = row.day, row._replace(day=same.day.isoformat()), True
+    return is_moved
+
+
+def _colleagues_records(by: Membership, rows: Sequence[ScoredRow]) -> list[Record]:
+    """Of the years of these rows, but none of a colleague whose ledger they are for the most part."""
+    ledgers = LedgerImport.objects.filter(congress=by.congress_id, undone_at=None).exclude(by=by).only("by", "years")
+    years, kept = {int(each.row.day[:4]) for each in rows}, defaultdict[int | None, list[Record]](list)
+    for imported in ledgers:
+        if years.intersection(imported.years):
+            kept[imported.by_id] += records_of(imported).filter(state=RecordState.VERIFIED).order_by("pk")
+    listed = records_behind(rows) if kept else set()
+    return [record for own in kept.values() if 2 * sum(each.pk in listed for each in own) < len(own) for record in own]
+
+
+def _is_same_deed(scored: ScoredRow, record: Record, findings: Findings) -> bool:
+    row, day = scored.row, date.fromisoformat(scored.row.day)
+    if day not in days_near(record.kind, record.day, record.day):
+        return False
+    reason = _(
+        "%(name)s: “%(row)s” on %(day)s, and in a colleague's ledger “%(title)s” on %(other)s. The same activity?"
+    )
+    days = {"day": date_format(day), "other": date_format(record.day)}
+    reason %= {"name": scored.name, "row": row.title, "title": record.title, **days}
+    return is_same(findings, f"value:near:{scored.name} {day} / {record.day} {record.title}"[:71], reason)

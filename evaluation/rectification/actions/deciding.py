@@ -2,13 +2,16 @@
 
 from datetime import date
 
+from django.utils import timezone
 from django.utils.translation import gettext
 
 from evaluation.core.errors import ChangedMeanwhile
+from evaluation.core.recording import entry_of, recording
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Facts, Logged, action
 from evaluation.plan.actions.common import reason_given
 from evaluation.plan.models import Assessment
+from evaluation.rectification.actions.items import plan_item
 from evaluation.rectification.actions.mistakes import discard
 from evaluation.rectification.errors import (
     DecidedAlready,
@@ -74,6 +77,7 @@ def decide_problem(
             pass_on_wording(source_of(raised), decision.problem, by)
         links |= taken_from(source_of(raised), problem, by_office=by_office)
         unlist_item(item=raised, by=by)
+        _bring_measure(raised, part_of, by)
     elif any(key_of(raised) in candidate.keys for candidate in account.unanswered):
         pass_on_wording(raised, decision.problem, by)
         links = link_to(raised) | taken_from(raised, problem)
@@ -83,6 +87,22 @@ def decide_problem(
         setattr(decision, name, link)
     decision.save()
     return Logged(decision, {"decision": decision.pk, "outcome": outcome.value})
+
+
+def _bring_measure(part: Item, whole: Item | None, by: Membership) -> None:
+    """What was promised for the part is promised for the whole, by the later of their days."""
+    if whole is None or not part.measure:
+        return
+    whole.refresh_from_db()
+    if part.measure not in whole.measure:
+        plan_item(
+            item=whole,
+            measure="；".join(filter(None, (whole.measure.rstrip("。；"), part.measure))),
+            responsible=whole.responsible or part.responsible,
+            due_on=max(filter(None, (whole.due_on, part.due_on)), default=None),
+            lock_version=whole.lock_version,
+            by=by if entry_of(by) else recording(by, on=timezone.localdate()),
+        )
 
 
 def _worded(problem: str) -> str:

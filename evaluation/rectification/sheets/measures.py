@@ -283,8 +283,10 @@ class _Row(SheetRow):
         typed = self.cleaned_data
         listed = item.assessment.items.filter(problem=typed.get("problem", ""), is_proposal=False)
         if self.rewords_proposal and (same := listed.first()):
+            item.measure, item.due_on = typed["measure"], typed["due_on"] or item.due_on
+            item.responsible = item.responsible or item.assessment.subject.name
             actions.decide_problem(assessment=item.assessment, raised=item, problem=same.problem, part_of=same, by=by)
-            return self._joined(same)
+            return Item.objects.get(pk=same.pk)
         return actions.approve_item(
             item=item, problem=typed.get("problem", ""), due_on=typed["due_on"], lock_version=item.lock_version, by=by
         )
@@ -302,10 +304,7 @@ class _Row(SheetRow):
             source=self.sheet.cleaned_data["source"] or ItemSource.UNSTATED,
             by=recording(by, on=listed_on, owner=OFFICE) if listed_on else self.recorder(by, owner=OFFICE),
         )
-        return self._joined(item)
-
-    def _joined(self, item: Item) -> Item:
-        if item.measure and self.cleaned_data["measure"] not in {"", item.measure}:
+        if item.measure and typed["measure"] not in {"", item.measure}:
             words = gettext("This problem is on the list already, with the measure “%s”. Word it differently.")
             raise forms.ValidationError(words % item.measure)
         return item

@@ -304,3 +304,17 @@ def test_two_proposals_given_the_same_words_become_one_item(assessment, five, pe
     fill(tab, reworded, problem=kept, measure="催办", due_on=days_ago(-7)).press()
     assert list(Item.objects.filter(problem__in=(ROAD, LAMPS)).values_list("problem", "measure")) == [(kept, "催办")]
     assert account_of(assessment).counts.merged == 1
+
+
+@pytest.mark.parametrize("on_sheet", [True, False])
+@pytest.mark.parametrize("own", ["", "换灯"])
+def test_a_proposal_that_is_merged_brings_its_measure_along(assessment, five, people, clerk, on_sheet, own):
+    part, whole = planned(listed(five[ROAD], people.deputy), people.deputy), listed(five[LAMPS], people.insider)
+    if own:
+        Item.objects.filter(pk=planned(whole, people.deputy).pk).update(measure=own)
+    if on_sheet:
+        fill(sheet(clerk, "measures", assessment.plan), ROAD, problem=LAMPS).press()
+    else:
+        actions.decide_problem(assessment=assessment, raised=part, problem=ROAD, part_of=whole, by=people.insider)
+    whole.refresh_from_db()
+    assert (whole.measure, whole.due_on) == ("换灯；联系办理" if own else "联系办理", days_ago(-20))

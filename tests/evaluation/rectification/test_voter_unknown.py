@@ -122,3 +122,4 @@ def test_after_a_second_sign_off_the_voter_reads_the_ruling_as_past(road, people
     actions.sign_off_item(item=handed_in(item, people.deputy), remarks="已回访", by=people.insider)
     page = Client().post(reverse("look_up"), {"code": CODES[ROAD]}).text
     assert ("经核实，继续整改" in page, "此后已继续整改，现已办结" in page) == (False, True)
+    assert "当时的答复" in page

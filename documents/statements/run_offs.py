@@ -11,6 +11,7 @@ class RunOff:
     is_moot: bool
     is_this: bool = False
     ballots: tuple[int, int, int] | None = None  # issued, returned, invalid
+    blank: int = 0
 
 
 def run_off(held: RunOff) -> str:
@@ -21,5 +22,6 @@ def run_off(held: RunOff) -> str:
     votes = f"，{votes}" if votes else ""
     if held.is_moot:
         return f"曾因并列进行再次投票{votes}；更正后原并列情况已改变，该次投票{moot}"
-    ballots = "再次投票发出{}张，收回{}张，其中无效票{}张。".format(*held.ballots) if held.ballots else ""
+    blank = f"、弃权票{held.blank}张" * bool(held.blank)
+    ballots = "再次投票发出{}张，收回{}张，其中无效票{}张{}。".format(*held.ballots, blank) if held.ballots else ""
     return f"因并列进行了再次投票{votes}，以得票多者在前。{ballots}"

@@ -83,6 +83,7 @@ class Reader:
         ballots = own if of_own else self.box.heads
         if record.run_off and sentence.startswith("再次投票发出"):
             ballots = record.run_off.heads
+            yield rf"弃权票{N}张", min(row[""][-1] for row in record.run_off.rows.values())
         people = own if self.text.kind in MINUTES or not self.text.counted else ballots
         people = next((box.heads for box in record.boxes[1:] if sentence.startswith(f"{box.name}应到")), people)
         printed = own.due * (2 if self.own.way == "mixed" else 1)

@@ -92,7 +92,8 @@ def _run_offs(meeting: Meeting, codes: Codes, *, with_votes: bool) -> Iterator[R
         if subjects and (added != meeting or added in moot):
             total = count.total if count and len(votes) > 1 else None
             ballots = (total.issued, total.returned, total.invalid) if total else None
-            yield RunOff(votes, is_moot=added in moot, is_this=added == meeting, ballots=ballots)
+            blank = min(each.outcome.count.lines[0].abstain for each in subjects)
+            yield RunOff(votes, is_moot=added in moot, is_this=added == meeting, ballots=ballots, blank=blank)
 
 
 def decision_notes(meeting: Meeting, codes: Codes = None) -> Iterator[str]:

@@ -82,9 +82,9 @@ def as_typed(sheet: SignedSheet, rules: Rules | None = None) -> dict[str, object
     initial |= cells.typed(codes, [*sheet.totals.rows, *sheet.totals.scores])
     if cells.spec.kind == "choose":  # left empty, those not ticked follow from the corrected votes
         initial |= {f"{code}-1": None for code in codes}
-        blanks = {cell: initial[cell] for code in codes if initial.get(cell := f"{code}-blank")}
-        for typed in (codes[1:], codes):  # so do the abstentions, as far as they can
-            emptied = initial | {f"{code}-blank": None for code in typed}
-            if cells.abstentions(codes, emptied) == blanks:
-                initial = emptied
+        rows = sheet.totals.rows  # what is the same in all of them is typed once
+        if {row.invalid for row in rows} == {sheet.totals.invalid}:
+            initial |= {f"{code}-invalid": None for code in codes}
+        if len({row.blank for row in rows}) == 1:
+            initial |= {f"{code}-blank": None for code in codes[1:]}
     return initial

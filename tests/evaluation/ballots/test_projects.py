@@ -177,12 +177,12 @@ def test_the_name_of_a_meeting_on_paper_is_changed_afterwards_where_its_place_is
 
 
 @pytest.mark.slow
-def test_abstentions_for_one_seat_follow_a_correction_and_stand_in_the_minutes(clerk):
+def test_blank_and_invalid_ballots_are_corrected_in_one_place_and_stand_in_the_minutes(clerk):
     again = add_vote(clerk, tied_projects(clerk), run_off="yes")
     record(clerk, again, 30, (11,), (17,))
     form = clerk.get(reverse("correct_tally", args=[again.code])).context["form"]
-    assert [field.value() for field in form if field.name.endswith("-blank")] == [None, None]
-    assert "再次投票发出30张，收回30张，其中无效票0张。" in paper(clerk, again.adds_to, "meeting_record")
+    assert [field.value() for field in form if field.name.endswith(("-blank", "-invalid"))] == [2, None, None, None]
+    assert "再次投票发出30张，收回30张，其中无效票0张、弃权票2张。" in paper(clerk, again.adds_to, "meeting_record")
 
 
 @pytest.mark.slow

@@ -169,7 +169,7 @@ class SeatedDeputy(_Elected):
 
     @property
     def name(self) -> str:
-        return self._mandate.deputy.distinct_name
+        return self._mandate.distinct_name
 
     @property
     def plain_name(self) -> str:
@@ -279,7 +279,8 @@ def of_units_of(user_id: int, path: str = "") -> Q:
 
 def subject_columns(path: str = "") -> tuple[str, ...]:
     """For `only` and `reads`: what `subject.name` is made of. Select `mandate__deputy` with it."""
-    return tuple(path + column for column in ("kind", "name", "mandate__deputy__name", "mandate__deputy__mark"))
+    of_mandate = ("last_post", "deputy__name", "deputy__mark", "deputy__employer_title")
+    return tuple(path + column for column in ("kind", "name", *(f"mandate__{name}" for name in of_mandate)))
 
 
 def subject_value(column: str, path: str = "") -> Case:

@@ -47,7 +47,7 @@ class DeputyTerm:
 
     @property
     def name(self) -> str:
-        return self.mandate.deputy.distinct_name if self.has_namesake else self.mandate.deputy.name
+        return self.mandate.distinct_name if self.has_namesake else self.mandate.deputy.name
 
     @property
     def constituency(self) -> str:
@@ -149,7 +149,7 @@ class TermAccount:
         """Return a row for each deputy, in the order of the roster."""
         mandates = self.mandates.select_related("deputy", "constituency").only(
             "term", "level", "group", "started_on", "ended_on", "end_reason", "deputy__name", "deputy__mark",
-            "deputy__congress", "constituency__name",
+            "deputy__congress", "deputy__employer_title", "last_post", "constituency__name",
         )  # fmt: skip
         reported = reported_years(Mandate.objects.filter(term=self.term))
         places = {pk: place for place, pk in enumerate(self.groups)}

@@ -17,7 +17,7 @@ def day_of(moment: datetime | None) -> date | None:
 
 def span_words(first: date, last: date, year: int = 0) -> str:
     """8月, 11月下旬, 9月至10月 where they fit, else 11月5日至22日; with `year`, days of other years name theirs."""
-    if year and last.year != year:
+    if year and {first.year, last.year} != {year}:
         begins = f"{first.year}年" if first.year != year else ""
         if first.year != last.year:
             return f"{begins}{first.month}月{first.day}日至{day_words(last)}"

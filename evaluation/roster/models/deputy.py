@@ -113,6 +113,15 @@ class Mandate(models.Model):
         return self.deputy.employer_title if self.last_post is None else self.last_post
 
     @property
+    def distinct_name(self) -> str:
+        """As the deputy's, but a namesake who is told by the post has that of this term."""
+        deputy = self.deputy
+        is_by_post = deputy.mark and deputy.employer_title.startswith(deputy.mark)
+        if is_by_post and self.last_post and not self.last_post.startswith(deputy.mark):
+            return marked(deputy.name, self.last_post)
+        return deputy.distinct_name
+
+    @property
     def has_last_day(self) -> bool:
         return self.ended_on is not None and self.end_reason != LEFT_THAT_YEAR
 

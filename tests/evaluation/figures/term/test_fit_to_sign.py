@@ -186,3 +186,14 @@ def test_a_discontinued_problem_is_noted_in_its_year(people, signed_in):
     people.deputy_mandate.prior_reports.update(is_settled=True, is_dropped=True)
     for text in (office.get(address).text, printed(office, address), excel(office, address)):
         assert text.count("终止整改1项") == 1
+
+
+def test_a_namesake_is_told_by_the_post_of_that_term(office, people):
+    first, second = (make_deputy(people.town, people.term, "王芳") for _each in range(2))
+    for mandate, post in (first, "副校长"), (second, "村医"):
+        mandate.deputy.employer_title = post
+        mandate.deputy.save()
+    Mandate.objects.filter(pk=first.pk).update(last_post="教师")
+    mark_namesakes(people.town)
+    assert "王芳（教师）" in excel(office, reverse("term_table"), term=15)
+    assert make_assessment(make_plan(people.town), Mandate.objects.get(pk=first.pk)).subject.name == "王芳（教师）"

@@ -8,7 +8,7 @@ from documents.facts.base import DeputyRow, P
 from documents.facts.grid import NO_CRITERIA, NO_GRID, CriteriaVotes, Grid
 from documents.facts.meeting import OfMeeting
 from documents.facts.recorded import Announcement, Recorded, Way
-from documents.statements.ballot import boxes_checked, what_was_printed
+from documents.statements.ballot import boxes_checked, left_blank, what_was_printed
 from documents.statements.count import (
     cast_with_slips,
     returned_by_channel,
@@ -120,7 +120,8 @@ class TallySheet(OfCount):
     def note(self) -> Annotated[str, P("制表说明", "how the figures came about, and who keeps the sheet")]:
         if self.recorded:
             return self.recorded + who_signed(self.signed_names, typed=self.typed)
-        return who_keeps_the_sheet(self.round, counted=self.counted, on_paper=self.on_paper, moved=self.moved)
+        blank = "" if self.counted else left_blank(self.round)
+        return blank + who_keeps_the_sheet(self.round, counted=self.counted, on_paper=self.on_paper, moved=self.moved)
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -41,6 +41,7 @@ class Cells:
 
     def __init__(self, rules: Rules) -> None:
         self.spec = spec = rules.ballot
+        self.blank_abstains = rules.blank_is == "abstain"
         self.line_names = ("",) if spec.is_scored else spec.line_names
         heads = [_("%s: all points") % each.name for each in spec.criteria] if spec.is_scored else rules.scale
         self.columns = {str(index): heading for index, heading in enumerate(heads)}
@@ -85,7 +86,8 @@ class Cells:
 
     def abstentions(self, codes: Sequence[str], data: Mapping[str, Any]) -> dict[str, int]:
         """A ballot that chooses nobody is blank in every row. For one seat the votes tell how many there are."""
-        if self.spec.kind != "choose" or any(data.get(f"{code}-1") is not None for code in codes):
+        is_typed_out = any(data.get(f"{code}-1") is not None for code in codes)
+        if self.spec.kind != "choose" or is_typed_out or not self.blank_abstains:
             return {}
         votes = {code: count for code in codes if (count := data.get(f"{code}-0")) is not None}
         first, *others = [data.get(f"{code}-blank") for code in votes] or [None]

@@ -85,6 +85,6 @@ def as_typed(sheet: SignedSheet, rules: Rules | None = None) -> dict[str, object
         rows = sheet.totals.rows  # what is the same in all of them is typed once
         if {row.invalid for row in rows} == {sheet.totals.invalid}:
             initial |= {f"{code}-invalid": None for code in codes}
-        if len({row.blank for row in rows}) == 1:
+        if len({row.blank for row in rows}) == 1 and cells.blank_abstains:
             initial |= {f"{code}-blank": None for code in codes[1:]}
     return initial

@@ -11,7 +11,7 @@ from evaluation.core.transitions import Condition, Transition
 from evaluation.core.undoing.way_back import REPEAT, Correction
 from evaluation.opinion.errors import NotCollected, NotStanding
 from evaluation.opinion.models import OpinionPoster
-from evaluation.opinion.queries import ARCHIVED, collector, handler, opinions, reviewed_by
+from evaluation.opinion.queries import ARCHIVED, TO_CARRY, collector, handler, opinions, reviewed_by
 from evaluation.opinion.recording import FOR_COLLECTOR
 from evaluation.opinion.states import TO_BE_READ, OpinionState
 from evaluation.plan import relations
@@ -36,7 +36,9 @@ answering = partial(
     moderating,
     needs=[
         Condition(Q(assessment__plan__state=PlanState.RUNNING) | unreleased_in_archive, NotUnderWay),
-        Condition(Q(assessment__participation=Participation.ACTIVE) | ~Q(state=OpinionState.KEPT), NotTakingPart),
+        Condition(
+            Q(assessment__participation=Participation.ACTIVE) | ~Q(state=OpinionState.KEPT) | TO_CARRY, NotTakingPart
+        ),
     ],
 )
 about = partial(Transition, rows=assessments, needs=in_open_year(""), locks=["plan"])

@@ -13,7 +13,7 @@ from documents.forms.seen import decides_on
 from evaluation.core.templatetags.marks import highlighted
 from evaluation.opinion.collation.decisions import Collation, Entry, Group, JointCollation
 from evaluation.opinion.collation.form import fingerprint, proof_of_reading
-from evaluation.opinion.queries import ARCHIVED
+from evaluation.opinion.queries import ARCHIVED, TO_CARRY
 from evaluation.opinion.states import DECIDED, Nature, OpinionState
 from evaluation.plan.states import Participation, PlanState
 
@@ -154,8 +154,10 @@ class CollationPage:
         state, has_left = self.assessment.plan.state, self.assessment.participation != Participation.ACTIVE
         if state not in ARCHIVED and not (has_left and state == PlanState.RUNNING):
             return []
-        unread = [entry for entry in collation.entries.values() if entry.opinion.is_waiting]
-        return [*(self._line(entry)._replace(editor=self._editor(entry)) for entry in unread), *self.put_away]
+        carried = self.assessment.opinions.filter(TO_CARRY) if state == PlanState.RUNNING else ()
+        waiting = [each for each in collation.entries.values() if each.opinion.is_waiting or each.opinion in carried]
+        lines = (self._line(entry)._replace(editor=self._editor(entry), is_waiting=True) for entry in waiting)
+        return [*lines, *self.put_away]
 
     def _card(self, group: Group) -> GroupCard:
         members, key = ",".join(map(str, group.numbers)), group.key

@@ -2,7 +2,9 @@ from typing import Any
 
 from django import template
 
+from evaluation.opinion.queries import TO_CARRY
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.states import Participation
 from evaluation.rectification.adding import may_add_stage, proposed_last_day
 from evaluation.rectification.forms.steps import StageForm
 from evaluation.rectification.problems.courses import courses_of
@@ -24,7 +26,8 @@ def offer_rectification(context: template.Context, plan: Plan) -> dict[str, Any]
 @register.inclusion_tag("rectification/courses.html")
 def what_became_of(about: Assessment) -> dict[str, Any]:
     """Show the office what became of each thing that was raised about this subject. It holds raw words."""
-    return {"courses": courses_of(about)}
+    is_put_off = about.participation != Participation.ACTIVE and about.opinions.filter(TO_CARRY).exists()
+    return {"courses": courses_of(about), "is_put_off": is_put_off}
 
 
 @register.inclusion_tag("rectification/still_followed.html", takes_context=True)

@@ -103,3 +103,13 @@ def test_one_about_a_deputy_who_left_the_list_is_named_asked_for_and_answered(
     assert screen.address in [ask.url for ask in asked_of(people.insider)]
     screen.press(f"refer:{number}", typed={f"note-{number}": "镇城建办"})
     assert Opinion.objects.get().referred_to == "镇城建办"
+
+
+def test_a_released_one_about_a_deferred_deputy_can_be_referred_before_sealing(about, people, signed_in):
+    number = post(about, people).opinion.pk
+    Opinion.objects.update(state="kept", is_problem=True)
+    Assessment.objects.update(participation="deferred")
+    clerk = signed_in(people.insider)
+    assert "本人述职的年度" in clerk.get(reverse("moderate_opinions", args=[about.code])).text
+    Screen(clerk, about).press(f"refer:{number}", typed={f"note-{number}": "镇城建办"})
+    assert Opinion.objects.get().referred_to == "镇城建办"

@@ -23,6 +23,7 @@ from evaluation.figures.returns.dropping import PreviewRow
 from evaluation.figures.returns.models import OfficeReturn, ReturnWay
 from evaluation.figures.returns.own_deputies import Match
 from evaluation.figures.returns.queries import current_returns, lower_offices
+from evaluation.figures.returns.reading.absent import words_of_absence
 from evaluation.roster.models import Congress, Mandate
 from evaluation.roster.states import Level
 from evaluation.table_reader.names import names_in, person_in
@@ -187,6 +188,8 @@ class TypedForm(forms.Form):
                 self.add_error(
                     field, gettext("“%s” is not a name. Enter only names, with 、 between them.") % text[:40]
                 )
+            elif words_of_absence([""], [text]):
+                self.add_error(field, gettext("Leave out “%s”: only those who reported are named here.") % text[:40])
             elif kept := next((result for result in earlier if result.name == person[0]), None):
                 earlier.remove(kept)
                 results.append(kept)
@@ -205,8 +208,10 @@ class TypedForm(forms.Form):
         added = [replace(result, office=office) for result in names if not result.office]
         levels = [LevelFigures(level, *(typed[f"{level}_{key}"] for key in _OF_LEVEL)) for level in self._levels]
         for place, row in enumerate(levels):
-            if row.reported is None and any(result.level == row.level for result in added):
-                levels[place] = replace(row, reported=sum(result.level == row.level for result in (*named, *added)))
+            was, now = (sum(each.level == row.level for each in rows) for rows in (self._before.named, named + added))
+            followed_names = now and row.reported == was == self.initial.get(f"{row.level}_reported")
+            if followed_names or (row.reported is None and any(result.level == row.level for result in added)):
+                levels[place] = replace(row, reported=now)
         levels = [row for row in levels if row != LevelFigures(row.level)]
         figures = {key: typed[key] for key in _OF_OFFICE}
         contents = replace(self._before, office=office, levels=tuple(levels), named=(*named, *added), **figures)

@@ -71,7 +71,8 @@ class OfficeRows:
             missing=tuple(name for part in self._parts for name in part.missing),
         )  # fmt: skip
         rows = (*self._named, *self._others)
-        is_stated = all(row.level for row in contents.levels) or any("level" in row.values for row in rows)
+        said = {row.text("level") for row in rows if "level" in row.values}  # a town without a roster says 不分层级
+        is_stated = all(row.level for row in contents.levels) or any(said) or (said and not results)
         if levels_asked and not is_stated:
             choices = {columns.LEVEL_WORDS[level]: level for level in (*levels_asked, "")}
             reason = _("The return has figures without a level. Of which level are these deputies?")

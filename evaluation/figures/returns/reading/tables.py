@@ -116,7 +116,8 @@ class Tables:
         once = {place: role for place, role in figures.items() if role in added_up}
         rows = [replace(row, votes=_votes(row, scale)) for row in counted_once(rows, once, header, sheet, findings)]
         self.lines_read |= {row.row for row in rows}
-        rows = [row for row in rows if not self._is_absent(row, listed)]
+        has_votes = any(row.votes for row in rows)
+        rows = [row for row in rows if not self._is_absent(row, listed, among_rated=has_votes)]
         self.about[header.row] = rows
         self.rows += rows
         sums = (each for each in findings.skipped[skipped:] if each.why == "total")
@@ -125,13 +126,20 @@ class Tables:
         self.lines_read |= {*totals}
         self._name_unread_columns(listed, roles, rows)
 
-    def _is_absent(self, row: Row, listed: SheetList) -> bool:
+    def _is_absent(self, row: Row, listed: SheetList, *, among_rated: bool) -> bool:
         if not row.is_named or row.votes or GRADE.fullmatch(row.text("grade")):
             return False
         if words := words_of_absence(listed.header.words, listed.cells[row.row % SHEET - 1]):
             reason = _("%(name)s is marked “%(words)s”, and is not counted as having reported.")
             self._findings.warn("refused", row.row, reason=reason % {"name": row.text("name"), "words": words[:40]})
-        return bool(words)
+            return True
+        remark, signs = row.text("remark"), ("day", "delivery", "orally", "in_writing", "grade")
+        is_heard = any(map(row.values.get, signs)) or re.search(f"书面|{columns.WITHHELD}", remark)
+        if is_heard or not (among_rated and self._offices.levels) or (row.part.format and not remark):
+            return False
+        who = f"{row.text('name')} {remark}".strip()
+        reason = _("“%s” has no votes. Did this deputy report this year?") % who
+        return ask(self._findings, "heard", who, ("已述职", "未述职"), at=(row.row, ""), reason=reason) == "未述职"
 
     def _refuse_unknown_votes(self, row: int, line: Sequence[object], grades: Mapping[str, int]) -> None:
         """Beside other votes, 不详 would count as 0 and change the shares."""

@@ -5,7 +5,9 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from evaluation.figures.models import OfficeReturn
+from evaluation.figures.returns.actions import store_return
 from evaluation.figures.returns.contents import LevelFigures
+from evaluation.figures.returns.forms import TypedForm
 from tests.evaluation.figures.returns.test_days_and_calls import days_ago, save, xlsx
 from tests.people import sign_in
 
@@ -63,7 +65,6 @@ def test_two_names_cannot_share_one_result(people):
         ("述职日期", "请假", 1),
         ("测评结果", "未述职", 1),
         ("备注", "请假，书面述职", 2),
-        ("备注", "去年未述职", 2),
     ],
 )
 def test_a_deputy_who_is_marked_as_absent_has_not_reported(people, heading, cell, count):
@@ -77,3 +78,33 @@ def test_opinions_beside_solved_problems_may_be_those_that_were_raised(people):
     browser = sign_in(people.superior)
     shown = drop(browser, ["单位", "层级", "本年述职人数", "提出意见（条）", "已整改"], ["青禾镇", "区级", 2, 12, 9])
     assert answer(browser, shown, {"提出意见": "提出问题数"}).problems_raised == 12
+
+
+@pytest.mark.parametrize(
+    ("remark", "said", "count"), [("在外务工", "未述职", 1), ("去年未述职", "已述职", 2), (None, "未述职", 1)]
+)
+def test_a_name_without_votes_among_rated_ones_is_asked_about(people, remark, said, count):
+    browser = sign_in(people.superior)
+    rows = ["青禾镇", "梁文", "区级", 30, 1, None], ["青禾镇", "谢芬", "区级", None, None, remark]
+    shown = drop(browser, ["乡镇", "姓名", "层级", "满意", "不满意", "备注"], *rows)
+    assert (shown.context["page"].to_save, len(answer(browser, shown, {"谢芬": said}).named)) == (0, count)
+
+
+def test_the_level_is_asked_where_a_town_without_a_roster_states_none(people):
+    browser = sign_in(people.superior)
+    shown = drop(browser, ["乡镇", "姓名", "层级", "满意", "不满意"], ["青禾镇", "梁文", "不分层级", 30, 1])
+    assert [row.level for row in answer(browser, shown, ANSWERS).levels] == ["district"]
+
+
+def test_the_names_of_a_call_are_counted_again_and_hold_nobody_absent(people):
+    def call(names, typed=None, **more):
+        sent = {"sender": people.town.code, "received_on": str(days_ago(0)), "district_names": names, **more}
+        return TypedForm(sent, congress=people.district, year=days_ago(0).year, scale=(), typed=typed)
+
+    assert "district_names" in call("韩冬、于洋（请假未述职）").errors
+    first = call("韩冬、唐丽、于洋")
+    assert first.is_valid()
+    stored = store_return(sender=people.town, contents=first.cleaned_data["contents"], by=people.superior)
+    second = call("韩冬、唐丽", stored, district_reported="3")
+    assert second.is_valid()
+    assert second.cleaned_data["contents"].levels[0].reported == 2

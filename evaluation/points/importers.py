@@ -247,10 +247,7 @@ class LedgerImporter(ReplacingImporter):
         if repeated := len(rows) - len(unknown):
             reason = _("Rows that were imported before and are left out: %(count)s.") % {"count": repeated}
             reading.findings.warn("refused", 0, reason=reason, adding=1)
-        of_colleagues = TableImport.objects.filter(congress=self.by.congress_id, kind=self.kind).exclude(by=self.by)
-        rows = without_corrected(
-            of_colleagues.filter(undone_at=None, undo__has_key="corrected"), rows, reading.findings
-        )
+        rows = without_corrected(self.by, self.kind, rows, reading.findings)
         rows = without_deleted(self.by.congress_id, rows, reading.findings)
         rows = without_missed(self.by.congress_id, self.rules, rows, reading.findings)
         ask_about_sums(self.by.congress, rows, reading.findings)

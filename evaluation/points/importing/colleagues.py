@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
 
-from django.db.models import QuerySet
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
@@ -20,25 +19,31 @@ from evaluation.points.models import LedgerImport
 from evaluation.roster.models import Membership, TableImport
 from evaluation.table_reader.findings import Findings
 
-AS_CORRECTED, ANOTHER = "以同事更正的为准", "是另一件事，照常计入"
+AS_CORRECTED, AS_LISTED = "以同事更正的为准", "仍照本表导入"
 
 
-def without_corrected(imports: QuerySet[TableImport], rows: list[ScoredRow], findings: Findings) -> list[ScoredRow]:
-    """Ask before a row comes back that one of these imports has corrected."""
-    by_record = {pk: done for done in imports.defer("data") for pk in done.undo.get("corrected", ())}
-    stale = set()
-    for record in Record.objects.filter(pk__in=by_record, state=RecordState.WITHDRAWN):
-        old = record.mandate_id, record.day.isoformat(), record.kind, record.item, record.role
-        for each in (each for each in rows if each.is_new and each.row[: len(old)] == old):
-            question = f"value:corrected:{each.name} {record.day} {each.row.title}"[:71]
-            if (answer := findings.answers.get(question)) not in {AS_CORRECTED, ANOTHER}:
-                reason = _("%(who)s has corrected “%(row)s” of %(name)s in “%(file)s”. Yours still differs from it.")
-                reason %= {"name": each.name, "row": f"{record.day} {each.row.title}", **file_of(by_record[record.pk])}
-                choices = f"{AS_CORRECTED}\n{ANOTHER}"
-                findings.warn("refused", 0, "", reason=reason, question=question, choices=choices, doubt=1)
-            if answer != ANOTHER:
-                stale.add(each.place)
-    return [each for each in rows if each.place not in stale]
+def without_corrected(by: Membership, kind: str, rows: list[ScoredRow], findings: Findings) -> list[ScoredRow]:
+    """Ask before a row undoes what a colleague's import of this kind was the last to correct."""
+    imports = TableImport.objects.filter(congress=by.congress_id, kind=kind, undone_at=None, undo__has_key="corrected")
+    last = {}
+    for done in imports.defer("data").order_by("saved_at", "pk"):
+        for old in Record.objects.filter(pk__in=done.undo["corrected"]):
+            last[old.mandate_id, old.day.isoformat(), old.kind, old.item] = done, done.undo["corrected"][str(old.pk)]
+
+    def is_outdated(scored: ScoredRow) -> bool:
+        done, score = last[scored.row[:4]]
+        if done.by_id == by.pk or not (scored.is_new or (score and Decimal(score) != scored.points)):
+            return False
+        row = f"{scored.row.day} {scored.row.title}"
+        question = f"value:corrected:{done.pk} {scored.name} {scored.row.quantity} {scored.points or 0} {row}"[:71]
+        if (answer := findings.answers.get(question)) not in {AS_CORRECTED, AS_LISTED}:
+            reason = _("%(who)s has corrected “%(row)s” of %(name)s in “%(file)s”. Yours still differs from it.")
+            reason %= {"name": scored.name, "row": row, **file_of(done)}
+            choices = f"{AS_CORRECTED}\n{AS_LISTED}"
+            findings.warn("refused", 0, "", reason=reason, question=question, choices=choices, doubt=1)
+        return answer != AS_LISTED
+
+    return [each for each in rows if each.row[:4] not in last or not is_outdated(each)]
 
 
 def meet_colleagues(by: Membership, rows: Sequence[ScoredRow], findings: Findings) -> bool:

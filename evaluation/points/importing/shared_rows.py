@@ -1,7 +1,8 @@
 """A row in the ledgers of two clerks has one record, which stays until both have deleted it.
 
 An import's `undo` lists under `shared` the records of other imports that its file has too, and under `passed` those
-that it deleted, each with the import that has it since. Under `corrected` are those of both that it changed.
+that it deleted, each with the import that has it since. Under `corrected` are those of both that it changed,
+each with the file's score if that was the change.
 """
 
 from collections.abc import Iterable
@@ -56,16 +57,21 @@ def compare_shared(replacement: Replacement) -> None:
 
 
 def _corrects(new: LedgerRow, old: LedgerRow) -> bool:
-    return (new.kind, new.item) == (old.kind, old.item) and (new.mandate == old.mandate or new.day == old.day)
+    return sum((new.mandate != old.mandate, new.day != old.day, (new.kind, new.item) != (old.kind, old.item))) <= 1
+
+
+def _new_score(old: Row, new: Row) -> str:
+    is_rescored = old.key == new.key and old.cells[POINTS_CELL] != new.cells[POINTS_CELL]
+    return str(new.source.points) if is_rescored and new.source.points is not None else ""
 
 
 def _rescore(differences: Differences, theirs: list[Row]) -> None:
     """The record keeps its words."""
     stored, known = {row.key: row for row in theirs}, []
     for new in differences.known:
-        old, score = stored.pop(new.key, None), new.source.row.checked
-        if old and score and old.cells[POINTS_CELL] != new.cells[POINTS_CELL]:
-            scored = replace(new.source, row=old.source.row._replace(checked=score))
+        old = stored.pop(new.key, None)
+        if old and _new_score(old, new):
+            scored = replace(new.source, row=new.source.row._replace(title=old.source.row.title))
             differences.changed.append((old, replace(new, source=scored)))
         else:
             known.append(new)
@@ -77,12 +83,14 @@ def sharing_after(replacement: Replacement, rows: Iterable[ScoredRow]) -> tuple[
     others, before = shared_with(_of_colleagues(replacement)), shared_with(replacement.replaced).keys()
     deleted = (row.source.pk for row, listed in replacement.differences.staying if listed is None)
     passed = {str(pk): others[pk].pk for pk in deleted if pk in others}
-    shared, changed = records_behind(rows), {old.source.pk for old, _new in replacement.differences.changed}
-    undo = {"passed": passed, "corrected": sorted(changed & {*others, *before})}
-    if replacement.in_part:
-        return undo | {"shared": sorted(shared.union(before if changed else ()))}, False
     theirs = {done.pk for done in _of_colleagues(replacement)}
     foreign = {row.source.pk for row in replacement.stored if row.imported in theirs}
+    shared, changed = records_behind(rows), replacement.differences.changed
+    of_both = {*others, *before, *foreign}
+    corrected = {str(old.source.pk): _new_score(old, new) for old, new in changed if old.source.pk in of_both}
+    undo: dict[str, Any] = {"passed": passed, "corrected": corrected}
+    if replacement.in_part:
+        return undo | {"shared": sorted(shared.union(before if changed else ()))}, False
     return undo | {"shared": sorted(shared & foreign)}, bool(passed or (before ^ shared) & foreign)
 
 

@@ -6,7 +6,7 @@ from django.urls import reverse
 from tests.evaluation.points.importing.test_ledger_sums import BY_TABLE, ME, OTHER, ledger
 from tests.evaluation.points.office import adopt, points
 from tests.people import sign_in
-from tests.replacing import undo
+from tests.replacing import Preview, undo
 
 pytestmark = pytest.mark.slow
 SHARED = ME, "11月6日", 1, "", ""
@@ -93,7 +93,7 @@ def test_either_clerk_corrects_its_day_or_name_and_is_told_of_the_other_ledger(c
 
 @pytest.mark.usefixtures("imports")
 @pytest.mark.parametrize("who", [0, 1])
-@pytest.mark.parametrize(("answer", "times"), [("以同事更正的为准", 1), ("是另一件事，照常计入", 2)])
+@pytest.mark.parametrize(("answer", "times"), [("以同事更正的为准", 1), ("仍照本表导入", 2)])
 def test_the_other_ledger_does_not_bring_the_uncorrected_row_back_unasked(clerks, people, who, answer, times):
     ledger(clerks[who], *OWN[who], (ME, "11月26日", *SHARED[2:])).replace()
     ledger(clerks[1 - who], *OWN[1 - who][1:], SHARED).answer(answer).replace()
@@ -106,3 +106,23 @@ def test_a_short_ledger_that_is_half_shared_is_not_replaced_along(clerks):
     first.save()
     own = ledger(clerks[1], *OWN[1], SHARED).add()
     assert ledger(clerks[1], *OWN[1][1:], SHARED).page.replacement.replaced == [own]
+
+
+@pytest.mark.usefixtures("imports")
+@pytest.mark.parametrize("who", [0, 1])
+@pytest.mark.parametrize("score", [0, 6])
+@pytest.mark.parametrize("yields", [True, False])
+def test_a_corrected_score_stands_unless_the_other_clerk_insists(clerks, people, who, score, yields):
+    ledger(clerks[who], *OWN[who], (*SHARED[:4], score)).answer("以台账为准").replace()
+    assert points(people) == score
+    preview = ledger(clerks[1 - who], *OWN[1 - who], (*SHARED[:4], BY_TABLE))
+    preview.answer("以同事更正的为准" if yields else "仍照本表导入", "以台账为准").replace()
+    assert points(people) == (score if yields else BY_TABLE)
+
+
+@pytest.mark.usefixtures("imports")
+@pytest.mark.parametrize("who", [0, 1])
+def test_a_corrected_item_counts_once(clerks, people, who):
+    rows = ("项目", "姓名", "日期"), *(("视察", *row[:2]) for row in OWN[who]), ("捐资助学", *SHARED[:2])
+    Preview(clerks[who], reverse("import_ledger", query={"year": 2025}), rows).replace()
+    assert points(people) == 5

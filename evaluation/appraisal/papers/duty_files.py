@@ -31,7 +31,7 @@ def duty_file(page: Page) -> DutyFile:
         return DutyFile(
             round=facts_of_office(deputy.congress, today.year),
             made_on=today,
-            deputy=deputy.distinct_name,
+            deputy=mandate.distinct_name,
             sex=deputy.get_sex_display() if deputy.sex else "",
             born=deputy.birth_month.replace("-", "年") + "月" if deputy.birth_month else "",
             party=deputy.party,
@@ -82,7 +82,7 @@ def all_files(
     parts = []
     for number, mandate in enumerate(people, 1):
         paper = duty_file(Page(mandate, by))
-        name = safe_name(f"{number:03d}-{mandate.deputy.distinct_name}", ending="docx")
+        name = safe_name(f"{number:03d}-{mandate.distinct_name}", ending="docx")
         parts.append(zipping.pack(name, papers.render_for(mandate.deputy.congress, paper), AS_THEY_ARE))
         progress(number, len(people))
     return zipping.join(parts)

@@ -173,11 +173,12 @@ def _grounds(row: Marks, known: Marks, *, alone: bool) -> tuple[bool, ...]:
 
 
 def _is_contradicted(row: AnyRow, known: Marks, namesakes: Sequence[Marks]) -> bool:
-    """Return whether a row says "not re-elected" or has a namesake's job, and no phone or birth month settles it."""
+    """Return whether a row says "not re-elected" or has a job that may be a namesake's, and nothing settles it."""
     marks = marks_of(row)
     other_jobs = {other.unit for other in namesakes if not two_people(marks, other)} - {"", known.unit}
+    has_other_job = bool(other_jobs) and marks.unit not in {"", known.unit}
     is_newcomer = isinstance(row, DeputyRow) and row.re_elected is False
-    return (is_newcomer or marks.unit in other_jobs) and likeness(marks, known) != "same"
+    return (is_newcomer or has_other_job) and likeness(marks, known) != "same"
 
 
 def _take_into_first(repeat: Entry[R, P], namesakes: list[Entry[R, P]]) -> Finding:

@@ -86,6 +86,7 @@ def test_the_digests_of_repeats_that_a_release_stored_still_match():
         ((*SINGLE, None, "电商", "是"), 0),
         ((*SINGLE, "1970.02", "电商", "否"), 0),
         ((*EAST, None, "西村卫生室", "是"), 1),
+        ((*EAST, None, "镇卫生院", "是"), 1),
         ((*EAST, None, "东村小学", "是"), 0),
     ],
 )

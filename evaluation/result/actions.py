@@ -15,7 +15,7 @@ from evaluation.core.wording import join_words
 from evaluation.meeting import steps
 from evaluation.meeting.actions import do_step
 from evaluation.meeting.actions.roll import organiser
-from evaluation.meeting.count.joint import added_to, group_counts, undecided
+from evaluation.meeting.count.joint import added_to, group_counts, open_ties, undecided
 from evaluation.meeting.count.shortfalls import shortfall_words
 from evaluation.meeting.errors import OthersNotCounted
 from evaluation.meeting.models import Meeting
@@ -173,6 +173,9 @@ def announce_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]
         untold = vote.tallies.filter(correction=None, notified_on=None)
         untold.update(notified_on=today, announced_at_meeting=today == timezone.localdate(vote.starts_at))
     _complete(meeting, steps.ANNOUNCE, by)
+    first = meeting.adds_to if meeting.run_off_seats else None
+    if first and (tally := tally_of(first)) and not (tally.notified_on or open_ties(first)):
+        announce_results(meeting=first, by=by)  # the tie was the last thing that it waited for
     return Logged(results, {"results": len(fresh)} if fresh else None)
 
 

@@ -271,7 +271,8 @@ class TallyForm(DetailFields):
             return 1
         before = self.before
         is_same = before and (before.totals.rows, before.totals.scores) == (totals.rows, totals.scores)
-        return before.times_typed if before and is_same else 0
+        is_mistyped = self.cleaned_data.get("fault") in {Fault.TYPING, Fault.GIVEN_OUT}  # nobody counted again
+        return before.times_typed if before and (is_same or is_mistyped) else 0
 
     def _row(self, assessment: Assessment) -> list[Counted]:
         """The lines of one subject; none if it has no votes."""

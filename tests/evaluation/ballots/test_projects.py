@@ -13,9 +13,10 @@ from evaluation.archive.actions import seal_bundle
 from evaluation.archive.errors import StillRunning
 from evaluation.archive.papers.year import presidium_report
 from evaluation.archive.unfinished import unfinished
-from evaluation.meeting.models import Meeting
+from evaluation.meeting.models import Meeting, RecordedTally
 from evaluation.meeting.papers.minutes import meeting_summary
 from evaluation.plan.actions import add_step
+from evaluation.result.models import Result
 from evaluation.result.tally.actions import sheet_of
 from evaluation.single.forms import usual_title
 from tests.evaluation.ballots.counted import add_vote, page_text, record, totals
@@ -193,3 +194,24 @@ def test_blank_ballots_for_several_seats_are_typed_once_and_missed_if_not(clerk)
     assert "请核对弃权" in page.text
     record(clerk, meeting, 30, (12,), (9,), (4,), **{f"{meeting.deputies.first().assessment.code}-blank": 10})
     assert [row.blank for row in sheet_of(meeting.tallies.get()).totals.rows] == [10] * 3
+
+
+@pytest.mark.slow
+def test_announcing_the_run_off_announces_the_whole_result(clerk):
+    meeting = tied_projects(clerk)
+    again = add_vote(clerk, meeting, run_off="yes")
+    record(clerk, again, 30, (13,), (17,))
+    Result.objects.update(state="graded", notified_at=None)
+    RecordedTally.objects.update(notified_on=None, announced_at_meeting=False)
+    clerk.post(reverse("announce_results", args=[again.code]))
+    assert set(Result.objects.values_list("state", flat=True)) == {"announced"}
+    assert meeting.tallies.get().announced_at_meeting
+
+
+@pytest.mark.slow
+def test_a_slip_of_the_typing_does_not_make_a_keyed_count_one_by_hand(clerk):
+    meeting = tied_projects(clerk)
+    RecordedTally.objects.update(times_typed=1)
+    typed = {"corrects": meeting.tallies.get().pk, "fault": "typing"}
+    confirming(clerk, reverse("correct_tally", args=[meeting.code]), totals(meeting, 30, (26,), (16,), (16,), **typed))
+    assert [tally.times_typed for tally in meeting.tallies.all()] == [1, 1]

@@ -106,7 +106,7 @@ class ListedTwice(Refusal):
     code = "rectification.listed_twice"
     what = _("Nothing was saved.")
     why = _("Another item on this list has the same words.")
-    now = _("Use other words, or delete one of the two items.")
+    now = _("Use other words, or merge the two on the page of either item.")
 
 
 class Undecided(Refusal):

@@ -76,8 +76,8 @@ def decide_problem(
         if decision.problem != raised.problem:
             pass_on_wording(source_of(raised), decision.problem, by)
         links |= taken_from(source_of(raised), problem, by_office=by_office)
+        _hand_over(raised, part_of, by)
         unlist_item(item=raised, by=by)
-        _bring_measure(raised, part_of, by)
     elif any(key_of(raised) in candidate.keys for candidate in account.unanswered):
         pass_on_wording(raised, decision.problem, by)
         links = link_to(raised) | taken_from(raised, problem)
@@ -89,10 +89,11 @@ def decide_problem(
     return Logged(decision, {"decision": decision.pk, "outcome": outcome.value})
 
 
-def _bring_measure(part: Item, whole: Item | None, by: Membership) -> None:
+def _hand_over(part: Item, whole: Item | None, by: Membership) -> None:
     """What was promised for the part is promised for the whole, by the later of their days."""
-    if whole is None or not part.measure:
+    if whole is None:
         return
+    part.parts.update(part_of=whole)
     whole.refresh_from_db()
     if part.measure not in whole.measure:
         plan_item(

@@ -26,7 +26,7 @@ from evaluation.rectification.problems.following import cause_to_end, referred_t
 from evaluation.rectification.problems.raised import answering_voters, voters_behind
 from evaluation.rectification.queries import DONE, has_left_office, is_sealed, visible_to
 from evaluation.rectification.signers import name_of_actor
-from evaluation.rectification.states import DisputeState, ItemSource, ItemState
+from evaluation.rectification.states import WITH_THE_DEPUTY, DisputeState, ItemSource, ItemState
 from evaluation.rectification.transitions import (
     APPROVE,
     CARRY_OVER,
@@ -248,6 +248,11 @@ class ItemPage:
     def declinable(self) -> bool:
         """Whether the reader can decide that the problem is not taken up after all."""
         return self.decides and UNLIST in self._offered
+
+    @cached_property
+    def others_to_join(self) -> list[Item]:
+        others = self.item.assessment.items.filter(is_proposal=False, state__in=WITH_THE_DEPUTY)
+        return list(others.exclude(pk=self.item.pk))
 
     @property
     def told_if_untrue(self) -> str:

@@ -305,7 +305,7 @@ class _Row(SheetRow):
             by=recording(by, on=listed_on, owner=OFFICE) if listed_on else self.recorder(by, owner=OFFICE),
         )
         if item.measure and typed["measure"] not in {"", item.measure}:
-            words = gettext("This problem is on the list already, with the measure “%s”. Word it differently.")
+            words = gettext("This problem is listed with the measure “%s”. Word it differently, or add to that one.")
             raise forms.ValidationError(words % item.measure)
         return item
 

@@ -133,8 +133,15 @@ def take_back_approval(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_POST
 def unlist_item(request: MemberRequest, code: str) -> HttpResponse:
-    """With a `reason` the problem is not taken up; without the field it awaits a decision again."""
+    """With a `reason` the problem is not taken up, with `part_of` it joins that item; else it awaits a decision."""
     item, by = _item(request, code), request.membership
+    if "part_of" in request.POST:
+        whole = get_object_or_404(item.assessment.items, code=request.POST["part_of"].replace("\0", ""))
+        actions.decide_problem(
+            assessment=item.assessment, raised=item, problem=item.problem, part_of=whole, even_if_listed=True, by=by
+        )
+        messages.success(request, _("Merged into this item: %(problem)s") % {"problem": item.title})
+        return redirect("item", whole.code)
     if "reason" in request.POST:
         reason = request.POST["reason"].replace("\0", "")
         actions.decide_problem(

@@ -318,3 +318,11 @@ def test_a_proposal_that_is_merged_brings_its_measure_along(assessment, five, pe
         actions.decide_problem(assessment=assessment, raised=part, problem=ROAD, part_of=whole, by=people.insider)
     whole.refresh_from_db()
     assert (whole.measure, whole.due_on) == ("换灯；联系办理" if own else "联系办理", days_ago(-20))
+
+
+def test_a_listed_item_is_merged_from_its_own_page_with_its_measure(five, people, clerk):
+    part, whole = planned(listed(five[ROAD], people.insider), people.deputy), listed(five[LAMPS], people.insider)
+    actions.decide_problem(assessment=part.assessment, raised=five[EXIT], problem=EXIT, part_of=part, by=people.insider)
+    Tab(clerk, reverse("item", args=[part.code]), "part_of").enter("part_of", whole.code).press()
+    assert {decision.problem for decision in whole.parts.all()} == {ROAD, EXIT}
+    assert list(Item.objects.values_list("problem", "measure")) == [(LAMPS, "联系办理")]

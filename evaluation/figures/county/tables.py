@@ -165,7 +165,10 @@ def _figures(returns: Sequence[Contents], rows: Sequence[LevelFigures], own: str
 def figures_by_level(account: Account) -> dict[str, Figures]:
     """The highest level first, and those without a level last."""
     by_level = account.by_level
-    return {level: _of_levels([], [by_level[level]]) for level in (*Level.values, "") if level in by_level}
+    figures = {level: _of_levels([], [by_level[level]]) for level in (*Level.values, "") if level in by_level}
+    if _counts_without_level(account):  # any of those may be of any level
+        figures |= {key: replace(each, partial=each.partial | {"reported"}) for key, each in figures.items() if key}
+    return figures
 
 
 def term_note(level: str, same: LevelRows, congress: Congress | None = None) -> str:
@@ -196,7 +199,7 @@ def coverage_notes(account: Account) -> Iterator[str]:
         if (same.seats or same.is_least) and account.lower:
             yield term_note(level, same, account.congress)
     if _counts_without_level(account) and account.seats:
-        yield _("Some offices state no levels, so the total has the offices' deputies, not the roster's.")
+        yield _("Some offices state no levels. No level's year has their deputies; the total adds up the offices.")
     if count := sum(each.problems_solved or 0 for each in account.returns if each.problems_raised is None):
         yield _("Of those resolved, %s are from offices that state no total of problems. No rate counts them.") % count
     if account.own and account.heard_twice:

@@ -116,8 +116,8 @@ class Tables:
         once = {place: role for place, role in figures.items() if role in added_up}
         rows = [replace(row, votes=_votes(row, scale)) for row in counted_once(rows, once, header, sheet, findings)]
         self.lines_read |= {row.row for row in rows}
-        has_votes = any(row.votes for row in rows)
-        rows = [row for row in rows if not self._is_absent(row, listed, among_rated=has_votes)]
+        is_any_heard = any(map(_was_heard, rows))
+        rows = [row for row in rows if not self._is_absent(row, listed, among_heard=is_any_heard)]
         self.about[header.row] = rows
         self.rows += rows
         sums = (each for each in findings.skipped[skipped:] if each.why == "total")
@@ -126,19 +126,20 @@ class Tables:
         self.lines_read |= {*totals}
         self._name_unread_columns(listed, roles, rows)
 
-    def _is_absent(self, row: Row, listed: SheetList, *, among_rated: bool) -> bool:
+    def _is_absent(self, row: Row, listed: SheetList, *, among_heard: bool) -> bool:
         if not row.is_named or row.votes or GRADE.fullmatch(row.text("grade")):
             return False
         if words := words_of_absence(listed.header.words, listed.cells[row.row % SHEET - 1]):
             reason = _("%(name)s is marked “%(words)s”, and is not counted as having reported.")
             self._findings.warn("refused", row.row, reason=reason % {"name": row.text("name"), "words": words[:40]})
             return True
-        remark, signs = row.text("remark"), ("day", "delivery", "orally", "in_writing", "grade")
-        is_heard = any(map(row.values.get, signs)) or re.search(f"书面|{columns.WITHHELD}", remark)
-        if is_heard or not (among_rated and self._offices.levels) or (row.part.format and not remark):
+        remark = row.text("remark")
+        if _was_heard(row) or re.search(f"书面|{columns.WITHHELD}", remark):
+            return False
+        if not (among_heard and self._offices.levels) or (row.part.format and not remark):
             return False
         who = f"{row.text('name')} {remark}".strip()
-        reason = _("“%s” has no votes. Did this deputy report this year?") % who
+        reason = _("“%s” has neither votes nor a day. Did this deputy report this year?") % who
         return ask(self._findings, "heard", who, ("已述职", "未述职"), at=(row.row, ""), reason=reason) == "未述职"
 
     def _refuse_unknown_votes(self, row: int, line: Sequence[object], grades: Mapping[str, int]) -> None:
@@ -260,6 +261,10 @@ class Tables:
             ]
             yield on_sheet
             yield [row for row in on_sheet if row.part is rows[-1].part]
+
+
+def _was_heard(row: Row) -> bool:
+    return bool(row.votes) or any(map(row.values.get, ("day", "delivery", "orally", "in_writing", "grade")))
 
 
 def _holds_levels(listed: SheetList, place: int) -> bool:

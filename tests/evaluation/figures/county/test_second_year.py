@@ -8,7 +8,7 @@ from django.urls import reverse
 from evaluation.figures.county.account import account_of
 from evaluation.figures.county.papers import report_of
 from evaluation.figures.county.stated import state_figures
-from evaluation.figures.county.tables import gaps_in, offices_table, offices_under_share, total_of
+from evaluation.figures.county.tables import figures_by_level, gaps_in, offices_table, offices_under_share, total_of
 from evaluation.figures.returns.contents import LevelFigures, NamedResult
 from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
@@ -126,3 +126,9 @@ def test_the_report_says_that_a_missing_office_s_earlier_years_count(county, peo
     county.gets(people.neighbour, LevelFigures("district", 3, 1))
     report = words_in(sign_in(people.superior).get(reverse("county_report")))
     assert "除按名册统计的人数和往年已述职的区人大代表外，未计入本报告" in report
+
+
+def test_a_level_s_number_is_marked_while_an_office_states_no_levels(county, people):
+    county.gets(people.town, LevelFigures("district", 6, 2))
+    county.gets(people.neighbour, LevelFigures("", 3, 1))
+    assert figures_by_level(county.account)["district"].marked("reported") == "5*"  # three at its own meeting

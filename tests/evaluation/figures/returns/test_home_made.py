@@ -108,3 +108,10 @@ def test_the_names_of_a_call_are_counted_again_and_hold_nobody_absent(people):
     second = call("韩冬、唐丽", stored, district_reported="3")
     assert second.is_valid()
     assert second.cleaned_data["contents"].levels[0].reported == 2
+
+
+def test_a_name_without_a_day_among_dated_ones_is_asked_about(people):
+    browser = sign_in(people.superior)
+    rows = ["青禾镇", "梁文", "区级", str(days_ago(0)), None], ["青禾镇", "谢芬", "区级", None, "住院"]
+    shown = drop(browser, ["乡镇", "姓名", "层级", "述职日期", "备注"], *rows)
+    assert len(answer(browser, shown, {"谢芬": "未述职"}).named) == 1

@@ -19,7 +19,7 @@ from evaluation.points.models import LedgerImport
 from evaluation.roster.models import Membership, TableImport
 from evaluation.table_reader.findings import Findings
 
-AS_CORRECTED, AS_LISTED = "以同事更正的为准", "仍照本表导入"
+AS_CORRECTED, AS_LISTED, ANOTHER = "以同事更正的为准", "仍照本表导入", "是另一件事，另行计入"
 
 
 def without_corrected(by: Membership, kind: str, rows: list[ScoredRow], findings: Findings) -> list[ScoredRow]:
@@ -31,17 +31,19 @@ def without_corrected(by: Membership, kind: str, rows: list[ScoredRow], findings
             last[old.mandate_id, old.day.isoformat(), old.kind, old.item] = done, done.undo["corrected"][str(old.pk)]
 
     def is_outdated(scored: ScoredRow) -> bool:
-        done, score = last[scored.row[:4]]
+        done, (score, now) = last[scored.row[:4]]
         if done.by_id == by.pk or not (scored.is_new or (score and Decimal(score) != scored.points)):
             return False
         row = f"{scored.row.day} {scored.row.title}"
         question = f"value:corrected:{done.pk} {scored.name} {scored.row.quantity} {scored.points or 0} {row}"[:71]
-        if (answer := findings.answers.get(question)) not in {AS_CORRECTED, AS_LISTED}:
+        insisting = ANOTHER if scored.is_new else AS_LISTED
+        if (answer := findings.answers.get(question)) not in {AS_CORRECTED, insisting}:
             reason = _("%(who)s has corrected “%(row)s” of %(name)s in “%(file)s”. Yours still differs from it.")
             reason %= {"name": scored.name, "row": row, **file_of(done)}
-            choices = f"{AS_CORRECTED}\n{AS_LISTED}"
+            reason += _("It now reads: %(now)s.") % {"now": now}
+            choices = f"{AS_CORRECTED}\n{insisting}"
             findings.warn("refused", 0, "", reason=reason, question=question, choices=choices, doubt=1)
-        return answer != AS_LISTED
+        return answer != insisting
 
     return [each for each in rows if each.row[:4] not in last or not is_outdated(each)]
 

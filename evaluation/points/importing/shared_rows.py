@@ -2,7 +2,7 @@
 
 An import's `undo` lists under `shared` the records of other imports that its file has too, and under `passed` those
 that it deleted, each with the import that has it since. Under `corrected` are those of both that it changed,
-each with the file's score if that was the change.
+each with the file's score if that was the change, and the row in words.
 """
 
 from collections.abc import Iterable
@@ -87,7 +87,11 @@ def sharing_after(replacement: Replacement, rows: Iterable[ScoredRow]) -> tuple[
     foreign = {row.source.pk for row in replacement.stored if row.imported in theirs}
     shared, changed = records_behind(rows), replacement.differences.changed
     of_both = {*others, *before, *foreign}
-    corrected = {str(old.source.pk): _new_score(old, new) for old, new in changed if old.source.pk in of_both}
+    corrected = {
+        str(old.source.pk): (_new_score(old, new), " ".join(str(cell) for cell in (new.name, *new.cells) if cell))
+        for old, new in changed
+        if old.source.pk in of_both
+    }
     undo: dict[str, Any] = {"passed": passed, "corrected": corrected}
     if replacement.in_part:
         return undo | {"shared": sorted(shared.union(before if changed else ()))}, False

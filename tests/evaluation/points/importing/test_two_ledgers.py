@@ -93,7 +93,7 @@ def test_either_clerk_corrects_its_day_or_name_and_is_told_of_the_other_ledger(c
 
 @pytest.mark.usefixtures("imports")
 @pytest.mark.parametrize("who", [0, 1])
-@pytest.mark.parametrize(("answer", "times"), [("以同事更正的为准", 1), ("仍照本表导入", 2)])
+@pytest.mark.parametrize(("answer", "times"), [("以同事更正的为准", 1), ("是另一件事，另行计入", 2)])
 def test_the_other_ledger_does_not_bring_the_uncorrected_row_back_unasked(clerks, people, who, answer, times):
     ledger(clerks[who], *OWN[who], (ME, "11月26日", *SHARED[2:])).replace()
     ledger(clerks[1 - who], *OWN[1 - who][1:], SHARED).answer(answer).replace()

@@ -79,6 +79,7 @@ def _keep_printed(plan: Plan, draft: Draft, by: Membership) -> None:
     same = next((copy for copy in standing if digest_of(copy.lines) == digest_of(lines)), None)
     if same:
         is_redone = same.paper and not draft.is_in(same.paper) and _is_unsealed(same.paper)  # another date or template
+        is_redone = is_redone and same.paper and same.paper.edition == edition()  # not just a new release's wording
         if same.paper and is_redone and not _delivered(standing).filter(pk=same.pk).exists():
             former, same.paper = same.paper, _store(plan, draft, same.paper.file_name, by)
             same.save(update_fields=["paper"])

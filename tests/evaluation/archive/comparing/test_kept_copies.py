@@ -284,3 +284,16 @@ def test_a_print_beside_a_final_version_is_marked(clerk, meeting, people, correc
     assert remarks(index, "报告单") == expected
     assert len(set(named(texts, "测评结果报告单"))) == 1 + corrected
     assert ["20票" in text for text in named(texts, "（旧稿）")] == [True] * corrected
+
+
+def test_a_print_of_an_earlier_release_outlasts_a_new_download(clerk, meeting):
+    count(clerk, meeting)
+    paper(clerk, meeting, "result_sheet")
+    paper(clerk, meeting, "meeting_record")
+    other = Paper.objects.get(kind="meeting_record")  # stands for the earlier wording
+    printed = Paper.objects.filter(kind="result_sheet")
+    printed.update(edition="earlier", file=other.file.name, sha256=other.sha256)
+    KeptCopy.objects.update(edition="earlier")
+    follow_release()
+    paper(clerk, meeting, "result_sheet")
+    assert KeptCopy.objects.get(kind="result_sheet").paper.sha256 == other.sha256

@@ -16,7 +16,7 @@ pytestmark = [pytest.mark.pages, pytest.mark.slow]
 def test_bulletin_and_report_tell_of_corrections_and_run_offs(clerk, first):
     correct(clerk, first, **votes(first, 1, 63))
     for facts in (result_bulletin(first.plan), presidium_report(first.plan)):
-        assert all(part in said(facts) for part in ("更正，原因：抄错", "托育得52票、公路得58票", MOOT))
+        assert all(part in said(facts) for part in ("更正，原因：抄错", "公路得58票、托育得52票", MOOT))
     assert result_bulletin(first.plan).made_on == day(0)
 
 

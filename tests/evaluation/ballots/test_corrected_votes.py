@@ -63,7 +63,7 @@ def test_papers_tell_of_a_run_off_that_no_longer_counts(clerk, first):
     assert [each.chosen for each in standings(first)] == [True, True, False]
     for kind in ("meeting_record", "meeting_summary", "result_sheet"):
         words = paper(clerk, first, kind)
-        assert all(part in words for part in ("更正，原因：抄错", "托育得52票、公路得58票", MOOT))
+        assert all(part in words for part in ("更正，原因：抄错", "公路得58票、托育得52票", MOOT))
         assert "已当场宣布" not in words
     assert MOOT in paper(clerk, first.additions.get(), "result_sheet")
     untouched, corrected, displaced = letters(first)

@@ -27,7 +27,7 @@ from evaluation.rectification.problems.following import is_wording, pass_on_word
 from evaluation.rectification.problems.points import Point
 from evaluation.rectification.problems.raised import Origin, key_of, link_to
 from evaluation.rectification.states import ItemSource, ItemState, Outcome
-from evaluation.rectification.transitions import APPROVE, DECIDE, TAKE_BACK_APPROVAL, TAKE_BACK_DECISION, UNLIST
+from evaluation.rectification.transitions import APPROVE, DECIDE, PLAN, TAKE_BACK_APPROVAL, TAKE_BACK_DECISION, UNLIST
 from evaluation.roster.models import Membership
 
 LONGEST_PROBLEM = 2000
@@ -90,19 +90,23 @@ def decide_problem(
 
 
 def _hand_over(part: Item, whole: Item | None, by: Membership) -> None:
-    """What was promised for the part is promised for the whole, by the later of their days."""
+    """What was promised for the part is promised for the whole, by the earlier of their days."""
     if whole is None:
         return
     part.parts.update(part_of=whole)
     whole.refresh_from_db()
-    if part.measure not in whole.measure:
+    due_on = min(filter(None, (whole.due_on, part.due_on)), default=None)
+    is_new = part.measure not in whole.measure
+    if is_new or (part.measure and due_on != whole.due_on):
+        planned = (step.at for item in (part, whole) for step in item.steps.filter(action=PLAN.name))
+        written_at = max(planned, default=None)  # the deputy has not written anything anew
         plan_item(
             item=whole,
-            measure="；".join(filter(None, (whole.measure.rstrip("。；"), part.measure))),
+            measure="；".join(filter(None, (whole.measure.rstrip("。；"), part.measure))) if is_new else whole.measure,
             responsible=whole.responsible or part.responsible,
-            due_on=max(filter(None, (whole.due_on, part.due_on)), default=None),
+            due_on=due_on,
             lock_version=whole.lock_version,
-            by=by if entry_of(by) else recording(by, on=timezone.localdate()),
+            by=by if entry_of(by) else recording(by, on=timezone.localdate(written_at)),
         )
 
 

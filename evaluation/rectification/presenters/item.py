@@ -255,6 +255,10 @@ class ItemPage:
         return list(others.exclude(pk=self.item.pk))
 
     @property
+    def is_list_printed(self) -> bool:
+        return self.item.assessment.papers.filter(kind__in=("rectify_notice", "rectify_plan")).exists()
+
+    @property
     def told_if_untrue(self) -> str:
         """For the subject, until work is reported: whom to tell that the problem is untrue."""
         is_early = self.item.state in {ItemState.OPEN, ItemState.UNDER_WAY} and self.item.came_from_id is None

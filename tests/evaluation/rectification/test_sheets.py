@@ -326,3 +326,24 @@ def test_a_listed_item_is_merged_from_its_own_page_with_its_measure(five, people
     Tab(clerk, reverse("item", args=[part.code]), "part_of").enter("part_of", whole.code).press()
     assert {decision.problem for decision in whole.parts.all()} == {ROAD, EXIT}
     assert list(Item.objects.values_list("problem", "measure")) == [(LAMPS, "联系办理")]
+
+
+def test_a_merge_makes_no_later_plan_and_puts_no_deadline_off(assessment, five, people):
+    then = recording(people.insider, on=days_ago(3))
+    whole, part = (planned(listed(five[text], then), then, days) for text, days in ((LAMPS, 40), (ROAD, 5)))
+    actions.decide_problem(
+        assessment=assessment, raised=part, problem=ROAD, part_of=whole, even_if_listed=True, by=people.insider
+    )
+    assert Item.objects.get().due_on == days_ago(-5)
+    assert {timezone.localdate(step.at) for step in whole.steps.filter(action="rectification.plan_item")} == {
+        days_ago(3)
+    }
+
+
+def test_no_merge_is_offered_once_the_list_was_printed(assessment, five, people, clerk):
+    item, _other = (listed(five[text], people.insider) for text in (ROAD, LAMPS))
+    assert (
+        clerk.get(reverse("paper", args=[assessment.plan.code, f"rectify_notice-{assessment.code}"])).status_code == 200
+    )
+    page = clerk.get(reverse("item", args=[item.code])).text
+    assert ('name="part_of"' in page, "文书已印出" in page) == (False, True)

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from datetime import date
 from typing import Any
 
+from django.db import models
 from django.db.models import Count, F, Q, QuerySet
 from django.utils import timezone
 from django.utils.functional import cached_property
@@ -89,11 +90,12 @@ class TermChange:
     @cached_property
     def counts(self) -> dict[str, int]:
         closed = Q(state=State.CLOSED)
+        undecided = Todo.objects.filter(kind=DECIDE.name, congress=self.by.congress_id)
+        sizes = _sizes(earlier=self._earlier, lists_undecided=undecided, concerns=self.concerns)
         return {
-            "items": self.items.count() + self._earlier.count(),
-            "lists_undecided": Todo.objects.filter(kind=DECIDE.name, congress=self.by.congress_id).count(),
+            "items": self.items.count() + sizes.pop("earlier"),
             **self.suggestions.aggregate(suggestions=Count("pk", filter=~closed), planned=Count("pk", filter=closed)),
-            "concerns": self.concerns.count(),
+            **sizes,
         }
 
     @cached_property
@@ -198,3 +200,11 @@ class TermChange:
 def _days_overdue(due_on: date | None) -> int | None:
     today = timezone.localdate()
     return (today - due_on).days if due_on and due_on < today else None
+
+
+def _sizes(**named: QuerySet[Any]) -> dict[str, int]:
+    """Count all in one query."""
+    first, *others = (
+        rows.order_by().values_list(models.Value(name)).annotate(size=Count("pk")) for name, rows in named.items()
+    )
+    return dict.fromkeys(named, 0) | dict(first.union(*others, all=True))

@@ -294,7 +294,7 @@ def test_a_few_rows_are_asked_whether_they_correct_a_day(clerk, answer, days):
     ledger(clerk, FIRST).add()
     done = ledger(clerk, CORRECTED[1:], "更正.csv").post(in_part="yes").answer(answer).replace()
     assert sorted(record.day.day for record in Record.objects.filter(state="verified", day__month=5)) == days
-    assert done.file_name == "台账.csv + 更正.csv"
+    assert done.file_name == ("更正.csv" if answer == "另一条记录" else "台账.csv + 更正.csv")
 
 
 def test_a_part_of_a_grid_renames_no_activity(clerk):

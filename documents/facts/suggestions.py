@@ -111,12 +111,17 @@ class UnitRow:
     supporting: Annotated[int, P("会办件数", "suggestions as supporting unit")]
     replied: Annotated[int, P("答复件数", "suggestions replied to")]
     in_time: Annotated[int, P("按期答复件数", "of these, on time")]
-    solved: Annotated[int | None, P("解决件数", "suggestions resolved")]
+    solved: int
     rated: Annotated[int, P("评价件数", "suggestions rated")]
     content: Annotated[int, P("满意件数", "of these, satisfied or basically satisfied")]
     promised: Annotated[int, P("承诺项数", "number of promises")]
     kept: Annotated[int, P("按期落实项数", "promises kept on time")]
     missed: Annotated[int, P("未按期项数", "promises not kept on time")]
+    lacks_outcomes: bool = False
+
+    @property
+    def solved_on_record(self) -> Annotated[int | None, P("解决件数", "suggestions resolved")]:
+        return None if self.lacks_outcomes else self.solved
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

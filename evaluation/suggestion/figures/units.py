@@ -1,7 +1,7 @@
 """A year's figures for each handling unit."""
 
 from collections import Counter, defaultdict
-from dataclasses import astuple, dataclass, fields, replace
+from dataclasses import astuple, dataclass, replace
 
 from django.db.models import Count, IntegerField, OuterRef
 from django.db.models.functions import Coalesce
@@ -30,20 +30,22 @@ class UnitFigures:
     supporting: int = 0
     replied: int = 0
     in_time: int = 0
-    solved: int | None = 0  # None: not on record
+    solved: int = 0
     rated: int = 0
     content: int = 0
     promised: int = 0
     kept: int = 0
     missed: int = 0
+    lacks_outcomes: bool = False  # nothing on record says how many were solved
 
     @property
-    def counts(self) -> tuple[int | str, ...]:
-        return tuple("—" if count is None else count for count in astuple(self)[1:])
+    def counts(self) -> tuple[int, ...]:
+        return astuple(self)[1 : len(HEADINGS)]
 
     @property
     def cells(self) -> list[tuple[object, int | str]]:
-        return list(zip(HEADINGS[1:], self.counts, strict=True))
+        cells = zip(HEADINGS[1:], self.counts, strict=True)
+        return [(head, "—" if self.lacks_outcomes and head is State.SOLVED.label else count) for head, count in cells]
 
 
 def unit_figures(figures: Figures) -> list[UnitFigures]:
@@ -67,11 +69,10 @@ def unit_figures(figures: Figures) -> list[UnitFigures]:
     names: dict[int | None, str] = dict(Department.objects.filter(congress=figures.congress).values_list("pk", "name"))
     rows = [UnitFigures(names.get(unit, "—"), **counts) for unit, counts in units.items() if counts.total()]
     if not any(row.solved for row in rows) and figures.lacks_outcomes:
-        rows = [replace(row, solved=None) for row in rows]
+        rows = [replace(row, lacks_outcomes=True) for row in rows]
     return sorted(rows, key=lambda row: (-row.leading, -row.supporting, natural_key(row.name)))
 
 
 def sum_of(rows: list[UnitFigures], name: str) -> UnitFigures:
-    sums = (sum(getattr(row, field.name) or 0 for row in rows) for field in fields(UnitFigures)[1:])
-    total = UnitFigures(name, *sums)
-    return replace(total, solved=None) if any(row.solved is None for row in rows) else total
+    total = UnitFigures(name, *(sum(column) for column in zip(*(row.counts for row in rows), strict=True)))
+    return replace(total, lacks_outcomes=any(row.lacks_outcomes for row in rows))

@@ -135,7 +135,7 @@ def _rated(figures: Figures, total: UnitFigures, counts: dict[str, int]) -> Iter
         share = percent_text(ratings.total() - ratings[Satisfaction.NOT], ratings.total())
         yield f"代表已对{ratings.total()}件建议的办理结果作出评价：{grades}，满意和基本满意的占{share}。"
     yield _sentence([("交承办单位再次办理", counts["again"])])
-    if total.solved is None:
+    if total.lacks_outcomes:
         yield _sentence([("已办结", counts["unsolved"]), ("仍在办理", counts["under_way"])], "目前，")
         yield "答复类别未作登记，解决情况未作统计。"
         return

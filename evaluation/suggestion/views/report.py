@@ -32,7 +32,9 @@ def handling_report(request: MemberRequest) -> HttpResponse:
     figures = Figures(by.congress, year)
     if wants_excel(request) and request.GET.get("table") == "units":
         units = unit_figures(figures)
-        rows: list[list[str | int]] = [[unit.name, *unit.counts] for unit in (*units, sum_of(units, _("Total")))]
+        rows: list[list[str | int]] = [
+            [unit.name, *(cell for _heading, cell in unit.cells)] for unit in (*units, sum_of(units, _("Total")))
+        ]
         title = _("Suggestion handling in %(year)s") % {"year": year}
         sheet = Sheet(_("By handling unit"), [str(heading) for heading in HEADINGS], rows)
         return download(to_xlsx([sheet]), f"{title}.xlsx", MEDIA_TYPE)

@@ -17,6 +17,7 @@ from evaluation.roster.models import Deputy, TableImport
 from evaluation.roster.wording import reason_of
 from evaluation.suggestion import actions
 from evaluation.suggestion.deadlines import reply_due
+from evaluation.suggestion.figures.units import sum_of, unit_figures
 from evaluation.suggestion.figures.yearly import Figures
 from evaluation.suggestion.intake.columns import SUGGESTIONS
 from evaluation.suggestion.models import Rating, Reply, Signer, Suggestion
@@ -257,7 +258,9 @@ def test_a_reply_that_plans_without_a_day_is_open_wherever_it_is_shown(people, c
 def test_a_list_without_categories_gives_no_number_of_solved_suggestions(people, clerk):
     confirm(clerk, upload(clerk, [(*row[:8], None, None, "满意") for row in ROWS[:3]]))
     report = handling_report(people.town, 2026)
-    assert {unit.solved for unit in report.units} == {None}
+    assert {(unit.solved, unit.solved_on_record) for unit in report.units} == {(0, None)}
+    units = unit_figures(Figures(people.town, 2026))
+    assert {(unit.counts[4], unit.cells[4][1]) for unit in (*units, sum_of(units, ""))} == {(0, "—")}
     assert report.handled[-1].endswith("目前，已办结3件。答复类别未作登记，解决情况未作统计。")
     lines = [line.words for block in Figures(people.town, 2026).blocks("handling") for line in block.lines]
     assert [words for words in lines if "解决" in words] == []

@@ -74,6 +74,13 @@ def test_a_deputy_who_is_marked_as_absent_has_not_reported(people, heading, cell
     assert ("不计入述职人数" in shown.text, len(answer(browser, shown, {}).named)) == (count == 1, count)
 
 
+@pytest.mark.parametrize("remark", ["会议延期", "因汛情延期召开", "测评暂缓"])
+def test_a_meeting_or_a_vote_that_was_put_off_is_no_absence(people, remark):
+    browser = sign_in(people.superior)
+    shown = drop(browser, ["乡镇", "姓名", "层级", "述职日期", "备注"], ["青禾镇", "谢芬", "区级", "1月1日", remark])
+    assert len(answer(browser, shown, {}).named) == 1
+
+
 def test_opinions_beside_solved_problems_may_be_those_that_were_raised(people):
     browser = sign_in(people.superior)
     shown = drop(browser, ["单位", "层级", "本年述职人数", "提出意见（条）", "已整改"], ["青禾镇", "区级", 2, 12, 9])

@@ -233,3 +233,7 @@ def answerable_for(item: Item) -> QuerySet[Membership]:
 def left_from_last_year(assessment: Assessment) -> QuerySet[Item]:
     """The deputy's items that were carried over from earlier years."""
     return assessment.items.filter(source="last_year")
+
+
+def is_list_printed(assessment: Assessment) -> bool:
+    return assessment.papers.filter(kind__in=("rectify_notice", "rectify_plan")).exists()

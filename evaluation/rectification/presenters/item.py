@@ -24,7 +24,7 @@ from evaluation.rectification.models import Decision, Item
 from evaluation.rectification.problems.courses import latest_of
 from evaluation.rectification.problems.following import cause_to_end, referred_to, set_aside_for, source_of
 from evaluation.rectification.problems.raised import answering_voters, voters_behind
-from evaluation.rectification.queries import DONE, has_left_office, is_sealed, visible_to
+from evaluation.rectification.queries import DONE, has_left_office, is_list_printed, is_sealed, visible_to
 from evaluation.rectification.signers import name_of_actor
 from evaluation.rectification.states import WITH_THE_DEPUTY, DisputeState, ItemSource, ItemState
 from evaluation.rectification.transitions import (
@@ -256,7 +256,7 @@ class ItemPage:
 
     @property
     def is_list_printed(self) -> bool:
-        return self.item.assessment.papers.filter(kind__in=("rectify_notice", "rectify_plan")).exists()
+        return is_list_printed(self.item.assessment)
 
     @property
     def told_if_untrue(self) -> str:

@@ -14,7 +14,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 from documents.forms.answering import posted
 from documents.forms.fields import ReasonField
 from documents.forms.seen import decides_on
-from evaluation.core.errors import NotAllowed
+from evaluation.core.errors import ChangedMeanwhile, NotAllowed
 from evaluation.core.transitions import allowed
 from evaluation.core.views import answer
 from evaluation.core.wording import join_sentences
@@ -23,7 +23,7 @@ from evaluation.rectification.actions.disputes import LONGEST_NOTE
 from evaluation.rectification.errors import DecidedAlready
 from evaluation.rectification.forms.steps import READERS
 from evaluation.rectification.models import Item
-from evaluation.rectification.queries import DONE, lists_visible_to, visible_to
+from evaluation.rectification.queries import DONE, is_list_printed, lists_visible_to, visible_to
 from evaluation.rectification.states import DisputeState, ItemState
 from evaluation.rectification.transitions import DECIDE, REOPEN, is_office_for
 from evaluation.roster.models import Membership
@@ -136,6 +136,8 @@ def unlist_item(request: MemberRequest, code: str) -> HttpResponse:
     """With a `reason` the problem is not taken up, with `part_of` it joins that item; else it awaits a decision."""
     item, by = _item(request, code), request.membership
     if "part_of" in request.POST:
+        if is_list_printed(item.assessment):  # since the page was opened
+            raise ChangedMeanwhile
         whole = get_object_or_404(item.assessment.items, code=request.POST["part_of"].replace("\0", ""))
         actions.decide_problem(
             assessment=item.assessment, raised=item, problem=item.problem, part_of=whole, even_if_listed=True, by=by

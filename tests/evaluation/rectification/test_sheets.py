@@ -341,9 +341,12 @@ def test_a_merge_makes_no_later_plan_and_puts_no_deadline_off(assessment, five, 
 
 
 def test_no_merge_is_offered_once_the_list_was_printed(assessment, five, people, clerk):
-    item, _other = (listed(five[text], people.insider) for text in (ROAD, LAMPS))
+    item, other = (listed(five[text], people.insider) for text in (ROAD, LAMPS))
+    left_open = Tab(clerk, reverse("item", args=[item.code]), "part_of").enter("part_of", other.code)
     assert (
         clerk.get(reverse("paper", args=[assessment.plan.code, f"rectify_notice-{assessment.code}"])).status_code == 200
     )
     page = clerk.get(reverse("item", args=[item.code])).text
     assert ('name="part_of"' in page, "文书已印出" in page) == (False, True)
+    left_open.press()
+    assert Item.objects.count() == 2

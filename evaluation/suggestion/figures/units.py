@@ -67,9 +67,12 @@ def unit_figures(figures: Figures) -> list[UnitFigures]:
     for maker, promises in count_promises_by_unit(figures.promises).items():
         units[maker].update(promised=promises.total, kept=promises.kept, missed=promises.missed)
     names: dict[int | None, str] = dict(Department.objects.filter(congress=figures.congress).values_list("pk", "name"))
-    rows = [UnitFigures(names.get(unit, "—"), **counts) for unit, counts in units.items() if counts.total()]
-    if not any(row.solved for row in rows) and figures.lacks_outcomes:
-        rows = [replace(row, lacks_outcomes=True) for row in rows]
+    lacks_outcomes = not any(counts["solved"] for counts in units.values()) and figures.lacks_outcomes
+    rows = [
+        UnitFigures(names.get(unit, "—"), **counts, lacks_outcomes=lacks_outcomes)
+        for unit, counts in units.items()
+        if counts.total()
+    ]
     return sorted(rows, key=lambda row: (-row.leading, -row.supporting, natural_key(row.name)))
 
 

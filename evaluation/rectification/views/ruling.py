@@ -14,7 +14,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 from documents.forms.answering import posted
 from documents.forms.fields import ReasonField
 from documents.forms.seen import decides_on
-from evaluation.core.errors import ChangedMeanwhile, NotAllowed
+from evaluation.core.errors import NotAllowed
 from evaluation.core.transitions import allowed
 from evaluation.core.views import answer
 from evaluation.core.wording import join_sentences
@@ -137,7 +137,12 @@ def unlist_item(request: MemberRequest, code: str) -> HttpResponse:
     item, by = _item(request, code), request.membership
     if "part_of" in request.POST:
         if is_list_printed(item.assessment):  # since the page was opened
-            raise ChangedMeanwhile
+            words = _(
+                "The documents are printed, so they stay two items. "
+                "Finish both, or discontinue one and give the reason."
+            )
+            messages.error(request, words)
+            return redirect("item", item.code)
         whole = get_object_or_404(item.assessment.items, code=request.POST["part_of"].replace("\0", ""))
         actions.decide_problem(
             assessment=item.assessment, raised=item, problem=item.problem, part_of=whole, even_if_listed=True, by=by

@@ -348,5 +348,5 @@ def test_no_merge_is_offered_once_the_list_was_printed(assessment, five, people,
     )
     page = clerk.get(reverse("item", args=[item.code])).text
     assert ('name="part_of"' in page, "文书已印出" in page) == (False, True)
-    left_open.press()
+    assert clerk.get(left_open.press().response.url).text.count("文书已印出") == 2
     assert Item.objects.count() == 2

@@ -9,7 +9,6 @@ from evaluation.table_reader.layouts import read_yes
 _ABSENT = re.compile(
     r"(?:未能?|没有?|不)(?:参加)?述职|缓述|[缓延]期|暂缓|请假|[病事]假|缺席|未(?:参加|到会)(?!测评|评议|投票)"
 )
-_MEETING_PUT_OFF = re.compile(r"(?:会议?|测评|评议)(?:延期|暂缓)|(?:延期|暂缓)(?:召开|举行|测评|评议)")
 _ALL_THE_SAME = re.compile(r"书面|已(?:于.*)?述职|已.*补述|代读|宣读|[去上往]年|选民")
 
 
@@ -19,7 +18,7 @@ def words_of_absence(headings: Sequence[str], line: Sequence[object]) -> str:
     if any(_ALL_THE_SAME.search(text) or ("书面" in heading and read_yes(text)) for heading, text in cells):
         return ""
     for heading, text in cells:
-        if _ABSENT.search(_MEETING_PUT_OFF.sub("", text)):
+        if _ABSENT.search(text):
             return text
         if text and re.fullmatch("是否已?(?:完成|参加)?述职", heading) and read_yes(text) is False:
             return f"{heading}：{text}"

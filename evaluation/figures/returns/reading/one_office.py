@@ -42,6 +42,8 @@ class OfficeRows:
         self.rows_of_figures: dict[tuple[str, str], int] = {}  # (level, field) → its row
         self._named = [row for row in rows if row.is_named]
         self._others = [row for row in rows if not row.is_named]
+        if not any(row.figure(key) for row in self._others for key in (*_OF_LEVEL, *_OF_ONE_LEVEL)):
+            self._named = list(map(_with_level_remarked, self._named))
         self._parts = list({id(row.part): row.part for row in rows}.values())
 
     def contents(self, office: str, year: int, levels_asked: Sequence[str] = ()) -> tuple[Contents, tuple[int, ...]]:
@@ -72,12 +74,15 @@ class OfficeRows:
         )  # fmt: skip
         rows = (*self._named, *self._others)
         said = {row.text("level") for row in rows if "level" in row.values}  # a town without a roster says 不分层级
-        is_stated = all(row.level for row in contents.levels) or any(said) or (said and not results)
+        is_half_said = not levels and any("level" not in row.values for row in self._named)
+        is_stated = (
+            all(row.level for row in contents.levels) or (any(said) and not is_half_said) or (said and not results)
+        )
         if levels_asked and not is_stated:
             choices = {columns.LEVEL_WORDS[level]: level for level in (*levels_asked, "")}
             reason = _("The return has figures without a level. Of which level are these deputies?")
             if answer := ask(self._findings, "level", office, list(choices), at=(rows[0].row, ""), reason=reason):
-                contents = _at_level(contents, choices[answer])
+                contents = _at_level(contents, choices[answer], is_by_names=not levels)
         return contents, tuple(row for row, _result in listed)
 
     def _names(self, row: int, result: NamedResult) -> Sequence[str]:
@@ -284,16 +289,22 @@ def _is_beside(row: NamedResult | UnnamedTotal, total: UnnamedTotal) -> bool:
     return row.office == total.office and (row.level == total.level or not (row.level and total.level))
 
 
-def _at_level(contents: Contents, level: str) -> Contents:
-    """Put the figures without a level at this one, and the names and results too unless the return has another."""
+def _with_level_remarked(row: Row) -> Row:
+    level = "level" not in row.values and row.level_remarked
+    return replace(row, values={**row.values, "level": level, "remark": ""}) if level else row
+
+
+def _at_level(contents: Contents, level: str, *, is_by_names: bool) -> Contents:
+    """Put the figures without a level at this one, and the names and results too unless another's may hold them."""
     same = [row for row in contents.levels if row.level in {"", level}]
     stated = {key: [figure for row in same if (figure := getattr(row, key)) is not None] for key in _OF_LEVEL}
     merged = LevelFigures(level, **{key: sum(figures) for key, figures in stated.items() if figures})
-    if others := [row for row in contents.levels if row not in same]:
+    others = [row for row in contents.levels if row not in same]
+    if others and not is_by_names:
         return replace(contents, levels=(*others, merged))
-    named = tuple(replace(row, level=level) for row in contents.named)
-    unnamed = tuple(replace(row, level=level) for row in contents.unnamed)
-    return replace(contents, levels=(merged,), named=named, unnamed=unnamed)
+    named = tuple(replace(row, level=row.level or level) for row in contents.named)
+    unnamed = tuple(replace(row, level=row.level or level) for row in contents.unnamed)
+    return replace(contents, levels=(*others, merged), named=named, unnamed=unnamed)
 
 
 def _with_dashes_read(rows: Sequence[Row], findings: Findings) -> Sequence[Row]:

@@ -58,6 +58,12 @@ class Row:
     def text(self, field: str) -> str:
         return str(self.values.get(field, ""))
 
+    @property
+    def level_remarked(self) -> str | None:
+        """Of a remark that says no more than 县代表."""
+        remark = self.text("remark")
+        return read_level(remark) if re.fullmatch("(?:乡镇|.)级?(?:人大)?(?:代表)?", remark) else None
+
 
 class Tables:
     """Reads the tables of one file. `about`: the row of a header or a 合计 → the rows that it concerns."""
@@ -129,17 +135,21 @@ class Tables:
     def _is_absent(self, row: Row, listed: SheetList, *, among_heard: bool) -> bool:
         if not row.is_named or row.votes or GRADE.fullmatch(row.text("grade")):
             return False
-        if words := words_of_absence(listed.header.words, listed.cells[row.row % SHEET - 1]):
+        remark, can_ask = "" if row.level_remarked else row.text("remark"), bool(self._offices.levels)
+        is_moved = can_ask and "day" in row.values and re.search("延期|暂缓", remark)  # from that day, or to it
+        if not is_moved and (words := words_of_absence(listed.header.words, listed.cells[row.row % SHEET - 1])):
             reason = _("%(name)s is marked “%(words)s”, and is not counted as having reported.")
             self._findings.warn("refused", row.row, reason=reason % {"name": row.text("name"), "words": words[:40]})
             return True
-        remark = row.text("remark")
-        if _was_heard(row) or re.search(f"书面|{columns.WITHHELD}", remark):
+        if not can_ask or re.search(f"书面|口头|已(?:于.*)?补?述|{columns.WITHHELD}", remark):
             return False
-        if not (among_heard and self._offices.levels) or (row.part.format and not remark):
+        if remark and not re.search(r"\d", row.text("grade")) and (_was_heard(row) or not among_heard):
+            who, reason = remark, _("Rows marked “%s” have no result. Did these deputies report this year?") % remark
+        elif among_heard and not _was_heard(row) and (remark or not row.part.format):
+            who = f"{row.text('name')} {remark}".strip()
+            reason = _("“%s” has neither votes nor a day. Did this deputy report this year?") % who
+        else:
             return False
-        who = f"{row.text('name')} {remark}".strip()
-        reason = _("“%s” has neither votes nor a day. Did this deputy report this year?") % who
         return ask(self._findings, "heard", who, ("已述职", "未述职"), at=(row.row, ""), reason=reason) == "未述职"
 
     def _refuse_unknown_votes(self, row: int, line: Sequence[object], grades: Mapping[str, int]) -> None:

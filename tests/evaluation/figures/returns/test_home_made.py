@@ -74,11 +74,23 @@ def test_a_deputy_who_is_marked_as_absent_has_not_reported(people, heading, cell
     assert ("不计入述职人数" in shown.text, len(answer(browser, shown, {}).named)) == (count == 1, count)
 
 
-@pytest.mark.parametrize("remark", ["会议延期", "因汛情延期召开", "测评暂缓"])
-def test_a_meeting_or_a_vote_that_was_put_off_is_no_absence(people, remark):
+@pytest.mark.parametrize(
+    ("remark", "said", "count"), [("会议延期", "未述职", 1), ("因汛情延期召开", "已述职", 3), ("住院", "未述职", 1)]
+)
+def test_a_day_beside_a_remark_may_be_the_planned_one_and_is_asked_about_once(people, remark, said, count):
+    browser, remarks = sign_in(people.superior), {"梁文": "已补述", "谢芬": remark, "韩冬": remark}
+    rows = (["青禾镇", name, "区级", str(days_ago(0)), text] for name, text in remarks.items())
+    shown = drop(browser, ["乡镇", "姓名", "层级", "述职日期", "备注"], *rows)
+    assert (len(shown.context["page"].questions), len(answer(browser, shown, {remark: said}).named)) == (1, count)
+
+
+@pytest.mark.parametrize("heading", ["备注", "层级"])
+def test_one_deputys_level_is_kept_and_that_of_the_others_is_asked(people, heading):
     browser = sign_in(people.superior)
-    shown = drop(browser, ["乡镇", "姓名", "层级", "述职日期", "备注"], ["青禾镇", "谢芬", "区级", "1月1日", remark])
-    assert len(answer(browser, shown, {}).named) == 1
+    rows = ["青禾镇", "梁文", 30, 1, "区代表"], ["青禾镇", "谢芬", 29, 2, None]
+    shown = drop(browser, ["乡镇", "姓名", "满意", "不满意", heading], *rows)
+    contents = answer(browser, shown, {"层级": "乡镇级"})
+    assert [row.level for row in contents.named] == [row.level for row in contents.levels] == ["district", "town"]
 
 
 def test_opinions_beside_solved_problems_may_be_those_that_were_raised(people):

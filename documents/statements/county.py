@@ -100,7 +100,9 @@ def opening(report: "CountyReport") -> str:
     of_received = f"已报送情况的{figures.received}个{report.units}" + f"中的{count}个" * (count < figures.received)
     offices = [of_received if figures.missing else f"{count}个{report.units}"] * bool(count)
     who = "和".join([*offices, *[figures.own_level] * bool(figures.own_level)])
-    deeds = [f"召开代表述职会议{figures.meetings.value}场{_basis(figures.meetings)}"] * bool(figures.meetings.value)
+    deeds = [f"召开代表述职会议{figures.meetings.value}场"] * bool(
+        figures.meetings.value and not figures.meetings.stated_by
+    )
     deeds += [f"组织{figures.reported.value}名人大代表述职{_basis(figures.reported)}"] * bool(figures.reported.value)
     if not who:
         return f"各{report.units}{year}年代表述职评议情况尚未报送。"
@@ -136,7 +138,9 @@ def _this_year(figures: YearSum) -> str:
         whom = "" if figures.year_share else f"述职的{figures.share_of}"
         said += f"方案要求每年{whom}不少于{figures.least_share}。"
     said += f"未达到方案要求的有：{'、'.join(figures.under_share)}。" * bool(figures.under_share)
-    voters = figures.voters
+    voters, meetings = figures.voters, figures.meetings
+    if meetings.value and meetings.stated_by:
+        said += f"有场次统计的{meetings.stated_by}个单位召开代表述职会议{meetings.value}场。"
     return said + (f"参加评议的选民共{voters.value}人次{_basis(voters)}。" if voters.value else "")
 
 

@@ -118,10 +118,14 @@ def _counts_without_level(account: Account) -> bool:
 
 def total_of(account: Account) -> Figures:
     """Return the 合计, which is the same in every table and paper."""
+    of_levels = 0
     if _counts_without_level(account):
+        of_levels = sum(row.deputies or 0 for same in account.by_level.values() for row in same.counted)
         account = replace(account, seats=0, seats_above={}, heard={})
     levels = account.by_level.values()
     figures = _of_levels(account.returns, levels, account.congress.name)
+    if "deputies" in figures.partial:  # no fewer than its levels have
+        figures = replace(figures, deputies=max(figures.deputies or 0, of_levels) or None)
     return _with_share_asked(account, figures, [row for same in levels for row in same.counted])
 
 

@@ -159,3 +159,16 @@ def test_an_office_that_starts_mid_term_is_told_how_many_reports_are_on_record(p
     Term.objects.filter(pk=people.term.pk).update(started_on=date(year - 2, 1, 10))
     make_result(make_assessment(make_plan(people.town, year=year), people.deputy_mandate), *votes(20))
     assert "系统记录：至少1" in sign_in(people.insider).get(reverse("own_return")).text
+
+
+def test_a_list_of_names_without_levels_leaves_the_roster_in_the_total(people, county):
+    county.gets(people.town, LevelFigures("district", reported=1))
+    county.gets(people.neighbour, LevelFigures("", reported=2))
+    assert total_of(county.account).marked("deputies") == "12*"
+
+
+def test_the_reports_first_sentence_has_no_count_of_meetings_that_most_left_blank(people, county):
+    county.gets(people.town, LevelFigures("town", reported=1))
+    county.gets(people.neighbour, LevelFigures("town", reported=2), meetings=None)
+    opening, body = papers(county)[2].split("现将有关情况报告如下")
+    assert ("共组织6名" in opening, "个单位召开代表述职会议1场" in body) == (True, True)

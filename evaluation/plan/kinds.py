@@ -117,11 +117,13 @@ class Coverage:
     once_a_term: bool
     share_a_year: Fraction | None
     at_least: bool = False  # that share is a minimum; stored only where it is
+    share_level: str = ""  # it is asked of this level alone; likewise
 
     @classmethod
     def of(cls, facts: Mapping[str, Any]) -> "Coverage":
         share = Fraction(facts["share_a_year"]) if facts["share_a_year"] else None
-        return cls(int(facts["every_years"]), bool(facts["once_a_term"]), share, bool(facts.get("at_least")))
+        level = facts.get("share_level", "")
+        return cls(int(facts["every_years"]), bool(facts["once_a_term"]), share, bool(facts.get("at_least")), level)
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,7 +11,7 @@ from evaluation.plan.ballots.poor_results import good_grades, poor_grades
 from evaluation.plan.ballots.share_words import share_words, threshold_words
 from evaluation.plan.kinds import PassMark
 from evaluation.plan.parameters import Rules
-from evaluation.plan.wording import votes_for
+from evaluation.plan.wording import share_level_word, votes_for
 
 USUAL = words_of(DEPUTY)
 PARTS = {
@@ -27,7 +27,9 @@ AFTER_POOR = {"talk": "予以约谈", "report_again": "次年再次述职"}
 def selection(rules: Rules, *, has_groups: bool) -> str:
     """How deputies are chosen."""
     coverage, share = rules.coverage, _share(rules.coverage.share_a_year or Fraction(0))
-    a_year = f"每年安排不少于{share}的代表述职。" if coverage.at_least else f"每年安排{share}左右的代表述职。"
+    with in_chinese():
+        who = f"{share_level_word(coverage)}人大代表" if coverage.share_level else "代表"
+    a_year = f"每年安排不少于{share}的{who}述职。" if coverage.at_least else f"每年安排{share}左右的{who}述职。"
     if not coverage.every_years:
         once = "每位代表届内述职一次。" if coverage.once_a_term else ""
         return once + (a_year if coverage.share_a_year else "")

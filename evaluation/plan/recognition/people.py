@@ -26,7 +26,9 @@ def reporting_level(text: SchemeText) -> Iterator[Finding]:
     counted = [set(finding.value) for finding, is_counted in named if is_counted]
     for finding, _is_counted in named:
         is_title = text.title and text.title in finding.sentences[0].text
-        if not (is_title and any(set(finding.value) < levels for levels in counted)):
+        is_quota = "share_level" in dict(_coverage_in(plain(finding.sentences[0])))
+        wider = [set(other.value) for other, _is_counted in named] if is_quota else counted if is_title else []
+        if not any(set(finding.value) < levels for levels in wider):
             yield finding
 
 
@@ -132,12 +134,15 @@ _EVERY = re.compile(
     rf"每(?P<years>[二两三23])?年度?[^，。；]{{0,20}}{_A_TIME}"
     rf"|一年一述|代表(?:应当?|都要|均须?|要|须)*每年[都均应当要须]*向\w{{0,10}}(?:述职|报告)"
 )
+_OF_ONE_LEVEL = re.compile(r"(?:的|于|安排|组织|每年|^)([省市区县乡镇])(?:(?<=乡)镇)?(?:级|级?人大)?代表")
 _A_YEAR = re.compile(r"每年|今年|本年度?|每批|确定|安排|组织")
 
 
 def coverage(text: SchemeText) -> Iterator[Finding]:
     """How often everybody reports, put together from all sentences that say something of it."""
     stated = [(part, value, sentence) for sentence in text.sentences for part, value in _coverage_in(plain(sentence))]
+    reporting = {level for finding, _is_counted in _levels_named(text) for level in finding.value}
+    stated = [each for each in stated if each[0] != "share_level" or {each[1]} < reporting]
     sentences = tuple(dict.fromkeys(sentence for _part, _value, sentence in stated))
     silent: dict[str, Any] = {"every_years": 0, "once_a_term": False, "share_a_year": ""}
     for order in (stated, stated[::-1]) if stated else ():  # two values for one part make two readings
@@ -158,6 +163,8 @@ def _coverage_in(words: str) -> Iterator[tuple[str, Any]]:
         others = re.search(rf"{_ORAL}|{_WRITTEN}|{ELECTORATE}(?!\w{{0,4}}述职)|选民代表|优秀|满意|称职|表彰", clause)
         if part and part <= 1 and not others and _A_YEAR.search(words) and re.search(r"代表|述职|每年安排", clause):
             yield "share_a_year", str(part)
+            if clause.count("代表") == 1 and (level := _OF_ONE_LEVEL.search(clause)):
+                yield "share_level", _LEVELS[level[1]]
             if re.search(rf"(?:不[得能应]?[少低]于|至少)[^，。；%\d]{{0,20}}?(?:{SHARE})|(?:{SHARE})及?以上", clause):
                 yield "at_least", True
 

@@ -38,7 +38,7 @@ from evaluation.figures.returns.contents import (
     UnnamedTotal,
     without_result,
 )
-from evaluation.figures.returns.own_deputies import rows_about, unconfirmed_names
+from evaluation.figures.returns.own_deputies import rows_about, take_roster_levels, unconfirmed_names
 from evaluation.figures.returns.queries import current_returns, day_due, lower_offices
 from evaluation.figures.returns.reading.offices import short_name
 from evaluation.plan.from_above import plan_sent_down, plans_to_hand_down
@@ -111,7 +111,10 @@ class Account:
     @property
     def share_levels(self) -> tuple[str, ...]:
         """The levels of which `least_share` is asked, if the returns hold deputies of others too; else empty."""
-        asked = rules_of(self.sent_down).reporting_level if self.sent_down else ()
+        if self.sent_down is None:
+            return ()
+        rules = rules_of(self.sent_down)
+        asked = (rules.coverage.share_level,) if rules.coverage.share_level else rules.reporting_level
         stated = {row.level or Level.TOWN for contents in self.returns for row in contents.levels}
         return () if stated <= {*asked} else tuple(asked)
 
@@ -256,12 +259,13 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
     offices, sent = list(lower_offices(congress)), traces_of(congress, year)
     if not offices:
         return Account(congress, year, (), own_year(congress, year, reader=reader), None, sent=sent)
-    below = (LevelFigures(congress.level), *levels_stated([stored.contents for stored in received.values()]))
-    own = own_year(congress, year, below, reader)
     answers = ReturnedDeputy.objects.filter(
         office_return__congress=congress, office_return__year__lte=year, office_return__replaced_at=None
     ).exclude(mandate=None)
     rows = list(answers.values_list("office_return", "position", "mandate", "mandate__deputy", "mandate__level"))
+    take_roster_levels(list(received.values()), ((pk, at, level) for pk, at, *_seat, level in rows))
+    below = (LevelFigures(congress.level), *levels_stated([stored.contents for stored in received.values()]))
+    own = own_year(congress, year, below, reader)
     names = dict(answers.values_list("mandate__deputy", "mandate__deputy__name"))
     by_key = {stored.pk: stored for stored in received.values()}
     named = [
@@ -339,7 +343,9 @@ def _known_in_term(
     earlier = list(returns.select_related("sender").order_by("year", "pk"))
     seats: dict[int, set[Seat]] = defaultdict(set)
     answers = ReturnedDeputy.objects.filter(office_return__in=earlier, mandate__in=own.roster.seats)
-    for pk, mandate in answers.values_list("office_return", "mandate"):
+    rows = list(answers.values_list("office_return", "position", "mandate"))
+    take_roster_levels(earlier, ((pk, at, own.roster.seats[mandate][1]) for pk, at, mandate in rows))
+    for pk, _at, mandate in rows:
         seats[pk].add(own.roster.seats[mandate])
     heard_by = {seat: stored.sender.name for stored in earlier for seat in seats[stored.pk]}
     heard_by |= {seat: each.office for seat, each in counting.items()}

@@ -26,6 +26,7 @@ _DETAILS = {"constituency": columns.CONSTITUENCY, "delivery": columns.DELIVERY, 
 
 def lacking(later: Contents, earlier: Contents) -> list[str]:
     """Name what would be lost if `later` replaced `earlier`, in the words of the blank."""
+    earlier = _with_levels_corrected(earlier, later)
     words = [
         column.words[0]
         for column in columns.OFFICE_FIGURES
@@ -55,6 +56,7 @@ def lacking(later: Contents, earlier: Contents) -> list[str]:
 
 def completed(later: Contents, earlier: Contents) -> Contents | None:
     """Return `later` with what only `earlier` says. None: one counts by level and the other does not."""
+    earlier = _with_levels_corrected(earlier, later)
     if len({bool(row.level) for row in (*later.levels, *earlier.levels)}) > 1:
         return None
     counted = {row.level for row in later.levels if _is_only_counted(row, later)}
@@ -94,6 +96,27 @@ def without_rows(contents: Contents, rows: Collection[NamedResult], coming: Sequ
         for row in contents.levels
     )
     return replace(contents, named=named, levels=tuple(levels))
+
+
+def at_levels(contents: Contents, levels: Mapping[int, str]) -> Contents:
+    """Put the named rows at these positions at these levels, where both levels' figures only count the names."""
+    fixed = {row.level for row in contents.levels if not _is_only_counted(row, contents)}
+    fixed |= {total.level for total in contents.unnamed if total.level}
+    named, changed = list(contents.named), set[str]()
+    for at, level in levels.items():
+        if level != named[at].level and fixed.isdisjoint(both := {level, named[at].level}):
+            named[at], changed = replace(named[at], level=level), changed | both
+    figures = [row for row in contents.levels if row.level not in changed]
+    blanks = map(LevelFigures, sorted(changed & {row.level for row in named}))
+    figures += [_recounted(blank, blank, named) for blank in blanks]
+    return replace(contents, named=tuple(named), levels=tuple(figures))
+
+
+def _with_levels_corrected(earlier: Contents, later: Contents) -> Contents:
+    """The very same names at other levels are the same people."""
+    if [row.name for row in earlier.named] != [row.name for row in later.named]:
+        return earlier
+    return at_levels(earlier, {at: row.level for at, row in enumerate(later.named) if row.level})
 
 
 def respelt(earlier: Contents, later: Contents, roster_names: Mapping[NamedResult, str]) -> Contents:

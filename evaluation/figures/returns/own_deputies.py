@@ -1,7 +1,7 @@
 """The named rows of returns that are, or may be, about the receiving congress's own deputies."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from difflib import get_close_matches
 
@@ -9,6 +9,7 @@ from django.db.models import Q, QuerySet
 
 from evaluation.archive.errors import OwnReturnedResult
 from evaluation.archive.papers.names_upward import levels_above
+from evaluation.figures.returns.completing import at_levels
 from evaluation.figures.returns.contents import NamedResult
 from evaluation.figures.returns.models import OfficeReturn, ReturnedDeputy
 from evaluation.figures.returns.queries import current_returns
@@ -130,6 +131,16 @@ def _proposed(namesakes: Sequence[Mandate], result: NamedResult) -> Mandate | No
 
 def _confirmed() -> QuerySet[ReturnedDeputy]:
     return ReturnedDeputy.objects.filter(office_return__replaced_at=None)
+
+
+def take_roster_levels(returns: Sequence[OfficeReturn], answers: Iterable[tuple[int, int, str]]) -> None:
+    """Read each confirmed row at its seat's level; nothing is saved. `answers`: return, position and level."""
+    levels: dict[int, dict[int, str]] = defaultdict(dict)
+    for pk, at, level in answers:
+        levels[pk][at] = level
+    for stored in returns:
+        unsaid = {at: to for at, to in levels[stored.pk].items() if stored.contents.named[at].level in {"", Level.TOWN}}
+        stored.contents = at_levels(stored.contents, unsaid)
 
 
 def roster_names(returns: Sequence[OfficeReturn]) -> dict[int, dict[NamedResult, str]]:

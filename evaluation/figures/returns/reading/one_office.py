@@ -40,7 +40,7 @@ class OfficeRows:
         self._findings, self._faulty = findings, faulty
         rows = [_with_known_grades(row, findings) for row in _with_dashes_read(rows, findings)]
         self.rows_of_figures: dict[tuple[str, str], int] = {}  # (level, field) → its row
-        self._named = [row for row in rows if row.is_named]
+        self._named = [_with_way_remarked(row) for row in rows if row.is_named]
         self._others = [row for row in rows if not row.is_named]
         if not any(row.figure(key) for row in self._others for key in (*_OF_LEVEL, *_OF_ONE_LEVEL)):
             self._named = list(map(_with_level_remarked, self._named))
@@ -81,7 +81,10 @@ class OfficeRows:
         if levels_asked and not is_stated:
             choices = {columns.LEVEL_WORDS[level]: level for level in (*levels_asked, "")}
             reason = _("The return has figures without a level. Of which level are these deputies?")
-            if answer := ask(self._findings, "level", office, list(choices), at=(rows[0].row, ""), reason=reason):
+            if is_half_said:
+                reason += _("If they differ, choose 不分层级: those whom you confirm on the roster take its level.")
+            first = next((row for row in rows if not row.text("level")), rows[0])
+            if answer := ask(self._findings, "level", office, list(choices), at=(first.row, ""), reason=reason):
                 contents = _at_level(contents, choices[answer], is_by_names=not levels)
         return contents, tuple(row for row, _result in listed)
 
@@ -287,6 +290,11 @@ def _with_withheld_counted(contents: Contents) -> Iterator[UnnamedTotal]:
 
 def _is_beside(row: NamedResult | UnnamedTotal, total: UnnamedTotal) -> bool:
     return row.office == total.office and (row.level == total.level or not (row.level and total.level))
+
+
+def _with_way_remarked(row: Row) -> Row:
+    way = {"书面": WRITTEN, "口头": ORAL}.get(row.text("remark").removesuffix("述职"))
+    return replace(row, values={"delivery": way, **row.values, "remark": ""}) if way else row
 
 
 def _with_level_remarked(row: Row) -> Row:

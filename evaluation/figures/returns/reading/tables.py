@@ -3,6 +3,7 @@
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import date
 
 from django.utils.translation import gettext as _
 
@@ -141,9 +142,12 @@ class Tables:
             reason = _("%(name)s is marked “%(words)s”, and is not counted as having reported.")
             self._findings.warn("refused", row.row, reason=reason % {"name": row.text("name"), "words": words[:40]})
             return True
-        if not can_ask or re.search(f"书面|口头|已(?:于.*)?补?述|{columns.WITHHELD}", remark):
+        if not can_ask or re.search(f"^[^年拟待]*(?:书面|口头|已补?述)[^年]*$|{columns.WITHHELD}", remark):
             return False
-        if remark and not re.search(r"\d", row.text("grade")) and (_was_heard(row) or not among_heard):
+        if isinstance(day := row.values.get("day"), date) and day > (row.part.filled_on or day):
+            who = f"{row.text('name')} {day.month}月{day.day}日"
+            reason = _("“%s” is later than the list was made. Did this deputy report this year?") % who
+        elif remark and not re.search(r"\d", row.text("grade")) and (_was_heard(row) or not among_heard):
             who, reason = remark, _("Rows marked “%s” have no result. Did these deputies report this year?") % remark
         elif among_heard and not _was_heard(row) and (remark or not row.part.format):
             who = f"{row.text('name')} {remark}".strip()

@@ -134,3 +134,19 @@ def test_a_name_without_a_day_among_dated_ones_is_asked_about(people):
     rows = ["青禾镇", "梁文", "区级", str(days_ago(0)), None], ["青禾镇", "谢芬", "区级", None, "住院"]
     shown = drop(browser, ["乡镇", "姓名", "层级", "述职日期", "备注"], *rows)
     assert len(answer(browser, shown, {"谢芬": "未述职"}).named) == 1
+
+
+@pytest.mark.parametrize("cells", [(None, "去年已述职"), (None, "2019年已述职"), ("12月31日", None)])
+def test_a_report_of_another_year_or_after_the_list_was_made_is_asked_about(people, cells):
+    browser, first = sign_in(people.superior), f"{days_ago(0).year}年1月1日"
+    rows = ["青禾镇", "梁文", "区级", 30, 1, first, None], ["青禾镇", "谢芬", "区级", None, None, *cells]
+    shown = drop(browser, [f"填报日期：{first}"], ["乡镇", "姓名", "层级", "满意", "不满意", "述职日期", "备注"], *rows)
+    assert len(answer(browser, shown, {"谢芬": "未述职"}).named) == 1
+
+
+def test_a_remark_may_give_the_way_of_reporting(people):
+    browser = sign_in(people.superior)
+    shown = drop(
+        browser, ["乡镇", "姓名", "层级", "满意", "不满意", "备注"], ["青禾镇", "梁文", "区级", 30, 1, "书面述职"]
+    )
+    assert answer(browser, shown, {}).levels[0].in_writing == 1

@@ -1,0 +1,67 @@
+"""A list may mix levels without saying so. Who is confirmed on the roster counts at the roster's level, and once."""
+
+from dataclasses import replace
+
+import pytest
+
+from evaluation.figures.county.account import account_of
+from evaluation.figures.county.tables import figures_by_level, offices_under_share, total_of
+from evaluation.figures.models import ReturnedDeputy
+from evaluation.figures.returns.actions import store_return
+from evaluation.figures.returns.checks import conflicts_in
+from evaluation.figures.returns.completing import completed, lacking
+from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult
+from evaluation.plan.models import Plan
+from evaluation.plan.papers.rule_sentences import selection
+from evaluation.plan.queries import rules_of
+from evaluation.plan.states import PlanState
+from tests.evaluation.figures.county.test_one_coverage import County
+from tests.evaluation.figures.county.test_what_leaves import votes
+from tests.factories import make_plan
+
+pytestmark = pytest.mark.slow
+
+
+def listed(year, *levels):
+    named = tuple(NamedResult("", f"代表{at + 3}", level, votes=votes(at)) for at, level in enumerate(levels))
+    figures = tuple(LevelFigures(level, reported=levels.count(level)) for level in dict.fromkeys(levels))
+    return Contents("", year, levels=figures, named=named)
+
+
+def confirms_two(county, contents):
+    stored = store_return(sender=county.people.town, contents=contents, by=county.people.superior)
+    for at in range(2):
+        ReturnedDeputy.objects.create(office_return=stored, position=at, mandate=county.seats[at + 3])
+
+
+@pytest.mark.parametrize("levels", [("district", "", ""), ("", "", ""), ("district", "town", "town"), ("", "", "town")])
+def test_confirmed_deputies_count_at_their_level_and_once_in_the_term(people, levels):
+    county = County(people)
+    confirms_two(county, listed(county.year, *levels))
+    account = county.account
+    reported = {level: figures.reported for level, figures in figures_by_level(account).items()}
+    assert (reported, total_of(account).in_term) == ({"district": 5, levels[2]: 1}, 6)
+    assert conflicts_in(account.as_return()) == []
+
+
+def test_last_years_list_adds_nobody_twice(people):
+    county = County(people)
+    confirms_two(county, listed(county.year - 1, "district", "", ""))
+    confirms_two(county, listed(county.year, "district", "district", ""))
+    assert total_of(account_of(people.district, county.year)).in_term == 6
+
+
+def test_the_same_list_at_another_level_is_a_correction():
+    earlier, later = replace(listed(2026, "county", "county"), meetings=1), listed(2026, "town", "town")
+    assert (lacking(later, earlier), completed(later, earlier)) == (["评议会场次"], replace(later, meetings=1))
+
+
+def test_a_share_that_is_asked_of_one_level_is_counted_in_it(people):
+    county = County(people)
+    share = {"every_years": 0, "once_a_term": False, "share_a_year": "1/3", "at_least": True, "share_level": "district"}
+    plan = make_plan(people.district, year=county.year, coverage=share, reporting_level=["district", "town"])
+    Plan.objects.filter(pk=plan.pk).update(state=PlanState.SENT_DOWN)
+    county.gets(people.town, LevelFigures("district", 5, 1), LevelFigures("town", 50, 30))
+    county.gets(people.neighbour, LevelFigures("district", 5, 2), LevelFigures("town", 50, 3))
+    assert offices_under_share(county.account) == ["青禾镇（20%）"]
+    assert selection(rules_of(plan), has_groups=False) == "每年安排不少于三分之一的区人大代表述职。"

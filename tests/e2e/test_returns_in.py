@@ -37,7 +37,8 @@ def test_fifteen_files_are_saved_in_three_clicks_with_the_countys_own_deputies(p
     returns = current_returns(people.district, timezone.localdate().year)
     assert len(returns) == len(towns)
     assert seat.returned_results.count() == 1
-    clerk.opens(f"/returns/received/{returns[0].code}/").sees("石晚晴")
+    clerk.opens(f"/returns/received/{returns[0].code}/").page.get_by_text("三、述职代表").click()
+    clerk.sees("石晚晴")
     phone(people.superior).opens(f"/returns/received/{returns[0].code}/").opens("/returns/in/deputies/")
 
 

@@ -289,14 +289,14 @@ def office_name(account: Account, row: OfficeRow) -> str:
     return place_of(row.office.name, account.congress) or row.office.name
 
 
-def status_of(account: Account, row: OfficeRow) -> str:
+def status_of(account: Account, row: OfficeRow, *, on_paper: bool = False) -> str:
     if row.first_on:
         is_late = row.is_dated and account.due_on is not None and row.first_on > account.due_on
         words = _("%(day)s, after the day due") if is_late else _("Received on %(day)s")
         return words % {"day": date_format(row.first_on, "MONTH_DAY_FORMAT")}
     if row.contents:
         return ""
-    if days := account.days_late:
+    if not on_paper and (days := account.days_late):  # a paper would differ from its sealed copy every day
         return ngettext("No return, %(days)s day late", "No return, %(days)s days late", days) % {"days": days}
     return _("No return yet")
 
@@ -346,7 +346,7 @@ def name_of_rest(account: Account) -> str:
     return _("Deputies counted under no office")
 
 
-def offices_table(account: Account) -> Sheet:
+def offices_table(account: Account, *, on_paper: bool = False) -> Sheet:
     """A row for each of `account.rows`, one for `rest_of_roster`, then their sum."""
 
     def cells(figures: Figures) -> list[Value]:
@@ -365,7 +365,7 @@ def offices_table(account: Account) -> Sheet:
     ]
     heading += [_("Problems raised"), _("Of these, resolved"), _("Resolved (%)")]
     rows: list[list[Value]] = [
-        [office_name(account, row), status_of(account, row), *cells(figures_of_row(account, row))]
+        [office_name(account, row), status_of(account, row, on_paper=on_paper), *cells(figures_of_row(account, row))]
         for row in account.rows
     ]
     if rest := rest_of_roster(account):
@@ -461,7 +461,7 @@ def summary_workbook(account: Account) -> bytes:
             )
             for scale, totals in by_scale
         ]
-        sums = [offices_table(account), levels_table(account)]
+        sums = [offices_table(account, on_paper=True), levels_table(account)]
         withheld = [*filter(None, [withheld_table(account)])]
         notes = [partial_note(*sums), *gaps_in(account), *coverage_notes(account), under_least_share(account)]
         notes += account.accepted

@@ -364,3 +364,11 @@ def test_a_scheme_without_a_recorded_day_is_listed_by_the_day_under_it(county, e
     SchemeText.objects.create(plan=county.plan, text=f"实施方案\n区人大常委会\n{ending}", is_of_record=True)
     seal(county)
     assert [row.date[4:] for row in index_rows(county.plan) if row.remark == "上传原件"] == [day]
+
+
+def test_a_missing_return_that_grows_later_is_nothing_to_correct(county, people):
+    with time_machine.travel(timezone.now() + timedelta(400)):
+        assert county.account.days_late
+        bundle = seal(county)
+    with time_machine.travel(timezone.now() + timedelta(401)), pytest.raises(NothingToCorrect):
+        correct_bundle(bundle=bundle, reason="补报", by=people.superior)

@@ -163,7 +163,8 @@ def _coverage_in(words: str) -> Iterator[tuple[str, Any]]:
         others = re.search(rf"{_ORAL}|{_WRITTEN}|{ELECTORATE}(?!\w{{0,4}}述职)|选民代表|优秀|满意|称职|表彰", clause)
         if part and part <= 1 and not others and _A_YEAR.search(words) and re.search(r"代表|述职|每年安排", clause):
             yield "share_a_year", str(part)
-            if clause.count("代表") == 1 and (level := _OF_ONE_LEVEL.search(clause)):
+            named = {_LEVELS[sign] for sign in re.findall(r"([省市区县乡镇])级?(?:人大)?代表", clause)}
+            if len(named) == 1 and (level := _OF_ONE_LEVEL.search(clause)):
                 yield "share_level", _LEVELS[level[1]]
             if re.search(rf"(?:不[得能应]?[少低]于|至少)[^，。；%\d]{{0,20}}?(?:{SHARE})|(?:{SHARE})及?以上", clause):
                 yield "at_least", True

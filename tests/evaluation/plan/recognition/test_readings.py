@@ -68,6 +68,10 @@ READINGS = [
     ("县、乡两级人大代表向选民述职。每年安排20%的县、乡人大代表述职。", covers(share="1/5")),
     ("县、乡两级人大代表向选民述职。每年安排全县人大代表的20%述职。", covers(share="1/5")),
     ("县、乡人大代表向选民述职。每年安排20%的县人大代表述职。", {"reporting_level": ["county", "town"]}),
+    (
+        "县、乡两级人大代表向选民述职。每年述职的县人大代表不少于县人大代表总数的20%。",
+        {"coverage": covers(share="1/5")["coverage"] | {"at_least": True, "share_level": "county"}},
+    ),
     ("每年安排25%的代表口头述职，其余代表书面述职。", {"oral_share": "1/4", "coverage": SILENT}),
     ("七成代表书面述职，书面述职的不参加测评。", {"oral_share": "3/10", "written_on_ballot": False}),
     ("书面述职的代表一并接受测评。", {"written_on_ballot": True}),

@@ -137,7 +137,7 @@ def _this_year(figures: YearSum) -> str:
     if figures.least_share and (figures.year_share or figures.under_share):
         whom = "" if figures.year_share else f"述职的{figures.share_of}"
         said += f"方案要求每年{whom}不少于{figures.least_share}。"
-    said += f"未达到方案要求的有：{'、'.join(figures.under_share)}。" * bool(figures.under_share)
+    said += f"低于这一比例的有：{'、'.join(figures.under_share)}。" * bool(figures.under_share)
     voters, meetings = figures.voters, figures.meetings
     if meetings.value and meetings.stated_by:
         said += f"有场次统计的{meetings.stated_by}个单位召开代表述职会议{meetings.value}场。"

@@ -26,6 +26,7 @@ from evaluation.figures.county.traces import (
     trace_of,
 )
 from evaluation.figures.returns.contents import Contents, NamedResult, Scale, UnnamedTotal, without_result
+from evaluation.result.sheets.grade_order import best_first
 
 _BEST = {"优秀", "优", "好", "满意", "很满意", "非常满意"}  # where a grade is not one of the ballot's
 
@@ -106,13 +107,21 @@ def disclosure(
         too_few += sum(size for total in _withheld(alike, with_votes) if (size := total.deputies or 0) < FEWEST_UNNAMED)
 
     of_blocks = [[member.total for member in block] for block in blocks]
-    totals = [total_added(same[0].office, _level_of(same), same) for same in of_blocks]
-    by_office = (*totals, *_withheld(unnamed, blocks))
+    by_office = (*_totals_of(of_blocks), *_withheld(unnamed, blocks))
     added = tuple(without_false_zeros(total, by_office) for total in _added(figures.office, by_office))
     contents = replace(figures, named=with_results(figures.named, by_name), unnamed=added)
     trace = trace_of(named, blocks, everybody)
     tells = is_telling(trace, earlier) or any(of_votes.may_be_in_a_total(one) for one in everybody if one.who in named)
     return Disclosure(contents, trace, grades_left_out, tells, by_office, too_few)
+
+
+def _totals_of(blocks: Sequence[Sequence[UnnamedTotal]]) -> Iterator[UnnamedTotal]:
+    """Single grades tell no scale. Their blocks all list the same grades, so that they can be added."""
+    given = [*{grade: 0 for same in blocks for each in same if not scale_of(each) for grade, _count in each.grades}]
+    for same in blocks:
+        total = total_added(same[0].office, _level_of(same), same)
+        grades = tuple((grade, dict(total.grades).get(grade, 0)) for grade in best_first(given) or sorted(given))
+        yield total if scale_of(same[0]) else replace(total, grades=grades)
 
 
 def without_false_zeros(total: UnnamedTotal, beside: Iterable[UnnamedTotal]) -> UnnamedTotal:

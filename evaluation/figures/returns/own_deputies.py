@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from difflib import get_close_matches
 
 from django.db.models import Q, QuerySet
@@ -45,7 +45,7 @@ class Match:
 
 
 def matches_in(congress: Congress, year: int) -> list[Match]:
-    """A town's own deputies are left out, and so are rows without a level whose name the roster does not have.
+    """A town's own deputies are left out unless in doubt, and so are rows without a level or a name on the roster.
 
     A name that the roster lacks may be misheard: after the similar ones, every deputy of its level is a candidate.
     """
@@ -64,7 +64,8 @@ def matches_in(congress: Congress, year: int) -> list[Match]:
         for position, result in enumerate(stored.contents.named):
             answer, namesakes = answers.get((stored.pk, position)), by_name.get(_bare(result.name), [])
             is_higher = bool(result.level) and _TIERS[result.level] > _TIERS[stored.sender.level]
-            if not (answer or is_higher or (namesakes and not result.level)):
+            is_likely = is_higher or (namesakes and not result.level)
+            if not (answer or is_likely or _may_be_misplaced(stored, position, namesakes)):
                 continue
             similar = [] if namesakes else get_close_matches(_bare(result.name), list(by_name), cutoff=0.5)
             seats = _one_each([*namesakes, *(seat for name in similar for seat in by_name[name])], result, congress)
@@ -74,9 +75,18 @@ def matches_in(congress: Congress, year: int) -> list[Match]:
                 seats += [seat for seat in others if seat.deputy_id not in offered]
             if answer and answer.mandate and answer.mandate not in seats:
                 seats.append(answer.mandate)
-            proposed = _proposed(seats, result) if namesakes else None
+            proposed = _proposed(seats, result) if namesakes and is_likely else None
             matches.append(Match(stored, position, seats, proposed, answer))
     return matches
+
+
+def _may_be_misplaced(stored: OfficeReturn, position: int, namesakes: Sequence[Mandate]) -> bool:
+    """A plain list may have one level for all, though the roster has one of its names in that very town."""
+    contents, result = stored.contents, stored.contents.named[position]
+    seat = _proposed(namesakes, replace(result, level="", office=stored.sender.name))
+    if seat is None or result.level != Level.TOWN or sum(row.name == result.name for row in contents.named) > 1:
+        return False
+    return at_levels(contents, {position: seat.level}) != contents
 
 
 def unconfirmed_names(congress: Congress, year: int) -> list[str]:

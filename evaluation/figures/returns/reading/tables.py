@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from evaluation.figures.returns import columns
@@ -142,9 +143,12 @@ class Tables:
             reason = _("%(name)s is marked “%(words)s”, and is not counted as having reported.")
             self._findings.warn("refused", row.row, reason=reason % {"name": row.text("name"), "words": words[:40]})
             return True
-        if not can_ask or re.search(f"^[^年拟待]*(?:书面|口头|已补?述)[^年]*$|{columns.WITHHELD}", remark):
+        if not can_ask or re.search(f"^[^年拟待]*(?:书面|口头|已补?述|^已?完成)[^年]*$|{columns.WITHHELD}", remark):
             return False
-        if isinstance(day := row.values.get("day"), date) and day > (row.part.filled_on or day):
+        planned = next(
+            (word for word in listed.header.words if re.match("(?:计划|拟|预[计定]).*(?:时间|日期)", word)), ""
+        )
+        if isinstance(day := row.values.get("day"), date) and day > (row.part.filled_on or timezone.localdate()):
             who = f"{row.text('name')} {day.month}月{day.day}日"
             reason = _("“%s” is later than the list was made. Did this deputy report this year?") % who
         elif remark and not re.search(r"\d", row.text("grade")) and (_was_heard(row) or not among_heard):
@@ -152,6 +156,8 @@ class Tables:
         elif among_heard and not _was_heard(row) and (remark or not row.part.format):
             who = f"{row.text('name')} {remark}".strip()
             reason = _("“%s” has neither votes nor a day. Did this deputy report this year?") % who
+        elif planned and not day:
+            who, reason = planned, _("Some rows give only “%s”. Did these deputies report this year?") % planned
         else:
             return False
         return ask(self._findings, "heard", who, ("已述职", "未述职"), at=(row.row, ""), reason=reason) == "未述职"

@@ -5,16 +5,18 @@ from dataclasses import replace
 import pytest
 
 from evaluation.figures.county.account import account_of
-from evaluation.figures.county.tables import figures_by_level, offices_under_share, total_of
+from evaluation.figures.county.tables import figures_by_level, offices_under_share, results_by_office, total_of
 from evaluation.figures.models import ReturnedDeputy
 from evaluation.figures.returns.actions import store_return
 from evaluation.figures.returns.checks import conflicts_in
 from evaluation.figures.returns.completing import completed, lacking
 from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult
+from evaluation.figures.returns.own_deputies import matches_in
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.rule_sentences import selection
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import PlanState
+from evaluation.roster.models import Deputy
 from tests.evaluation.figures.county.test_one_coverage import County
 from tests.evaluation.figures.county.test_what_leaves import votes
 from tests.factories import make_plan
@@ -65,3 +67,20 @@ def test_a_share_that_is_asked_of_one_level_is_counted_in_it(people):
     county.gets(people.neighbour, LevelFigures("district", 5, 2), LevelFigures("town", 50, 3))
     assert offices_under_share(county.account) == ["青禾镇（20%）"]
     assert selection(rules_of(plan), has_groups=False) == "每年安排不少于三分之一的区人大代表述职。"
+
+
+def test_a_list_of_town_deputies_is_asked_about_a_name_that_the_roster_has_in_that_town(people):
+    county = County(people)
+    Deputy.objects.filter(name="代表3").update(township="青禾镇")
+    store_return(sender=people.town, contents=listed(county.year, "town", "town"), by=people.superior)
+    (match,) = matches_in(people.district, county.year)
+    assert (match.candidates, match.proposed) == ([county.seats[3]], None)
+
+
+def test_lists_of_grades_are_added_whichever_grades_each_happens_to_hold(people):
+    county = County(people)
+    for town, grades in ((people.town, ("良好", "优秀", "优秀")), (people.neighbour, ("优秀",) * 3)):
+        named = tuple(NamedResult(town.name, f"某{at}", "town", grade=grade) for at, grade in enumerate(grades))
+        county.gets(town, LevelFigures("town", reported=3), named=named)
+    for sums in ([rows[-1] for rows in results_by_office(county.account).values()], county.account.as_return().unnamed):
+        assert [total.grades for total in sums if not total.votes] == [(("优秀", 5), ("良好", 1))]

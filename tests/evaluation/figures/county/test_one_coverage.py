@@ -132,7 +132,7 @@ def test_the_plan_that_was_sent_down_gives_the_least_share_and_a_meetings_rules(
     county.gets(people.neighbour, LevelFigures("district", 0), LevelFigures("town", 18, 6, 6, 0, 9))
     assert "不少于三分之一，未达到的有：青禾镇（16.7%）。" in county.browser.get(reverse("subordinates")).text
     report = words_in(county.browser.get(reverse("county_report")))
-    assert "占代表总数的25%，方案要求每年不少于三分之一。未达到方案要求的有：青禾镇（16.7%）。" in report
+    assert "占代表总数的25%，方案要求每年不少于三分之一。低于这一比例的有：青禾镇（16.7%）。" in report
     form = county.browser.get(reverse("hold_meeting")).context["form"]
     assert [form[name].value() for name in ("evaluators", "announce", "scale")] == [
         "voters",

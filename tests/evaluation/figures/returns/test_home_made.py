@@ -150,3 +150,11 @@ def test_a_remark_may_give_the_way_of_reporting(people):
         browser, ["乡镇", "姓名", "层级", "满意", "不满意", "备注"], ["青禾镇", "梁文", "区级", 30, 1, "书面述职"]
     )
     assert answer(browser, shown, {}).levels[0].in_writing == 1
+
+
+@pytest.mark.parametrize(("heading", "days"), [("计划述职时间", 0), ("拟述职时间", 0), ("述职时间", -400)])
+def test_a_planned_day_is_asked_about_unless_the_row_says_that_it_is_done(people, heading, days):
+    browser = sign_in(people.superior)
+    rows = ["青禾镇", "梁文", "区级", str(days_ago(0)), "已完成"], ["青禾镇", "谢芬", "区级", str(days_ago(days)), None]
+    shown = drop(browser, ["乡镇", "姓名", "层级", heading, "备注"], *rows)
+    assert [row.name for row in answer(browser, shown, {"是否已述职": "未述职"}).named] == ["梁文"]

@@ -79,6 +79,7 @@ class YearSum:
     has_rest: bool = False  # at some level, fewer are known to have reported in the term than there are
     without_result: int = 0  # of `reported`: neither in `scales` nor `withheld`; 0 if that is not known
     heard_earlier: str = ""  # the deputies of missing offices whose earlier years count in the term
+    shares_unknown: str = ""  # a sentence on the offices that cannot be held against `least_share`
 
 
 def _basis(figure: Figure | Share) -> str:
@@ -134,10 +135,10 @@ def _this_year(figures: YearSum) -> str:
     if figures.least_share and (share := figures.year_share):
         said += f"本年度述职的{figures.share_of}占{_counted(figures)}{figures.share_of}总数的"
         said += f"{share.percent}{_basis(share)}，"
-    if figures.least_share and (figures.year_share or figures.under_share):
+    if figures.least_share and (figures.year_share or figures.under_share or figures.shares_unknown):
         whom = "" if figures.year_share else f"述职的{figures.share_of}"
         said += f"方案要求每年{whom}不少于{figures.least_share}。"
-    said += f"低于这一比例的有：{'、'.join(figures.under_share)}。" * bool(figures.under_share)
+    said += f"低于这一比例的有：{'、'.join(figures.under_share)}。" * bool(figures.under_share) + figures.shares_unknown
     voters, meetings = figures.voters, figures.meetings
     if meetings.value and meetings.stated_by:
         said += f"有场次统计的{meetings.stated_by}个单位召开代表述职会议{meetings.value}场。"

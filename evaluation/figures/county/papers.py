@@ -31,6 +31,7 @@ from evaluation.figures.county.tables import (
     name_of_rest,
     offices_under_share,
     rest_of_roster,
+    shares_unknown,
     summary_name,
     summary_workbook,
     total_of,
@@ -168,6 +169,7 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         unit="人次" if account.counts_ratings else "名",
         share_of="、".join(_deputies_called(level, account.congress) for level in account.share_levels) or "代表",
         schemes=_schemes(account),
+        shares_unknown=shares_unknown(account),
         under_share=tuple(offices_under_share(account)),
         levels_missing=tuple(
             (name, _deputies_called(level, account.congress))

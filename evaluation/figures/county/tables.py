@@ -67,6 +67,7 @@ class Figures:
     partial: frozenset[str] = frozenset()  # those of the above to which not every office or level gave its figure
     year_share: Rate | None = None  # of the deputies, who reported this year
     is_least: bool = False  # more may have reported in the term
+    deputies_of: str = ""  # the only level that `deputies` counts, where those of others have reported too
 
     def marked(self, name: str, shown: Value = None) -> Value:
         """The figure, or `shown` in its place, as a rate needs; with * if it is partial."""
@@ -74,6 +75,8 @@ class Figures:
         value = shown if isinstance(figure, Rate) or shown is not None else figure
         if value is not None and self.is_least and name in _OF_TERM:
             value = _at_least(value)
+        if value is not None and name == "deputies" and self.deputies_of:
+            value = f"{columns.LEVEL_WORDS[self.deputies_of]}{value}"
         return f"{value}*" if value is not None and name in self.partial else value
 
 
@@ -156,8 +159,11 @@ def _figures(returns: Sequence[Contents], rows: Sequence[LevelFigures], own: str
     if any(None in pair for pair in solved):
         partial.add("solved_rate")
     sums = {name: stated_sum(figures) for name, figures in counts.items()}
+    sized = {row.level for row in rows if row.deputies}
+    is_of_one = len(sized) == 1 and any(row.reported and row.deputies is None for row in rows if row.level not in sized)
     return Figures(
         **sums,
+        deputies_of=min(sized) if is_of_one else "",
         coverage=None if "deputies" in partial else rate_of([(sums["in_term"], sums["deputies"])]),
         solved_rate=rate_of(solved),
         year_share=share_of_all(list(zip(counts["reported"], counts["deputies"], strict=True))),
@@ -203,7 +209,7 @@ def coverage_notes(account: Account) -> Iterator[str]:
         if (same.seats or same.is_least) and account.lower:
             yield term_note(level, same, account.congress)
     if _counts_without_level(account) and account.seats:
-        yield _("Some offices state no levels. No level's year has their deputies; the total adds up the offices.")
+        yield _("Some offices state no levels. Who has none is in no level's year; the total adds up the offices.")
     if count := sum(each.problems_solved or 0 for each in account.returns if each.problems_raised is None):
         yield _("Of those resolved, %s are from offices that state no total of problems. No rate counts them.") % count
     if account.own and account.heard_twice:
@@ -273,13 +279,23 @@ def offices_under_share(account: Account) -> list[str]:
     ]
 
 
+def shares_unknown(account: Account) -> str:
+    """Name the offices of which nobody can tell whether they reach the plan's share."""
+    levels, names = account.share_levels, []
+    for row in account.lower if account.least_share else ():
+        asked = [each.deputies for each in row.levels if not levels or each.level in {*levels, ""}]
+        if any(count != 0 for count in asked) and not _year_share(account, row):
+            names.append(office_name(account, row))
+    return _("The figures of %s are not enough to give a share.") % "、".join(names) if names else ""
+
+
 def under_least_share(account: Account) -> str:
     """Name the offices in which fewer reported this year than the plan asks for."""
     least, under = account.least_share, offices_under_share(account)
     words = _("The plan asks for at least %(share)s of the deputies each year. Under it: %(offices)s.")
-    if not (least and under):
-        return ""
-    return _of_share_levels(account, words % {"share": share_words(least), "offices": "、".join(under)})
+    said = words % {"share": share_words(least), "offices": "、".join(under)} if least and under else ""
+    said += shares_unknown(account)
+    return said and _of_share_levels(account, said)
 
 
 def office_name(account: Account, row: OfficeRow) -> str:

@@ -270,8 +270,9 @@ class MatchesForm(forms.Form):
             seats = [(str(seat.pk), _seat_in_words(seat)) for seat in match.candidates]
             choices = [("", _("Not decided")), *seats, (_NOT_OURS, _("None of our deputies"))]
             proposed = str(match.proposed.pk) if match.proposed else ""
+            doubt = gettext("counted as the town's deputy so far") * (result.level == Level.TOWN and not answer)
             self.fields[name] = forms.ChoiceField(
-                label=" · ".join(filter(None, (result.name, result.office, result.constituency))),
+                label=" · ".join(filter(None, (result.name, result.office, result.constituency, doubt))),
                 choices=choices,
                 required=False,
                 initial=str(answer.mandate_id or _NOT_OURS) if answer else lambda value=proposed: value,

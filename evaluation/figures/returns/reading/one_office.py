@@ -82,7 +82,7 @@ class OfficeRows:
             choices = {columns.LEVEL_WORDS[level]: level for level in (*levels_asked, "")}
             reason = _("The return has figures without a level. Of which level are these deputies?")
             if is_half_said:
-                reason += _("If they differ, choose 不分层级: those whom you confirm on the roster take its level.")
+                reason += _("If they differ, choose the lowest, or none: whom you confirm takes the roster's level.")
             first = next((row for row in rows if not row.text("level")), rows[0])
             if answer := ask(self._findings, "level", office, list(choices), at=(first.row, ""), reason=reason):
                 contents = _at_level(contents, choices[answer], is_by_names=not levels)

@@ -17,6 +17,7 @@ from evaluation.plan.papers.rule_sentences import selection
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import PlanState
 from evaluation.roster.models import Deputy
+from tests.evaluation.figures.county.test_nothing_low import papers
 from tests.evaluation.figures.county.test_one_coverage import County
 from tests.evaluation.figures.county.test_what_leaves import votes
 from tests.factories import make_plan
@@ -67,6 +68,8 @@ def test_a_share_that_is_asked_of_one_level_is_counted_in_it(people):
     county.gets(people.neighbour, LevelFigures("district", 5, 2), LevelFigures("town", 50, 3))
     assert offices_under_share(county.account) == ["青禾镇（20%）"]
     assert selection(rules_of(plan), has_groups=False) == "每年安排不少于三分之一的区人大代表述职。"
+    county.gets(people.neighbour, LevelFigures("town", reported=12))
+    assert ["白石镇的数字不全，无法计算述职比例。" in words for words in papers(county)] == [True] * 3
 
 
 def test_a_list_of_town_deputies_is_asked_about_a_name_that_the_roster_has_in_that_town(people):
@@ -75,6 +78,7 @@ def test_a_list_of_town_deputies_is_asked_about_a_name_that_the_roster_has_in_th
     store_return(sender=people.town, contents=listed(county.year, "town", "town"), by=people.superior)
     (match,) = matches_in(people.district, county.year)
     assert (match.candidates, match.proposed) == ([county.seats[3]], None)
+    assert "暂按乡镇代表计" in county.browser.get("/returns/in/deputies/").text
 
 
 def test_lists_of_grades_are_added_whichever_grades_each_happens_to_hold(people):
@@ -84,3 +88,9 @@ def test_lists_of_grades_are_added_whichever_grades_each_happens_to_hold(people)
         county.gets(town, LevelFigures("town", reported=3), named=named)
     for sums in ([rows[-1] for rows in results_by_office(county.account).values()], county.account.as_return().unnamed):
         assert [total.grades for total in sums if not total.votes] == [(("优秀", 5), ("良好", 1))]
+
+
+def test_a_number_of_deputies_that_is_of_one_level_says_so_beside_reporters_of_two(people):
+    county = County(people)
+    county.gets(people.town, LevelFigures("district", 5, 1), LevelFigures("town", reported=9))
+    assert [("区级5*" in words, "区级12*" in words) for words in papers(county)] == [(True, True)] * 3

@@ -222,7 +222,7 @@ def test_the_report_names_the_share_that_a_town_missed_where_the_countys_own_is_
     Plan.objects.filter(pk=plan.pk).update(state=PlanState.SENT_DOWN)
     county.gets(people.town, LevelFigures("district", 0), LevelFigures("town", 18, 3, 3, 0, 9))
     county.gets(people.neighbour, LevelFigures("district", 0), LevelFigures("town", None, 6))
-    assert "每年述职的代表不少于三分之一。未达到" in words_in(county.browser.get(reverse("county_report")))
+    assert "每年述职的代表不少于三分之一。低于这一比例" in words_in(county.browser.get(reverse("county_report")))
 
 
 def test_a_town_that_heard_nobody_is_among_those_that_have_reported(county, people):

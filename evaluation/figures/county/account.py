@@ -132,7 +132,11 @@ class Account:
 
     def unconfirmed(self) -> list[str]:
         """Return the names from below that count in no coverage and no list upward until they are confirmed."""
-        is_any = any(row not in self.confirmed and row.level != Level.TOWN for row in self._named_below())
+        sized = {
+            row.office.name for row in self.lower for each in row.levels if each.level == Level.TOWN and each.deputies
+        }
+        waiting = (row for row in self._named_below() if row not in self.confirmed)
+        is_any = any(row.level != Level.TOWN or row.office not in sized for row in waiting)
         return unconfirmed_names(self.congress, self.year) if is_any else []
 
     def has_stale_figures(self) -> bool:

@@ -75,7 +75,7 @@ def matches_in(congress: Congress, year: int) -> list[Match]:
                 seats += [seat for seat in others if seat.deputy_id not in offered]
             if answer and answer.mandate and answer.mandate not in seats:
                 seats.append(answer.mandate)
-            proposed = _proposed(seats, result) if namesakes and is_likely else None
+            proposed = _proposed(seats, result) if namesakes else None
             matches.append(Match(stored, position, seats, proposed, answer))
     return matches
 

@@ -77,7 +77,7 @@ def test_a_list_of_town_deputies_is_asked_about_a_name_that_the_roster_has_in_th
     Deputy.objects.filter(name="代表3").update(township="青禾镇")
     store_return(sender=people.town, contents=listed(county.year, "town", "town"), by=people.superior)
     (match,) = matches_in(people.district, county.year)
-    assert (match.candidates, match.proposed) == ([county.seats[3]], None)
+    assert (match.proposed, county.account.unconfirmed()) == (county.seats[3], ["代表3（青禾镇）"])
     assert "暂按乡镇代表计" in county.browser.get("/returns/in/deputies/").text
 
 

@@ -184,7 +184,8 @@ def _on_one_scale(scale: ScaleSum, unit: str) -> str:
         whom = f"的代表{scale.deputies}{unit}" if scale.deputies else "的"
         said = f"按{grades}等次测评{whom}，计{cast}票次：{'；'.join(filter(None, (top, others)))}。"
     given = "，".join(f"“{grade}”的{count}{unit}" for grade, count in scale.grades if count)
-    return said + (f"已评定等次的代表中，{given}。" if given else "")
+    whose = "已评定等次" if cast else "只列等次、未列票数"
+    return said + (f"{whose}的代表中，{given}。" if given else "")
 
 
 def _withheld(figures: YearSum) -> str:

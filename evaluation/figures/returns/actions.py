@@ -9,10 +9,11 @@ from django.utils import timezone
 from evaluation.archive.errors import OwnReturnedResult
 from evaluation.core.errors import DeletedMeanwhile
 from evaluation.core.transitions import Logged, action
+from evaluation.figures.returns.completing import at_levels_of
 from evaluation.figures.returns.contents import Contents
 from evaluation.figures.returns.errors import ReturnReplaced
 from evaluation.figures.returns.models import OfficeReturn, ReturnedDeputy, ReturnFile, ReturnsDue, ReturnWay
-from evaluation.figures.returns.own_deputies import check_not_named, rows_about
+from evaluation.figures.returns.own_deputies import check_not_named, read_as_confirmed, rows_about
 from evaluation.figures.returns.transitions import (
     CONFIRM_DEPUTIES,
     RELEASE_RETURN,
@@ -69,7 +70,10 @@ def _store(
 
 def _keep_confirmations(earlier: OfficeReturn, later: OfficeReturn) -> None:
     """Where exactly one row of each return can be that person."""
-    before, now = earlier.contents.named, later.contents.named
+    as_sent = earlier.contents.named
+    read_as_confirmed(earlier)
+    before = earlier.contents.named
+    now = at_levels_of(later.contents, [row for row in before if row not in as_sent]).named
     kept = []
     for answer in earlier.deputies.all():
         same = [position for position, result in enumerate(now) if result.may_be(before[answer.position])]

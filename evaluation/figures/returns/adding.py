@@ -22,7 +22,9 @@ def may_be_another_meeting(later: Contents, earlier: Contents) -> bool:
 
 def parts_of(contents: Contents) -> tuple[Contents, ...]:
     """Return the meetings that were added up to it; itself if there are none, or it was changed since."""
-    return contents.parts if contents.parts and added(*contents.parts) == contents else (contents,)
+    whole = added(*contents.parts) if contents.parts else None
+    is_sum = whole and {*whole.levels} == {*contents.levels} and replace(whole, levels=contents.levels) == contents
+    return contents.parts if is_sum else (contents,)
 
 
 def lacking_in(known: Sequence[Contents], parts: Sequence[Contents]) -> list[Contents]:

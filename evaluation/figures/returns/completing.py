@@ -18,7 +18,9 @@ from evaluation.figures.returns.contents import (
     UnnamedTotal,
     without_result,
 )
+from evaluation.roster.states import Level
 
+LEVELS_IN_DOUBT = frozenset({"", Level.TOWN})  # what a plain list is taken in at, whoever is on it
 _Result = NamedResult | UnnamedTotal
 _WAYS = (columns.ORALLY, columns.IN_WRITING)
 _DETAILS = {"constituency": columns.CONSTITUENCY, "delivery": columns.DELIVERY, "day": columns.DAY}
@@ -100,16 +102,31 @@ def without_rows(contents: Contents, rows: Collection[NamedResult], coming: Sequ
 
 def at_levels(contents: Contents, levels: Mapping[int, str]) -> Contents:
     """Put the named rows at these positions at these levels, where both levels' figures only count the names."""
-    fixed = {row.level for row in contents.levels if not _is_only_counted(row, contents)}
+    seats = {row.level: row.deputies for row in contents.levels if row.level and row.deputies is not None}
+    rest = (replace(row, deputies=None) if row.level else row for row in contents.levels)
+    fixed = {row.level for row in rest if row != LevelFigures(row.level) and not _is_only_counted(row, contents)}
     fixed |= {total.level for total in contents.unnamed if total.level}
     named, changed = list(contents.named), set[str]()
     for at, level in levels.items():
         if level != named[at].level and fixed.isdisjoint(both := {level, named[at].level}):
             named[at], changed = replace(named[at], level=level), changed | both
     figures = [row for row in contents.levels if row.level not in changed]
-    blanks = map(LevelFigures, sorted(changed & {row.level for row in named}))
-    figures += [_recounted(blank, blank, named) for blank in blanks]
-    return replace(contents, named=tuple(named), levels=tuple(figures))
+    blanks = map(LevelFigures, sorted(changed & {*seats, *(row.level for row in named)}))
+    figures += [replace(_recounted(blank, blank, named), deputies=seats.get(blank.level)) for blank in blanks]
+    moved = [row for row in named if row not in contents.named] if contents.parts else []
+    parts = tuple(at_levels_of(part, moved) for part in contents.parts)
+    return replace(contents, named=tuple(named), levels=tuple(figures), parts=parts)
+
+
+def at_levels_of(contents: Contents, rows: Collection[NamedResult]) -> Contents:
+    """Put each of these people, who are named in another return, at the level that they have there."""
+    levels = {}
+    for row in rows:
+        person = replace(row, level="")
+        places = [at for at, each in enumerate(contents.named) if person.may_be(each)]
+        if len(places) == 1 and contents.named[places[0]].level in LEVELS_IN_DOUBT:
+            levels[places[0]] = row.level
+    return at_levels(contents, levels)
 
 
 def _with_levels_corrected(earlier: Contents, later: Contents) -> Contents:

@@ -1,7 +1,7 @@
 """Files between being dropped and being saved, and their preview."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
@@ -16,9 +16,10 @@ from documents.characters import one_line, printable
 from evaluation.figures.returns.actions import store_return
 from evaluation.figures.returns.adding import in_words
 from evaluation.figures.returns.checks import grades_against, with_reasons
-from evaluation.figures.returns.contents import Contents
+from evaluation.figures.returns.completing import at_levels_of
+from evaluation.figures.returns.contents import Contents, NamedResult
 from evaluation.figures.returns.models import OfficeReturn, ReturnFile
-from evaluation.figures.returns.own_deputies import roster_names, rows_about
+from evaluation.figures.returns.own_deputies import read_as_confirmed, roster_names, rows_about
 from evaluation.figures.returns.presenters import ShownPart, shown_parts
 from evaluation.figures.returns.queries import lower_offices
 from evaluation.figures.returns.reading.assembling import ReadFile
@@ -142,6 +143,10 @@ class FilePreview:
     rows: list[PreviewRow]
 
 
+def _moved(confirmed: Iterable[NamedResult], sent: Sequence[Contents]) -> list[NamedResult]:
+    return [row for row in confirmed if any(at_levels_of(contents, [row]) != contents for contents in sent)]
+
+
 class Preview:
     """The files that wait for one person. There is at least one."""
 
@@ -150,18 +155,19 @@ class Preview:
         self._senders = {office.name: office for office in lower_offices(by.congress)}
         every = OfficeReturn.objects.filter(congress=by.congress_id, year=self.year, sender__withdrawn_at=None)
         self._counting: dict[str, OfficeReturn] = {}
-        replaced: dict[int, list[Contents]] = defaultdict(list)
+        sent: dict[int, list[Contents]] = defaultdict(list)  # the last one counts
         for each in every.select_related("sender"):
-            if each.replaced_at:
-                replaced[each.sender_id].append(each.contents)
-            else:
+            sent[each.sender_id].append(each.contents)
+            if not each.replaced_at:
                 self._counting[each.sender.name] = each
+        read_as_confirmed(*self._counting.values())
         own = rows_about(by, [*self._counting.values()])
         names = roster_names([*self._counting.values()])
         stored = {
             office: Stored(
                 replace(each.contents, filled_on=each.filled_on), each.filled_on or each.received_on,
-                replaced[each.sender_id], each.reasons, may_be_read=not own[each.pk], roster_names=names[each.pk],
+                sent[each.sender_id][:-1], each.reasons, may_be_read=not own[each.pk], roster_names=names[each.pk],
+                moved=_moved(names[each.pk], sent[each.sender_id]),
             )
             for office, each in self._counting.items()
         }  # fmt: skip

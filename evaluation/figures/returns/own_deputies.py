@@ -9,7 +9,7 @@ from django.db.models import Q, QuerySet
 
 from evaluation.archive.errors import OwnReturnedResult
 from evaluation.archive.papers.names_upward import levels_above
-from evaluation.figures.returns.completing import at_levels
+from evaluation.figures.returns.completing import LEVELS_IN_DOUBT, at_levels
 from evaluation.figures.returns.contents import NamedResult
 from evaluation.figures.returns.models import OfficeReturn, ReturnedDeputy
 from evaluation.figures.returns.queries import current_returns
@@ -86,7 +86,8 @@ def _may_be_misplaced(stored: OfficeReturn, position: int, namesakes: Sequence[M
     seat = _proposed(namesakes, replace(result, level="", office=stored.sender.name))
     if seat is None or result.level != Level.TOWN or sum(row.name == result.name for row in contents.named) > 1:
         return False
-    return at_levels(contents, {position: seat.level}) != contents
+    is_plain = all(row.deputies is None for row in contents.levels if row.level == Level.TOWN)
+    return is_plain and at_levels(contents, {position: seat.level}) != contents
 
 
 def unconfirmed_names(congress: Congress, year: int) -> list[str]:
@@ -149,8 +150,14 @@ def take_roster_levels(returns: Sequence[OfficeReturn], answers: Iterable[tuple[
     for pk, at, level in answers:
         levels[pk][at] = level
     for stored in returns:
-        unsaid = {at: to for at, to in levels[stored.pk].items() if stored.contents.named[at].level in {"", Level.TOWN}}
+        unsaid = {at: to for at, to in levels[stored.pk].items() if stored.contents.named[at].level in LEVELS_IN_DOUBT}
         stored.contents = at_levels(stored.contents, unsaid)
+
+
+def read_as_confirmed(*returns: OfficeReturn) -> None:
+    """`take_roster_levels` by the stored answers: call it before a return is shown, corrected or compared."""
+    answers = ReturnedDeputy.objects.filter(office_return__in=returns).exclude(mandate=None)
+    take_roster_levels(returns, answers.values_list("office_return", "position", "mandate__level"))
 
 
 def roster_names(returns: Sequence[OfficeReturn]) -> dict[int, dict[NamedResult, str]]:

@@ -21,7 +21,13 @@ from evaluation.figures.returns import actions
 from evaluation.figures.returns.dropping import FileQuestion, Preview, forget_files, keep_files
 from evaluation.figures.returns.forms import REASON_HELP, DropForm, MatchesForm, ReceivedForm, TypedForm
 from evaluation.figures.returns.models import ReturnFile
-from evaluation.figures.returns.own_deputies import check_not_named, matches_in, rows_about
+from evaluation.figures.returns.own_deputies import (
+    check_not_named,
+    matches_in,
+    read_as_confirmed,
+    rows_about,
+    unconfirmed_names,
+)
 from evaluation.figures.returns.presenters import shown_parts
 from evaluation.figures.returns.queries import current_returns, lower_offices, scale_of_year, visible_to
 from evaluation.figures.returns.transitions import CONFIRM_DEPUTIES, STORE_RETURN
@@ -127,10 +133,12 @@ def return_typed(request: MemberRequest) -> HttpResponse:
     typed = current_returns(congress, year).filter(sender__code=office).first()
     if typed:
         check_not_named(request.membership, typed)
+        read_as_confirmed(typed)
     scale, sender = scale_of_year(congress, year), offices.filter(code=office).first()
     form = TypedForm(posted(request), congress=congress, year=year, scale=scale, typed=typed, sender=sender)
+    facts = {"year": year, "unconfirmed": unconfirmed_names(congress, year) if typed and typed.contents.named else []}
     return answer(
-        request, actions.store_return, form, template="figures/returns/typed.html", facts={"year": year},
+        request, actions.store_return, form, template="figures/returns/typed.html", facts=facts,
         message=_("Returns saved: %s") % 1, then=lambda _stored: redirect(_after_saving(request, year)),
         edits=typed is not None,
     )  # fmt: skip
@@ -169,6 +177,8 @@ def office_return(request: MemberRequest, code: str) -> HttpResponse:
     if "enclosure" in request.GET:
         numbered = {str(number): file for number, file in enumerate(enclosures, 1)}
         return _as_it_came(numbered.get(request.GET["enclosure"]))
+    if stored.congress_id == by.congress_id:
+        read_as_confirmed(stored)
     named = tuple(result for position, result in enumerate(stored.contents.named) if position not in own)
     facts = {
         "stored": stored,

@@ -15,7 +15,15 @@ from documents.forms.limits import MAX_REQUEST
 from evaluation.archive.errors import OwnReturnedResult
 from evaluation.figures.returns.adding import added, in_words, lacking_in, may_be_another_meeting, parts_of
 from evaluation.figures.returns.checks import conflicts_in
-from evaluation.figures.returns.completing import completed, giving_way, lacking, left_the_list, respelt, without_rows
+from evaluation.figures.returns.completing import (
+    at_levels_of,
+    completed,
+    giving_way,
+    lacking,
+    left_the_list,
+    respelt,
+    without_rows,
+)
 from evaluation.figures.returns.contents import Contents, NamedResult
 from evaluation.figures.returns.errors import TooManyReturns
 from evaluation.figures.returns.reading.assembling import ReadFile, ReadReturn, read_returns
@@ -64,6 +72,7 @@ class Stored:
     reasons: Mapping[str, str] = field(default_factory=dict)
     may_be_read: bool = True  # in full, by the clerk; else only a colleague replaces it
     roster_names: Mapping[NamedResult, str] = field(default_factory=dict)  # of its confirmed rows
+    moved: Sequence[NamedResult] = ()  # the confirmed rows that the office had sent at another level
 
 
 def unpacked(uploads: Sequence[tuple[str, bytes]]) -> list[Dropped]:
@@ -107,7 +116,9 @@ class Batch:
         by_office: dict[tuple[str, int], list[Candidate]] = defaultdict(list)
         for number, reading in enumerate(self.readings):
             for read in reading.returns:
-                if (earlier := self._stored.get(read.contents.office)) and not earlier.may_be_read:
+                if earlier := self._stored.get(read.contents.office):
+                    read.contents = at_levels_of(read.contents, earlier.moved)
+                if earlier and not earlier.may_be_read:
                     read.contents = Contents(read.contents.office, read.contents.year)
                     reason = str(OwnReturnedResult())
                     read.findings.append(Finding(Severity.ERROR, "refused", read.row, facts={"reason": reason}))
@@ -297,7 +308,7 @@ def _why_older(read: ReadReturn, stored: Stored) -> str:
         reason = _("This return is dated %(day)s, but the one of %(office)s that counts now is of %(stored)s.")
         return reason % {**facts, "day": date_format(read.filled_on)}
     reason = _("%(office)s sent these very figures before, and its return of %(stored)s has replaced them.")
-    return reason % facts if read.contents in stored.replaced else ""
+    return reason % facts if read.contents in (at_levels_of(each, stored.moved) for each in stored.replaced) else ""
 
 
 def _by_meeting(read: ReadReturn, stored: Stored) -> dict[str, ReadReturn]:

@@ -1,0 +1,110 @@
+"""Whom the clerk has confirmed in a town's plain list stays at the roster's level, whatever completes the list."""
+
+from dataclasses import replace
+
+import pytest
+from django.urls import reverse
+
+from evaluation.figures.returns.actions import store_return
+from evaluation.figures.returns.adding import added, parts_of
+from evaluation.figures.returns.completing import at_levels
+from evaluation.figures.returns.contents import Contents, LevelFigures, NamedResult
+from evaluation.figures.returns.queries import current_returns
+from evaluation.roster.models import Deputy
+from tests.evaluation.figures.county.test_confirmed_levels import confirms_two
+from tests.evaluation.figures.county.test_one_coverage import County
+from tests.evaluation.figures.returns.test_way_in import drop, save
+
+pytestmark = pytest.mark.slow
+
+
+def names(county, count, level="town", seats=None):
+    office = county.people.town.name
+    named = tuple(NamedResult(office, f"代表{at + 3}", level, grade="优秀") for at in range(count))
+    return Contents(office, county.year, levels=(LevelFigures(level, seats, count),), named=named)
+
+
+@pytest.fixture
+def county(people):
+    county = County(people)
+    confirms_two(county, names(county, 5))
+    return county
+
+
+def counted(county):
+    (row,) = (row for row in county.account.lower if row.received)
+    return {each.level: (each.deputies, each.reported) for each in row.levels}, row.received.deputies.count()
+
+
+def telephone(county):
+    return f"{reverse('return_typed')}?year={county.year}&office={county.people.town.code}"
+
+
+def calls(county, **typed):
+    shown = {field.name: field.value() for field in county.browser.get(telephone(county)).context["form"]}
+    filled = {name: value for name, value in shown.items() if value is not None}
+    assert county.browser.post(telephone(county), filled | typed).status_code == 302
+
+
+def sends(county, contents):
+    shown = drop(county.browser, later=contents)
+    if answers := {each.key: "两份合并" for each in shown.context["page"].questions}:
+        save(county.browser, shown, **answers)
+    if (again := county.browser.get(reverse("returns_preview"))).status_code == 200:
+        save(county.browser, again)
+
+
+@pytest.mark.parametrize("more", [{}, {"district_reported": 2}, {"town_reported": 3, "town_reported_in_term": 9}])
+def test_a_call_adds_the_seats(county, more):
+    calls(county, town_deputies=20, **more)
+    assert counted(county) == ({"district": (None, 2), "town": (20, 3)}, 2)
+
+
+def test_a_file_adds_the_totals(county):
+    levels = LevelFigures("district", 4, 2), LevelFigures("town", 20, 3)
+    sends(county, replace(names(county, 0), levels=levels))
+    assert counted(county) == ({"district": (4, 2), "town": (20, 3)}, 2)
+
+
+def test_a_longer_list_follows_the_call(county):
+    calls(county, town_deputies=20, town_reported_in_term=9)
+    sends(county, names(county, 6))
+    assert counted(county) == ({"district": (None, 2), "town": (20, 4)}, 2)
+
+
+def test_the_list_comes_again_with_the_seats(county):
+    store_return(sender=county.people.town, contents=names(county, 5, seats=20), by=county.people.superior)
+    assert counted(county) == ({"district": (None, 2), "town": (20, 3)}, 2)
+
+
+def test_the_same_list_is_known_again(county):
+    (row,) = drop(county.browser, again=names(county, 5)).context["page"].rows
+    assert row.is_stored
+
+
+def test_the_returns_page_has_the_levels_of_the_sum(county):
+    (stored,) = current_returns(county.people.district, county.year)
+    assert "区级" in county.browser.get(reverse("office_return", args=[stored.code])).text
+
+
+def test_a_list_of_each_level_may_hold_the_same_names(people):
+    county = County(people)
+    confirms_two(county, names(county, 2, "district"))
+    sends(county, names(county, 5))
+    assert counted(county) == ({"district": (None, 2), "town": (None, 5)}, 2)
+
+
+def test_a_call_before_confirming_is_reminded_of_the_names(people):
+    county = County(people)
+    Deputy.objects.filter(name="代表3").update(township="青禾镇")
+    store_return(sender=people.town, contents=names(county, 5), by=people.superior)
+    assert "代表3（青禾镇）" in county.browser.get(telephone(county)).text
+
+
+def test_a_sum_of_meetings_still_knows_them():
+    def meeting(*people):
+        named = tuple(NamedResult("青禾镇", name, "town") for name in people)
+        return Contents("青禾镇", 2026, meetings=1, levels=(LevelFigures("town", reported=2),), named=named)
+
+    whole = at_levels(added(meeting("甲", "乙"), meeting("丙", "丁")), {3: "county"})
+    assert [[row.level for row in part.named] for part in parts_of(whole)] == [["town", "town"], ["town", "county"]]

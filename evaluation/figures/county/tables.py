@@ -159,6 +159,8 @@ def _figures(returns: Sequence[Contents], rows: Sequence[LevelFigures], own: str
     if any(None in pair for pair in solved):
         partial.add("solved_rate")
     sums = {name: stated_sum(figures) for name, figures in counts.items()}
+    if sums["reported"] and not (sums["orally"] or sums["in_writing"]):  # known only of levels where nobody reported
+        sums |= {"orally": None, "in_writing": None}
     sized = {row.level for row in rows if row.deputies}
     is_of_one = len(sized) == 1 and any(row.reported and row.deputies is None for row in rows if row.level not in sized)
     return Figures(

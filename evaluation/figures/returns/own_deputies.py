@@ -9,7 +9,7 @@ from django.db.models import Q, QuerySet
 
 from evaluation.archive.errors import OwnReturnedResult
 from evaluation.archive.papers.names_upward import levels_above
-from evaluation.figures.returns.completing import LEVELS_IN_DOUBT, at_levels
+from evaluation.figures.returns.completing import LEVELS_IN_DOUBT, at_levels, may_mix_levels
 from evaluation.figures.returns.contents import NamedResult
 from evaluation.figures.returns.models import OfficeReturn, ReturnedDeputy
 from evaluation.figures.returns.queries import current_returns
@@ -86,8 +86,7 @@ def _may_be_misplaced(stored: OfficeReturn, position: int, namesakes: Sequence[M
     seat = _proposed(namesakes, replace(result, level="", office=stored.sender.name))
     if seat is None or result.level != Level.TOWN or sum(row.name == result.name for row in contents.named) > 1:
         return False
-    is_plain = all(row.deputies is None for row in contents.levels if row.level == Level.TOWN)
-    return is_plain and at_levels(contents, {position: seat.level}) != contents
+    return may_mix_levels(contents) and at_levels(contents, {position: seat.level}) != contents
 
 
 def unconfirmed_names(congress: Congress, year: int) -> list[str]:
@@ -99,6 +98,12 @@ def unconfirmed_names(congress: Congress, year: int) -> list[str]:
         for match in waiting
         if match.result.level not in above
     ]
+
+
+def offices_in_doubt(congress: Congress, year: int) -> set[str]:
+    """Return the offices whose figures by level depend on a name that still waits."""
+    waiting = (match for match in matches_in(congress, year) if match.is_open)
+    return {match.office_return.sender.name for match in waiting if match.result.level in LEVELS_IN_DOUBT}
 
 
 def _seats_of_year(congress: Congress, year: int) -> QuerySet[Mandate]:

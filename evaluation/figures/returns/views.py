@@ -24,15 +24,15 @@ from evaluation.figures.returns.models import ReturnFile
 from evaluation.figures.returns.own_deputies import (
     check_not_named,
     matches_in,
+    offices_in_doubt,
     read_as_confirmed,
     rows_about,
-    unconfirmed_names,
 )
 from evaluation.figures.returns.presenters import shown_parts
 from evaluation.figures.returns.queries import current_returns, lower_offices, scale_of_year, visible_to
 from evaluation.figures.returns.transitions import CONFIRM_DEPUTIES, STORE_RETURN
 from evaluation.figures.returns.years import years_of
-from evaluation.roster.requests import MemberRequest
+from evaluation.roster.requests import MemberRequest, safe_path
 
 _SUM = "subordinates"
 
@@ -86,6 +86,9 @@ def returns_preview(request: MemberRequest) -> HttpResponse:
         messages.warning(request, _("Nothing was saved: other files were uploaded in the meantime. Check these."))
         return redirect("returns_preview")
     read = [row for file in preview.by_file for row in file.rows if row.contents.office]
+    changing = [row.contents.office for row in read if row.replaces and not row.is_stored]
+    if first := _names_first(request, year, changing):
+        return first
     count = Counter(row.contents.office for row in read)
     days = ReceivedForm(posted(request), rows=[row for row in read if row.is_good or count[row.contents.office] == 1])
     if not days.is_valid():
@@ -117,6 +120,18 @@ def _preview_fields(request: MemberRequest, preview: Preview, days: ReceivedForm
     return {"files": files, "choices": choices, "reason_help": REASON_HELP, "longest_reason": LONGEST_REASON}
 
 
+def _names_first(request: MemberRequest, year: int, offices: list[str]) -> HttpResponse | None:
+    """Lead through the names that wait, and back: figures that are added to a list need its true levels."""
+    if (
+        request.method != "GET"
+        or not offices
+        or offices_in_doubt(request.membership.congress, year).isdisjoint(offices)
+    ):
+        return None
+    messages.info(request, _("First answer for each name in the office's earlier list. Its new figures come next."))
+    return redirect(reverse("returned_deputies", query={"year": year, "next": request.get_full_path()}))
+
+
 def _after_saving(request: MemberRequest, year: int) -> str:
     is_open = any(match.is_open for match in matches_in(request.membership.congress, year))
     return _address("returned_deputies" if is_open else _SUM, year)
@@ -133,12 +148,13 @@ def return_typed(request: MemberRequest) -> HttpResponse:
     typed = current_returns(congress, year).filter(sender__code=office).first()
     if typed:
         check_not_named(request.membership, typed)
+        if first := _names_first(request, year, [typed.sender.name]):
+            return first
         read_as_confirmed(typed)
     scale, sender = scale_of_year(congress, year), offices.filter(code=office).first()
     form = TypedForm(posted(request), congress=congress, year=year, scale=scale, typed=typed, sender=sender)
-    facts = {"year": year, "unconfirmed": unconfirmed_names(congress, year) if typed and typed.contents.named else []}
     return answer(
-        request, actions.store_return, form, template="figures/returns/typed.html", facts=facts,
+        request, actions.store_return, form, template="figures/returns/typed.html", facts={"year": year},
         message=_("Returns saved: %s") % 1, then=lambda _stored: redirect(_after_saving(request, year)),
         edits=typed is not None,
     )  # fmt: skip
@@ -156,7 +172,7 @@ def returned_deputies(request: MemberRequest) -> HttpResponse:
         template="figures/returns/deputies.html",
         facts={"year": year},
         message=_("Saved. The confirmed reports count for coverage and are in the duty files, but earn no points."),
-        then=redirect(_address(_SUM, year)),
+        then=redirect(safe_path(request, request.GET.get("next", _address(_SUM, year)))),
     )
 
 

@@ -5,7 +5,13 @@ from dataclasses import replace
 import pytest
 
 from evaluation.figures.county.account import account_of
-from evaluation.figures.county.tables import figures_by_level, offices_under_share, results_by_office, total_of
+from evaluation.figures.county.tables import (
+    figures_by_level,
+    figures_of,
+    offices_under_share,
+    results_by_office,
+    total_of,
+)
 from evaluation.figures.models import ReturnedDeputy
 from evaluation.figures.returns.actions import store_return
 from evaluation.figures.returns.checks import conflicts_in
@@ -94,3 +100,8 @@ def test_a_number_of_deputies_that_is_of_one_level_says_so_beside_reporters_of_t
     county = County(people)
     county.gets(people.town, LevelFigures("district", 5, 1), LevelFigures("town", reported=9))
     assert [("区级5*" in words, "区级12*" in words) for words in papers(county)] == [(True, True)] * 3
+
+
+def test_ways_of_reporting_that_nobody_stated_are_blank():
+    figures = figures_of([Contents("", 2026, levels=(LevelFigures("county", 3, 0), LevelFigures("town", 20, 4)))])
+    assert (figures.marked("orally"), figures.marked("in_writing")) == (None, None)

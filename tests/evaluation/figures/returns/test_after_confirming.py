@@ -94,11 +94,45 @@ def test_a_list_of_each_level_may_hold_the_same_names(people):
     assert counted(county) == ({"district": (None, 2), "town": (None, 5)}, 2)
 
 
-def test_a_call_before_confirming_is_reminded_of_the_names(people):
+@pytest.fixture
+def unconfirmed(people):
     county = County(people)
-    Deputy.objects.filter(name="代表3").update(township="青禾镇")
+    Deputy.objects.filter(name__in=["代表3", "代表4"]).update(township="青禾镇")
+    return county
+
+
+def confirms(county, address):
+    proposed = {field.name: field.value() for field in county.browser.get(address).context["form"].open}
+    return county.browser.post(address, proposed).url
+
+
+@pytest.mark.parametrize("level", ["town", ""])
+def test_a_call_begins_with_the_names_that_wait(unconfirmed, people, level):
+    county = unconfirmed
+    store_return(sender=people.town, contents=names(county, 5, level), by=people.superior)
+    assert confirms(county, county.browser.get(telephone(county)).url) == telephone(county)
+    calls(county, district_reported=2)
+    assert counted(county) == ({"district": (None, 2), level: (None, 3)}, 2)
+
+
+def test_a_second_file_begins_with_them_too(unconfirmed, people):
+    county = unconfirmed
     store_return(sender=people.town, contents=names(county, 5), by=people.superior)
-    assert "代表3（青禾镇）" in county.browser.get(telephone(county)).text
+    address, _status = drop(county.browser, later=replace(names(county, 0), levels=(), meetings=2)).redirect_chain[-1]
+    assert address.startswith(reverse("returned_deputies"))
+    assert confirms(county, address) == reverse("returns_preview")
+
+
+@pytest.mark.parametrize(("stated", "then"), [(1, 2), (2, 2), (3, 3)])
+def test_the_list_follows_the_totals(unconfirmed, people, stated, then):
+    county = unconfirmed
+    levels = LevelFigures("district", 4, stated, reported_in_term=stated), LevelFigures("town", 20, 3, None, None, 9)
+    county.gets(people.town, *levels)
+    sends(county, names(county, 5))
+    assert county.account.unconfirmed() == ["代表3（青禾镇）", "代表4（青禾镇）"]
+    confirms(county, f"{reverse('returned_deputies')}?year={county.year}")
+    assert counted(county) == ({"district": (4, then), "town": (20, 3)}, 2)
+    assert [each.reported_in_term for row in county.account.lower for each in row.levels] == [then, 9]
 
 
 def test_a_sum_of_meetings_still_knows_them():

@@ -28,7 +28,7 @@ from evaluation.figures.county.stated import APART
 from evaluation.figures.county.traces import Trace
 from evaluation.figures.models import OfficeReturn, ReturnedDeputy, ReturnWay
 from evaluation.figures.returns.checks import earlier_ratings, totals_count_ratings
-from evaluation.figures.returns.completing import may_mix_levels, without_rows
+from evaluation.figures.returns.completing import without_rows
 from evaluation.figures.returns.contents import (
     ORAL,
     WRITTEN,
@@ -132,9 +132,11 @@ class Account:
 
     def unconfirmed(self) -> list[str]:
         """Return the names from below that count in no coverage and no list upward until they are confirmed."""
-        mixed = {row.office.name for row in self.lower if row.contents and may_mix_levels(row.contents)}
+        sized = {
+            row.office.name for row in self.lower for each in row.levels if each.level == Level.TOWN and each.deputies
+        }
         waiting = (row for row in self._named_below() if row not in self.confirmed)
-        is_any = any(row.level != Level.TOWN or row.office in mixed for row in waiting)
+        is_any = any(row.level != Level.TOWN or row.office not in sized for row in waiting)
         return unconfirmed_names(self.congress, self.year) if is_any else []
 
     def has_stale_figures(self) -> bool:

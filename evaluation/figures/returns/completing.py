@@ -101,44 +101,21 @@ def without_rows(contents: Contents, rows: Collection[NamedResult], coming: Sequ
 
 
 def at_levels(contents: Contents, levels: Mapping[int, str]) -> Contents:
-    """Put the named rows at these positions at these levels, where the office's own figures allow it."""
+    """Put the named rows at these positions at these levels, where both levels' figures only count the names."""
+    seats = {row.level: row.deputies for row in contents.levels if row.level and row.deputies is not None}
+    rest = (replace(row, deputies=None) if row.level else row for row in contents.levels)
+    fixed = {row.level for row in rest if row != LevelFigures(row.level) and not _is_only_counted(row, contents)}
+    fixed |= {total.level for total in contents.unnamed if total.level}
     named, changed = list(contents.named), set[str]()
     for at, level in levels.items():
-        if level != named[at].level and _may_move(contents, named[at].level, level):
-            changed |= {level, named[at].level}
-            named[at] = replace(named[at], level=level)
-    stated, unnamed = {row.level: row for row in contents.levels}, _not_all_named(contents)
+        if level != named[at].level and fixed.isdisjoint(both := {level, named[at].level}):
+            named[at], changed = replace(named[at], level=level), changed | both
     figures = [row for row in contents.levels if row.level not in changed]
-    for blank in map(LevelFigures, sorted(changed)):
-        before = stated.get(blank.level, blank)
-        least = before if blank.level in unnamed else blank
-        now = _recounted(least, least, named)
-        in_term = None if before.reported_in_term is None else max(before.reported_in_term, now.reported or 0)
-        if now.reported or in_term or before.deputies is not None:
-            figures.append(replace(now, deputies=before.deputies, reported_in_term=in_term))
+    blanks = map(LevelFigures, sorted(changed & {*seats, *(row.level for row in named)}))
+    figures += [replace(_recounted(blank, blank, named), deputies=seats.get(blank.level)) for blank in blanks]
     moved = [row for row in named if row not in contents.named] if contents.parts else []
     parts = tuple(at_levels_of(part, moved) for part in contents.parts)
     return replace(contents, named=tuple(named), levels=tuple(figures), parts=parts)
-
-
-def _not_all_named(contents: Contents) -> set[str]:
-    names = Counter(row.level for row in contents.named)
-    return {row.level for row in contents.levels if (row.reported or 0) > names[row.level]}
-
-
-def _may_move(contents: Contents, level: str, to: str) -> bool:
-    """Either the other level counts more than it names, or the figures of both only count their names."""
-    unnamed = _not_all_named(contents)
-    if level in unnamed or any(total.level in {level, to} - {""} for total in contents.unnamed):
-        return False
-    both = (replace(row, deputies=None) if row.level else row for row in contents.levels if row.level in {level, to})
-    return to in unnamed or all(row == LevelFigures(row.level) or _is_only_counted(row, contents) for row in both)
-
-
-def may_mix_levels(contents: Contents) -> bool:
-    """Tell whether its town deputies may include others: it is a plain list, or counts others without naming them."""
-    is_plain = all(row.deputies is None for row in contents.levels if row.level == Level.TOWN)
-    return is_plain or bool(_not_all_named(contents) - LEVELS_IN_DOUBT)
 
 
 def at_levels_of(contents: Contents, rows: Collection[NamedResult]) -> Contents:

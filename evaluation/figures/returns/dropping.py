@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from functools import cached_property
+from functools import cached_property, partial
 
 from django.db import transaction
 from django.db.models import Q, QuerySet
@@ -19,13 +19,14 @@ from evaluation.figures.returns.checks import grades_against, with_reasons
 from evaluation.figures.returns.completing import at_levels_of
 from evaluation.figures.returns.contents import Contents, NamedResult
 from evaluation.figures.returns.models import OfficeReturn, ReturnFile
-from evaluation.figures.returns.own_deputies import read_as_confirmed, roster_names, rows_about
+from evaluation.figures.returns.own_deputies import read_as_confirmed, roster_names, rows_about, sorted_by_roster
 from evaluation.figures.returns.presenters import ShownPart, shown_parts
 from evaluation.figures.returns.queries import lower_offices
 from evaluation.figures.returns.reading.assembling import ReadFile
 from evaluation.figures.returns.reading.files import (
     ALL_ADDED,
     CHOSEN,
+    IN_TURN,
     Batch,
     Candidate,
     Dropped,
@@ -143,8 +144,12 @@ class FilePreview:
     rows: list[PreviewRow]
 
 
-def _moved(confirmed: Iterable[NamedResult], sent: Sequence[Contents]) -> list[NamedResult]:
-    return [row for row in confirmed if any(at_levels_of(contents, [row]) != contents for contents in sent)]
+def _at_true_levels(
+    stored: OfficeReturn, confirmed: Iterable[NamedResult], sent: Sequence[Contents], later: Contents
+) -> Contents:
+    """Who was confirmed at another level than the office had sent keeps that level."""
+    moved = [row for row in confirmed if any(at_levels_of(contents, [row]) != contents for contents in sent)]
+    return at_levels_of(sorted_by_roster(stored, later), moved)
 
 
 class Preview:
@@ -167,7 +172,7 @@ class Preview:
             office: Stored(
                 replace(each.contents, filled_on=each.filled_on), each.filled_on or each.received_on,
                 sent[each.sender_id][:-1], each.reasons, may_be_read=not own[each.pk], roster_names=names[each.pk],
-                moved=_moved(names[each.pk], sent[each.sender_id]),
+                at_true_levels=partial(_at_true_levels, each, names[each.pk], sent[each.sender_id]),
             )
             for office, each in self._counting.items()
         }  # fmt: skip
@@ -315,13 +320,11 @@ class Preview:
 
     @cached_property
     def choices_between_returns(self) -> list[FileQuestion]:
-        how_to_join = _("To join two, save one and then upload the other alone.")
         how_to_correct = _("Upload a correction of one meeting alone, not with the others.")
         return [
             FileQuestion(
                 f"counts/{office}",
-                _("Which return of %s counts?") % office
-                + (how_to_correct if office in self._batch.sums else how_to_join),
+                _("Which return of %s counts?") % office + how_to_correct * (office in self._batch.sums),
                 [*((self._key(rival), self._with_day(rival)) for rival in rivals), *self._as_sum(office)],
             )
             for office, rivals in self._batch.rivals.items()
@@ -329,7 +332,10 @@ class Preview:
 
     def _as_sum(self, office: str) -> list[tuple[str, str]]:
         whole = self._batch.sums.get(office)
-        return [(ALL_ADDED, _("One for each meeting: add them up (%s)") % in_words(whole))] if whole else []
+        if whole:
+            return [(ALL_ADDED, _("One for each meeting: add them up (%s)") % in_words(whole))]
+        files = [rival.file for rival in self._batch.rivals[office]]
+        return [(IN_TURN, _("All of them: take them one by one, to join them"))] * (len({*files}) == len(files))
 
     def _with_day(self, candidate: Candidate) -> str:
         place, day = self._batch.place(candidate.file, candidate.read.row), candidate.read.filled_on
@@ -349,7 +355,7 @@ class Preview:
             if owner == "counts":
                 chosen, _slash, row = answer.partition("/")
                 for key, own in answers.items():
-                    own[CHOSEN + about] = row if key == chosen else ALL_ADDED * (answer == ALL_ADDED)
+                    own[CHOSEN + about] = row if key == chosen else answer * (answer in {ALL_ADDED, IN_TURN})
             else:
                 answers[owner][about] = printable(answer)
         changed = [file for file in self.files if answers[str(file.pk)]]

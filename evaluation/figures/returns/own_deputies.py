@@ -1,6 +1,6 @@
 """The named rows of returns that are, or may be, about the receiving congress's own deputies."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from difflib import get_close_matches
@@ -9,8 +9,8 @@ from django.db.models import Q, QuerySet
 
 from evaluation.archive.errors import OwnReturnedResult
 from evaluation.archive.papers.names_upward import levels_above
-from evaluation.figures.returns.completing import LEVELS_IN_DOUBT, at_levels, may_mix_levels
-from evaluation.figures.returns.contents import NamedResult
+from evaluation.figures.returns.completing import LEVELS_IN_DOUBT, at_levels, at_levels_of
+from evaluation.figures.returns.contents import Contents, NamedResult
 from evaluation.figures.returns.models import OfficeReturn, ReturnedDeputy
 from evaluation.figures.returns.queries import current_returns
 from evaluation.figures.returns.reading.offices import short_name
@@ -86,7 +86,33 @@ def _may_be_misplaced(stored: OfficeReturn, position: int, namesakes: Sequence[M
     seat = _proposed(namesakes, replace(result, level="", office=stored.sender.name))
     if seat is None or result.level != Level.TOWN or sum(row.name == result.name for row in contents.named) > 1:
         return False
-    return may_mix_levels(contents) and at_levels(contents, {position: seat.level}) != contents
+    return _is_plain(contents) and at_levels(contents, {position: seat.level}) != contents
+
+
+def _is_plain(contents: Contents) -> bool:
+    return all(row.deputies is None for row in contents.levels if row.level == Level.TOWN)
+
+
+def sorted_by_roster(stored: OfficeReturn, later: Contents) -> Contents:
+    """Where a plain list follows the office's totals, put the roster's names of that town at the roster's level.
+
+    Else they would count in both levels of the totals. They are still to be confirmed.
+    """
+    earlier = stored.contents
+    stated, names = {row.level: row.reported for row in earlier.levels}, Counter(row.level for row in earlier.named)
+    has_totals = any(row.deputies is not None or row.reported != names[row.level] for row in earlier.levels)
+    was_mixed = Level.TOWN in names and len(names) > 1
+    is_towns_list = _is_plain(later) and {row.level for row in later.named} == {Level.TOWN}
+    if "" in stated or not is_towns_list or not (has_totals or was_mixed):
+        return later
+    complete = {level for level, count in stated.items() if count == names[level] and not (count and was_mixed)}
+    seats, rows = list(_seats_of_year(stored.congress, stored.year)), []
+    for row in later.named:
+        namesakes = [seat for seat in seats if _bare(seat.deputy.name) == _bare(row.name)]
+        seat = _proposed(_one_each(namesakes, row, stored.congress), replace(row, level="", office=stored.sender.name))
+        if seat and seat.level not in complete and not any(map(row.may_be, earlier.named)):
+            rows.append(replace(row, level=seat.level))
+    return at_levels_of(later, rows)
 
 
 def unconfirmed_names(congress: Congress, year: int) -> list[str]:

@@ -1,7 +1,7 @@
 """All the files that were dropped at once: for the preview and for `read_table returns` alike."""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from datetime import date
 from typing import Any
@@ -16,7 +16,6 @@ from evaluation.archive.errors import OwnReturnedResult
 from evaluation.figures.returns.adding import added, in_words, lacking_in, may_be_another_meeting, parts_of
 from evaluation.figures.returns.checks import conflicts_in
 from evaluation.figures.returns.completing import (
-    at_levels_of,
     completed,
     giving_way,
     lacking,
@@ -42,6 +41,7 @@ MOST_FILES = 500
 _ADD, _JOIN, _KEEP, _REPLACE = "另一次评议会，两份相加", "两份合并", "保留原来的", "以这一份替换"
 CHOSEN = "value:counts:"  # and an office: among a file's answers, the row of the return that counts, or nothing
 ALL_ADDED = "+"  # in the place of that row: each is of another meeting
+IN_TURN = ">"  # likewise: the totals are saved first, and the list is then held against them
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,7 +72,7 @@ class Stored:
     reasons: Mapping[str, str] = field(default_factory=dict)
     may_be_read: bool = True  # in full, by the clerk; else only a colleague replaces it
     roster_names: Mapping[NamedResult, str] = field(default_factory=dict)  # of its confirmed rows
-    moved: Sequence[NamedResult] = ()  # the confirmed rows that the office had sent at another level
+    at_true_levels: Callable[[Contents], Contents] = replace  # for a further list of the office
 
 
 def unpacked(uploads: Sequence[tuple[str, bytes]]) -> list[Dropped]:
@@ -117,7 +117,7 @@ class Batch:
         for number, reading in enumerate(self.readings):
             for read in reading.returns:
                 if earlier := self._stored.get(read.contents.office):
-                    read.contents = at_levels_of(read.contents, earlier.moved)
+                    read.contents = earlier.at_true_levels(read.contents)
                 if earlier and not earlier.may_be_read:
                     read.contents = Contents(read.contents.office, read.contents.year)
                     reason = str(OwnReturnedResult())
@@ -132,7 +132,9 @@ class Batch:
 
     def _choose(self, office: str, candidates: Sequence[Candidate], *, is_known: bool) -> list[Candidate]:
         """Sort an office's returns into `good` and `rivals`, and return those that the preview still shows."""
-        standing = [each for each in candidates if self._answer(each, office) in {None, ALL_ADDED, str(each.read.row)}]
+        standing = [
+            each for each in candidates if self._answer(each, office) in {None, ALL_ADDED, IN_TURN, str(each.read.row)}
+        ]
         best_last = sorted(standing, key=lambda each: (self._is_good(each), -each.file))
         differing = [
             each
@@ -147,6 +149,10 @@ class Batch:
                 *others, last = differing
                 last.read.contents, last.read.reasons = whole.contents, whole.reasons
                 standing = differing = [last]
+        if len(differing) > 1 and all(self._answer(each, office) == IN_TURN for each in differing):
+            first, *later = sorted(differing, key=lambda each: len(each.read.contents.named))
+            self.waiting |= {each.file for each in later}
+            standing = differing = [first]
         if len(differing) > 1 and office and is_known:
             self.rivals[office] = differing
             self._name_rivals(office, differing)
@@ -308,7 +314,7 @@ def _why_older(read: ReadReturn, stored: Stored) -> str:
         reason = _("This return is dated %(day)s, but the one of %(office)s that counts now is of %(stored)s.")
         return reason % {**facts, "day": date_format(read.filled_on)}
     reason = _("%(office)s sent these very figures before, and its return of %(stored)s has replaced them.")
-    return reason % facts if read.contents in (at_levels_of(each, stored.moved) for each in stored.replaced) else ""
+    return reason % facts if read.contents in map(stored.at_true_levels, stored.replaced) else ""
 
 
 def _by_meeting(read: ReadReturn, stored: Stored) -> dict[str, ReadReturn]:

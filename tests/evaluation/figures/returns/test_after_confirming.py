@@ -33,7 +33,9 @@ def county(people):
 
 def counted(county):
     (row,) = (row for row in county.account.lower if row.received)
-    return {each.level: (each.deputies, each.reported) for each in row.levels}, row.received.deputies.count()
+    return {each.level: (each.deputies, each.reported) for each in row.levels}, row.received.deputies.exclude(
+        mandate=None
+    ).count()
 
 
 def telephone(county):
@@ -87,11 +89,12 @@ def test_the_returns_page_has_the_levels_of_the_sum(county):
     assert "区级" in county.browser.get(reverse("office_return", args=[stored.code])).text
 
 
-def test_a_list_of_each_level_may_hold_the_same_names(people):
-    county = County(people)
-    confirms_two(county, names(county, 2, "district"))
+@pytest.mark.parametrize("seats", [None, 4])
+def test_a_list_of_each_level_may_hold_the_same_names(unconfirmed, seats):
+    county = unconfirmed
+    confirms_two(county, names(county, 2, "district", seats))
     sends(county, names(county, 5))
-    assert counted(county) == ({"district": (None, 2), "town": (None, 5)}, 2)
+    assert counted(county) == ({"district": (seats, 2), "town": (None, 5)}, 2)
 
 
 @pytest.fixture
@@ -102,7 +105,11 @@ def unconfirmed(people):
 
 
 def confirms(county, address):
-    proposed = {field.name: field.value() for field in county.browser.get(address).context["form"].open}
+    """Who is not proposed is none of ours."""
+    proposed = {
+        field.name: field.value() or field.field.choices[-1][0]
+        for field in county.browser.get(address).context["form"].open
+    }
     return county.browser.post(address, proposed).url
 
 
@@ -123,16 +130,42 @@ def test_a_second_file_begins_with_them_too(unconfirmed, people):
     assert confirms(county, address) == reverse("returns_preview")
 
 
-@pytest.mark.parametrize(("stated", "then"), [(1, 2), (2, 2), (3, 3)])
-def test_the_list_follows_the_totals(unconfirmed, people, stated, then):
+@pytest.mark.parametrize(("own", "towns"), [(2, 3), (3, 3), (2, 4), (2, 8), (None, None), (None, 3)])
+def test_a_list_after_the_totals_leaves_them_as_stated(unconfirmed, people, own, towns):
     county = unconfirmed
-    levels = LevelFigures("district", 4, stated, reported_in_term=stated), LevelFigures("town", 20, 3, None, None, 9)
-    county.gets(people.town, *levels)
+    county.gets(people.town, LevelFigures("district", 4, own), LevelFigures("town", 20, towns, reported_in_term=9))
     sends(county, names(county, 5))
-    assert county.account.unconfirmed() == ["代表3（青禾镇）", "代表4（青禾镇）"]
+    figures = {"district": (4, own or 2), "town": (20, towns or 3)}
+    assert (counted(county), county.account.unconfirmed()) == ((figures, 0), ["代表3（青禾镇）", "代表4（青禾镇）"])
     confirms(county, f"{reverse('returned_deputies')}?year={county.year}")
-    assert counted(county) == ({"district": (4, then), "town": (20, 3)}, 2)
-    assert [each.reported_in_term for row in county.account.lower for each in row.levels] == [then, 9]
+    assert counted(county) == (figures, 2)
+    sends(county, names(county, 6))
+    assert counted(county) == (figures | {"town": (20, max(towns or 0, 4))}, 2)
+
+
+def test_a_longer_list_follows_totals_without_seats(unconfirmed, people):
+    unconfirmed.gets(people.town, LevelFigures("district", reported=2), LevelFigures("town", reported=3))
+    for count in (5, 6):
+        sends(unconfirmed, names(unconfirmed, count))
+    assert counted(unconfirmed) == ({"district": (None, 2), "town": (None, 4)}, 0)
+
+
+def test_a_town_that_heard_none_of_ours_is_believed(unconfirmed, people):
+    unconfirmed.gets(people.town, LevelFigures("district", 4, 0), LevelFigures("town", 20, 5))
+    sends(unconfirmed, names(unconfirmed, 5))
+    assert counted(unconfirmed) == ({"district": (4, 0), "town": (20, 5)}, 0)
+
+
+def test_a_list_and_totals_are_uploaded_once(unconfirmed):
+    county = unconfirmed
+    totals = replace(names(county, 0), levels=(LevelFigures("district", 4, 2), LevelFigures("town", 20, 3)))
+    shown = drop(county.browser, names=names(county, 5), totals=totals)
+    for words in ("都要", "两份合并"):
+        (question,) = shown.context["page"].questions
+        (answer,) = (key for key, label in question.choices if words in label)
+        shown = save(county.browser, shown, **{question.key: answer})
+    confirms(county, shown.redirect_chain[-1][0])
+    assert counted(county) == ({"district": (4, 2), "town": (20, 3)}, 2)
 
 
 def test_a_sum_of_meetings_still_knows_them():

@@ -182,7 +182,7 @@ def test_a_clerk_cannot_come_by_their_own_result_by_joining(people, year):
 @pytest.mark.slow
 def test_parts_that_are_dropped_together_are_told_the_way_to_be_joined(people, year):
     preview = drop(sign_in(people.superior), 名单=replace(LIST, year=year), 数字=replace(TOTALS, year=year))
-    assert "再单独上传另一份" in preview.text
+    assert "都要：逐份收取后合并" in preview.text
 
 
 @pytest.mark.slow

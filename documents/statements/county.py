@@ -80,6 +80,7 @@ class YearSum:
     without_result: int = 0  # of `reported`: neither in `scales` nor `withheld`; 0 if that is not known
     heard_earlier: str = ""  # the deputies of missing offices whose earlier years count in the term
     shares_unknown: str = ""  # a sentence on the offices that cannot be held against `least_share`
+    doubt_note: str = ""  # a sentence on why `levels` may still change
 
 
 def _basis(figure: Figure | Share) -> str:
@@ -132,6 +133,7 @@ def _this_year(figures: YearSum) -> str:
     if figures.orally and figures.in_writing and figures.orally + figures.in_writing == count:
         divisions.append(f"口头述职{figures.orally}名、书面述职{figures.in_writing}名")
     said = f"本年度述职的代表中，{'；'.join(divisions)}。" if divisions else ""
+    said += figures.doubt_note
     if figures.least_share and (share := figures.year_share):
         said += f"本年度述职的{figures.share_of}占{_counted(figures)}{figures.share_of}总数的"
         said += f"{share.percent}{_basis(share)}，"

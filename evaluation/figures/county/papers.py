@@ -25,6 +25,7 @@ from evaluation.figures.county.adding import (
 from evaluation.figures.county.tables import (
     Figures,
     coverage_notes,
+    doubt_note,
     figures_by_level,
     figures_of_row,
     gaps_in,
@@ -170,6 +171,7 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         share_of="、".join(_deputies_called(level, account.congress) for level in account.share_levels) or "代表",
         schemes=_schemes(account),
         shares_unknown=shares_unknown(account),
+        doubt_note=doubt_note(account),
         under_share=tuple(offices_under_share(account)),
         levels_missing=tuple(
             (name, _deputies_called(level, account.congress))

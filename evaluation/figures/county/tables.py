@@ -40,6 +40,7 @@ from evaluation.figures.county.disclosure import without_false_zeros
 from evaluation.figures.county.left_out import withheld_note
 from evaluation.figures.returns import columns
 from evaluation.figures.returns.contents import Contents, LevelFigures, Scale, UnnamedTotal
+from evaluation.figures.returns.own_deputies import offices_in_doubt
 from evaluation.plan.ballots.share_words import share_words
 from evaluation.plan.parties import level_label
 from evaluation.roster.lower_offices import place_of
@@ -220,6 +221,13 @@ def coverage_notes(account: Account) -> Iterator[str]:
         yield _("Deputies who were also rated at this congress, and whose results from below are left out: %s.") % count
 
 
+def doubt_note(account: Account) -> str:
+    """Say in a paper that figures by level depend on names that still wait."""
+    offices = offices_in_doubt(account.congress, account.year) if account.unconfirmed() else ()
+    names = "、".join(office_name(account, row) for row in account.lower if row.office.name in offices)
+    return names and _("The lists of %s are not matched with the roster yet: figures by level are provisional.") % names
+
+
 def gaps_in(account: Account) -> list[str]:
     """Name each office with the figures that it left out, and that the sum therefore lacks."""
     by_level = account.by_level
@@ -310,7 +318,8 @@ def office_name(account: Account, row: OfficeRow) -> str:
 def status_of(account: Account, row: OfficeRow, *, on_paper: bool = False) -> str:
     if row.first_on:
         is_late = row.is_dated and account.due_on is not None and row.first_on > account.due_on
-        words = _("%(day)s, after the day due") if is_late else _("Received on %(day)s")
+        in_time = _("Received on %(day)s") if row.is_dated else _("Received, entered on %(day)s")
+        words = _("%(day)s, after the day due") if is_late else in_time
         return words % {"day": date_format(row.first_on, "MONTH_DAY_FORMAT")}
     if row.contents:
         return ""
@@ -482,7 +491,7 @@ def summary_workbook(account: Account) -> bytes:
         sums = [offices_table(account, on_paper=True), levels_table(account)]
         withheld = [*filter(None, [withheld_table(account)])]
         notes = [partial_note(*sums), *gaps_in(account), *coverage_notes(account), under_least_share(account)]
-        notes += account.accepted
+        notes += [doubt_note(account), *account.accepted]
         sections = [(sums, notes), (results or withheld, [withheld_note(account)]), (withheld if results else [], [])]
     parts: list[Part] = []
     for tables, notes in sections:

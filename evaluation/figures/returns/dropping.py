@@ -73,6 +73,10 @@ def forget_files(files: QuerySet[ReturnFile]) -> None:
     files.exclude(waits_for=None).update(waits_for=None, answers={})
 
 
+def _is_list_and_totals(rivals: Sequence[Candidate]) -> bool:
+    return sorted(bool(rival.read.contents.named) for rival in rivals) == [False, True]
+
+
 def _is_asked(finding: Finding) -> bool:
     """The preview shows it as a question."""
     return finding.code == "column_unclear" or "question" in finding.facts
@@ -326,6 +330,7 @@ class Preview:
                 f"counts/{office}",
                 _("Which return of %s counts?") % office + how_to_correct * (office in self._batch.sums),
                 [*((self._key(rival), self._with_day(rival)) for rival in rivals), *self._as_sum(office)],
+                answer=IN_TURN * (office not in self._batch.sums and _is_list_and_totals(rivals)),
             )
             for office, rivals in self._batch.rivals.items()
         ]

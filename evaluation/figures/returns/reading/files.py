@@ -228,13 +228,21 @@ class Batch:
             return False
         is_sum = by_meeting and stored.contents.parts  # joining would put one meeting's figures for all
         joined, of_joining = _joined(read, stored) if lost and not is_sum else (None, "")
+        if (
+            joined
+            and not (older or by_meeting or of_joining)
+            and self._answer(candidate, read.contents.office) == IN_TURN
+        ):
+            read.contents, read.reasons = joined.contents, joined.reasons
+            return False
+        loses = _("Replacing loses what only the earlier return has: %s.") % "、".join(lost)
         if summed := by_meeting.get(_ADD):
             words = _("If this is another meeting than the one saved, the two add up to: %s.")
-            reason = older + words % in_words(summed.contents) + of_joining * bool(joined)
+            reason = older + words % in_words(summed.contents)
+            reason += (_("If it corrects figures, join the two.") + of_joining + loses) * bool(joined)
         elif by_meeting:
             reason = older + _("The return that counts now is the sum of several meetings.")
         else:
-            loses = _("Replacing loses what only the earlier return has: %s.") % "、".join(lost)
             reason = older + loses * bool(lost) + of_joining
         reason += _("If it corrects one meeting, choose that one.") * bool(by_meeting.keys() - {_ADD})
         reason += _("If you replace, nothing that was saved before counts.") * bool(by_meeting)
@@ -253,7 +261,7 @@ class Batch:
     def _name_rivals(self, office: str, rivals: Sequence[Candidate]) -> None:
         for rival in rivals:
             other = rivals[1] if rival is rivals[0] else rivals[0]
-            reason = _("%(office)s has another return, with other figures: %(place)s.")
+            reason = _("%(office)s has another return; choose which to take: %(place)s.")
             reason %= {"office": office, "place": self.place(other.file, other.read.row)}
             rival.read.findings.append(Finding(Severity.ERROR, "refused", rival.read.row, facts={"reason": reason}))
 

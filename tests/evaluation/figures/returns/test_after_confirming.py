@@ -12,6 +12,7 @@ from evaluation.figures.returns.contents import Contents, LevelFigures, NamedRes
 from evaluation.figures.returns.queries import current_returns
 from evaluation.roster.models import Deputy
 from tests.evaluation.figures.county.test_confirmed_levels import confirms_two
+from tests.evaluation.figures.county.test_nothing_low import papers
 from tests.evaluation.figures.county.test_one_coverage import County
 from tests.evaluation.figures.returns.test_way_in import drop, save
 
@@ -160,12 +161,31 @@ def test_a_list_and_totals_are_uploaded_once(unconfirmed):
     county = unconfirmed
     totals = replace(names(county, 0), levels=(LevelFigures("district", 4, 2), LevelFigures("town", 20, 3)))
     shown = drop(county.browser, names=names(county, 5), totals=totals)
-    for words in ("都要", "两份合并"):
-        (question,) = shown.context["page"].questions
-        (answer,) = (key for key, label in question.choices if words in label)
-        shown = save(county.browser, shown, **{question.key: answer})
+    (question,) = shown.context["choices"]
+    shown = save(county.browser, shown, **{question.key: question.answer})
+    assert shown.context["page"].questions == []
+    shown = save(county.browser, shown)
     confirms(county, shown.redirect_chain[-1][0])
     assert counted(county) == ({"district": (4, 2), "town": (20, 3)}, 2)
+
+
+def test_papers_say_so_while_levels_are_in_doubt(unconfirmed, people):
+    def said():
+        return ["青禾镇的名单尚待与代表名册核对" in words for words in papers(unconfirmed)[1:]]
+
+    store_return(sender=people.town, contents=names(unconfirmed, 5), by=people.superior)
+    assert said() == [True, True]
+    confirms(unconfirmed, f"{reverse('returned_deputies')}?year={unconfirmed.year}")
+    assert said() == [False, False]
+
+
+def test_corrected_totals_are_told_what_replacing_loses(county):
+    calls(county, meetings=1)
+    levels = LevelFigures("district", 4, 2), LevelFigures("town", 20, 4)
+    (question,) = (
+        drop(county.browser, later=replace(names(county, 0), levels=levels, meetings=1)).context["page"].questions
+    )
+    assert ["5人的测评结果" in question.label, "是更正数字的，选“两份合并”" in question.label] == [True, True]
 
 
 def test_a_sum_of_meetings_still_knows_them():

@@ -59,6 +59,7 @@ def lacking(later: Contents, earlier: Contents) -> list[str]:
 def completed(later: Contents, earlier: Contents) -> Contents | None:
     """Return `later` with what only `earlier` says. None: one counts by level and the other does not."""
     earlier = _with_levels_corrected(earlier, later)
+    later, earlier = _without_total_of(later, earlier.named), _without_total_of(earlier, later.named)
     if len({bool(row.level) for row in (*later.levels, *earlier.levels)}) > 1:
         return None
     counted = {row.level for row in later.levels if _is_only_counted(row, later)}
@@ -80,6 +81,21 @@ def completed(later: Contents, earlier: Contents) -> Contents | None:
         unnamed=(*later.unnamed, *earlier.unnamed),
         **{field: getattr(earlier, field) for field in blank},
     )
+
+
+def _without_total_of(contents: Contents, named: Sequence[NamedResult]) -> Contents:
+    """One undivided total that equals a list's length counts that list, which says better who is of which level."""
+    totals = [row for row in contents.levels if row.reported is not None]
+    if contents.named or [row.reported for row in totals] != [persons_in(named)]:
+        return contents
+    (total,) = totals
+    others = persons_in([row for row in named if row.level not in {"", total.level}])
+    if not others or total.level not in LEVELS_IN_DOUBT:
+        return contents
+    in_term = total.reported_in_term and max(total.reported_in_term - others, 0)
+    rest = LevelFigures(total.level, total.deputies, reported_in_term=in_term)
+    levels = (rest if row is total else row for row in contents.levels)
+    return replace(contents, levels=tuple(row for row in levels if row != LevelFigures(row.level)))
 
 
 def left_the_list(later: Contents, earlier: Contents) -> list[NamedResult]:

@@ -361,7 +361,7 @@ def _joined(read: ReadReturn, stored: Stored, gone: Sequence[NamedResult] = ()) 
     earlier = without_rows(stored.contents, gone, read.contents.named) if gone else stored.contents
     earlier = respelt(earlier, read.contents, stored.roster_names)
     if (whole := completed(read.contents, earlier)) is None:
-        return None, ""
+        return None, _("One counts by level and the other does not. To join them, upload again with the same choice.")
     if whole == stored.contents:
         return None, _("All that this one says is saved already.")
     if (joined := _explained(read, whole, stored.reasons)) is None:
@@ -369,7 +369,11 @@ def _joined(read: ReadReturn, stored: Stored, gone: Sequence[NamedResult] = ()) 
         return None, _("The two do not agree: %s A return gives the whole year so far.") % conflict.sentence
     if (loser := giving_way(read.contents, stored.contents)) is read.contents:
         return joined, _("If both are joined, the earlier results count.")
-    return joined, _("If both are joined, the results in this one count.") if loser else ""
+    if loser:
+        return joined, _("If both are joined, the results in this one count.")
+    count, *apart = (sum(row.reported or 0 for row in each.levels) for each in (whole, read.contents, earlier))
+    words = _("Joined, %s have reported, more than either says. If a total holds two levels, correct it afterwards.")
+    return joined, words % count * (count > max(apart) and not (read.contents.named and earlier.named))
 
 
 def findings_of(reading: ReadFile) -> list[Finding]:

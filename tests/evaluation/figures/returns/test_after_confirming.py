@@ -151,6 +151,24 @@ def test_a_longer_list_follows_totals_without_seats(unconfirmed, people):
     assert counted(unconfirmed) == ({"district": (None, 2), "town": (None, 4)}, 0)
 
 
+@pytest.mark.parametrize("level", ["town", ""])
+def test_one_total_for_the_whole_list_counts_nobody_twice(unconfirmed, people, level):
+    county, total = unconfirmed, LevelFigures(level, reported=5)
+    county.gets(people.town, total)
+    sends(county, names(county, 5))
+    confirms(county, f"{reverse('returned_deputies')}?year={county.year}")
+    sends(county, replace(names(county, 0), levels=(total,), voters=31))
+    assert counted(county) == ({"district": (None, 2), "town": (None, 3)}, 2)
+    assert county.account.returns[0].voters == 31
+
+
+@pytest.mark.parametrize(("level", "said"), [("town", "合并后述职人数为9"), ("", "一份分层级")])
+def test_one_total_beside_a_shorter_list_is_explained(unconfirmed, people, level, said):
+    unconfirmed.gets(people.town, LevelFigures(level, reported=7))
+    (question,) = drop(unconfirmed.browser, later=names(unconfirmed, 5)).context["page"].questions
+    assert said in question.label
+
+
 def test_a_town_that_heard_none_of_ours_is_believed(unconfirmed, people):
     unconfirmed.gets(people.town, LevelFigures("district", 4, 0), LevelFigures("town", 20, 5))
     sends(unconfirmed, names(unconfirmed, 5))

@@ -52,7 +52,10 @@ class LevelRows:
         """The rows to add up. The roster's figures take the place of the offices' own."""
         if not self.seats:
             return self.rows
-        of_roster = LevelFigures(self.rows[0].level, self.seats, 0, 0, 0, self.in_term)
+        # a row without deputies reads 0 for a blank, so the roster's row carries the blank
+        is_blank = any(level_figure(row, "reported") is None for row in self.rows)
+        this_year = None if is_blank else 0
+        of_roster = LevelFigures(self.rows[0].level, self.seats, this_year, this_year, this_year, self.in_term)
         return (of_roster, *(replace(row, deputies=0, reported_in_term=0, known_in_term=0) for row in self.rows))
 
 

@@ -37,7 +37,7 @@ from evaluation.figures.county.tables import (
     summary_workbook,
     total_of,
 )
-from evaluation.figures.returns.contents import UnnamedTotal
+from evaluation.figures.returns.contents import Contents, LevelFigures, UnnamedTotal
 from evaluation.plan.ballots.share_words import share_words
 from evaluation.plan.papers.facts import round_of
 from evaluation.plan.papers.scheme import cited_title
@@ -176,11 +176,18 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         levels_missing=tuple(
             (name, _deputies_called(level, account.congress))
             for (name, _figures), row in zip(lower, account.lower, strict=False)
-            for level in (levels_unknown(row.contents) if row.contents else ())
+            for level in (_levels_missing(row.contents) if row.contents else ())
         ),
         term_of=_term_of(account),
         without_result=max((total.reported or 0) - with_result, 0) if is_sized else 0,
     )
+
+
+def _levels_missing(contents: Contents) -> list[str]:
+    """Also those of which only the seats are known, unless a list of names may hold them."""
+    unknown = levels_unknown(contents)
+    unsaid = (row for row in contents.levels if row.level and row.deputies and not contents.named)
+    return unknown + [row.level for row in unsaid if row == LevelFigures(row.level, row.deputies)]
 
 
 def _term_of(account: Account) -> str:

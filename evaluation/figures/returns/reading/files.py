@@ -361,7 +361,7 @@ def _joined(read: ReadReturn, stored: Stored, gone: Sequence[NamedResult] = ()) 
     earlier = without_rows(stored.contents, gone, read.contents.named) if gone else stored.contents
     earlier = respelt(earlier, read.contents, stored.roster_names)
     if (whole := completed(read.contents, earlier)) is None:
-        return None, _("One counts by level and the other does not. To join them, upload again with the same choice.")
+        return None, _("Only one counts by level. Keep that one, compare the totals and type in what it lacks.")
     if whole == stored.contents:
         return None, _("All that this one says is saved already.")
     if (joined := _explained(read, whole, stored.reasons)) is None:

@@ -105,3 +105,14 @@ def test_a_number_of_deputies_that_is_of_one_level_says_so_beside_reporters_of_t
 def test_ways_of_reporting_that_nobody_stated_are_blank():
     figures = figures_of([Contents("", 2026, levels=(LevelFigures("county", 3, 0), LevelFigures("town", 20, 4)))])
     assert (figures.marked("orally"), figures.marked("in_writing")) == (None, None)
+
+
+@pytest.mark.parametrize(("reported", "marked"), [(None, ["3*", "12*"]), (0, [3, 12])])
+def test_a_sum_that_lacks_a_towns_figure_of_the_rosters_level_is_marked(people, reported, marked):
+    county = County(people)
+    county.gets(people.town, LevelFigures("district", 5, reported), LevelFigures("town", 40, 9))
+    sums = figures_by_level(county.account)["district"], total_of(county.account)
+    assert [figures.marked("reported") for figures in sums] == marked
+    upward = {row.level: row.reported for row in county.account.as_return().levels}
+    is_named = "青禾镇未报送区人大代表的情况" in papers(county)[2]
+    assert (upward["district"], is_named) == ((None, True) if reported is None else (3, False))

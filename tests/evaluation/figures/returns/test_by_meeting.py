@@ -214,4 +214,4 @@ def test_a_meeting_that_is_sent_again_with_a_new_day_is_said_to_count_already(pe
         store_return(sender=people.town, contents=contents, by=people.superior)
     file = SimpleUploadedFile("重发.xlsx", filled_workbook(june, filled_on=date(year, 12, 31)))
     text = sign_in(people.superior).post(f"{reverse('returns_in')}?year={year}", {"returns": [file]}, follow=True).text
-    assert ("相同的数字已经计入" in text, "统计表替换" in text, "报送的</span>" in text) == (True, False, False)
+    assert ("相同的数字已经计入" in text, "统计表替换" in text, "更新如下" in text) == (True, False, False)

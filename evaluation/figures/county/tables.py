@@ -223,7 +223,8 @@ def coverage_notes(account: Account) -> Iterator[str]:
 
 def doubt_note(account: Account) -> str:
     """Say in a paper that figures by level depend on names that still wait."""
-    offices = offices_in_doubt(account.congress, account.year) if account.unconfirmed() else ()
+    has_names = any(row.received and row.received.contents.named for row in account.lower)
+    offices = offices_in_doubt(account.congress, account.year) if has_names else ()
     names = "、".join(office_name(account, row) for row in account.lower if row.office.name in offices)
     return names and _("The lists of %s are not matched with the roster yet: figures by level are provisional.") % names
 

@@ -18,9 +18,11 @@ from evaluation.meeting.models import Meeting
 from evaluation.plan.actions.join_year import release_unheard, settle_heard
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of
-from evaluation.plan.states import Delivery, PlanState
+from evaluation.plan.states import Delivery, Participation, PlanState
 from evaluation.result.models import Objection
 from evaluation.roster.models import Congress, Membership
+from evaluation.roster.queries import system_membership
+from evaluation.roster.seats.changes import SeatChange
 from workflows.position import follow, start_anew
 from workflows.processes import cycle_of
 
@@ -49,6 +51,13 @@ def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
             _follow_all(plan.copied_from_id, by)
         if plan.part_of_id:
             _follow_year(plan, by, targets[0])
+
+
+def follow_regained_seats(change: SeatChange) -> None:
+    """Seat listener. Whoever was evaluated before losing the seat stayed in the plan, and is now asked again."""
+    stayed = Assessment.objects.filter(mandate__in=change.regained, participation=Participation.ACTIVE)
+    for plan in Plan.objects.filter(pk__in=stayed.values("plan"), state=PlanState.RUNNING).select_related("congress"):
+        _follow_all(plan.pk, system_membership(plan.congress))
 
 
 def _unrated(plan: Plan) -> Rounds:

@@ -16,11 +16,20 @@ from evaluation.rectification.errors import ClosedAtSealing, StillInOffice
 from evaluation.rectification.queries import open_items
 from evaluation.rectification.todos import follow_mandates
 from evaluation.result.models import Result
-from evaluation.roster.actions import end_mandate, resume_mandate
+from evaluation.roster.actions import (
+    add_deputy,
+    close_term,
+    correct_term,
+    end_mandate,
+    open_term,
+    reopen_term,
+    resume_mandate,
+)
 from evaluation.roster.models import Mandate, Term
 from tests.evaluation.roster.taking import TANG, roster, take
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import sign_in
+from tests.walker.position import assert_restart_changes_nothing
 from tests.workflows import play
 from workflows.advancing import waiting
 from workflows.jobs.runners.expiry import escalate_overdue
@@ -160,3 +169,30 @@ def test_an_ended_mandate_leaves_no_item_stranded(people):
     ended = actions.end_item(item=item, by=people.insider)
     assert (ended.state, ended.steps.last().words) == ("ended", "代表任期届满")
     assert list(settled_after_sealing(about.plan)) == [ended]
+
+
+def test_a_change_of_term_and_a_deputy_added_by_hand_are_followed_at_once(people):
+    about = make_assessment(make_plan(people.town), people.deputy_mandate)
+    today, by = timezone.localdate(), people.insider
+    planned(about, people, "走访偏少")
+    Plan.objects.update(state="finished")
+    close_term(term=about.mandate.term, ended_on=today, by=by)
+    assert play.waiting(about.plan) == ["rectification.end_items"]
+    term = open_term(congress=people.town, number=99, started_on=today + timedelta(5), by=by)
+    assert play.waiting(about.plan) == ["rectification.carry_out"], "the old term lasts until the eve"
+    correct_term(term=term, started_on=today, by=by)
+    assert play.waiting(about.plan) == ["rectification.end_items"]
+    add_deputy(congress=people.town, name=about.mandate.deputy.name, level=about.mandate.level, same_person=True, by=by)
+    assert play.waiting(about.plan) == ["rectification.carry_out"], "elected again"
+
+
+def test_an_evaluated_deputy_is_asked_again_when_a_term_was_closed_by_mistake(town_plan, ours, people):
+    play.meeting_held(town_plan, people.first_group)
+    play.notified(ours)
+    asked = Todo.objects.filter(subject_type="plan.assessment", subject_id=ours.pk, kind="outcome.acknowledge")
+    assert asked.exists()
+    term = close_term(term=ours.mandate.term, ended_on=timezone.localdate(), by=people.insider)
+    assert not asked.exists()
+    reopen_term(term=term, by=people.insider)
+    assert asked.exists()
+    assert_restart_changes_nothing([town_plan.pk])

@@ -6,7 +6,6 @@ from typing import Any
 
 from django.db import DEFAULT_DB_ALIAS
 from django.db.models import F, Model, Q
-from django.utils import timezone
 
 from evaluation.core.installation.schema import lacks_migrations
 from evaluation.core.models import AuditEvent
@@ -63,8 +62,7 @@ def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
 
 def on_seat_change(change: SeatChange) -> None:
     """A term lasts longer than was said: who left a plan or a meeting's list only because it had ended comes back."""
-    today = timezone.localdate()
-    regained = [pk for pk, move in change.moves.items() if move.gains(today) and move.before.first <= today]
+    regained = change.regained
     left = Assessment.objects.filter(mandate__in=regained, participation=Participation.WITHDRAWN)
     with_term = Q(pk__in=left.filter(participation_reason__in=TERM_ENDED).values("mandate"))
     member = Q(deputy__as_standingmember__isnull=False) & ~Q(pk__in=left.values("mandate"))

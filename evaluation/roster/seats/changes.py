@@ -5,6 +5,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import date
 
+from django.utils import timezone
+
 from evaluation.roster.seats.holding import NO_TENURE, Seat, Tenure, seats_of
 
 
@@ -40,6 +42,12 @@ class SeatChange:
     def leaving(self) -> list[int]:
         """The mandates that are about to be deleted."""
         return [pk for pk in self.moves if pk not in self.seats]
+
+    @property
+    def regained(self) -> list[int]:
+        """The mandates that had ended, and are held again today."""
+        today = timezone.localdate()
+        return [pk for pk, move in self.moves.items() if move.gains(today) and move.before.first <= today]
 
 
 _listeners: list[Callable[[SeatChange], None]] = []

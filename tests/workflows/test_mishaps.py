@@ -23,7 +23,8 @@ from evaluation.core import todos
 from evaluation.core.models import Todo
 from evaluation.core.recording import recording, recordings_of
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.states import PlanState
+from evaluation.plan.states import Participation, PlanState
+from evaluation.rectification.models import Decision
 from evaluation.roster.models import User
 from tests.golden.reading_back import lines_of
 from tests.people import PASSWORD, sign_in
@@ -31,7 +32,7 @@ from voting.verify import verify as verify_book
 from workflows.flows.desk_pages import COUNT, PACK
 from workflows.overview.desk import Desk, meeting_url
 from workflows.overview.inbox import lines, todos_of
-from workflows.rehearsal import incidents, names, paper_work, year
+from workflows.rehearsal import incidents, names, paper_work, texts, year
 from workflows.rehearsal.clock import made_up_time
 from workflows.rehearsal.mishaps import Mishap, Mishaps, TooFewDeputies, TooFewVoters, parse_mishaps
 from workflows.rehearsal.play import play
@@ -268,6 +269,22 @@ def test_a_year_says_what_happened_and_always_has_a_next_step(scheme, seed, keys
         Mishap.FINAL_VERSION: incidents.ADDED_SENTENCE, Mishap.RECTIFICATION_NEXT_YEAR: "尚未办结",
     }  # fmt: skip
     assert [key for key, words in traces.items() if key not in keys and words in output.text("")] == []
+
+
+@pytest.mark.slow
+@pytest.mark.django_db(transaction=True)
+def test_the_year_ends_though_problems_were_raised_about_the_deputy_who_resigns(tmp_path, monkeypatch):
+    problems = [(text, topic, is_problem) for text, topic, is_problem in texts.OPINIONS if is_problem]
+    monkeypatch.setattr(texts, "OPINIONS", problems)
+    chance = Random(1)  # noqa: S311 - made-up people
+    with made_up_time(date(2026, 11, 2), chance) as clock:
+        mishaps = Mishaps.seeded({Mishap.RESIGNED}, 1)
+        play(year.begin(OFFICES["town"], clock, chance, tmp_path, PASSWORD, mishaps=mishaps))
+
+    gone = Assessment.objects.get(participation=Participation.WITHDRAWN)
+    assert set(Decision.objects.filter(assessment=gone).values_list("outcome", flat=True)) == {"not_taken_up"}
+    assert not gone.items.exists()
+    assert (Plan.objects.get().state, Todo.objects.count()) == (PlanState.FINISHED, 0)
 
 
 def begun(tmp_path, keys, seed=1, *, play_on=False):

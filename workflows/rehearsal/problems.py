@@ -11,7 +11,7 @@ from evaluation.opinion.actions import make_poster, post_opinion
 from evaluation.opinion.actions.post_opinion import digest_of
 from evaluation.opinion.queries import last_look_up_day, opinions
 from evaluation.plan.queries import rules_of
-from evaluation.plan.states import Stage
+from evaluation.plan.states import Participation, Stage
 from evaluation.plan.steps import has_step
 from evaluation.rectification import actions
 from evaluation.rectification.problems.account import account_of
@@ -40,6 +40,7 @@ FIVE = {
 }
 _LAMPS, _USUAL_MEASURE = "联系镇城管办更换灯具，明确专人每月巡查。", "列出清单，逐月落实，结果告知提意见的群众。"
 WHY_NOT = "属省级规划事项，已向上级交通部门反映"
+_HAS_LEFT = "代表资格已终止，已转有关部门办理"
 
 
 def raise_five(world: World, about: "Assessment") -> None:
@@ -93,8 +94,18 @@ def plan_items(world: World, todo: OpenTodo) -> None:
 
 @plays("rectification.decide_problems")
 def decide_problems(world: World, todo: OpenTodo) -> None:
-    """The office waits for the deputy's proposals, and lists what they leave out."""
+    """The office waits for the deputy's proposals, and lists what they leave out.
+
+    The problems of a deputy who left the round cannot become items, so the office says what became of each.
+    """
     about = todo.of_one
+    if about.participation != Participation.ACTIVE:
+        for raised in account_of(about).undecided:
+            problem = _worded(world, raised)
+            actions.decide_problem(
+                assessment=about, raised=raised.origin, problem=problem, reason=_HAS_LEFT, by=world.organiser
+            )
+        return
     if about.mandate and not about.items.exists() and not about.subject.has_left():
         plan_items(world, todo)
     for raised in account_of(about).undecided:

@@ -187,6 +187,7 @@ class Decision(Worded):
     shares_reason = models.BooleanField(default=False, db_default=False)  # otherwise only the office reads it
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     decided_at = models.DateTimeField(auto_now_add=True)
+    folded = models.JSONField(null=True, blank=True)  # the item that it took off the list: `actions.folding`
 
     objects = StandingDecisions()
     stored = models.Manager()  # noqa: DJ012 - a manager too: with the stale ones

@@ -2,16 +2,14 @@
 
 from datetime import date
 
-from django.utils import timezone
 from django.utils.translation import gettext
 
 from evaluation.core.errors import ChangedMeanwhile
-from evaluation.core.recording import entry_of, recording
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Facts, Logged, action
 from evaluation.plan.actions.common import reason_given
 from evaluation.plan.models import Assessment
-from evaluation.rectification.actions.items import plan_item
+from evaluation.rectification.actions.folding import LINKS, fold, unfold
 from evaluation.rectification.actions.mistakes import discard
 from evaluation.rectification.errors import (
     DecidedAlready,
@@ -27,11 +25,10 @@ from evaluation.rectification.problems.following import is_wording, pass_on_word
 from evaluation.rectification.problems.points import Point
 from evaluation.rectification.problems.raised import Origin, key_of, link_to
 from evaluation.rectification.states import ItemSource, ItemState, Outcome
-from evaluation.rectification.transitions import APPROVE, DECIDE, PLAN, TAKE_BACK_APPROVAL, TAKE_BACK_DECISION, UNLIST
+from evaluation.rectification.transitions import APPROVE, DECIDE, TAKE_BACK_APPROVAL, TAKE_BACK_DECISION, UNLIST
 from evaluation.roster.models import Membership
 
 LONGEST_PROBLEM = 2000
-LINKS = ("opinion_id", "remark_id", "written_id", "point")
 
 
 @action(DECIDE)
@@ -76,7 +73,7 @@ def decide_problem(
         if decision.problem != raised.problem:
             pass_on_wording(source_of(raised), decision.problem, by)
         links |= taken_from(source_of(raised), problem, by_office=by_office)
-        _hand_over(raised, part_of, by)
+        decision.folded = fold(raised, part_of, by)
         unlist_item(item=raised, by=by)
     elif any(key_of(raised) in candidate.keys for candidate in account.unanswered):
         pass_on_wording(raised, decision.problem, by)
@@ -89,27 +86,6 @@ def decide_problem(
     return Logged(decision, {"decision": decision.pk, "outcome": outcome.value})
 
 
-def _hand_over(part: Item, whole: Item | None, by: Membership) -> None:
-    """What was promised for the part is promised for the whole, by the earlier of their days."""
-    if whole is None:
-        return
-    part.parts.update(part_of=whole)
-    whole.refresh_from_db()
-    due_on = min(filter(None, (whole.due_on, part.due_on)), default=None)
-    is_new = part.measure not in whole.measure
-    if is_new or (part.measure and due_on != whole.due_on):
-        planned = (step.at for item in (part, whole) for step in item.steps.filter(action=PLAN.name))
-        written_at = max(planned, default=None)  # the deputy has not written anything anew
-        plan_item(
-            item=whole,
-            measure="；".join(filter(None, (whole.measure.rstrip("。；"), part.measure))) if is_new else whole.measure,
-            responsible=whole.responsible or part.responsible,
-            due_on=due_on,
-            lock_version=whole.lock_version,
-            by=by if entry_of(by) else recording(by, on=timezone.localdate(written_at)),
-        )
-
-
 def _worded(problem: str) -> str:
     if not problem.strip():
         raise WordsNeeded(field=gettext("Problem"))
@@ -118,10 +94,12 @@ def _worded(problem: str) -> str:
 
 @action(TAKE_BACK_DECISION)
 def take_back_decision(*, decision: Decision, by: Membership) -> Logged[None]:
-    """The problem awaits a decision again. One that the deputy had found returns as a proposal."""
+    """An item returns with its measure. Any other problem awaits a decision again."""
     about = decision.assessment
     logged: Facts = {"decision": decision.pk, "outcome": decision.outcome}
-    if not any(getattr(decision, name) for name in LINKS):
+    if decision.folded:
+        unfold(decision, by)
+    elif not any(getattr(decision, name) for name in LINKS):  # decided in 0.5.0, which kept only the words
         proposal = {"source": ItemSource.SELF, "is_proposal": True}
         Item.objects.get_or_create(assessment=about, problem=decision.problem, defaults=proposal)
     decision.delete()

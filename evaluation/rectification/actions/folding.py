@@ -1,0 +1,150 @@
+"""An item that is merged or not taken up is folded into the decision, and returns when that is taken back.
+
+It returns as new rows under its old code: a database that was moved or rebuilt may have given its keys to others.
+"""
+
+from datetime import date
+from typing import Any
+
+from django.db.models import Model
+from django.utils import timezone
+
+from evaluation.cases.models import Step
+from evaluation.core.models import Recording
+from evaluation.core.recording import entry_of, recording, recordings_of, withdraw_recordings
+from evaluation.rectification.actions.items import plan_item
+from evaluation.rectification.actions.mistakes import discard
+from evaluation.rectification.models import Decision, Item
+from evaluation.rectification.problems.following import is_wording, source_of, standing_words
+from evaluation.rectification.states import WITH_THE_DEPUTY, ItemState
+from evaluation.rectification.transitions import PLAN
+from evaluation.roster.models import Membership
+
+LINKS = ("opinion_id", "remark_id", "written_id", "point")
+_PLANNED = ("measure", "responsible", "due_on", "proposed_due_on", "state")
+_OF_ITEM = (
+    *_PLANNED, "code", "made_at", "source", "escalated_at", "lock_version", "is_proposal", "is_of_office",
+    "is_borrowed", "is_unconfirmed",
+)  # fmt: skip
+_OF_STEP = ("at", "by_id", "action", "words", "due_on", "recording_id", "undone_action")
+
+
+def fold(item: Item, whole: Item | None, by: Membership) -> dict[str, Any]:
+    """Return `Decision.folded` for an item that is about to be deleted. `whole` takes over what it promised."""
+    if whole is None:  # the items that had joined it would be lost with it
+        while part := item.parts.filter(folded__isnull=False).last():
+            _unfold(part)
+            part.delete()
+            item.refresh_from_db()
+    entries = list(recordings_of(item).values_list("pk", flat=True))
+    Recording.objects.filter(pk__in=entries).update(withdrawn_at=timezone.now())  # here, so that their scans stay
+    return {
+        "item": _values(item, *_OF_ITEM),
+        "problem": "" if item.is_borrowed and source_of(item) else item.problem,  # a voter's words may be withdrawn
+        "steps": [_values(step, *_OF_STEP) for step in item.steps.all()],
+        "recordings": entries,
+        "joined": _join(item, whole, by) if whole else None,
+    }
+
+
+def unfold(decision: Decision, by: Membership) -> None:
+    """List its item again. Items that joined the same one later are taken out first, and then join it anew."""
+    later = decision.part_of.parts.filter(pk__gt=decision.pk, folded__isnull=False) if decision.part_of else []
+    lifted = []
+    for other in reversed(list(later)):
+        other.refresh_from_db()
+        if not (_is_as_left(other) and (item := _unfold(other))):
+            break
+        lifted.append((other, item))
+    decision.refresh_from_db()
+    _unfold(decision)
+    for other, item in reversed(lifted):
+        item.refresh_from_db()
+        other.folded = fold(item, other.part_of, by)
+        other.save(update_fields=["folded"])
+        discard(item)
+
+
+def _values(row: Model, *names: str) -> dict[str, Any]:
+    values = {name: getattr(row, name) for name in names}
+    return {name: value.isoformat() if isinstance(value, date) else value for name, value in values.items()}
+
+
+def _join(part: Item, whole: Item, by: Membership) -> dict[str, Any]:
+    moved = {name: list(getattr(part, name).values_list("pk", flat=True)) for name in ("parts", "disputes")}
+    part.parts.update(part_of=whole)
+    part.disputes.update(item=whole)
+    whole.refresh_from_db()
+    before = _values(whole, *_PLANNED, "escalated_at")
+    _hand_over(part, whole, by)
+    whole.refresh_from_db()
+    return {**moved, "before": before, "after": _values(whole, *_PLANNED), "plans": _plans(whole)}
+
+
+def _plans(item: Item) -> int:
+    return item.steps.filter(action=PLAN.name).count()
+
+
+def _hand_over(part: Item, whole: Item, by: Membership) -> None:
+    """What was promised for the part is promised for the whole, by the earlier of their days."""
+    due_on = min(filter(None, (whole.due_on, part.due_on)), default=None)
+    is_new = part.measure not in whole.measure
+    if is_new or (part.measure and due_on != whole.due_on):
+        planned = (step.at for item in (part, whole) for step in item.steps.filter(action=PLAN.name))
+        written_at = max(planned, default=None)  # the deputy has not written anything anew
+        plan_item(
+            item=whole,
+            measure="；".join(filter(None, (whole.measure.rstrip("。；"), part.measure))) if is_new else whole.measure,
+            responsible=whole.responsible or part.responsible,
+            due_on=due_on,
+            lock_version=whole.lock_version,
+            by=by if entry_of(by) else recording(by, on=timezone.localdate(written_at)),
+        )
+
+
+def _is_as_left(decision: Decision) -> bool:
+    """Whether the item that it joined has been neither planned anew nor reported as done."""
+    whole, joined = decision.part_of, (decision.folded or {})["joined"]
+    return whole is not None and (_values(whole, *_PLANNED), _plans(whole)) == (joined["after"], joined["plans"])
+
+
+def _unfold(decision: Decision) -> Item | None:
+    """Return the item; None if the same problem has been listed meanwhile."""
+    folded, source = decision.folded or {}, source_of(decision)
+    problem = folded["problem"] or (source and standing_words(source)) or decision.problem
+    if decision.assessment.items.filter(problem=problem).exists():
+        return None
+    values = folded["item"] | {name: getattr(decision, name) for name in (*LINKS, "source_digest")}
+    values |= {"state": ItemState.UNDER_WAY} if values["measure"] else {}  # a sheet gives one as it merges
+    values["is_stale"] = values["is_borrowed"] and not is_wording(problem)
+    item = Item.objects.create(assessment=decision.assessment, problem=problem, **values)
+    Item.objects.filter(pk=item.pk).update(made_at=values["made_at"])
+    Step.objects.bulk_create(Step(case=item, **step) for step in folded["steps"])
+    Recording.objects.filter(pk__in=folded["recordings"]).update(target_id=item.pk, withdrawn_at=None)
+    if whole := decision.part_of:
+        joined = folded["joined"]
+        Decision.stored.filter(part_of=whole, pk__in=joined["parts"]).update(part_of=item)
+        whole.disputes.filter(pk__in=joined["disputes"]).update(item=item)
+        if _is_as_left(decision):
+            _set_back(whole, joined["before"])
+        elif whole.state in WITH_THE_DEPUTY and item.measure not in joined["before"]["measure"]:
+            _strike(whole, item.measure)
+    return item
+
+
+def _set_back(whole: Item, before: dict[str, Any]) -> None:
+    """The step by which it took over a measure leaves its history."""
+    if _values(whole, *_PLANNED).items() <= before.items():
+        return
+    step = whole.steps.filter(action=PLAN.name).latest("pk")
+    step.delete()
+    withdraw_recordings(recordings_of(whole).filter(pk=step.recording_id or 0))
+    Item.objects.filter(pk=whole.pk).update(**before, lock_version=whole.lock_version + 1)
+
+
+def _strike(whole: Item, measure: str) -> None:
+    """Take the measure out of one that was changed since, if it still stands there as clauses of its own."""
+    clauses, struck = (f"；{text.rstrip('。；')}；" for text in (whole.measure, measure))
+    if struck in clauses and (left := clauses.replace(struck, "；", 1).strip("；")):
+        whole.steps.filter(action=PLAN.name, words=whole.measure).update(words=left)
+        Item.objects.filter(pk=whole.pk).update(measure=left, lock_version=whole.lock_version + 1)

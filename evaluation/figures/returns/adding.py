@@ -70,6 +70,7 @@ def _of_two(earlier: Contents, later: Contents) -> Contents | None:
         levels=tuple(levels.values()),
         named=(*earlier.named, *later.named),
         unnamed=_totals([*earlier.unnamed, *later.unnamed]),
+        is_undivided=earlier.is_undivided and later.is_undivided,
         **figures,  # type: ignore[arg-type]
     )
 

@@ -59,10 +59,12 @@ def lacking(later: Contents, earlier: Contents) -> list[str]:
 def completed(later: Contents, earlier: Contents) -> Contents | None:
     """Return `later` with what only `earlier` says. None: one counts by level and the other does not."""
     earlier = _with_levels_corrected(earlier, later)
+    later, earlier = _divided(later, earlier), _divided(earlier, later)
     later, earlier = _without_total_of(later, earlier.named), _without_total_of(earlier, later.named)
     if len({bool(row.level) for row in (*later.levels, *earlier.levels)}) > 1:
         return None
     counted = {row.level for row in later.levels if _is_only_counted(row, later)}
+    has_total = any(row.reported is not None and row.level not in counted for row in later.levels)
     if (loser := giving_way(later, earlier)) is later:
         later = _without(later, _beside(later, earlier))
     elif loser is earlier:
@@ -79,8 +81,55 @@ def completed(later: Contents, earlier: Contents) -> Contents | None:
         levels=tuple(levels.values()),
         named=named,
         unnamed=(*later.unnamed, *earlier.unnamed),
+        is_undivided=(later if has_total else earlier).is_undivided,
         **{field: getattr(earlier, field) for field in blank},
     )
+
+
+def _divided(contents: Contents, listing: Contents) -> Contents:
+    """Move the deputies of other levels whom `listing` names out of an undivided total, to their own levels."""
+    levels = {row.level: row for row in contents.levels}
+    total = levels.get(Level.TOWN)
+    if not (contents.is_undivided and total and total.reported):
+        return contents
+    named = _by_person(listing.named, contents.named)
+    stated = {row.level: row.reported or 0 for row in listing.levels}
+    rest = total
+    for level in sorted({row.level for row in listing.named} - LEVELS_IN_DOUBT):
+        before = levels.get(level, LevelFigures(level))
+        least = LevelFigures(level, reported=max(stated.get(level, 0), before.reported or 0))
+        share = _with_only_way(_recounted(least, least, named), total)
+        if share.reported != before.reported:
+            levels[level] = _level_completed(share, before)
+            rest = _less(rest, share, before)
+    if rest is total:
+        return contents
+    if (rest.reported or 0) < (listed := persons_in([row for row in named if row.level == total.level])):
+        rest = replace(rest, reported=listed, orally=None, in_writing=None)
+    if (rest.reported_in_term or 0) < (rest.reported or 0):
+        rest = replace(rest, reported_in_term=None)
+    levels[total.level] = rest
+    unnamed = tuple(replace(row, level="") if row.level == total.level else row for row in contents.unnamed)
+    return replace(contents, levels=tuple(levels.values()), unnamed=unnamed)
+
+
+def _with_only_way(share: LevelFigures, total: LevelFigures) -> LevelFigures:
+    """Where all of a total reported in one way, give that way to a share of it that states none."""
+    if share.orally is not None or total.reported not in {total.orally, total.in_writing}:
+        return share
+    return replace(share, orally=total.orally and share.reported, in_writing=total.in_writing and share.reported)
+
+
+def _less(total: LevelFigures, share: LevelFigures, before: LevelFigures) -> LevelFigures:
+    """Take from `total` what another level's `share` has gained since `before`. What cannot be told is unknown."""
+
+    def left(figure: int | None, field: str) -> int | None:
+        now, then = getattr(share, field), getattr(before, field) if before.reported else 0
+        return None if figure is None or None in {now, then} else max(figure - int(now - then), 0)
+
+    reported, in_term = left(total.reported, "reported"), left(total.reported_in_term, "reported")
+    orally, in_writing = left(total.orally, "orally"), left(total.in_writing, "in_writing")
+    return LevelFigures(total.level, total.deputies, reported, orally, in_writing, in_term)
 
 
 def _without_total_of(contents: Contents, named: Sequence[NamedResult]) -> Contents:
@@ -166,7 +215,8 @@ def giving_way(later: Contents, earlier: Contents) -> Contents | None:
     Those of more deputies count; of as many, the later ones, unless they only add the earlier ones up.
     A later part that withholds more always counts: it does not say whose results it withholds.
     """
-    now, before = _beside(later, earlier), _beside(earlier, later)
+    new, old = _divided(later, earlier), _divided(earlier, later)
+    now, before = _beside(new, old), _beside(old, new)
     if _withheld(now) > _withheld(before):
         return earlier
     rated = [row for row in before if isinstance(row, NamedResult)]

@@ -101,6 +101,7 @@ class Contents:
     missing: tuple[str, ...] = ()  # of a sum: the lower offices whose returns it lacks
     parts: tuple["Contents", ...] = field(default=(), compare=False)  # single meetings that were added up to it
     filled_on: date | None = field(default=None, compare=False)  # tells such meetings apart; stored only in a part
+    is_undivided: bool = field(default=False, compare=False)  # its total came without a level; taken in as the town's
 
     @property
     def scales(self) -> tuple[Scale, ...]:
@@ -113,6 +114,8 @@ class Contents:
         levels = tuple({k: v for k, v in asdict(row).items() if k != "known_in_term"} for row in self.levels)
         unnamed = tuple({k: v for k, v in asdict(row).items() if k != "voters"} for row in self.unnamed)
         own = {key: value for key, value in asdict(self).items() if key not in {"parts", "filled_on"}}
+        if not self.is_undivided:
+            del own["is_undivided"]
         parts = [part.as_json() | {"filled_on": part.filled_on and part.filled_on.isoformat()} for part in self.parts]
         return own | ({"parts": parts} if parts else {}) | {"named": named, "levels": levels, "unnamed": unnamed}
 

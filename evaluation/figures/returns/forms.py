@@ -215,6 +215,10 @@ class TypedForm(forms.Form):
         levels = [row for row in levels if row != LevelFigures(row.level)]
         figures = {key: typed[key] for key in _OF_OFFICE}
         contents = replace(self._before, office=office, levels=tuple(levels), named=(*named, *added), **figures)
+        if not {(row.level, row.reported) for row in levels} >= {
+            (row.level, row.reported) for row in self._before.levels
+        }:
+            contents = replace(contents, is_undivided=False)
         return contents if self.keeps_results else replace(contents, unnamed=self._totals(office, levels))
 
     def _totals(self, office: str, levels: Sequence[LevelFigures]) -> tuple[UnnamedTotal, ...]:

@@ -15,6 +15,7 @@ from evaluation.figures.returns.reading.parts import row_in_words
 from evaluation.figures.returns.reading.tables import Row
 from evaluation.result.sheets.grade_order import GRADE
 from evaluation.result.sheets.questions import ask
+from evaluation.roster.states import Level
 from evaluation.table_reader.cells import squeezed
 from evaluation.table_reader.findings import Findings
 from evaluation.table_reader.names import names_in
@@ -86,6 +87,9 @@ class OfficeRows:
             first = next((row for row in rows if not row.text("level")), rows[0])
             if answer := ask(self._findings, "level", office, list(choices), at=(first.row, ""), reason=reason):
                 contents = _at_level(contents, choices[answer], is_by_names=not levels)
+                if choices[answer] == Level.TOWN and not results and not any(said):
+                    has_level = any(row.level and row.reported is not None for row in levels)
+                    contents = replace(contents, is_undivided=not has_level)
         return contents, tuple(row for row, _result in listed)
 
     def _names(self, row: int, result: NamedResult) -> Sequence[str]:

@@ -85,9 +85,7 @@ class DeputiesTable(RosterTable):
     years: dict[int, set[int]]  # in which each mandate reported
     further: Mapping[int, list[str]] = MappingProxyType({})  # by deputy, the levels that have no row of their own
     looks = "cards brief"
-    name = Column(
-        _("Name"), accessor="deputy__distinct_name", order_by="deputy__pinyin", linkify=("deputy", [A("deputy_id")])
-    )
+    name = Column(_("Name"), accessor="distinct_name", order_by="deputy__pinyin", linkify=("deputy", [A("deputy_id")]))
     level = Column(_("Level"), order_by="level")
     group = Column(_("Group"), accessor="group__name", order_by="group__order")
     group_role = Column("小组职务", visible=False)
@@ -101,8 +99,9 @@ class DeputiesTable(RosterTable):
 
     def __init__(self, rows: QuerySet[Mandate], **options: Any) -> None:
         """The file has every detail. Offices know the places of these columns, so further ones come last."""
+        accessors = {name: f"deputy__{name}" for name in DETAIL_NAMES} | {"employer_title": "post"}
         details = [
-            (name, Column(PERSONAL_COLUMNS[name].words[0], accessor=f"deputy__{name}", visible=False))
+            (name, Column(PERSONAL_COLUMNS[name].words[0], accessor=accessors[name], visible=False))
             for name in DETAIL_NAMES
         ]
         person = ("number", "name", "sex", "birth_month", "party", "employer_title", "category", "township")

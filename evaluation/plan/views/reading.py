@@ -87,9 +87,9 @@ def export_coverage(request: MemberRequest, code: str) -> HttpResponse:
     rows = [
         [
             group,
-            choice.mandate.deputy.distinct_name,
+            choice.mandate.distinct_name,
             choice.mandate.get_level_display(),
-            choice.mandate.deputy.employer_title,
+            choice.mandate.post,
             _("yes") if choice.checked else _("no"),
             _("yes") if choice.must else _("no"),
             choice.leave,

@@ -41,11 +41,13 @@ def compare(
     sitting = {one: marks for one, marks in unlisted.items() if any(not m.ended_on for m in mandates.get(one.pk, ()))}
     former = {deputy: marks for deputy, marks in unlisted.items() if marks.former_term == term.number - 1 > 0}
     ask_about_names(identified, sitting, answers)
-    left = _left_early(congress, term)
+    left, former_posts = _left_early(congress, term), _former_posts(congress, term)
     for entry in identified.entries:
         held = mandates.get(entry.person.pk, []) if entry.person else []
         step = _step(entry.row, entry.person, held)
         step.first = entry.first
+        if entry.person and (entry.person.pk, entry.row.started_on, entry.row.employer_title) in former_posts:
+            step.changes = [change for change in step.changes if change.field != "employer_title"]
         if step.new_mandate and entry.person and (seats := earlier.get(entry.person.pk)):
             last = seats.get(entry.row.level)
             step.is_returning = last is not None or not held
@@ -96,6 +98,13 @@ def _left_early(congress: Congress, term: Term) -> dict[int, date]:
     previous = Term.objects.filter(congress=congress, number__lt=term.number).order_by("-number").values("pk")[:1]
     left = Mandate.objects.filter(term=Subquery(previous), ended_on__lt=F("term__ended_on"))
     return {deputy: day for deputy, day in left.values_list("deputy", "ended_on") if day}
+
+
+def _former_posts(congress: Congress, term: Term) -> set[tuple[int, str, str | None]]:
+    """Return the deputy, first day and post of each earlier mandate: a row with all three is of that term's roster."""
+    before = Mandate.objects.filter(term__congress=congress, term__number__lt=term.number)
+    rows = before.values_list("deputy", "started_on", "last_post")
+    return {(deputy, str(day or ""), post) for deputy, day, post in rows}
 
 
 def _earlier_seats(congress: Congress, term: Term) -> dict[int, dict[str, Mandate]]:

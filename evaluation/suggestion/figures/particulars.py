@@ -70,7 +70,7 @@ def _add_signers(particulars: dict[int, dict[str, Any]]) -> None:
         deputy, group = signer.mandate.deputy, signer.mandate.group
         if signer.leads:
             particulars[signer.suggestion_id].update(
-                lead_group=group and group.name, lead_post=deputy.employer_title, lead_phone=deputy.phone,
+                lead_group=group and group.name, lead_post=signer.mandate.post, lead_phone=deputy.phone,
                 raised_on=timezone.localdate(signer.signed_at),
             )  # fmt: skip
         else:

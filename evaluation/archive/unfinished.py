@@ -21,7 +21,7 @@ from evaluation.meeting.states import MeetingState
 from evaluation.opinion.catalogue import forums
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.outstanding import still_collecting, still_waiting
-from evaluation.opinion.queries import TO_CARRY, released
+from evaluation.opinion.queries import TO_CARRY, deputy_in_office, released
 from evaluation.opinion.states import TO_BE_READ, Channel
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of, taking_part
@@ -176,11 +176,14 @@ def _unread_remarks(plan: Plan) -> list[str]:
 
 
 def _opinions_to_carry(plan: Plan) -> list[str]:
-    """Return a line about the opinions that `carry_over_opinions` will copy into a later year, or none."""
-    opinions = Opinion.objects.filter(TO_CARRY, assessment__plan=plan)
-    names = list(opinions.order_by("assessment__order").values_list(subject_name("assessment__"), flat=True))
-    what = _("Opinions (%(count)s) that move to the person's next yearly plan that collects opinions, to be read again")
-    return [_line(what % {"count": len(names)}, dict.fromkeys(names))] if names else []
+    """Return lines about what `carry_over_opinions` will copy into a later year, and criticism that gets no year."""
+    opinions = Opinion.objects.filter(TO_CARRY, assessment__plan=plan).order_by("assessment__order")
+    rows = list(opinions.values_list(subject_name("assessment__"), deputy_in_office(), "is_problem"))
+    moving = [name for name, in_office, _is_problem in rows if in_office]
+    staying = [name for name, in_office, is_problem in rows if is_problem and not in_office]
+    move = _("Opinions (%(count)s) that move to the person's next yearly plan that collects opinions, to be read again")
+    kinds = (move, moving), (_("Opinions left open for want of a report: %(count)s"), staying)
+    return [_line(what % {"count": len(names)}, dict.fromkeys(names)) for what, names in kinds if names]
 
 
 def _tied(plan: Plan) -> list[str]:

@@ -84,7 +84,8 @@ class Opinion(models.Model):
 
     @property
     def referred_to(self) -> str:
-        return self.state_reason if self.state == OpinionState.REFERRED else ""
+        """Return the body that got it, also as `queries.REFERRED_AFTER_SEALING`; empty if there is none."""
+        return self.state_reason if self.state in {OpinionState.REFERRED, OpinionState.KEPT} else ""
 
 
 class OwnTopic(models.Model):

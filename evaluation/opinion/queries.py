@@ -22,16 +22,20 @@ from evaluation.plan.relations import cases_of, interested, is_no_subject, of, o
 from evaluation.plan.states import IN_FORCE, Participation, PlanState, Stage
 from evaluation.plan.steps import with_step
 from evaluation.plan.transitions import in_open_year
-from evaluation.roster.models import Membership
+from evaluation.roster.models import Mandate, Membership
+from evaluation.roster.seats.holding import not_ended
 from evaluation.roster.states import Role
 
 ARCHIVED = (PlanState.SEALED, PlanState.FINISHED)
 CARRIED = Q(is_imported=True, collector=None)  # copied from the year in which the deputy did not report
-TO_CARRY = Q(
+# Sealed papers count what was released, so such an opinion keeps its state and only names the body that got it.
+REFERRED_AFTER_SEALING = Q(state=OpinionState.KEPT) & ~Q(state_reason="")
+_PUT_OFF = Q(
     assessment__mandate__isnull=False,
     assessment__participation__in=(Participation.DEFERRED, Participation.REPLACED),
     state__in=(OpinionState.KEPT, *TO_BE_READ),
 )
+TO_CARRY = _PUT_OFF & ~REFERRED_AFTER_SEALING
 ALSO_COUNTED: list[Callable[[], Q]] = []
 """Letters come later, and register here: which opinions count although they are not released."""
 
@@ -342,9 +346,25 @@ def last_look_up_day(opinion: Opinion) -> date:
 
 def problems_put_off(by: Membership) -> QuerySet[Opinion]:
     """Criticism of deputies who were deferred or replaced, until a later year has read it."""
-    copies = Opinion.objects.filter(
-        CARRIED, ~Q(state__in=TO_BE_READ) | TO_CARRY,
+    copies = later_copies().filter(~Q(state__in=TO_BE_READ) | TO_CARRY)
+    return visible_to(by).filter(TO_CARRY, ~Exists(copies), is_problem=True, assessment__plan__state__in=IN_FORCE)
+
+
+def later_copies() -> QuerySet[Opinion]:
+    """Return, as a subquery over opinions, what later years took over about the same deputy."""
+    return Opinion.objects.filter(
+        CARRIED,
         assessment__mandate__deputy=OuterRef("assessment__mandate__deputy"),
         assessment__plan__year__gt=OuterRef("assessment__plan__year"), assessment__plan__state__in=IN_FORCE,
     )  # fmt: skip
-    return visible_to(by).filter(TO_CARRY, ~Exists(copies), is_problem=True, assessment__plan__state__in=IN_FORCE)
+
+
+def put_off_in_archive() -> Q:
+    """Select the released criticism, referred since or not, that a sealed year put off and no later one took over."""
+    is_sealed = Q(state=OpinionState.KEPT, assessment__plan__state__in=ARCHIVED)
+    return _PUT_OFF & is_sealed & Q(~Exists(later_copies()), is_problem=True)
+
+
+def deputy_in_office() -> Exists:
+    """Select the opinions whose deputy has a seat, in whichever term, and so may still report."""
+    return Exists(Mandate.objects.filter(not_ended(), deputy=OuterRef("assessment__mandate__deputy")))

@@ -14,6 +14,7 @@ from evaluation.core.tables import Column, NumberColumn, Table
 from evaluation.core.wording import join_words
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import in_raw_words
+from evaluation.opinion.states import OpinionState
 from evaluation.plan.presenters.subject_column import SubjectColumn
 from evaluation.plan.subjects import subject_columns, subject_search
 
@@ -37,6 +38,7 @@ class OpinionsTable(Table):
         "text",
         "tags",
         "state",
+        "state_reason",
         "assessment__code",
         *subject_columns("assessment__"),
     )
@@ -58,6 +60,9 @@ class OpinionsTable(Table):
 
     def value_text(self, value: str) -> str:
         return value
+
+    def render_state(self, record: Opinion) -> str:
+        return str(OpinionState.REFERRED.label) if record.referred_to else record.get_state_display()
 
     def value_tags(self, record: Opinion) -> str:
         return join_words(record.tags)

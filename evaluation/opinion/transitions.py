@@ -11,7 +11,16 @@ from evaluation.core.transitions import Condition, Transition
 from evaluation.core.undoing.way_back import REPEAT, Correction
 from evaluation.opinion.errors import NotCollected, NotStanding
 from evaluation.opinion.models import OpinionPoster
-from evaluation.opinion.queries import ARCHIVED, TO_CARRY, collector, handler, opinions, reviewed_by
+from evaluation.opinion.queries import (
+    ARCHIVED,
+    REFERRED_AFTER_SEALING,
+    TO_CARRY,
+    collector,
+    handler,
+    opinions,
+    put_off_in_archive,
+    reviewed_by,
+)
 from evaluation.opinion.recording import FOR_COLLECTOR
 from evaluation.opinion.states import TO_BE_READ, OpinionState
 from evaluation.plan import relations
@@ -32,15 +41,13 @@ WAITS_AGAIN = Correction("opinion.put_back_opinion")
 moderating = partial(by_reviewer, rows=opinions, who=handler)
 # no sealed paper counts what was not released, so its voter can still be answered
 unreleased_in_archive = Q(assessment__plan__state__in=ARCHIVED) & ~Q(state=OpinionState.KEPT)
-answering = partial(
-    moderating,
-    needs=[
-        Condition(Q(assessment__plan__state=PlanState.RUNNING) | unreleased_in_archive, NotUnderWay),
-        Condition(
-            Q(assessment__participation=Participation.ACTIVE) | ~Q(state=OpinionState.KEPT) | TO_CARRY, NotTakingPart
-        ),
-    ],
+_ANSWERABLE = (
+    Condition(Q(assessment__plan__state=PlanState.RUNNING) | unreleased_in_archive, NotUnderWay),
+    Condition(
+        Q(assessment__participation=Participation.ACTIVE) | ~Q(state=OpinionState.KEPT) | TO_CARRY, NotTakingPart
+    ),
 )
+answering = partial(moderating, needs=_ANSWERABLE)
 about = partial(Transition, rows=assessments, needs=in_open_year(""), locks=["plan"])
 reviewing = partial(about, who=relations.reviewer, never=relations.interested)
 of_running_plan = partial(Transition, rows=plans, within={PlanState.RUNNING}, not_now=NotUnderWay)
@@ -56,8 +63,21 @@ KEEP = moderating("opinion.keep_opinion", to=OpinionState.KEPT, back=Correction(
 SET_ASIDE = answering(
     "opinion.set_aside_opinion", to=OpinionState.SET_ASIDE, back=Correction("opinion.put_back_opinion")
 )
-REFER = answering("opinion.refer_opinion", to=OpinionState.REFERRED, back=WAITS_AGAIN)
-PUT_BACK = answering("opinion.put_back_opinion", to=OpinionState.UNREAD, back=Correction("opinion.keep_opinion"))
+# These two keep a release that is sealed. In a running year their actions withdraw it first.
+REFER = moderating(
+    "opinion.refer_opinion",
+    needs=[Condition(need.holds | put_off_in_archive(), need.refusal) for need in _ANSWERABLE],
+    to=OpinionState.REFERRED,
+    keeps={OpinionState.KEPT},
+    back=WAITS_AGAIN,
+)
+PUT_BACK = moderating(
+    "opinion.put_back_opinion",
+    needs=[Condition(need.holds | put_off_in_archive() & REFERRED_AFTER_SEALING, need.refusal) for need in _ANSWERABLE],
+    to=OpinionState.UNREAD,
+    keeps={OpinionState.KEPT},
+    back=Correction("opinion.keep_opinion"),
+)
 RESTORE = moderating("opinion.restore_opinion", to=OpinionState.UNREAD, back=Correction("opinion.reword_opinion"))
 REWORD = moderating("opinion.reword_opinion", back=Correction("opinion.restore_opinion"))
 CORRECT = moderating(

@@ -13,7 +13,7 @@ from documents.forms.seen import decides_on
 from evaluation.core.templatetags.marks import highlighted
 from evaluation.opinion.collation.decisions import Collation, Entry, Group, JointCollation
 from evaluation.opinion.collation.form import fingerprint, proof_of_reading
-from evaluation.opinion.queries import ARCHIVED, TO_CARRY
+from evaluation.opinion.queries import ARCHIVED, TO_CARRY, put_off_in_archive
 from evaluation.opinion.states import DECIDED, Nature, OpinionState
 from evaluation.plan.states import Participation, PlanState
 
@@ -125,6 +125,7 @@ class CollationPage:
         self.read = ",".join(
             proof_of_reading(number, entry.opinion.text) for number, entry in collation.entries.items()
         )
+        self.put_off = self._put_off()
         self.late = self._late(collation)
         unheld = [*(entry for group in collation.groups for entry in group.entries), *collation.singles]
         self.undecided = [str(entry.opinion.pk) for entry in unheld if entry.is_undecided]
@@ -149,6 +150,12 @@ class CollationPage:
         ]
         return DeputySection(self._names[part.assessment.pk], [self._card(group) for group in part.groups], singles)
 
+    def _put_off(self) -> set[str]:
+        """Return the numbers of the released criticism that can be referred although the year is sealed."""
+        if self.assessment.plan.state not in ARCHIVED:
+            return set()
+        return {str(pk) for pk in self.assessment.opinions.filter(put_off_in_archive()).values_list("pk", flat=True)}
+
     def _late(self, collation: Collation) -> list[OpinionLine]:
         """What can still be answered in a sealed year, or about a deputy who has left the list."""
         state, has_left = self.assessment.plan.state, self.assessment.participation != Participation.ACTIVE
@@ -157,7 +164,19 @@ class CollationPage:
         carried = self.assessment.opinions.filter(TO_CARRY) if state == PlanState.RUNNING else ()
         waiting = [each for each in collation.entries.values() if each.opinion.is_waiting or each.opinion in carried]
         lines = (self._line(entry)._replace(editor=self._editor(entry), is_waiting=True) for entry in waiting)
-        return [*lines, *self.put_away]
+        sealed = (self._sealed_line(entry) for pk, entry in collation.entries.items() if str(pk) in self.put_off)
+        return [*lines, *sealed, *self.put_away]
+
+    def _sealed_line(self, entry: Entry) -> OpinionLine:
+        """Return the line of released criticism that can only be referred, or whose referral can be taken back."""
+        if body := entry.opinion.referred_to:
+            return self._line(entry, [self._words[OpinionState.REFERRED], body])
+        editor = self._editor(entry)._replace(note=self.typed.get(f"note-{entry.opinion.pk}", ""))
+        return self._line(entry)._replace(editor=editor, is_waiting=True)
+
+    @property
+    def may_set_aside(self) -> bool:
+        return any(line.number not in self.put_off for line in self.late)
 
     def _card(self, group: Group) -> GroupCard:
         members, key = ",".join(map(str, group.numbers)), group.key

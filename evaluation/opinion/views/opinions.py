@@ -34,6 +34,7 @@ from evaluation.opinion.queries import (
     collectable,
     collecting,
     next_after,
+    problems_put_off,
     read_by,
     reviewed_by,
     summaries_with_wordings,
@@ -56,7 +57,10 @@ NAMED = 50  # deputies above the list of opinions; the search finds the others
 
 @require_safe
 def list_opinions(request: MemberRequest) -> HttpResponse:
-    """What was collected for the running plans, newest first; a search and `?show=all` look through all years."""
+    """What was collected for the running plans, newest first; a search and `?show=all` look through all years.
+
+    `?show=put_off` lists the criticism that is open for want of a report.
+    """
     by = request.membership
     ADD.permit_role(by)
     about = with_heard(within_reach(by))
@@ -68,9 +72,11 @@ def list_opinions(request: MemberRequest) -> HttpResponse:
         one["name"] = one.pop("label")
     running = collecting(by)
     reviewed = set(reviewed_by(by).filter(pk__in=[one["pk"] for one in named]).order_by().values_list("pk", flat=True))
-    found = visible_to(by).order_by("-assessment__plan__year", "-pk")  # by number alone, a whole city's would be read
+    show = request.GET.get("show")
+    found = problems_put_off(by) if show == "put_off" else visible_to(by)
+    found = found.order_by("-assessment__plan__year", "-pk")  # by number alone, a whole city's would be read
     found = found.annotate(is_reviewed=Exists(reviewed_by(by).filter(pk=OuterRef("assessment"))))
-    is_narrowed = bool(running) and not typed and request.GET.get("show") != "all"
+    is_narrowed = bool(running) and not typed and show not in {"all", "put_off"}
     table = OpinionsTable(found.filter(assessment__plan__in=running) if is_narrowed else found)
     to_close = closable(by).count() if reviewed else 0
     own_plans = {one["plan"] for one in named if one["pk"] in reviewed}

@@ -1,8 +1,9 @@
 from typing import Any
 
 from django import template
+from django.db.models import Exists
 
-from evaluation.opinion.queries import TO_CARRY
+from evaluation.opinion.queries import TO_CARRY, deputy_in_office, later_copies
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import Participation
 from evaluation.rectification.adding import may_add_stage, proposed_last_day
@@ -26,8 +27,9 @@ def offer_rectification(context: template.Context, plan: Plan) -> dict[str, Any]
 @register.inclusion_tag("rectification/courses.html")
 def what_became_of(about: Assessment) -> dict[str, Any]:
     """Show the office what became of each thing that was raised about this subject. It holds raw words."""
-    is_put_off = about.participation != Participation.ACTIVE and about.opinions.filter(TO_CARRY).exists()
-    return {"courses": courses_of(about), "is_put_off": is_put_off}
+    put_off = about.opinions.none() if about.participation == Participation.ACTIVE else about.opinions.filter(TO_CARRY)
+    may_report, is_carried = put_off.values_list(deputy_in_office(), Exists(later_copies())).first() or (False, False)
+    return {"courses": courses_of(about), "is_put_off": may_report, "is_carried": is_carried}
 
 
 @register.inclusion_tag("rectification/still_followed.html", takes_context=True)

@@ -7,7 +7,7 @@ from evaluation.core.pages.site_map import Hit
 from evaluation.core.tables import word_filter
 from evaluation.meeting.models import Remark
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.queries import read_by, reviewed_by
+from evaluation.opinion.queries import REFERRED_AFTER_SEALING, read_by, reviewed_by
 from evaluation.opinion.states import OpinionState
 from evaluation.plan.models import Assessment
 from evaluation.plan.states import PlanState
@@ -43,19 +43,20 @@ def search_raised(by: Membership, typed: str) -> list[Hit]:
 def referrals(by: Membership, *, all_years: bool = False) -> list[tuple[str, Hit]]:
     """Return each referred thing of which this person reads the raw words, after the body that got it."""
     is_referred = Q(state=OpinionState.REFERRED)  # the value of all three tables
+    opinion_is_referred = is_referred | REFERRED_AFTER_SEALING
     has_one = (
-        Q(pk__in=Opinion.objects.filter(is_referred).values("assessment"))
+        Q(pk__in=Opinion.objects.filter(opinion_is_referred).values("assessment"))
         | Q(pk__in=Remark.objects.filter(is_referred).values("agenda_item__assessment"))
         | Q(pk__in=VoterRemark.objects.filter(is_referred).values("assessment"))
     )
     read = read_by(by).filter(has_one, Q() if all_years else Q(plan__state=PlanState.RUNNING))
     subjects = list(read.select_related("plan", "mandate__deputy").order_by("-plan__year", "order", "pk"))
-    gathered = everything_raised([about.pk for about in subjects], is_referred) if subjects else {}
+    gathered = everything_raised([about.pk for about in subjects], opinion_is_referred) if subjects else {}
     return [
         (raised.reason, _hit(raised.origin.text, about, raised, reads_raw=True))
         for about in subjects
         for raised in gathered[about.pk]
-        if raised.state == RaisedState.REFERRED
+        if raised.state == RaisedState.REFERRED or (isinstance(raised.origin, Opinion) and raised.origin.referred_to)
     ]
 
 

@@ -104,7 +104,7 @@ def _former_posts(congress: Congress, term: Term) -> set[tuple[int, str, str | N
     """Return the deputy, first day and post of each earlier mandate: a row with all three is of that term's roster."""
     before = Mandate.objects.filter(term__congress=congress, term__number__lt=term.number)
     rows = before.values_list("deputy", "started_on", "last_post")
-    return {(deputy, str(day or ""), post) for deputy, day, post in rows}
+    return {(deputy, str(day), post) for deputy, day, post in rows if day}
 
 
 def _earlier_seats(congress: Congress, term: Term) -> dict[int, dict[str, Mandate]]:

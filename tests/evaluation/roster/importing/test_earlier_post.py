@@ -7,7 +7,7 @@ import pytest
 from django.urls import reverse
 from openpyxl import load_workbook
 
-from evaluation.roster.models import Deputy
+from evaluation.roster.models import Deputy, Mandate
 from evaluation.succession.actions.seats import change_term
 from tests.evaluation.roster.importing.test_re_election import BARE, EAST, HEADER, WEST
 from tests.evaluation.roster.taking import take
@@ -48,6 +48,9 @@ def test_the_old_export_leaves_the_present_posts(office, people):
 
 
 @pytest.mark.usefixtures("office")
-def test_a_new_roster_may_give_the_old_post_again(people):
+@pytest.mark.parametrize("has_first_days", [True, False])
+def test_a_new_roster_may_give_the_old_post_again(people, has_first_days):
+    if not has_first_days:
+        Mandate.objects.update(started_on=None)
     take(people, roster("教师"))
     assert Deputy.objects.filter(employer_title="教师").exists()

@@ -2,14 +2,14 @@
 
 import re
 from collections.abc import Collection, Iterable, Mapping
-from datetime import datetime
+from datetime import date, datetime, time, timedelta
 
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from evaluation.core.free_text.personal_details import marks_in
-from evaluation.core.recording import check_not_before, entry_of, happened_at, happened_on
+from evaluation.core.recording import check_event_day, check_not_before, entry_of, happened_at, happened_on
 from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_words
 from evaluation.meeting import steps
@@ -153,30 +153,48 @@ def _results_to_tell(meeting: Meeting, by: Membership) -> list[Result]:
 
 
 @action(ANNOUNCE)
-def announce_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]]:
+def announce_results(*, meeting: Meeting, by: Membership, announced_on: date | None = None) -> Logged[list[Result]]:
     """Announce the certified results in the hall and on the wall. Raises NotOnTheSpot, NoResultYet.
 
     Results that were not made yet are made now; results announced already stay as they are.
+    `announced_on`: the day, if it is entered afterwards. Raises DayTooEarly, DayInFuture.
     """
     if rules_of(meeting).announce != "on_the_spot":
         raise NotOnTheSpot
+    votes = meeting, *meeting.additions.filter(run_off_seats__gt=0)  # the results hold the votes of run-offs
+    if announced_on:
+        last_vote = max((vote.starts_at for vote in votes if tally_of(vote)), default=meeting.starts_at)
+        check_event_day(announced_on, last_vote, _("That is the day of the meeting."))
+    day = announced_on or timezone.localdate()
+    backdated = _time_announced(meeting, day) if day < timezone.localdate() else None
     results = _results_to_tell(meeting, by)
     fresh = [result for result in results if result.state == ResultState.GRADED]
     for result in fresh:
         result.state, result.notified_at, result.notified_by = ResultState.ANNOUNCED, timezone.now(), by
-        result.save(update_fields=["state", "notified_at", "notified_by"])
+        if backdated:
+            result.notified_at, result.notified_entered_at = backdated, timezone.now()
+        result.save(update_fields=["state", "notified_at", "notified_entered_at", "notified_by"])
     poll = poll_of(meeting)
     if poll is not None and poll.state in {State.CERTIFIED, State.PRIVATE}:
         announce_result(poll=poll, by=organiser(by))
-    today = timezone.localdate()
-    for vote in (meeting, *meeting.additions.filter(run_off_seats__gt=0)):  # the results hold the votes of run-offs
+    for vote in votes:
         untold = vote.tallies.filter(correction=None, notified_on=None)
-        untold.update(notified_on=today, announced_at_meeting=today == timezone.localdate(vote.starts_at))
+        untold.update(notified_on=day, announced_at_meeting=day == timezone.localdate(vote.starts_at))
     _complete(meeting, steps.ANNOUNCE, by)
     first = meeting.adds_to if meeting.run_off_seats else None
     if first and (tally := tally_of(first)) and not (tally.notified_on or open_ties(first)):
-        announce_results(meeting=first, by=by)  # the tie was the last thing that it waited for
+        # the tie was the last thing that it waited for
+        announce_results(meeting=first, by=by, announced_on=announced_on)
     return Logged(results, {"results": len(fresh)} if fresh else None)
+
+
+def _time_announced(meeting: Meeting, day: date) -> datetime:
+    """Return the earliest time on that day. Figures that were typed on it count as read out after their entry."""
+    earliest = max(timezone.make_aware(datetime.combine(day, time.min)), meeting.starts_at)
+    tally = tally_of(meeting)
+    if tally and timezone.localdate(tally.recorded_at) == day:
+        return max(earliest, tally.recorded_at) + timedelta(microseconds=1)
+    return earliest
 
 
 @action(KEEP_PRIVATE)

@@ -20,6 +20,7 @@ from evaluation.meeting.views.common import meeting_of
 from evaluation.plan.models import Assessment
 from evaluation.result.queries import IN_PUBLIC, seen_at
 from evaluation.result.tally import actions as tally_actions
+from evaluation.result.tally.announcement_form import AnnouncementForm
 from evaluation.result.tally.hall_form import HallCountForm
 from evaluation.result.tally.live_check import check_so_far
 from evaluation.result.tally.transitions import CORRECT_TALLY, RECORD_TALLY
@@ -74,4 +75,4 @@ def _counted(request: MemberRequest, meeting: Meeting, tally: RecordedTally) -> 
     is_told = all(result.notified_at for result in results) if results else tally.notified_on
     is_due = rules_of(meeting).announce == IN_PUBLIC and not is_told
     facts = {"meeting": meeting, "words": words, "announces": is_due and allowed(request.membership, ANNOUNCE, meeting)}
-    return render(request, "result/counted.html", facts)
+    return render(request, "result/counted.html", facts | {"announcement": AnnouncementForm(meeting=meeting)})

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from functools import partial
 from math import ceil
+from typing import Any
 
 from django.http import HttpResponse, HttpResponseRedirect
 from django.utils import timezone
@@ -26,6 +27,7 @@ from evaluation.result.presenters.result import Row, base_of, chart_of, rule_of,
 from evaluation.result.presenters.tally import note_for
 from evaluation.result.queries import IN_PUBLIC, seen_at, visible_to
 from evaluation.result.tables import ResultSheetTable, ResultsTable, sheet_table
+from evaluation.result.tally.announcement_form import AnnouncementForm
 from evaluation.result.tally.transitions import CORRECT_TALLY, FILE_SIGNED_TALLY, awaiting_tally, with_readable_sheet
 from evaluation.result.transitions import ANNOUNCE, KEEP_PRIVATE
 from evaluation.result.views.tally import to_results
@@ -61,6 +63,7 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
         "rule": rule_of(found[0]) if found else "",
         "totals": totals_of(found[0]) if found else [],
         "leads": waits and allowed(request.membership, ANNOUNCE, meeting),
+        "announcement": AnnouncementForm(meeting=meeting) if waits else None,
         "on_the_spot": rules.announce == "on_the_spot",
     }
 
@@ -108,6 +111,8 @@ def _announce_or_keep_private(
     """The button stands on the run sheet and on the page of the results."""
     page = SHEET if pressed_there(request) else RESULTS
     meeting = meeting_for(request, code, transition)
-    response = page.press(request, code, partial(do, meeting=meeting))
+    form = AnnouncementForm(request.POST, meeting=meeting) if transition is ANNOUNCE and page is RESULTS else None
+    typed: dict[str, Any] = {"form": form, "announcement": form} if form and form.fields else {}
+    response = page.press(request, code, partial(do, meeting=meeting), **typed)
     is_done = page is RESULTS and isinstance(response, HttpResponseRedirect)
     return to_results(meeting) if is_done and meeting.run_off_seats else response

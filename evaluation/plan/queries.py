@@ -273,3 +273,9 @@ def has_printed_ballots(plan: Plan) -> bool:
         or Plan.objects.filter(is_counted, pk=plan.pk).exists()
         or plan.meetings.filter(tallies__isnull=False).exclude(state="cancelled").exists()
     )
+
+
+def day_of_review(plan: Plan) -> date | None:
+    """Return the day of a review's meeting, if its schedule names a single day."""
+    days = schedule_of(plan).get(Stage.MEETING) if plan.process == Process.REVIEW else None
+    return days[0] if days and days[0] == days[1] else None

@@ -15,7 +15,7 @@ from evaluation.meeting.recorded import title_for
 from evaluation.meeting.states import MeetingState, VotingBy
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parties import groups_hold_meetings
-from evaluation.plan.queries import rules_of
+from evaluation.plan.queries import day_of_review, rules_of
 from evaluation.roster.models import Constituency, DeputyGroup
 from evaluation.single.answers import USUAL_HOUR
 
@@ -45,6 +45,7 @@ class ComingMeeting:
         hour = timezone.localtime(last.starts_at).time() if last else time.min
         return {
             "title": title_for(self.plan, self.group, self.assessments),
+            "day": None if last else day_of_review(self.plan),
             "hour": USUAL_HOUR if hour == time.min else hour,
             "reporting": "\n".join(about.subject.name for about in self.assessments),
             "voting_by": (last and last.voting_by) or VotingBy.PAPER,

@@ -28,7 +28,7 @@ from evaluation.meeting.views.common import meeting_of
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.parties import deputies_who_vote
-from evaluation.plan.queries import rules_of
+from evaluation.plan.queries import day_of_review, rules_of
 from evaluation.plan.relations import leader, office
 from evaluation.plan.states import Process, Stage
 from evaluation.plan.steps import has_step
@@ -80,7 +80,9 @@ def record_held_meeting(request: MemberRequest) -> HttpResponse:
     if deputies is None:
         return _choose(request, plan, offered, facts)
     title = proposed_title(plan, group)
-    initial = {"title": title, "held_on": stages_on_paper(plan).get(Stage.MEETING)}
+    planned = day_of_review(plan)
+    proposed = planned if planned and planned <= timezone.localdate() and not plan.meetings.exists() else None
+    initial = {"title": title, "held_on": stages_on_paper(plan).get(Stage.MEETING) or proposed}
     form = TallyForm(
         posted(request),
         request.FILES or None,

@@ -206,3 +206,17 @@ def test_the_page_of_a_draft_says_what_signing_it_today_changes(client, insider,
     due, end = measures_due(plan, days_ago(days)), due_on(plan, "rectification")
     said = ("草稿：", f"制定整改方案，于{day_words(due)}前", f"于{day_words(end)}前完成整改")
     assert [words in page for words in said] == [days == 60] * 3
+
+
+@pytest.mark.parametrize("days", [-30, 9])
+def test_the_meeting_is_offered_the_day_with_which_the_review_was_started(insider, signed_in, days):
+    plan = running_review(insider, days=days)
+    page = signed_in(insider).get(reverse("hold_meeting"), {"plan": plan.code})
+    assert page.context["form"]["day"].value() == days_ago(days)
+
+
+@pytest.mark.parametrize("days", [-30, 9])
+def test_the_tally_is_offered_that_day_once_it_has_come(insider, signed_in, days):
+    plan = running_review(insider, days=days)
+    page = signed_in(insider).get(reverse("record_held_meeting"), {"plan": plan.code})
+    assert page.context["form"]["held_on"].value() == (days_ago(days) if days > 0 else None)

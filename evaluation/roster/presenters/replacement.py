@@ -43,7 +43,8 @@ class ReplacementPage:
     def is_likely(self) -> bool:
         """A file that has lost more than two rows and a fifth of all is more likely a part, or another file."""
         is_guessed = self._changed and all(old.alike[:1] != new.alike[:1] for old, new in self._changed)
-        if is_guessed and not (self.unchanged or self.replacement.in_part):  # no row is surely the same
+        are_few_sure = 2 * self.unchanged < len(self._changed)  # two ledgers may share a row
+        if is_guessed and are_few_sure and not self.replacement.in_part:
             return False
         kept = self.unchanged + self.counts["changed"]
         return self.counts["gone"] <= min(kept, max(2, kept // 4))

@@ -403,3 +403,14 @@ def test_in_january_the_appraisal_proposes_the_year_that_has_the_points(clerk, p
     for day, year in ("2026-01-05", 2025), ("2026-11-05", 2026):
         with time_machine.travel(day):
             assert sign_in(people.insider).get("/appraisals/").context["form"].initial["year"] == year
+
+
+def test_one_shared_row_does_not_make_another_ledger_a_correction(clerk):
+    shared = (ME, "11月6日", 1, "", "")
+    first, second = ([(OTHER, f"{month}月{day}日", 1, "", "") for month in range(1, 7)] for day in (2, 20))
+    ledger(clerk, shared, *first).add()
+    preview = ledger(clerk, shared, *second)
+    preview.hurry()
+    assert Record.objects.filter(state="verified", day__day=2).count() == 6
+    preview.post(compare="").add()
+    assert Record.objects.filter(state="verified").count() == 13

@@ -74,3 +74,9 @@ def test_a_refused_day_is_put_right_on_the_page(people, meeting, page):
         assert ("会议召开的日期" in tab.refusal, tab["announced_on"]) == (True, [wrong])
         tab.enter("announced_on", right).press()
     assert RecordedTally.objects.get().announced_at_meeting
+
+
+def test_a_request_without_the_field_announces_today(people, meeting):
+    with weeks_later():
+        sign_in(people.insider).post(reverse("announce_results", args=[meeting.code]))
+        assert RecordedTally.objects.get().notified_on == day(0)

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from fractions import Fraction
 
+from django.db.models import Q
 from django.utils import timezone
 
 from documents.facts.parties import is_working_committee
@@ -265,12 +266,13 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
         return Account(congress, year, (), own_year(congress, year, reader=reader), None, sent=sent)
     answers = ReturnedDeputy.objects.filter(
         office_return__congress=congress, office_return__year__lte=year, office_return__replaced_at=None
-    ).exclude(mandate=None)
+    )
     rows = list(answers.values_list("office_return", "position", "mandate", "mandate__deputy", "mandate__level"))
     take_roster_levels(list(received.values()), ((pk, at, level) for pk, at, *_seat, level in rows))
+    rows = [(pk, at, mandate, deputy, level) for pk, at, mandate, deputy, level in rows if mandate]
     below = (LevelFigures(congress.level), *levels_stated([stored.contents for stored in received.values()]))
     own = own_year(congress, year, below, reader)
-    names = dict(answers.values_list("mandate__deputy", "mandate__deputy__name"))
+    names = dict(answers.exclude(mandate=None).values_list("mandate__deputy", "mandate__deputy__name"))
     by_key = {stored.pk: stored for stored in received.values()}
     named = [
         _Confirmed((deputy, level), pk, at, by_key[pk].contents.named[at], by_key[pk].sender.name)
@@ -298,10 +300,13 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
     }
     first = _first_days(congress, year) if received else {}
     known, homes = _known_in_term(congress, year, own, counting), _homes(congress, own)
+    unseated = _places_without_seats(congress, offices, homes)
     for office in (each.sender for each in received.values()):
         place = short_name(place_of(office.name, congress))
         seated = homes[place] * (sum(place in home for home in homes) == 1)  # a joint delegation tells nothing
         counted[office.pk] = _with_known(counted[office.pk], known[office.name], {congress.level: seated})
+        if place in unseated:
+            counted[office.pk] = _with_no_deputies(counted[office.pk], congress.level)
     lower = tuple(
         OfficeRow(office, counted.get(office.pk), received.get(office.pk), *first.get(office.pk, (None, True)))
         for office in offices
@@ -346,11 +351,14 @@ def _known_in_term(
     returns = OfficeReturn.objects.filter(congress=congress, year__in=years_before(congress.pk, year), replaced_at=None)
     earlier = list(returns.select_related("sender").order_by("year", "pk"))
     seats: dict[int, set[Seat]] = defaultdict(set)
-    answers = ReturnedDeputy.objects.filter(office_return__in=earlier, mandate__in=own.roster.seats)
-    rows = list(answers.values_list("office_return", "position", "mandate"))
-    take_roster_levels(earlier, ((pk, at, own.roster.seats[mandate][1]) for pk, at, mandate in rows))
-    for pk, _at, mandate in rows:
-        seats[pk].add(own.roster.seats[mandate])
+    answers = ReturnedDeputy.objects.filter(
+        Q(mandate__in=own.roster.seats) | Q(mandate=None), office_return__in=earlier
+    )
+    rows = list(answers.values_list("office_return", "position", "mandate", "mandate__level"))
+    take_roster_levels(earlier, ((pk, at, level) for pk, at, _mandate, level in rows))
+    for pk, _at, mandate, _level in rows:
+        if mandate:
+            seats[pk].add(own.roster.seats[mandate])
     heard_by = {seat: stored.sender.name for stored in earlier for seat in seats[stored.pk]}
     heard_by |= {seat: each.office for seat, each in counting.items()}
     known: dict[str, Counter[str]] = defaultdict(Counter)
@@ -380,6 +388,24 @@ def _homes(congress: Congress, own: OwnYear) -> Counter[str]:
     seats = Mandate.objects.filter(pk__in=own.roster.seats, level=congress.level)
     homes = [town or group or "" for town, group in seats.values_list("deputy__township", "group__name")]
     return Counter(home.removesuffix("代表团") for home in homes if all(homes))
+
+
+def _places_without_seats(congress: Congress, offices: Sequence[Congress], homes: Collection[str]) -> set[str]:
+    """Return the offices' places that are nobody's home, if every home is such a place or one like 县直."""
+    places = {short_name(place_of(office.name, congress)) for office in offices}
+    towns = {home for home in homes if not home.endswith("直")}
+    return places - towns if towns and towns <= places else set()
+
+
+def _with_no_deputies(contents: Contents, level: str) -> Contents:
+    """Read a blank number of that level's deputies as 0, where the office has heard none of them."""
+
+    def is_empty(row: LevelFigures) -> bool:
+        return (row.level, row.deputies, row.reported) == (level, None, 0) and not least_in_term(row)
+
+    return replace(
+        contents, levels=tuple(replace(row, deputies=0) if is_empty(row) else row for row in contents.levels)
+    )
 
 
 def _asked(congress: Congress, office: Congress, in_use: Collection[str]) -> list[str]:

@@ -315,7 +315,9 @@ def _lowered(row: LevelFigures, contents: Contents, named: Sequence[NamedResult]
         return row
     all_or_none: dict[int | None, int] = {row.reported: reported, 0: 0}
     orally, in_writing = all_or_none.get(row.orally), all_or_none.get(row.in_writing)
-    return replace(row, reported=reported, orally=orally, in_writing=in_writing)
+    # A larger figure for the term holds earlier years, in which the same deputy may have reported.
+    in_term = reported if row.reported_in_term == row.reported else row.reported_in_term
+    return replace(row, reported=reported, orally=orally, in_writing=in_writing, reported_in_term=in_term)
 
 
 def _level_completed(row: LevelFigures, before: LevelFigures) -> LevelFigures:

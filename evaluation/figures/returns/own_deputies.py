@@ -11,7 +11,7 @@ from evaluation.archive.errors import OwnReturnedResult
 from evaluation.archive.papers.names_upward import levels_above
 from evaluation.figures.returns.completing import LEVELS_IN_DOUBT, at_levels, at_levels_of
 from evaluation.figures.returns.contents import Contents, NamedResult
-from evaluation.figures.returns.models import OfficeReturn, ReturnedDeputy
+from evaluation.figures.returns.models import OfficeReturn, ReturnedDeputy, ReturnWay
 from evaluation.figures.returns.queries import current_returns
 from evaluation.figures.returns.reading.offices import short_name
 from evaluation.roster.lower_offices import place_of
@@ -175,19 +175,48 @@ def _confirmed() -> QuerySet[ReturnedDeputy]:
     return ReturnedDeputy.objects.filter(office_return__replaced_at=None)
 
 
-def take_roster_levels(returns: Sequence[OfficeReturn], answers: Iterable[tuple[int, int, str]]) -> None:
-    """Read each confirmed row at its seat's level; nothing is saved. `answers`: return, position and level."""
+def take_roster_levels(returns: Sequence[OfficeReturn], answers: Iterable[tuple[int, int, str | None]]) -> None:
+    """Read each confirmed row at its seat's level; nothing is saved. `answers`: return, position and level.
+
+    None for a level says that the row is none of ours: it loses the level that an earlier answer gave it.
+    """
     levels: dict[int, dict[int, str]] = defaultdict(dict)
+    not_ours: dict[int, list[int]] = defaultdict(list)
     for pk, at, level in answers:
-        levels[pk][at] = level
+        if level is None:
+            not_ours[pk].append(at)
+        else:
+            levels[pk][at] = level
     for stored in returns:
         unsaid = {at: to for at, to in levels[stored.pk].items() if stored.contents.named[at].level in LEVELS_IN_DOUBT}
-        stored.contents = at_levels(stored.contents, unsaid)
+        stored.contents = at_levels(stored.contents, unsaid | _levels_as_sent(stored, not_ours[stored.pk]))
+
+
+def _levels_as_sent(stored: OfficeReturn, positions: Sequence[int]) -> dict[int, str]:
+    """Return the level that each of these rows had before it was confirmed and then saved at its seat's level.
+
+    A level whose totals the office has sent itself keeps its rows.
+    """
+    named = stored.contents.named
+    rows = {at: named[at] for at in positions if named[at].level not in LEVELS_IN_DOUBT}
+    if not rows:
+        return {}
+    of_year = OfficeReturn.objects.filter(congress=stored.congress_id, sender=stored.sender_id, year=stored.year)
+    versions = of_year.filter(pk__lte=stored.pk).in_bulk()
+    sent = [version.contents for version in versions.values() if version.way != ReturnWay.TYPED]
+    stated = {row.level for contents in sent for row in contents.levels if row.deputies is not None}
+    answers = ReturnedDeputy.objects.filter(office_return__in=versions).exclude(office_return=stored)
+    levels: dict[int, str] = {}
+    for pk, position, level in answers.values_list("office_return", "position", "mandate__level"):
+        before = versions[pk].contents.named[position]
+        if level and level not in stated and before.level in LEVELS_IN_DOUBT:
+            levels |= {at: before.level for at, row in rows.items() if row.may_be(replace(before, level=level))}
+    return levels
 
 
 def read_as_confirmed(*returns: OfficeReturn) -> None:
     """`take_roster_levels` by the stored answers: call it before a return is shown, corrected or compared."""
-    answers = ReturnedDeputy.objects.filter(office_return__in=returns).exclude(mandate=None)
+    answers = ReturnedDeputy.objects.filter(office_return__in=returns)
     take_roster_levels(returns, answers.values_list("office_return", "position", "mandate__level"))
 
 

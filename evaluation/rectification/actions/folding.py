@@ -3,6 +3,8 @@
 It returns as new rows under its old code: a database that was moved or rebuilt may have given its keys to others.
 """
 
+from collections.abc import Collection
+from copy import copy
 from datetime import date
 from typing import Any
 
@@ -29,8 +31,11 @@ _OF_ITEM = (
 _OF_STEP = ("at", "by_id", "action", "words", "due_on", "recording_id", "undone_action")
 
 
-def fold(item: Item, whole: Item | None, by: Membership) -> dict[str, Any]:
-    """Return `Decision.folded` for an item that is about to be deleted. `whole` takes over what it promised."""
+def fold(item: Item, whole: Item | None, by: Membership, overruled: Collection[str] = ()) -> dict[str, Any]:
+    """Return `Decision.folded` for an item that is about to be deleted.
+
+    `whole` takes over what it promised, except in the fields that are `overruled`.
+    """
     if whole is None:  # the items that had joined it would be lost with it
         while part := item.parts.filter(folded__isnull=False).last():
             _unfold(part)
@@ -43,26 +48,25 @@ def fold(item: Item, whole: Item | None, by: Membership) -> dict[str, Any]:
         "problem": "" if item.is_borrowed and source_of(item) else item.problem,  # a voter's words may be withdrawn
         "steps": [_values(step, *_OF_STEP) for step in item.steps.all()],
         "recordings": entries,
-        "joined": _join(item, whole, by) if whole else None,
+        "joined": _join(item, whole, by, overruled) if whole else None,
     }
 
 
 def unfold(decision: Decision, by: Membership) -> None:
     """List its item again. Items that joined the same one later are taken out first, and then join it anew."""
-    later = decision.part_of.parts.filter(pk__gt=decision.pk, folded__isnull=False) if decision.part_of else []
-    lifted = []
-    for other in reversed(list(later)):
-        other.refresh_from_db()
-        if not (_is_as_left(other) and (item := _unfold(other))):
-            break
-        lifted.append((other, item))
+    whole, lifted = decision.part_of, []
+    if whole and whole.state in WITH_THE_DEPUTY:
+        for other in whole.parts.filter(pk__gt=decision.pk, folded__isnull=False).reverse():
+            other.refresh_from_db()
+            lifted.append((other, *_unfold(other)))
     decision.refresh_from_db()
     _unfold(decision)
-    for other, item in reversed(lifted):
-        item.refresh_from_db()
-        other.folded = fold(item, other.part_of, by)
-        other.save(update_fields=["folded"])
-        discard(item)
+    for other, item, overruled in reversed(lifted):
+        if item:
+            item.refresh_from_db()
+            other.folded = fold(item, other.part_of, by, overruled)
+            other.save(update_fields=["folded"])
+            discard(item)
 
 
 def _values(row: Model, *names: str) -> dict[str, Any]:
@@ -70,19 +74,18 @@ def _values(row: Model, *names: str) -> dict[str, Any]:
     return {name: value.isoformat() if isinstance(value, date) else value for name, value in values.items()}
 
 
-def _join(part: Item, whole: Item, by: Membership) -> dict[str, Any]:
+def _join(part: Item, whole: Item, by: Membership, overruled: Collection[str]) -> dict[str, Any]:
     moved = {name: list(getattr(part, name).values_list("pk", flat=True)) for name in ("parts", "disputes")}
     part.parts.update(part_of=whole)
     part.disputes.update(item=whole)
     whole.refresh_from_db()
-    before = _values(whole, *_PLANNED, "escalated_at")
-    _hand_over(part, whole, by)
+    before, plans = _values(whole, *_PLANNED, "escalated_at"), whole.steps.filter(action=PLAN.name).count()
+    promised = copy(part)
+    for name in overruled:
+        setattr(promised, name, getattr(whole, name))
+    _hand_over(promised, whole, by)
     whole.refresh_from_db()
-    return {**moved, "before": before, "after": _values(whole, *_PLANNED), "plans": _plans(whole)}
-
-
-def _plans(item: Item) -> int:
-    return item.steps.filter(action=PLAN.name).count()
+    return {**moved, "before": before, "after": _values(whole, *_PLANNED), "plans": plans}
 
 
 def _hand_over(part: Item, whole: Item, by: Membership) -> None:
@@ -102,18 +105,12 @@ def _hand_over(part: Item, whole: Item, by: Membership) -> None:
         )
 
 
-def _is_as_left(decision: Decision) -> bool:
-    """Whether the item that it joined has been neither planned anew nor reported as done."""
-    whole, joined = decision.part_of, (decision.folded or {})["joined"]
-    return whole is not None and (_values(whole, *_PLANNED), _plans(whole)) == (joined["after"], joined["plans"])
-
-
-def _unfold(decision: Decision) -> Item | None:
-    """Return the item; None if the same problem has been listed meanwhile."""
+def _unfold(decision: Decision) -> tuple[Item | None, set[str]]:
+    """Return the item, unless the same problem has been listed meanwhile, and what `_set_back` returns."""
     folded, source = decision.folded or {}, source_of(decision)
     problem = folded["problem"] or (source and standing_words(source)) or decision.problem
     if decision.assessment.items.filter(problem=problem).exists():
-        return None
+        return None, set()
     values = folded["item"] | {name: getattr(decision, name) for name in (*LINKS, "source_digest")}
     values |= {"state": ItemState.UNDER_WAY} if values["measure"] else {}  # a sheet gives one as it merges
     values["is_stale"] = values["is_borrowed"] and not is_wording(problem)
@@ -125,26 +122,37 @@ def _unfold(decision: Decision) -> Item | None:
         joined = folded["joined"]
         Decision.stored.filter(part_of=whole, pk__in=joined["parts"]).update(part_of=item)
         whole.disputes.filter(pk__in=joined["disputes"]).update(item=item)
-        if _is_as_left(decision):
-            _set_back(whole, joined["before"])
-        elif whole.state in WITH_THE_DEPUTY and item.measure not in joined["before"]["measure"]:
-            _strike(whole, item.measure)
-    return item
+        if whole.state in WITH_THE_DEPUTY:
+            return item, _set_back(whole, item.measure, joined)
+    return item, set()
 
 
-def _set_back(whole: Item, before: dict[str, Any]) -> None:
-    """The step by which it took over a measure leaves its history."""
-    if _values(whole, *_PLANNED).items() <= before.items():
-        return
-    step = whole.steps.filter(action=PLAN.name).latest("pk")
-    step.delete()
-    withdraw_recordings(recordings_of(whole).filter(pk=step.recording_id or 0))
-    Item.objects.filter(pk=whole.pk).update(**before, lock_version=whole.lock_version + 1)
+def _set_back(whole: Item, measure: str, joined: dict[str, Any]) -> set[str]:
+    """Undo what a merge did to an item and its history. Return the fields that stay as somebody changed them since."""
+    before, after, now = joined["before"], joined["after"], _values(whole, *_PLANNED)
+    overruled = {name for name in ("measure", "responsible", "due_on") if now[name] != after[name]}
+    if after.items() <= before.items() or (overruled and not before["measure"]):
+        return overruled
+    left = {name: before[name] if now[name] == after[name] else now[name] for name in _PLANNED}
+    if "due_on" in overruled:
+        left["proposed_due_on"] = now["proposed_due_on"]
+    elif left["due_on"] != now["due_on"]:
+        left["escalated_at"] = before["escalated_at"]
+    if "measure" in overruled and measure not in before["measure"] and (rest := _without(whole.measure, measure)):
+        left["measure"] = rest
+    Item.objects.filter(pk=whole.pk).update(**left, lock_version=whole.lock_version + 1)
+    keys = list(whole.steps.filter(action=PLAN.name).values_list("pk", flat=True))[joined["plans"] :]
+    since = Step.objects.filter(pk__in=keys)
+    if len(keys) > 1 or not overruled:  # else the step of the merge was corrected in place
+        merging = since.filter(pk__in=keys[:1]) if before["measure"] else since
+        withdraw_recordings(recordings_of(whole).filter(pk__in=merging.values("recording")))
+        merging.delete()
+    since.filter(words=now["measure"]).update(words=left["measure"])
+    since.filter(due_on=now["due_on"]).update(due_on=left["due_on"])
+    return {name for name in overruled if left[name] == now[name]}
 
 
-def _strike(whole: Item, measure: str) -> None:
-    """Take the measure out of one that was changed since, if it still stands there as clauses of its own."""
-    clauses, struck = (f"；{text.rstrip('。；')}；" for text in (whole.measure, measure))
-    if struck in clauses and (left := clauses.replace(struck, "；", 1).strip("；")):
-        whole.steps.filter(action=PLAN.name, words=whole.measure).update(words=left)
-        Item.objects.filter(pk=whole.pk).update(measure=left, lock_version=whole.lock_version + 1)
+def _without(whole: str, part: str) -> str:
+    """Return the other clauses of a measure; empty unless the part stands in it as clauses of its own."""
+    clauses, struck = (f"；{text.rstrip('。；')}；" for text in (whole, part))
+    return clauses.replace(struck, "；", 1).strip("；") if struck in clauses else ""

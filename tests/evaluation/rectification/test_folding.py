@@ -146,3 +146,18 @@ def test_a_problem_that_was_typed_again_is_not_listed_twice(assessment, people):
     again = actions.add_item(**typed)
     take_back(decision, people.insider)
     assert list(Item.objects.all()) == [again]
+
+
+@pytest.mark.parametrize("taken", [(0, 1), (1, 0)])
+@pytest.mark.parametrize(("reworded", "days"), [("一并办理", None), (None, 30), ("一并办理", 30)])
+def test_only_what_nobody_changed_since_is_set_back(three, people, taken, reworded, days):
+    (lamps, road, water), by = three, people.insider
+    decisions = decide(road, by, lamps), decide(water, by, lamps)
+    plan(lamps, reworded or promised(lamps)[0], days or 5, recording(by, on=days_ago(1)))
+    take_back(decisions[taken[0]], by)
+    measure, due = ("换灯；加压", 20) if taken[0] == 0 else ("换灯；修路", 5)
+    assert promised(lamps) == (reworded or measure, days_ago(-(days or due)))
+    take_back(decisions[taken[1]], by)
+    assert promised(lamps) == (reworded or "换灯。", days_ago(-(days or 40)))
+    history = lamps.steps.filter(action="rectification.plan_item").values_list("words", "due_on")
+    assert list(history) == [("换灯。", days_ago(-40)), promised(lamps)]

@@ -6,6 +6,7 @@ from typing import Any
 
 from django.contrib.auth.decorators import login_not_required
 from django.db import transaction
+from django.db.models import Exists
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
@@ -18,8 +19,8 @@ from evaluation.opinion.actions import look_up as opinion_of
 from evaluation.opinion.actions.look_up import parts_of
 from evaluation.opinion.errors import UnknownCode
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.queries import last_look_up_day
-from evaluation.plan.states import Stage
+from evaluation.opinion.queries import TO_CARRY, deputy_in_office, last_look_up_day, later_copies
+from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.plan.steps import has_step
 from evaluation.rectification import actions
 from evaluation.rectification.forms.steps import LookUpForm, PartsResolvedForm, ResolvedForm
@@ -98,7 +99,8 @@ def _progress(request: HttpRequest, opinion: Opinion, code: str, sent: LookUpFor
         "last_day": last_look_up_day(opinion),
         "code": code,
         "parts": parts,
-        "is_over": not any(part["is_open"] or part["awaits_ruling"] for part in parts),
+        "is_over": opinion.assessment.plan.state != PlanState.RUNNING
+        and not any(part["is_open"] or part["awaits_ruling"] or part["put_off"] for part in parts),
         "is_asked": any(part["is_open"] and part["is_asked"] for part in parts),
     }
 
@@ -121,8 +123,20 @@ def _outcome(opinion: Opinion) -> dict[str, object]:
         "is_asked": any(_can_be_judged(item) for item in items if item.state != ItemState.CARRIED_OVER),
         "awaits_ruling": any(dispute.state == DisputeState.WAITING for dispute in disputes.values()),
         "is_open": is_followed(opinion),
+        "put_off": _put_off(opinion),
         "has_list": has_step(opinion.assessment.plan, Stage.RECTIFICATION),
     }
+
+
+def _put_off(opinion: Opinion) -> str:
+    """Return what becomes of released criticism of a deputy who did not report in its year; else empty."""
+    if opinion.assessment.participation == Participation.ACTIVE or opinion.is_waiting:
+        return ""
+    put_off = Opinion.objects.filter(TO_CARRY, pk=opinion.pk, is_problem=True)
+    if not (found := put_off.values_list(Exists(later_copies()), deputy_in_office()).first()):
+        return ""
+    is_carried, may_report = found
+    return "carried" if is_carried else "waits" if may_report else "left"
 
 
 def _can_be_judged(item: Item) -> bool:

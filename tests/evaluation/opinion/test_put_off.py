@@ -114,3 +114,19 @@ def test_the_referral_changes_nothing_that_was_sealed(people, clerk):
     assert verify(Path(bundle.file.path)) == []
     with pytest.raises(NothingToCorrect):
         correct_bundle(bundle=bundle, reason="意见已转交", by=people.insider)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_sealed", [False, True])
+def test_the_voter_reads_why_it_waits(people, client, is_sealed):
+    def said():
+        page = client.post(reverse("look_up"), {"code": CODE}).text
+        return [words in page for words in ("下次述职时", "已不再担任代表", "年度工作已经结束")]
+
+    criticise_deferred(make_plan(people.town), people)
+    Plan.objects.update(state="sealed" if is_sealed else "running")
+    assert said() == [True, False, False]
+    resign(people)
+    assert said() == [False, True, False]
+    actions.refer_opinion(opinion=Opinion.objects.get(), body=BODY, by=people.insider)
+    assert said() == [False, False, is_sealed]

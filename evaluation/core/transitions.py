@@ -176,6 +176,10 @@ class Transition(Generic[M]):
         """The row to check and lock; by default the subject itself."""
         return cast("M", subject)
 
+    def moves(self, row: M) -> bool:
+        """Return whether the action leaves this row in the state `to`."""
+        return self.to is not None and cast("Any", row).state not in self.keeps
+
     def lock(self, by: Membership, subject: Model) -> tuple[M, Model]:
         """Lock the row and check all conditions. Return the reloaded (row, subject), or raise the refusal."""
         pk = self.row_of(subject).pk
@@ -289,7 +293,7 @@ def action(transition: Transition[M]) -> Callable[[Callable[P, Logged[R]]], Call
                     records = True
                     by = given["by"] = recording.begin(transition.name, transition.recorded, row, by, entry)
                 result, facts, about = function(*args, **kwargs)
-                if transition.to is not None and cast("Any", row).state not in transition.keeps:
+                if transition.moves(row):
                     cast("Any", row).state = transition.to
                     row.save(update_fields=["state"])
                 if records:

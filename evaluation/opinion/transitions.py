@@ -10,7 +10,7 @@ from django.db.models import Q
 from evaluation.core.transitions import Condition, Transition
 from evaluation.core.undoing.way_back import REPEAT, Correction
 from evaluation.opinion.errors import NotCollected, NotStanding
-from evaluation.opinion.models import OpinionPoster
+from evaluation.opinion.models import Opinion, OpinionPoster
 from evaluation.opinion.queries import (
     ARCHIVED,
     REFERRED_AFTER_SEALING,
@@ -48,6 +48,17 @@ _ANSWERABLE = (
     ),
 )
 answering = partial(moderating, needs=_ANSWERABLE)
+
+
+class _Referral(Transition[Opinion]):
+    def moves(self, row: Opinion) -> bool:
+        """A sealed release stays one: sealed papers rest on its state, its group and its wording."""
+        return not (row.state == OpinionState.KEPT and row.assessment.plan.state in ARCHIVED)
+
+
+_referring = partial(
+    _Referral, rows=opinions, who=handler, never=relations.of(relations.interested), locks=["assessment__plan"]
+)
 about = partial(Transition, rows=assessments, needs=in_open_year(""), locks=["plan"])
 reviewing = partial(about, who=relations.reviewer, never=relations.interested)
 of_running_plan = partial(Transition, rows=plans, within={PlanState.RUNNING}, not_now=NotUnderWay)
@@ -63,19 +74,16 @@ KEEP = moderating("opinion.keep_opinion", to=OpinionState.KEPT, back=Correction(
 SET_ASIDE = answering(
     "opinion.set_aside_opinion", to=OpinionState.SET_ASIDE, back=Correction("opinion.put_back_opinion")
 )
-# These two keep a release that is sealed. In a running year their actions withdraw it first.
-REFER = moderating(
+REFER = _referring(
     "opinion.refer_opinion",
     needs=[Condition(need.holds | put_off_in_archive(), need.refusal) for need in _ANSWERABLE],
     to=OpinionState.REFERRED,
-    keeps={OpinionState.KEPT},
     back=WAITS_AGAIN,
 )
-PUT_BACK = moderating(
+PUT_BACK = _referring(
     "opinion.put_back_opinion",
     needs=[Condition(need.holds | put_off_in_archive() & REFERRED_AFTER_SEALING, need.refusal) for need in _ANSWERABLE],
     to=OpinionState.UNREAD,
-    keeps={OpinionState.KEPT},
     back=Correction("opinion.keep_opinion"),
 )
 RESTORE = moderating("opinion.restore_opinion", to=OpinionState.UNREAD, back=Correction("opinion.reword_opinion"))

@@ -9,7 +9,7 @@ from evaluation.opinion import checks
 from evaluation.opinion.errors import BodyMissing
 from evaluation.opinion.marking import Marker
 from evaluation.opinion.models import Opinion, OpinionTopic
-from evaluation.opinion.queries import ARCHIVED, handler, waiting
+from evaluation.opinion.queries import handler, waiting
 from evaluation.opinion.rules import LONGEST_CELL
 from evaluation.opinion.states import OpinionState
 from evaluation.opinion.transitions import GATHER, KEEP, PUT_BACK, REFER, RELEASE, RESTORE, REWORD, SET_ASIDE
@@ -73,24 +73,17 @@ def refer_opinion(*, opinion: Opinion, body: str, by: Membership) -> Logged[Opin
     """Record that it went to another body, which its code then names. The deputy learns nothing. Raises BodyMissing."""
     if not body.strip():
         raise BodyMissing
-    if _is_sealed_release(opinion):
+    if not REFER.moves(opinion):
         return Logged(_because(opinion, body, shows_wording=opinion.shows_wording))
-    opinion.state = OpinionState.REFERRED
     return Logged(_because(_out_of_topic(opinion), body))
 
 
 @action(PUT_BACK)
 def put_back_opinion(*, opinion: Opinion, by: Membership) -> Logged[Opinion]:
     """Take back a release, a referral or a setting aside: it waits again."""
-    if _is_sealed_release(opinion):
+    if not PUT_BACK.moves(opinion):
         return Logged(_because(opinion, "", shows_wording=opinion.shows_wording))
-    opinion.state = OpinionState.UNREAD
     return Logged(_because(opinion, ""))
-
-
-def _is_sealed_release(opinion: Opinion) -> bool:
-    """Return whether sealed papers rest on its state, its group and its wording."""
-    return opinion.state == OpinionState.KEPT and opinion.assessment.plan.state in ARCHIVED
 
 
 @action(SET_ASIDE)

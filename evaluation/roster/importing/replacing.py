@@ -175,6 +175,8 @@ def _proposed(
         if own := {done.file_name for done in resent if done.by_id == sender}:
             whole = {pk for pk in same if 5 * same[pk] >= 4 * sizes[pk] and file_name not in own}
             alike = whole | {done.pk for done in resent if done.file_name == file_name}
+            concerned = _corrected_by(listed, stored, sure) | {done.pk for done in resent}
+            offered = [done for done in offered if done.pk in concerned or done.file_name in {*own, file_name}]
         offered = [done for done in offered if done.by_id == sender or done.pk in alike]
     resending = {done.by_id for done in offered if 2 * shared[done.pk] >= sizes[done.pk]}
     # a colleague's file may have a few of the same rows
@@ -182,3 +184,10 @@ def _proposed(
     names = {file_name, *(done.file_name for done in offered if done.pk in sharing)} - {""}
     keepers = {done.by_id for done in offered if done.pk in sharing or not sharing}  # a colleague's may be named alike
     return sharing | {done.pk for done in offered if done.file_name in names and done.by_id in keepers}
+
+
+def _corrected_by(listed: list[Row], stored: list[Row], sure: int) -> set[int]:
+    """Return the imports with a row that the file may correct. A row that is stored as it stands corrects none."""
+    known = {row.key: row.values for row in stored}
+    keys = {key for row in listed if known.get(row.key) != row.values for key in (row.key, *row.alike[:sure])}
+    return {row.imported for row in stored if not keys.isdisjoint((row.key, *row.alike[:sure]))}

@@ -414,3 +414,17 @@ def test_one_shared_row_does_not_make_another_ledger_a_correction(clerk):
     assert Record.objects.filter(state="verified", day__day=2).count() == 6
     preview.post(compare="").add()
     assert Record.objects.filter(state="verified").count() == 13
+
+
+@pytest.mark.parametrize("resent", ["甲.csv", "乙.csv"])
+def test_a_ledger_that_is_sent_again_does_not_replace_the_same_clerk_s_other_one(clerk, resent):
+    def sent(name, rows):
+        rows = [("姓名", "日期", "项目"), *((*row, "视察") for row in rows)]
+        return Preview(clerk, reverse("import_ledger", query={"year": 2025}), rows, name=name)
+
+    days = {"甲.csv": 2, "乙.csv": 20}
+    files = {name: [(ME, "11月6日"), *((OTHER, f"{m}月{day}日") for m in range(1, 6))] for name, day in days.items()}
+    sent("甲.csv", files["甲.csv"]).add()
+    sent("乙.csv", files["乙.csv"]).post(compare="").add()
+    sent(resent, files[resent][:-1]).replace()
+    assert Record.objects.filter(state="verified").count() == 10

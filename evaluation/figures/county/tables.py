@@ -104,7 +104,7 @@ def _with_share_asked(account: Account, figures: Figures, rows: Sequence[LevelFi
     """Count this year's share among the deputies whom the plan is about."""
     if not (levels := account.share_levels):
         return figures
-    pairs = [(row.reported, row.deputies) for row in rows if row.level in levels]
+    pairs = [(level_figure(row, "reported"), row.deputies) for row in rows if row.level in levels]
     return replace(figures, year_share=share_of_all(pairs) if all(row.level for row in rows) else None)
 
 

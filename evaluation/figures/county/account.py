@@ -300,7 +300,8 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
     }
     first = _first_days(congress, year) if received else {}
     known, homes = _known_in_term(congress, year, own, counting), _homes(congress, own)
-    unseated = _places_without_seats(congress, offices, homes)
+    is_whole_roster = sum(row.deputies or 0 for row in below if row.level == congress.level) <= homes.total()
+    unseated = _places_without_seats(congress, offices, homes) if is_whole_roster else set()
     for office in (each.sender for each in received.values()):
         place = short_name(place_of(office.name, congress))
         seated = homes[place] * (sum(place in home for home in homes) == 1)  # a joint delegation tells nothing
@@ -398,10 +399,12 @@ def _places_without_seats(congress: Congress, offices: Sequence[Congress], homes
 
 
 def _with_no_deputies(contents: Contents, level: str) -> Contents:
-    """Read a blank number of that level's deputies as 0, where the office has heard none of them."""
+    """Read a blank number of that level's deputies as 0, unless the return shows that any of them reported."""
+    is_listed = level in {row.level for row in contents.named} | {total.level for total in contents.unnamed}
 
     def is_empty(row: LevelFigures) -> bool:
-        return (row.level, row.deputies, row.reported) == (level, None, 0) and not least_in_term(row)
+        has_heard = is_listed or row.orally or row.in_writing or least_in_term(row)
+        return row.level == level and row.deputies is None and not has_heard
 
     return replace(
         contents, levels=tuple(replace(row, deputies=0) if is_empty(row) else row for row in contents.levels)

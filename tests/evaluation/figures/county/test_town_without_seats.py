@@ -3,11 +3,13 @@
 import pytest
 
 from evaluation.figures.county.tables import offices_table
-from evaluation.figures.returns.contents import LevelFigures
+from evaluation.figures.returns.contents import LevelFigures, UnnamedTotal
 from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
+from evaluation.roster.models import Deputy
 from tests.evaluation.figures.county.test_nothing_low import papers
 from tests.evaluation.figures.county.test_one_coverage import County
+from tests.evaluation.figures.county.test_what_leaves import votes
 from tests.factories import make_plan
 
 pytestmark = pytest.mark.slow
@@ -29,3 +31,41 @@ def test_the_total_has_a_share_unless_a_town_with_seats_left_its_reports_blank(c
     county.gets(people.town, LevelFigures("district", seats), OF_TOWN)
     assert offices_table(county.account).rows[-1][8] == share
     assert ("占区人大代表总数的50%，方案要求每年不少于三分之一。" in papers(county)[2]) == bool(share)
+
+
+def reported_upward(county):
+    return next(row.reported for row in county.account.as_return().levels if row.level == "district")
+
+
+@pytest.mark.parametrize(
+    ("home", "reported"), [("白石镇", 6), ("区直", 6), ("青禾镇", None), ("第一代表团", None), ("", None)]
+)
+def test_a_level_that_a_town_passes_over_is_empty_only_if_the_roster_says_so(county, people, home, reported):
+    Deputy.objects.update(township="白石镇")
+    Deputy.objects.filter(name="代表11").update(township=home)
+    county.gets(people.town, OF_TOWN)
+    report = papers(county)[2]
+    assert reported_upward(county) == reported
+    assert [gap in report for gap in ("青禾镇未报送区人大代表的情况", "无法计算述职比例")] == [reported is None] * 2
+
+
+@pytest.mark.parametrize(("seats", "reported"), [(11, 6), (12, 6), (13, None)])
+def test_a_roster_with_fewer_deputies_than_the_towns_state_rules_out_no_town(county, people, seats, reported):
+    Deputy.objects.update(township="白石镇")
+    county.gets(people.neighbour, LevelFigures("district", seats, 3), OF_TOWN)
+    county.gets(people.town, OF_TOWN)
+    assert reported_upward(county) == reported
+
+
+@pytest.mark.parametrize(
+    ("row", "totals"),
+    [
+        (LevelFigures("district", orally=1), ()),
+        (LevelFigures("district", reported_in_term=1), ()),
+        (LevelFigures("district"), (UnnamedTotal("青禾镇", "district", 3, votes(9)),)),
+    ],
+)
+def test_a_town_that_says_anything_of_county_deputies_keeps_its_blank(county, people, row, totals):
+    Deputy.objects.update(township="白石镇")
+    county.gets(people.town, row, OF_TOWN, unnamed=totals)
+    assert reported_upward(county) is None

@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 import pytest
+from django.urls import reverse
 
 from evaluation.figures.county.account import account_of
 from evaluation.figures.county.tables import (
@@ -116,3 +117,15 @@ def test_a_sum_that_lacks_a_towns_figure_of_the_rosters_level_is_marked(people, 
     upward = {row.level: row.reported for row in county.account.as_return().levels}
     is_named = "青禾镇未报送区人大代表的情况" in papers(county)[2]
     assert (upward["district"], is_named) == ((None, True) if reported is None else (3, False))
+
+
+def test_a_deputy_stated_at_two_levels_counts_at_both_as_the_page_of_names_says(people):
+    county = County(people)
+    named = tuple(NamedResult(people.town.name, "代表3", level) for level in ("district", "town"))
+    county.gets(people.town, LevelFigures("district", 5, 1), LevelFigures("town", 40, 1), names=(3,), named=named)
+    assert {level: row.reported for level, row in figures_by_level(county.account).items()} == {
+        "district": 4,
+        "town": 1,
+    }
+    page = county.browser.get(reverse("returned_deputies")).text
+    assert ("两级各计一次" in page, "只计一次" in page) == (True, False)

@@ -14,6 +14,7 @@ from evaluation.figures.county import tables
 from evaluation.figures.county.account import Account, OfficeRow, account_of, as_read_by
 from evaluation.figures.county.adding import better_share
 from evaluation.figures.county.left_out import withheld_note
+from evaluation.figures.models import ReturnedDeputy
 from evaluation.figures.returns.contents import Scale, UnnamedTotal
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import rules_of
@@ -114,6 +115,12 @@ class SumPage:
         """Whether the reader can make an “at least” exact."""
         is_clerk = self.reader.role == Role.ORGANISER and not self.lacks_own
         return is_clerk and any(same.may_overlap for same in self.account.by_level.values())
+
+    @property
+    def may_confirm_again(self) -> bool:
+        """Whether the returns have names that are answered, and the reader may change the answers."""
+        returns = [row.received for row in self.account.lower if row.received]
+        return self.reader.role == Role.ORGANISER and ReturnedDeputy.objects.filter(office_return__in=returns).exists()
 
     @property
     def marked(self) -> list[str]:

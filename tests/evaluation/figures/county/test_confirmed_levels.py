@@ -23,7 +23,7 @@ from evaluation.plan.models import Plan
 from evaluation.plan.papers.rule_sentences import selection
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import PlanState
-from evaluation.roster.models import Deputy
+from evaluation.roster.models import Deputy, Membership
 from tests.evaluation.figures.county.test_nothing_low import papers
 from tests.evaluation.figures.county.test_one_coverage import County
 from tests.evaluation.figures.county.test_what_leaves import votes
@@ -129,3 +129,20 @@ def test_a_deputy_stated_at_two_levels_counts_at_both_as_the_page_of_names_says(
     }
     page = county.browser.get(reverse("returned_deputies")).text
     assert ("两级各计一次" in page, "只计一次" in page) == (True, False)
+
+
+@pytest.mark.parametrize("is_ours", [True, False])
+def test_the_sum_and_the_return_lead_back_to_names_that_are_answered(people, is_ours):
+    county = County(people)
+    stored = store_return(sender=people.town, contents=listed(county.year, "town"), by=people.superior)
+    link = f'href="{reverse("returned_deputies")}?year={county.year}"'
+
+    def links():
+        pages = reverse("subordinates"), reverse("office_return", args=[stored.code])
+        return [county.browser.get(page).text.count(link) for page in pages]
+
+    assert links() == [0, 0]
+    ReturnedDeputy.objects.create(office_return=stored, position=0, mandate=county.seats[3] if is_ours else None)
+    assert links() == [1, 1]
+    Membership.objects.filter(pk=people.superior.pk).update(role="presidium")
+    assert links() == [0, 0]

@@ -152,7 +152,7 @@ def reviews(clerk: Visitor, plan: Plan) -> None:
 def prepares_the_meeting(clerk: Visitor) -> None:
     clerk.opens("/").sees("筹备会议").opens("/meetings/").presses("新建会议")
     clerk.writes("地点", "县人大会议室").presses("建立会议")
-    clerk.presses("保存议程").sees("参加测评8人")
+    clerk.presses("保存议程").sees("应到8人")
     clerk.presses("会场网络与地址").presses("返回会议")
     clerk.presses("确认会议就绪").presses("准备测评").sees("已准备")
 

@@ -21,9 +21,9 @@ class Line:
 
 
 def people_words(figures: Attendance) -> str:
-    """Who votes and who does not: 参加测评31人，述职代表12人（其中1人同时参加测评），列席6人."""
+    """Return who is due to vote and who is not: 应到31人，述职代表12人（其中1人同时参加测评），列席6人."""
     return pgettext("between clauses", ", ").join(
-        filter(None, [_("%(due)s voting") % {"due": figures.due}, others_words(figures)])
+        filter(None, [_("%(due)s expected to vote") % {"due": figures.due}, others_words(figures)])
     )
 
 

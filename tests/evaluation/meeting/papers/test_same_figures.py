@@ -36,7 +36,7 @@ from voting.queries.figures import turnout
 pytestmark = pytest.mark.slow
 Make = Callable[..., Hall]
 
-ALL = "参加测评9人，述职代表2人（其中1人同时参加测评），列席3人，工作人员1人"
+ALL = "应到9人，述职代表2人（其中1人同时参加测评），列席3人，工作人员1人"
 OTHERS = "述职代表2人（其中1人同时参加测评），列席3人，工作人员1人"
 
 
@@ -121,6 +121,10 @@ def test_the_hall_says_what_the_result_sheet_says(awkward: Hall, signed_in: Sign
     assert sheet is not None
     seen["result sheet"] = (sheet.totals.due, sheet.totals.present)
     assert set(seen.values()) == {(9, 7)}, seen
+    for name in ("meeting", "attendees"):
+        page = browser.get(address(name, here)).text
+        assert "应到9人" in page, name
+        assert not re.search(r"(?<![应不])参加测评\d", page), name
 
 
 @pytest.mark.parametrize(

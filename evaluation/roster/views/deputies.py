@@ -39,8 +39,7 @@ from evaluation.roster.tables import DeputiesTable
 def deputies(request: MemberRequest) -> HttpResponse:
     """The deputies of today's term, or of `?term=`, by group. For a running term the file has those who serve."""
     by = request.membership
-    terms, begun = terms_of(by.congress_id), term_on(by.congress_id, timezone.localdate())
-    term = next((term for term in terms if str(term.number) == request.GET.get("term")), begun)
+    terms, term = terms_of(by.congress_id), _term_asked(request)
     group = request.GET.get("group", "")
     mandates = queries.listed_mandates(by, term, group=group)
     is_running = term and not is_over(term)
@@ -213,12 +212,19 @@ def end_mandate(request: MemberRequest, number: int) -> HttpResponse:
 @only_for(Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM)
 def composition(request: MemberRequest) -> HttpResponse:
     """Of whom the deputies are made up: published figures, as tables and charts, or as one Excel table."""
-    term = term_on(request.membership.congress_id, timezone.localdate())
+    term = _term_asked(request)
     made_of = queries.composition_of(term) if term else None
     parts = parts_of(made_of) if made_of else []
     if wants_excel(request):
         return statistics_as_excel(_("Composition"), parts)
     return render(request, "roster/composition.html", {"term": term, "made_of": made_of, "parts": parts})
+
+
+def _term_asked(request: MemberRequest) -> Term | None:
+    """Return the term that `?term=` names, or else today's."""
+    congress_id = request.membership.congress_id
+    asked = (term for term in terms_of(congress_id) if str(term.number) == request.GET.get("term"))
+    return next(asked, None) or term_on(congress_id, timezone.localdate())
 
 
 def _person(request: MemberRequest, number: int) -> Deputy:

@@ -93,9 +93,7 @@ class DeputiesTable(RosterTable):
     re_elected = Column("是否连任", visible=False, empty_values=())
     started_on = Column("任职起始日期", visible=False)
     reported = NumberColumn(_("Reported"))
-    remark = TemplateColumn(
-        template_name="roster/mandate_remark.html", verbose_name=_("Remark"), exclude_from_export=True
-    )
+    remark = TemplateColumn(_("Remark"), "roster/mandate_remark.html", exclude_from_export=False)
 
     def __init__(self, rows: QuerySet[Mandate], **options: Any) -> None:
         """The file has every detail. Offices know the places of these columns, so further ones come last."""
@@ -137,6 +135,11 @@ class DeputiesTable(RosterTable):
 
     def render_reported(self, record: Mandate) -> str:
         return join_words(sorted(self.years.get(record.pk, ())))
+
+    def value_remark(self, record: Mandate) -> str | None:
+        """Return when the deputy left before the term's end, in words that an import reads."""
+        has_left = record.ended_on and record.end_reason not in TERM_ENDED
+        return f"{record.end_in_words}代表资格终止" if has_left else None
 
 
 class UsersTable(Table):

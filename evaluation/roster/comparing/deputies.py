@@ -43,6 +43,9 @@ def compare(
     ask_about_names(identified, sitting, answers)
     left, former_posts = _left_early(congress, term), _former_posts(congress, term)
     for entry in identified.entries:
+        if entry.person and entry.person.pk in earlier and "" < last_day(entry.row.ended_on) < str(term.started_on):
+            steps.append(Step(entry.row, entry.person, first=entry.first))  # the row is about an earlier term's seat
+            continue
         held = mandates.get(entry.person.pk, []) if entry.person else []
         step = _step(entry.row, entry.person, held)
         step.first = entry.first

@@ -298,9 +298,13 @@ def subject_order(path: str = "") -> Case:
 
 def subject_name(path: str = "") -> Case:
     """`subject.name`, for `values_list` and `annotate`."""
-    deputy = f"{path}mandate__deputy__"
+    deputy, last_post = f"{path}mandate__deputy__", f"{path}mandate__last_post"
     has_mark = named_by_roster(path) & Q((f"{deputy}mark__gt", ""))
-    marked = Concat(f"{deputy}name", Value("（"), f"{deputy}mark", Value("）"))
+    mark = F(f"{deputy}mark")
+    is_by_post = Q((f"{deputy}employer_title__startswith", mark))
+    had_other_post = Q((f"{last_post}__gt", "")) & ~Q((f"{last_post}__startswith", mark))
+    mark_in_term = Case(When(is_by_post & had_other_post, then=F(last_post)), default=mark)
+    marked = Concat(f"{deputy}name", Value("（"), mark_in_term, Value("）"))
     return Case(When(has_mark, then=marked), default=subject_value("name", path), output_field=CharField())
 
 

@@ -1,6 +1,7 @@
 """What the page of one item shows, and its history."""
 
 from collections.abc import Iterator
+from copy import copy
 from datetime import date
 from typing import cast
 
@@ -49,7 +50,7 @@ from evaluation.rectification.transitions import (
     speaks_for_office,
 )
 from evaluation.result.work_deadline import rectification_ends
-from evaluation.roster.models import Membership
+from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.office import staff_office_of
 from evaluation.roster.states import Role
 
@@ -310,8 +311,18 @@ def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, objec
         if outside and step.action not in PUBLIC_WORDS:
             note = ""
         at = step.recording.happened_on if step.recording else step.at
-        people = {"who": ""} if outside else {"who": name_of_actor(step.by), "recording": step.recording}
+        people = {"who": ""} if outside else _people_of(step, item.assessment.mandate)
         yield {"at": at, "what": what, "note": note, **people}
+
+
+def _people_of(step: Step, mandate: Mandate | None) -> dict[str, object]:
+    """Return who took a step, and its recording. The item's own deputy is named as in the term of the mandate."""
+    who, shown = name_of_actor(step.by), copy(step.recording)
+    if mandate and step.by.deputy_id == mandate.deputy_id:
+        who = mandate.distinct_name
+    if mandate and shown and shown.deputy_id == mandate.deputy_id:
+        shown.deputy, shown.owner_name = None, mandate.distinct_name
+    return {"who": who, "recording": shown}
 
 
 def _was_done_before(item: Item, escalation: Step) -> bool:

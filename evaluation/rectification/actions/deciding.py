@@ -93,17 +93,20 @@ def _worded(problem: str) -> str:
 
 
 @action(TAKE_BACK_DECISION)
-def take_back_decision(*, decision: Decision, by: Membership) -> Logged[None]:
-    """An item returns with its measure. Any other problem awaits a decision again."""
-    about = decision.assessment
+def take_back_decision(*, decision: Decision, by: Membership) -> Logged[Item | None]:
+    """An item returns with its measure. Any other problem awaits a decision again.
+
+    Return the item that it had joined, if that keeps a joined measure which somebody has changed since.
+    """
+    about, reworded = decision.assessment, None
     logged: Facts = {"decision": decision.pk, "outcome": decision.outcome}
     if decision.folded:
-        unfold(decision, by)
+        reworded = unfold(decision, by)
     elif not any(getattr(decision, name) for name in LINKS):  # decided in 0.5.0, which kept only the words
         proposal = {"source": ItemSource.SELF, "is_proposal": True}
         Item.objects.get_or_create(assessment=about, problem=decision.problem, defaults=proposal)
     decision.delete()
-    return Logged(None, logged, about)
+    return Logged(reworded, logged, about)
 
 
 @action(UNLIST)

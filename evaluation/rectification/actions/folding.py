@@ -52,21 +52,25 @@ def fold(item: Item, whole: Item | None, by: Membership, overruled: Collection[s
     }
 
 
-def unfold(decision: Decision, by: Membership) -> None:
-    """List its item again. Items that joined the same one later are taken out first, and then join it anew."""
+def unfold(decision: Decision, by: Membership) -> Item | None:
+    """List its item again. Items that joined the same one later are taken out first, and then join it anew.
+
+    Return the item that it had joined, if that keeps a joined measure which somebody has changed since.
+    """
     whole, lifted = decision.part_of, []
     if whole and whole.state in WITH_THE_DEPUTY:
         for other in whole.parts.filter(pk__gt=decision.pk, folded__isnull=False).reverse():
             other.refresh_from_db()
             lifted.append((other, *_unfold(other)))
     decision.refresh_from_db()
-    _unfold(decision)
+    returned, kept = _unfold(decision)
     for other, item, overruled in reversed(lifted):
         if item:
             item.refresh_from_db()
             other.folded = fold(item, other.part_of, by, overruled)
             other.save(update_fields=["folded"])
             discard(item)
+    return whole if returned and returned.measure and "measure" in kept else None
 
 
 def _values(row: Model, *names: str) -> dict[str, Any]:
@@ -124,6 +128,8 @@ def _unfold(decision: Decision) -> tuple[Item | None, set[str]]:
         whole.disputes.filter(pk__in=joined["disputes"]).update(item=item)
         if whole.state in WITH_THE_DEPUTY:
             return item, _set_back(whole, item.measure, joined)
+        if whole.measure != joined["after"]["measure"]:
+            return item, {"measure"}
     return item, set()
 
 

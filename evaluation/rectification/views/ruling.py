@@ -119,8 +119,11 @@ def take_back_decision(request: MemberRequest, code: str, number: int) -> HttpRe
     about = get_object_or_404(lists_visible_to(request.membership), code=code)
     DECIDE.permit(request.membership, about)
     if decision := about.problem_decisions.filter(pk=number).first():
-        actions.take_back_decision(decision=decision, by=request.membership)
+        reworded = actions.take_back_decision(decision=decision, by=request.membership)
         messages.success(request, _("Decision taken back."))
+        if reworded:
+            stays = _("The measure of “%(item)s” was changed after the merge and stays as it is. Check both measures.")
+            messages.warning(request, stays % {"item": reworded})
     return redirect("list_of_items", code)
 
 

@@ -1,6 +1,7 @@
 """Taking a decision back returns the item as it stood, and takes its measure out of the one that it had joined."""
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.core.forms.scans import ScannedFile
@@ -11,6 +12,7 @@ from evaluation.rectification.models import Decision, Dispute, Item
 from tests.evaluation.rectification.five import EXIT, LAMPS, ROAD, WATER, listed, raise_five
 from tests.evaluation.result.sheets import days_ago
 from tests.factories import make_result
+from tests.people import sign_in
 
 pytestmark = pytest.mark.slow
 
@@ -161,3 +163,19 @@ def test_only_what_nobody_changed_since_is_set_back(three, people, taken, reword
     assert promised(lamps) == (reworded or "换灯。", days_ago(-(days or 40)))
     history = lamps.steps.filter(action="rectification.plan_item").values_list("words", "due_on")
     assert list(history) == [("换灯。", days_ago(-40)), promised(lamps)]
+
+
+@pytest.mark.parametrize(
+    ("since", "is_done", "is_told"),
+    [("换灯；修桥", False, True), ("换灯；修桥", True, True), ("换灯；修路；巡查", False, False), ("", False, False)],
+)
+def test_the_clerk_is_told_of_a_reworded_measure_that_stays(three, people, since, is_done, is_told):
+    lamps, road, _water = three
+    decision = decide(road, people.insider, lamps)
+    if since:
+        lamps = plan(lamps, since, 5, recording(people.insider, on=days_ago(1)))
+    if is_done:
+        actions.hand_in_item(item=lamps, text="已办好", by=people.deputy)
+    address = reverse("take_back_decision", args=[lamps.assessment.code, decision.pk])
+    page = sign_in(people.insider).post(address, follow=True).text
+    assert (f"“{lamps}”的整改措施在合并后改动过" in page) == is_told

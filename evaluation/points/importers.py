@@ -58,6 +58,7 @@ from evaluation.points.queries import rules_of, table_of
 from evaluation.points.rules import CO_SIGNER, LEAD, OPENING, TOTALS_ALONE, Line, Table
 from evaluation.points.schemes import line_for
 from evaluation.points.transitions import IMPORT_LEDGER
+from evaluation.roster.errors import ImportBuiltOn
 from evaluation.roster.importing.differences import Row
 from evaluation.roster.importing.importer import ISSUED_SINCE, Saved, check_not_built_on, year_of_most
 from evaluation.roster.importing.replacing import ISSUED, History, Replacement, ReplacingImporter
@@ -169,6 +170,10 @@ class LedgerImporter(ReplacingImporter):
     def _key(row: LedgerRow) -> Hashable:
         return row.mandate, row.day, row.kind, row.item, row.role, _number(row.quantity)
 
+    def shared_keys(self, done: TableImport, stored: list[Row]) -> set[Hashable]:
+        shared = shared_with([done])
+        return {row.key for row in stored if row.source.pk in shared}
+
     def check_replacement(self, replacement: Replacement) -> None:
         self._check_figures(replacement.reading)
         if replacement.in_part:
@@ -215,6 +220,10 @@ class LedgerImporter(ReplacingImporter):
 
     def check_undo(self, done: TableImport) -> None:
         check_not_built_on(done, *_imported(done).years, now=str(self.instead_of_undoing))
+        for other in self.imports().filter(undone_at=None, undo__has_key="passed").defer("data"):
+            if done.pk in other.undo["passed"].values():  # the row would outlast both ledgers
+                why = _("“%(name)s” has since been imported.") % {"name": file_of(other)["file"]}
+                raise ImportBuiltOn(why=why, now=str(self.instead_of_undoing))
 
     def doubts_about_undoing(self, done: TableImport) -> list[str]:
         imported = _imported(done)

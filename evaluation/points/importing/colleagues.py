@@ -20,28 +20,33 @@ from evaluation.roster.models import Membership, TableImport
 from evaluation.table_reader.findings import Findings
 
 AS_CORRECTED, AS_LISTED, ANOTHER = "以同事更正的为准", "仍照本表导入", "是另一件事，另行计入"
+_AS_SELF_CORRECTED = "以更正后的为准"
 
 
 def without_corrected(by: Membership, kind: str, rows: list[ScoredRow], findings: Findings) -> list[ScoredRow]:
-    """Ask before a row undoes what a colleague's import of this kind was the last to correct."""
+    """Ask before a row undoes what another ledger of this kind was the last to correct."""
     imports = TableImport.objects.filter(congress=by.congress_id, kind=kind, undone_at=None, undo__has_key="corrected")
-    last = {}
+    last, resent, listed = {}, set(), records_behind(rows)
     for done in imports.defer("data").order_by("saved_at", "pk"):
+        alone = done.undo.get("alone", ())
+        if done.by_id == by.pk and 2 * len(listed.intersection(alone)) >= len(alone):
+            resent.add(done.pk)
         for old in Record.objects.filter(pk__in=done.undo["corrected"]):
             last[old.mandate_id, old.day.isoformat(), old.kind, old.item] = done, done.undo["corrected"][str(old.pk)]
 
     def is_outdated(scored: ScoredRow) -> bool:
         done, (score, now) = last[scored.row[:4]]
-        if done.by_id == by.pk or not (scored.is_new or (score and Decimal(score) != scored.points)):
+        if done.pk in resent or not (scored.is_new or (score and Decimal(score) != scored.points)):
             return False
         row = f"{scored.row.day} {scored.row.title}"
         question = f"value:corrected:{done.pk} {scored.name} {scored.row.quantity} {scored.points or 0} {row}"[:71]
         insisting = ANOTHER if scored.is_new else AS_LISTED
-        if (answer := findings.answers.get(question)) not in {AS_CORRECTED, insisting}:
+        yielding = _AS_SELF_CORRECTED if done.by_id == by.pk else AS_CORRECTED
+        if (answer := findings.answers.get(question)) not in {yielding, insisting}:
             reason = _("%(who)s has corrected “%(row)s” of %(name)s in “%(file)s”. Yours still differs from it.")
             reason %= {"name": scored.name, "row": row, **file_of(done)}
             reason += _("It now reads: %(now)s.") % {"now": now}
-            choices = f"{AS_CORRECTED}\n{insisting}"
+            choices = f"{yielding}\n{insisting}"
             findings.warn("refused", 0, "", reason=reason, question=question, choices=choices, doubt=1)
         return answer != insisting
 

@@ -1,8 +1,9 @@
-"""A row in the ledgers of two clerks has one record, which stays until both have deleted it.
+"""A row in two ledgers has one record, which stays until it is deleted from both, whoever keeps them.
 
 An import's `undo` lists under `shared` the records of other imports that its file has too, and under `passed` those
 that it deleted, each with the import that has it since. Under `corrected` are those of both that it changed,
-each with the file's score if that was the change, and the row in words.
+each with the file's score if that was the change, and the row in words; `alone` then lists the records that
+only this ledger had, by which it is known when it comes again.
 """
 
 from collections.abc import Iterable
@@ -32,10 +33,10 @@ def file_of(done: TableImport) -> dict[str, str]:
 
 
 def compare_shared(replacement: Replacement) -> None:
-    """Either clerk corrects such a row for both, and deletes it only from her own ledger."""
-    differences, colleagues = replacement.differences, {done.pk: done for done in _of_colleagues(replacement)}
-    theirs = [row for row in replacement.stored if row.imported in colleagues and not row.stays]
-    others = shared_with(colleagues.values()) | {row.source.pk: colleagues[row.imported] for row in theirs}
+    """Either ledger corrects such a row for both, and deletes it only from itself."""
+    differences, ledgers = replacement.differences, {done.pk: done for done in _other_ledgers(replacement)}
+    theirs = [row for row in replacement.stored if row.imported in ledgers and not row.stays]
+    others = shared_with(ledgers.values()) | {row.source.pk: ledgers[row.imported] for row in theirs}
     had = shared_with(replacement.replaced).keys() - records_behind(row.source for row in differences.known)
     dropped = [row for row in differences.gone if row.source.pk in others]
     dropped += [row for row in theirs if row.source.pk in had and not replacement.in_part]
@@ -48,7 +49,7 @@ def compare_shared(replacement: Replacement) -> None:
             why = _("%(who)s has this row too, in “%(file)s”") % file_of(others[old.source.pk])
             differences.staying.append((replace(old, stays=why), None))
     _rescore(differences, theirs)
-    note = _("%(who)s has the row of %(name)s on %(day)s too, in “%(file)s”. Ask for it to be corrected there as well.")
+    note = _("%(who)s has the row of %(name)s on %(day)s too, in “%(file)s”. It needs correcting there as well.")
     replacement.notes += [
         note % {"name": old.name, "day": old.source.row.day, **file_of(others[old.source.pk])}
         for old, _new in differences.visibly_changed
@@ -61,7 +62,8 @@ def _corrects(new: LedgerRow, old: LedgerRow) -> bool:
 
 
 def _new_score(old: Row, new: Row) -> str:
-    is_rescored = old.key == new.key and old.cells[POINTS_CELL] != new.cells[POINTS_CELL]
+    has_score = len(old.cells) > POINTS_CELL  # an opening balance has none
+    is_rescored = has_score and old.key == new.key and old.cells[POINTS_CELL] != new.cells[POINTS_CELL]
     return str(new.source.points) if is_rescored and new.source.points is not None else ""
 
 
@@ -80,10 +82,10 @@ def _rescore(differences: Differences, theirs: list[Row]) -> None:
 
 def sharing_after(replacement: Replacement, rows: Iterable[ScoredRow]) -> tuple[dict[str, Any], bool]:
     """The entries of its `undo`, and whether the file takes up or lets go of a shared row."""
-    others, before = shared_with(_of_colleagues(replacement)), shared_with(replacement.replaced).keys()
+    others, before = shared_with(_other_ledgers(replacement)), shared_with(replacement.replaced).keys()
     deleted = (row.source.pk for row, listed in replacement.differences.staying if listed is None)
     passed = {str(pk): others[pk].pk for pk in deleted if pk in others}
-    theirs = {done.pk for done in _of_colleagues(replacement)}
+    theirs = {done.pk for done in _other_ledgers(replacement)}
     foreign = {row.source.pk for row in replacement.stored if row.imported in theirs}
     shared, changed = records_behind(rows), replacement.differences.changed
     of_both = {*others, *before, *foreign}
@@ -93,11 +95,13 @@ def sharing_after(replacement: Replacement, rows: Iterable[ScoredRow]) -> tuple[
         if old.source.pk in of_both
     }
     undo: dict[str, Any] = {"passed": passed, "corrected": corrected}
+    if corrected:
+        chosen = {done.pk for done in replacement.replaced}
+        undo["alone"] = sorted({row.source.pk for row in replacement.stored if row.imported in chosen} - of_both)
     if replacement.in_part:
         return undo | {"shared": sorted(shared.union(before if changed else ()))}, False
     return undo | {"shared": sorted(shared & foreign)}, bool(passed or (before ^ shared) & foreign)
 
 
-def _of_colleagues(replacement: Replacement) -> list[TableImport]:
-    keepers = {done.by_id for done in replacement.replaced}
-    return [done for done in replacement.offered if done.by_id not in keepers]
+def _other_ledgers(replacement: Replacement) -> list[TableImport]:
+    return [done for done in replacement.offered if done not in replacement.replaced]

@@ -2,7 +2,7 @@
 
 from abc import abstractmethod
 from collections import Counter
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Hashable, Sequence
 from copy import copy
 from dataclasses import dataclass, field, replace
 from itertools import chain
@@ -78,6 +78,10 @@ class ReplacingImporter(Importer):
     def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:
         """What the earlier imports left, as it is stored now; and the rows of the file. Called after `check`."""
 
+    def shared_keys(self, done: TableImport, stored: list[Row]) -> set[Hashable]:  # noqa: ARG002 - for subclasses
+        """Return the keys of other imports' rows that the file of `done` had too."""
+        return set()
+
     def check_replacement(self, replacement: Replacement) -> None:
         """Add findings to its reading, and its notes and totals."""
 
@@ -134,7 +138,10 @@ class ReplacingImporter(Importer):
             return None
         if chosen is None:
             likeness = self.sure_likeness + bool(self.sure_likeness and len(listed) <= FEW_ROWS)
-            chosen = _proposed(offered, stored, listed, file_name, likeness, self.by.pk)
+            borrowed = {done.pk: self.shared_keys(done, stored) for done in offered}
+            chosen = _proposed(offered, stored, listed, file_name, likeness, self.by.pk, borrowed)
+            if any(borrowed.values()):
+                chosen |= _versions_of(chosen, offered, stored, borrowed)
         chosen = set(chosen) & owners - {0}
         if not chosen:
             return Replacement(reading, offered, [])
@@ -162,8 +169,9 @@ class ReplacingImporter(Importer):
 
 
 def _proposed(
-    offered: list[TableImport], stored: list[Row], listed: list[Row], file_name: str, sure: int, sender: int
-) -> set[int]:
+    offered: list[TableImport], stored: list[Row], listed: list[Row], file_name: str, sure: int, sender: int,
+    borrowed: dict[int, set[Hashable]],
+) -> set[int]:  # fmt: skip
     """Those that share a row with the file, and those named like it or like them. Another month's file is neither."""
     keys = {key for row in listed for key in (row.key, *row.alike[:sure])}
     shared = Counter(row.imported for row in stored if not keys.isdisjoint((row.key, *row.alike[:sure])))
@@ -175,7 +183,9 @@ def _proposed(
         if own := {done.file_name for done in resent if done.by_id == sender}:
             whole = {pk for pk in same if 5 * same[pk] >= 4 * sizes[pk] and file_name not in own}
             alike = whole | {done.pk for done in resent if done.file_name == file_name}
-            concerned = _corrected_by(listed, stored, sure) | {done.pk for done in resent}
+            of_both = {key for done in resent for key in borrowed[done.pk]}  # corrected without replacing their owner
+            concerned = _corrected_by(listed, [row for row in stored if row.key not in of_both], sure)
+            concerned |= {done.pk for done in resent}
             offered = [done for done in offered if done.pk in concerned or done.file_name in {*own, file_name}]
         offered = [done for done in offered if done.by_id == sender or done.pk in alike]
     resending = {done.by_id for done in offered if 2 * shared[done.pk] >= sizes[done.pk]}
@@ -184,6 +194,22 @@ def _proposed(
     names = {file_name, *(done.file_name for done in offered if done.pk in sharing)} - {""}
     keepers = {done.by_id for done in offered if done.pk in sharing or not sharing}  # a colleague's may be named alike
     return sharing | {done.pk for done in offered if done.file_name in names and done.by_id in keepers}
+
+
+def _versions_of(
+    chosen: set[int], offered: list[TableImport], stored: list[Row], borrowed: dict[int, set[Hashable]]
+) -> set[int]:
+    """Return the imports whose file was a chosen one of the same account, before it grew or after."""
+    files = {pk: set(keys) for pk, keys in borrowed.items()}
+    for row in stored:
+        files.setdefault(row.imported, set()).add(row.key)
+
+    def is_version(keys: set[Hashable], of: set[Hashable]) -> bool:
+        common = len(keys & of)
+        return keys <= of or (5 * common >= 4 * len(of) and 2 * common >= len(keys))
+
+    pairs = ((done, other) for done in offered for other in offered if other.pk in chosen and other.by_id == done.by_id)
+    return {done.pk for done, other in pairs if is_version(files[done.pk], files[other.pk])}
 
 
 def _corrected_by(listed: list[Row], stored: list[Row], sure: int) -> set[int]:

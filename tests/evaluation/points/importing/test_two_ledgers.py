@@ -86,7 +86,7 @@ def test_the_second_clerk_corrects_its_score(clerks, people):
 @pytest.mark.parametrize(("row", "left"), [((ME, "11月26日"), BY_TABLE), ((OTHER, "11月6日"), 0)])
 def test_either_clerk_corrects_its_day_or_name_and_is_told_of_the_other_ledger(clerks, people, who, row, left):
     preview = ledger(clerks[who], *OWN[who], (*row, *SHARED[2:]))
-    assert "请告知对方一并更正" in preview.page.replacement.notes[0]
+    assert "该表也需一并更正" in preview.page.replacement.notes[0]
     preview.replace()
     assert points(people) == left
 

@@ -44,13 +44,16 @@ def referrals(by: Membership, *, all_years: bool = False) -> list[tuple[str, Hit
     """Return each referred thing of which this person reads the raw words, after the body that got it."""
     is_referred = Q(state=OpinionState.REFERRED)  # the value of all three tables
     opinion_is_referred = is_referred | REFERRED_AFTER_SEALING
+    read = read_by(by).filter(Q() if all_years else Q(plan__state=PlanState.RUNNING))
+    opinions = Opinion.objects.filter(opinion_is_referred, assessment__in=read.order_by())  # not a whole city's
     has_one = (
-        Q(pk__in=Opinion.objects.filter(opinion_is_referred).values("assessment"))
+        Q(pk__in=opinions.values("assessment"))
         | Q(pk__in=Remark.objects.filter(is_referred).values("agenda_item__assessment"))
         | Q(pk__in=VoterRemark.objects.filter(is_referred).values("assessment"))
     )
-    read = read_by(by).filter(has_one, Q() if all_years else Q(plan__state=PlanState.RUNNING))
-    subjects = list(read.select_related("plan", "mandate__deputy").order_by("-plan__year", "order", "pk"))
+    subjects = list(
+        read.filter(has_one).select_related("plan", "mandate__deputy").order_by("-plan__year", "order", "pk")
+    )
     gathered = everything_raised([about.pk for about in subjects], opinion_is_referred) if subjects else {}
     return [
         (raised.reason, _hit(raised.origin.text, about, raised, reads_raw=True))

@@ -2,7 +2,7 @@
 
 from datetime import date, timedelta
 
-from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, QuerySet
+from django.db.models import BooleanField, Case, Exists, ExpressionWrapper, OuterRef, Q, QuerySet, When
 from django.utils.timezone import localdate
 
 from evaluation.cases.deadlines import Period
@@ -29,6 +29,8 @@ DUE_WITHIN = 7  # days
 PLANS_WITHOUT_SIGN_OFF = Plan.objects.filter(parameters__sign_off__value=False)
 # joined, or the rules of all the city's plans are read; with `has_key` its negation is true of a plan without the rule
 NO_SIGN_OFF = through("assessment__plan", Q(parameters__has_key="sign_off", parameters__sign_off__value=False))
+# reads the rules once for each item, where the negation reads them twice
+_NEEDS_SIGN_OFF = Case(When(assessment__plan__parameters__sign_off__value=False, then=False), default=True)
 OPEN = ~Q(state__in=DONE)  # as `Item.is_open`: whatever the plan's rules, and whether or not its stage is over
 OUTSTANDING = OPEN | Q(awaits_ruling=True)  # as `Item.is_outstanding`, over rows of `with_disputes`
 UNCONFIRMED = OPEN & Q(is_unconfirmed=True, assessment__plan__state__in=FOLLOWED)
@@ -64,7 +66,7 @@ def with_disputes(rows: QuerySet[Item], by: Membership | None = None) -> QuerySe
     """Each with `needs_sign_off`, and with `awaits_ruling` and `is_disputed`, as far as the reader `by` knows."""
     waiting = Exists(_disputes_known(by).filter(state=DisputeState.WAITING))
     cached = {"awaits_ruling": waiting, "is_disputed": ExpressionWrapper(_disputed(by), BooleanField())}
-    return rows.annotate(**cached, needs_sign_off=ExpressionWrapper(~NO_SIGN_OFF, BooleanField()))
+    return rows.annotate(**cached, needs_sign_off=_NEEDS_SIGN_OFF)
 
 
 def standings(today: date, by: Membership | None = None) -> dict[str, Q]:

@@ -154,6 +154,14 @@ def assessments() -> QuerySet[Assessment]:
     return Assessment.objects.select_related("plan__congress", "mandate__deputy", "group")
 
 
+def listed_in(plan: Plan, rows: QuerySet[Assessment]) -> list[Assessment]:
+    """Return those of the rows that are in the plan. They share it: a join would read its rules for each of them."""
+    listed = list(rows.filter(plan=plan).defer("plan__parameters"))
+    for about in listed:
+        about.plan = plan
+    return listed
+
+
 def taking_part(plan: Plan) -> QuerySet[Assessment]:
     """The assessments of deputies who still take part, in their order."""
     return plan.assessments.filter(participation=Participation.ACTIVE).select_related("mandate__deputy", "group")

@@ -14,6 +14,7 @@ from evaluation.core.views import answer
 from evaluation.plan import actions
 from evaluation.plan.forms.deputies import WrittenForm
 from evaluation.plan.presenters.choosing import A_PAGE
+from evaluation.plan.queries import listed_in
 from evaluation.plan.states import Delivery
 from evaluation.plan.transitions import CHOOSE, PUBLISH, SET_DELIVERY
 from evaluation.plan.views.common import page_of
@@ -27,7 +28,7 @@ def choose_delivery(request: MemberRequest, code: str) -> HttpResponse:
     page = page_of(request, code)
     CHOOSE.permit(request.membership, page.plan)
     changeable = SET_DELIVERY.open_to(request.membership).filter(plan=page.plan).order_by("order", "pk")
-    everybody = list(changeable)
+    everybody = listed_in(page.plan, changeable)
     listed = Paginator(everybody, A_PAGE).get_page(request.GET.get("page"))
     reason = _("As the plan provides") if page.is_draft else ""
     elsewhere = everybody[: max(listed.start_index() - 1, 0)] + everybody[listed.end_index() :]

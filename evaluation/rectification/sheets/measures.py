@@ -29,7 +29,7 @@ from evaluation.core.wording import join_words
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import read_by, wordings_beside
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import assessments, due_on, is_unrated, rules_of
+from evaluation.plan.queries import assessments, due_on, is_unrated, listed_in, rules_of
 from evaluation.plan.recording import recorder
 from evaluation.plan.sheets.cells import DayCell, DeadlineCell, SubjectCell, TextCell
 from evaluation.plan.sheets.forms import SheetRow
@@ -84,8 +84,8 @@ class _Problem:
 
 def _open_lists(plan: Plan, by: Membership) -> list[Assessment]:
     closed = ListClosing.objects.filter(assessment__plan=plan, reopened_at=None).values("assessment")
-    lists = ADD.open_to(recording(by, on=timezone.localdate())).filter(plan=plan).exclude(pk__in=closed)
-    return list(lists.order_by("order", "pk"))
+    lists = ADD.open_to(recording(by, on=timezone.localdate())).exclude(pk__in=closed)
+    return listed_in(plan, lists.order_by("order", "pk"))
 
 
 def _is_closed_early(about: Assessment, plan: Plan, by: Membership) -> bool:
@@ -98,7 +98,7 @@ def _problems(plan: Plan, by: Membership, open_lists: list[Assessment]) -> list[
     accounts, takes_more, rows = accounts_of(lists), set(open_lists), []
     listed = (item for account in accounts.values() for item in account.approved)
     has_begun = any(item.source not in {ItemSource.LAST_YEAR, ItemSource.SELF} for item in listed)
-    for about in lists.select_related("result").order_by("order", "pk"):
+    for about in listed_in(plan, lists.select_related("result").order_by("order", "pk")):
         account = accounts[about.pk]
         for item in account.items:
             item.assessment = about

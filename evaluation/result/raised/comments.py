@@ -8,6 +8,7 @@ from django.db.models import QuerySet
 
 from evaluation.core.transitions import Logged, action
 from evaluation.plan.models import Assessment
+from evaluation.plan.parameters import Rules
 from evaluation.plan.queries import rules_of
 from evaluation.result.errors import NoBallotComments
 from evaluation.result.models import Result, VoterRemark
@@ -16,9 +17,9 @@ from evaluation.roster.models import Membership
 from voting.box.contents import discard_remarks
 
 
-def takes_comments(about: Assessment) -> bool:
+def takes_comments(about: Assessment, rules: Rules | None = None) -> bool:
     """Return whether the vote is counted, its ballots had room for comments, and enough people voted to hide each."""
-    result, rules = getattr(about, "result", None), rules_of(about.plan)
+    result, rules = getattr(about, "result", None), rules or rules_of(about.plan)
     return result is not None and rules.ballot_remarks and result.returned >= rules.smallest_group
 
 

@@ -199,5 +199,5 @@ def problems_raised(assessments: Iterable[Assessment]) -> dict[int, list[str]]:
 
 
 def count_waiting(assessments: Assessments) -> int:
-    gathered = everything_raised(assessments)
+    gathered = everything_raised(assessments, ~Q(state__in=_STATES))
     return sum(raised.state == RaisedState.WAITING for of_one in gathered.values() for raised in of_one)

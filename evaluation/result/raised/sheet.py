@@ -19,7 +19,7 @@ from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import collectable, read_by, reviewed_by, within_reach
 from evaluation.opinion.states import DECIDED, Channel
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import rules_of
+from evaluation.plan.queries import listed_in, rules_of
 from evaluation.plan.sheets.forms import Sheet
 from evaluation.result.raised.comments import add_comments, takes_comments
 from evaluation.result.raised.gathering import BALLOT, SOURCES, Raised, RaisedState, everything_raised
@@ -55,9 +55,7 @@ class OpinionSheet(Sheet):
     def __init__(self, request: MemberRequest, plan: Plan, items: Iterable[Raised] = ()) -> None:
         by = request.membership
         own = reviewed_by(by).filter(plan=plan).values("pk")
-        self.deputies = list(within_reach(by).filter(pk__in=own))
-        for about in self.deputies:
-            about.plan = plan
+        self.deputies = listed_in(plan, within_reach(by).filter(pk__in=own))
         prefetch_related_objects(self.deputies, "result")
         self.subjects = {about.pk: about for about in self.deputies}
         self.collecting = list(collectable(by).filter(pk__in=own))
@@ -92,10 +90,11 @@ class OpinionSheet(Sheet):
         return item.key
 
     def prepare(self) -> None:
-        named = rules_of(self.plan).channels
+        rules = rules_of(self.plan)
+        named = rules.channels
         self.takes_web = Channel.WEB in named
         self.channels = [(value, label) for value, label in Channel.choices if value in named and value != Channel.WEB]
-        self.takes_comments = any(about.pk in self.read and takes_comments(about) for about in self.deputies)
+        self.takes_comments = any(about.pk in self.read and takes_comments(about, rules) for about in self.deputies)
         # on a page that was left open, a closed collection refuses its rows and says why
         sources: list[tuple[str, Any]] = self.channels * bool(self.collecting or self.is_bound)
         sources += [(source, SOURCES[source]) for source in IN_THE_HALL if self.turns]

@@ -13,6 +13,8 @@ from django.urls import reverse
 
 from evaluation.core.models import Todo
 from evaluation.plan.actions import defer_assessment
+from evaluation.plan.models import Plan
+from evaluation.plan.parameters import Rules
 from evaluation.rectification.queries import overdue
 from evaluation.roster.models import Deputy, Membership
 from evaluation.roster.queries import deputies_behind
@@ -137,3 +139,16 @@ def test_a_city_adds_nothing_to_the_pages_of_a_deputy(
     with CaptureQueriesContext(connection) as asked, TestCase.captureOnCommitCallbacks(execute=True):
         defer_assessment(assessment=plan.assessments.earliest("order"), reason="住院", by=organiser)
     assert len(asked) <= 37, "however many others take part"
+
+
+@pytest.mark.once
+@pytest.mark.parametrize("name", ["measures_sheet", "opinion_sheet", "choose_delivery"])
+def test_a_sheet_reads_the_rules_of_its_plan_not_once_a_row(people, signed_in, monkeypatch, name):
+    plan = fill(people.town, people.term, people.insider, count=60, years=1)
+    readings, field = [], Plan._meta.get_field("parameters")
+    decode, read = field.from_db_value, Rules.of
+    monkeypatch.setattr(field, "from_db_value", lambda *given: readings.append("decoded") or decode(*given))
+    monkeypatch.setattr(Rules, "of", lambda parameters: readings.append("typed") or read(parameters))
+    page = signed_in(people.insider).get(reverse(name, args=[plan.code]))
+    assert plan.assessments.earliest("order").mandate.deputy.name in page.text
+    assert len(readings) < 30, Counter(readings)

@@ -90,7 +90,8 @@ def own_year(
     rated = list(rows.prefetch_related("grades").order_by("pk"))
     meetings = meetings_with(results) if rated else []
     days = _days(meetings)
-    roster, reporting = roster_of(congress, year), _who_reported(rated, meetings)
+    reporting = _who_reported(rated, meetings)
+    roster = roster_of(congress, year, reporting)
     listed = {_person(about): _reporter_row(congress.name, about, days.get(about.pk)) for about in reporting}
     levels_below = {row.level for row in below}
     imported = _imported(congress, year, levels_below, reader)

@@ -4,7 +4,10 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
+from django.db.models import Q
+
 from evaluation.archive.papers.who_reported import knows_the_term
+from evaluation.figures.models import ReturnedDeputy
 from evaluation.figures.returns.contents import LevelFigures
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of
@@ -70,11 +73,16 @@ def level_figures(
     return tuple(rows) or (LevelFigures("", reported=0),)
 
 
-def roster_of(congress: Congress, year: int) -> Roster:
+def roster_of(congress: Congress, year: int, reporting: Sequence[Assessment] = ()) -> Roster:
+    """Return the year's seats, with those of deputies who have left since they reported in it, here or below."""
     term = term_of_year(congress.pk, year)
     if term is None:
         return Roster()
-    mandates = Mandate.objects.filter(seated(counting_day(term, year)), term=term)
+    returned = ReturnedDeputy.objects.filter(
+        office_return__congress=congress, office_return__year=year, office_return__replaced_at=None
+    )
+    reported = Q(pk__in=returned.values("mandate")) | Q(pk__in=[about.mandate_id for about in reporting])
+    mandates = Mandate.objects.filter(seated(counting_day(term, year)) | reported, term=term)
     seat_of = {pk: (deputy, level) for pk, deputy, level in mandates.values_list("pk", "deputy", "level")}
     first_year = {pk: min(years) for pk, years in heard_in_rounds(mandates).items()}
     on_roster = PriorReport.objects.filter(mandate__in=mandates, year__lte=year)

@@ -1,0 +1,49 @@
+"""A town's deputy counts for the town after leaving office, and when the county hears them itself."""
+
+import pytest
+from django.utils import timezone
+
+from evaluation.figures.county.tables import offices_table
+from evaluation.figures.returns.contents import LevelFigures
+from evaluation.plan.models import Plan
+from evaluation.plan.states import PlanState
+from evaluation.roster.models import Deputy, Mandate
+from tests.evaluation.figures.county.test_nothing_low import papers
+from tests.evaluation.figures.county.test_one_coverage import County
+from tests.factories import make_plan
+
+pytestmark = pytest.mark.slow
+HOMES = {"青禾镇": (0, 3, 4, 5), "白石镇": (1, 6, 7, 8, 9, 10), "区直": (2, 11)}
+
+
+@pytest.fixture
+def county(people):
+    """It asks for a third each year, and has heard one deputy of each home itself."""
+    county = County(people)
+    share = {"every_years": 0, "once_a_term": False, "share_a_year": "1/3", "at_least": True}
+    plan = make_plan(people.district, year=county.year, coverage=share, reporting_level=["district"])
+    Plan.objects.filter(pk=plan.pk).update(state=PlanState.SENT_DOWN)
+    for home, numbers in HOMES.items():
+        Deputy.objects.filter(name__in=[f"代表{number}" for number in numbers]).update(township=home)
+    return county
+
+
+def cells(county):
+    """Return deputies, reported this year and this term, coverage and this year's share, by row."""
+    return {row[0]: row[4:9] for row in offices_table(county.account).rows}
+
+
+@pytest.mark.parametrize("leaver", [0, 3])
+def test_a_deputy_who_reported_and_left_stays_among_that_years_deputies(county, people, leaver):
+    county.gets(people.town, LevelFigures("district", None, 2), names=(3, 4))
+    county.gets(people.neighbour, LevelFigures("district", None, 1), names=(6,))
+    before = cells(county)
+    Mandate.objects.filter(pk=county.seats[leaver].pk).update(ended_on=timezone.localdate())
+    assert (cells(county), before["合计"][:2]) == (before, [12, 6])
+    assert "占代表总数的50%" in papers(county)[2]
+
+
+def test_a_deputy_who_left_without_reporting_is_not_counted(county, people):
+    county.gets(people.town, LevelFigures("district", None, 2), names=(3, 4))
+    Mandate.objects.filter(pk=county.seats[5].pk).update(ended_on=timezone.localdate())
+    assert [cells(county)[name][0] for name in ("青禾镇", "合计")] == [3, 11]

@@ -26,6 +26,10 @@ def sheets_of(user: User) -> Iterator[Sheet]:
     for deputy in Deputy.objects.filter(memberships__user=user).distinct():
         fields = [field for field in deputy._meta.concrete_fields if not field.is_relation]  # noqa: SLF001
         facts = [[str(field.verbose_name), str(field.value_from_object(deputy) or "")] for field in fields]
+        for mandate in deputy.mandates.exclude(last_post=None).select_related("term"):
+            kept = {"employer_title": mandate.last_post, **(mandate.last_details or {})}
+            term = _("Term %(number)s") % {"number": mandate.term.in_words}
+            facts += [[f"{term} {field.verbose_name}", kept[field.name]] for field in fields if field.name in kept]
         yield Sheet(_("Roster"), [_("Data item"), _("Value")], facts)
     originals = ReportOriginal.objects.filter(report__assessment__mandate__deputy__memberships__user=user).distinct()
     columns = "report__assessment__plan__year", "name", "report__assessment__code", "pk"

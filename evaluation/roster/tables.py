@@ -12,6 +12,7 @@ from django_tables2 import A
 
 from evaluation.core.tables import Column, NumberColumn, Table, TemplateColumn, by_name
 from evaluation.core.wording import join_words
+from evaluation.roster.models.deputy import TERM_DETAILS
 from evaluation.roster.seats.holding import TERM_ENDED
 from evaluation.roster.states import GroupRole
 from evaluation.table_reader.rows import DETAIL_NAMES, PERSONAL_COLUMNS
@@ -98,6 +99,7 @@ class DeputiesTable(RosterTable):
     def __init__(self, rows: QuerySet[Mandate], **options: Any) -> None:
         """The file has every detail. Offices know the places of these columns, so further ones come last."""
         accessors = {name: f"deputy__{name}" for name in DETAIL_NAMES} | {"employer_title": "post"}
+        accessors |= {name: f"details__{name}" for name in TERM_DETAILS}
         details = [
             (name, Column(PERSONAL_COLUMNS[name].words[0], accessor=accessors[name], visible=False))
             for name in DETAIL_NAMES
@@ -125,7 +127,7 @@ class DeputiesTable(RosterTable):
         return value
 
     def render_constituency(self, record: Mandate, value: str | None) -> str:
-        return value or record.deputy.township
+        return value or record.details["township"]
 
     def value_constituency(self, value: str | None) -> str | None:
         return value

@@ -34,7 +34,7 @@ def duty_file(page: Page) -> DutyFile:
             deputy=mandate.distinct_name,
             sex=deputy.get_sex_display() if deputy.sex else "",
             born=deputy.birth_month.replace("-", "年") + "月" if deputy.birth_month else "",
-            party=deputy.party,
+            party=mandate.details["party"],
             post=mandate.post,
             mandate=f"{term}{mandate.get_level_display()}人大代表{service}",
             constituency=mandate.constituency.name if mandate.constituency else "",

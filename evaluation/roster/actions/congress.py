@@ -9,6 +9,7 @@ from typing import Any
 
 from django.db import transaction
 from django.db.models import Case, F, Max, OuterRef, ProtectedError, Q, Subquery, Value, When
+from django.db.models.functions import JSONObject
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext
@@ -22,6 +23,7 @@ from evaluation.roster.accounts.lapsing import end_roles_of, last_event_at, rest
 from evaluation.roster.errors import CodeTaken, ImportInUse, MandateEndsEarlier, TermBackwards, TermInUse, TermOpen
 from evaluation.roster.lower_offices import listed_as
 from evaluation.roster.models import Congress, Deputy, Mandate, Membership, RosterImport, Term, User
+from evaluation.roster.models.deputy import TERM_DETAILS
 from evaluation.roster.saving import mark_namesakes
 from evaluation.roster.saving.undoing import revert
 from evaluation.roster.seats.changes import changing_seats
@@ -252,8 +254,10 @@ def _set_end(term: Term, day: date | None) -> int:
     reason = Case(When(end_reason__in=KEPT, then=F("end_reason")), default=Value(gettext("The term ended.")))
     count = with_term.update(ended_on=day, end_reason=reason if day else "")
     if day is None or term.ended_on is None:
-        post = Deputy.objects.filter(pk=OuterRef("deputy")).values("employer_title")
-        term.mandates.update(last_post=Subquery(post) if day else None)
+        deputy = Deputy.objects.filter(pk=OuterRef("deputy"))
+        post = Subquery(deputy.values("employer_title"))
+        details = Subquery(deputy.values(kept=JSONObject(**{name: name for name in TERM_DETAILS})))
+        term.mandates.update(last_post=post if day else None, last_details=details if day else None)
     term.ended_on = day
     term.save(update_fields=["ended_on"])
     return count

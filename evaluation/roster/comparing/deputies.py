@@ -41,7 +41,7 @@ def compare(
     sitting = {one: marks for one, marks in unlisted.items() if any(not m.ended_on for m in mandates.get(one.pk, ()))}
     former = {deputy: marks for deputy, marks in unlisted.items() if marks.former_term == term.number - 1 > 0}
     ask_about_names(identified, sitting, answers)
-    left, former_posts = _left_early(congress, term), _former_posts(congress, term)
+    left, former_details = _left_early(congress, term), _former_details(congress, term)
     for entry in identified.entries:
         if entry.person and entry.person.pk in earlier and "" < last_day(entry.row.ended_on) < str(term.started_on):
             steps.append(Step(entry.row, entry.person, first=entry.first))  # the row is about an earlier term's seat
@@ -49,8 +49,9 @@ def compare(
         held = mandates.get(entry.person.pk, []) if entry.person else []
         step = _step(entry.row, entry.person, held)
         step.first = entry.first
-        if entry.person and (entry.person.pk, entry.row.started_on, entry.row.employer_title) in former_posts:
-            step.changes = [change for change in step.changes if change.field != "employer_title"]
+        if entry.person:
+            old = former_details.get((entry.person.pk, entry.row.started_on, entry.row.employer_title), {})
+            step.changes = [change for change in step.changes if (change.field, change.after) not in old.items()]
         if step.new_mandate and entry.person and (seats := earlier.get(entry.person.pk)):
             last = seats.get(entry.row.level)
             step.is_returning = last is not None or not held
@@ -103,11 +104,11 @@ def _left_early(congress: Congress, term: Term) -> dict[int, date]:
     return {deputy: day for deputy, day in left.values_list("deputy", "ended_on") if day}
 
 
-def _former_posts(congress: Congress, term: Term) -> set[tuple[int, str, str | None]]:
-    """Return the deputy, first day and post of each earlier mandate: a row with all three is of that term's roster."""
+def _former_details(congress: Congress, term: Term) -> dict[tuple[int, str, str | None], dict[str, str | None]]:
+    """Return what earlier mandates kept, by deputy, first day and post: a row with all three is of that roster."""
     before = Mandate.objects.filter(term__congress=congress, term__number__lt=term.number)
-    rows = before.values_list("deputy", "started_on", "last_post")
-    return {(deputy, str(day), post) for deputy, day, post in rows if day}
+    rows = before.values_list("deputy", "started_on", "last_post", "last_details")
+    return {(pk, str(day), post): {"employer_title": post, **(kept or {})} for pk, day, post, kept in rows if day}
 
 
 def _earlier_seats(congress: Congress, term: Term) -> dict[int, dict[str, Mandate]]:

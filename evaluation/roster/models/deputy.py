@@ -1,6 +1,8 @@
 from typing import Any
 
 from django.db import models
+from django.db.models.fields.json import KT
+from django.db.models.functions import Coalesce
 from django.utils.formats import date_format
 from django.utils.text import capfirst
 from django.utils.translation import gettext_lazy as _
@@ -12,6 +14,13 @@ from evaluation.roster.stroke_field import StrokesField
 from evaluation.table_reader.rows import DETAIL_NAMES
 
 EDITABLE = ("name", *DETAIL_NAMES, "email")  # by hand; no table brings an email address
+# what the composition counts and a new roster may change; another sex or month of birth is a correction
+TERM_DETAILS = ("party", "ethnicity", "education", "category", "township")
+
+
+def detail_in_term(name: str) -> Coalesce:
+    """Return one of `Mandate.details`, for a query of mandates."""
+    return Coalesce(KT(f"last_details__{name}"), f"deputy__{name}", output_field=models.CharField())
 
 
 class Deputy(models.Model):
@@ -97,6 +106,7 @@ class Mandate(models.Model):
     leave_until = models.DateField(_("on leave until"), null=True, blank=True)
     # the deputy's `employer_title` when the term ended; NULL while it runs, and where that was not kept
     last_post = models.CharField(max_length=120, null=True, blank=True, editable=False)  # noqa: DJ001 - blank is a value
+    last_details = models.JSONField(null=True, blank=True, editable=False)  # likewise, the deputy's `TERM_DETAILS`
 
     class Meta:
         ordering = ["pk"]
@@ -111,6 +121,11 @@ class Mandate(models.Model):
     def post(self) -> str:
         """Return the deputy's employer and job title in this term, whatever a later roster says."""
         return self.deputy.employer_title if self.last_post is None else self.last_post
+
+    @property
+    def details(self) -> dict[str, str]:
+        """Return the deputy's `TERM_DETAILS` in this term, whatever a later roster says."""
+        return self.last_details or {name: getattr(self.deputy, name) for name in TERM_DETAILS}
 
     @property
     def distinct_name(self) -> str:

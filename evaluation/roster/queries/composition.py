@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from django.db.models import QuerySet
 
 from evaluation.roster.models import Mandate, Term
+from evaluation.roster.models.deputy import detail_in_term
 from evaluation.roster.seats.holding import not_ended, seated
 from evaluation.roster.seats.levels import precedence
 from evaluation.roster.seats.re_election import with_re_election
@@ -48,14 +49,14 @@ def composition_among(mandates: QuerySet[Mandate], *, by_seat: bool = False) -> 
         .values_list(
             "deputy_id",
             "deputy__sex",
-            "deputy__party",
-            "deputy__category",
+            detail_in_term("party"),
+            detail_in_term("category"),
             "is_re_elected",
             "level",
             "group__name",
-            "deputy__township",
-            "deputy__ethnicity",
-            "deputy__education",
+            detail_in_term("township"),
+            detail_in_term("ethnicity"),
+            detail_in_term("education"),
             "pk",
             "term__congress__level",
         )

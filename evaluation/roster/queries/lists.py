@@ -5,6 +5,7 @@ from collections import defaultdict
 from django.db.models import Count, F, Q, QuerySet
 
 from evaluation.roster.models import Mandate, Membership, Term
+from evaluation.roster.models.deputy import detail_in_term
 from evaluation.roster.queries.visible import mandates_visible_to
 from evaluation.roster.seats.holding import TERM_ENDED
 from evaluation.roster.seats.levels import further
@@ -41,9 +42,10 @@ def levels_by_person(mandates: QuerySet[Mandate]) -> dict[int, list[str]]:
 
 def empty_columns(mandates: QuerySet[Mandate]) -> set[str]:
     """The optional columns of `DeputiesTable` that have no value for anybody on the list."""
-    counts: dict[str, int] = mandates.order_by().aggregate(
+    rows = mandates.order_by().alias(township=detail_in_term("township"))
+    counts: dict[str, int] = rows.aggregate(
         group=Count("group"),
-        constituency=Count("pk", filter=Q(constituency__isnull=False) | ~Q(deputy__township="")),
+        constituency=Count("pk", filter=Q(constituency__isnull=False) | ~Q(township="")),
         remark=Count("pk", filter=Q(ended_on__isnull=False) | ~Q(leave_reason="")),
     )
     return {name for name, count in counts.items() if not count}

@@ -26,7 +26,8 @@ from evaluation.result.follow_up.actions import record_talk
 from evaluation.result.models import Result
 from evaluation.result.tally.actions import record_held_meeting
 from evaluation.roster.actions import grant_leave
-from evaluation.roster.models import Deputy, Membership, User
+from evaluation.roster.models import Deputy, Mandate, Membership, User
+from evaluation.roster.models.deputy import TERM_DETAILS
 from evaluation.roster.saving import mark_namesakes
 from evaluation.roster.states import Level, Role
 from evaluation.station import actions as stations
@@ -118,6 +119,8 @@ class MarkedYear:
         Deputy.objects.filter(pk=self.deputy.deputy_id).update(
             phone=DEPUTY_PHONE, party=text(PARTY), ethnicity=text(PARTY), education=text(PARTY)
         )
+        kept = Deputy.objects.values(*TERM_DETAILS).get(pk=self.deputy.deputy_id)  # as the end of a term keeps them
+        Mandate.objects.filter(deputy=self.deputy.deputy_id).update(last_details=kept)
         User.objects.filter(pk=self.deputy.user_id).update(phone=DEPUTY_PHONE)
         self.readers = {reader.name: reader for reader in self._readers()}
 

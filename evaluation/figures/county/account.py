@@ -63,6 +63,9 @@ class OfficeRow:
     first_on: date | None = None  # of its first return: a correction makes nobody late
     is_dated: bool = True  # False: `first_on` is only the day on which a file without a day was taken in
     known: Mapping[str, int] = field(default_factory=dict)  # by level: have reported there in the term for certain
+    heard_here: int = 0  # its deputies whom the congress heard this year, and whom its return does not count
+    heard_here_in_term: frozenset[Seat] = frozenset()  # likewise, in the term
+    perhaps_here: int = 0  # heard by the congress this year, of whom either is not known
 
     @property
     def levels(self) -> tuple[LevelFigures, ...]:
@@ -267,9 +270,11 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
     answers = ReturnedDeputy.objects.filter(
         office_return__congress=congress, office_return__year__lte=year, office_return__replaced_at=None
     )
-    rows = list(answers.values_list("office_return", "position", "mandate", "mandate__deputy", "mandate__level"))
-    take_roster_levels(list(received.values()), ((pk, at, level) for pk, at, *_seat, level in rows))
-    rows = [(pk, at, mandate, deputy, level) for pk, at, mandate, deputy, level in rows if mandate]
+    answered = answers.values_list(
+        "office_return", "position", "office_return__sender", "mandate", "mandate__deputy", "mandate__level"
+    )
+    take_roster_levels(list(received.values()), ((pk, at, level) for pk, at, *_seat, level in answered))
+    rows = [(pk, at, mandate, deputy, level) for pk, at, _sender, mandate, deputy, level in answered if mandate]
     below = (LevelFigures(congress.level), *levels_stated([stored.contents for stored in received.values()]))
     own = own_year(congress, year, below, reader)
     names = dict(answers.exclude(mandate=None).values_list("mandate__deputy", "mandate__deputy__name"))
@@ -299,7 +304,8 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
         if office.pk in received
     }
     first = _first_days(congress, year) if received else {}
-    known, homes = _known_in_term(congress, year, own, counting), _homes(congress, own)
+    known, home_of = _known_in_term(congress, year, own, counting), _homes(congress, own)
+    homes = Counter(home_of.values() if all(home_of.values()) else ())
     is_whole_roster = sum(row.deputies or 0 for row in below if row.level == congress.level) <= homes.total()
     unseated = _places_without_seats(congress, offices, homes) if is_whole_roster else set()
     for office in (each.sender for each in received.values()):
@@ -316,6 +322,10 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
     seats, heard = _on_roster(own, {row[2] for row in rows})
     further = {*own.roster.heard_here, *own.reporters} - {(deputy, level) for *_row, deputy, level in rows}
     apart = further & _of_no_office(congress, own, lower) if further else set()
+    named_in_term = {(sender, own.roster.seats.get(mandate)) for _pk, _at, sender, mandate, *_seat in answered}
+    only_here = own.reporters.keys() - counting.keys() - (apart if len(counted) == len(offices) else set())
+    lower = _with_heard_here(congress, lower, home_of, counting, named_in_term, only_here, further)
+    apart |= {seat for row in lower for seat in row.heard_here_in_term}
     in_totals = [each for each in named if not _is_rated(each.row) and by_key[each.stored].contents.unnamed]
     here_too = [each for each in in_totals if each.seat in twice and _is_rated(twice[each.seat])]
     again = {each.office for each in in_totals if each in repeated} | {congress.name for _each in here_too}
@@ -384,11 +394,42 @@ def _with_known(contents: Contents, known: Counter[str], seated: Mapping[str, in
     return replace(contents, levels=tuple(levels))
 
 
-def _homes(congress: Congress, own: OwnYear) -> Counter[str]:
-    """Count the congress's own deputies by their town, else their delegation, if the roster places all of them."""
+def _with_heard_here(
+    congress: Congress,
+    lower: Sequence[OfficeRow],
+    home_of: Mapping[Seat, str],
+    counting: Mapping[Seat, _Confirmed],
+    named_in_term: Collection[tuple[int, Seat | None]],
+    this_year: Collection[Seat],
+    in_term: Collection[Seat],
+) -> tuple[OfficeRow, ...]:
+    """Give each office those of its deputies whom only the congress heard, `this_year` and `in_term`.
+
+    They are known to be further deputies only where all whom the office counts are confirmed by name.
+    """
+    places = [short_name(place_of(row.office.name, congress)) for row in lower]
+    homes = [home_of[seat] for seat in this_year if seat in home_of]
+    unplaced = [home for home in homes if home not in places and not home.endswith("直")]
+    rows = []
+    for row, place in zip(lower, places, strict=True):
+        stated = [each for each in row.levels if each.level in {congress.level, ""} and each.deputies != 0]
+        names = sum(each.office == row.office.name and seat in home_of for seat, each in counting.items())
+        term_names = sum(sender == row.office.pk and seat in home_of for sender, seat in named_in_term)
+        is_named = [each.reported for each in stated] == [names]
+        is_term_named = [least_in_term(each) for each in stated] == [term_names]
+        heard = homes.count(place) * is_named
+        others = sum(not home or place in home or place not in home_of.values() for home in unplaced)
+        placed = frozenset(seat for seat in in_term if is_term_named and home_of.get(seat) == place)
+        perhaps = (homes.count(place) - heard + others) * bool(stated)
+        rows.append(replace(row, heard_here=heard, heard_here_in_term=placed, perhaps_here=perhaps))
+    return tuple(rows)
+
+
+def _homes(congress: Congress, own: OwnYear) -> dict[Seat, str]:
+    """Return the town, else the delegation, of each of the congress's own deputies. It is empty where not known."""
     seats = Mandate.objects.filter(pk__in=own.roster.seats, level=congress.level)
-    homes = [town or group or "" for town, group in seats.values_list("deputy__township", "group__name")]
-    return Counter(home.removesuffix("代表团") for home in homes if all(homes))
+    homes = seats.values_list("deputy", "deputy__township", "group__name")
+    return {(deputy, congress.level): (town or group or "").removesuffix("代表团") for deputy, town, group in homes}
 
 
 def _places_without_seats(congress: Congress, offices: Sequence[Congress], homes: Collection[str]) -> set[str]:

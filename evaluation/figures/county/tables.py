@@ -94,10 +94,29 @@ def figures_of_row(account: Account, row: OfficeRow) -> Figures:
     """The congress's own meetings have no deputies of their own: those belong to the towns."""
     figures = figures_of([row.contents] if row.contents else [])
     figures = _with_share_asked(account, figures, row.contents.levels if row.contents else ())
+    figures = _with_heard_here(account, row, figures)
     if absent := sum(account.absent_from(row).values()):
         figures = replace(figures, in_term=(figures.in_term or 0) + absent, is_least=True)
     is_own = bool(account.lower) and row.office == account.congress
     return replace(figures, deputies=None, in_term=None, coverage=None, year_share=None) if is_own else figures
+
+
+def _with_heard_here(account: Account, row: OfficeRow, figures: Figures) -> Figures:
+    """Count the office's deputies whom the congress heard. There is no share where it turns on who they were."""
+    if further := len(row.heard_here_in_term):
+        in_term = (figures.in_term or 0) + further
+        figures = replace(
+            figures, in_term=in_term, coverage=figures.coverage and rate_of([(in_term, figures.deputies)])
+        )
+    if not ((share := figures.year_share) and _is_share_of_own_level(account)):
+        return figures
+    part = min(share.part + row.heard_here, share.whole)
+    is_open = part < (account.least_share or 0) * share.whole <= part + row.perhaps_here
+    return replace(figures, year_share=None if is_open else Rate(part, share.whole))
+
+
+def _is_share_of_own_level(account: Account) -> bool:
+    return not account.share_levels or account.congress.level in account.share_levels
 
 
 def _with_share_asked(account: Account, figures: Figures, rows: Sequence[LevelFigures]) -> Figures:
@@ -215,6 +234,8 @@ def coverage_notes(account: Account) -> Iterator[str]:
         yield _("Some offices state no levels. Who has none is in no level's year; the total adds up the offices.")
     if count := sum(each.problems_solved or 0 for each in account.returns if each.problems_raised is None):
         yield _("Of those resolved, %s are from offices that state no total of problems. No rate counts them.") % count
+    if any(row.heard_here or row.heard_here_in_term for row in account.lower):
+        yield _("An office's term and share include its deputies who are known to have reported here instead.")
     if account.own and account.heard_twice:
         yield _("A deputy who reported at an own meeting and is also in a return counts once among those who reported.")
     if count := account.rated_here_too:
@@ -276,6 +297,8 @@ def _year_share(account: Account, row: OfficeRow) -> Rate | None:
     """Return the office's share of this year. Where nobody reported it is 0, of however many deputies."""
     levels = account.share_levels
     rows = [each for each in row.levels if each.deputies != 0 and (not levels or each.level in {*levels, ""})]
+    if (row.heard_here or row.perhaps_here) and _is_share_of_own_level(account):
+        return figures_of_row(account, row).year_share
     return Rate(0, 1) if {each.reported for each in rows} == {0} else figures_of_row(account, row).year_share
 
 
@@ -358,6 +381,8 @@ def rest_of_roster(account: Account) -> dict[str, int]:
         key: (getattr(total, key) or 0) - sum(getattr(figures, key) or 0 for figures in rows)
         for key in ("deputies", "in_term")
     }
+    if 0 < rest["deputies"] < rest["in_term"]:  # some of those heard are the offices' deputies, and nobody knows which
+        del rest["in_term"]
     return {key: count for key, count in rest.items() if count > 0}
 
 

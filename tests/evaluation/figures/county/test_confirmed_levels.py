@@ -68,6 +68,7 @@ def test_the_same_list_at_another_level_is_a_correction():
 
 def test_a_share_that_is_asked_of_one_level_is_counted_in_it(people):
     county = County(people)
+    county.heard_nobody_of_a_town()
     share = {"every_years": 0, "once_a_term": False, "share_a_year": "1/3", "at_least": True, "share_level": "district"}
     plan = make_plan(people.district, year=county.year, coverage=share, reporting_level=["district", "town"])
     Plan.objects.filter(pk=plan.pk).update(state=PlanState.SENT_DOWN)

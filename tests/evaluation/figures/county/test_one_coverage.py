@@ -18,7 +18,7 @@ from evaluation.figures.returns.contents import Contents, LevelFigures, NamedRes
 from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
 from evaluation.result.models import Result
-from evaluation.roster.models import Congress, Term
+from evaluation.roster.models import Congress, Deputy, Term
 from tests.evaluation.figures.county.test_what_leaves import summary_rows, votes
 from tests.evaluation.figures.returns.test_days_and_calls import days_ago, preview, save
 from tests.evaluation.single.typed import words_in
@@ -45,6 +45,9 @@ class County:
         stored = store_return(sender=town, contents=contents, by=self.people.superior)
         for position, number in enumerate(names):
             ReturnedDeputy.objects.create(office_return=stored, position=position, mandate=self.seats[number])
+
+    def heard_nobody_of_a_town(self):
+        Deputy.objects.filter(pk__in=[seat.deputy_id for seat in self.seats[:3]]).update(township="区直")
 
     @property
     def account(self):
@@ -187,6 +190,7 @@ def test_the_least_share_is_asked_only_of_the_deputies_whom_the_plan_is_about(co
     coverage = {"every_years": 0, "once_a_term": False, "share_a_year": "1/3", "at_least": True}
     plan = make_plan(people.district, year=county.year, coverage=coverage, reporting_level=["district"])
     Plan.objects.filter(pk=plan.pk).update(state=PlanState.SENT_DOWN)
+    county.heard_nobody_of_a_town()
     county.gets(people.town, LevelFigures("district", 6, 2, 2, 0, 2), LevelFigures("town", 40, 1, 1, 0, 9))
     county.gets(people.neighbour, LevelFigures("district", 6, 1, 1, 0, 1), LevelFigures("town", 40, 30, 30, 0, 30))
     report = words_in(county.browser.get(reverse("county_report")))

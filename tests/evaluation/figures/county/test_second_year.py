@@ -86,6 +86,7 @@ def test_a_towns_own_return_recalls_the_total_that_it_stated_last_year(county, p
 
 def test_nobody_reported_is_under_any_share_and_held_no_meeting(county, people):
     send_down(county)
+    county.heard_nobody_of_a_town()
     county.gets(people.town, LevelFigures("district", None, 0), meetings=0)
     county.gets(people.neighbour, LevelFigures("district", 3, 1))
     assert offices_under_share(county.account) == ["青禾镇（0%）"]
@@ -96,7 +97,7 @@ def test_nobody_reported_is_under_any_share_and_held_no_meeting(county, people):
 def test_a_roster_that_places_everybody_gives_the_deputies_that_an_office_left_blank(county, people, elsewhere, under):
     send_down(county)
     for number, seat in enumerate(county.seats):
-        Deputy.objects.filter(pk=seat.deputy_id).update(township="青禾镇" if number < 6 else elsewhere)
+        Deputy.objects.filter(pk=seat.deputy_id).update(township="青禾镇" if number >= 6 else elsewhere)
     county.gets(people.town, LevelFigures("district", None, 1))
     assert offices_under_share(county.account) == under
 

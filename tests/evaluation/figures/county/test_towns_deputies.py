@@ -3,7 +3,7 @@
 import pytest
 from django.utils import timezone
 
-from evaluation.figures.county.tables import offices_table
+from evaluation.figures.county.tables import offices_table, offices_under_share, shares_unknown
 from evaluation.figures.returns.contents import LevelFigures
 from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
@@ -47,3 +47,42 @@ def test_a_deputy_who_left_without_reporting_is_not_counted(county, people):
     county.gets(people.town, LevelFigures("district", None, 2), names=(3, 4))
     Mandate.objects.filter(pk=county.seats[5].pk).update(ended_on=timezone.localdate())
     assert [cells(county)[name][0] for name in ("青禾镇", "合计")] == [3, 11]
+
+
+def test_a_deputy_whom_the_county_heard_counts_in_their_towns_share_and_term(county, people):
+    county.gets(people.town, LevelFigures("district", 4, 1, 1, 0, 1), names=(3,))
+    county.gets(people.neighbour, LevelFigures("district", 6, 0, 0, 0, 0))
+    assert cells(county) == {
+        "青禾镇": [4, 1, 2, 50, 50],
+        "白石镇": [6, 0, 1, 16.7, 16.7],
+        "本级": [None, 3, None, None, None],
+        "未计入各单位的区人大代表": [2, None, 1, None, None],
+        "合计": [12, 4, 4, 33.3, 33.3],
+    }
+    assert all("的有：白石镇（16.7%）。" in words and "含在本级述职的" in words for words in papers(county))
+
+
+def test_a_deputy_whom_both_heard_counts_once_for_the_town(county, people):
+    county.gets(people.town, LevelFigures("district", 4, 1, 1, 0, 1), names=(0,))
+    assert (cells(county)["青禾镇"], offices_under_share(county.account)) == ([4, 1, 1, 25, 25], ["青禾镇（25%）"])
+
+
+@pytest.mark.parametrize(("reported", "share"), [(1, None), (2, 50)])
+def test_a_return_without_names_is_not_judged_where_the_overlap_decides(county, people, reported, share):
+    county.gets(people.town, LevelFigures("district", 4, reported))
+    assert (cells(county)["青禾镇"][4], offices_under_share(county.account)) == (share, [])
+    assert ("青禾镇" in shares_unknown(county.account)) == (share is None)
+
+
+@pytest.mark.parametrize(("seats", "under"), [(6, []), (7, ["青禾镇（14.3%）"])])
+def test_a_deputy_without_a_town_on_the_roster_may_be_of_any(county, people, seats, under):
+    Deputy.objects.filter(name="代表0").update(township="")
+    county.gets(people.town, LevelFigures("district", seats, 1), names=(3,))
+    assert offices_under_share(county.account) == under
+
+
+def test_the_rosters_row_has_no_more_reports_than_deputies(county, people):
+    Deputy.objects.update(township="")
+    county.gets(people.town, LevelFigures("district", 4, 1), names=(3,))
+    county.gets(people.neighbour, LevelFigures("district", 6, 1), names=(6,))
+    assert cells(county)["未计入各单位的区人大代表"] == [2, None, None, None, None]

@@ -68,7 +68,7 @@ class DeputyAppraisalsTable(Table):
     looks = "cards brief named"
     notes_no_result = True  # False where that is said once for all
     name = Column(
-        _("Deputy"), accessor="mandate__deputy__distinct_name", order_by="mandate__deputy__pinyin",
+        _("Deputy"), accessor="mandate__distinct_name", order_by="mandate__deputy__pinyin",
         linkify=("deputy_appraisal", [A("appraisal__code"), A("mandate_id")]),
     )  # fmt: skip
     group = Column(_("Group"), accessor="mandate__group__name", visible=False)
@@ -155,7 +155,7 @@ class AllowancesTable(Table):
     has_title_row = True
     search = by_name("mandate__deputy__")
     looks = "cards brief named"
-    name = Column(_("Deputy"), accessor="mandate__deputy__distinct_name", order_by="mandate__deputy__pinyin")
+    name = Column(_("Deputy"), accessor="mandate__distinct_name", order_by="mandate__deputy__pinyin")
     category = Column(_("Category"), accessor="mandate__deputy__category", order_by="mandate__deputy__category")
     half_days = NumberColumn(_("Half-days"), order_by="half_days")
     amount = NumberColumn(_("Allowance (yuan)"), accessor="half_days")

@@ -29,7 +29,7 @@ def points_sheet(quarter: Quarter) -> PointsSheet:
         until=quarter.last_day,
         order=BY_RANK if has_ranks else f"按{groups}{names}排列，不按积分排名",
         left="".join(
-            f"{line.mandate.deputy.distinct_name}的代表资格已于{day_words(day)}终止。"
+            f"{line.mandate.distinct_name}的代表资格已于{day_words(day)}终止。"
             for line in lines
             if (day := line.mandate.ended_on) and day <= quarter.last_day and day != line.mandate.term.ended_on
         ),
@@ -37,7 +37,7 @@ def points_sheet(quarter: Quarter) -> PointsSheet:
         digest=" ".join(wrap(quarter.seal.digest, 8)) if quarter.seal else "",  # spaces allow line breaks
         rows=tuple(
             PointsRow(
-                name=line.mandate.deputy.distinct_name, group=line.mandate.group.name if line.mandate.group else "",
+                name=line.mandate.distinct_name, group=line.mandate.group.name if line.mandate.group else "",
                 invited=line.invited, present=line.came, excused=line.excused, points=number(line.points),
                 band="，".join(filter(None, (line.band, f"第{line.rank}名" if line.rank else ""))),
             )

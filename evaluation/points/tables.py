@@ -29,7 +29,7 @@ class ScoresTable(Table):
     title = _("Points")
     search = by_name("mandate__deputy__")
     looks = "cards brief"
-    name = Column(_("Deputy"), accessor="mandate__deputy__distinct_name", order_by="mandate__deputy__pinyin")
+    name = Column(_("Deputy"), accessor="mandate__distinct_name", order_by="mandate__deputy__pinyin")
     group = Column(_("Group"), accessor="mandate__group__name")
     attended = Column(_("Activities attended"), accessor="attended__came", exclude_from_export=True)
     invited = NumberColumn(_("Invited"), accessor="attended__invited", visible=False)
@@ -80,7 +80,7 @@ class SheetTable(Table):
     search = by_name("mandate__deputy__")
     looks = "cards brief named"
     per_page = 100
-    name = Column(_("Deputy"), accessor="mandate__deputy__distinct_name")
+    name = Column(_("Deputy"), accessor="mandate__distinct_name")
     group = Column(_("Group"), accessor="mandate__group__name")
     attended = Column(_("Activities attended"), accessor="came")
     points = NumberColumn(_("Points"))

@@ -26,7 +26,7 @@ def search(by: Membership, typed: str) -> QuerySet[ByElection]:
 
 
 def hit(held: ByElection) -> Hit:
-    names = {"successor": held.successor.deputy.distinct_name, "former": held.vacancy.deputy.distinct_name}
+    names = {"successor": held.successor.distinct_name, "former": held.vacancy.distinct_name}
     title = gettext("%(successor)s succeeds %(former)s") % names
     return Hit(title, reverse("by_elections", fragment=held.code), date_format(held.elected_on))
 

@@ -12,7 +12,7 @@ class ExitCasesTable(Table):
     title = _("Talks and resignations")
     search = by_name("mandate__deputy__")
     name = Column(
-        _("Deputy"), accessor="mandate__deputy__distinct_name", order_by="mandate__deputy__pinyin",
+        _("Deputy"), accessor="mandate__distinct_name", order_by="mandate__deputy__pinyin",
         linkify=("exit_case", [A("code")]),
     )  # fmt: skip
     term = NumberColumn(_("Term number"), accessor="mandate__term__number")

@@ -113,11 +113,11 @@ def check_finalising(appraisal: Appraisal) -> None:
 def check_complete(appraisal: Appraisal) -> None:
     """Raise Incomplete. Missing scores come first, because they may undo a tie."""
     unscored = without_score(appraisal).exclude(unreported=Unreported.OPEN)
-    if missing := [row.mandate.deputy.distinct_name for row in unscored[: MOST_NAMED + 1]]:
-        if left := [row.mandate.deputy.distinct_name for row in left_without_score(appraisal)]:
+    if missing := [row.mandate.distinct_name for row in unscored[: MOST_NAMED + 1]]:
+        if left := [row.mandate.distinct_name for row in left_without_score(appraisal)]:
             raise IncompleteAfterLeaving(names=_some(missing), left=_some(left))
         raise Incomplete(names=_some(missing))
-    if undecided := [row.mandate.deputy.distinct_name for row in awaiting_decision(appraisal)[: MOST_NAMED + 1]]:
+    if undecided := [row.mandate.distinct_name for row in awaiting_decision(appraisal)[: MOST_NAMED + 1]]:
         raise Undecided(names=_some(undecided))
 
 

@@ -24,7 +24,7 @@ class CasesForm(forms.Form):
         tied = {Honour.CHOSEN.value: _("Commend"), Honour.PASSED.value: _("Do not commend")}
         by_points = appraisal.scheme.quota_by == "points"
         for row in deputy_appraisals(appraisal).filter(~Q(unreported="") | Q(honour__in=AT_THE_LINE)):
-            name = row.mandate.deputy.distinct_name
+            name = row.mandate.distinct_name
             if row.unreported:
                 self._ask(f"unreported-{row.mandate_id}", name, missed, row.unreported)
             if row.honour in AT_THE_LINE:

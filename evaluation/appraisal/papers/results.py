@@ -37,7 +37,7 @@ def appraisal_sheet(appraisal: Appraisal) -> AppraisalSheet:
             scores = [column for column in scores if column.name != f"source_{RESULT}"]
         rows = tuple(
             AppraisedRow(
-                name=row.record.mandate.deputy.distinct_name,
+                name=row.record.mandate.distinct_name,
                 group=str(row.record.mandate.group or ""),
                 cells=tuple(str(row.get_cell(column.name) or "") for column in scores),
                 band=row.record.band,
@@ -56,9 +56,9 @@ def appraisal_sheet(appraisal: Appraisal) -> AppraisalSheet:
 def appraisal_bulletin(appraisal: Appraisal) -> AppraisalBulletin:
     """It does not commend those who had left their seat when the appraisal became final."""
     best, shared = list(deputy_appraisals(appraisal, "best").select_related("mandate__term")), _shared(appraisal)
-    serving = [row.mandate.deputy for row in best if not has_left(row.mandate, shared["made_on"])]
-    listed = as_listed(appraisal.congress, serving, lambda deputy: deputy.name)
-    commended = tuple(deputy.distinct_name for deputy in listed)
+    serving = [row.mandate for row in best if not has_left(row.mandate, shared["made_on"])]
+    listed = as_listed(appraisal.congress, serving, lambda mandate: mandate.deputy.name)
+    commended = tuple(mandate.distinct_name for mandate in listed)
     ranked_by = appraisal.scheme.quota_by if appraisal.scheme.quota else ""
     return AppraisalBulletin(**shared, commended=commended, some_left=len(serving) < len(best), ranked_by=ranked_by)
 

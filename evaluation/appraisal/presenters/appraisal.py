@@ -10,7 +10,6 @@ from django.utils.formats import date_format
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
-from documents.names import marked
 from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, Reopening
 from evaluation.appraisal.queries import awaiting_decision, has_left, left_without_score, result_in_words
 from evaluation.appraisal.rules import CONVERTED, HUNDRED, NOT_APPRAISED, RECORDS, RESULT, VETOED, shares_of
@@ -24,6 +23,7 @@ from evaluation.duty.states import UNDECIDED
 from evaluation.points.models import Entry, YearScore
 from evaluation.points.wording import number
 from evaluation.result.models import Result
+from evaluation.roster.models import Mandate
 from evaluation.roster.seats.terms import terms_in
 
 FEWEST_AVERAGED = 3
@@ -53,7 +53,7 @@ def _before_and_after(changes: list[tuple[DeputyAppraisal, list[str], list[str]]
 def _named(changes: list[tuple[DeputyAppraisal, list[str], list[str]]]) -> str:
     names = [
         _("%(name)s (%(before)s → %(now)s)") % {
-            "name": row.mandate.deputy.distinct_name, "before": " ".join(filter(None, before)) or "—",
+            "name": row.mandate.distinct_name, "before": " ".join(filter(None, before)) or "—",
             "now": " ".join(filter(None, now)) or "—",
         }
         for row, before, now in changes[:MOST_CHANGES]
@@ -103,7 +103,7 @@ class AppraisalPage:
     @cached_property
     def undecided(self) -> str:
         """The names of those whose case awaits the office's decision."""
-        names = [row.mandate.deputy.distinct_name for row in awaiting_decision(self.appraisal)[: MOST_NAMED + 1]]
+        names = [row.mandate.distinct_name for row in awaiting_decision(self.appraisal)[: MOST_NAMED + 1]]
         return join_words(names[:MOST_NAMED]) + "…" * (len(names) > MOST_NAMED)
 
     @property
@@ -128,9 +128,9 @@ class AppraisalPage:
             return ""
         mandates = appraisal.deputy_appraisals.values("mandate")
         later = Entry.objects.filter(mandate__in=mandates, year=appraisal.year, posted_at__gt=appraisal.finalised_at)
-        sums = later.values("mandate").annotate(change=Sum("points")).exclude(change=0).order_by("mandate")
-        changed = sums.values_list("mandate__deputy__name", "mandate__deputy__mark", "change")[: MOST_NAMED + 1]
-        names = [marked(name, mark) for name, mark, _change in changed]
+        sums = later.values("mandate").annotate(change=Sum("points")).exclude(change=0)
+        changed = Mandate.objects.filter(pk__in=sums.values("mandate")).select_related("deputy")
+        names = [mandate.distinct_name for mandate in changed[: MOST_NAMED + 1]]
         return join_words(names[:MOST_NAMED]) + "…" * (len(names) > MOST_NAMED)
 
     @cached_property
@@ -208,7 +208,7 @@ class AppraisalPage:
             yield _("Points were converted to a whole year by days of service: %(names)s.") % {
                 "names": _named([_conversion(row) for row in converted])
             }
-        if left := [row.mandate.deputy.distinct_name for row in rows if row.mandate.ended_on and has_left(row.mandate)]:
+        if left := [row.mandate.distinct_name for row in rows if row.mandate.ended_on and has_left(row.mandate)]:
             yield _("These are deputies no more, and are appraised unless you exempt them: %(names)s.") % {
                 "names": join_words(left)
             }

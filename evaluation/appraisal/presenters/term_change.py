@@ -33,7 +33,7 @@ from evaluation.rectification.queries import visible_to as items_visible_to
 from evaluation.rectification.states import DisputeState
 from evaluation.rectification.todos import DECIDE
 from evaluation.rectification.transitions import decidable
-from evaluation.roster.models import Deputy, Mandate, Membership, PriorReport, Term
+from evaluation.roster.models import Mandate, Membership, PriorReport, Term
 from evaluation.roster.seats.holding import KEPT, not_ended
 from evaluation.station import queries as station_queries
 from evaluation.station.models import Concern
@@ -123,8 +123,9 @@ class TermChange:
             return {}
         seated = set(serving.values_list("deputy", flat=True))
         return {
-            deputy.distinct_name: _("In office") if deputy.pk in seated else _("No longer a deputy")
-            for deputy in Deputy.objects.filter(congress=self.by.congress_id).only("name", "mark")
+            name: _("In office") if mandate.deputy_id in seated else _("No longer a deputy")
+            for mandate in Mandate.objects.filter(term__congress=self.by.congress_id).select_related("deputy")
+            for name in (mandate.distinct_name, mandate.deputy.distinct_name)
         }
 
     def _item_rows(self) -> Iterator[list[Value]]:
@@ -145,7 +146,7 @@ class TermChange:
                 "",
             ]
         for report in self._earlier:
-            name, state = report.mandate.deputy.distinct_name, _("Open, imported with an earlier report")
+            name, state = report.mandate.distinct_name, _("Open, imported with an earlier report")
             yield [name, _("Rectification"), report.problem, state, None, None, "", report.year, ""]
 
     def _undecided_rows(self) -> Iterator[list[Value]]:
@@ -181,7 +182,7 @@ class TermChange:
         """By receipt number: the list goes through many hands, and a voter's words do not."""
         book = station_queries.RuleBook(self.by.congress_id)
         for concern in self.concerns:
-            name = concern.addressed_to.deputy.distinct_name if concern.addressed_to else ""
+            name = concern.addressed_to.distinct_name if concern.addressed_to else ""
             matter = f"{concern.station.name} {_('Receipt number')} {concern.number}"
             due = station_queries.due_on(concern, book.on(concern.clock_from))
             yield [

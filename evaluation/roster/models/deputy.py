@@ -137,6 +137,13 @@ class Mandate(models.Model):
         return deputy.distinct_name
 
     @property
+    def title_beside_name(self) -> str:
+        """Return the post of this term, or nothing where the distinct name says it already."""
+        mark = self.deputy.mark
+        is_said = mark and (self.post.startswith(mark) or self.distinct_name != self.deputy.distinct_name)
+        return "" if is_said else self.post
+
+    @property
     def has_last_day(self) -> bool:
         return self.ended_on is not None and self.end_reason != LEFT_THAT_YEAR
 

@@ -13,7 +13,7 @@ from evaluation.appraisal.actions import begin_appraisal, edit_scheme, finalise_
 from evaluation.appraisal.rules import RESULT, Source
 from evaluation.points.rules import Band
 from evaluation.points.schemes import presets as tables
-from evaluation.roster.models import Mandate
+from evaluation.roster.models import Deputy, Mandate
 from tests.evaluation.points.office import adopt
 from tests.golden.reading_back import lines_of
 from tests.people import sign_in
@@ -102,3 +102,15 @@ def test_the_bulletin_does_not_say_who_serves_today(people, appraisal):
     appraisal.deputy_appraisals.filter(mandate__deputy__name=other).update(band="先进", talk=False)
     Mandate.objects.filter(deputy__name=best).update(ended_on=date(2026, 1, 5))
     assert "的1名代表（不含届中离任的代表）予以通报表扬" in paper(people, appraisal, "appraisal_bulletin")
+
+
+def test_a_namesake_has_the_post_of_that_term(people, appraisal):
+    best, _worst = finalise(people, appraisal)
+    Deputy.objects.filter(name=best).update(employer_title="副局长", mark="副局长")
+    Mandate.objects.filter(deputy__name=best).update(last_post="小学校长")
+    office, mandate = sign_in(people.insider), Mandate.objects.get(deputy__name=best)
+    texts = [paper(people, appraisal, kind) for kind in ("appraisal_sheet", "appraisal_bulletin")]
+    texts.append(office.get(reverse("appraisal", args=[appraisal.code])).text)
+    own = office.get(reverse("deputy_appraisal", args=[appraisal.code, mandate.pk])).text
+    texts.append(own.partition("</h1>")[0])  # a form below it names for whom the office acts today
+    assert [(f"{best}（小学校长）" in text, "副局长" in text) for text in texts] == [(True, False)] * 4

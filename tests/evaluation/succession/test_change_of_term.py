@@ -233,3 +233,13 @@ def test_a_visitor_finds_the_public_pages_and_help_that_is_for_them(people, clie
     Site.objects.create(congress=people.town, parts=["news"])
     assert home in client.get(reverse("sign_in")).text
     assert reverse("guide", args=["read-public-pages"]) in client.get(home).text
+
+
+def test_the_handover_list_knows_that_a_namesake_with_a_new_post_still_serves(people):
+    mandate = people.deputy_mandate
+    mandate.prior_reports.create(year=2025, is_listed=True, problem="走访偏少")
+    Deputy.objects.filter(pk=mandate.deputy_id).update(employer_title="小学校长")
+    change_term(congress=people.town, number=16, started_on=date(2026, 12, 26), by=people.insider)
+    Mandate.objects.create(deputy=mandate.deputy, term=people.town.terms.get(number=16), level=mandate.level)
+    Deputy.objects.filter(pk=mandate.deputy_id).update(employer_title="副局长", mark="副局长")
+    assert [(row[0], row[-2]) for row in Checklist(people.insider).sheet()[1]] == [("唐小溪（小学校长）", "在任")]

@@ -108,7 +108,8 @@ class SumPage:
 
     @property
     def notes(self) -> list[str]:
-        return [*tables.gaps_in(self.account), *tables.coverage_notes(self.account)]
+        notes = [*tables.gaps_in(self.account), *tables.coverage_notes(self.account), tables.solved_note(self.account)]
+        return [note for note in notes if note]
 
     @property
     def may_overlap(self) -> bool:

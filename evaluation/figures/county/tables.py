@@ -242,6 +242,15 @@ def coverage_notes(account: Account) -> Iterator[str]:
         yield _("Deputies who were also rated at this congress, and whose results from below are left out: %s.") % count
 
 
+def solved_note(account: Account) -> str:
+    """Give the base of the total's rate of solved problems, as the report does, if it is not all that were raised."""
+    total = total_of(account)
+    if (rate := total.solved_rate) is None or rate.whole == total.raised:
+        return ""
+    words = _("Of the %(whole)s problems whose progress was stated, %(part)s are resolved: %(share)s.")
+    return words % {"whole": rate.whole, "part": rate.part, "share": percent_text(rate.part, rate.whole)}
+
+
 def doubt_note(account: Account) -> str:
     """Say in a paper that figures by level depend on names that still wait."""
     has_names = any(row.received and row.received.contents.named for row in account.lower)
@@ -517,7 +526,7 @@ def summary_workbook(account: Account) -> bytes:
         sums = [offices_table(account, on_paper=True), levels_table(account)]
         withheld = [*filter(None, [withheld_table(account)])]
         notes = [partial_note(*sums), *gaps_in(account), *coverage_notes(account), under_least_share(account)]
-        notes += [doubt_note(account), *account.accepted]
+        notes += [solved_note(account), doubt_note(account), *account.accepted]
         sections = [(sums, notes), (results or withheld, [withheld_note(account)]), (withheld if results else [], [])]
     parts: list[Part] = []
     for tables, notes in sections:

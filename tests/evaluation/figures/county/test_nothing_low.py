@@ -128,3 +128,11 @@ def test_a_county_states_its_own_share_and_a_total_is_not_added_unasked(county, 
     county.browser.post(reverse("own_figures"), {"meetings": 2, "district_heard_apart": 2})
     upward = county.account.as_return()
     assert (upward.meetings, upward.levels[0].reported_in_term) == (11, 10)
+
+
+@pytest.mark.parametrize("solved", [None, 1])
+def test_a_rate_of_solved_problems_names_its_base_where_that_is_not_the_total(county, people, solved):
+    county.gets(people.town, LevelFigures("district", 6, 1), problems_raised=5, problems_solved=3)
+    county.gets(people.neighbour, LevelFigures("district", 6, 1), problems_raised=3, problems_solved=solved)
+    assert [words.count("报送了整改进展的5项中，已解决3项，占60%。") for words in papers(county)] == [not solved] * 3
+    assert ("报送了整改进展的" in "".join(papers(county))) == (not solved)

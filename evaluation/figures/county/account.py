@@ -49,6 +49,7 @@ from evaluation.plan.states import Stage
 from evaluation.result.queries import own_untold
 from evaluation.roster.lower_offices import place_of
 from evaluation.roster.models import Congress, Mandate, Membership
+from evaluation.roster.models.deputy import detail_in_term
 from evaluation.roster.seats.terms import years_before
 from evaluation.roster.states import Level
 
@@ -96,6 +97,7 @@ class Account:
     heard_apart: Mapping[str, int] = field(default_factory=dict)  # by level: in the term, and of no lower office
     roster_names: Mapping[tuple[str, str, str], str] = field(default_factory=dict)  # by office, name and constituency
     rated_here_too: int = 0  # deputies whose named result from below gives way to that of its own meeting
+    unplaced: tuple[int, ...] = ()  # its deputies without a town or delegation, on a roster that places others
 
     def absent_from(self, row: OfficeRow) -> Counter[str]:
         """Return, by level of the roster, what is known of the office's term and has no row in this year's return."""
@@ -349,6 +351,7 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
         heard_apart=Counter(level for _deputy, level in apart),
         roster_names={(each.office, each.row.name, each.row.constituency): names[each.seat[0]] for each in named},
         rated_here_too=len({each.seat for each in unlisted if _is_rated(each.row)}),
+        unplaced=tuple(seat[0] for seat, home in home_of.items() if not home) if any(home_of.values()) else (),
     )  # fmt: skip
 
 
@@ -428,7 +431,7 @@ def _with_heard_here(
 def _homes(congress: Congress, own: OwnYear) -> dict[Seat, str]:
     """Return the town, else the delegation, of each of the congress's own deputies. It is empty where not known."""
     seats = Mandate.objects.filter(pk__in=own.roster.seats, level=congress.level)
-    homes = seats.values_list("deputy", "deputy__township", "group__name")
+    homes = seats.values_list("deputy", detail_in_term("township"), "group__name")
     return {(deputy, congress.level): (town or group or "").removesuffix("代表团") for deputy, town, group in homes}
 
 
@@ -462,7 +465,7 @@ def _of_no_office(congress: Congress, own: OwnYear, lower: Sequence[OfficeRow]) 
     """Return the seats that the roster puts in no lower office, such as 县直, if the offices' totals leave them out."""
     level, places = congress.level, [short_name(place_of(row.office.name, congress)) for row in lower]
     seats = Mandate.objects.filter(pk__in=own.roster.seats, level=level)
-    homes = dict(seats.values_list("deputy", "deputy__township"))
+    homes = dict(seats.values_list("deputy", detail_in_term("township")))
     outside = {(deputy, level) for deputy, home in homes.items() if not any(place in home for place in places)}
     rows = [each for row in lower if row.contents for each in row.contents.levels or (LevelFigures(""),)]
     listed = [row.deputies if row.level else None for row in rows if row.level in {level, ""}]

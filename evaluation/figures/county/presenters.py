@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from documents.tables import Sheet, Value
 from evaluation.core.drawings.patterns import patterns_of
 from evaluation.core.rounding import percent_text
+from evaluation.core.wording import join_words
 from evaluation.figures.county import tables
 from evaluation.figures.county.account import Account, OfficeRow, account_of, as_read_by
 from evaluation.figures.county.adding import better_share
@@ -20,11 +21,12 @@ from evaluation.plan.models import Plan
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Stage
 from evaluation.plan.validation import stages_of
-from evaluation.roster.models import Membership
+from evaluation.roster.models import Deputy, Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 
 READERS_OF_RETURNS = (Role.ORGANISER, Role.PRESIDIUM)  # as of a private result
+_MOST_NAMED = 10
 
 
 def sum_asked(request: MemberRequest, year: int) -> "SumPage":
@@ -109,7 +111,16 @@ class SumPage:
     @property
     def notes(self) -> list[str]:
         notes = [*tables.gaps_in(self.account), *tables.coverage_notes(self.account), tables.solved_note(self.account)]
-        return [note for note in notes if note]
+        return [note for note in (*notes, self._unplaced) if note]
+
+    @property
+    def _unplaced(self) -> str:
+        """Name the deputies for want of whose town the roster gives no office its number of deputies."""
+        if not (self.account.unplaced and tables.shares_unknown(self.account)):
+            return ""
+        names = [deputy.distinct_name for deputy in Deputy.objects.filter(pk__in=self.account.unplaced)]
+        words = _("The roster gives no town for %s. Once it places everybody, it fills in an office's blank total.")
+        return words % (join_words(names[:_MOST_NAMED]) + "…" * (len(names) > _MOST_NAMED))
 
     @property
     def may_overlap(self) -> bool:

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import Any
 
 from django.db.models import Q
 
@@ -14,6 +15,7 @@ from evaluation.plan.queries import rules_of
 from evaluation.plan.selection.proposal import heard_in_rounds
 from evaluation.plan.states import Delivery
 from evaluation.roster.models import Congress, Mandate, PriorReport
+from evaluation.roster.models.deputy import detail_in_term
 from evaluation.roster.seats.holding import seated
 from evaluation.roster.seats.terms import counting_day, term_of_year
 from evaluation.roster.states import Level
@@ -74,7 +76,7 @@ def level_figures(
 
 
 def roster_of(congress: Congress, year: int, reporting: Sequence[Assessment] = ()) -> Roster:
-    """Return the year's seats, with those of deputies who have left since they reported in it, here or below."""
+    """Return the year's seats. Who has left since reporting in it, here or below, keeps the seat from a successor."""
     term = term_of_year(congress.pk, year)
     if term is None:
         return Roster()
@@ -83,7 +85,11 @@ def roster_of(congress: Congress, year: int, reporting: Sequence[Assessment] = (
     )
     reported = Q(pk__in=returned.values("mandate")) | Q(pk__in=[about.mandate_id for about in reporting])
     mandates = Mandate.objects.filter(seated(counting_day(term, year)) | reported, term=term)
-    seat_of = {pk: (deputy, level) for pk, deputy, level in mandates.values_list("pk", "deputy", "level")}
+    rows = mandates.annotate(has_reported=reported, town=detail_in_term("township")).order_by("pk")
+    held = list(rows.values_list("pk", "deputy", "level", "started_on", "ended_on", "has_reported", "town", named=True))
+    successors = _successors(held)
+    seat_of = {row.pk: (row.deputy, row.level) for row in held if row.pk not in successors}
+    mandates = mandates.exclude(pk__in=successors)
     first_year = {pk: min(years) for pk, years in heard_in_rounds(mandates).items()}
     on_roster = PriorReport.objects.filter(mandate__in=mandates, year__lte=year)
     here = {pk for pk, first in first_year.items() if first <= year}
@@ -94,6 +100,16 @@ def roster_of(congress: Congress, year: int, reporting: Sequence[Assessment] = (
         knows_earlier_years=knows_the_term(term, first_year.values(), year),
         heard_here=frozenset(seat_of[pk] for pk in here),
     )
+
+
+def _successors(held: Sequence[Any]) -> set[int]:
+    """Return, for each mandate that ended after a report, one that began since without any, in no other town."""
+    successors: set[int] = set()
+    for former in (row for row in held if row.has_reported and row.ended_on):
+        later = [row for row in held if row.started_on and row.started_on >= former.ended_on and not row.has_reported]
+        alike = (row.pk for row in later if row.level == former.level and row.town in {"", former.town})
+        successors.update([pk for pk in alike if pk not in successors][:1])
+    return successors
 
 
 def _one_seat_each(

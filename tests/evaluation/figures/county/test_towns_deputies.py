@@ -1,6 +1,7 @@
 """A town's deputy counts for the town after leaving office, and when the county hears them itself."""
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.figures.county.tables import offices_table, offices_under_share, shares_unknown
@@ -11,6 +12,7 @@ from evaluation.roster.models import Deputy, Mandate
 from tests.evaluation.figures.county.test_nothing_low import papers
 from tests.evaluation.figures.county.test_one_coverage import County
 from tests.factories import make_plan
+from tests.people import make_deputy
 
 pytestmark = pytest.mark.slow
 HOMES = {"青禾镇": (0, 3, 4, 5), "白石镇": (1, 6, 7, 8, 9, 10), "区直": (2, 11)}
@@ -86,3 +88,45 @@ def test_the_rosters_row_has_no_more_reports_than_deputies(county, people):
     county.gets(people.town, LevelFigures("district", 4, 1), names=(3,))
     county.gets(people.neighbour, LevelFigures("district", 6, 1), names=(6,))
     assert cells(county)["未计入各单位的区人大代表"] == [2, None, None, None, None]
+
+
+def newcomer(county, people, township):
+    seat = make_deputy(people.district, county.seats[0].term, "代表12", level="district")
+    Mandate.objects.filter(pk=seat.pk).update(started_on=timezone.localdate())
+    Deputy.objects.filter(pk=seat.deputy_id).update(township=township)
+    county.seats.append(seat)
+
+
+@pytest.mark.parametrize("leaver", [0, 3])
+@pytest.mark.parametrize("township", ["青禾镇", ""])
+def test_a_successor_adds_no_seat_to_the_year_in_which_the_former_deputy_reported(county, people, leaver, township):
+    county.gets(people.town, LevelFigures("district", None, 2), names=(3, 4))
+    before = cells(county)
+    Mandate.objects.filter(pk=county.seats[leaver].pk).update(ended_on=timezone.localdate())
+    newcomer(county, people, township)
+    assert (cells(county), before["合计"][0]) == (before, 12)
+
+
+@pytest.mark.parametrize(("township", "names"), [("白石镇", (3, 4)), ("青禾镇", (3, 12))])
+def test_a_newcomer_of_another_town_or_who_reported_too_is_counted(county, people, township, names):
+    Mandate.objects.filter(pk=county.seats[3].pk).update(ended_on=timezone.localdate())
+    newcomer(county, people, township)
+    county.gets(people.town, LevelFigures("district", None, 2), names=names)
+    assert cells(county)["合计"][0] == 13
+
+
+def test_a_deputy_who_moves_after_the_term_stays_with_the_town_of_that_term(county, people):
+    county.gets(people.town, LevelFigures("district", None, 2), names=(3, 4))
+    county.gets(people.neighbour, LevelFigures("district", None, 1), names=(6,))
+    before = cells(county)
+    for seat in Mandate.objects.filter(term=county.seats[0].term):
+        Mandate.objects.filter(pk=seat.pk).update(last_details=seat.details)
+    Deputy.objects.filter(name__in=["代表0", "代表2"]).update(township="白石镇")
+    assert cells(county) == before
+
+
+def test_the_sum_names_the_deputy_without_a_town_for_whom_shares_are_unknown(county, people):
+    county.gets(people.town, LevelFigures("district", None, 2), names=(3, 4))
+    assert "名册未填" not in county.browser.get(reverse("subordinates")).text
+    newcomer(county, people, "")
+    assert "名册未填乡镇的有：代表12。" in county.browser.get(reverse("subordinates")).text

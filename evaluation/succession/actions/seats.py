@@ -39,7 +39,7 @@ def record_by_election(
     deputy: Deputy | None = None,
     namesake: bool = False,
 ) -> Logged[ByElection]:
-    """Enter the successor to a vacant seat, with its level, constituency and group.
+    """Enter the successor to a vacant seat, with its level, town, constituency and group.
 
     `deputy`: the successor is on the roster already. Raises NameOnRoster, HoldsASeat, DayInFuture, DayTooEarly.
     """
@@ -65,6 +65,9 @@ def _fill(
     successor.group_id = successor.group_id or mandate.group_id
     successor.constituency_id = successor.constituency_id or mandate.constituency_id
     successor.save(update_fields=["started_on", "group", "constituency"])
+    if town := mandate.deputy.township:
+        Deputy.objects.filter(pk=successor.deputy_id, township="").update(township=town)
+        mark_namesakes(by.congress)
     return ByElection.objects.create(
         vacancy=mandate, successor=successor, elected_on=elected_on, made_mandate=is_new, former_start=former_start
     )

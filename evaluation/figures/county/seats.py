@@ -31,6 +31,7 @@ class Roster:
     heard_so_far: frozenset[Seat] = frozenset()  # by the congress's own plans or its roster, up to the year
     knows_earlier_years: bool = False
     heard_here: frozenset[Seat] = frozenset()  # of `heard_so_far`, by its own plans
+    left: int = 0  # of `seats`: have left since they reported this year
 
 
 def level_figures(
@@ -84,10 +85,13 @@ def roster_of(congress: Congress, year: int, reporting: Sequence[Assessment] = (
         office_return__congress=congress, office_return__year=year, office_return__replaced_at=None
     )
     reported = Q(pk__in=returned.values("mandate")) | Q(pk__in=[about.mandate_id for about in reporting])
-    mandates = Mandate.objects.filter(seated(counting_day(term, year)) | reported, term=term)
-    rows = mandates.annotate(has_reported=reported, town=detail_in_term("township")).order_by("pk")
-    held = list(rows.values_list("pk", "deputy", "level", "started_on", "ended_on", "has_reported", "town", named=True))
-    successors = _successors(held)
+    serves = seated(counting_day(term, year))
+    mandates = Mandate.objects.filter(serves | reported, term=term)
+    facts = {"serves": serves, "has_reported": reported, "town": detail_in_term("township")}
+    rows = mandates.annotate(**facts).order_by("pk")
+    held = list(rows.values_list("pk", "deputy", "level", "started_on", "ended_on", *facts, named=True))
+    left = [row for row in held if row.ended_on and not row.serves]
+    successors = _successors(left, held)
     seat_of = {row.pk: (row.deputy, row.level) for row in held if row.pk not in successors}
     mandates = mandates.exclude(pk__in=successors)
     first_year = {pk: min(years) for pk, years in heard_in_rounds(mandates).items()}
@@ -99,13 +103,14 @@ def roster_of(congress: Congress, year: int, reporting: Sequence[Assessment] = (
         heard_so_far=frozenset(seat_of[pk] for pk in heard),
         knows_earlier_years=knows_the_term(term, first_year.values(), year),
         heard_here=frozenset(seat_of[pk] for pk in here),
+        left=len(left),
     )
 
 
-def _successors(held: Sequence[Any]) -> set[int]:
-    """Return, for each mandate that ended after a report, one that began since without any, in no other town."""
+def _successors(left: Sequence[Any], held: Sequence[Any]) -> set[int]:
+    """Return, for each mandate of `left`, one that began after its end and has no report, in no other town."""
     successors: set[int] = set()
-    for former in (row for row in held if row.has_reported and row.ended_on):
+    for former in left:
         later = [row for row in held if row.started_on and row.started_on >= former.ended_on and not row.has_reported]
         alike = (row.pk for row in later if row.level == former.level and row.town in {"", former.town})
         successors.update([pk for pk in alike if pk not in successors][:1])

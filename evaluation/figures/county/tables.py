@@ -230,6 +230,11 @@ def coverage_notes(account: Account) -> Iterator[str]:
     for level, same in account.by_level.items():
         if (same.seats or same.is_least) and account.lower:
             yield term_note(level, same, account.congress)
+    if account.lower and account.own_records and (count := account.own_records.roster.left):
+        words = _(
+            "The deputies include %s who left after reporting this year. A successor counts only after reporting too."
+        )
+        yield words % count
     if _counts_without_level(account) and account.seats:
         yield _("Some offices state no levels. Who has none is in no level's year; the total adds up the offices.")
     if count := sum(each.problems_solved or 0 for each in account.returns if each.problems_raised is None):

@@ -9,6 +9,7 @@ from evaluation.figures.returns.contents import LevelFigures
 from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
 from evaluation.roster.models import Deputy, Mandate
+from evaluation.succession.actions.seats import record_by_election
 from tests.evaluation.figures.county.test_nothing_low import papers
 from tests.evaluation.figures.county.test_one_coverage import County
 from tests.factories import make_plan
@@ -130,3 +131,18 @@ def test_the_sum_names_the_deputy_without_a_town_for_whom_shares_are_unknown(cou
     assert "名册未填" not in county.browser.get(reverse("subordinates")).text
     newcomer(county, people, "")
     assert "名册未填乡镇的有：代表12。" in county.browser.get(reverse("subordinates")).text
+
+
+def test_a_by_election_leaves_the_seat_in_its_town(county, people):
+    county.gets(people.town, LevelFigures("district", None, 2), names=(3, 4))
+    before, today = cells(county), timezone.localdate()
+    Mandate.objects.filter(pk=county.seats[5].pk).update(ended_on=today)
+    record_by_election(mandate=county.seats[5], name="代表12", elected_on=today, by=people.superior)
+    assert (cells(county), before["青禾镇"][0]) == (before, 4)
+
+
+def test_the_papers_say_that_the_total_holds_a_deputy_who_reported_and_left(county, people):
+    county.gets(people.town, LevelFigures("district", None, 2), names=(3, 4))
+    assert not any("离任" in words for words in papers(county))
+    Mandate.objects.filter(pk__in=[county.seats[3].pk, county.seats[5].pk]).update(ended_on=timezone.localdate())
+    assert all("含本年述职后离任的1名" in words for words in papers(county))

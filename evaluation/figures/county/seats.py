@@ -32,6 +32,7 @@ class Roster:
     knows_earlier_years: bool = False
     heard_here: frozenset[Seat] = frozenset()  # of `heard_so_far`, by its own plans
     left: int = 0  # of `seats`: have left since they reported this year
+    waiting: int = 0  # their successors, who are not among `seats` until they report
 
 
 def level_figures(
@@ -104,6 +105,7 @@ def roster_of(congress: Congress, year: int, reporting: Sequence[Assessment] = (
         knows_earlier_years=knows_the_term(term, first_year.values(), year),
         heard_here=frozenset(seat_of[pk] for pk in here),
         left=len(left),
+        waiting=len(successors),
     )
 
 

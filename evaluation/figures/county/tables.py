@@ -230,11 +230,11 @@ def coverage_notes(account: Account) -> Iterator[str]:
     for level, same in account.by_level.items():
         if (same.seats or same.is_least) and account.lower:
             yield term_note(level, same, account.congress)
-    if account.lower and account.own_records and (count := account.own_records.roster.left):
-        words = _(
-            "The deputies include %s who left after reporting this year. A successor counts only after reporting too."
+    if account.lower and account.own_records and (roster := account.own_records.roster).left:
+        said = _("The deputies include %s who left after reporting this year.") % roster.left
+        yield said + _("Successors who have not reported, and are left out: %s.") % roster.waiting * bool(
+            roster.waiting
         )
-        yield words % count
     if _counts_without_level(account) and account.seats:
         yield _("Some offices state no levels. Who has none is in no level's year; the total adds up the offices.")
     if count := sum(each.problems_solved or 0 for each in account.returns if each.problems_raised is None):
@@ -413,12 +413,21 @@ def name_of_rest(account: Account) -> str:
     return _("Deputies counted under no office")
 
 
+def _has_other_base(figures: Figures) -> bool:
+    """Whether this year's share differs from the row's figures: it is of one level, or holds those heard above."""
+    share = figures.year_share
+    return share is not None and (share.part, share.whole) != (figures.reported, figures.deputies)
+
+
 def offices_table(account: Account, *, on_paper: bool = False) -> Sheet:
     """A row for each of `account.rows`, one for `rest_of_roster`, then their sum."""
+    of_rows, in_all = [figures_of_row(account, row) for row in account.rows], total_of(account)
+    shows_base = bool(account.least_share) and any(map(_has_other_base, (*of_rows, in_all)))
 
     def cells(figures: Figures) -> list[Value]:
         before, after = map(figures.marked, ("meetings", "voters")), map(figures.marked, ("raised", "solved"))
         share = [figures.marked("year_share", _percent(figures.year_share))] * bool(account.least_share)
+        share += [(rate := figures.year_share) and f"{rate.part}÷{rate.whole}"] * shows_base
         solved = figures.marked("solved_rate", _percent(figures.solved_rate))
         return [*before, *_deputy_cells(figures), *share, *after, solved]
 
@@ -429,16 +438,17 @@ def offices_table(account: Account, *, on_paper: bool = False) -> Sheet:
         _("Voters at meetings"),
         *_deputy_heading(),
         *[_of_share_levels(account, _("Share this year (%)"))] * bool(account.least_share),
+        *[_of_share_levels(account, _("Reported ÷ in office"))] * shows_base,
     ]
     heading += [_("Problems raised"), _("Of these, resolved"), _("Resolved (%)")]
     rows: list[list[Value]] = [
-        [office_name(account, row), status_of(account, row, on_paper=on_paper), *cells(figures_of_row(account, row))]
-        for row in account.rows
+        [office_name(account, row), status_of(account, row, on_paper=on_paper), *cells(figures)]
+        for row, figures in zip(account.rows, of_rows, strict=True)
     ]
     if rest := rest_of_roster(account):
         rows.append([name_of_rest(account), "", *cells(replace(figures_of([]), **rest))])  # type: ignore[arg-type]  # counts
     counts = {"received": len(account.lower) - len(account.missing), "of": len(account.lower)}
-    total: list[Value] = [_("Total"), _("%(received)s of %(of)s received") % counts, *cells(total_of(account))]
+    total: list[Value] = [_("Total"), _("%(received)s of %(of)s received") % counts, *cells(in_all)]
     return Sheet(_("By office"), heading, [*rows, total])
 
 

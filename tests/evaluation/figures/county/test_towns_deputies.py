@@ -146,3 +146,34 @@ def test_the_papers_say_that_the_total_holds_a_deputy_who_reported_and_left(coun
     assert not any("离任" in words for words in papers(county))
     Mandate.objects.filter(pk__in=[county.seats[3].pk, county.seats[5].pk]).update(ended_on=timezone.localdate())
     assert all("含本年述职后离任的1名" in words for words in papers(county))
+
+
+@pytest.mark.parametrize(("township", "total", "said"), [("青禾镇", 12, True), ("白石镇", 13, False)])
+def test_the_papers_speak_of_a_successor_only_if_one_is_left_out(county, people, township, total, said):
+    county.gets(people.town, LevelFigures("district", None, 2), names=(3, 4))
+    Mandate.objects.filter(pk=county.seats[3].pk).update(ended_on=timezone.localdate())
+    newcomer(county, people, township)
+    assert cells(county)["合计"][0] == total
+    assert {("继任者" in words, "继任者1名本年未述职" in words) for words in papers(county)} == {(said, said)}
+
+
+def bases(county):
+    """Return this year's share with the figures that it divides, by row. None if the table has no such column."""
+    table = offices_table(county.account)
+    return {row[0]: row[8:10] for row in table.rows} if "÷" in table.heading[9] else None
+
+
+def test_a_share_of_one_level_stands_beside_the_figures_that_it_divides(county, people):
+    county.gets(people.town, LevelFigures("district", 4, 1), LevelFigures("town", 50, 20), names=(0,))
+    assert (cells(county)["青禾镇"][:2], bases(county)["青禾镇"]) == ([54, 21], [25, "1÷4"])
+    assert offices_table(county.account).heading[9] == "区人大代表：述职人数÷代表数"
+
+
+def test_so_does_a_share_that_holds_a_deputy_whom_the_county_heard(county, people):
+    county.gets(people.town, LevelFigures("district", 4, 1), names=(3,))
+    assert (cells(county)["青禾镇"][:2], bases(county)["青禾镇"]) == ([4, 1], [50, "2÷4"])
+
+
+def test_a_share_that_follows_from_its_row_needs_no_further_column(county, people):
+    county.gets(people.town, LevelFigures("district", 4, 1), names=(0,))
+    assert (cells(county)["青禾镇"][4], bases(county)) == (25, None)

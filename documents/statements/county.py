@@ -81,6 +81,7 @@ class YearSum:
     heard_earlier: str = ""  # the deputies of missing offices whose earlier years count in the term
     shares_unknown: str = ""  # a sentence on the offices that cannot be held against `least_share`
     doubt_note: str = ""  # a sentence on why `levels` may still change
+    successors: int = 0  # have yet to report, and are not in `coverage`: it holds those whose seats they took
 
 
 def _basis(figure: Figure | Share) -> str:
@@ -224,10 +225,12 @@ def _next_steps(report: "CountyReport") -> str:
         steps.append(f"督促{_listed(figures.missing, report.units)}尽快报送情况")
     if (solved := figures.solved) and solved.part < solved.whole:
         steps.append(f"跟踪尚未解决的{_rest(solved, '项')}问题")
-    coverage = figures.coverage
+    coverage, successors = figures.coverage, f"{figures.successors}名继任代表" * bool(figures.successors)
     if coverage.part < coverage.whole if coverage else figures.has_rest or 0 < figures.in_term < figures.deputies:
         rest = _rest(coverage, "名") if coverage and not (figures.is_least or figures.missing) else ""
-        steps.append(f"安排其余{rest}代表述职")
+        steps.append(f"安排其余{rest}代表{f'和{successors}' * bool(rest and successors)}述职")
+    elif successors:
+        steps.append(f"安排{successors}述职")
     numerals = [f"{numeral}是" for numeral in NUMERALS] if steps[1:] else [""]
     return "".join(f"{numeral}{step}。" for numeral, step in zip(numerals, steps, strict=False))
 

@@ -179,6 +179,7 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
             for level in (_levels_missing(row.contents) if row.contents else ())
         ),
         term_of=_term_of(account),
+        successors=records.roster.waiting if (records := account.own_records) else 0,
         without_result=max((total.reported or 0) - with_result, 0) if is_sized else 0,
     )
 

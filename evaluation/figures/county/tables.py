@@ -235,6 +235,8 @@ def coverage_notes(account: Account) -> Iterator[str]:
         yield said + _("Successors who have not reported, and are left out: %s.") % roster.waiting * bool(
             roster.waiting
         )
+    if account.lower and (over := -_beyond_rows(account)["deputies"]) > 0:
+        yield _("The offices state %s more deputies than the total has: it follows the roster.") % over
     if _counts_without_level(account) and account.seats:
         yield _("Some offices state no levels. Who has none is in no level's year; the total adds up the offices.")
     if count := sum(each.problems_solved or 0 for each in account.returns if each.problems_raised is None):
@@ -318,13 +320,12 @@ def _year_share(account: Account, row: OfficeRow) -> Rate | None:
 
 def offices_under_share(account: Account) -> list[str]:
     """Return the offices in which fewer reported this year than the plan asks for, each with its share."""
-    least = account.least_share or 0
-    shares = [(office_name(account, row), _year_share(account, row)) for row in account.lower]
-    return [
-        f"{name}（{percent_text(rate.part, rate.whole)}）"
-        for name, rate in shares
-        if rate and Fraction(rate.part, rate.whole) < least
-    ]
+    least, under = account.least_share or 0, []
+    for row in account.lower:
+        if (rate := _year_share(account, row)) and Fraction(rate.part, rate.whole) < least:
+            base = f"{rate.part}÷{rate.whole}＝" * bool(rate.part and _has_other_base(figures_of_row(account, row)))
+            under.append(f"{office_name(account, row)}（{base}{percent_text(rate.part, rate.whole)}）")
+    return under
 
 
 def shares_unknown(account: Account) -> str:
@@ -388,13 +389,18 @@ def _deputy_cells(figures: Figures) -> list[Value]:
     return [*counts, figures.marked("coverage", _percent(figures.coverage))]
 
 
-def rest_of_roster(account: Account) -> dict[str, int]:
-    """Return the deputies, and those of them heard in the term, whom the total has from the roster and no row has."""
+def _beyond_rows(account: Account) -> dict[str, int]:
+    """Return the total less its rows, of deputies and of those heard in the term."""
     total, rows = total_of(account), [figures_of_row(account, row) for row in account.rows]
-    rest = {
+    return {
         key: (getattr(total, key) or 0) - sum(getattr(figures, key) or 0 for figures in rows)
         for key in ("deputies", "in_term")
     }
+
+
+def rest_of_roster(account: Account) -> dict[str, int]:
+    """Return the deputies, and those of them heard in the term, whom the total has from the roster and no row has."""
+    rest = _beyond_rows(account)
     if 0 < rest["deputies"] < rest["in_term"]:  # some of those heard are the offices' deputies, and nobody knows which
         del rest["in_term"]
     return {key: count for key, count in rest.items() if count > 0}

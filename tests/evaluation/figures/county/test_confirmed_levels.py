@@ -74,7 +74,7 @@ def test_a_share_that_is_asked_of_one_level_is_counted_in_it(people):
     Plan.objects.filter(pk=plan.pk).update(state=PlanState.SENT_DOWN)
     county.gets(people.town, LevelFigures("district", 5, 1), LevelFigures("town", 50, 30))
     county.gets(people.neighbour, LevelFigures("district", 5, 2), LevelFigures("town", 50, 3))
-    assert offices_under_share(county.account) == ["青禾镇（20%）"]
+    assert offices_under_share(county.account) == ["青禾镇（1÷5＝20%）"]
     assert selection(rules_of(plan), has_groups=False) == "每年安排不少于三分之一的区人大代表述职。"
     county.gets(people.neighbour, LevelFigures("town", reported=12))
     assert ["白石镇的数字不全，无法计算述职比例。" in words for words in papers(county)] == [True] * 3

@@ -195,7 +195,7 @@ def test_the_least_share_is_asked_only_of_the_deputies_whom_the_plan_is_about(co
     county.gets(people.neighbour, LevelFigures("district", 6, 1, 1, 0, 1), LevelFigures("town", 40, 30, 30, 0, 30))
     report = words_in(county.browser.get(reverse("county_report")))
     page = county.browser.get(reverse("subordinates")).text
-    assert all("的有：白石镇（16.7%）。" in words for words in (report, page, str(summary_rows(county.browser))))
+    assert all("的有：白石镇（1÷6＝16.7%）。" in words for words in (report, page, str(summary_rows(county.browser))))
     assert ("占区人大代表总数的50%" in report, "区人大代表：本年述职比例" in page) == (True, True)
 
 

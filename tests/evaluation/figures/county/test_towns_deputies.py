@@ -62,7 +62,7 @@ def test_a_deputy_whom_the_county_heard_counts_in_their_towns_share_and_term(cou
         "未计入各单位的区人大代表": [2, None, 1, None, None],
         "合计": [12, 4, 4, 33.3, 33.3],
     }
-    assert all("的有：白石镇（16.7%）。" in words and "含在本级述职的" in words for words in papers(county))
+    assert all("的有：白石镇（1÷6＝16.7%）。" in words and "含在本级述职的" in words for words in papers(county))
 
 
 def test_a_deputy_whom_both_heard_counts_once_for_the_town(county, people):
@@ -177,3 +177,22 @@ def test_so_does_a_share_that_holds_a_deputy_whom_the_county_heard(county, peopl
 def test_a_share_that_follows_from_its_row_needs_no_further_column(county, people):
     county.gets(people.town, LevelFigures("district", 4, 1), names=(0,))
     assert (cells(county)["青禾镇"][4], bases(county)) == (25, None)
+
+
+def test_the_papers_say_why_the_total_is_less_than_its_rows_after_a_seat_fell_vacant(county, people):
+    Deputy.objects.filter(township="区直").update(township="白石镇")
+    county.gets(people.town, LevelFigures("district", 4, 1), names=(3,))
+    county.gets(people.neighbour, LevelFigures("district", 8, 1), names=(6,))
+    assert not any("比合计多" in words for words in papers(county))
+    Mandate.objects.filter(pk=county.seats[5].pk).update(ended_on=timezone.localdate())
+    assert [cells(county)[name][0] for name in ("青禾镇", "白石镇", "合计")] == [4, 8, 11]
+    assert all("比合计多1名" in words for words in papers(county))
+
+
+def test_the_report_asks_to_hear_a_successor_whom_its_total_leaves_out(county, people):
+    county.gets(people.town, LevelFigures("district", 4, 2, 2, 0, 2), names=(3, 4))
+    county.gets(people.neighbour, LevelFigures("district", 6, 1, 1, 0, 1), names=(6,))
+    assert "安排其余6名代表述职" in papers(county)[2]
+    Mandate.objects.filter(pk=county.seats[3].pk).update(ended_on=timezone.localdate())
+    newcomer(county, people, "青禾镇")
+    assert "安排其余6名代表和1名继任代表述职" in papers(county)[2]

@@ -76,7 +76,7 @@ def test_a_late_deputy_is_not_found_between_two_summaries(people, year):
     summary_rows(county)
     sends(people, people.town, year, unnamed=(UnnamedTotal("青禾镇", "town", 4, (("优秀", 61), ("称职", 51))),))
     assert not [row for row in summary_rows(county) if 61 in row]
-    assert "有4名代表暂不计入" in county.get(reverse("subordinates")).text
+    assert "有4名代表的测评结果暂不计入" in county.get(reverse("subordinates")).text
     assert "afresh=yes" in county.get(reverse("subordinates"), {"afresh": "yes"}).text
     assert [row for row in summary_rows(county, afresh="yes") if 61 in row]
 

@@ -433,7 +433,7 @@ def offices_table(account: Account, *, on_paper: bool = False) -> Sheet:
     def cells(figures: Figures) -> list[Value]:
         before, after = map(figures.marked, ("meetings", "voters")), map(figures.marked, ("raised", "solved"))
         share = [figures.marked("year_share", _percent(figures.year_share))] * bool(account.least_share)
-        share += [(rate := figures.year_share) and f"{rate.part}÷{rate.whole}"] * shows_base
+        share += [f"{rate.part}÷{rate.whole}" if (rate := figures.year_share) else None] * shows_base
         solved = figures.marked("solved_rate", _percent(figures.solved_rate))
         return [*before, *_deputy_cells(figures), *share, *after, solved]
 

@@ -8,7 +8,7 @@ class ResultState(TextChoices):
 
     GRADED = "graded", _("Counted and graded")
     ANNOUNCED = "announced", pgettext_lazy("result", "Announced")
-    FED_BACK = "fed_back", _("Feedback given privately")
+    FED_BACK = "fed_back", _("Result told")
     ACKNOWLEDGED = "acknowledged", _("Acknowledged by the deputy")
     DISPUTED = "disputed", _("Objection raised")
     ANSWERED = "answered", _("Objection answered")

@@ -264,6 +264,17 @@ def test_the_wall_needs_a_sign_in_after_the_day(trio, people, signed_in, client)
     assert "唐小溪" in signed_in(people.insider).get(wall).text
 
 
+def test_a_result_read_out_under_a_private_rule_is_not_said_to_be_told_afterwards(people, signed_in):
+    plan = make_plan(people.town, announce="private")
+    about = make_assessment(plan, people.deputy_mandate)
+    sheet = signed_sheet([about], held_on=days_ago(3), notified_on=days_ago(3), announced_at_meeting=True)
+    record_held_meeting(plan=plan, sheet=sheet, by=people.insider)
+    page = signed_in(people.insider).get(reverse("result", args=[about.code])).text
+    assert Result.objects.get().state == "fed_back"
+    assert "当场宣布" in page
+    assert "会后反馈" not in page
+
+
 def test_a_written_report_needs_no_row_where_the_plan_has_no_vote_on_it(people, signed_in):
     plan = make_plan(people.town, written_on_ballot=False)
     ours, other = (make_assessment(plan, mandate) for mandate in (people.deputy_mandate, people.leader_mandate))

@@ -21,6 +21,7 @@ from evaluation.figures.county.adding import (
     with_levels,
     withheld_in,
 )
+from evaluation.figures.county.departures import Departures, departures_by_home, home_name, with_seats
 from evaluation.figures.county.disclosure import Disclosure, Results, disclosure
 from evaluation.figures.county.own_year import OwnYear, has_result_since_stated, own_year, plans_of_year
 from evaluation.figures.county.seats import Seat
@@ -98,6 +99,7 @@ class Account:
     roster_names: Mapping[tuple[str, str, str], str] = field(default_factory=dict)  # by office, name and constituency
     rated_here_too: int = 0  # deputies whose named result from below gives way to that of its own meeting
     unplaced: tuple[int, ...] = ()  # its deputies without a town or delegation, on a roster that places others
+    recounted: frozenset[str] = frozenset()  # the offices whose number of deputies gave way to the roster's
 
     def absent_from(self, row: OfficeRow) -> Counter[str]:
         """Return, by level of the roster, what is known of the office's term and has no row in this year's return."""
@@ -306,16 +308,11 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
         if office.pk in received
     }
     first = _first_days(congress, year) if received else {}
-    known, home_of = _known_in_term(congress, year, own, counting), _homes(congress, own)
-    homes = Counter(home_of.values() if all(home_of.values()) else ())
-    is_whole_roster = sum(row.deputies or 0 for row in below if row.level == congress.level) <= homes.total()
-    unseated = _places_without_seats(congress, offices, homes) if is_whole_roster else set()
-    for office in (each.sender for each in received.values()):
-        place = short_name(place_of(office.name, congress))
-        seated = homes[place] * (sum(place in home for home in homes) == 1)  # a joint delegation tells nothing
-        counted[office.pk] = _with_known(counted[office.pk], known[office.name], {congress.level: seated})
-        if place in unseated:
-            counted[office.pk] = _with_no_deputies(counted[office.pk], congress.level)
+    departures = departures_by_home(congress, year, own.roster)
+    left = {office.name: departures[short_name(place_of(office.name, congress))] for office in offices}
+    gone = {office: each.heard for office, each in left.items()}
+    known, home_of = _known_in_term(congress, year, own, counting, gone), _homes(congress, own)
+    counted, recounted = _by_roster(congress, offices, counted, below, home_of, known, left)
     lower = tuple(
         OfficeRow(office, counted.get(office.pk), received.get(office.pk), *first.get(office.pk, (None, True)))
         for office in offices
@@ -352,15 +349,42 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
         roster_names={(each.office, each.row.name, each.row.constituency): names[each.seat[0]] for each in named},
         rated_here_too=len({each.seat for each in unlisted if _is_rated(each.row)}),
         unplaced=tuple(seat[0] for seat, home in home_of.items() if not home) if any(home_of.values()) else (),
+        recounted=recounted,
     )  # fmt: skip
 
 
+def _by_roster(
+    congress: Congress,
+    offices: Sequence[Congress],
+    returns: Mapping[int, Contents],
+    below: Sequence[LevelFigures],
+    home_of: Mapping[Seat, str],
+    known: Mapping[str, Counter[str]],
+    left: Mapping[str, Departures],
+) -> tuple[dict[int, Contents], frozenset[str]]:
+    """Return each office's return with what the roster knows of it, and the offices whose deputies it counted anew."""
+    homes = Counter(home_of.values() if all(home_of.values()) else ())
+    is_whole_roster = sum(row.deputies or 0 for row in below if row.level == congress.level) <= homes.total()
+    unseated = _places_without_seats(congress, offices, homes) if is_whole_roster else set()
+    counted, recounted = {}, set()
+    for office in (each for each in offices if each.pk in returns):
+        place = short_name(place_of(office.name, congress))
+        seated = homes[place] * (sum(place in home for home in homes) == 1)  # a joint delegation tells nothing
+        contents = with_seats(returns[office.pk], congress.level, seated, left[office.name])
+        if contents != returns[office.pk]:
+            recounted.add(office.name)
+        contents = _with_known(contents, known[office.name], {congress.level: seated})
+        counted[office.pk] = _with_no_deputies(contents, congress.level) if place in unseated else contents
+    return counted, frozenset(recounted)
+
+
 def _known_in_term(
-    congress: Congress, year: int, own: OwnYear, counting: Mapping[Seat, _Confirmed]
+    congress: Congress, year: int, own: OwnYear, counting: Mapping[Seat, _Confirmed], gone: Mapping[str, int]
 ) -> dict[str, Counter[str]]:
     """Count by office and level the more of its confirmed names and of what it stated in the term's earlier years.
 
-    A deputy whom several offices have named counts for the last of them alone.
+    A deputy whom several offices have named counts for the last of them alone. `gone`: by office, how many have
+    reported and no longer count.
     """
     returns = OfficeReturn.objects.filter(congress=congress, year__in=years_before(congress.pk, year), replaced_at=None)
     earlier = list(returns.select_related("sender").order_by("year", "pk"))
@@ -380,6 +404,7 @@ def _known_in_term(
         known[office][level] += 1
     for stored in earlier:
         moved = Counter(seat[1] for seat in seats[stored.pk] if heard_by[seat] != stored.sender.name)
+        moved[congress.level] += gone.get(stored.sender.name, 0)
         stated = Counter({row.level: least_in_term(row) or 0 for row in stored.contents.levels})
         known[stored.sender.name] |= stated - moved
     return known
@@ -432,7 +457,7 @@ def _homes(congress: Congress, own: OwnYear) -> dict[Seat, str]:
     """Return the town, else the delegation, of each of the congress's own deputies. It is empty where not known."""
     seats = Mandate.objects.filter(pk__in=own.roster.seats, level=congress.level)
     homes = seats.values_list("deputy", detail_in_term("township"), "group__name")
-    return {(deputy, congress.level): (town or group or "").removesuffix("代表团") for deputy, town, group in homes}
+    return {(deputy, congress.level): home_name(town, group) for deputy, town, group in homes}
 
 
 def _places_without_seats(congress: Congress, offices: Sequence[Congress], homes: Collection[str]) -> set[str]:

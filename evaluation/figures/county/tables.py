@@ -225,18 +225,26 @@ def term_note(level: str, same: LevelRows, congress: Congress | None = None) -> 
     )
 
 
+def _seat_notes(account: Account) -> Iterator[str]:
+    """Say where the roster's number of deputies is not the one that a reader would expect."""
+    if account.own_records and (roster := account.own_records.roster).left:
+        said = _("The deputies include %s who left after reporting this year.") % roster.left
+        yield said + _("Successors who have not reported, and are left out: %s.") % roster.waiting * bool(
+            roster.waiting
+        )
+    if names := "、".join(office_name(account, row) for row in account.lower if row.office.name in account.recounted):
+        yield _("Deputies of %s have left, so their figures follow the roster.") % names
+    if (over := -_beyond_rows(account)["deputies"]) > 0:
+        yield _("The offices state %s more deputies than the total has: it follows the roster.") % over
+
+
 def coverage_notes(account: Account) -> Iterator[str]:
     """Say how the term is counted where the roster counts, and why the rows may not add up to their total."""
     for level, same in account.by_level.items():
         if (same.seats or same.is_least) and account.lower:
             yield term_note(level, same, account.congress)
-    if account.lower and account.own_records and (roster := account.own_records.roster).left:
-        said = _("The deputies include %s who left after reporting this year.") % roster.left
-        yield said + _("Successors who have not reported, and are left out: %s.") % roster.waiting * bool(
-            roster.waiting
-        )
-    if account.lower and (over := -_beyond_rows(account)["deputies"]) > 0:
-        yield _("The offices state %s more deputies than the total has: it follows the roster.") % over
+    if account.lower:
+        yield from _seat_notes(account)
     if _counts_without_level(account) and account.seats:
         yield _("Some offices state no levels. Who has none is in no level's year; the total adds up the offices.")
     if count := sum(each.problems_solved or 0 for each in account.returns if each.problems_raised is None):

@@ -179,13 +179,13 @@ def test_a_share_that_follows_from_its_row_needs_no_further_column(county, peopl
     assert (cells(county)["青禾镇"][4], bases(county)) == (25, None)
 
 
-def test_the_papers_say_why_the_total_is_less_than_its_rows_after_a_seat_fell_vacant(county, people):
+def test_the_papers_say_why_the_total_is_less_than_its_rows(county, people):
     Deputy.objects.filter(township="区直").update(township="白石镇")
     county.gets(people.town, LevelFigures("district", 4, 1), names=(3,))
     county.gets(people.neighbour, LevelFigures("district", 8, 1), names=(6,))
     assert not any("比合计多" in words for words in papers(county))
-    Mandate.objects.filter(pk=county.seats[5].pk).update(ended_on=timezone.localdate())
-    assert [cells(county)[name][0] for name in ("青禾镇", "白石镇", "合计")] == [4, 8, 11]
+    county.gets(people.town, LevelFigures("district", 5, 1))
+    assert [cells(county)[name][0] for name in ("青禾镇", "白石镇", "合计")] == [5, 8, 12]
     assert all("比合计多1名" in words for words in papers(county))
 
 

@@ -1,0 +1,65 @@
+"""Counts a town's deputies as the congress's roster does, where some have left. Offices count them either way."""
+
+from collections import defaultdict
+from dataclasses import dataclass, replace
+
+from django.db.models import Exists, OuterRef
+
+from evaluation.figures.county.seats import Roster
+from evaluation.figures.models import ReturnedDeputy
+from evaluation.figures.returns.contents import Contents, LevelFigures
+from evaluation.roster.models import Congress, Mandate, PriorReport
+from evaluation.roster.models.deputy import detail_in_term
+from evaluation.roster.seats.terms import counting_day, term_of_year
+
+
+@dataclass(slots=True)
+class Departures:
+    """One town's deputies who have left in the term."""
+
+    kept: int = 0  # reported this year, and so count in it
+    gone: int = 0  # the others
+    heard: int = 0  # of `gone`: are known to have reported in the term
+
+
+def home_name(town: str | None, group: str | None) -> str:
+    """Return the town, else the delegation. It is empty where neither is known."""
+    return (town or group or "").removesuffix("代表团")
+
+
+def departures_by_home(congress: Congress, year: int, roster: Roster) -> defaultdict[str, Departures]:
+    homes: defaultdict[str, Departures] = defaultdict(Departures)
+    if (term := term_of_year(congress.pk, year)) is None:
+        return homes
+    returned = ReturnedDeputy.objects.filter(office_return__year__lte=year, office_return__replaced_at=None)
+    on_roster = PriorReport.objects.filter(year__lte=year)
+    heard = Exists(returned.filter(mandate=OuterRef("pk"))) | Exists(on_roster.filter(mandate=OuterRef("pk")))
+    left = Mandate.objects.filter(term=term, level=congress.level, ended_on__lte=counting_day(term, year))
+    rows = left.annotate(was_heard=heard).values_list("pk", detail_in_term("township"), "group__name", "was_heard")
+    for pk, town, group, was_heard in rows:
+        home = homes[home_name(town, group)]
+        if pk in roster.seats:
+            home.kept += 1
+        else:
+            home.gone += 1
+            home.heard += was_heard
+    return homes
+
+
+def with_seats(contents: Contents, level: str, seats: int, left: Departures) -> Contents:
+    """Give that level's row the roster's `seats`, if departures explain the difference.
+
+    A town that counts a vacant seat counts its former holder's report too, so that leaves with the seat.
+    """
+
+    def by_roster(row: LevelFigures) -> LevelFigures:
+        if row.level != level or row.deputies is None or seats < (row.reported or 1):
+            return row
+        if not (over := row.deputies - seats) or not -left.kept <= over <= left.gone:
+            return row
+        in_term = row.reported_in_term
+        if in_term and over > 0:
+            in_term = min(max(in_term - min(over, left.heard), row.reported or 0), seats)
+        return replace(row, deputies=seats, reported_in_term=in_term)
+
+    return replace(contents, levels=tuple(map(by_roster, contents.levels)))

@@ -48,6 +48,8 @@ def around(usual: Mapping[str, Days], stated: Mapping[str, Days], today: date) -
         usual = {stage: (days[0] + shifts[stage], days[1] + shifts[stage]) for stage, days in usual.items()}
     elif not stated and all(first.year >= today.year for first, _last in usual.values()):
         usual = {**usual, **reschedule(usual, today)}
+    begins = stated[Stage.DEPLOYMENT][0] if Stage.DEPLOYMENT in stated else date.min
+    usual = {stage: (max(first, begins), max(last, begins)) for stage, (first, last) in usual.items()}
     return {stage: days for stage, days in years_later(in_order({**usual, **stated}), 0).items() if stage not in stated}
 
 

@@ -13,7 +13,7 @@ from evaluation.core.calendar import is_working_day
 from evaluation.plan.actions import create_plan
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import schedule_of
-from evaluation.plan.schemes.rescheduling import FOLLOWS, reschedule
+from evaluation.plan.schemes.rescheduling import FOLLOWS, around, reschedule
 from evaluation.plan.states import Stage
 from evaluation.roster.models import Membership
 from tests.evaluation.plan.test_plan_pages import as_typed
@@ -94,3 +94,10 @@ def test_a_meeting_that_is_moved_leaves_time_before_and_after_it(people: People,
     proposed = {**days, **reschedule(days, today)}
     assert (proposed[Stage.MEETING][0] - today).days >= 14
     assert (proposed[Stage.RECTIFICATION][1] - proposed[Stage.MEETING][1]).days >= 4
+
+
+@pytest.mark.parametrize("meeting", [{}, {"meeting": (date(2027, 7, 30), date(2027, 11, 30))}])
+def test_no_day_is_proposed_before_the_deployment_that_a_text_states(meeting):
+    usual = {"drafting": (date(2027, 4, 12), date(2027, 4, 29)), "meeting": (date(2027, 5, 6), date(2027, 5, 31))}
+    stated = {"deployment": (date(2027, 7, 30),) * 2, **meeting}
+    assert around(usual, stated, date(2027, 1, 4))["drafting"] == (date(2027, 7, 30),) * 2

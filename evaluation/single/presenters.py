@@ -243,7 +243,8 @@ class MeetingPage:
     def details(self) -> list[tuple[object, object]]:
         meeting, rules, congress = self.meeting, self.rules, self.meeting.plan.congress
         grading, has_grades = meeting.plan.parameters["grading"]["value"], rules.has_grades
-        by_votes = has_grades and not rules.ballot.bands
+        by_votes, tally = has_grades and not rules.ballot.bands, tally_of(meeting)
+        told = IN_PUBLIC if tally and tally.announced_at_meeting else rules.announce
         pairs = [
             (_("Documents signed by"), session_presidium(congress, rules, meeting.title) or signature_of(congress)),
             *details_as_in_minutes(meeting),
@@ -256,7 +257,7 @@ class MeetingPage:
             (_("Criteria"), join_words(criterion.name for criterion in rules.ballot.criteria)),
             (_("Grades on the ballot"), join_words(map(glossed, rules.scale)) if has_grades else ""),
             (_("Grading rule"), _rule_name(meeting.plan, card_of(grading, rules.scale)) if by_votes else ""),
-            (_("Results"), "" if meeting.voter_group else PARAMETERS["announce"].choices[rules.announce]),
+            (_("Results"), "" if meeting.voter_group else PARAMETERS["announce"].choices[told]),
         ]
         return [pair for pair in pairs if pair[1]]
 

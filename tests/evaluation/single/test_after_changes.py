@@ -201,3 +201,11 @@ def test_another_meeting_like_this_leaves_out_former_deputies_and_says_so(people
 def test_the_headline_of_one_result_names_the_grade_with_most_votes(people, clerk):
     count(hold(clerk, reporting="柳承安", day=day(0)), people.insider, best=2)
     assert votes_sentence([Result.objects.get()]) == "30票中27票不满意"
+
+
+@pytest.mark.parametrize("read_out", [True, False])
+def test_the_page_says_how_results_were_told_whatever_was_planned(people, clerk, read_out):
+    meeting = hold(clerk, reporting="柳承安", day=day(0), announce="private")
+    count(meeting, people.insider, announced_at_meeting=read_out, notified_on=day(0))
+    page = clerk.get(reverse("single_meeting", args=[meeting.code])).text
+    assert ("当场宣布" in page, "会后个别反馈" in page) == (read_out, not read_out)

@@ -21,7 +21,7 @@ from evaluation.figures.county.adding import (
     with_levels,
     withheld_in,
 )
-from evaluation.figures.county.departures import Departures, departures_by_home, home_name, with_seats
+from evaluation.figures.county.departures import Departures, Names, departures_by_home, home_name, with_seats
 from evaluation.figures.county.disclosure import Disclosure, Results, disclosure
 from evaluation.figures.county.own_year import OwnYear, has_result_since_stated, own_year, plans_of_year
 from evaluation.figures.county.seats import Seat
@@ -312,7 +312,9 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
     left = {office.name: departures[short_name(place_of(office.name, congress))] for office in offices}
     gone = {office: each.heard for office, each in left.items()}
     known, home_of = _known_in_term(congress, year, own, counting, gone), _homes(congress, own)
-    counted, recounted = _by_roster(congress, offices, counted, below, home_of, known, left)
+    named_in_term = {(sender, own.roster.seats.get(mandate)) for _pk, _at, sender, mandate, *_seat in answered}
+    by_name = {office.name: _names(congress, office, own, home_of, counting, named_in_term) for office in offices}
+    counted, recounted = _by_roster(congress, offices, counted, below, home_of, known, left, by_name)
     lower = tuple(
         OfficeRow(office, counted.get(office.pk), received.get(office.pk), *first.get(office.pk, (None, True)))
         for office in offices
@@ -321,9 +323,8 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
     seats, heard = _on_roster(own, {row[2] for row in rows})
     further = {*own.roster.heard_here, *own.reporters} - {(deputy, level) for *_row, deputy, level in rows}
     apart = further & _of_no_office(congress, own, lower) if further else set()
-    named_in_term = {(sender, own.roster.seats.get(mandate)) for _pk, _at, sender, mandate, *_seat in answered}
     only_here = own.reporters.keys() - counting.keys() - (apart if len(counted) == len(offices) else set())
-    lower = _with_heard_here(congress, lower, home_of, counting, named_in_term, only_here, further)
+    lower = _with_heard_here(congress, lower, home_of, by_name, only_here, further)
     apart |= {seat for row in lower for seat in row.heard_here_in_term}
     in_totals = [each for each in named if not _is_rated(each.row) and by_key[each.stored].contents.unnamed]
     here_too = [each for each in in_totals if each.seat in twice and _is_rated(twice[each.seat])]
@@ -353,6 +354,21 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
     )  # fmt: skip
 
 
+def _names(
+    congress: Congress,
+    office: Congress,
+    own: OwnYear,
+    home_of: Mapping[Seat, str],
+    counting: Mapping[Seat, _Confirmed],
+    named_in_term: Collection[tuple[int, Seat | None]],
+) -> Names:
+    place, named = short_name(place_of(office.name, congress)), {seat for _sender, seat in named_in_term}
+    returned = frozenset(seat for sender, seat in named_in_term if sender == office.pk and seat and seat in home_of)
+    earlier = {seat for seat in own.roster.heard_earlier if home_of.get(seat) == place and seat not in named}
+    this_year = sum(each.office == office.name and seat in home_of for seat, each in counting.items())
+    return Names(returned, returned | earlier, this_year)
+
+
 def _by_roster(
     congress: Congress,
     offices: Sequence[Congress],
@@ -361,6 +377,7 @@ def _by_roster(
     home_of: Mapping[Seat, str],
     known: Mapping[str, Counter[str]],
     left: Mapping[str, Departures],
+    by_name: Mapping[str, Names],
 ) -> tuple[dict[int, Contents], frozenset[str]]:
     """Return each office's return with what the roster knows of it, and the offices whose deputies it counted anew."""
     homes = Counter(home_of.values() if all(home_of.values()) else ())
@@ -370,7 +387,7 @@ def _by_roster(
     for office in (each for each in offices if each.pk in returns):
         place = short_name(place_of(office.name, congress))
         seated = homes[place] * (sum(place in home for home in homes) == 1)  # a joint delegation tells nothing
-        contents = with_seats(returns[office.pk], congress.level, seated, left[office.name])
+        contents = with_seats(returns[office.pk], congress.level, seated, left[office.name], by_name[office.name])
         if contents != returns[office.pk]:
             recounted.add(office.name)
         contents = _with_known(contents, known[office.name], {congress.level: seated})
@@ -426,14 +443,13 @@ def _with_heard_here(
     congress: Congress,
     lower: Sequence[OfficeRow],
     home_of: Mapping[Seat, str],
-    counting: Mapping[Seat, _Confirmed],
-    named_in_term: Collection[tuple[int, Seat | None]],
+    by_name: Mapping[str, Names],
     this_year: Collection[Seat],
     in_term: Collection[Seat],
 ) -> tuple[OfficeRow, ...]:
     """Give each office those of its deputies whom only the congress heard, `this_year` and `in_term`.
 
-    They are known to be further deputies only where all whom the office counts are confirmed by name.
+    They are known to be further deputies only where all whom the office counts are known by name.
     """
     places = [short_name(place_of(row.office.name, congress)) for row in lower]
     homes = [home_of[seat] for seat in this_year if seat in home_of]
@@ -441,13 +457,13 @@ def _with_heard_here(
     rows = []
     for row, place in zip(lower, places, strict=True):
         stated = [each for each in row.levels if each.level in {congress.level, ""} and each.deputies != 0]
-        names = sum(each.office == row.office.name and seat in home_of for seat, each in counting.items())
-        term_names = sum(sender == row.office.pk and seat in home_of for sender, seat in named_in_term)
-        is_named = [each.reported for each in stated] == [names]
-        is_term_named = [least_in_term(each) for each in stated] == [term_names]
+        names, of_term = by_name[row.office.name], [least_in_term(each) for each in stated]
+        is_named = [each.reported for each in stated] == [names.this_year]
+        counted = names.in_term if of_term == [len(names.in_term)] else names.returned
+        beyond = {*in_term} - counted if of_term == [len(counted)] else set()
         heard = homes.count(place) * is_named
         others = sum(not home or place in home or place not in home_of.values() for home in unplaced)
-        placed = frozenset(seat for seat in in_term if is_term_named and home_of.get(seat) == place)
+        placed = frozenset(seat for seat in beyond if home_of.get(seat) == place)
         perhaps = (homes.count(place) - heard + others) * bool(stated)
         rows.append(replace(row, heard_here=heard, heard_here_in_term=placed, perhaps_here=perhaps))
     return tuple(rows)

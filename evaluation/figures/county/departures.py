@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from django.db.models import Exists, OuterRef
 
-from evaluation.figures.county.seats import Roster
+from evaluation.figures.county.seats import Roster, Seat
 from evaluation.figures.models import ReturnedDeputy
 from evaluation.figures.returns.contents import Contents, LevelFigures
 from evaluation.roster.models import Congress, Mandate, PriorReport
@@ -20,6 +20,15 @@ class Departures:
     kept: int = 0  # reported this year, and so count in it
     gone: int = 0  # the others
     heard: int = 0  # of `gone`: are known to have reported in the term
+
+
+@dataclass(frozen=True, slots=True)
+class Names:
+    """Those of the roster's deputies of whom it is known that an office has heard them."""
+
+    returned: frozenset[Seat]  # by its returns of the term
+    in_term: frozenset[Seat]  # these, and those of its town on the roster's list of earlier years
+    this_year: int
 
 
 def home_name(town: str | None, group: str | None) -> str:
@@ -46,20 +55,18 @@ def departures_by_home(congress: Congress, year: int, roster: Roster) -> default
     return homes
 
 
-def with_seats(contents: Contents, level: str, seats: int, left: Departures) -> Contents:
-    """Give that level's row the roster's `seats`, if departures explain the difference.
-
-    A town that counts a vacant seat counts its former holder's report too, so that leaves with the seat.
-    """
+def with_seats(contents: Contents, level: str, seats: int, left: Departures, names: Names) -> Contents:
+    """Give that level's row the roster's deputies and its count of the term, each if departures explain the gap."""
 
     def by_roster(row: LevelFigures) -> LevelFigures:
-        if row.level != level or row.deputies is None or seats < (row.reported or 1):
+        if row.level != level or seats < (row.reported or 1) or not (left.kept or left.gone):
             return row
-        if not (over := row.deputies - seats) or not -left.kept <= over <= left.gone:
+        deputies, in_term = row.deputies, row.reported_in_term
+        if deputies is not None and not -left.kept <= deputies - seats <= left.gone:
             return row
-        in_term = row.reported_in_term
-        if in_term and over > 0:
-            in_term = min(max(in_term - min(over, left.heard), row.reported or 0), seats)
-        return replace(row, deputies=seats, reported_in_term=in_term)
+        heard = len(names.in_term) + max((row.reported or 0) - names.this_year, 0)
+        if in_term is not None and in_term <= seats + left.gone:
+            in_term = min(heard if -left.kept <= in_term - heard <= left.heard else in_term, seats)
+        return replace(row, deputies=None if deputies is None else seats, reported_in_term=in_term)
 
     return replace(contents, levels=tuple(map(by_roster, contents.levels)))

@@ -33,6 +33,7 @@ class Roster:
     heard_here: frozenset[Seat] = frozenset()  # of `heard_so_far`, by its own plans
     left: int = 0  # of `seats`: have left since they reported this year
     waiting: int = 0  # their successors, who are not among `seats` until they report
+    heard_earlier: frozenset[Seat] = frozenset()  # of `heard_so_far`, by the roster's list of earlier years
 
 
 def level_figures(
@@ -96,9 +97,9 @@ def roster_of(congress: Congress, year: int, reporting: Sequence[Assessment] = (
     seat_of = {row.pk: (row.deputy, row.level) for row in held if row.pk not in successors}
     mandates = mandates.exclude(pk__in=successors)
     first_year = {pk: min(years) for pk, years in heard_in_rounds(mandates).items()}
-    on_roster = PriorReport.objects.filter(mandate__in=mandates, year__lte=year)
+    on_roster = list(PriorReport.objects.filter(mandate__in=mandates, year__lte=year).values_list("mandate", "year"))
     here = {pk for pk, first in first_year.items() if first <= year}
-    heard = here | {*on_roster.values_list("mandate", flat=True)}
+    heard = here | {pk for pk, _year in on_roster}
     return Roster(
         seats=seat_of,
         heard_so_far=frozenset(seat_of[pk] for pk in heard),
@@ -106,6 +107,7 @@ def roster_of(congress: Congress, year: int, reporting: Sequence[Assessment] = (
         heard_here=frozenset(seat_of[pk] for pk in here),
         left=len(left),
         waiting=len(successors),
+        heard_earlier=frozenset(seat_of[pk] for pk, heard_in in on_roster if heard_in < year),
     )
 
 

@@ -7,11 +7,13 @@ from evaluation.figures.county.tables import offices_table, offices_under_share
 from evaluation.figures.returns.contents import LevelFigures
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import PlanState
+from evaluation.result.models import Result
 from evaluation.roster.models import Deputy, Mandate, PriorReport
 from tests.evaluation.figures.county.test_nothing_low import papers
 from tests.evaluation.figures.county.test_one_coverage import County
 from tests.evaluation.figures.county.test_towns_deputies import newcomer
-from tests.factories import make_plan
+from tests.evaluation.figures.county.test_what_leaves import votes
+from tests.factories import make_assessment, make_plan, make_result
 
 pytestmark = pytest.mark.slow
 NOTE = "青禾镇有代表离任"
@@ -21,7 +23,8 @@ NOTE = "青禾镇有代表离任"
 def county(people):
     """It asks for a third each year. Deputies 3 to 6 are of 青禾镇, and three of the other eight have reported."""
     county = County(people)
-    Assessment.objects.filter(plan__congress=people.district).update(participation="deferred")
+    Result.objects.all().delete()
+    Assessment.objects.all().delete()
     share = {"every_years": 0, "once_a_term": True, "share_a_year": "1/3", "at_least": True}
     plan = make_plan(people.district, year=county.year, coverage=share, reporting_level=["district"])
     Plan.objects.filter(pk=plan.pk).update(state=PlanState.SENT_DOWN)
@@ -67,13 +70,37 @@ def test_a_vacant_seat_puts_no_town_under_the_share(county, people, stated):
     assert not any("比合计多" in words for words in papers(county))
 
 
-@pytest.mark.parametrize(("stated", "in_term"), [(4, 3), (3, 2)])
-def test_an_earlier_report_leaves_the_term_with_its_deputy(county, people, stated, in_term):
-    PriorReport.objects.create(mandate=county.seats[3], year=county.year - 1)
-    county.gets(people.town, LevelFigures("district", stated, 1, 1, 0, in_term), names=(4,))
+def reported_earlier(county, *numbers):
+    for number in numbers:
+        PriorReport.objects.create(mandate=county.seats[number], year=county.year - 1)
+
+
+@pytest.mark.parametrize("stated", [3, 4, None])
+@pytest.mark.parametrize("in_term", [2, 3])
+@pytest.mark.parametrize("names", [(4,), ()])
+def test_an_earlier_report_leaves_the_term_with_its_deputy(county, people, stated, in_term, names):
+    reported_earlier(county, 3, 5)
+    county.gets(people.town, LevelFigures("district", stated, 1, 1, 0, in_term), names=names)
     leaves(county, 3)
     assert counts(county) == ([3, 1, 2], [11, 4, 5])
     assert "安排其余6名代表述职" in papers(county)[2]
+
+
+@pytest.mark.parametrize("stated", [3, 4])
+def test_this_years_report_stays_in_the_term_although_the_town_left_it_out(county, people, stated):
+    reported_earlier(county, 5)
+    county.gets(people.town, LevelFigures("district", stated, 2, 2, 0, 2), names=(3, 4))
+    leaves(county, 3)
+    assert counts(county) == ([4, 2, 3], [12, 5, 6])
+
+
+@pytest.mark.parametrize(("heard_here", "in_term"), [(6, 3), (5, 2)])
+def test_a_deputy_whom_the_county_heard_joins_the_earlier_years_of_the_roster(county, people, heard_here, in_term):
+    reported_earlier(county, 5)
+    plan = Plan.objects.filter(congress=people.district).exclude(state=PlanState.SENT_DOWN).get()
+    make_result(make_assessment(plan, county.seats[heard_here]), *votes(20))
+    county.gets(people.town, LevelFigures("district", 4, 1, 1, 0, 2), names=(4,))
+    assert counts(county) == ([4, 1, in_term], [12, 5, in_term + 3])
 
 
 def test_nor_does_last_years_return_bring_it_back(county, people):
@@ -97,3 +124,9 @@ def test_a_figure_stays_that_departures_do_not_explain(county, people, stated, r
     leaves(county, 3)
     assert offices_table(county.account).rows[0][0::4][:2] == ["青禾镇", stated]
     assert not any(NOTE in words for words in papers(county))
+
+
+def test_a_term_with_more_reports_than_the_roster_ever_had_is_not_cut(county, people):
+    county.gets(people.town, LevelFigures("district", None, 1, 1, 0, 5))
+    leaves(county, 3)
+    assert offices_table(county.account).rows[0][0::6][:2] == ["青禾镇", 5]

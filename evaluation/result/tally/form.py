@@ -155,9 +155,9 @@ class TallyForm(DetailFields):
         public = self.rules.announce == IN_PUBLIC
         field.label = _("Were the results announced?") if public else _("Have all deputies been given their results?")
         choices = {AT_MEETING: _("Announced at the meeting")}
-        if not public and not self.plan.is_single_meeting:
+        if not public:
             field.help_text = _(
-                "The plan keeps results private. Even if they were announced, no one else can read them here."
+                "Results were to stay private. Even if they were announced, no one else can read them here."
             )
         choices[LATER] = pgettext_lazy("when deputies were told", "Later")
         if self.initial.get("notified", NOT_YET) == NOT_YET:  # what somebody was told cannot be taken back

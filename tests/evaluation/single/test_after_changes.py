@@ -209,3 +209,9 @@ def test_the_page_says_how_results_were_told_whatever_was_planned(people, clerk,
     count(meeting, people.insider, announced_at_meeting=read_out, notified_on=day(0))
     page = clerk.get(reverse("single_meeting", args=[meeting.code])).text
     assert ("当场宣布" in page, "会后个别反馈" in page) == (read_out, not read_out)
+
+
+@pytest.mark.parametrize(("announce", "is_said"), [("private", True), ("on_the_spot", False)])
+def test_the_tally_says_that_reading_results_out_opens_them_to_nobody(clerk, announce, is_said):
+    meeting = hold(clerk, reporting="柳承安", day=day(0), announce=announce)
+    assert ("人员范围不因此扩大" in clerk.get(reverse("record_tally", args=[meeting.code])).text) == is_said

@@ -366,7 +366,8 @@ def _names(
     returned = frozenset(seat for sender, seat in named_in_term if sender == office.pk and seat and seat in home_of)
     earlier = {seat for seat in own.roster.heard_earlier if home_of.get(seat) == place and seat not in named}
     this_year = sum(each.office == office.name and seat in home_of for seat, each in counting.items())
-    return Names(returned, returned | earlier, this_year)
+    above = {*own.roster.heard_here, *own.reporters} - named - earlier
+    return Names(returned, returned | earlier, this_year, sum(home_of.get(seat) == place for seat in above))
 
 
 def _by_roster(

@@ -29,6 +29,7 @@ class Names:
     returned: frozenset[Seat]  # by its returns of the term
     in_term: frozenset[Seat]  # these, and those of its town on the roster's list of earlier years
     this_year: int
+    above: int = 0  # further deputies of its town whom the congress heard; they are added to its row later
 
 
 def home_name(town: str | None, group: str | None) -> str:
@@ -65,8 +66,9 @@ def with_seats(contents: Contents, level: str, seats: int, left: Departures, nam
         if deputies is not None and not -left.kept <= deputies - seats <= left.gone:
             return row
         heard = len(names.in_term) + max((row.reported or 0) - names.this_year, 0)
+        most = left.heard + names.above * (row.reported == names.this_year)
         if in_term is not None and in_term <= seats + left.gone:
-            in_term = min(heard if -left.kept <= in_term - heard <= left.heard else in_term, seats)
+            in_term = min(heard if -left.kept <= in_term - heard <= most else in_term, seats)
         return replace(row, deputies=None if deputies is None else seats, reported_in_term=in_term)
 
     return replace(contents, levels=tuple(map(by_roster, contents.levels)))

@@ -131,6 +131,7 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
     with_result = sum(scale.deputies or 0 for scale in scales) + withheld_in(leaving)
     with_result += 0 if account.own else account.rated_here_too
     earlier = {level: None for row in account.lower if not row.contents for level in +account.absent_from(row)}
+    lacks_own = not account.own and any(row.heard_here or row.perhaps_here for row in account.lower)
     return YearSum(
         received=len(account.lower) - len(account.missing),
         idle=sum(
@@ -161,7 +162,7 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         solved=_share(total.solved_rate, stated_by("solved_rate")),
         solved_in_all=figure("solved"),
         grades_left_out=max(ungraded, disclosure.grades_left_out),
-        year_share=_share(total.year_share),
+        year_share=None if lacks_own else _share(total.year_share),
         least_share=share_words(account.least_share) if account.least_share else "",
         coverage_note="".join([*gaps_in(account), *coverage_notes(account)]),
         is_least=total.is_least,

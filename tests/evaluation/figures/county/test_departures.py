@@ -39,6 +39,11 @@ def leaves(county, number):
     Mandate.objects.filter(pk=county.seats[number].pk).update(ended_on=timezone.localdate())
 
 
+def county_hears(county, number):
+    plan = Plan.objects.filter(congress=county.people.district).exclude(state=PlanState.SENT_DOWN).get()
+    make_result(make_assessment(plan, county.seats[number]), *votes(20))
+
+
 def counts(county):
     """Return deputies, reported this year and reported this term, of 青禾镇 and in all."""
     rows = {row[0]: row[4:7] for row in offices_table(county.account).rows}
@@ -97,8 +102,7 @@ def test_this_years_report_stays_in_the_term_although_the_town_left_it_out(count
 @pytest.mark.parametrize(("heard_here", "in_term"), [(6, 3), (5, 2)])
 def test_a_deputy_whom_the_county_heard_joins_the_earlier_years_of_the_roster(county, people, heard_here, in_term):
     reported_earlier(county, 5)
-    plan = Plan.objects.filter(congress=people.district).exclude(state=PlanState.SENT_DOWN).get()
-    make_result(make_assessment(plan, county.seats[heard_here]), *votes(20))
+    county_hears(county, heard_here)
     county.gets(people.town, LevelFigures("district", 4, 1, 1, 0, 2), names=(4,))
     assert counts(county) == ([4, 1, in_term], [12, 5, in_term + 3])
 
@@ -130,3 +134,14 @@ def test_a_term_with_more_reports_than_the_roster_ever_had_is_not_cut(county, pe
     county.gets(people.town, LevelFigures("district", None, 1, 1, 0, 5))
     leaves(county, 3)
     assert offices_table(county.account).rows[0][0::6][:2] == ["青禾镇", 5]
+
+
+@pytest.mark.parametrize("stated", [3, 4])
+@pytest.mark.parametrize("in_term", [1, 2, 3])
+def test_a_town_may_count_both_its_leaver_and_a_deputy_whom_the_county_heard(county, people, stated, in_term):
+    reported_earlier(county, 3)
+    county_hears(county, 6)
+    county.gets(people.town, LevelFigures("district", stated, 1, 1, 0, in_term), names=(4,))
+    leaves(county, 3)
+    assert counts(county) == ([3, 1, 2], [11, 5, 5])
+    assert "已全部述职" not in papers(county)[2]

@@ -12,6 +12,7 @@ from evaluation.roster.models import Deputy, Mandate
 from evaluation.succession.actions.seats import record_by_election
 from tests.evaluation.figures.county.test_nothing_low import papers
 from tests.evaluation.figures.county.test_one_coverage import County
+from tests.evaluation.single.typed import words_in
 from tests.factories import make_plan
 from tests.people import make_deputy
 
@@ -196,3 +197,11 @@ def test_the_report_asks_to_hear_a_successor_whom_its_total_leaves_out(county, p
     Mandate.objects.filter(pk=county.seats[3].pk).update(ended_on=timezone.localdate())
     newcomer(county, people, "青禾镇")
     assert "安排其余6名代表和1名继任代表述职" in papers(county)[2]
+
+
+def test_the_report_on_the_towns_alone_gives_no_share_that_lacks_those_whom_the_county_heard(county, people):
+    county.gets(people.town, LevelFigures("district", 4, 1, 1, 0, 1), names=(3,))
+    county.gets(people.neighbour, LevelFigures("district", 6, 0, 0, 0, 0))
+    alone = words_in(county.browser.get(reverse("county_report"), {"about": "lower"}))
+    assert ("代表总数的" in papers(county)[2], "代表总数的" in alone) == (True, False)
+    assert "低于这一比例的有：白石镇" in alone

@@ -17,8 +17,9 @@ from evaluation.core.todos import refresh, wanted
 from evaluation.meeting.models import AgendaItem, Meeting
 from evaluation.meeting.papers.minutes import meeting_record, meeting_summary
 from evaluation.opinion.models import Opinion
-from evaluation.plan.models import Assessment
+from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.facts import round_of
+from evaluation.plan.steps import write_steps
 from evaluation.rectification import actions
 from evaluation.rectification.errors import VoterUnanswered
 from evaluation.rectification.models import Decision, Dispute, Item
@@ -181,6 +182,19 @@ def test_what_is_counted_of_a_deputy_who_left_the_list_can_be_found(assessment, 
     assert "不能列入整改" in page.text or not is_counted
     (summary,) = (entry for entry in entries(assessment.plan) if entry.key == f"opinion_summary-{other.code}")
     assert LAMPS in text_of(summary.facts())
+
+
+@pytest.mark.parametrize("rectification", ["left out", "done on paper"])
+def test_nobody_is_asked_about_a_leaver_s_problems_where_no_list_is_kept(assessment, five, rectification):
+    plan = assessment.plan
+    Assessment.objects.filter(pk=assessment.pk).update(participation="withdrawn")
+    assert [todo.kind for todo in wanted(Assessment, [assessment.pk])] == ["rectification.decide_problems"]
+    if rectification == "left out":
+        write_steps(plan)
+        plan.steps.filter(stage="rectification").delete()
+    else:
+        Plan.objects.filter(pk=plan.pk).update(on_paper={"rectification": timezone.localdate().isoformat()})
+    assert not list(wanted(Assessment, [assessment.pk]))
 
 
 def test_the_table_of_comments_quotes_a_ballot_whatever_became_of_its_problem(assessment, five, people):

@@ -58,6 +58,7 @@ class Coverage:
     since: int = 0  # the first year on record
     made_up: int = 0  # of this year's, those who were deferred last year
     former_term: str = ""  # 十九, once that term is over
+    has_changed: bool = False  # another number of deputies is in office on the report's day
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -303,7 +304,7 @@ class PresidiumReport(OfYear):
 
     @property
     def closed_column(self) -> Annotated[tuple[str, ...], P("办结栏", "heading for problems signed off, if any")]:
-        return ("办结数",) * bool(self.closed or self.table_note)
+        return ("办结数",) * bool(self.closed or (self.table_note and self.has_list))
 
     @property
     def has_outcomes(self) -> Annotated[bool, P("有办理情况", "the list of problems says what became of them")]:

@@ -61,7 +61,7 @@ def parts(report: "PresidiumReport", *, with_head_counts: bool = False) -> tuple
             (f"{words.vote}结果", paragraphs(_results(report, cast), _after_the_results(report))),
             ("取得的成效", report.text_of("effects")),
             (
-                "主要问题和整改安排" if account else "主要问题",
+                "主要问题和整改安排" if account and report.has_list else "主要问题",
                 paragraphs(report.text_of("problems"), _put_away(report) + account),
             ),
             ("往年问题整改情况", earlier_measures(report.earlier)),
@@ -91,7 +91,8 @@ def _who_reported(report: "PresidiumReport") -> str:
         return ""
     seated = share = ""
     if coverage:
-        held = f"述职时有第{coverage.former_term}届" if coverage.former_term else "现有"
+        term = coverage.former_term and f"第{coverage.former_term}届"
+        held = f"述职时有{term}" if term or coverage.has_changed else "现有"
         seated = f"{held}{coverage.deputies}{coverage.seated}名。"
         share = f"，占代表总数的{SHARES.get(Fraction(count, coverage.seated)) or _percent(count, coverage.seated)}"
     when = "本次" if report.joined or report.title else "本年度"

@@ -20,10 +20,11 @@ from evaluation.plan.selection.proposal import deferred_in
 from evaluation.plan.states import Stage
 from evaluation.roster.models import Mandate, PriorReport, Term
 from evaluation.roster.queries import report_years
+from evaluation.roster.seats.holding import not_ended
 from evaluation.roster.seats.reported import reported_years
 
 
-def who_reported(plan: Plan, day: date | None, silent: Collection[str]) -> dict[str, Any]:
+def who_reported(plan: Plan, day: date | None, silent: Collection[str], sent_on: date | None = None) -> dict[str, Any]:
     """The fields of `PresidiumReport` on who reported. `day`: of the last meeting. `silent`: only rated."""
     if not plan.is_about_deputies or day is None:
         return {}
@@ -33,7 +34,7 @@ def who_reported(plan: Plan, day: date | None, silent: Collection[str]) -> dict[
     return {
         "levels": tuple(levels.items()) if len(levels) > 1 and "人大代表" not in levels else (),
         "constituencies": _constituencies(plan),
-        "coverage": _coverage(plan, day, {about.subject.deputy_id for about in reporting}),
+        "coverage": _coverage(plan, day, {about.subject.deputy_id for about in reporting}, sent_on or localdate()),
     }
 
 
@@ -60,15 +61,15 @@ def all_on_time(plan: Plan) -> bool:
     return bool(days) and all(day and due and day <= due for day in days)
 
 
-def _coverage(plan: Plan, day: date, reporting: set[int | None]) -> Coverage | None:
+def _coverage(plan: Plan, day: date, reporting: set[int | None], told_on: date) -> Coverage | None:
     """Of people, whatever their seats. A roster that holds nobody else may be only the list of those who report."""
     rules = rules_of(plan)
     has_rule = rules.coverage.every_years or rules.coverage.once_a_term or rules.coverage.share_a_year
     if plan.term is None or plan.is_single_meeting or not has_rule:
         return None
     of_term = Mandate.objects.filter(term=plan.term_id, level__in=rules.reporting_level)
-    mandates = of_term.exclude(started_on__gt=day).exclude(ended_on__lt=day)
-    seats = list(mandates)
+    left_after_reporting = Q(ended_on=day, deputy__in=reporting)
+    seats = list(of_term.exclude(started_on__gt=day).filter(not_ended(day) | left_after_reporting))
     seated, levels = {seat.deputy_id for seat in seats}, {seat.level for seat in seats}
     if not reporting < seated:
         return None
@@ -77,12 +78,15 @@ def _coverage(plan: Plan, day: date, reporting: set[int | None]) -> Coverage | N
     earlier = {deputy for deputy, year in first.items() if year <= plan.year}
     deputies = "、".join(level_word(level, plan) for level in rules.reporting_level if level in levels)
     is_over = plan.term.ended_on is not None and plan.term.ended_on < localdate()
+    told_on = max(day, told_on)
+    in_office = of_term.exclude(started_on__gt=told_on).filter(not_ended(told_on)).values_list("deputy", flat=True)
     with in_chinese():
         former_term = term_in_words(plan.term.number) if is_over else ""
     return Coverage(
         former_term=former_term,
         deputies=f"{deputies}人大代表",
         seated=len(seated),
+        has_changed=len(set(in_office)) != len(seated),
         heard=len(earlier | reporting),
         has_years_left=plan.term.ended_on is None and plan.year < report_years(plan.term)[1],
         knows_the_term=knows_the_term(plan.term, first.values(), plan.year),

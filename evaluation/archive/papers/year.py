@@ -102,7 +102,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
     raised = count_raised(plan.assessments.all())
     report = PresidiumReport(
         **year,
-        **who_reported(plan, year["last_on"], {row.name for row in year["silent"]}),
+        **who_reported(plan, year["last_on"], {row.name for row in year["silent"]}, sent.reported_on if sent else None),
         **_missing(plan, raised),
         **_opinions(raised),
         **_rectification(plan, results, sent.reported_on if sent else None, raised),

@@ -26,8 +26,11 @@ from evaluation.figures.returns.checks import conflicts_in, lists_somebody_twice
 from evaluation.figures.returns.contents import Contents, Scale, without_result
 from evaluation.figures.returns.queries import scale_of_year, visible_to
 from evaluation.figures.returns.workbook import workbook_parts
+from evaluation.plan.from_above import plan_sent_down
+from evaluation.plan.models import Plan
 from evaluation.plan.parties import body_above
 from evaluation.plan.queries import rules_of
+from evaluation.plan.schemes.shipped import presets
 from evaluation.plan.states import SubjectKind
 from evaluation.roster.office import deputies_level
 from evaluation.roster.requests import MemberRequest
@@ -172,7 +175,7 @@ class ReturnPage:
         if not (own and congress.level == Level.TOWN):
             return False
         above = set(levels_above(congress))
-        is_covered = any(above & set(rules_of(plan).reporting_level) for plan in own.plans if plan.is_year)
+        is_covered = any(above & _levels_asked(plan) for plan in own.plans if plan.is_year)
         return is_covered and above.isdisjoint(row.level for row in own.figures.levels)
 
     @property
@@ -232,3 +235,12 @@ def _last_choice(sent: Sequence[Trace]) -> str:
 
 def _results_in(contents: Contents) -> int:
     return sum(row != without_result(row) for row in contents.named)
+
+
+def _levels_asked(plan: Plan) -> set[str]:
+    """The levels that the plan covers; none if they are only its preset's, and no plan stands above it."""
+    preset = presets().get(plan.scheme)
+    is_untouched = preset is not None and plan.parameters["reporting_level"] == preset.parameters["reporting_level"]
+    if is_untouched and not (plan.congress.parent and plan_sent_down(plan.congress.parent, plan.year)):
+        return set()
+    return set(rules_of(plan).reporting_level)

@@ -28,6 +28,7 @@ from evaluation.plan.errors import NotForTowns
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import rules_of, schedule_of, taking_part
 from evaluation.plan.selection.proposal import eligible
+from evaluation.plan.states import PlanState
 from tests.evaluation.figures.county import story
 from tests.evaluation.single.typed import words_in
 from tests.factories import make_assessment, make_plan, make_result
@@ -205,3 +206,16 @@ def test_a_town_is_asked_for_a_level_that_its_plan_covers_and_its_roster_lacks(p
     assert "没有的填0" in clerk.get(address).text
     state_figures(congress=people.town, year=year, figures={"district_deputies": 0}, by=people.insider)
     assert "没有的填0" not in clerk.get(address).text
+
+
+@pytest.mark.parametrize("is_sent_down", [False, True])
+def test_the_levels_of_a_preset_ask_for_nothing_unless_the_county_sent_a_plan(people, is_sent_down):
+    year = timezone.localdate().year
+    people.term.mandates.update(level="town")
+    plan = create_plan(congress=people.town, scheme="town", year=year, by=people.insider)
+    Plan.objects.filter(pk=plan.pk).update(state=PlanState.RUNNING)
+    make_result(make_assessment(plan, people.deputy_mandate), ("优秀", 28))
+    if is_sent_down:
+        Plan.objects.filter(pk=make_plan(people.town.parent, year=year).pk).update(state=PlanState.SENT_DOWN)
+    page = sign_in(people.insider).get(reverse("own_return", query={"year": year}))
+    assert ("没有的填0" in page.text) == is_sent_down

@@ -43,7 +43,7 @@ class Plan(models.Model):
     # of a single meeting: the year in which it counts. It keeps its own rules, results and archive
     part_of = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="joined")
     lock_version = models.PositiveIntegerField(default=0)  # optimistic lock, incremented on every save
-    steps_done = models.JSONField(default=list)  # URL names of the drafting pages that were saved
+    steps_done = models.JSONField(default=list)  # URL names of the pages that were saved or answered
     published_at = models.DateTimeField(null=True, blank=True)
     published_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
     frozen_digest = models.CharField(max_length=64, blank=True)  # SHA-256 of what publishing froze

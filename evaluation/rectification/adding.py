@@ -1,5 +1,6 @@
 """A year whose plan has no rectification gets the stage when the first problem is raised, if the office wants it."""
 
+from collections import Counter
 from datetime import date, timedelta
 
 from django.utils import timezone
@@ -14,14 +15,33 @@ from evaluation.rectification.problems.raised import raised_about
 from evaluation.roster.models import Membership
 
 _USUAL_TIME = timedelta(days=30)  # default: proposed as the time to draw up the measures
+_OFFER = "add_rectification"
 
 
 def may_add_stage(plan: Plan, by: Membership) -> bool:
     """Return whether a problem was raised in a year without rectification, and this person may amend its plan."""
+    return bool(problems_without_stage(plan, by))
+
+
+def problems_without_stage(plan: Plan, by: Membership) -> list[str]:
+    """The problems of a year without rectification, as they were passed on, for whoever may amend its plan."""
     if not plan.is_year or Stage.RECTIFICATION in rules_of(plan).stages or not allowed(by, AMEND, plan):
-        return False
-    raised = raised_about(plan.assessments.order_by())
-    return any(candidate.is_problem for candidates in raised.values() for candidate in candidates)
+        return []
+    times: Counter[str] = Counter()
+    for candidates in raised_about(plan.assessments.order_by()).values():
+        times.update({candidate.problem: candidate.times for candidate in candidates if candidate.is_problem})
+    return [problem for problem, _times in times.most_common()]
+
+
+def is_declined(plan: Plan) -> bool:
+    return _OFFER in plan.steps_done
+
+
+def decline_stage(*, plan: Plan, by: Membership) -> None:
+    """Take the offer off the year's page. The rules stay as they are, and the stage can still be added."""
+    if may_add_stage(plan, by) and not is_declined(plan):
+        plan.steps_done = [*plan.steps_done, _OFFER]
+        plan.save(update_fields=["steps_done"])
 
 
 def proposed_last_day(plan: Plan) -> date:

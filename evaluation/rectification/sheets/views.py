@@ -15,7 +15,7 @@ from evaluation.plan.models import Plan
 from evaluation.plan.queries import plans_seen_by
 from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
-from evaluation.rectification.adding import add_stage
+from evaluation.rectification.adding import add_stage, decline_stage
 from evaluation.rectification.forms.steps import StageForm
 from evaluation.rectification.models import Item
 from evaluation.rectification.papers.items import DEEDS
@@ -58,6 +58,10 @@ def unconfirmed_sheet(request: MemberRequest) -> HttpResponse:
 @only_for(Role.ORGANISER)
 def add_rectification(request: MemberRequest, code: str) -> HttpResponse:
     plan = _plan(request, code)
+    if "decline" in request.POST:
+        decline_stage(plan=plan, by=request.membership)
+        messages.info(request, _("If you need rectification later, add it under “Amend plan”."))
+        return redirect("year_of", code)
     return answer(
         request,
         partial(add_stage, plan=plan),

@@ -6,7 +6,7 @@ from django.db.models import Exists
 from evaluation.opinion.queries import TO_CARRY, deputy_in_office, later_copies
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import Participation
-from evaluation.rectification.adding import may_add_stage, proposed_last_day
+from evaluation.rectification.adding import is_declined, may_add_stage, problems_without_stage, proposed_last_day
 from evaluation.rectification.forms.steps import StageForm
 from evaluation.rectification.problems.courses import courses_of
 from evaluation.rectification.queries import open_earlier_problems
@@ -16,12 +16,21 @@ register = template.Library()
 
 
 @register.inclusion_tag("rectification/offer.html", takes_context=True)
-def offer_rectification(context: template.Context, plan: Plan) -> dict[str, Any]:
-    """Offer to add rectification to a year that lacks it, once a problem has been raised."""
-    if not may_add_stage(plan, context["request"].membership):
+def offer_rectification(context: template.Context, plan: Plan, *, is_unasked: bool = False) -> dict[str, Any]:
+    """Offer to add rectification to a year that lacks it, once a problem has been raised.
+
+    `is_unasked`: the page is about something else, so the offer can be declined there.
+    """
+    if (is_unasked and is_declined(plan)) or not may_add_stage(plan, context["request"].membership):
         return {}
     form = StageForm(initial={"last_day": proposed_last_day(plan)})
-    return {"plan": plan, "form": form, "csrf_token": context.get("csrf_token")}
+    return {"plan": plan, "form": form, "is_unasked": is_unasked, "csrf_token": context.get("csrf_token")}
+
+
+@register.inclusion_tag("rectification/to_sum_up.html", takes_context=True)
+def problems_to_sum_up(context: template.Context, plan: Plan) -> dict[str, Any]:
+    """Show what was raised where the report upward has no list from which to draft its problems."""
+    return {"problems": problems_without_stage(plan, context["request"].membership)}
 
 
 @register.inclusion_tag("rectification/courses.html")

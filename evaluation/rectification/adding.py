@@ -23,14 +23,15 @@ def may_add_stage(plan: Plan, by: Membership) -> bool:
     return bool(problems_without_stage(plan, by))
 
 
-def problems_without_stage(plan: Plan, by: Membership) -> list[str]:
-    """The problems of a year without rectification, as they were passed on, for whoever may amend its plan."""
+def problems_without_stage(plan: Plan, by: Membership) -> list[tuple[str, int]]:
+    """The problems of a year without rectification, as they were passed on, for whoever may amend its plan.
+
+    Each has the number of subjects about whom it was raised: so often it counts.
+    """
     if not plan.is_year or Stage.RECTIFICATION in rules_of(plan).stages or not allowed(by, AMEND, plan):
         return []
-    times: Counter[str] = Counter()
-    for candidates in raised_about(plan.assessments.order_by()).values():
-        times.update({candidate.problem: candidate.times for candidate in candidates if candidate.is_problem})
-    return [problem for problem, _times in times.most_common()]
+    raised = raised_about(plan.assessments.order_by()).values()
+    return Counter(one.problem for candidates in raised for one in candidates if one.is_problem).most_common()
 
 
 def is_declined(plan: Plan) -> bool:

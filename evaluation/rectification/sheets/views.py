@@ -60,7 +60,7 @@ def add_rectification(request: MemberRequest, code: str) -> HttpResponse:
     plan = _plan(request, code)
     if "decline" in request.POST:
         decline_stage(plan=plan, by=request.membership)
-        messages.info(request, _("If you need rectification later, add it under “Amend plan”."))
+        messages.info(request, _("If you need rectification later, open the plan and choose “Amend plan”."))
         return redirect("year_of", code)
     return answer(
         request,

@@ -3,8 +3,9 @@
 import pytest
 from django.urls import reverse
 
+from evaluation.opinion.models import Opinion
 from evaluation.plan.queries import rules_of
-from tests.evaluation.rectification.five import FIVE, raise_five
+from tests.evaluation.rectification.five import FIVE, LAMPS, raise_five
 from tests.people import sign_in
 from tests.workflows.test_open_until_done import after_the_meeting, year_of
 
@@ -32,3 +33,12 @@ def test_the_problems_stand_beside_the_box_that_has_no_draft(people, has_stage):
     page = sign_in(people.insider).get(reverse("write_paper", args=[plan.code, "upward"]))
     assert [problem in page.text for problem in FIVE] == [not has_stage] * 5
     assert not any(problem in block.text for block in page.context["blocks"] for problem in FIVE)
+
+
+def test_a_problem_about_two_deputies_says_that_it_counts_twice(people):
+    plan = year_of(people, stages=["opinions", "feedback"])
+    about = after_the_meeting(plan)
+    heard_on, other = raise_five(about)[LAMPS].heard_on, plan.assessments.exclude(pk=about.pk).get()
+    Opinion.objects.create(assessment=other, text=LAMPS, heard_on=heard_on, is_problem=True, state="kept")
+    text = sign_in(people.insider).get(reverse("write_paper", args=[plan.code, "upward"])).text
+    assert (text.count(LAMPS), text.count("计2项"), text.count("共提出问题6项")) == (1, 1, 1)

@@ -5,6 +5,7 @@ from datetime import date, timedelta
 
 from django.utils import timezone
 
+from evaluation.core.texts import bare
 from evaluation.core.transitions import allowed
 from evaluation.plan.actions import amend_plan
 from evaluation.plan.models import Plan
@@ -31,7 +32,9 @@ def problems_without_stage(plan: Plan, by: Membership) -> list[tuple[str, int]]:
     if not plan.is_year or Stage.RECTIFICATION in rules_of(plan).stages or not allowed(by, AMEND, plan):
         return []
     raised = raised_about(plan.assessments.order_by()).values()
-    return Counter(one.problem for candidates in raised for one in candidates if one.is_problem).most_common()
+    problems = [one.problem for candidates in raised for one in candidates if one.is_problem]
+    words = {bare(problem): problem for problem in problems}
+    return Counter(words[bare(problem)] for problem in problems).most_common()
 
 
 def is_declined(plan: Plan) -> bool:

@@ -39,6 +39,6 @@ def test_a_problem_about_two_deputies_says_that_it_counts_twice(people):
     plan = year_of(people, stages=["opinions", "feedback"])
     about = after_the_meeting(plan)
     heard_on, other = raise_five(about)[LAMPS].heard_on, plan.assessments.exclude(pk=about.pk).get()
-    Opinion.objects.create(assessment=other, text=LAMPS, heard_on=heard_on, is_problem=True, state="kept")
+    Opinion.objects.create(assessment=other, text=f"{LAMPS}。", heard_on=heard_on, is_problem=True, state="kept")
     text = sign_in(people.insider).get(reverse("write_paper", args=[plan.code, "upward"])).text
     assert (text.count(LAMPS), text.count("计2项"), text.count("共提出问题6项")) == (1, 1, 1)

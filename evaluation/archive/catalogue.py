@@ -37,13 +37,18 @@ def bulletin(plan: Plan) -> Iterator[Entry]:
 
 
 def upward_report(plan: Plan) -> Iterator[Entry]:
-    yield Entry("upward", "presidium_report", "", partial(presidium_report, plan))
+    """The report as it is downloaded, with what the office typed."""
+    yield _worded(plan, _upward_entry(plan))
+
+
+def _upward_entry(plan: Plan) -> Entry:
+    return Entry("upward", "presidium_report", "", partial(presidium_report, plan))
 
 
 @plan_papers.register(order=90, stage=Stage.REPORTING)
 def _own_report(plan: Plan) -> Iterator[Entry]:
     if plan.state != PlanState.SENT_DOWN:  # its report is the sum of the returns
-        yield from upward_report(plan)
+        yield _upward_entry(plan)
 
 
 def entries(plan: Plan) -> Iterator[Entry]:

@@ -4,10 +4,11 @@ import pytest
 from django.urls import reverse
 
 from documents.papers import render
-from evaluation.archive.actions import type_sections
+from evaluation.archive.actions import correct_upward, report_upward, type_sections
 from evaluation.archive.catalogue import find
 from evaluation.archive.errors import NoSuchSection
-from evaluation.archive.models import KeptCopy, TypedSection
+from evaluation.archive.filing.register import content_of
+from evaluation.archive.models import KeptCopy, TypedSection, UpwardReport
 from evaluation.plan.models import Plan
 from evaluation.result.models import Result
 from tests.evaluation.archive.kept import run_comparisons
@@ -88,6 +89,22 @@ def test_typing_outdates_what_was_printed(finished, people):
     type_sections(plan=finished.plan, key="upward", texts={"effects": "成效明显。"}, by=people.insider)
     run_comparisons()
     assert KeptCopy.objects.get().outdated_digest
+
+
+@pytest.mark.slow
+def test_the_report_is_kept_as_sent_with_what_was_typed(finished, people):
+    def kept():
+        run_comparisons()
+        assert not KeptCopy.objects.filter(is_replaced=False).exclude(outdated_digest="").exists()
+        return list(lines_of(content_of(UpwardReport.objects.get().paper)))
+
+    plan, by = finished.plan, people.insider
+    type_sections(plan=plan, key="upward", texts={"effects": "成效明显。"}, by=by)
+    day = report_upward(plan=plan, by=by).reported_on
+    assert "成效明显。" in kept()
+    type_sections(plan=plan, key="upward", texts={"effects": "代表进村多了。"}, by=by)
+    correct_upward(plan=plan, addressee="", reported_on=day, refile=True, by=by)
+    assert "代表进村多了。" in kept()
 
 
 def test_a_poor_private_result_is_named_to_the_own_body_and_to_no_other(finished):

@@ -54,6 +54,12 @@ def _unlike_the_download(plan: Plan, addressee: str) -> Iterator[str]:
         yield _("The records have changed, so the filed text will differ from the download. I will send the new one.")
 
 
+def _is_fresh(sent: UpwardReport) -> bool:
+    """Recorded today and unchanged since: filing it anew then adds nothing but the correction."""
+    copies = sent.plan.copies_kept.filter(key="upward", is_sent=True, is_replaced=False)
+    return timezone.localdate(sent.at) == timezone.localdate() and not any(map(compare_copy, copies))
+
+
 def _events(plan: Plan) -> Iterator[tuple[date | None, str]]:
     """The last day of each kind of event that the report tells of."""
     results = Result.objects.filter(assessment__plan=plan)
@@ -86,7 +92,7 @@ class UpwardEntryForm(UpwardForm):
             self.fields["refile"] = forms.BooleanField(
                 label=_("File the report anew, as the records stand now"),
                 help_text=_("Leave this unticked if the filed report is the one that you sent."),
-                initial=timezone.localdate(sent.at) == timezone.localdate(),
+                initial=_is_fresh(sent),
                 required=False,
             )
 

@@ -107,6 +107,18 @@ def test_the_report_is_kept_as_sent_with_what_was_typed(finished, people):
     assert "代表进村多了。" in kept()
 
 
+@pytest.mark.slow
+def test_correcting_the_record_proposes_to_file_no_text_that_was_typed_since(finished, people):
+    def is_proposed(**query):
+        page = sign_in(people.insider).get(reverse("correct_upward", args=[finished.plan.code]), query)
+        return page.context["form"]["refile"].value()
+
+    report_upward(plan=finished.plan, by=people.insider)
+    assert is_proposed()
+    type_sections(plan=finished.plan, key="upward", texts={"effects": "尚未报出。"}, by=people.insider)
+    assert (is_proposed(), is_proposed(correct=1)) == (False, True)
+
+
 def test_a_poor_private_result_is_named_to_the_own_body_and_to_no_other(finished):
     Result.objects.update(grade="不称职")
     name = finished.subject.name

@@ -5,7 +5,7 @@ from datetime import date
 from typing import Any
 
 from django import forms
-from django.db.models import Max
+from django.db.models import Exists, Max, OuterRef, Q
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
@@ -16,10 +16,12 @@ from evaluation.archive.comparing.uploads import checks_of
 from evaluation.archive.filing.finals import current_final
 from evaluation.archive.forms.archive import UpwardForm
 from evaluation.archive.letters.issuing import letter_of
-from evaluation.archive.models import UpwardReport
+from evaluation.archive.models import KeptCopy, UpwardReport
 from evaluation.archive.papers.addressee import addressee_of
+from evaluation.archive.transitions import TYPE_SECTIONS
 from evaluation.cases.models import Step
 from evaluation.core.forms.doubts import question
+from evaluation.core.models import AuditEvent
 from evaluation.core.recording import event_day_error
 from evaluation.core.wording import join_words
 from evaluation.plan.models import Plan
@@ -56,8 +58,13 @@ def _unlike_the_download(plan: Plan, addressee: str) -> Iterator[str]:
 
 def _is_fresh(sent: UpwardReport) -> bool:
     """Recorded today and unchanged since: filing it anew then adds nothing but the correction."""
-    copies = sent.plan.copies_kept.filter(key="upward", is_sent=True, is_replaced=False)
-    return timezone.localdate(sent.at) == timezone.localdate() and not any(map(compare_copy, copies))
+    if timezone.localdate(sent.at) != timezone.localdate():
+        return False
+    typed = AuditEvent.objects.filter(
+        congress=OuterRef("plan__congress"), action=TYPE_SECTIONS.name, target_id=sent.plan_id, at__gt=OuterRef("at")
+    )
+    copies = KeptCopy.objects.filter(plan=sent.plan_id, key="upward", is_sent=True, is_replaced=False)
+    return not copies.filter(Q(Exists(typed)) | ~Q(outdated_digest="")).exists()
 
 
 def _events(plan: Plan) -> Iterator[tuple[date | None, str]]:

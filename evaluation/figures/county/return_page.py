@@ -175,8 +175,8 @@ class ReturnPage:
         if not (own and congress.level == Level.TOWN):
             return False
         above = set(levels_above(congress))
-        is_covered = any(above & _levels_asked(plan) for plan in own.plans if plan.is_year)
-        return is_covered and above.isdisjoint(row.level for row in own.figures.levels)
+        is_missing = above.isdisjoint(row.level for row in own.figures.levels)
+        return is_missing and any(above & _levels_asked(plan) for plan in own.plans if plan.is_year)
 
     @property
     def has_unknown(self) -> bool:

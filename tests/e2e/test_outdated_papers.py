@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.archive.actions import report_upward, seal_bundle, upload_final
+from evaluation.archive.actions import report_upward, seal_bundle, type_sections, upload_final
 from evaluation.plan.models import Plan
 from tests.evaluation.archive.comparing.test_kept_copies import NAMES, correct, count, issue
 from tests.evaluation.archive.signed import PDF, download, edited
@@ -58,3 +58,21 @@ def test_a_review_is_corrected_and_sealed(settings, tmp_path, people, desk, phon
     seal_bundle(plan=plan, by=by)
     clerk.opens(reverse("single_meeting", args=[tally.meeting.code])).sees("一并封存")
     clerk.opens(reverse("archive", args=[failed_review(by)[0].code])).sees("须安排再次测评")
+
+
+def test_back_brings_no_tick_that_the_page_has_ceased_to_propose(settings, tmp_path, people, desk):
+    settings.MEDIA_ROOT, by = tmp_path, people.insider
+    plan, _tally = passed_at_second(by)
+    report_upward(plan=plan, by=by)
+    clerk = desk(by).opens(reverse("correct_upward", args=[plan.code]))
+    box = clerk.page.get_by_label("重新生成并留存报告")
+    assert box.is_checked()
+
+    clerk.opens("/")
+    type_sections(plan=plan, key="upward", texts={"effects": "尚未报出。"}, by=by)
+    clerk.page.go_back()
+    assert not box.is_checked()
+
+    box.check()
+    clerk.opens("/").page.go_back()
+    assert box.is_checked()  # her own tick comes back with the draft

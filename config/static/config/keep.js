@@ -320,6 +320,13 @@
     tellRestored(document.getElementById("notices"), homeless, false);
   });
 
+  // On Back a browser ticks every box as it was left, untouched ones too, although the page may now show another choice.
+  // It finds boxes of one name by their order, so it must remember all of them or none.
+  addEventListener("pagehide", () => {
+    const boxes = postForms().flatMap((form) => Array.from(form.elements).filter(isBox));
+    const touched = new Set(boxes.filter(isChanged).map((box) => box.name));
+    for (const box of boxes) box.autocomplete = touched.has(box.name) ? "on" : "off";
+  });
   addEventListener("pageshow", ({ persisted }) => { if (persisted) forget(takeReceipts()); });
   addEventListener("focus", () => forget(takeReceipts())); // a save that was answered with a file
 

@@ -95,6 +95,19 @@ def test_results_are_public_only_once_the_office_has_published_what_it_saw(peopl
         assert signed_in(reader).get(reverse("result", args=[first.code])).status_code == 200
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("route", ["year_of", "report_upward", "seal_bundle"])
+def test_the_way_to_the_archive_asks_for_the_publication_until_it_is_made(people, signed_in, route):
+    plan = told(make_plan(people.town, published_later=True), people.deputy_mandate, 0).plan
+    clerk, page = signed_in(people.insider), reverse(route, args=[plan.code])
+    address = reverse("publish_results", args=[plan.code])
+    assert address in clerk.get(page).text
+    assert address not in signed_in(people.presidium).get(page).text
+    publish_results(plan=plan, day=timezone.localdate(), way="公告栏", by=people.insider)
+    after = clerk.get(page)
+    assert (after.status_code, address in after.text) == (200, False)
+
+
 def test_a_plan_without_the_rule_publishes_nothing(people):
     plan = told(make_plan(people.town), people.deputy_mandate).plan
     with pytest.raises(NotPublishedLater):

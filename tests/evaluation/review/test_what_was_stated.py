@@ -6,6 +6,7 @@ from django.urls import reverse
 from documents.papers import render
 from evaluation.meeting.actions import invite_attendees
 from evaluation.meeting.attendees.invitees import Invitee
+from evaluation.meeting.forms.changes import AfterwardsForm
 from evaluation.meeting.models import Meeting
 from evaluation.plan.papers.scheme import implementation_plan
 from evaluation.result.models import Result
@@ -32,6 +33,16 @@ def test_the_minutes_name_the_guests_and_the_leader_who_comments(people, signed_
     for kind in MINUTES:
         words = paper(clerk, meeting, kind)
         assert ("镇党委副书记许志强" in words, "沈长河作了点评。" in words, "表态" in words) == (True, True, False)
+
+
+def test_a_leader_who_did_not_comment_is_struck_out_with_the_tally(people, signed_in):
+    clerk = signed_in(people.insider)
+    meeting = hold(clerk, reporting="柳承安", day=day(0), leadership_remarks="on", commenting_leader="沈长河")
+    field = clerk.get(reverse("record_tally", args=[meeting.code])).context["form"]["commenting_leader"]
+    assert (field.is_hidden, field.value()) == (False, "沈长河")
+    record(clerk, meeting, 30, (20, 10), commenting_leader="")
+    assert "沈长河" not in paper(clerk, meeting, "meeting_record")
+    assert not AfterwardsForm(meeting=Meeting.objects.get())["commenting_leader"].is_hidden
 
 
 def test_the_minutes_of_a_review_name_the_speeches_of_its_plan_as_foreseen(people, signed_in):

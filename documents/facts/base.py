@@ -100,6 +100,7 @@ class Round(Office):
     groups_meet: bool = True  # the deputies' groups, if there are any, hold the meetings
     holding_group: str = ""  # who holds the paper's meetings, if not the organiser alone (松溪镇人大第一代表小组)
     at_session: bool = False  # that meeting is a session of the congress, and its presidium signs
+    published_later: bool = False  # the plan has results published after the meeting, however they are told
     is_corrected: bool = False  # the paper's results follow from a corrected tally
     scores: tuple[ScoresBehind, ...] = ()  # of the paper's results, where they are trimmed or weighted
 

@@ -276,6 +276,7 @@ class PresidiumReport(OfYear):
     measures_due: date | None = None  # the last deadline of the others, if each has one
     measures: Annotated[tuple[MeasureRow, ...], P("整改清单", "problems and measures; empty for an outside body")] = ()
     stated: StatedYear = StatedYear()
+    publications: tuple[upward.Published, ...] = ()  # up to the report's day
 
     def sections(self) -> tuple[Section, ...]:
         return (

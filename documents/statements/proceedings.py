@@ -63,7 +63,7 @@ def agenda_items(shared: "Round", sequence: Iterable[str]) -> tuple[str, ...]:
     parts = dict.fromkeys((*sequence, *["leadership"] * shared.leader_remarks))
     items = [names[part] for part in parts]
     at = items.index(names["vote"]) + 1 if names["vote"] in items else len(items)
-    outcome = f"宣布{vote}结果" if shared.announced else f"说明{vote}结果会后反馈"
+    outcome = f"宣布{vote}结果" if shared.announced else f"说明{vote}结果会后反馈{'、公布' * shared.published_later}"
     return ("清点到会人数，通过监票人、计票人", *items[:at], outcome, *items[at:])
 
 

@@ -70,7 +70,8 @@ def by_whom(shared: "Round") -> str:
 
 
 def _told_later(shared: "Round") -> str:
-    return f"会后{by_whom(shared)}向{recipient(shared.subjects, shared.words)}反馈"
+    told = f"会后{by_whom(shared)}向{recipient(shared.subjects, shared.words)}反馈"
+    return told + "，并予以公布" * shared.published_later
 
 
 def counted_together(words: "Words") -> str:
@@ -82,7 +83,9 @@ def will_be_told(shared: "Round") -> str:
     if shared.is_part:
         return counted_together(shared.words)
     vote = shared.words.vote
-    return f"计票结束后当场宣布{vote}结果。" if shared.announced else f"{vote}结果不在现场公布，{_told_later(shared)}。"
+    if shared.announced:
+        return f"计票结束后当场宣布{vote}结果{'，会后另行公布' * shared.published_later}。"
+    return f"{vote}结果不在现场公布，{_told_later(shared)}。"
 
 
 def announced(words: "Words", *, corrected: bool) -> str:

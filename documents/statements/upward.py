@@ -41,6 +41,14 @@ class PoorResult(NamedTuple):
     is_last: bool = False
 
 
+class Published(NamedTuple):
+    """One publication after the meeting. `way`: in the office's words."""
+
+    day: date
+    way: str
+    results: int
+
+
 def parts(report: "PresidiumReport", *, with_head_counts: bool = False) -> tuple[PartRow, ...]:
     """Results and the account of problems stand outside what is typed.
 
@@ -400,6 +408,7 @@ def _results(report: "PresidiumReport", ballots: str = "") -> str:
         + _votes_in_all(report)
         + the_rule(report.round, report.rule)
         + _told(report)
+        + _published(report)
     )
     if not report.unnamed:
         return f"{said}{f'各{words.noun}' * (report.rated_count > 1)}{words.vote}情况见{annex}。"
@@ -452,6 +461,14 @@ def _told(report: "PresidiumReport") -> str:
     if shared.is_corrected:
         return f"结果曾{'公布' if shared.announced else f'告知{concerned(shared)}'}，{AS_CORRECTED}。"
     return "结果均已宣布。" if report.counted_by_hand else announced(words, corrected=False)
+
+
+def _published(report: "PresidiumReport") -> str:
+    words, said = report.round.words, ""
+    for day, way, count in report.publications:
+        whose = f"{count}{words.measure}{words.noun}的" * (count < report.rated_count)
+        said += f"{whose}{words.vote}结果已于{day_words(day)}公布（{way}）。"
+    return said
 
 
 def _after_the_results(report: "PresidiumReport") -> str:

@@ -13,6 +13,7 @@ from django.utils.formats import date_format
 from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 
+from documents.facts import KINDS
 from evaluation.archive.filing.use import had_feedback
 from evaluation.archive.queries import off_the_ballot, open_further_ratings, without_result
 from evaluation.core.todos import title_of, todos_in, wanted
@@ -35,6 +36,7 @@ from evaluation.rectification.queries import DONE, OUTSTANDING, with_disputes
 from evaluation.report import todos as report
 from evaluation.report.states import ReportState
 from evaluation.result import todos as result
+from evaluation.result.follow_up.queries import publications_of
 from evaluation.result.letters import unrated_with_letter
 from evaluation.result.models import Result
 from evaluation.result.queries import last_day_to_object
@@ -244,7 +246,20 @@ def without_report(plan: Plan) -> list[str]:
 
 
 def without_record(plan: Plan) -> list[tuple[str, str]]:
-    """Return the title and address of each record of visits or of a forum that the archive lacks, as it makes none."""
+    """Return the title and address of each paper about an event that the archive lacks, as it makes none of them."""
+    return _without_hearings(plan) + _without_bulletin(plan)
+
+
+def _without_bulletin(plan: Plan) -> list[tuple[str, str]]:
+    if not (rules_of(plan).published_later and publications_of(plan).exists()):
+        return []
+    if plan.copies_kept.filter(key="bulletin").exists():
+        return []
+    return [(KINDS["result_bulletin"].name, reverse("paper", args=[plan.code, "bulletin"]))]
+
+
+def _without_hearings(plan: Plan) -> list[tuple[str, str]]:
+    """The records of visits and of forums."""
     if not has_step(plan, Stage.OPINIONS):
         return []
     copies = plan.copies_kept.filter(kind__in=("visit_record", "forum_record"))

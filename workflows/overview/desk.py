@@ -1,7 +1,7 @@
 """What the office does next in a year: its open to-dos, gathered on the pages that the process definition names."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import cache
@@ -19,13 +19,16 @@ from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import NOT_OVER, MeetingState, VotingBy
 from evaluation.meeting.transitions import CHANGE
 from evaluation.plan.models import Plan
+from evaluation.plan.queries import rules_of
 from evaluation.plan.states import PlanState
 from evaluation.plan.todos import period_of
 from evaluation.rectification.todos import APPROVE
+from evaluation.result.follow_up.queries import publishable
+from evaluation.result.todos import GIVE_RESULT
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from workflows.definitions import flow_of, steps_in
-from workflows.flows.desk_pages import COUNT, PACK, PROGRESS, UPWARD
+from workflows.flows.desk_pages import COUNT, PACK, PROGRESS, PUBLICATION, UPWARD
 from workflows.kinds import PRIVATE
 from workflows.nodes import DECIDE, DeskPage
 from workflows.overview.inbox import asked_for, lines
@@ -75,7 +78,14 @@ class Desk:
         for row in self.open_kinds:
             if row.own and (page := self.page_of(row.kind)):
                 by_page[page].append(row)
-        return sorted((self._task(page, rows) for page, rows in by_page.items()), key=lambda task: task.turn)
+        tasks = [*(self._task(page, rows) for page, rows in by_page.items()), *self._publication()]
+        return sorted(tasks, key=lambda task: task.turn)
+
+    def _publication(self) -> Iterator[Task]:
+        """Its turn comes after all else about the feedback: a result can be published once its deputy knows it."""
+        if rules_of(self.plan).published_later and publishable().filter(assessment__plan=self.plan).exists():
+            delay, step, _rank = self.turn_of(GIVE_RESULT.name)
+            yield Task(str(PUBLICATION.title), PUBLICATION.url(self.plan), (delay, step, 2), None)
 
     @cached_property
     def next(self) -> Task | None:

@@ -32,8 +32,9 @@ from evaluation.result.follow_up.queries import publishable
 from evaluation.result.follow_up.transitions import PUBLISH
 from evaluation.roster.models import Congress, DeputyGroup, Membership
 from evaluation.roster.states import Role
+from workflows.flows.desk_pages import PUBLICATION
 from workflows.kinds import PRIVATE
-from workflows.overview.desk import Desk, Turn, desks_of
+from workflows.overview.desk import Desk, Turn, desks_of, has_desk
 from workflows.overview.inbox import SOON, Line, asked_for, collections_of, lines
 from workflows.overview.own_turn import OwnTurn, own_turns
 from workflows.overview.waiting import REPORTS, Waiting, awaited_by, todos_seen_by, waiting_for
@@ -315,11 +316,12 @@ class HomePage:
         ]  # fmt: skip
 
     def _unpublished(self, who: Membership) -> list[TodoLine]:
-        """One line for a plan, however many of its results wait."""
+        """One line for a plan, however many of its results wait. A year has it among the tasks of its desk."""
         return [
-            TodoLine(_("Publish the results"), reverse("publish_results", args=[plan.code]), who, plan.title)
+            TodoLine(str(PUBLICATION.title), PUBLICATION.url(plan), who, plan.title)
             for plan in self.plans
             if vars(plan)["to_publish"] and plan.congress_id == who.congress_id and PUBLISH.role_may(who)
+            if not has_desk(who, plan)
         ]
 
     def _asked(self, who: Membership) -> list[TodoLine]:

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Count, Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from documents.facts import PresidiumReport, ResultBulletin
@@ -14,7 +14,7 @@ from documents.facts.upward import DeferredRow, ObjectionRow, ReplacedRow
 from documents.speaking import in_chinese
 from documents.statements.count import day_words
 from documents.statements.unnamed import FEWEST_UNNAMED, leaving_out
-from documents.statements.upward import PoorResult
+from documents.statements.upward import PoorResult, Published
 from documents.vocabulary import word_for
 from evaluation.archive.models import Bundle, UpwardReport
 from evaluation.archive.papers import private_grades, stated_year
@@ -121,6 +121,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         letters=sum(map(bool, letters_delivered(plan).values())) if plan.is_review or awaits_first_letter(plan) else 0,
         told_on=told[0] if len(set(told)) == 1 else None,
         **_of_the_votes(results),
+        publications=_publications(plan, sent.reported_on if sent else date.max),
         objections=_objections(results),
         talks=Talk.objects.filter(result__in=results, held=True).values("result").distinct().count(),
         on_paper=on_paper,
@@ -143,6 +144,13 @@ def presidium_report(plan: Plan) -> PresidiumReport:
     if report.round.announced or not results.filter(publication=None).exists():
         return with_occasion(report, results)
     return _without_private_results(with_occasion(report, results, with_votes=False), plan, chosen)
+
+
+def _publications(plan: Plan, until: date) -> tuple[Published, ...]:
+    if not rules_of(plan).published_later:
+        return ()
+    made = publications_of(plan).filter(day__lte=until).annotate(count=Count("results")).order_by("day", "pk")
+    return tuple(Published(*row) for row in made.values_list("day", "way", "count"))
 
 
 def _chosen(plan: Plan) -> tuple[str, ...]:

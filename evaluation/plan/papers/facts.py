@@ -66,6 +66,7 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None, voter_group:
         in_groups=any(group for _level, _participation, group in listed),
         groups_meet=parties.groups_hold_meetings(plan, rules),
         announced=rules.announce == "on_the_spot",
+        published_later=rules.published_later,
         notified_by=_stated_reviewers(plan, rules, about),
         **ballot_facts(rules),
         word_limit=rules.word_limit,

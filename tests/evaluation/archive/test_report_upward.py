@@ -1,17 +1,19 @@
 """Each sentence of the report upward and the bulletin follows from a row."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from django.urls import reverse
 from django.utils import timezone
 
 from documents.papers import render
+from documents.statements.count import day_words
+from documents.statements.result import will_be_told
 from evaluation.archive.actions import file_papers, report_upward, seal_bundle
 from evaluation.archive.bundles.contents import bundle_entries
 from evaluation.archive.catalogue import find
 from evaluation.archive.papers.year import presidium_report, result_bulletin
-from evaluation.archive.unfinished import unfinished
+from evaluation.archive.unfinished import unfinished, without_record
 from evaluation.core.forms.scans import ScannedFile
 from evaluation.core.recording import recording
 from evaluation.meeting.models import AgendaItem, Meeting, Remark
@@ -19,9 +21,10 @@ from evaluation.meeting.papers.minutes import meeting_record, meeting_summary
 from evaluation.opinion.models import Opinion
 from evaluation.plan.actions import defer_assessment
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.papers.facts import round_of
 from evaluation.rectification.models import Item
-from evaluation.result.follow_up.actions import record_talk
-from evaluation.result.models import Result
+from evaluation.result.follow_up.actions import publish_results, record_talk
+from evaluation.result.models import Publication, Result
 from evaluation.result.papers.outgoing import news_brief
 from evaluation.result.tally.actions import record_held_meeting
 from tests.evaluation.archive.signed import JPEG, download, files_in
@@ -116,6 +119,40 @@ def test_the_bulletin_names_only_results_that_are_public(finished, people):
     assert "另有1名代表的测评结果尚未公布" in text
     rule(finished.plan, published_later=True)
     assert find(Plan.objects.get(), "bulletin") is None
+
+
+def published(finished, people):
+    rule(finished.plan, published_later=True)
+    publish_results(plan=finished.plan, day=timezone.localdate(), way="在公告栏张贴", by=people.insider)
+    return f"测评结果已于{day_words(timezone.localdate())}公布（在公告栏张贴）。"
+
+
+def test_the_report_tells_of_each_publication_up_to_its_day(finished, people):
+    sentence = published(finished, people)
+    assert f"。{sentence}" in said()
+    make_result(make_assessment(finished.plan, people.other_mandate), ("优秀", 28), poll_code="S-2", grade="优秀")
+    assert f"1名代表的{sentence}" in said()
+    report_upward(plan=finished.plan, addressee="县人大常委会", reported_on=timezone.localdate(), by=people.insider)
+    assert sentence in said()
+    Publication.objects.update(day=timezone.localdate() + timedelta(days=1))
+    assert "在公告栏张贴" not in said()
+
+
+def test_sealing_asks_for_the_bulletin_of_a_publication_until_it_is_downloaded(finished, people, signed_in):
+    assert without_record(finished.plan) == []
+    published(finished, people)
+    [(title, address)] = without_record(finished.plan)
+    assert (title, signed_in(people.insider).get(address).status_code) == ("测评结果通报", 200)
+    assert without_record(finished.plan) == []
+
+
+@pytest.mark.parametrize(
+    ("announce", "words"), [("private", "反馈，并予以公布。"), ("on_the_spot", "，会后另行公布。")]
+)
+def test_the_hall_hears_that_results_will_be_published(finished, announce, words):
+    for is_published in (True, False):
+        rule(finished.plan, announce=announce, published_later=is_published)
+        assert will_be_told(round_of(Plan.objects.get())).endswith(words) == is_published
 
 
 def test_a_talk_is_counted_and_its_notes_stay_out_of_the_report_and_the_bundle(finished, people):

@@ -8,13 +8,18 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.core.models import Scan, Todo
-from evaluation.core.todos import refresh
+from evaluation.core.todos import KINDS, Who, refresh
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.todos import period_of
 from evaluation.public.queries import results_of
 from evaluation.result.follow_up.actions import publish_results
 from evaluation.result.follow_up.errors import NotPublishedLater
 from evaluation.result.models import Result, Talk
+from evaluation.result.todos import GIVE_RESULT
+from evaluation.roster.states import Role
 from tests.factories import make_assessment, make_plan, make_result
+from workflows.definitions import flow_of, steps_in
+from workflows.overview.desk import desks_of
 
 
 def told(plan, mandate, place=-1, state="fed_back"):
@@ -106,6 +111,24 @@ def test_the_way_to_the_archive_asks_for_the_publication_until_it_is_made(people
     publish_results(plan=plan, day=timezone.localdate(), way="公告栏", by=people.insider)
     after = clerk.get(page)
     assert (after.status_code, address in after.text) == (200, False)
+
+
+@pytest.mark.slow
+def test_the_publication_is_a_task_of_the_year_between_feedback_and_the_report(people, signed_in):
+    plan = told(make_plan(people.town, published_later=True), people.deputy_mandate, 0).plan
+    address, asked = reverse("publish_results", args=[plan.code]), Who(Role.ORGANISER)
+
+    def leads_to(kind):
+        Todo.objects.all().delete()
+        KINDS[kind].ask(asked, plan, congress_id=plan.congress_id, period=period_of(plan)).save()
+        return desks_of(people.insider, [plan])[0].next.url
+
+    upward = next(step for step in steps_in(flow_of(plan)) if step.name == "report_upward")
+    assert leads_to(GIVE_RESULT.name) == reverse("telling_sheet", args=[plan.code])
+    assert leads_to(upward.kind.name) == address
+    assert [line.url for line in signed_in(people.insider).get("/").context["home"].todos].count(address) == 1
+    publish_results(plan=plan, day=timezone.localdate(), way="公告栏", by=people.insider)
+    assert leads_to(upward.kind.name) == reverse("report_upward", args=[plan.code])
 
 
 def test_a_plan_without_the_rule_publishes_nothing(people):

@@ -1,6 +1,8 @@
 """The duty file, the handover list, the search and the home page say of a problem what its own list says."""
 
 import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from config.ui import finding
@@ -51,6 +53,26 @@ def test_the_handover_list_counts_problems_that_await_a_decision(people, partici
     ]
     assert "另有1份整改清单还有问题未定处理意见" in sign_in(people.insider).get(reverse("term_change")).text
     assert not any(TermChange(people.stranger).counts.values())
+
+
+def handover_and_rows_read(reader):
+    with CaptureQueriesContext(connection) as asked:
+        _heading, rows = TermChange(reader).sheet()
+    with connection.cursor() as cursor:
+        read = 0
+        for query in asked.captured_queries:
+            cursor.execute(query["sql"])
+            read += len(cursor.fetchall())
+    return rows, read
+
+
+def test_the_handover_list_reads_no_row_for_a_list_without_problems(people):
+    about = after_the_meeting(year_of(people))
+    raise_five(about)
+    rows, read = handover_and_rows_read(people.insider)
+    assert [row[:3] for row in rows] == [[TANG, "评议中提出的问题", "5项"]]
+    assert about.plan.assessments.exclude(pk=about.pk).update(participation="deferred", reports_in=None) == 1
+    assert handover_and_rows_read(people.insider) == (rows, read)
 
 
 def test_the_handover_list_gives_a_measure_with_its_year_and_lateness(people):

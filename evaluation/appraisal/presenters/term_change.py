@@ -66,9 +66,9 @@ class TermChange:
         followed |= Q(participation=Participation.WITHDRAWN)
         lists = lists_visible_to(self.by).filter(followed, decidable.holds, plan__state__in=FOLLOWED)
         lists = lists.exclude(plan__on_paper__has_key=Stage.RECTIFICATION.value)
-        accounts = accounts_of(lists)
-        named = lists.order_by(subject_order(), "pk").values_list("pk", subject_name(), "plan__year")
-        return [(name, year, count) for pk, name, year in named if (count := len(accounts[pk].undecided))]
+        counts = {pk: count for pk, account in accounts_of(lists).items() if (count := len(account.undecided))}
+        named = lists.filter(pk__in=counts).order_by(subject_order(), "pk")
+        return [(name, year, counts[pk]) for pk, name, year in named.values_list("pk", subject_name(), "plan__year")]
 
     def _put_off(self) -> list[tuple[str, int, int]]:
         """Return the same for those who were deferred or replaced."""

@@ -56,7 +56,7 @@ class AfterwardsForm(DetailFields):
             self.fields["title"].required = "title" in self.data or not self.is_bound  # a program need not send it
         self.fields["hour"].required = is_known
         self.order_fields([*DETAIL_NAMES, "hour", "place"])
-        self.ask_leader_under(rules_of(meeting))
+        self.ask_who_commented(rules_of(meeting))
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data

@@ -61,6 +61,13 @@ class DetailFields(forms.Form):
         if not any(each.leadership_remarks or "leadership" in each.sequence for each in rules):
             self.fields["commenting_leader"].widget = forms.HiddenInput()
 
+    def ask_who_commented(self, rules: Rules) -> None:
+        """The same once the meeting is over, when the name no longer says who is expected."""
+        self.ask_leader_under(rules)
+        field = self.fields["commenting_leader"]
+        field.label = _("Leader who did comment")
+        field.help_text = _("The minutes say that this leader commented. Clear the name if nobody did.")
+
     @property
     def details(self) -> list[forms.BoundField]:
         return [self[name] for name in DETAIL_NAMES]

@@ -133,7 +133,7 @@ class TallyForm(DetailFields):
         if self.is_bound and (self.data.get("ballots", "").strip() or self.files.get("score_table")):
             self.fields["returned"].required = False
         self._ask_notified()
-        self.ask_leader_under(rules)
+        self.ask_who_commented(rules)
         if before or (meeting and meeting.tallies.exists()):
             self.fields["fault"] = forms.ChoiceField(
                 label=_("What was wrong with the earlier entry?"),

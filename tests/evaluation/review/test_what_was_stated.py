@@ -39,7 +39,7 @@ def test_a_leader_who_did_not_comment_is_struck_out_with_the_tally(people, signe
     clerk = signed_in(people.insider)
     meeting = hold(clerk, reporting="柳承安", day=day(0), leadership_remarks="on", commenting_leader="沈长河")
     field = clerk.get(reverse("record_tally", args=[meeting.code])).context["form"]["commenting_leader"]
-    assert (field.is_hidden, field.value()) == (False, "沈长河")
+    assert (field.is_hidden, field.value(), "无人点评的，请清空" in field.help_text) == (False, "沈长河", True)
     record(clerk, meeting, 30, (20, 10), commenting_leader="")
     assert "沈长河" not in paper(clerk, meeting, "meeting_record")
     assert not AfterwardsForm(meeting=Meeting.objects.get())["commenting_leader"].is_hidden

@@ -31,7 +31,9 @@ TELLING = DeskPage(
     (result.GIVE_RESULT, result.HAND_OVER, result.HAND_OVER_FURTHER, result.ACKNOWLEDGE),
     opens=lambda year: year["runs"] and year["graded"],
 )
-PUBLICATION = DeskPage(_("Publish the results"), "publish_results")
+PUBLICATION = DeskPage(
+    _("Publish the results"), "publish_results", opens=lambda year: year["in_force"] and year["graded"]
+)
 MEASURES = DeskPage(
     _("Record problems and measures"),
     "measures_sheet",

@@ -7,8 +7,10 @@ from typing import Any
 
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.on_paper import ENTERED_ELSEWHERE
+from evaluation.plan.queries import rules_of
 from evaluation.plan.states import SEALED, PlanState, Stage
 from workflows.definitions import flow_of
+from workflows.flows.desk_pages import PUBLICATION
 from workflows.graph import nodes_in_order
 from workflows.overview.desk import Desk, meeting_url
 from workflows.overview.year import Year
@@ -37,10 +39,14 @@ def stage_rows(year: Year, desk: Desk) -> list[StageRow]:
         pages = (page for node in nodes if getattr(node, "stage", "") == stage for page in getattr(node, of))
         return [(str(page.title), page.url(year.plan)) for page in dict.fromkeys(pages) if page.opens(figures)]
 
+    told_in = Stage.FEEDBACK if Stage.FEEDBACK in year.listed else Stage.MEETING
+    is_published = rules_of(year.plan).published_later and PUBLICATION.opens(figures)
+    publication = [(str(PUBLICATION.title), PUBLICATION.url(year.plan))] if is_published else []
     lines: list[dict[str, Any]] = year.stages
     for stage, line in zip(year.listed, lines, strict=True):
         meetings = [(meeting.title, meeting_url(meeting)) for meeting in desk.meetings if stage == Stage.MEETING]
         pages, papers = links(stage, "desk") + meetings, links(stage, "papers")
+        pages += publication if stage == told_in else []
         rows.append(StageRow(pages=pages, papers=papers, is_one_step=stage in ENTERED_ELSEWHERE, **line))
     linked: set[Link] = set()
     for row in sorted(rows, key=lambda row: row.state == "done"):  # a shared page stands at the first open stage

@@ -13,7 +13,7 @@ from evaluation.archive.actions import file_papers, report_upward, seal_bundle
 from evaluation.archive.bundles.contents import bundle_entries
 from evaluation.archive.catalogue import find
 from evaluation.archive.papers.year import presidium_report, result_bulletin
-from evaluation.archive.unfinished import unfinished, without_record
+from evaluation.archive.unfinished import unfinished
 from evaluation.core.forms.scans import ScannedFile
 from evaluation.core.recording import recording
 from evaluation.meeting.models import AgendaItem, Meeting, Remark
@@ -139,11 +139,12 @@ def test_the_report_tells_of_each_publication_up_to_its_day(finished, people):
 
 
 def test_sealing_asks_for_the_bulletin_of_a_publication_until_it_is_downloaded(finished, people, signed_in):
-    assert without_record(finished.plan) == []
+    clerk, page = signed_in(people.insider), reverse("seal_bundle", args=[finished.plan.code])
+    address = reverse("paper", args=[finished.plan.code, "bulletin"])
+    assert address not in clerk.get(page).text
     published(finished, people)
-    [(title, address)] = without_record(finished.plan)
-    assert (title, signed_in(people.insider).get(address).status_code) == ("测评结果通报", 200)
-    assert without_record(finished.plan) == []
+    assert f'<a href="{address}">测评结果通报</a>' in clerk.get(page).text
+    assert (clerk.get(address).status_code, address in clerk.get(page).text) == (200, False)
 
 
 @pytest.mark.parametrize(

@@ -101,7 +101,7 @@ def test_results_are_public_only_once_the_office_has_published_what_it_saw(peopl
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("route", ["year_of", "report_upward", "seal_bundle"])
+@pytest.mark.parametrize("route", ["report_upward", "seal_bundle"])
 def test_the_way_to_the_archive_asks_for_the_publication_until_it_is_made(people, signed_in, route):
     plan = told(make_plan(people.town, published_later=True), people.deputy_mandate, 0).plan
     clerk, page = signed_in(people.insider), reverse(route, args=[plan.code])
@@ -111,6 +111,15 @@ def test_the_way_to_the_archive_asks_for_the_publication_until_it_is_made(people
     publish_results(plan=plan, day=timezone.localdate(), way="公告栏", by=people.insider)
     after = clerk.get(page)
     assert (after.status_code, address in after.text) == (200, False)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("announce", ["private", "on_the_spot"])
+def test_the_year_keeps_the_way_to_its_publication(people, signed_in, announce):
+    plan = told(make_plan(people.town, published_later=True, announce=announce), people.deputy_mandate, 0).plan
+    address, page = reverse("publish_results", args=[plan.code]), reverse("year_of", args=[plan.code])
+    publish_results(plan=plan, day=timezone.localdate(), way="公告栏", by=people.insider)
+    assert [address in signed_in(who).get(page).text for who in (people.insider, people.presidium)] == [True, False]
 
 
 @pytest.mark.slow

@@ -414,7 +414,7 @@ class ResultBulletin(OfYear):
 
     @property
     def joined_note(self) -> Annotated[str, P("并入会议情况", "single meetings that count in the year; may be empty")]:
-        return upward.joined_said(self.joined, self.deputy_count + self.unpublished)
+        return upward.joined_said(self.joined, self.deputy_count + self.unpublished - self.unnamed)
 
     def sections(self) -> tuple[Section, ...]:
         return (Section("demands", "有关要求"),)

@@ -1,5 +1,6 @@
 """What the report to a presidium, a committee or a higher body tells of a plan."""
 
+import re
 from collections import Counter
 from dataclasses import replace
 from datetime import date
@@ -467,7 +468,8 @@ def _published(report: "PresidiumReport") -> str:
     words, said = report.round.words, ""
     for day, way, count in report.publications:
         whose = f"{count}{words.measure}{words.noun}的" * (count < report.rated_count)
-        said += f"{whose}{words.vote}结果已于{day_words(day)}公布（{way}）。"
+        how = way if re.fullmatch("(在|通过).+(公布|公示|公开)", way) else f"公布（{way}）"
+        said += f"{whose}{words.vote}结果已于{day_words(day)}{how}。"
     return said
 
 

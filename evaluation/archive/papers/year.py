@@ -23,7 +23,7 @@ from evaluation.archive.papers.joined import joined_meetings, joined_plans
 from evaluation.archive.papers.names_upward import named_by_choice
 from evaluation.archive.papers.who_reported import all_on_time, who_reported
 from evaluation.archive.papers.who_told import who_told
-from evaluation.archive.papers.year_results import grades_in_words, year_results
+from evaluation.archive.papers.year_results import grades_in_words, meetings_with, year_results
 from evaluation.archive.queries import without_result
 from evaluation.meeting.models import Remark
 from evaluation.meeting.recorded import AS_RECORDED
@@ -49,7 +49,7 @@ from evaluation.result.models import Objection, Result, Talk
 from evaluation.result.papers.meetings import with_occasion
 from evaluation.result.papers.outgoing import chosen_projects
 from evaluation.result.papers.raised import RaisedCounts, count_raised
-from evaluation.result.queries import awaits_first_letter, meeting_of, public_results
+from evaluation.result.queries import awaits_first_letter, meeting_of, public_results, results_of
 from evaluation.result.raised.gathering import RaisedState
 from evaluation.roster.models import Mandate
 from evaluation.roster.seats.holding import TERM_ENDED, not_ended
@@ -66,15 +66,23 @@ def result_bulletin(plan: Plan) -> ResultBulletin:
     """测评结果通报 of the results that are public: dated by the day on which the last one became so."""
     results = published_results(plan)
     last, publication = results.order_by("notified_at", "pk").last(), publications_of(plan).last()
+    unpublished = Result.objects.filter(assessment__plan=plan).exclude(pk__in=results).count()
     bulletin = ResultBulletin(
-        **year_results(plan, results),
+        **year_results(plan, results) | (_who_else_reported(plan, results) if unpublished else {}),
         made_on=publication.day if publication else day_of(last.notified_at if last else None),
-        unpublished=Result.objects.filter(assessment__plan=plan).exclude(pk__in=results).count(),
+        unpublished=unpublished,
         rule=last.rule_text if last else "",
         use_of_result=rules_of(plan).use_of_result,
         joined=joined_meetings(plan, for_everybody=True),
     )
     return with_occasion(_with_further_ratings(bulletin, plan, results) if plan.is_review else bulletin, results)
+
+
+def _who_else_reported(plan: Plan, published: QuerySet[Result]) -> dict[str, Any]:
+    """A meeting is told as it was held, also with those whose results are not public."""
+    there = {pk for meeting in meetings_with(published) for pk in results_of(meeting).values_list("pk", flat=True)}
+    whole = year_results(plan, Result.objects.filter(Q(pk__in=there) | Q(pk__in=published)))
+    return {"unnamed": len(whole["results"]) - published.count(), **{key: whole[key] for key in ("written", "silent")}}
 
 
 def _with_further_ratings(bulletin: ResultBulletin, plan: Plan, first: QuerySet[Result]) -> ResultBulletin:

@@ -134,8 +134,10 @@ def test_the_report_tells_of_each_publication_up_to_its_day(finished, people):
     assert f"1名代表的{sentence}" in said()
     report_upward(plan=finished.plan, addressee="县人大常委会", reported_on=timezone.localdate(), by=people.insider)
     assert sentence in said()
+    Publication.objects.update(way="在县人大网站公布")
+    assert f"已于{day_words(timezone.localdate())}在县人大网站公布。" in said()
     Publication.objects.update(day=timezone.localdate() + timedelta(days=1))
-    assert "在公告栏张贴" not in said()
+    assert "县人大网站" not in said()
 
 
 def test_sealing_asks_for_the_bulletin_of_a_publication_until_it_is_downloaded(finished, people, signed_in):

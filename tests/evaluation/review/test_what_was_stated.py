@@ -2,16 +2,20 @@
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from documents.papers import render
+from evaluation.archive.papers.year import result_bulletin
 from evaluation.meeting.actions import invite_attendees
 from evaluation.meeting.attendees.invitees import Invitee
 from evaluation.meeting.forms.changes import AfterwardsForm
 from evaluation.meeting.models import Meeting
 from evaluation.plan.papers.scheme import implementation_plan
+from evaluation.result.follow_up.actions import publish_results
 from evaluation.result.models import Result
 from evaluation.result.papers.outgoing import cover_letter
 from evaluation.result.papers.results import feedback_letter
+from tests.evaluation.archive.test_report_upward import rule
 from tests.evaluation.ballots.counted import page_text, record
 from tests.evaluation.review.reviews import rate, running_review
 from tests.evaluation.single.typed import day, hold, paper
@@ -50,6 +54,20 @@ def test_the_minutes_of_a_review_name_the_speeches_of_its_plan_as_foreseen(peopl
     for kind in MINUTES:
         words = paper(signed_in(people.insider), Meeting.objects.get(), kind)
         assert ("安排了听取调查报告" in words, "安排了表态发言" in words, "点评" in words) == (True, True, False)
+
+
+def test_a_review_asks_for_its_publication_and_the_bulletin_counts_all_who_reported(people, signed_in):
+    plan = running_review(people.insider)
+    rate(plan, people.insider, 20)
+    rule(plan, published_later=True)
+    asks = reverse("publish_results", args=[plan.code])
+    assert asks in signed_in(people.insider).get(reverse("review", args=[plan.code])).text
+    publish_results(plan=plan, day=timezone.localdate(), way="网站", by=people.insider)
+    whole, withheld = result_bulletin(plan), Result.objects.last()
+    Result.objects.filter(pk=withheld.pk).update(publication=None)
+    part = result_bulletin(plan)
+    assert (part.business, len(part.results), part.unpublished) == (whole.business, len(whole.results) - 1, 1)
+    assert withheld.assessment.subject.name not in said(part)
 
 
 def test_letters_hand_over_no_opinions_where_there_are_none(people):

@@ -106,7 +106,7 @@ sign_off = choice((False, rf"{NOT}\w{{0,4}}销号"), (True, "销号"))
 def objection_days(text: SchemeText) -> Iterator[Finding]:
     """10日内提出异议, or 有异议的，在10日内提出."""
     yield from _days(r"提出(?:书面)?(?:异议|复核|申诉|申辩)|申请复核|申诉")(text)
-    yield from _days(r"提出", r"(?:异议|不服)的?，[^。；]{0,8}?")(text)
+    yield from _days(r"提出", r"(?<!无)(?<!没有)(?:异议|不服)(?:的?，|的|(?=[可应须在于]))[^。；]{0,8}?")(text)
 
 
 PLANS_MEASURES = (

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import date
 
 from django.db import transaction
-from django.db.models import F, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from documents.statements.count import day_words
@@ -46,6 +46,7 @@ from evaluation.meeting.states import MeetingState
 from evaluation.plan.actions.common import reason_given
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.registry import Entry
+from evaluation.result.models import Publication
 from evaluation.roster.models import Membership
 
 
@@ -93,11 +94,21 @@ def _keep_printed(plan: Plan, draft: Draft, by: Membership) -> None:
 
 
 def _delivered(copies: QuerySet[KeptCopy]) -> QuerySet[KeptCopy]:
-    """The prints of a review's letter that stood when its delivery was recorded. Once replaced, they count as sent."""
-    return copies.filter(
-        kind__in=DELIVERED, is_sent=False, paper__final=None, assessment__review_steps__step="letter",
-        assessment__review_steps__entered_at__gte=F("at"),
-    )  # fmt: skip
+    """The prints that went out. Once replaced, they count as sent.
+
+    They are a review's letter that stood when its delivery was recorded, and the bulletin of a publication that stood
+    when the next one was.
+    """
+    letter = Q(
+        kind__in=DELIVERED, assessment__review_steps__step="letter", assessment__review_steps__entered_at__gte=F("at")
+    )
+    publications = Publication.objects.filter(plan=OuterRef("plan"))
+    before, after = (
+        publications.filter(entered_at__lte=OuterRef("at")),
+        publications.filter(entered_at__gt=OuterRef("at")),
+    )
+    bulletin = Q(Exists(before), Exists(after), kind="result_bulletin")
+    return copies.filter(letter | bulletin, is_sent=False, paper__final=None)
 
 
 def _name_of(plan: Plan, draft: Draft) -> str:

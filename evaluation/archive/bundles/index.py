@@ -278,8 +278,11 @@ def _delivery_remark(paper: Paper, delivered: Mapping[int, int]) -> str:
 
 
 def _replaced_remark(sent: KeptCopy, paper: Paper) -> str:
-    if sent.kind in DELIVERED and not (paper.final_id or hasattr(paper, "letter")):
+    is_print = not (paper.final_id or hasattr(paper, "letter"))
+    if is_print and sent.kind in DELIVERED:
         return "登记交办时的印件"
+    if is_print and sent.kind == "result_bulletin":
+        return "前次公布时的印件"
     return "已另报更正件" if sent.outdated_digest else ""
 
 

@@ -18,7 +18,7 @@ from evaluation.result.follow_up.transitions import (
     RECORD_TALK,
     TAKE_BACK_PUBLICATION,
 )
-from evaluation.result.models import Publication, Result, Talk
+from evaluation.result.models import Objection, Publication, Result, Talk
 from evaluation.result.queries import meeting_of
 from evaluation.roster.models import Membership
 
@@ -45,6 +45,7 @@ def record_talk(
 def publish_results(*, plan: Plan, day: date, way: str, by: Membership, previewed: str = "") -> Logged[Publication]:
     """Record that the `publishable` results were published on `day`. From now on public pages may show them.
 
+    One that was disputed on that day goes on waiting, as it would if its answer had not been entered yet.
     `previewed`: the `fingerprint` of what the office saw. Raises NoText, PreviewOutdated, DayInFuture, DayTooEarly.
     """
     if not way.strip():
@@ -53,6 +54,7 @@ def publish_results(*, plan: Plan, day: date, way: str, by: Membership, previewe
     if not waiting or previewed not in {"", fingerprint(waiting)}:
         raise PreviewOutdated
     _check_day(day, waiting)
+    waiting = _undisputed_on(day, waiting)
     publication = Publication.objects.create(plan=plan, day=day, way=way.strip().rstrip("。"), by=by)
     Result.objects.filter(pk__in=[result.pk for result in waiting]).update(publication=publication)
     return Logged(publication, {"results": len(waiting), "day": day.isoformat()})
@@ -94,6 +96,16 @@ def take_back_publication(*, publication: Publication, by: Membership) -> Logged
     count = publication.results.update(publication=None)
     publication.delete()
     return Logged(None, {**former, "results": count}, publication.plan)
+
+
+def _undisputed_on(day: date, results: list[Result]) -> list[Result]:
+    """Raises DayTooEarly if there is none."""
+    open_then = Objection.objects.filter(result__in=results, raised_at__date__lte=day, answered_at__date__gt=day)
+    answered = dict(open_then.values_list("result", "answered_at"))
+    undisputed = [result for result in results if result.pk not in answered]
+    if not undisputed:
+        check_event_day(day, min(filter(None, answered.values())), _("That is when the objection was answered."))
+    return undisputed
 
 
 def _check_day(day: date, results: list[Result]) -> None:

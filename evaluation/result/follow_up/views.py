@@ -6,6 +6,7 @@ from functools import partial
 from typing import Any
 
 from django.contrib import messages
+from django.db.models import Prefetch
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
@@ -24,7 +25,7 @@ from evaluation.result.follow_up.queries import fingerprint, publications_of, pu
 from evaluation.result.follow_up.transitions import CORRECT_TALK, PUBLISH, RECORD_TALK
 from evaluation.result.grading.poor_results import is_poor_result
 from evaluation.result.models import Publication, Talk
-from evaluation.result.queries import visible_to
+from evaluation.result.queries import results, visible_to
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 
@@ -119,7 +120,7 @@ def publish_results(request: MemberRequest, code: str) -> HttpResponse:
         "rows": waiting,
         "previewed": fingerprint(waiting),
         "held_back": unpublished.exclude(pk__in=[result.pk for result in waiting]),
-        "publications": publications_of(plan),
+        "publications": publications_of(plan).prefetch_related(Prefetch("results", results())),
     }
     return answer(
         request,

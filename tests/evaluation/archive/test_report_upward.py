@@ -16,14 +16,16 @@ from evaluation.archive.papers.year import presidium_report, result_bulletin
 from evaluation.archive.unfinished import unfinished
 from evaluation.core.forms.scans import ScannedFile
 from evaluation.core.recording import recording
+from evaluation.core.todos import refresh
 from evaluation.meeting.models import AgendaItem, Meeting, Remark
 from evaluation.meeting.papers.minutes import meeting_record, meeting_summary
 from evaluation.opinion.models import Opinion
 from evaluation.plan.actions import defer_assessment
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.facts import round_of
+from evaluation.plan.states import Stage
 from evaluation.rectification.models import Item
-from evaluation.result.follow_up.actions import publish_results, record_talk
+from evaluation.result.follow_up.actions import publish_results, record_talk, take_back_publication
 from evaluation.result.models import Publication, Result
 from evaluation.result.papers.outgoing import news_brief
 from evaluation.result.tally.actions import record_held_meeting
@@ -138,6 +140,25 @@ def test_the_report_tells_of_each_publication_up_to_its_day(finished, people):
     assert f"已于{day_words(timezone.localdate())}在县人大网站公布。" in said()
     Publication.objects.update(day=timezone.localdate() + timedelta(days=1))
     assert "县人大网站" not in said()
+
+
+@pytest.mark.parametrize(("is_taken_back", "filed"), [(False, 2), (True, 1)])
+def test_the_bulletin_of_each_publication_stays_in_the_archive(finished, people, signed_in, is_taken_back, filed):
+    clerk, address = signed_in(people.insider), reverse("paper", args=[finished.plan.code, "bulletin"])
+    published(finished, people)
+    clerk.get(address)
+    if is_taken_back:
+        take_back_publication(publication=Publication.objects.get(), by=people.insider)
+    late = make_assessment(finished.plan, people.other_mandate)
+    finished.plan.on_paper = dict.fromkeys((Stage.DRAFTING, Stage.REVIEW), str(timezone.localdate()))
+    finished.plan.save()
+    refresh(Assessment, [late.pk])
+    make_result(late, ("优秀", 28), poll_code="S-2", grade="优秀", state="acknowledged", notified_at=timezone.now())
+    published(finished, people)
+    clerk.get(address)
+    sealed = files_in(seal_bundle(plan=finished.plan, by=people.insider))
+    assert len([name for name in sealed if "通报" in name and name.endswith(".docx")]) == filed
+    assert sealed["归档目录.csv"].decode().count("前次公布时的印件") == filed - 1
 
 
 def test_sealing_asks_for_the_bulletin_of_a_publication_until_it_is_downloaded(finished, people, signed_in):

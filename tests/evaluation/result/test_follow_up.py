@@ -1,12 +1,14 @@
 """After a poor result a talk is asked for and stays private; results published later are public only then."""
 
 from datetime import timedelta
+from functools import partial
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
+from evaluation.core.errors import DayTooEarly
 from evaluation.core.models import Scan, Todo
 from evaluation.core.todos import KINDS, Who, refresh
 from evaluation.plan.models import Assessment, Plan
@@ -14,7 +16,7 @@ from evaluation.plan.todos import period_of
 from evaluation.public.queries import results_of
 from evaluation.result.follow_up.actions import publish_results
 from evaluation.result.follow_up.errors import NotPublishedLater
-from evaluation.result.models import Result, Talk
+from evaluation.result.models import Objection, Result, Talk
 from evaluation.result.todos import GIVE_RESULT
 from evaluation.roster.states import Role
 from tests.factories import make_assessment, make_plan, make_result
@@ -138,6 +140,22 @@ def test_the_publication_is_a_task_of_the_year_between_feedback_and_the_report(p
     assert [line.url for line in signed_in(people.insider).get("/").context["home"].todos].count(address) == 1
     publish_results(plan=plan, day=timezone.localdate(), way="公告栏", by=people.insider)
     assert leads_to(upward.kind.name) == reverse("report_upward", args=[plan.code])
+
+
+@pytest.mark.slow
+def test_a_publication_entered_late_leaves_out_a_result_that_was_disputed_on_its_day(people, signed_in):
+    plan, now = make_plan(people.town, published_later=True), timezone.now()
+    first, disputed = told(plan, people.deputy_mandate, 0), told(plan, people.other_mandate, 0, "answered")
+    Objection.objects.create(result=disputed.result, text="票数有误", raised_by=people.insider, answered_at=now)
+    Objection.objects.update(raised_at=now - timedelta(days=6))
+    publish = partial(publish_results, plan=plan, way="公告栏", by=people.insider)
+    posted_on = timezone.localdate() - timedelta(days=4)
+    assert [result.assessment for result in publish(day=posted_on).results.all()] == [first]
+    with pytest.raises(DayTooEarly):
+        publish(day=posted_on)
+    assert [result.assessment for result in publish(day=timezone.localdate()).results.all()] == [disputed]
+    page = signed_in(people.insider).get(reverse("publish_results", args=[plan.code])).text
+    assert page.index(first.subject.name) < page.index("撤销公布登记") < page.index(disputed.subject.name)
 
 
 def test_a_plan_without_the_rule_publishes_nothing(people):

@@ -98,7 +98,7 @@ def _days(about: str, before: str = "") -> Recogniser:
 objections = choice(
     (False, rf"{NOT}\w{{0,2}}(?:受理|设)\w{{0,4}}异议"),
     (True, r"(?<!无)(?<!没有)异议|申请复核|申诉|申辩"),
-    needs="结果|测评|评测|等次",
+    needs=r"结果|测评|评测|等次|代表如?有异议[^。；]{0,20}[日天]内",
 )
 sign_off = choice((False, rf"{NOT}\w{{0,4}}销号"), (True, "销号"))
 
@@ -106,7 +106,9 @@ sign_off = choice((False, rf"{NOT}\w{{0,4}}销号"), (True, "销号"))
 def objection_days(text: SchemeText) -> Iterator[Finding]:
     """10日内提出异议, or 有异议的，在10日内提出."""
     yield from _days(r"提出(?:书面)?(?:异议|复核|申诉|申辩)|申请复核|申诉")(text)
-    yield from _days(r"提出", r"(?<!无)(?<!没有)(?:异议|不服)(?:的?，|的|(?=[可应须在于]))[^。；]{0,8}?")(text)
+    yield from _days(
+        r"提出", r"(?<!无)(?<!没有)(?:异议|不服)(?:的?，|的|(?=[可应须在于]))(?:[^。；]{0,8}?|[^，。；]{0,16}?起)"
+    )(text)
 
 
 PLANS_MEASURES = (

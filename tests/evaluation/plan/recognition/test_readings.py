@@ -124,6 +124,8 @@ READINGS = [
     ("交办大会结束后15日内提出整改措施。", {"measures_from_meeting": SILENT}),
     ("述职评议大会结束后10日内反馈代表。", {"feedback_days": 10}),
     ("代表对测评结果有异议的可在3日内提出。", {"objection_days": 3}),
+    ("对测评结果有异议的可在收到反馈之日起七日内向镇人大主席团书面提出。", {"objection_days": 7}),
+    ("代表如有异议应在10日内书面提出。", {"objection_days": 10, "objections": True}),
     ("对测评结果有异议可在七日内向主席团提出。", {"objection_days": 7}),
     ("对测评结果无异议的在15日内提出整改措施。", {"objection_days": SILENT}),
     ("对测评结果无异议的，在15日内提出整改措施。", {"objection_days": SILENT}),

@@ -113,11 +113,12 @@ def publish_results(request: MemberRequest, code: str) -> HttpResponse:
     """The preview of what becomes public, with the form that publishes it."""
     plan = get_object_or_404(plans().filter(congress=request.membership.congress_id), code=code)
     check_form(request, PUBLISH, plan)
-    waiting = list(publishable().filter(assessment__plan=plan).prefetch_related("grades"))
+    waiting = list(publishable().filter(assessment__plan=plan).prefetch_related("grades", "objections"))
     unpublished = visible_to(request.membership).filter(assessment__plan=plan, publication=None)
     context = {
         "plan": plan,
         "rows": waiting,
+        "was_disputed": any(result.objections.all() for result in waiting),
         "previewed": fingerprint(waiting),
         "held_back": unpublished.exclude(pk__in=[result.pk for result in waiting]),
         "publications": publications_of(plan).prefetch_related(Prefetch("results", results())),

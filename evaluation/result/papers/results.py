@@ -350,7 +350,9 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
     sent = letters_of(result, [raised for raised in entries if raised.is_passed_on])[number - 1]
     day = _day_of(result, sent, to_tell_on)
     owes_plan = asks_for_plan(result, sent, day)
-    objection_due = None if _objected_before(result, time_to_object_from(result)) else last_day_to_object(result)
+    why_later = _why_later(result, meeting)
+    known_since = notified if why_later == "entered" else time_to_object_from(result)
+    objection_due = None if _objected_before(result, known_since) else last_day_to_object(result)
     shared, rules = round_of(assessment.plan, [assessment]), Rules.of(assessment.plan.parameters)
     counting = counting_of(by_phone=result.by_phone, by_paper=result.by_paper + paper_moved([result])[assessment.pk])
     own = BoxCount(result.issued, result.returned, result.valid, result.invalid, counting)
@@ -393,7 +395,7 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
         objection_until=objection_due,
         objection_days=rules.objection_days if may_object else 0,
         objection_from=time_to_object_from(result),
-        objection_later=_why_later(result, meeting),
+        objection_later=why_later,
     )
     letter = with_aftermath(letter, meeting, [assessment.code], named=corrections) if meeting else letter
     letter = replace(letter.without_result(), comments=sent.evaluation) if number > 1 else _with_limit(letter, rules)

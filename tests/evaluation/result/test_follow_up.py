@@ -17,6 +17,7 @@ from evaluation.public.queries import results_of
 from evaluation.result.follow_up.actions import publish_results
 from evaluation.result.follow_up.errors import NotPublishedLater
 from evaluation.result.models import Objection, Result, Talk
+from evaluation.result.papers.results import feedback_letter
 from evaluation.result.todos import GIVE_RESULT
 from evaluation.roster.states import Role
 from tests.factories import make_assessment, make_plan, make_result
@@ -149,6 +150,7 @@ def test_a_publication_entered_late_leaves_out_a_result_that_was_disputed_on_its
     Objection.objects.create(result=disputed.result, text="票数有误", raised_by=people.insider, answered_at=now)
     Objection.objects.update(raised_at=now - timedelta(days=6))
     publish = partial(publish_results, plan=plan, way="公告栏", by=people.insider)
+    assert "留待另行登记" in signed_in(people.insider).get(reverse("publish_results", args=[plan.code])).text
     posted_on = timezone.localdate() - timedelta(days=4)
     assert [result.assessment for result in publish(day=posted_on).results.all()] == [first]
     with pytest.raises(DayTooEarly):
@@ -156,6 +158,15 @@ def test_a_publication_entered_late_leaves_out_a_result_that_was_disputed_on_its
     assert [result.assessment for result in publish(day=timezone.localdate()).results.all()] == [disputed]
     page = signed_in(people.insider).get(reverse("publish_results", args=[plan.code])).text
     assert page.index(first.subject.name) < page.index("撤销公布登记") < page.index(disputed.subject.name)
+
+
+def test_a_letter_entered_after_the_objection_still_tells_of_the_right_to_object(people):
+    plan, now = make_plan(people.town, objections=True, objection_days=7), timezone.now()
+    about = told(plan, people.deputy_mandate, 0, "answered")
+    Result.objects.update(notified_at=now - timedelta(days=30), notified_entered_at=now)
+    Objection.objects.create(result=about.result, text="票数有误", raised_by=people.insider, answered_at=now)
+    Objection.objects.update(raised_at=now - timedelta(days=27))
+    assert feedback_letter(Result.objects.get()).objection_days == 7
 
 
 def test_a_plan_without_the_rule_publishes_nothing(people):

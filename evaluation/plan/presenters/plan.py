@@ -83,7 +83,7 @@ class RuleLine:
 
 
 ON_A_PAGE = 50
-_APART = ("grading", "reviewed_by", "objections", "sign_off")  # they have other lines in the summary
+_APART = ("grading", "reviewed_by", "objections", "objection_days", "sign_off")  # they have other lines in the summary
 
 
 # the drafting pages, by URL name
@@ -305,6 +305,7 @@ class PlanPage:
             yield _("There is no poster. It needs the stage of opinions and the anonymous web form.")
         stages = {"objections": Stage.FEEDBACK, "sign_off": Stage.RECTIFICATION}
         asked = {"reviewed_by", *(key for key, stage in stages.items() if stage in rules.stages)}
+        asked |= {"objection_days"} if "objections" in asked and rules.objections else set()  # letters state them
         yield from (labelled(line.label, line.words) for line in self.lines if line.key in asked)
         if self.stand_in_words:
             yield self.stand_in_words

@@ -69,7 +69,7 @@ _HANDED_IN = (
     r"|(?<!总结)(?<!总结[上报])(?:交|报|送)[^。；]{0,4}(?:由|经)?)[^。；]{0,12}"
 )
 _READS = r"[^。；]{0,14}(?:审核|审阅|审查|把关)"
-reviewed_by = first_of(
+_reads_reports = first_of(
     choice(
         ("group_leader", _HANDED_IN + r"(?:小组)?组长|组长" + _READS),
         ("person", r"述职报告[^。；]{0,20}(?:指定|专人)[^。；]{0,10}(?:审核|审阅|把关)"),
@@ -79,6 +79,17 @@ reviewed_by = first_of(
     ),
     choice(("office", OFFICES + r"[^。；]{0,12}(?:负责|承担|牵头)[^。；]{0,12}(?:具体|日常|组织|实施)")),
 )
+_office_tells = choice(("office", rf"由[^，。；组]{{0,8}}(?:主席团|{OFFICES})[^，。；组]{{0,12}}反馈"), needs="结果")
+
+
+def reviewed_by(text: SchemeText) -> Iterator[Finding]:
+    """One rule says who reads the reports and who tells the results. Where a text names two, people must choose."""
+    found = list(_reads_reports(text))
+    yield from found
+    if any(each.value == "group_leader" for each in found):
+        yield from _office_tells(text)
+
+
 blank_is = choice(
     ("abstain", r"(?:空白|未|不|没有)[^。；]{0,14}(?:视为|视作|作为?|按|算|为|计)\w{0,2}弃权"),
     (

@@ -79,7 +79,7 @@ _reads_reports = first_of(
     ),
     choice(("office", OFFICES + r"[^。；]{0,12}(?:负责|承担|牵头)[^。；]{0,12}(?:具体|日常|组织|实施)")),
 )
-_office_tells = choice(("office", rf"由[^，。；组]{{0,8}}(?:主席团|{OFFICES})[^，。；组]{{0,12}}反馈"), needs="结果")
+_office_tells = choice(("office", rf"(?:主席团?|{OFFICES})[^，。；组]{{0,20}}(?:反馈|告知|通知|送达)"), needs="结果")
 
 
 def reviewed_by(text: SchemeText) -> Iterator[Finding]:

@@ -128,6 +128,7 @@ READINGS = [
     ("代表如有异议应在10日内书面提出。", {"objection_days": 10, "objections": True}),
     ("对评测结果有不同意见的，可以在接到反馈后七天内书面提出。", {"objection_days": 7, "objections": True}),
     ("述职报告交代表小组组长。测评结果会后由镇人大主席团向代表本人书面反馈。", {"reviewed_by": ASKED}),
+    ("述职报告交代表小组组长。会后由镇人大主席团办公室将测评结果和意见告知代表本人。", {"reviewed_by": ASKED}),
     ("述职报告交代表小组组长。测评结果由主席团委托组长反馈。", {"reviewed_by": "group_leader"}),
     ("对测评结果有异议可在七日内向主席团提出。", {"objection_days": 7}),
     ("对测评结果无异议的在15日内提出整改措施。", {"objection_days": SILENT}),

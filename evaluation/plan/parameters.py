@@ -349,6 +349,14 @@ class Rules:
         default=False,
         optional=True,
     )
+    leader_collects: bool = rule(
+        Kind.SWITCH,
+        Section.REPORT,
+        _("Group leaders collect the reports"),
+        _("The plan and the notice then say so, even if others review reports and tell results."),
+        default=False,
+        optional=True,
+    )
     stages: tuple[str, ...] = rule(
         Kind.SOME_OF,
         Section.AFTER,

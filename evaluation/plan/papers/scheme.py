@@ -120,7 +120,7 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         own_line=own_line,
         use_of_result=rules.use_of_result,
         report_due=day_words(drafting[1]) if drafting else "",
-        report_to=reviewer_words(plan, rules),
+        report_to=_who_collects(plan, rules),
         open_items=open_items,
         procedure=rule_sentences.procedure(rules, shared.words),
         own_constituency=rules.own_constituency_only,
@@ -306,7 +306,7 @@ def mobilisation_notice(plan: Plan) -> MobilisationNotice:
         items=tuple(plan.content_items.values_list("text", flat=True)),
         reporting=tuple(deputy_row(assessment) for assessment in listed),
         report_due=due_on(plan, Stage.DRAFTING),
-        report_to=reviewer_words(plan, rules),
+        report_to=_who_collects(plan, rules),
         meeting_when=span_words(*meeting, year=plan.year) if meeting else "",
         collecting=_period(Stage.OPINIONS, *collecting, year=plan.year) if collecting else "",
     )
@@ -326,3 +326,7 @@ def deferral(assessment: Assessment) -> Deferral:
         asked_on=None,
         decided_on=None,
     )
+
+
+def _who_collects(plan: Plan, rules: Rules) -> str:
+    return parties.GROUP_LEADER if rules.leader_collects else reviewer_words(plan, rules)

@@ -58,6 +58,7 @@ RECOGNISERS: Mapping[str, Recogniser] = {
     "poor_grades": consequences.poor_grades,
     "poor_votes": consequences.poor_votes,
     "reviewed_by": vocabulary.reviewed_by,
+    "leader_collects": vocabulary.leader_collects,
     "leadership_remarks": vocabulary.leadership_remarks,
     "channels": afterwards.channels,
     "use_of_result": afterwards.use_of_result,

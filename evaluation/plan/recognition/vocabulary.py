@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any
 
 from evaluation.plan.recognition.findings import Finding, Recogniser
@@ -88,6 +89,12 @@ def reviewed_by(text: SchemeText) -> Iterator[Finding]:
     yield from found
     if any(each.value == "group_leader" for each in found):
         yield from _office_tells(text)
+
+
+def leader_collects(text: SchemeText) -> Iterator[Finding]:
+    """Only where `reviewed_by` cannot say it, since the office tells the results."""
+    if any(_office_tells(text)):
+        yield from (replace(each, value=True) for each in _reads_reports(text) if each.value == "group_leader")
 
 
 blank_is = choice(

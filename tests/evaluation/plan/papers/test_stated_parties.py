@@ -32,6 +32,15 @@ LEADER, OFFICE = "代表小组组长", "青禾镇人大主席团"
 PROJECTS = {"subjects": "matter", "reporting": "修路\n养老\n托育", "ballot_kind": "choose", "seats": 2}
 
 
+@pytest.mark.parametrize("leader_collects", [True, False])
+def test_leaders_can_collect_the_reports_while_the_office_tells_the_results(people, leader_collects):
+    plan = make_plan(people.town, reviewed_by="office", leader_collects=leader_collects)
+    make_assessment(plan, people.deputy_mandate)
+    for paper in (implementation_plan, mobilisation_notice):
+        assert (f"送{LEADER}" in "".join(lines_of(render(paper(plan))))) == leader_collects
+    assert LEADER not in will_be_told(round_of(plan))
+
+
 @pytest.mark.parametrize("known_by", ["account", "roster"])
 @pytest.mark.parametrize(("leader_reports", "peers_review"), [(False, False), (True, False), (True, True)])
 def test_a_leader_tells_the_result_with_or_without_an_account(people, known_by, leader_reports, peers_review):

@@ -12,6 +12,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from evaluation.archive.todos import corrections_of
 from evaluation.core.models import Todo
@@ -24,7 +25,7 @@ from evaluation.plan.states import PlanState
 from evaluation.plan.todos import period_of
 from evaluation.rectification.todos import APPROVE
 from evaluation.result.follow_up.queries import publishable
-from evaluation.result.todos import GIVE_RESULT
+from evaluation.result.todos import ACKNOWLEDGE, GIVE_RESULT
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from workflows.definitions import flow_of, steps_in
@@ -34,6 +35,8 @@ from workflows.nodes import DECIDE, DeskPage
 from workflows.overview.inbox import asked_for, lines
 
 Turn = tuple[int, ...]  # sorts like the order of the work
+# what a page's task is called when this kind of to-do is all that is left there
+_ALONE = {APPROVE.name: APPROVE.title, ACKNOWLEDGE.name: gettext_lazy("Record whether anybody objects")}
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,8 +138,9 @@ class Desk:
             title = _("Hold the meeting") if page is COUNT else str(page.title)
             whose = (meeting.group_label or meeting.title) if meeting.group else ""
             return Task(title, meeting_url(meeting), turn, due_on, whose)
-        only_approves = all(row.kind == APPROVE.name for row in rows)
-        return Task(str(APPROVE.title if only_approves else page.title), page.url(self.plan), turn, due_on)
+        kinds = {row.kind for row in rows}
+        alone = _ALONE.get(kinds.pop()) if len(kinds) == 1 else None
+        return Task(str(alone or page.title), page.url(self.plan), turn, due_on)
 
     def _meeting_before(self, page: DeskPage) -> Meeting | None:
         """A meeting that is half prepared, still to come, or votes here goes on from its own page."""

@@ -126,9 +126,10 @@ def publish_results(request: MemberRequest, code: str) -> HttpResponse:
     return answer(
         request,
         partial(actions.publish_results, plan=plan, previewed=request.POST.get("previewed") or "unseen"),
-        PublishForm(posted(request)),
+        PublishForm(posted(request), initial={"way": plan.publications.values_list("way", flat=True).last()}),
         template="result/publish_results.html",
         facts=context,
         message=_("Publication recorded."),
         then=redirect("publish_results", code),
+        edits=False,
     )

@@ -193,6 +193,10 @@ class TellingSheet(Sheet):
         return item.result.assessment_id
 
     @property
+    def only_awaits_replies(self) -> bool:
+        return not any(row.is_untold or row.is_undelivered or row.letter for row in self.awaited)
+
+    @property
     def teller(self) -> Owner | None:
         return THE_OFFICE if self.cleaned_data.get("told_by") == "office" else None
 

@@ -168,6 +168,8 @@ def correct_tally(request: MemberRequest, code: str) -> HttpResponse:
         names = join_words(result.assessment.subject.name for result in again)
         if names and has_step(meeting.plan, Stage.FEEDBACK):
             words = _("The time to object starts anew for %(names)s. Give each of them the new feedback letter.")
+            if not rules_of(meeting.plan).objections:
+                words = _("Give the new feedback letter to: %(names)s.")
             messages.warning(request, words % {"names": names})
         for sentence in left_standing(poor - rated_poorly(entry), request.membership):
             messages.warning(request, sentence)

@@ -153,6 +153,8 @@ def test_a_publication_entered_late_leaves_out_a_result_that_was_disputed_on_its
     assert "留待另行登记" in signed_in(people.insider).get(reverse("publish_results", args=[plan.code])).text
     posted_on = timezone.localdate() - timedelta(days=4)
     assert [result.assessment for result in publish(day=posted_on).results.all()] == [first]
+    second = signed_in(people.insider).get(reverse("publish_results", args=[plan.code]))
+    assert second.context["form"]["way"].value() == "公告栏"
     with pytest.raises(DayTooEarly):
         publish(day=posted_on)
     assert [result.assessment for result in publish(day=timezone.localdate()).results.all()] == [disputed]

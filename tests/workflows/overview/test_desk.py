@@ -80,6 +80,22 @@ def test_both_pages_lead_through_the_year_in_the_order_of_the_work(on_paper: Pla
     assert leads_to("seal_bundle")
 
 
+def test_once_all_are_told_the_step_asks_only_for_their_replies(on_paper: Plan, people: People) -> None:
+    play.reports_done(on_paper)
+    play.opinions_done(on_paper)
+    play.meeting_held(on_paper)
+    clerk = sign_in(people.insider)
+
+    def asks_for_replies() -> list[bool]:
+        year, sheet = (clerk.get(reverse(name, args=[on_paper.code])).text for name in ("year_of", "telling_sheet"))
+        return ["登记有无异议" in year, "均已反馈" in sheet, "请取消勾选" not in sheet]
+
+    assert asks_for_replies() == [False] * 3
+    for about in on_paper.assessments.all():
+        play.notified(about)
+    assert asks_for_replies() == [True] * 3
+
+
 def test_the_home_page_has_one_todo_for_a_sheet(on_paper: Plan, ours: Assessment, people: People) -> None:
     play.hand_in(ours)
     todos = sign_in(people.insider).get("/").context["home"].todos

@@ -170,6 +170,18 @@ def test_an_opened_vote_must_be_voided_first(hall):
     assert meeting_of(second) == own
 
 
+def test_a_correction_speaks_of_no_time_to_object_where_the_plan_has_none(trio, people, signed_in):
+    ours, other, leader = trio
+    ours.plan.parameters["objections"] = {"value": False, "source": "local"}
+    ours.plan.save()
+    clerk, rows = signed_in(people.insider), {ours: (13, 16), other: (20, 9), leader: (29, 0)}
+    clerk.post(HELD, typed(rows, notified="at_meeting"))
+    first = tally_of(Meeting.objects.get())
+    swapped = typed(rows | {ours: (16, 13)}, notified="at_meeting", corrects=first.pk, reason="两栏录反")
+    page = clerk.post(reverse("correct_tally", args=[first.meeting.code]), swapped, follow=True).text
+    assert ("请将新的反馈意见书送交唐小溪。" in page, "异议期限" in page) == (True, False)
+
+
 def test_a_correction_keeps_the_old_figures_and_tells_again_whom_it_concerns(trio, people, signed_in):
     ours, other, leader = trio
     clerk, rows = signed_in(people.insider), {ours: (13, 16), other: (20, 9), leader: (29, 0)}

@@ -139,6 +139,7 @@ class HostScript(OfMeeting, OralAndWritten):
     run_off_seats: int = 0
     continues: Annotated[bool, P("会中再次投票", "a run-off within a meeting that is under way")] = False
     may_tie: bool = False  # seats or last places are filled
+    is_tied: bool = False  # the outcomes leave one of them to a run-off
 
     @property
     def is_item(self) -> Annotated[bool, P("大会票决", "the vote on projects is one item of a session")]:

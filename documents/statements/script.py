@@ -11,6 +11,7 @@ if TYPE_CHECKING:
 
 NUMBERS = ("三", "四", "五", "六", "七", "八", "九", "十")  # after the opening and the officers
 SPEECHES = ("pledge", "leadership")
+_VOTE_AGAIN = "现在对并列者进行再次投票，以得票多者在前，监票人不变。请大家不要离场。"
 
 
 class Passage(NamedTuple):
@@ -24,7 +25,7 @@ class Passage(NamedTuple):
 
 def passages(script: "HostScript") -> Iterator[Passage]:
     numbers = iter(NUMBERS)
-    for passage in (*_parts(script), Passage("结束", words=script.at_close)):
+    for passage in _parts(script):
         yield passage._replace(heading=f"{next(numbers)}、{passage.heading}") if passage.heading else passage
 
 
@@ -38,7 +39,10 @@ def _order(script: "HostScript") -> tuple[str, ...]:
 
 
 def _parts(script: "HostScript") -> Iterator[Passage]:
-    """An investigation report just before the reports shares their heading, and so do speeches in a row."""
+    """An investigation report just before the reports shares their heading, and so do speeches in a row.
+
+    While a tie is open the script ends with the call for the run-off.
+    """
     order, shared = _order(script), script.round
     leads_in = ("investigation", "report") in pairwise(order)
     for part, run in groupby(order, lambda part: "speeches" if part in SPEECHES else part):
@@ -54,10 +58,17 @@ def _parts(script: "HostScript") -> Iterator[Passage]:
             yield Passage(f"{shared.discussion}和提问", words=script.at_questions)
         elif part == "vote":
             yield from _vote(script)
+            if script.is_tied:
+                yield Passage("再次投票", words=_VOTE_AGAIN)
+                yield Passage(
+                    direction="（接读再次投票的主持词。结果确定后，重新下载本主持词，宣布结果并进行其余议程）"
+                )
+                return
         elif part == "speeches":
             calls = {each: script.at_pledge if each == "pledge" else script.at_leadership for each in run}
             heading = last_item(pledge="pledge" in calls, leadership="leadership" in calls)
             yield from (Passage(heading, words="\n".join(calls.values())), Passage(direction="（讲话结束）"))
+    yield Passage("结束", words=script.at_close)
 
 
 def _vote(script: "HostScript") -> Iterator[Passage]:
@@ -75,7 +86,7 @@ def _vote(script: "HostScript") -> Iterator[Passage]:
         handed = "（监票人将签字的结果报告单交主持人，照单逐一宣读）"
         yield Passage(f"宣布{words.vote}结果", direction=handed, words=script.at_result)
         if script.may_tie and not (script.issued or script.waits_for_others):
-            again = "现在对并列者进行再次投票，以得票多者在前，监票人不变。请大家不要离场。"
-            yield Passage(direction=f"（如因并列不能确定结果，加读以下内容，再重复发票、投票、计票、宣布结果）{again}")
+            if_tied = "（如因并列不能确定结果，加读以下内容，再重复发票、投票、计票、宣布结果）"
+            yield Passage(direction=if_tied + _VOTE_AGAIN)
     else:
         yield Passage("说明结果反馈办法", words=script.at_result)

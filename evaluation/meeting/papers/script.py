@@ -6,7 +6,7 @@ from documents.facts import DecisionRules, HostScript, OutcomeRow
 from documents.speaking import in_chinese
 from evaluation.meeting.count.boxes import joint_boxes
 from evaluation.meeting.count.corrections import with_aftermath
-from evaluation.meeting.count.joint import signed_count, undecided
+from evaluation.meeting.count.joint import signed_count, standings_at, ties_in, undecided
 from evaluation.meeting.count.standing_words import spoken
 from evaluation.meeting.count.standings import Standing
 from evaluation.meeting.models import Meeting
@@ -40,7 +40,10 @@ def host_script(meeting: Meeting) -> HostScript:
         outcomes=_rows(meeting, outcomes_to_read(tally)) if tally else outcome_rows(meeting),
         is_undecided=_is_undecided(meeting),
     )
-    return with_aftermath(script, meeting) if script.outcomes else script
+    if not script.outcomes:
+        return script
+    is_tied = script.may_tie and not script.waits_for_others and any(ties_in(standings_at(meeting)))
+    return with_aftermath(replace(script, is_tied=is_tied), meeting)
 
 
 def decision_rules(meeting: Meeting) -> DecisionRules:

@@ -215,3 +215,20 @@ def test_a_slip_of_the_typing_does_not_make_a_keyed_count_one_by_hand(clerk):
     typed = {"corrects": meeting.tallies.get().pk, "fault": "typing"}
     confirming(clerk, reverse("correct_tally", args=[meeting.code]), totals(meeting, 30, (26,), (16,), (16,), **typed))
     assert [tally.times_typed for tally in meeting.tallies.all()] == [1, 1]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("held_by", "closing"), [("session", "票决结束。"), ("organiser", "现在散会。")])
+def test_the_script_leads_to_the_run_off_until_the_tie_is_settled(clerk, held_by, closing):
+    def ending():
+        script = paper(clerk, meeting, "host_script")
+        return "现在对并列者进行再次投票" in script, "认真组织实施" in script, closing in script
+
+    typed = {"subjects": "matter", "ballot_kind": "choose", "seats": 2, "evaluators": "", "held_by": held_by}
+    meeting = hold(clerk, title=usual_title(), reporting="修路\n养老\n托育\n路灯", day=day(0), **typed)
+    record(clerk, meeting, 30, (25,), (16,), (16,), (3,))
+    assert ending() == (True, False, False)
+    run_off = add_vote(clerk, meeting, run_off="yes")
+    assert ending() == (True, False, False)
+    record(clerk, run_off, 30, (13,), (17,))
+    assert ending() == (False, True, True)

@@ -14,6 +14,7 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import DayField, NumberField, TimeOfDayField
 from documents.forms.limits import LongTextField
+from documents.speaking import speaking_of
 from documents.strokes import stroke_key
 from documents.vocabulary import DEPUTY, PEOPLE, reword
 from evaluation.core.forms.doubts import question
@@ -280,7 +281,10 @@ class OutlineForm(DetailsForm, BallotFields):
             self._ask_who_holds()
             if self.initial.get("evaluators") == self._usual_evaluators(self.initial, decides=True):
                 self.initial = {**self.initial, "evaluators": ""}  # so that they follow a change of holder
-        self.fields["subjects"].disabled = before is not None
+        subjects: Any = self.fields["subjects"]
+        subjects.disabled = before is not None
+        with speaking_of(DEPUTY):  # each kind under its own name, whichever the page speaks of
+            subjects.choices = [(kind, str(name)) for kind, name in SUBJECTS.items()]
         if before and before.subjects in HELP:
             self.fields["reporting"].help_text = HELP[SubjectKind(before.subjects)]
         rule: Any = self.fields["rule"]

@@ -1,5 +1,6 @@
 """The one page that makes a meeting, and the meeting's own page."""
 
+from collections.abc import Mapping
 from functools import partial
 
 from django.contrib import messages
@@ -14,6 +15,7 @@ from documents.downloads import download
 from documents.forms.answering import posted
 from documents.pictures.results import results_picture
 from documents.speaking import speak_of, speaking_of
+from documents.vocabulary import DECISION
 from evaluation.archive.actions.copies import keep_printed
 from evaluation.archive.comparing.outdated import outdated_among
 from evaluation.archive.filing.use import holder_of
@@ -31,6 +33,7 @@ from evaluation.meeting.states import MeetingState
 from evaluation.meeting.transitions import SET_AGENDA, being_evaluated, evaluated, meetings
 from evaluation.plan.actions.join_year import years_for
 from evaluation.plan.ballots.words import is_decision
+from evaluation.plan.forms.ballot import ELECTIONS
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.facts import vocabulary_of
 from evaluation.plan.relations import office
@@ -86,6 +89,8 @@ def hold_meeting(request: MemberRequest) -> HttpResponse:
     decides = for_projects or bool(model and is_decision(model.subjects, model.ballot.spec))
     initial |= {"year": request.GET["year"]} if "year" in request.GET else {}
     year = next((plan for plan in years if plan.code == request.POST.get("year")), None)
+    if not year and _is_vote_on_projects(posted(request) or initial):
+        speak_of(DECISION)
     own_rules = OutlineForm(None if year else posted(request), initial=initial, congress=by.congress, decides=decides)
     form = UnderPlanForm(request.POST, plan=year) if year else own_rules
     if years or request.POST.get("year", ALONE) != ALONE:  # the year may have ended since the page was opened
@@ -96,6 +101,10 @@ def hold_meeting(request: MemberRequest) -> HttpResponse:
     context = facts | {"own_rules": own_rules, "year_choice": "year" in form.fields}
     hold = partial(actions.hold_in_year, year=year) if year else partial(actions.hold_meeting, congress=by.congress)
     return answer(request, hold, form, template=FORM, facts=context, then=partial(_made, request), edits=False)
+
+
+def _is_vote_on_projects(answers: Mapping[str, object]) -> bool:
+    return answers.get("subjects") == SubjectKind.MATTER and answers.get("ballot_kind") in ELECTIONS
 
 
 def _plan_asked(request: MemberRequest) -> Plan | None:

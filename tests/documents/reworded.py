@@ -5,7 +5,7 @@ from functools import cache
 
 from config.catalogues import LAYERS, ROOT, catalogues, messages_about_subjects
 from documents.facts import KINDS
-from documents.vocabulary import DECISION, NAME_OF_PAPER, _phrases, _tables, other_subjects, reword
+from documents.vocabulary import DECISION, MATTER, NAME_OF_PAPER, _phrases, _tables, other_subjects, reword
 
 
 @cache
@@ -41,7 +41,8 @@ def dead_phrases():
                 known = {phrase, phrase[:1].lower() + phrase[1:]}
                 order = (f"papers.{paper}", f"only.{subjects}", "all")
                 live.add(next(((name, key) for name in order for key in known if key in named.get(name, ())), None))
-    live |= {(DECISION, phrase) for phrase in named[DECISION] if any(phrase in text for text, _paper in texts())}
+    said = [words for text, paper in texts() for words in (text, reword(text, MATTER, paper))]
+    live |= {(DECISION, phrase) for phrase in named[DECISION] if any(phrase in words for words in said)}
     return [(name, phrase) for name, table in named.items() for phrase in table if (name, phrase) not in live]
 
 

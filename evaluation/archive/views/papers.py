@@ -88,7 +88,8 @@ def list_papers(request: MemberRequest, code: str) -> HttpResponse:
     facts = _facts(by, plan, [entry for entry in of_plan(plan) if may_read(by, plan, entry)])
     facts |= {"is_withheld": by.role == Role.ORGANISER and is_evaluated_in(by, plan)}
     facts |= {"meetings": meetings, **_copies(by, plan, assessment=None, meeting_code="")}
-    return render_list(request, DeputiesTable(deputies), "archive/list_papers.html", facts, excel=False)
+    table = DeputiesTable(deputies, exclude=() if plan.is_about_deputies else ("group",))
+    return render_list(request, table, "archive/list_papers.html", facts, excel=False)
 
 
 class PaperRow(NamedTuple):

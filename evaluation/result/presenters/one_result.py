@@ -1,6 +1,6 @@
 """The page of one result: what its reader sees of it, and may do next."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import Any
 
@@ -16,6 +16,7 @@ from evaluation.core.transitions import Transition, allowed, allowed_among, may_
 from evaluation.core.wording import labelled
 from evaluation.meeting.count.standing_words import StandingsTable, counts_table
 from evaluation.meeting.models import Meeting
+from evaluation.plan.ballots.words import is_decision
 from evaluation.plan.models import Assessment
 from evaluation.plan.parameters import Rules
 from evaluation.plan.relations import oneself, stands_to
@@ -121,7 +122,11 @@ class ResultPage:
 
     @cached_property
     def follow_up(self) -> FollowUp:
-        return follow_up_of(self.result, self.rules, self.member)
+        """Nobody is called to a talk about a project that was voted on. One that is on record stays in reach."""
+        follows = follow_up_of(self.result, self.rules, self.member)
+        if follows.talks and is_decision(self.result.assessment.plan.subjects, self.rules.ballot):
+            return replace(follows, talks=self.result.talks.exists())
+        return follows
 
     @cached_property
     def objections(self) -> list[Objection]:

@@ -27,6 +27,7 @@ from evaluation.meeting.transitions import CREATE
 from evaluation.meeting.views.common import meeting_of
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
+from evaluation.plan.papers.facts import vocabulary_of
 from evaluation.plan.parties import deputies_who_vote
 from evaluation.plan.queries import day_of_review, rules_of
 from evaluation.plan.relations import leader, office
@@ -66,7 +67,7 @@ def record_held_meeting(request: MemberRequest) -> HttpResponse:
         plan = next((plan for plan in plans if plan.assessments.filter(result=None).exists()), plans.first())
     if plan is None:
         return render(request, PAGE)
-    speak_of(plan.subjects)
+    speak_of(vocabulary_of(plan))
     check_form(request, CREATE, plan)
     group = member.group if member.role == Role.GROUP_LEADER else None
     unsaved = Meeting(pk=0, plan=plan, group=group)

@@ -3,6 +3,7 @@
 import re
 
 import pytest
+from django.urls import reverse
 
 from documents.facts import PAPERS
 from documents.papers import render
@@ -15,7 +16,7 @@ from evaluation.result.papers.results import feedback_letter
 from evaluation.result.queries import results_of
 from evaluation.single.forms import usual_title
 from tests.evaluation.ballots.counted import page_text, record
-from tests.evaluation.single.typed import day, hold, pack, paper
+from tests.evaluation.single.typed import answers, day, hold, pack, paper
 from tests.golden.reading_back import lines_of
 
 RATING = re.compile(r".{0,8}(?<!“投出)测评.{0,8}")  # the script quotes the button on the phone as it is
@@ -67,3 +68,48 @@ def test_typed_names_and_rated_projects_keep_the_word(clerk):
     chosen = projects(clerk, "水质测评\n养老\n托育", ballot_kind="choose", seats=2)
     assert "水质测评" in paper(clerk, chosen, "ballot")
     assert "票决" not in pack(clerk, projects(clerk))
+
+
+def main_of(clerk, name, *args, **query):
+    return page_text(clerk, name, *args, **query).partition("<main")[2]
+
+
+def test_the_form_for_projects_asks_for_projects(clerk):
+    assert "述职代表或其他评议对象" in main_of(clerk, "hold_meeting")
+    address = reverse("hold_meeting", query={"for": "projects"})
+    refused = clerk.post(address, answers(subjects="matter", ballot_kind="choose", place=""))
+    for page in (clerk.get(address), refused):
+        assert "或其他评议对象" not in page.text
+        assert "候选项目" in page.text
+    assert "述职代表或其他评议对象" in clerk.post(address, answers(place="")).text
+
+
+@pytest.mark.slow
+def test_the_pages_of_a_decision_do_not_speak_of_evaluating(clerk):
+    evaluating = re.compile(".{0,8}(?:或其他评议对象|由谁评议|汇报|等次评定|约谈).{0,8}")
+    meeting = projects(clerk, ballot_kind="choose", seats=2)
+    names = ("single_meeting", "revise_meeting", "set_deliveries", "record_tally")
+    pages = [main_of(clerk, name, meeting.code) for name in names]
+    record(clerk, meeting, 30, (25,), (20,), (10,))
+    pages += [main_of(clerk, "single_meeting", meeting.code)]
+    pages += [main_of(clerk, "result", result.assessment.code) for result in results_of(meeting)]
+    assert evaluating.findall("\n".join(pages)) == []
+
+
+@pytest.mark.slow
+def test_a_rated_project_keeps_its_talks(clerk):
+    meeting = projects(clerk)
+    record(clerk, meeting, 30, *[(20, 5, 5)] * 3)
+    assert "约谈记录" in main_of(clerk, "result", results_of(meeting)[0].assessment.code)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("subjects", ["deputy", "department", "matter"])
+def test_only_deputies_have_a_group_in_the_list_of_papers(clerk, subjects):
+    plan = hold(clerk, subjects=subjects).plan
+    assert ("代表小组" in main_of(clerk, "list_papers", plan.code)) == (subjects == "deputy")
+
+
+def test_the_form_for_projects_still_offers_deputies_by_that_name(clerk, settings):
+    clerk.cookies[settings.LANGUAGE_COOKIE_NAME] = "en"
+    assert '<option value="deputy">Deputies<' in main_of(clerk, "hold_meeting", **{"for": "projects"})

@@ -55,6 +55,18 @@ def test_an_earlier_day_does_not_shorten_the_time_to_object(result, people):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(("days", "has_account", "waits"), [(40, False, False), (40, True, True), (2, False, True)])
+def test_nobody_waits_for_days_to_object_that_were_over_when_typed(result, people, days, has_account, waits):
+    if not has_account:
+        result.assessment.subject.accounts.update(ended_at=timezone.now())
+    result = feed_back(result=result, text="", by=recording(people.insider, on=ago(days)))
+    assert is_final(result, result.assessment) != waits
+    assert raise_objection(result=result, text="票数有误", by=recording(people.insider, on=ago(0))).text == "票数有误"
+    result.refresh_from_db()
+    assert not is_final(result, result.assessment)
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(("after", "late"), [(-1, False), (0, False), (1, True)])
 def test_an_objection_is_in_time_by_the_day_on_which_it_was_made(result, people, after, late):
     result = told(result, people, 40)

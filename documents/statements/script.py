@@ -61,7 +61,7 @@ def _parts(script: "HostScript") -> Iterator[Passage]:
             if script.is_tied:
                 yield Passage("再次投票", words=_VOTE_AGAIN)
                 yield Passage(
-                    direction="（接读再次投票的主持词。结果确定后，重新下载本主持词，宣布结果并进行其余议程）"
+                    direction="（接读再次投票的主持词。结果确定后，下载填好票数的主持词，宣布结果并进行其余议程）"
                 )
                 return
         elif part == "speeches":

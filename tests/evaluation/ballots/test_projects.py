@@ -1,5 +1,6 @@
 """民生实事: projects are chosen, and do not speak."""
 
+import re
 from dataclasses import replace
 from datetime import timedelta
 
@@ -20,7 +21,7 @@ from evaluation.result.models import Result
 from evaluation.result.tally.actions import sheet_of
 from evaluation.single.forms import usual_title
 from tests.evaluation.ballots.counted import add_vote, page_text, record, totals
-from tests.evaluation.single.typed import answers, confirming, day, hold, pack, paper
+from tests.evaluation.single.typed import answers, confirming, day, hold, pack, paper, words_in
 from tests.golden.reading_back import lines_of
 
 
@@ -232,3 +233,32 @@ def test_the_script_leads_to_the_run_off_until_the_tie_is_settled(clerk, held_by
     assert ending() == (True, False, False)
     record(clerk, run_off, 30, (13,), (17,))
     assert ending() == (False, True, True)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("page", ["count_ballots", "single_meeting"])
+def test_after_a_run_off_the_script_with_figures_has_every_project(clerk, page):
+    typed = {"subjects": "matter", "ballot_kind": "choose", "seats": 2, "evaluators": "committee"}
+    meeting = hold(clerk, title=usual_title(), reporting="修路\n养老\n托育", day=day(0), **typed)
+    pack(clerk, meeting)  # kept with its blanks
+    record(clerk, meeting, 30, (25,), (16,), (16,))
+    run_off = add_vote(clerk, meeting, run_off="yes")
+    record(clerk, run_off, 30, (13,), (17,))
+    for vote in (meeting, run_off):
+        [link] = re.findall(r'href="([^"]+)">填好票数的主持词', clerk.get(reverse(page, args=[vote.code])).text)
+        script = words_in(clerk.get(link))
+        assert "修路：赞成25票" in script
+        assert "再次投票得17票，入选" in script
+
+
+@pytest.mark.slow
+def test_the_chair_reads_out_all_results_once_a_run_off_settles_them(clerk):
+    typed = {"subjects": "matter", "ballot_kind": "choose", "seats": 2, "evaluators": "committee"}
+    meeting = hold(clerk, title=usual_title(), reporting="修路\n养老\n托育", day=day(0), **typed)
+    record(clerk, meeting, 30, (25,), (16,), (16,))
+    for cast, votes, is_settled in ((30, (15, 15), False), (29, (12, 17), True)):
+        run_off = add_vote(clerk, meeting, run_off="yes")
+        record(clerk, run_off, cast, *zip(votes))
+        read = page_text(clerk, "count_ballots", run_off.code)
+        assert f"收回{cast}张" in read
+        assert ("修路：赞成25票" in read) == is_settled

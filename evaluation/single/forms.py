@@ -285,8 +285,9 @@ class OutlineForm(DetailsForm, BallotFields):
         subjects.disabled = before is not None
         with speaking_of(DEPUTY):  # each kind under its own name, whichever the page speaks of
             subjects.choices = [(kind, str(name)) for kind, name in SUBJECTS.items()]
-        if before and before.subjects in HELP:
-            self.fields["reporting"].help_text = HELP[SubjectKind(before.subjects)]
+        kind = before.subjects if before else SubjectKind.MATTER if self.decides else ""
+        if kind in HELP:
+            self.fields["reporting"].help_text = HELP[SubjectKind(kind)]
         rule: Any = self.fields["rule"]
         known = [(key, gettext("%(what)s: %(message)s") % _named(key)) for key in KNOWN]
         rule.choices = [
@@ -339,6 +340,8 @@ class OutlineForm(DetailsForm, BallotFields):
             "committee, a project needs the votes of more than half of those expected, whatever is set below. "
             "In a run-off the most votes win."
         )
+        majority: Any = self.fields["majority"]
+        majority.choices = [("", _("As the law requires (see above)")), *majority.choices[1:]]
 
     @property
     def folded(self) -> list[forms.BoundField]:

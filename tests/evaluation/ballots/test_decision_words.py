@@ -113,3 +113,9 @@ def test_only_deputies_have_a_group_in_the_list_of_papers(clerk, subjects):
 def test_the_form_for_projects_still_offers_deputies_by_that_name(clerk, settings):
     clerk.cookies[settings.LANGUAGE_COOKIE_NAME] = "en"
     assert '<option value="deputy">Deputies<' in main_of(clerk, "hold_meeting", **{"for": "projects"})
+
+
+def test_the_form_of_a_meeting_leads_to_one_that_asks_only_about_projects(clerk):
+    assert 'href="?for=projects"' in clerk.get(reverse("hold_meeting")).text
+    page = clerk.get(reverse("hold_meeting"), {"for": "projects"}).text
+    assert re.findall("其他票种|不要求过半数|粘贴姓名，后面可带职务|href=.\\?for=projects", page) == []

@@ -1,6 +1,7 @@
 """The year's page and the home page lead the office to one next step."""
 
 from collections.abc import Iterator
+from datetime import timedelta
 from functools import partial
 
 import pytest
@@ -10,10 +11,13 @@ from django.utils import timezone
 from lxml import html
 
 from evaluation.core.models import Todo
+from evaluation.core.recording import recording
 from evaluation.core.todos import refresh_all
 from evaluation.meeting.models import Meeting
 from evaluation.plan.models import Assessment, Plan
 from evaluation.rectification.actions import add_item, plan_item
+from evaluation.result.actions import raise_objection
+from evaluation.result.models import Result
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
@@ -94,6 +98,20 @@ def test_once_all_are_told_the_step_asks_only_for_their_replies(on_paper: Plan, 
     for about in on_paper.assessments.all():
         play.notified(about)
     assert asks_for_replies() == [True] * 3
+
+
+@pytest.mark.parametrize("days_left", [0, -1])
+def test_an_answer_is_not_due_before_its_objection(on_paper: Plan, people: People, days_left: int) -> None:
+    play.reports_done(on_paper)
+    play.opinions_done(on_paper)
+    play.meeting_held(on_paper)
+    about, today = on_paper.assessments.all()[0], timezone.localdate()
+    on_paper.schedule.update(due_on=today + timedelta(days_left))
+    play.notified(about)
+    raise_objection(
+        result=Result.objects.get(assessment=about), text="票数有误", by=recording(people.insider, on=today)
+    )
+    assert Todo.objects.get(kind="outcome.answer").due_on == (None if days_left else today)
 
 
 def test_the_home_page_has_one_todo_for_a_sheet(on_paper: Plan, ours: Assessment, people: People) -> None:

@@ -140,6 +140,7 @@ class HostScript(OfMeeting, OralAndWritten):
     continues: Annotated[bool, P("会中再次投票", "a run-off within a meeting that is under way")] = False
     may_tie: bool = False  # seats or last places are filled
     is_tied: bool = False  # the outcomes leave one of them to a run-off
+    chosen: tuple[str, ...] = ()  # projects, of this vote and its run-offs, once no tie is left
 
     @property
     def is_item(self) -> Annotated[bool, P("大会票决", "the vote on projects is one item of a session")]:
@@ -223,7 +224,9 @@ class HostScript(OfMeeting, OralAndWritten):
             return self._at("private")
         known = results(shared.words, self.outcomes, title=shared.words.title)
         read = known or blank_results(shared, names, graded=bool(self.rule))
-        return "\n".join(filter(None, (self._at("announce"), read, the_rule(shared, self.rule), shared.score_note)))
+        chosen = f"经票决，确定的项目是：{'；'.join(self.chosen)}。" if self.chosen else ""
+        said = (self._at("announce"), read, the_rule(shared, self.rule), shared.score_note, chosen)
+        return "\n".join(filter(None, said))
 
     @property
     def at_pledge(self) -> str:

@@ -1,7 +1,7 @@
 """The printed script from the first report to the close, in the order of the plan's sequence."""
 
 from collections.abc import Iterator
-from itertools import groupby, pairwise
+from itertools import dropwhile, groupby, pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
 from documents.statements.speeches import ADDRESSES, last_item
@@ -27,6 +27,13 @@ def passages(script: "HostScript") -> Iterator[Passage]:
     numbers = iter(NUMBERS)
     for passage in _parts(script):
         yield passage._replace(heading=f"{next(numbers)}、{passage.heading}") if passage.heading else passage
+
+
+def after_result(script: "HostScript") -> list[str]:
+    """The paragraphs that the chair still reads out once the result is told."""
+    result = script.at_result
+    rest = list(dropwhile(lambda passage: passage.words != result, _parts(script)))[1:]
+    return [line for passage in rest for line in passage.words.splitlines()]
 
 
 def _order(script: "HostScript") -> tuple[str, ...]:

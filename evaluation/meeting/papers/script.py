@@ -7,13 +7,13 @@ from documents.speaking import in_chinese
 from evaluation.meeting.count.boxes import joint_boxes
 from evaluation.meeting.count.corrections import with_aftermath
 from evaluation.meeting.count.joint import signed_count, standings_at, ties_in, undecided
-from evaluation.meeting.count.standing_words import spoken
+from evaluation.meeting.count.standing_words import by_rank, spoken
 from evaluation.meeting.count.standings import Standing
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.presenters.outcome import Outcome, outcomes_of, outcomes_to_read
 from evaluation.meeting.presenters.script import script_of
 from evaluation.meeting.proceedings.paper_facts import deputies_note
-from evaluation.meeting.queries import poll_of, rules_of
+from evaluation.meeting.queries import agenda_of, poll_of, rules_of
 from evaluation.meeting.recorded import tally_of
 from evaluation.plan.wording import how_decided
 from voting.models import Poll
@@ -43,7 +43,18 @@ def host_script(meeting: Meeting) -> HostScript:
     if not script.outcomes:
         return script
     is_tied = script.may_tie and not script.waits_for_others and any(ties_in(standings_at(meeting)))
-    return with_aftermath(replace(script, is_tied=is_tied), meeting)
+    chosen = _chosen(meeting.adds_to or meeting) if script.round.decides else ()
+    return with_aftermath(replace(script, is_tied=is_tied, chosen=chosen), meeting)
+
+
+def _chosen(first: Meeting) -> tuple[str, ...]:
+    """Those with the most votes first; none while a tie is open."""
+    standings = standings_at(first)
+    if any(ties_in(standings)):
+        return ()
+    names = {item.assessment.code: item.subject.name for item in agenda_of(first)}
+    chosen = [code for code, standing in standings.items() if standing.chosen]
+    return tuple(names[code] for code in sorted(chosen, key=lambda code: by_rank(standings[code])))
 
 
 def decision_rules(meeting: Meeting) -> DecisionRules:

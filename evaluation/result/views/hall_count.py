@@ -10,6 +10,7 @@ from django.views.decorators.http import require_http_methods
 from documents.facts import HostScript
 from documents.forms.answering import posted
 from documents.speaking import in_chinese
+from documents.statements.script import after_result
 from evaluation.core.transitions import allowed
 from evaluation.core.views import answer, check_form
 from evaluation.meeting.models import Meeting, RecordedTally
@@ -27,7 +28,6 @@ from evaluation.result.tally.live_check import check_so_far
 from evaluation.result.tally.transitions import CORRECT_TALLY, RECORD_TALLY
 from evaluation.result.transitions import ANNOUNCE
 from evaluation.result.views.tally import CHECK_ONLY, as_prepared, to_results, voters_among_rated
-from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 
 
@@ -72,17 +72,16 @@ def _counted(request: MemberRequest, meeting: Meeting, tally: RecordedTally) -> 
     if not (results or meeting.run_off_seats):
         return to_results(meeting)
     script = host_script(meeting)
-    whole = _settled_by(meeting, request.membership) or script
     with in_chinese():
-        words = [script.at_ballots, *whole.at_result.splitlines()]
+        words = [script.at_ballots, *script.at_result.splitlines(), *_after_result(meeting, script)]
     is_told = all(result.notified_at for result in results) if results else tally.notified_on
     is_due = rules_of(meeting).announce == IN_PUBLIC and not is_told
     facts = {"meeting": meeting, "words": words, "announces": is_due and allowed(request.membership, ANNOUNCE, meeting)}
     return render(request, "result/counted.html", facts | {"announcement": AnnouncementForm(meeting=meeting)})
 
 
-def _settled_by(run_off: Meeting, by: Membership) -> HostScript | None:
-    """The script of the first vote once no tie is left: it has every result, with the votes of the run-off."""
-    first = run_off.adds_to
-    script = host_script(first) if first and allowed(by, CORRECT_TALLY, first) else None
-    return script if script and script.outcomes and not script.is_tied else None
+def _after_result(meeting: Meeting, script: HostScript) -> list[str]:
+    """A tie leads away from the printed script: to the run-off, and from there to the close of the first vote's."""
+    if script.is_tied:
+        return after_result(script)
+    return after_result(host_script(meeting.adds_to)) if meeting.adds_to and script.continues else []

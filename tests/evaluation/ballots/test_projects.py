@@ -252,13 +252,22 @@ def test_after_a_run_off_the_script_with_figures_has_every_project(clerk, page):
 
 
 @pytest.mark.slow
-def test_the_chair_reads_out_all_results_once_a_run_off_settles_them(clerk):
+def test_the_chair_is_led_from_a_tie_to_the_chosen_projects_and_the_close(clerk):
+    def read_out(vote):
+        read = page_text(clerk, "count_ballots", vote.code)
+        chosen = re.findall("确定的项目是：(.*?)。", read)
+        return re.findall(r"收回(\d+)张", read), re.findall(r"赞成(\d+)票", read), chosen, *(
+            words in read for words in ("现在对并列者进行再次投票", "现在散会")
+        )  # fmt: skip
+
     typed = {"subjects": "matter", "ballot_kind": "choose", "seats": 2, "evaluators": "committee"}
-    meeting = hold(clerk, title=usual_title(), reporting="修路\n养老\n托育", day=day(0), **typed)
-    record(clerk, meeting, 30, (25,), (16,), (16,))
-    for cast, votes, is_settled in ((30, (15, 15), False), (29, (12, 17), True)):
-        run_off = add_vote(clerk, meeting, run_off="yes")
-        record(clerk, run_off, cast, *zip(votes))
-        read = page_text(clerk, "count_ballots", run_off.code)
-        assert f"收回{cast}张" in read
-        assert ("修路：赞成25票" in read) == is_settled
+    meeting = hold(clerk, title=usual_title(), reporting="养老\n托育\n修路", day=day(0), **typed)
+    record(clerk, meeting, 30, (16,), (16,), (25,))
+    assert read_out(meeting) == (["30"], ["16", "16", "25"], [], True, False)
+    second = add_vote(clerk, meeting, run_off="yes")
+    record(clerk, second, 28, (14,), (14,))
+    assert read_out(second) == (["28"], ["14", "14"], [], True, False)
+    third = add_vote(clerk, meeting, run_off="yes")
+    record(clerk, third, 29, (12,), (17,))
+    assert read_out(third) == (["29"], ["12", "17"], ["修路；托育"], False, True)
+    assert "确定的项目是：修路；托育。" in paper(clerk, meeting, "host_script")

@@ -101,6 +101,7 @@ class Round(Office):
     holding_group: str = ""  # who holds the paper's meetings, if not the organiser alone (松溪镇人大第一代表小组)
     at_session: bool = False  # that meeting is a session of the congress, and its presidium signs
     published_later: bool = False  # the plan has results published after the meeting, however they are told
+    office_takes_plans: bool = False  # whoever tells the results
     is_corrected: bool = False  # the paper's results follow from a corrected tally
     scores: tuple[ScoresBehind, ...] = ()  # of the paper's results, where they are trimmed or weighted
 
@@ -174,7 +175,8 @@ class Round(Office):
 
     @property
     def received_by(self) -> Annotated[str, P("收件方", "who receives records and rectification plans")]:
-        return self.notified_by if self.by_voters and self.notified_by else self.work_office
+        goes_to_teller = self.by_voters and self.notified_by and not self.office_takes_plans
+        return self.notified_by if goes_to_teller else self.work_office
 
     @property
     def approver(self) -> Annotated[str, P("审批机关", "the organiser in short (常委会 / 主席团)")]:

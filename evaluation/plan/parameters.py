@@ -357,6 +357,14 @@ class Rules:
         default=False,
         optional=True,
     )
+    office_takes_plans: bool = rule(
+        Kind.SWITCH,
+        Section.REPORT,
+        _("Rectification plans go to the office"),
+        _("The letters then say so, even if others tell the results."),
+        default=False,
+        optional=True,
+    )
     stages: tuple[str, ...] = rule(
         Kind.SOME_OF,
         Section.AFTER,

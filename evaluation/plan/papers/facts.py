@@ -68,6 +68,7 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None, voter_group:
         announced=rules.announce == "on_the_spot",
         published_later=rules.published_later,
         notified_by=_stated_reviewers(plan, rules, about),
+        office_takes_plans=rules.office_takes_plans,
         **ballot_facts(rules),
         word_limit=rules.word_limit,
         minutes=rules.minutes_limit,

@@ -59,6 +59,7 @@ RECOGNISERS: Mapping[str, Recogniser] = {
     "poor_votes": consequences.poor_votes,
     "reviewed_by": vocabulary.reviewed_by,
     "leader_collects": vocabulary.leader_collects,
+    "office_takes_plans": vocabulary.office_takes_plans,
     "leadership_remarks": vocabulary.leadership_remarks,
     "channels": afterwards.channels,
     "use_of_result": afterwards.use_of_result,

@@ -97,6 +97,17 @@ def leader_collects(text: SchemeText) -> Iterator[Finding]:
         yield from (replace(each, value=True) for each in _reads_reports(text) if each.value == "group_leader")
 
 
+_plans_to_office = choice(
+    (True, rf"整改(?:措施|方案|计划)[^。；组]{{0,30}}(?:报|送|交)[^，。；组]{{0,10}}(?:主席团|常委会|{OFFICES})")
+)
+
+
+def office_takes_plans(text: SchemeText) -> Iterator[Finding]:
+    """Only where `reviewed_by` would have them go to somebody else."""
+    if any(each.value in {"group_leader", "person"} for each in _reads_reports(text)):
+        yield from _plans_to_office(text)
+
+
 blank_is = choice(
     ("abstain", r"(?:空白|未|不|没有)[^。；]{0,14}(?:视为|视作|作为?|按|算|为|计)\w{0,2}弃权"),
     (

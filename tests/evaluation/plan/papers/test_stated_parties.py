@@ -41,6 +41,13 @@ def test_leaders_can_collect_the_reports_while_the_office_tells_the_results(peop
     assert LEADER not in will_be_told(round_of(plan))
 
 
+@pytest.mark.parametrize(("to_office", "receiver"), [(True, OFFICE), (False, LEADER)])
+def test_the_office_can_take_the_plans_while_leaders_tell_the_results(people, to_office, receiver):
+    plan = make_plan(people.town, reviewed_by="group_leader", office_takes_plans=to_office)
+    make_assessment(plan, people.deputy_mandate)
+    assert (round_of(plan).notified_by, round_of(plan).received_by) == (LEADER, receiver)
+
+
 @pytest.mark.parametrize("known_by", ["account", "roster"])
 @pytest.mark.parametrize(("leader_reports", "peers_review"), [(False, False), (True, False), (True, True)])
 def test_a_leader_tells_the_result_with_or_without_an_account(people, known_by, leader_reports, peers_review):

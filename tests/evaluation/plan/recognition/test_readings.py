@@ -130,6 +130,8 @@ READINGS = [
     ("述职报告交组长。结果由主席团书面反馈。", {"reviewed_by": ASKED, "leader_collects": True}),
     ("述职报告交代表小组组长。会后由镇人大主席团办公室将测评结果和意见告知代表本人。", {"reviewed_by": ASKED}),
     ("述职报告交组长。结果由主席团委托组长反馈。", {"reviewed_by": "group_leader", "leader_collects": SILENT}),
+    ("述职报告交代表小组组长。代表在20日内制定整改措施，报镇人大主席团。", {"office_takes_plans": True}),
+    ("述职报告交代表小组组长。整改方案交组长后报镇人大主席团备案。", {"office_takes_plans": SILENT}),
     ("对测评结果有异议可在七日内向主席团提出。", {"objection_days": 7}),
     ("对测评结果无异议的在15日内提出整改措施。", {"objection_days": SILENT}),
     ("对测评结果无异议的，在15日内提出整改措施。", {"objection_days": SILENT}),

@@ -77,12 +77,13 @@ def hold_meeting(request: MemberRequest) -> HttpResponse:
     if plan := _plan_asked(request):
         return _hold_under(request, plan)
     like = _meeting(request, request.GET["like"]) if request.GET.get("like") else None
-    years = list(years_for(by.congress_id))
+    for_projects = request.GET.get("for") == "projects"
+    years = [] if for_projects else list(years_for(by.congress_id))
     model, former = without_former_deputies(outline_of(like), by.congress_id) if like else (None, [])
     initial = answers_like(model) if model else usual_answers(by.congress)
     if model and former and not (model.voters or model.voter_count):
         initial["voters"] = ""
-    if for_projects := request.GET.get("for") == "projects":
+    if for_projects:
         initial |= OF_PROJECTS | {"title": projects_title(timezone.localdate())}
     elif not model:
         initial |= answers_by_plan(by.congress)

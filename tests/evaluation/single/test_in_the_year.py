@@ -290,3 +290,8 @@ def test_a_namesake_is_known_by_the_post_that_the_page_proposes(people, clerk, y
     assert (meeting.place, meeting.deputies.last().assessment.mandate) == ("礼堂", people.other_mandate)
     meeting = revise(clerk, meeting, reporting=shown, voters="\n".join([*NAMES[1:], typed]))
     assert [person.votes for person in meeting.attendees.filter(name__startswith="张伟")] == [True]
+
+
+def test_a_vote_on_projects_is_not_offered_to_the_year(clerk, year):
+    assert "year" in clerk.get(reverse("hold_meeting")).context["form"].fields
+    assert "year" not in clerk.get(reverse("hold_meeting"), {"for": "projects"}).context["form"].fields

@@ -141,6 +141,7 @@ class HostScript(OfMeeting, OralAndWritten):
     may_tie: bool = False  # seats or last places are filled
     is_tied: bool = False  # the outcomes leave one of them to a run-off
     chosen: tuple[str, ...] = ()  # projects, of this vote and its run-offs, once no tie is left
+    run_offs: tuple[str, ...] = ()  # what is read out of each that was counted
 
     @property
     def is_item(self) -> Annotated[bool, P("大会票决", "the vote on projects is one item of a session")]:

@@ -1,6 +1,7 @@
 """The printed script from the first report to the close, in the order of the plan's sequence."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from itertools import dropwhile, groupby, pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -30,9 +31,9 @@ def passages(script: "HostScript") -> Iterator[Passage]:
 
 
 def after_result(script: "HostScript") -> list[str]:
-    """The paragraphs that the chair still reads out once the result is told."""
+    """The paragraphs that the chair still reads out once the result is told, with that of its run-offs."""
     result = script.at_result
-    rest = list(dropwhile(lambda passage: passage.words != result, _parts(script)))[1:]
+    rest = list(dropwhile(lambda passage: passage.words != result, _parts(replace(script, run_offs=()))))[1:]
     return [line for passage in rest for line in passage.words.splitlines()]
 
 
@@ -65,6 +66,8 @@ def _parts(script: "HostScript") -> Iterator[Passage]:
             yield Passage(f"{shared.discussion}和提问", words=script.at_questions)
         elif part == "vote":
             yield from _vote(script)
+            for words in script.run_offs:
+                yield Passage(step="再次投票结果", direction="（再次投票计票完毕后，从这里接读）", words=words)
             if script.is_tied:
                 yield Passage("再次投票", words=_VOTE_AGAIN)
                 yield Passage(

@@ -6,7 +6,7 @@ from documents.facts import DecisionRules, HostScript, OutcomeRow
 from documents.speaking import in_chinese
 from evaluation.meeting.count.boxes import joint_boxes
 from evaluation.meeting.count.corrections import with_aftermath
-from evaluation.meeting.count.joint import signed_count, standings_at, ties_in, undecided
+from evaluation.meeting.count.joint import added_to, moot_run_offs, signed_count, standings_at, ties_in, undecided
 from evaluation.meeting.count.standing_words import by_rank, spoken
 from evaluation.meeting.count.standings import Standing
 from evaluation.meeting.models import Meeting
@@ -44,7 +44,15 @@ def host_script(meeting: Meeting) -> HostScript:
         return script
     is_tied = script.may_tie and not script.waits_for_others and any(ties_in(standings_at(meeting)))
     chosen = _chosen(meeting.adds_to or meeting) if script.round.decides else ()
-    return with_aftermath(replace(script, is_tied=is_tied, chosen=chosen), meeting)
+    run_offs = _run_offs(meeting) if script.may_tie and not meeting.adds_to_id else ()
+    return with_aftermath(replace(script, is_tied=is_tied, chosen=chosen, run_offs=run_offs), meeting)
+
+
+def _run_offs(first: Meeting) -> tuple[str, ...]:
+    moot = moot_run_offs(first)
+    scripts = [host_script(vote) for vote in added_to(first) if vote.run_off_seats and vote not in moot]
+    with in_chinese():
+        return tuple(f"再次投票{script.at_ballots}\n{script.at_result}" for script in scripts if script.outcomes)
 
 
 def _chosen(first: Meeting) -> tuple[str, ...]:

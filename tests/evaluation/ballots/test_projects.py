@@ -243,12 +243,15 @@ def test_after_a_run_off_the_script_with_figures_has_every_project(clerk, page):
     pack(clerk, meeting)  # kept with its blanks
     record(clerk, meeting, 30, (25,), (16,), (16,))
     run_off = add_vote(clerk, meeting, run_off="yes")
-    record(clerk, run_off, 30, (13,), (17,))
+    record(clerk, run_off, 29, (12,), (17,))
     for vote in (meeting, run_off):
         [link] = re.findall(r'href="([^"]+)">填好票数的主持词', clerk.get(reverse(page, args=[vote.code])).text)
         script = words_in(clerk.get(link))
         assert "修路：赞成25票" in script
-        assert "再次投票得17票，入选" in script
+        rest = script.partition("从这里接读")[2]
+        assert re.search(
+            "再次投票共发出表决票29张.*托育：赞成17票.*确定的项目是：修路；托育.*现在散会", rest, re.DOTALL
+        )
 
 
 @pytest.mark.slow

@@ -33,7 +33,7 @@ class FeedbackLetter(OfDeputy, Deadlines):
     objection_days: Annotated[int, P("异议天数", "days allowed to object to a result; 0 = no deadline")] = 0
     objection_from: date | None = None  # the day from which `objection_due` is counted
     objection_until: date | None = None  # `objection_due`, also where the letter's day is too early to name it
-    objection_later: Literal["", "entered", "corrected"] = ""  # why that is not the day of the telling
+    objection_later: Literal["", "entered", "corrected", "letter"] = ""  # why that is not the day of the telling
     finish_by: date | None = None  # the end of rectification, once the day for the plan has passed
     measures_due: date | None = None
     stage_ends: date | None = None
@@ -147,7 +147,7 @@ class FeedbackLetter(OfDeputy, Deadlines):
         """For a template that knows only “于{{异议期限}}前”: without a last day it would omit the right to object."""
         if self.objection_due or not self.objection_days:
             return self
-        return replace(self, objection_due=f"得知结果之日起{self.objection_days}日期满")
+        return replace(self, objection_due=f"{feedback.objection_period(self)}期满")
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -198,10 +198,14 @@ def _plan_asked(letter: "FeedbackLetter | CoverLetter") -> str:
     return f"制定整改方案送{letter.round.received_by}，" if is_open else ""
 
 
+def objection_period(letter: "FeedbackLetter") -> str:
+    return f"{'收到本意见书' if letter.objection_later == 'letter' else '得知结果'}之日起{letter.objection_days}日"
+
+
 def right_to_object(letter: "FeedbackLetter") -> str:
     """The plan counts from the telling. A later entry or a correction gives more time."""
     lead, answer = f"对{letter.round.words.vote}结果有异议的，可以", "我们将在核查后答复。"
-    by_rule = f"{lead}在得知结果之日起{letter.objection_days}日内书面提出"
+    by_rule = f"{lead}在{objection_period(letter)}内书面提出"
     due, since = letter.objection_due, letter.objection_from
     if not isinstance(due, date):
         return f"{by_rule}，{answer}" if letter.objection_days else ""

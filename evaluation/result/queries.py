@@ -165,13 +165,14 @@ def notified_on(result: Result) -> date | None:
     return timezone.localtime(result.notified_at).date() if result.notified_at else None
 
 
-def _letter_follows(plan: Plan) -> bool:
+def letter_follows(plan: Plan) -> bool:
+    """Return whether results are announced first, and fed back by a letter."""
     return rules_of(plan).letter_follows and plan.process == Process.CYCLE
 
 
 def awaits_first_letter(plan: Plan) -> bool:
     """Return whether an announced result is still to be followed by its letter."""
-    return _letter_follows(plan) and Stage.FEEDBACK not in plan.on_paper
+    return letter_follows(plan) and Stage.FEEDBACK not in plan.on_paper
 
 
 def fed_back_on(result: Result, letter_day: date | None = None) -> date | None:
@@ -180,7 +181,7 @@ def fed_back_on(result: Result, letter_day: date | None = None) -> date | None:
     `letter_day`: on which that letter is to go out.
     """
     told, plan = notified_on(result), result.assessment.plan
-    if told is None or not _letter_follows(plan):
+    if told is None or not letter_follows(plan):
         return told
     if on_paper := plan.on_paper.get(Stage.FEEDBACK):
         letter_day = date.fromisoformat(on_paper)
@@ -200,8 +201,10 @@ def objection_due(plan: Plan, since: date) -> date | None:
 
 def last_day_to_object(result: Result) -> date | None:
     """Until when the deputy may object; None before being told, and where the plan sets no day."""
-    since = time_to_object_from(result)
-    return objection_due(result.assessment.plan, since) if since else None
+    since, plan = time_to_object_from(result), result.assessment.plan
+    if since is None or not rules_of(plan).objections:
+        return None
+    return objection_due(plan, max(since, fed_back_on(result) or since))
 
 
 def time_to_object_from(result: Result) -> date | None:

@@ -79,6 +79,7 @@ from evaluation.result.presenters.standings import named_standings
 from evaluation.result.queries import (
     fed_back_on,
     last_day_to_object,
+    letter_follows,
     measures_due,
     meeting_of,
     notified_on,
@@ -361,6 +362,8 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
     with in_chinese():
         missed = missed_pass_mark(result, rules)
     may_object = objection_due or (notified is None and rules.objections)
+    if may_object and why_later != "corrected" and letter_follows(assessment.plan):
+        why_later, objection_due = "letter", None  # the same words, whenever it is handed over
     stage_ends = rectification_ends(assessment, day or timezone.localdate())
     is_due_by_its_day = counts_from_letter(rules) or (number > 1 and bool(rules.measures_days))
     plan_due = measures_due(assessment.plan, time_to_plan_from(result, day or timezone.localdate(), number), stage_ends)
@@ -441,7 +444,7 @@ def _facts_to_keep(result: Result, number: int) -> dict[str, Any]:
     return facts_to_keep(feedback_letter(result, number=number), len(corrections_for(result)))
 
 
-def _why_later(result: Result, meeting: Meeting | None) -> Literal["", "entered", "corrected"]:
+def _why_later(result: Result, meeting: Meeting | None) -> Literal["", "entered", "corrected", "letter"]:
     """Why the time to object does not run from the day on which the deputy was told."""
     since = time_to_object_from(result)
     if since == notified_on(result):

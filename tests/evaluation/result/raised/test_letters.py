@@ -31,7 +31,7 @@ from evaluation.result.actions import write_letter
 from evaluation.result.grading.from_count import time_to_plan_from
 from evaluation.result.models import Result
 from evaluation.result.papers.raised import opinion_summary
-from evaluation.result.queries import measures_due
+from evaluation.result.queries import last_day_to_object, measures_due, objection_due
 from evaluation.result.raised.actions import reword_raised
 from evaluation.result.raised.gathering import RaisedState
 from evaluation.result.raised.settling import Settlement, settle
@@ -142,6 +142,17 @@ def test_the_days_for_a_plan_run_from_the_letter_and_outdate_no_undated_print(to
     owed = Todo.objects.filter(kind__startswith="rectification.", subject_id=here.tang.pk)
     assert set(owed.values_list("due_on", flat=True)) == {here.facts().measures_due}
     assert compared_lines(here.facts()) == undated
+
+
+def test_the_days_to_object_run_from_the_letter_that_follows_an_announcement(town):
+    here = town(objections=True, objection_days=7).meets()
+    Result.objects.update(notified_entered_at=None)
+    undated = compared_lines(here.facts())
+    hand_over_letter(result=Result.objects.get(assessment=here.tang), day=days_ago(2), by=here.by)
+    assert "收到本意见书之日起7日内书面提出" in here.letter()
+    assert compared_lines(here.facts()) == undated
+    last_days = [last_day_to_object(Result.objects.get(assessment=about)) for about in (here.tang, here.other)]
+    assert last_days == [objection_due(here.plan, days_ago(days)) for days in (2, MET)]
 
 
 def test_a_reprint_is_the_letter_that_was_handed_over(town):

@@ -16,7 +16,7 @@ from evaluation.opinion.queries import read_by
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import due_on, is_unrated, rules_of, taking_part
 from evaluation.plan.relations import of, of_own_units, oneself, reviewer
-from evaluation.plan.states import Delivery, Process, Stage
+from evaluation.plan.states import Delivery, PlanState, Process, Stage
 from evaluation.result.models import RemarkState, Result, VoterRemark
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Congress, Mandate, Membership
@@ -201,17 +201,22 @@ def objection_due(plan: Plan, since: date) -> date | None:
 
 def last_day_to_object(result: Result) -> date | None:
     """Until when the deputy may object; None before being told, and where the plan sets no day."""
-    since, plan = time_to_object_from(result), result.assessment.plan
-    if since is None or not rules_of(plan).objections:
-        return None
-    return objection_due(plan, max(since, fed_back_on(result) or since))
+    since = time_to_object_from(result)
+    return objection_due(result.assessment.plan, since) if since else None
 
 
 def time_to_object_from(result: Result) -> date | None:
-    """The day on which the deputy was told, or that was entered: an earlier day never shortens the time to object."""
+    """The day on which the deputy was told, or that was entered: an earlier day never shortens the time to object.
+
+    Nor does it begin before a letter that is to follow.
+    """
     if result.notified_at is None:
         return None
-    return timezone.localdate(max(result.notified_at, result.notified_entered_at or result.notified_at))
+    entered = timezone.localdate(max(result.notified_at, result.notified_entered_at or result.notified_at))
+    plan = result.assessment.plan
+    if fed_back := fed_back_on(result) if rules_of(plan).objections else entered:
+        return max(entered, fed_back)
+    return None if plan.state == PlanState.RUNNING else entered
 
 
 def measures_due(plan: Plan, notified: date | None, ends: date | None = None) -> date | None:

@@ -361,7 +361,7 @@ def feedback_letter(result: Result, *, to_tell_on: date | None = None, number: i
     votes = ((cell.grade, cell.count) for cell in result.grades.all())
     with in_chinese():
         missed = missed_pass_mark(result, rules)
-    may_object = objection_due or (notified is None and rules.objections)
+    may_object = objection_due or (time_to_object_from(result) is None and rules.objections)
     if may_object and why_later != "corrected" and letter_follows(assessment.plan):
         why_later, objection_due = "letter", None  # the same words, whenever it is handed over
     stage_ends = rectification_ends(assessment, day or timezone.localdate())

@@ -57,7 +57,7 @@ def _awaited(plan: Plan, by: Membership) -> list[_Awaited]:
     undelivered = deliveries.awaited(plan, by) if deliveries else set()
     asks_reply = rules_of(plan).objections and has_step(plan, Stage.FEEDBACK)
     replies = ACKNOWLEDGE.open_to(recording(by, on=timezone.localdate())).filter(assessment__plan=plan)
-    replies = replies.prefetch_related("objections") if asks_reply else replies.none()
+    replies = replies.prefetch_related("objections", "handovers") if asks_reply else replies.none()
     unacknowledged = {result.pk for result in replies if not is_final(result, result.assessment)}
     letters = letters_to_hand_over(HAND_OVER.open_to(by).filter(assessment__plan=plan).prefetch_related("handovers"))
     rows = results().filter(assessment__plan=plan).annotate(is_untold=FEED_BACK.flag(by))

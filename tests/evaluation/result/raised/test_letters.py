@@ -151,8 +151,10 @@ def test_the_days_to_object_run_from_the_letter_that_follows_an_announcement(tow
     hand_over_letter(result=Result.objects.get(assessment=here.tang), day=days_ago(2), by=here.by)
     assert "收到本意见书之日起7日内书面提出" in here.letter()
     assert compared_lines(here.facts()) == undated
-    last_days = [last_day_to_object(Result.objects.get(assessment=about)) for about in (here.tang, here.other)]
-    assert last_days == [objection_due(here.plan, days_ago(days)) for days in (2, MET)]
+    refresh(Assessment, [here.tang.pk, here.other.pk])
+    for about, last_day in ((here.tang, objection_due(here.plan, days_ago(2))), (here.other, None)):
+        assert last_day_to_object(Result.objects.get(assessment=about)) == last_day
+        assert Todo.objects.get(kind="outcome.acknowledge", subject_id=about.pk).expires_on == last_day
 
 
 def test_a_reprint_is_the_letter_that_was_handed_over(town):

@@ -29,6 +29,7 @@ from evaluation.result.queries import last_day_to_object, meeting_of, results_of
 from evaluation.result.tally.actions import correct_tally, record_held_meeting, record_tally, sheet_of
 from evaluation.result.tally.errors import AlreadyRecorded, CannotLeaveOut, RatedElsewhere, SheetRefused, VoteWasOpened
 from evaluation.result.tally.signed_sheet import _in_days
+from evaluation.result.telling.actions import hand_over_letter
 from evaluation.roster.actions import end_mandate
 from tests.evaluation.meeting.hall import PIN
 from tests.evaluation.result.sheets import days_ago, signed_sheet, typed
@@ -190,6 +191,8 @@ def test_a_correction_keeps_the_old_figures_and_tells_again_whom_it_concerns(tri
     raise_objection(result=Result.objects.get(assessment=ours), text="票数录反了", by=people.deputy)
     acknowledge_result(result=Result.objects.get(assessment=other), by=people.other_deputy)
     Result.objects.update(notified_entered_at=timezone.now() - timedelta(days=19))
+    for told in Result.objects.all():
+        hand_over_letter(result=told, day=days_ago(19), by=people.insider)
     assert last_day_to_object(Result.objects.get(assessment=leader)) < days_ago(0)
     address = reverse("correct_tally", args=[first.meeting.code])
     assert clerk.get(address).context["form"][f"{ours.code}-1"].value() == 16

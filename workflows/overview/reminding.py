@@ -31,6 +31,11 @@ class Awaited:
     line: Line
     people: list[Person]
 
+    @property
+    def has_account(self) -> bool:
+        """Whether a reminder can reach any of them."""
+        return any(person.user_id for person in self.people)
+
 
 def awaited(plan: Plan, by: Membership, kinds: Iterable[str] = ()) -> list[Awaited]:
     """What others have to do by a day of this plan, the earliest first; of a group leader's group only."""
@@ -41,7 +46,7 @@ def awaited(plan: Plan, by: Membership, kinds: Iterable[str] = ()) -> list[Await
 
 
 def to_chase(todos: Sequence[Todo], by: Membership) -> int:
-    """How many of `dated_todos` the page of reminders has ticked."""
+    """How many of `dated_todos` the page of reminders has ticked, or leaves to a call."""
     own = {role.deputy_id for role in getattr(by.user, "roles_now", None) or by.user.memberships.all()}
     # another deputy can always be told or called, so their hundreds of accounts are not read
     others = _others([todo for todo in todos if not todo.deputy_id or todo.deputy_id in own], by)

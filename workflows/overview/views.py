@@ -235,7 +235,8 @@ def remind_people(request: MemberRequest, code: str) -> HttpResponse:
         return redirect("my_todos")
     found = awaited(plan, request.membership, request.GET.getlist("kind"))
     until = date.max if "kind" in request.GET else next_day(found)  # that button counts all who are asked for it
-    return render(request, "workflows/remind.html", {"plan": plan, "awaited": found, "until": until})
+    facts = {"plan": plan, "awaited": found, "until": until, "can_send": any(one.has_account for one in found)}
+    return render(request, "workflows/remind.html", facts)
 
 
 @require_safe

@@ -101,7 +101,7 @@ def test_once_all_are_told_the_step_asks_only_for_their_replies(on_paper: Plan, 
 
 
 @pytest.mark.parametrize("days_left", [0, -1])
-def test_an_answer_is_not_due_before_its_objection(on_paper: Plan, people: People, days_left: int) -> None:
+def test_an_answer_does_not_take_the_last_day_of_the_feedback(on_paper: Plan, people: People, days_left: int) -> None:
     play.reports_done(on_paper)
     play.opinions_done(on_paper)
     play.meeting_held(on_paper)
@@ -111,7 +111,17 @@ def test_an_answer_is_not_due_before_its_objection(on_paper: Plan, people: Peopl
     raise_objection(
         result=Result.objects.get(assessment=about), text="票数有误", by=recording(people.insider, on=today)
     )
-    assert Todo.objects.get(kind="outcome.answer").due_on == (None if days_left else today)
+    assert Todo.objects.get(kind="outcome.answer").due_on is None
+
+
+def test_whoever_has_no_account_is_left_to_a_call(on_paper: Plan, people: People) -> None:
+    def offered() -> tuple[int, int, bool]:
+        page = sign_in(people.insider).get(reverse("remind_people", args=[on_paper.code])).text
+        return page.count("请电话通知"), page.count('name="todo"'), "发出催办" in page
+
+    assert offered() == (2, 0, False)
+    Membership.objects.filter(pk=people.deputy.pk).update(ended_at=None)
+    assert offered() == (1, 1, True)
 
 
 def test_the_home_page_has_one_todo_for_a_sheet(on_paper: Plan, ours: Assessment, people: People) -> None:

@@ -154,7 +154,8 @@ def test_the_days_to_object_run_from_the_letter_that_follows_an_announcement(tow
     refresh(Assessment, [here.tang.pk, here.other.pk])
     for about, last_day in ((here.tang, objection_due(here.plan, days_ago(2))), (here.other, None)):
         assert last_day_to_object(Result.objects.get(assessment=about)) == last_day
-        assert Todo.objects.get(kind="outcome.acknowledge", subject_id=about.pk).expires_on == last_day
+        reply = Todo.objects.get(kind="outcome.acknowledge", subject_id=about.pk)
+        assert (reply.due_on, reply.expires_on) == (last_day, last_day)
 
 
 def test_a_reprint_is_the_letter_that_was_handed_over(town):

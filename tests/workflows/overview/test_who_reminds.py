@@ -40,6 +40,7 @@ def test_the_answer_counts_the_reminders_that_were_sent(
     first = browser.post(address, todos, follow=True).content.decode()
     sent = Notice.objects.filter(about__startswith="please:")
     assert f"已发出{sent.count()}条催办提醒" in first
+    assert "尚未发出" not in browser.get(address).text
     assert people.other_deputy.user not in {notice.user for notice in sent}
     assert "未发出催办" in browser.post(address, todos, follow=True).content.decode()
 

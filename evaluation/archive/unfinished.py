@@ -39,7 +39,7 @@ from evaluation.result import todos as result
 from evaluation.result.follow_up.queries import publications_of
 from evaluation.result.letters import unrated_with_letter
 from evaluation.result.models import Result
-from evaluation.result.queries import last_day_to_object
+from evaluation.result.queries import last_day_to_object, letter_follows
 from evaluation.result.raised.gathering import spoken
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Membership
@@ -202,7 +202,7 @@ def still_heard(plan: Plan) -> list[str]:
     untold, may_object, disputed = (dict[str, date | None]() for _list in range(3))
     is_heard = has_step(plan, Stage.FEEDBACK) and rules_of(plan).objections
     results = Result.objects.filter(assessment__plan=plan, assessment__participation=Participation.ACTIVE)
-    results = results.prefetch_related("handovers") if is_heard else results
+    results = results.prefetch_related("handovers") if letter_follows(plan) else results
     for each in results.select_related("assessment__mandate__deputy").order_by("assessment__order", "pk"):
         each.assessment.plan = plan
         name, last = each.assessment.subject.name, last_day_to_object(each)

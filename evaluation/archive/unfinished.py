@@ -39,7 +39,7 @@ from evaluation.result import todos as result
 from evaluation.result.follow_up.queries import publications_of
 from evaluation.result.letters import unrated_with_letter
 from evaluation.result.models import Result
-from evaluation.result.queries import last_day_to_object, letter_follows
+from evaluation.result.queries import awaits_first_letter, last_day_to_object, letter_follows
 from evaluation.result.raised.gathering import spoken
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Membership
@@ -199,8 +199,9 @@ def _tied(plan: Plan) -> list[str]:
 
 def still_heard(plan: Plan) -> list[str]:
     """Who has not been told their result, who may still object, and whose objection has no answer."""
-    untold, may_object, disputed = (dict[str, date | None]() for _list in range(3))
+    untold, may_object, no_letter, disputed = (dict[str, date | None]() for _list in range(4))
     is_heard = has_step(plan, Stage.FEEDBACK) and rules_of(plan).objections
+    begins_with_letter = awaits_first_letter(plan) and rules_of(plan).objection_days
     results = Result.objects.filter(assessment__plan=plan, assessment__participation=Participation.ACTIVE)
     results = results.prefetch_related("handovers") if letter_follows(plan) else results
     for each in results.select_related("assessment__mandate__deputy").order_by("assessment__order", "pk"):
@@ -215,10 +216,11 @@ def still_heard(plan: Plan) -> list[str]:
             and each.state in {ResultState.ANNOUNCED, ResultState.FED_BACK}
             and (not last or last >= localdate())
         ):
-            may_object[name] = last
+            (no_letter if begins_with_letter and not last else may_object)[name] = last
     lists = (
         (_("Not yet told their result"), untold),
         (_("Can still object to their result"), may_object),
+        (_("No letter handed over yet; if you seal now, the time to object runs from the result's entry"), no_letter),
         (result.ANSWER.title, disputed),
     )
     return [_line(what, people) for what, people in lists if people]
@@ -293,10 +295,16 @@ def going_on(plan: Plan, reader: Membership | None = None) -> list[str]:
 
 
 def _line(what: object, people: dict[str, date | None]) -> str:
-    who = join_words(list(people)[:NAMED])
+    """A last day stands before the names only if it is everybody's."""
+    days = set(people.values())
+    last = days.pop() if len(days) == 1 else None
+    who = join_words([_until(name, None if last else day) for name, day in list(people.items())[:NAMED]])
     if len(people) > NAMED:
         who = _("%(names)s and others (%(count)s people in total)") % {"names": who, "count": len(people)}
-    last = max((day for day in people.values() if day), default=None)
     if last is None:
         return _("%(what)s: %(who)s") % {"what": what, "who": who}
     return _("%(what)s, until %(day)s: %(who)s") % {"what": what, "day": date_format(last), "who": who}
+
+
+def _until(name: str, day: date | None) -> str:
+    return _("%(who)s (until %(day)s)") % {"who": name, "day": date_format(day)} if day else name

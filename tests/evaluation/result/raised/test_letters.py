@@ -6,6 +6,7 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.formats import date_format
 
 from documents.papers import render
 from documents.statements.count import day_words
@@ -18,6 +19,7 @@ from evaluation.archive.filing.finals import lines_of_facts
 from evaluation.archive.filing.register import handed_out
 from evaluation.archive.hooks.upgrading import follow_release
 from evaluation.archive.papers.year import presidium_report
+from evaluation.archive.unfinished import still_heard
 from evaluation.core.models import Todo
 from evaluation.core.recording import recording
 from evaluation.core.todos import refresh
@@ -39,7 +41,7 @@ from evaluation.result.telling.actions import hand_over_letter, take_back_handov
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.states import Role
 from tests.evaluation.archive.comparing.test_kept_copies import sealed
-from tests.evaluation.result.raised.town import MET, TANG
+from tests.evaluation.result.raised.town import MET, OTHER, TANG
 from tests.evaluation.result.sheets import days_ago
 from tests.golden.reading_back import lines_of
 
@@ -156,6 +158,19 @@ def test_the_days_to_object_run_from_the_letter_that_follows_an_announcement(tow
         assert last_day_to_object(Result.objects.get(assessment=about)) == last_day
         reply = Todo.objects.get(kind="outcome.acknowledge", subject_id=about.pk)
         assert (reply.due_on, reply.expires_on) == (last_day, last_day)
+
+
+def test_the_archive_gives_nobody_another_persons_last_day_to_object(town):
+    here = town(objections=True, objection_days=21).meets()
+    Result.objects.update(notified_entered_at=None)
+    first, second = (date_format(objection_due(here.plan, days_ago(days))) for days in (16, 0))
+    hand_over_letter(result=Result.objects.get(assessment=here.tang), day=days_ago(16), by=here.by)
+    assert still_heard(here.plan) == [
+        f"仍可对结果提出异议（期限至{first}）：{TANG}",
+        f"反馈意见书尚未送达，此时封存，异议期将从登记结果之日起算：{OTHER}",
+    ]
+    hand_over_letter(result=Result.objects.get(assessment=here.other), day=days_ago(0), by=here.by)
+    assert still_heard(here.plan) == [f"仍可对结果提出异议：{TANG}（期限至{first}）、{OTHER}（期限至{second}）"]
 
 
 def test_a_reprint_is_the_letter_that_was_handed_over(town):

@@ -37,6 +37,7 @@ from workflows.kinds import PRIVATE
 from workflows.overview.desk import Desk, Turn, desks_of, has_desk
 from workflows.overview.inbox import SOON, Line, asked_for, collections_of, lines
 from workflows.overview.own_turn import OwnTurn, own_turns
+from workflows.overview.reminding import last_reminded
 from workflows.overview.waiting import REPORTS, Waiting, awaited_by, todos_seen_by, waiting_for
 from workflows.overview.year import Year, stages_asked, steps_with_days
 from workflows.overview.year_charts import YearCharts
@@ -134,6 +135,14 @@ class HomePage:
         for todo in self._single:
             by_kind[todo.kind].append(todo)
         return set() if self.lists_all else {todo for alike in by_kind.values() for todo in alike[OF_A_KIND:]}
+
+    @cached_property
+    def reminded(self) -> list[tuple[Line, date]]:
+        """The open to-dos of which I was reminded by hand, each with the day. The office sends these reminders."""
+        if self.who.role == Role.ORGANISER or not self._listed:
+            return []
+        days = last_reminded([self.who.user_id])
+        return [(line, days[line.todo.pk]) for _asked, line in self._listed if line.todo.pk in days]
 
     @cached_property
     def names_roles(self) -> bool:

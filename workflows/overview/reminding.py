@@ -30,6 +30,7 @@ class Awaited:
 
     line: Line
     people: list[Person]
+    reminded_on: date | None = None
 
     @property
     def has_account(self) -> bool:
@@ -42,7 +43,15 @@ def awaited(plan: Plan, by: Membership, kinds: Iterable[str] = ()) -> list[Await
     found = dated_todos(plan, by)
     found = found.filter(kind__in=kinds) if kinds else found
     others = _others(found, by)
-    return [Awaited(line, others[line.todo.pk]) for line in lines(found) if others[line.todo.pk]]
+    days = last_reminded(person.user_id for people in others.values() for person in people if person.user_id)
+    shown = (line for line in lines(found) if others[line.todo.pk])
+    return [Awaited(line, others[line.todo.pk], days.get(line.todo.pk)) for line in shown]
+
+
+def last_reminded(users: Iterable[int]) -> dict[int, date]:
+    """Return the day of the latest reminder that one of these users got, by the primary key of its to-do."""
+    sent = Notice.objects.filter(user__in=set(users), about__startswith="please:").order_by("pk")
+    return {int(about.split(":")[1]): timezone.localdate(at) for about, at in sent.values_list("about", "made_at")}
 
 
 def to_chase(todos: Sequence[Todo], by: Membership) -> int:

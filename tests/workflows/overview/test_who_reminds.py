@@ -46,6 +46,19 @@ def test_the_answer_counts_the_reminders_that_were_sent(
 
 
 @pytest.mark.slow
+def test_both_sides_see_who_was_reminded_until_it_is_done(town_plan, people, signed_in):
+    office, deputy = signed_in(people.insider), signed_in(people.deputy)
+    address, todo = reverse("remind_people", args=[town_plan.code]), Todo.objects.get(deputy=people.deputy.deputy)
+    assert "已催办" not in office.get(address).text + deputy.get("/").text
+    office.post(address, {"todo": [todo.pk]}, follow=True)
+    assert (office.get(address).text.count("已催办"), deputy.get("/").text.count("已催办")) == (1, 1)
+    assert "已催办" not in signed_in(people.other_deputy).get("/").text
+    assert "（唐小溪）：" in deputy.get(reverse("list_notices")).text, "at the end, her name would read as a signature"
+    todo.delete()
+    assert "已催办" not in deputy.get("/").text
+
+
+@pytest.mark.slow
 def test_the_number_on_the_button_is_the_number_ticked_behind_it(
     town_plan: Plan, people: People, signed_in: Callable[[Membership], Client]
 ) -> None:

@@ -59,6 +59,7 @@ class Coverage:
     made_up: int = 0  # of this year's, those who were deferred last year
     former_term: str = ""  # 十九, once that term is over
     has_changed: bool = False  # another number of deputies is in office on the report's day
+    heard_and_left: int = 0  # who reported in the term and are no longer among the `seated`
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -136,7 +136,8 @@ def _so_far(report: "PresidiumReport") -> str:
     has_earlier = coverage.heard > report.deputy_count
     if has_earlier and (coverage.knows_the_term or coverage.since):
         since = "本届" if coverage.knows_the_term else f"{coverage.since}年"
-        said += f"{since}以来累计已有{coverage.heard}名代表述职，占{_percent(coverage.heard, coverage.seated)}。"
+        left = f"（不含已离任的{coverage.heard_and_left}名）" * bool(coverage.heard_and_left)
+        said += f"{since}以来累计已有{coverage.heard}名代表述职{left}，占{_percent(coverage.heard, coverage.seated)}。"
     if coverage.knows_the_term and coverage.seated > coverage.heard and (has_earlier or not coverage.has_years_left):
         said += f"本届未述职的代表有{coverage.seated - coverage.heard}名。"
     return said

@@ -73,6 +73,7 @@ class FileYear:
     untitled_honours: int = 0
     co_signed: set[int] = field(default_factory=set)  # places in `proposals`
     put_off: int = 0  # critical opinions that wait for the deputy's report
+    has_other_seat: bool = False  # at another level in this term: one report counts for both
 
     @property
     def proposal_count(self) -> int:
@@ -94,10 +95,14 @@ class FileYear:
     @property
     def evaluation(self) -> Summary:
         summary = self._with_elsewhere if self.elsewhere else self._evaluation
-        if not self.other_term:
-            return summary
-        term = _("In term %(number)s") % {"number": term_in_words(self.other_term)}
-        return replace(summary, words=f"{summary.words} · {term}")
+        return replace(summary, words=f"{summary.words} · {self.seat_note}") if self.seat_note else summary
+
+    @property
+    def seat_note(self) -> str:
+        """Return why the year's report is told here, if it may have been given in another seat."""
+        if self.other_term:
+            return _("In term %(number)s") % {"number": term_in_words(self.other_term)}
+        return _("Counts for each of the deputy's seats") if self.has_other_seat and self.reports else ""
 
     @property
     def _with_elsewhere(self) -> Summary:

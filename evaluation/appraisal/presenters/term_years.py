@@ -114,6 +114,10 @@ class _Years:
                 told.invited += invited
                 told.came += came
                 told.excused += excused
+        for seat in self.seats.values():
+            if not self._is_of_other_term(seat) and seat.level != self.mandates[seat.deputy].level:
+                for told in self.by_deputy[seat.deputy].values():
+                    told.has_other_seat = True
 
     def _year(self, seat: _Seat, year: int) -> FileYear | None:
         """Return the year in which a report made in this seat is told, if any.

@@ -5,7 +5,7 @@ from collections.abc import Collection
 from datetime import date
 from typing import Any
 
-from django.db.models import Min, Q
+from django.db.models import BooleanField, ExpressionWrapper, Min, Q
 from django.utils.timezone import localdate
 
 from documents.facts.upward import Coverage
@@ -69,11 +69,13 @@ def _coverage(plan: Plan, day: date, reporting: set[int | None], told_on: date) 
         return None
     of_term = Mandate.objects.filter(term=plan.term_id, level__in=rules.reporting_level)
     left_after_reporting = Q(ended_on=day, deputy__in=reporting)
-    seats = list(of_term.exclude(started_on__gt=day).filter(not_ended(day) | left_after_reporting))
+    is_seated = ExpressionWrapper(not_ended(day) | left_after_reporting, BooleanField())
+    begun = list(of_term.exclude(started_on__gt=day).annotate(is_seated=is_seated))
+    seats = [seat for seat in begun if seat.is_seated]
     seated, levels = {seat.deputy_id for seat in seats}, {seat.level for seat in seats}
     if not reporting < seated:
         return None
-    years = reported_years(seats)
+    years = reported_years(begun)
     first = {seat.deputy_id: min(years[seat.pk]) for seat in seats if years[seat.pk]}
     earlier = {deputy for deputy, year in first.items() if year <= plan.year}
     deputies = "、".join(level_word(level, plan) for level in rules.reporting_level if level in levels)
@@ -88,6 +90,7 @@ def _coverage(plan: Plan, day: date, reporting: set[int | None], told_on: date) 
         seated=len(seated),
         has_changed=len(set(in_office)) != len(seated),
         heard=len(earlier | reporting),
+        heard_and_left=len({seat.deputy_id for seat in begun if years[seat.pk]} - seated),
         has_years_left=plan.term.ended_on is None and plan.year < report_years(plan.term)[1],
         knows_the_term=knows_the_term(plan.term, first.values(), plan.year),
         since=min(first.values(), default=plan.year),

@@ -10,7 +10,6 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
 from documents.facts.duty import FROM_A_LIST
-from documents.speaking import term_in_words
 from evaluation.appraisal.models import YearOutcome
 from evaluation.appraisal.presenters.file_year import FileYear, dated_problem, put_off_in_words
 from evaluation.appraisal.presenters.term_years import marginal_years, scores_of, service_of, years_of
@@ -119,11 +118,9 @@ class DeputyTerm:
 
 
 def origin_of(year: FileYear) -> str:
-    if year.other_term:
-        return _("In term %(number)s") % {"number": term_in_words(year.other_term)}
-    if year.elsewhere and not year.result:
+    if year.elsewhere and not (year.result or year.other_term):
         return _("Reported by %(office)s") % {"office": year.elsewhere[-1].office}
-    return ""
+    return year.seat_note
 
 
 def mark_of(year: FileYear) -> str:

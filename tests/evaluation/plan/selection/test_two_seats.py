@@ -4,8 +4,10 @@ from datetime import date
 
 import pytest
 
+from documents.speaking import in_chinese
 from documents.statements.upward import next_steps, parts
 from evaluation.archive.papers.year import presidium_report
+from evaluation.figures.term.account import TermAccount
 from evaluation.plan.presenters.choosing import Choosing
 from evaluation.plan.selection.proposal import covered, eligible, left_off
 from evaluation.result.tally.actions import record_held_meeting
@@ -75,3 +77,28 @@ def test_the_report_counts_people(people, seats):
 def test_the_report_plans_for_the_rest_only_where_earlier_years_are_known(people, years_in, is_known):
     Term.objects.filter(pk=people.term.pk).update(started_on=date(YEAR - years_in, 1, 1))
     assert ("安排其余" in next_steps(_reported(people, people.deputy_mandate))) == is_known
+
+
+@pytest.mark.parametrize("level", ["town", "district"])
+def test_the_terms_table_and_the_duty_file_say_that_it_counts_for_both(people, seats, level):
+    PriorReport.objects.create(mandate=seats["town"], year=YEAR - 1)
+    PriorReport.objects.create(mandate=people.leader_mandate, year=YEAR - 1)
+    account = TermAccount(Term.objects.get(pk=people.term.pk), people.insider, level=level)
+    with in_chinese():
+        account.fill(account.rows)
+        cells = {row.mandate for row in account.rows if "兼任代表，各级均计入" in row.report_in(YEAR - 1)}
+        row = next(row for row in account.rows if row.mandate == seats[level])
+        in_the_file = {year for year, told in row.years.items() if "兼任代表，各级均计入" in told.evaluation.words}
+    assert cells == {seats[level]}
+    assert in_the_file == {YEAR - 1}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("has_reported", "aside"), [(True, "（不含已离任的1名）"), (False, "")])
+def test_the_terms_count_says_whom_it_leaves_out(people, seats, has_reported, aside):
+    PriorReport.objects.create(mandate=people.leader_mandate, year=YEAR - 1)
+    gone = people.term.mandates.exclude(deputy__in=[people.leader_mandate.deputy, seats["town"].deputy]).first()
+    Mandate.objects.filter(pk=gone.pk).update(ended_on=date(YEAR - 1, 6, 1), end_reason="resigned")
+    if has_reported:
+        PriorReport.objects.create(mandate=gone, year=YEAR - 2)
+    assert f"本届以来累计已有2名代表述职{aside}，占66.7%。" in str(parts(_reported(people, seats["district"])))

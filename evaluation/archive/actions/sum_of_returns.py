@@ -28,6 +28,20 @@ def supplement_sum(plan: Plan, final: FinalVersion, by: Membership) -> None:
         file_supplement(plan=plan, papers=[paper], reason=stem_of(final), by=by)
 
 
+def file_sent_up(plan: Plan, name: str, data: bytes, by: Membership) -> None:
+    """File a download for the higher congress. It counts again if the same file was set aside."""
+    paper = file_paper(
+        plan=plan, kind="county_report", file_name=SENT_UP + name, data=data, written_on=localdate(), by=by
+    )
+    plan.papers.filter(pk=paper.pk, is_obsolete=True).update(is_obsolete=False)
+
+
+def set_unsent_aside(plan: Plan) -> None:
+    """Keep the downloads for the higher congress out of the bundle: the clerk says that they were not passed on."""
+    downloads = plan.papers.filter(kind="county_report", file_name__startswith=SENT_UP, uploaded=False)
+    downloads.exclude(file_name__endswith=".pdf").update(is_obsolete=True)
+
+
 def _dated_report(plan: Plan, entry: Entry, facts: CountyReport) -> Record:
     """Return the report with today's date; while its text is that of the filed one, with the day of that filing."""
     draft = make_draft(plan.congress, replace(entry, facts=ready_made(facts)))

@@ -19,11 +19,14 @@ def before_last_return(plan: Plan) -> list[str]:
         return []
     is_signed = current_final(plan.congress, None, f"county_report-{plan.year}-higher")
     endings = (".xlsx",) if is_signed else (".xlsx", ".docx")
-    sent = plan.papers.filter(file_name__startswith=SENT_UP, uploaded=False, is_obsolete=False).order_by("pk")
+    sent = plan.papers.filter(file_name__startswith=SENT_UP, uploaded=False).order_by("pk")
+    last = {name: rest for name, *rest in sent.values_list("file_name", "made_at", "is_obsolete")}
+    older = _("%s: if the higher congress is to have the new figures, download it again.")
+    unsent = _("%s is no longer archived. Download the file that you send.")
     lines = [
-        _("%s: if the higher congress is to have the new figures, download it again.") % name
-        for name, made_at in dict(sent.values_list("file_name", "made_at")).items()
-        if name.endswith(endings) and made_at < came
+        (unsent if is_obsolete else older) % name
+        for name, (made_at, is_obsolete) in last.items()
+        if name.endswith(endings) and (is_obsolete or made_at < came)
     ]
     if (bundle := current_bundle(plan)) and bundle.sealed_at < came:
         lines.append(_("The bundle: if figures have changed, seal a correction."))

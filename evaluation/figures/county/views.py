@@ -19,7 +19,7 @@ from documents.forms.stale_pages import remember
 from documents.papers import file_name
 from documents.speaking import in_chinese
 from documents.tables import MEDIA_TYPE
-from evaluation.archive.actions import file_paper
+from evaluation.archive.actions.sum_of_returns import file_sent_up, set_unsent_aside
 from evaluation.archive.bundles.index import SENT_UP
 from evaluation.archive.errors import OwnCase, OwnReturnedResult
 from evaluation.archive.transitions import FILE_PAPER
@@ -31,7 +31,7 @@ from evaluation.figures.county.account import Account, due_by_plan, note_sent, r
 from evaluation.figures.county.forms import ReleaseForm, SendDownForm
 from evaluation.figures.county.offices import LIST_OFFICES, list_offices
 from evaluation.figures.county.papers import for_higher_congress, report_of
-from evaluation.figures.county.presenters import READERS_OF_RETURNS, sum_asked
+from evaluation.figures.county.presenters import READERS_OF_RETURNS, SumPage, sum_asked
 from evaluation.figures.county.return_page import ReturnPage
 from evaluation.figures.county.stated import STATE_FIGURES, state_figures
 from evaluation.figures.county.tables import summary_name, summary_workbook
@@ -54,8 +54,16 @@ from evaluation.roster.states import Level
 def _keep_sent(by: Membership, account: Account, name: str, data: bytes) -> None:
     """File a download for the higher congress with the plan that went down."""
     if (plan := account.sent_down) and FILE_PAPER.role_may(by):
-        today = timezone.localdate()
-        file_paper(plan=plan, kind="county_report", file_name=SENT_UP + name, data=data, written_on=today, by=by)
+        file_sent_up(plan, name, data, by)
+
+
+def _forget_unsent(request: MemberRequest, year: int) -> None:
+    """Call it before the trace of a download is kept: only the first one that is made afresh finds any held back."""
+    by = request.membership
+    if sum_asked(request, year).is_afresh and FILE_PAPER.role_may(by):
+        account = SumPage(by, year).account
+        if account.sent_down and account.held_back:
+            set_unsent_aside(account.sent_down)
 
 
 def _year_above_towns(request: MemberRequest) -> tuple[int, list[int]]:
@@ -136,6 +144,7 @@ def blank_return(request: MemberRequest) -> HttpResponse:
 def returns_summary(request: MemberRequest) -> HttpResponse:
     year, _years = _year_above_towns(request)
     account = _account_for(request, year)
+    _forget_unsent(request, year)
     note_sent(account, account.leaving())
     return download(summary_workbook(account), f"{summary_name(account)}.xlsx", MEDIA_TYPE)
 
@@ -152,6 +161,7 @@ def county_report(request: MemberRequest) -> HttpResponse:
     account, reference = _account_for(request, year), str(year)
     if request.GET.get("about") == "lower":
         account, reference = replace(account, own=None, own_records=None), f"{year}-lower"
+    _forget_unsent(request, year)
     note_sent(account, account.leaving())
     report = report_of(account)
     if request.GET.get("to") == "higher":
@@ -179,6 +189,7 @@ def own_return(request: MemberRequest) -> HttpResponse:
     page = _return_page(request)
     account, leaving = page.account, page.leaving
     if wants_excel(request) and (not page.needs_warning or "warned" in request.GET):
+        _forget_unsent(request, account.year)
         page.note_sent()
         with in_chinese():
             notes = [*page.gaps, *page.notes]
@@ -192,6 +203,7 @@ def own_return(request: MemberRequest) -> HttpResponse:
         if seen != page.checksum:
             raise ChangedMeanwhile
         release_return(sender=congress, contents=leaving.contents, reasons=reasons, by=by)
+        _forget_unsent(request, account.year)
         page.note_sent()
 
     def facts() -> dict[str, object]:

@@ -28,7 +28,7 @@ from evaluation.archive.bundles.writing import sealed_index
 from evaluation.archive.errors import NothingToCorrect, NothingToSupplement, Sealed
 from evaluation.archive.models import Supplement
 from evaluation.archive.queries import bundles_visible_to
-from evaluation.figures.returns.contents import LevelFigures
+from evaluation.figures.returns.contents import LevelFigures, UnnamedTotal
 from evaluation.plan.actions import copy_plan, unpublish_plan
 from evaluation.plan.errors import InUse
 from evaluation.plan.models import Plan, SchemeText
@@ -372,3 +372,25 @@ def test_a_missing_return_that_grows_later_is_nothing_to_correct(county, people)
         bundle = seal(county)
     with time_machine.travel(timezone.now() + timedelta(401)), pytest.raises(NothingToCorrect):
         correct_bundle(bundle=bundle, reason="补报", by=people.superior)
+
+
+@pytest.mark.parametrize("downloads_again", [False, True])
+@pytest.mark.parametrize("page", ["county_report", "returns_summary"])
+def test_what_was_not_passed_on_is_not_sealed_as_sent(county, people, page, downloads_again):
+    def gets(count):
+        total = UnnamedTotal(people.town.name, "town", count, votes(count))
+        county.gets(people.town, LevelFigures("town", 40, count, count, 0, 9), unnamed=(total,))
+
+    def downloads(**more):
+        asked = {"year": county.year, "to": "higher", "format": "xlsx", "warned": "yes", **more}
+        return {county.browser.get(reverse(name), asked).content for name in ("county_report", "own_return")}
+
+    gets(6)
+    county.browser.get(reverse("county_report"), {"year": county.year})
+    gets(5)
+    unsent = downloads()
+    county.browser.get(reverse(page), {"year": county.year, "afresh": "yes"})
+    sent = downloads(afresh="yes") if downloads_again else set()
+    sealing = county.browser.get(reverse("seal_bundle", args=[county.plan.code])).text
+    assert files_in(seal(county)) & (unsent | sent) == sent
+    assert sealing.count("：不再归档") == (0 if downloads_again else 2)

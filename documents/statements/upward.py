@@ -8,7 +8,13 @@ from fractions import Fraction
 from typing import TYPE_CHECKING, NamedTuple
 
 from documents.statements.count import day_words, session_fell_short
-from documents.statements.feedback import carried_opinions, referred_among, referred_opinions, written_on_ballots
+from documents.statements.feedback import (
+    carried_opinions,
+    referred_among,
+    referred_opinions,
+    unread_opinions,
+    written_on_ballots,
+)
 from documents.statements.notices import counted
 from documents.statements.parts import NUMERALS, PartRow, in_a_row, numbered, paragraphs
 from documents.statements.plan import concerned
@@ -355,6 +361,7 @@ def _prepared(report: "PresidiumReport") -> str:
         collected = f"收集{'选民' * (shared.by_voters and shared.about_deputies)}意见{report.opinions}条"
         said += f"通过{report.channels_used or shared.channels}{collected}{among and '，其中'}{among}。"
         said += carried_opinions(report.carried_opinions) + referred_opinions(report.referred) + _about_whom(report)
+        said += unread_opinions(report.unread_opinions)
     return said
 
 

@@ -39,6 +39,7 @@ class RaisedCounts:
     problems: Counter[RaisedState] = field(default_factory=Counter)  # collected and voiced ones
     has_late_opinion: bool = False  # one was heard on the day of its subject's meeting, or after it
     on_ballots: int = 0  # of the voiced ones
+    unread: int = 0  # opinions that are not among the collected ones until the office has read them
 
     @property
     def carried(self) -> int:
@@ -48,7 +49,8 @@ class RaisedCounts:
 
 def count_raised(assessments: Assessments) -> RaisedCounts:
     """Count for all these subjects together. Up to five queries."""
-    entries = list(filter(is_counted, chain.from_iterable(as_told(assessments).values())))
+    everything = list(chain.from_iterable(as_told(assessments).values()))
+    entries = list(filter(is_counted, everything))
     referred = [raised.is_collected for raised in entries if raised.state == RaisedState.REFERRED]
     collected = _opinions(entries)
     return RaisedCounts(
@@ -61,7 +63,12 @@ def count_raised(assessments: Assessments) -> RaisedCounts:
         problems=Counter(raised.state for raised in entries if raised.is_problem),
         has_late_opinion=bool(collected) and _has_late(collected, assessments),
         on_ballots=sum(raised.source == BALLOT for raised in entries),
+        unread=_unread(everything),
     )
+
+
+def _unread(entries: Iterable[Raised]) -> int:
+    return sum(one.is_collected and one.state == RaisedState.WAITING and not is_counted(one) for one in entries)
 
 
 def _opinions(entries: Iterable[Raised]) -> list[Opinion]:
@@ -103,6 +110,7 @@ def opinion_summary(assessment: Assessment) -> OpinionSummary:
         channels=tuple(ChannelRow(channel=channel, count=count) for channel, count in _channels(collected).items()),
         topics=tuple(_line(lines[place]) for place in sorted(lines)),
         withheld=len(collected) - len(worded),
+        unread=_unread(entries),
     )
 
 

@@ -108,3 +108,19 @@ def test_a_comment_on_a_ballot_is_not_said_to_have_been_spoken(town):
     town.meets().sheet((TANG, "常停水", "问题", "票面")).press()
     for paper in map(text_of, (news_brief(town.plan.meetings.get()), presidium_report(town.plan))):
         assert ("测评票上写有意见1条。" in paper, "到会人员提出" in paper) == (True, False)
+
+
+def test_a_number_of_opinions_says_how_many_still_wait_to_be_read(town):
+    first, second = (opinion(town, said, about=town.tang) for said in ("路灯不亮", "常停水"))
+    town.meets()
+
+    def papers():
+        made = opinion_summary(town.tang), news_brief(town.plan.meetings.get()), presidium_report(town.plan)
+        return list(map(text_of, made))
+
+    assert not any("尚待审核" in paper for paper in papers())
+    Opinion.objects.filter(pk=first.pk).update(state="quarantined")
+    assert all("另有1条意见尚待审核，未计入" in paper for paper in papers())
+    Opinion.objects.filter(pk=second.pk).update(state="unread")
+    summary = papers()[0]
+    assert ("另有2条意见尚待审核" in summary, "未收到" in summary) == (True, False)

@@ -20,7 +20,7 @@ def before_last_return(plan: Plan) -> list[str]:
     is_signed = current_final(plan.congress, None, f"county_report-{plan.year}-higher")
     endings = (".xlsx",) if is_signed else (".xlsx", ".docx")
     sent = plan.papers.filter(file_name__startswith=SENT_UP, uploaded=False).order_by("pk")
-    last = {name: rest for name, *rest in sent.values_list("file_name", "made_at", "is_obsolete")}
+    last = {row[0]: row[1:] for row in sent.values_list("file_name", "made_at", "is_obsolete")}
     older = _("%s: if the higher congress is to have the new figures, download it again.")
     unsent = _("%s is no longer archived. Download the file that you send.")
     lines = [

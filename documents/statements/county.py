@@ -28,6 +28,8 @@ class Share:
     whole: int
     percent: str
     stated_by: int = 0
+    by_roster: bool = False  # the roster counts some of `whole`, also in offices that have not reported
+    all_by_roster: bool = False
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -88,9 +90,14 @@ def _basis(figure: Figure | Share) -> str:
     return f"（据{figure.stated_by}个单位统计）" if figure.stated_by else ""
 
 
-def _counted(figures: YearSum) -> str:
+def _counted(figures: YearSum, share: Share) -> str:
     """Before a base that may lack the deputies of an office."""
-    return "纳入统计的" * bool(figures.missing)
+    return "纳入统计的" * bool(figures.missing and not share.all_by_roster)
+
+
+def _least(figures: YearSum, share: Share) -> str:
+    """Before a share whose base holds deputies of an office that has not reported."""
+    return "至少" * bool(figures.missing and share.by_roster and share.part < share.whole)
 
 
 def _listed(names: tuple[str, ...], units: str) -> str:
@@ -136,8 +143,8 @@ def _this_year(figures: YearSum) -> str:
     said = f"本年度述职的代表中，{'；'.join(divisions)}。" if divisions else ""
     said += figures.doubt_note
     if figures.least_share and (share := figures.year_share):
-        said += f"本年度述职的{figures.share_of}占{_counted(figures)}{figures.share_of}总数的"
-        said += f"{share.percent}{_basis(share)}，"
+        said += f"本年度述职的{figures.share_of}{_least(figures, share)}占{_counted(figures, share)}"
+        said += f"{figures.share_of}总数的{share.percent}{_basis(share)}，"
     if figures.least_share and (figures.year_share or figures.under_share or figures.shares_unknown):
         whom = "" if figures.year_share else f"述职的{figures.share_of}"
         said += f"方案要求每年{whom}不少于{figures.least_share}。"
@@ -152,8 +159,9 @@ def _so_far(report: "CountyReport") -> str:
     figures = report.figures
     coverage, least, deputies = figures.coverage, "至少" * figures.is_least, figures.term_of
     if coverage and coverage.part:
-        said = f"本届以来，{_counted(figures)}{coverage.whole}名{deputies}中累计已有{least}{coverage.part}名述职，"
-        said += f"{least}占{coverage.percent}{_basis(coverage)}。"
+        least = least or _least(figures, coverage)
+        said = f"本届以来，{_counted(figures, coverage)}{coverage.whole}名{deputies}中"
+        said += f"累计已有{least}{coverage.part}名述职，{least}占{coverage.percent}{_basis(coverage)}。"
     elif figures.in_term > figures.reported.value:
         said = f"本届以来，累计已有{least}{figures.in_term}名{deputies}述职。"
     else:

@@ -151,7 +151,7 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         ),
         orally=total.orally or 0,
         in_writing=total.in_writing or 0,
-        coverage=_share(total.coverage),
+        coverage=_share_of_deputies(total.coverage, account),
         in_term=total.in_term or 0,
         deputies=total.deputies or 0,
         has_rest=any(0 < (each.in_term or 0) < (each.deputies or 0) for each in figures_by_level(account).values()),
@@ -162,7 +162,7 @@ def _year_sum(account: Account, by_office: Sequence[tuple[str, Figures | None]])
         solved=_share(total.solved_rate, stated_by("solved_rate")),
         solved_in_all=figure("solved"),
         grades_left_out=max(ungraded, disclosure.grades_left_out),
-        year_share=None if lacks_own else _share(total.year_share),
+        year_share=None if lacks_own else _share_of_deputies(total.year_share, account, account.share_levels),
         least_share=share_words(account.least_share) if account.least_share else "",
         coverage_note="".join([*gaps_in(account), *coverage_notes(account)]),
         is_least=total.is_least,
@@ -218,6 +218,15 @@ def _deputies_called(level: str, congress: Congress) -> str:
 
 def _share(rate: Rate | None, stated_by: int = 0) -> Share | None:
     return Share(rate.part, rate.whole, percent_text(rate.part, rate.whole), stated_by) if rate else None
+
+
+def _share_of_deputies(rate: Rate | None, account: Account, levels: Sequence[str] = ()) -> Share | None:
+    """Tell how much of the base is the roster's. It gives none beside deputies without a level."""
+    share, by_level = _share(rate), account.by_level
+    if share is None or "" in by_level:
+        return share
+    seats = [same.seats for level, same in by_level.items() if not levels or level in levels]
+    return replace(share, by_roster=any(seats), all_by_roster=all(seats))
 
 
 def _scale_sum(total: UnnamedTotal, *, of_voters: bool) -> ScaleSum:

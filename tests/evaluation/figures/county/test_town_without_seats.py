@@ -33,6 +33,31 @@ def test_the_total_has_a_share_unless_a_town_with_seats_left_its_reports_blank(c
     assert ("占区人大代表总数的50%，方案要求每年不少于三分之一。" in papers(county)[2]) == bool(share)
 
 
+def test_a_share_of_the_whole_roster_is_a_lower_bound_while_a_town_is_missing(county):
+    assert "本年度述职的区人大代表至少占区人大代表总数的50%，方案要求" in papers(county)[2]
+
+
+@pytest.mark.parametrize(
+    ("levels", "said"),
+    [
+        (["town"], "述职的乡镇人大代表占纳入统计的乡镇人大代表总数的26.7%"),
+        (["district", "town"], "述职的代表至少占纳入统计的代表总数的33.3%"),
+    ],
+)
+def test_a_base_without_the_missing_towns_own_deputies_is_of_those_counted(county, levels, said):
+    plan = Plan.objects.get(state=PlanState.SENT_DOWN)
+    plan.parameters["coverage"]["value"]["share_level"] = ""
+    plan.parameters["reporting_level"]["value"] = levels
+    plan.save()
+    assert said in papers(county)[2]
+
+
+def test_the_term_of_the_whole_roster_is_a_lower_bound_while_a_town_is_missing(people):
+    county = County(people)
+    county.gets(people.town, LevelFigures("district", 6, 2, 2, 0, 2), names=(3, 4))
+    assert "本届以来，12名区人大代表中累计已有至少5名述职，至少占41.7%。" in papers(county)[2]
+
+
 def reported_upward(county):
     return next(row.reported for row in county.account.as_return().levels if row.level == "district")
 

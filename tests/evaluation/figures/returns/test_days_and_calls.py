@@ -61,6 +61,14 @@ def test_the_sheets_own_day_is_proposed_and_a_correction_makes_nobody_late(peopl
     assert "迟报" not in county.get(reverse("subordinates"), {"year": days_ago(0).year}).text
 
 
+@pytest.mark.parametrize("is_dated", [True, False])
+def test_the_preview_says_where_the_proposed_day_is_from_and_what_it_decides(people, is_dated):
+    labels = ["填报单位：青禾镇人大", "", f"填报日期：{days_ago(5)}"] * is_dated
+    shown = preview(sign_in(people.superior), *labels).text
+    assert ("按对方表中的填报日期预填。是否迟报以收到日期为准" in shown) == is_dated
+    assert ("表中没有日期" in shown) != is_dated
+
+
 @pytest.fixture
 def sent(people):
     contents = Contents(

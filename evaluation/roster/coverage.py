@@ -38,6 +38,7 @@ class Candidate:
     """A deputy whose mandate runs. `key` is the caller's; `first_year` is the first in which he can report.
 
     `reported`: years of this term with a duty report. `leave`: why he cannot report this year; "" when he can.
+    `in_share`: he is of those of whom the rule's share is asked.
     """
 
     key: int
@@ -45,6 +46,7 @@ class Candidate:
     first_year: int
     reported: tuple[int, ...] = ()
     leave: str = ""
+    in_share: bool = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -147,14 +149,14 @@ def _propose_group(name: str, people: list[Candidate], year: int, rule: Rule) ->
     # due this year first, then never reported, then earliest deadline; ties keep roster order
     owed.sort(key=lambda pair: (pair[0] > year, bool(pair[1].reported), pair[0]))
     free = [(last, c) for last, c in owed if not c.leave and (last <= year or not _reported(c, year))]
-    target = _ceil(rule.share * len(people))
-    chosen = [c.key for _last, c in free[: _quota(owed, year, rule, len(people))]]
+    share = rule.share * sum(c.in_share for c in people)
+    chosen = _chosen(free, year, _quota(share, rule), _pace([last for last, _c in owed], year))
     later = [(max(last, year + 1), c) for last, c in owed if c.key not in chosen]
     return GroupProposal(
         group=name,
         size=len(people),
         reported=sum(_reported(c, year) for c in people),
-        target=target,
+        target=_ceil(share),
         chosen=tuple(chosen),
         must=tuple(c.key for last, c in owed if last <= year),
         later=tuple(c.key for _last, c in later if not c.leave),
@@ -168,11 +170,17 @@ def _reported(candidate: Candidate, year: int) -> bool:
     return any(y < year for y in candidate.reported)
 
 
-def _quota(owed: list[tuple[int, Candidate]], year: int, rule: Rule, size: int) -> int:
-    """Return how many report this year: the group's share, or more where the deadlines need a faster pace."""
-    share = rule.share * size
-    target = _ceil(share) if rule.at_least or rule.every_years <= 0 else int(half_up(share, 0))
-    return max(_pace([last for last, _c in owed], year), target)
+def _quota(share: Fraction, rule: Rule) -> int:
+    """Return the group's share in whole persons."""
+    return _ceil(share) if rule.at_least or rule.every_years <= 0 else int(half_up(share, 0))
+
+
+def _chosen(free: list[tuple[int, Candidate]], year: int, quota: int, pace: int) -> list[int]:
+    """Return who is due and who fills the share, and more where the deadlines need a faster pace."""
+    keys = {c.key for last, c in free if last <= year}
+    keys.update([c.key for _last, c in free if c.in_share][:quota])
+    keys.update([c.key for _last, c in free if c.key not in keys][: max(pace - len(keys), 0)])
+    return [c.key for _last, c in free if c.key in keys]
 
 
 def _pace(deadlines: list[int], year: int) -> int:

@@ -11,13 +11,14 @@ from django.utils.translation import gettext as _
 
 from evaluation.core.wording import join_words, labelled
 from evaluation.plan.models import Plan
-from evaluation.plan.queries import list_fingerprint
+from evaluation.plan.queries import list_fingerprint, rules_of
 from evaluation.plan.recognition.people import named_as_reporting
 from evaluation.plan.recognition.text import SchemeText
 from evaluation.plan.schemes.of_record import own_scheme
 from evaluation.plan.selection.matching import untied_meetings
 from evaluation.plan.selection.proposal import LeftOff, deferred_in, eligible, proposal, proposed_mandates
 from evaluation.plan.selection.reporting_again import reporting_again
+from evaluation.plan.wording import share_level_word
 from evaluation.roster.coverage import Caution, GroupProposal
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.seats.reported import reported_years
@@ -47,7 +48,7 @@ class Choosing:
     def __init__(self, plan: Plan, by: Membership, number: str = "1") -> None:
         self.plan, self.by, self.number = plan, by, number
         self.group_id = by.group_id if by.role == Role.GROUP_LEADER else None
-        self.proposal = proposal(plan, self.group_id)
+        self.proposal = proposal(plan, self.group_id, self.mandates)
 
     @cached_property
     def untied(self) -> list[tuple[Plan, str]]:
@@ -119,8 +120,10 @@ class Choosing:
     def _grouped(self, mandates: Iterable[Mandate]) -> list[tuple[str, str, list[Choice]]]:
         proposed = {group.group: group for group in self.proposal.groups} if self.proposal else {}
         by_group = groupby(mandates, key=lambda mandate: mandate.group.name if mandate.group else "")
+        level = share_level_word(rules_of(self.plan).coverage)
         return [
-            (name, _about(proposed.get(name)), self._choices(proposed.get(name), members)) for name, members in by_group
+            (name, _about(proposed.get(name), level), self._choices(proposed.get(name), members))
+            for name, members in by_group
         ]
 
     def _choices(self, proposed: GroupProposal | None, mandates: Iterable[Mandate]) -> list[Choice]:
@@ -206,17 +209,18 @@ def _history(mandate: Mandate, years: set[int]) -> str:
     return _("serving this term since %(since)s, has not reported yet") % facts
 
 
-def _about(group: GroupProposal | None) -> str:
+def _about(group: GroupProposal | None, share_level: str) -> str:
     if group is None:
         return ""
     figures = {"size": group.size, "reported": group.reported, "chosen": len(group.chosen), "share": group.target}
     if not group.target or len(group.chosen) <= group.target:
         return _("Deputies: %(size)s; reported this term: %(reported)s; proposed this year: %(chosen)s") % figures
     words = _(
-        "Deputies: %(size)s; reported this term: %(reported)s. The plan's share is %(share)s a year, but %(chosen)s "
-        "are proposed, so that everybody reports in time. If more have reported, add their years to the roster."
+        "Deputies: %(size)s; reported this term: %(reported)s. The plan's share is %(share)s a year%(level)s, but "
+        "%(chosen)s are proposed, so that everybody reports in time. If more have reported, add their years to the "
+        "roster."
     )
-    return words % figures
+    return words % {**figures, "level": share_level and _(" (the share is of this level: %s)") % share_level}
 
 
 def caution_words(caution: Caution) -> str:

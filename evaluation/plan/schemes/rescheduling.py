@@ -1,5 +1,6 @@
 """Proposed days for the stages, in their order. A person looks at a proposal before it is saved."""
 
+from calendar import monthrange
 from collections.abc import Mapping
 from datetime import date, timedelta
 
@@ -30,14 +31,29 @@ def in_order(schedule: Mapping[str, Days]) -> dict[str, Days]:
 
 
 def years_later(schedule: Mapping[str, Days], years: int) -> dict[str, Days]:
-    """Return the same days in another year. A day off gives way to the next working day, or to the year's last."""
+    """Return the same days in another year.
 
-    def moved(day: date) -> date:
-        same = same_day(day, years)
-        following = working_days_from(same, 0)
-        return following if following.year == same.year else working_days_from(same, -1)
+    Whole months stay whole. Any other day off gives way to the next working day, or to the month's last.
+    """
 
-    return {stage: (moved(first), moved(last)) for stage, (first, last) in schedule.items()}
+    def moved(first: date, last: date) -> Days:
+        begins, ends = same_day(first, years), same_day(last, years)
+        if first.day == 1 and last == _end_of_month(last):
+            return begins, _end_of_month(ends)
+        return _worked(begins, _end_of_month(begins)), _worked(ends, _end_of_month(ends))
+
+    later = {stage: moved(*days) for stage, days in schedule.items()}
+    return in_order(later) if in_order(schedule) == schedule else later
+
+
+def _end_of_month(day: date) -> date:
+    return day.replace(day=monthrange(day.year, day.month)[1])
+
+
+def _worked(day: date, latest: date) -> date:
+    """The first working day from `day` to `latest`, else the last one before."""
+    following = working_days_from(day, 0)
+    return following if following <= latest else working_days_from(day, -1)
 
 
 def around(usual: Mapping[str, Days], stated: Mapping[str, Days], today: date) -> dict[str, Days]:
@@ -50,7 +66,11 @@ def around(usual: Mapping[str, Days], stated: Mapping[str, Days], today: date) -
         usual = {**usual, **reschedule(usual, today)}
     begins = stated[Stage.DEPLOYMENT][0] if Stage.DEPLOYMENT in stated else date.min
     usual = {stage: (max(first, begins), max(last, begins)) for stage, (first, last) in usual.items()}
-    return {stage: days for stage, days in years_later(in_order({**usual, **stated}), 0).items() if stage not in stated}
+    return {
+        stage: (_worked(first, date(first.year, 12, 31)), _worked(last, date(last.year, 12, 31)))
+        for stage, (first, last) in in_order({**usual, **stated}).items()
+        if stage not in stated
+    }
 
 
 def reschedule(schedule: Mapping[str, Days], today: date) -> dict[str, Days]:

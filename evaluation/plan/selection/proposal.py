@@ -2,11 +2,11 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from fractions import Fraction
 
-from django.db.models import Exists, Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import has_reported, rules_of, schedule_of
@@ -20,10 +20,19 @@ from evaluation.roster.seats.levels import one_to_report
 from evaluation.roster.seats.reported import reported_years
 
 
-def proposal(plan: Plan, group_id: int | None = None) -> Proposal | None:
-    """The coverage proposal for the plan's year; None when the plan states no coverage or has no term."""
+def proposal(plan: Plan, group_id: int | None = None, mandates: Sequence[Mandate] = ()) -> Proposal | None:
+    """The coverage proposal for the plan's year; None when the plan states no coverage or has no term.
+
+    `mandates`: those that are `eligible`, if the caller has read them.
+    """
     asked = _asked(plan, group_id)
-    return propose(asked[0], year=plan.year, rule=asked[1]) if asked else None
+    if asked is None:
+        return None
+    candidates, rule = asked
+    if rules_of(plan).coverage.share_level:
+        in_share = {seat.pk for seat in mandates or eligible(plan, group_id) if getattr(seat, "in_share", False)}
+        candidates = [replace(each, in_share=each.key in in_share) for each in candidates]
+    return propose(candidates, year=plan.year, rule=rule)
 
 
 def covered(plan: Plan, group_id: int | None = None) -> list[tuple[str, int, int]]:
@@ -86,7 +95,7 @@ def proposed_mandates(plan: Plan, group_id: int | None = None, reader: Membershi
     Deputies who report again after a poor result come on top, as far as `reader` may know.
     """
     mandates = list(eligible(plan, group_id))
-    found = proposal(plan, group_id)
+    found = proposal(plan, group_id, mandates)
     if found is None:
         reported = reported_years(mandates)
         chosen = {mandate.pk for mandate in mandates if not any(year <= plan.year for year in reported[mandate.pk])}
@@ -112,7 +121,10 @@ def deferred_in(congress_id: int, year: int) -> set[int]:
 
 
 def eligible(plan: Plan, group_id: int | None = None) -> QuerySet[Mandate]:
-    """A running mandate for everybody who may report by this plan."""
+    """A running mandate for everybody who may report by this plan.
+
+    Where its share is asked of one level, `in_share` says whether the deputy holds any seat at that level.
+    """
     mandates = Mandate.objects.filter(
         not_ended(), deputy__congress=plan.congress_id, level__in=rules_of(plan).reporting_level
     ).select_related("deputy", "group", "term")
@@ -123,6 +135,9 @@ def eligible(plan: Plan, group_id: int | None = None) -> QuerySet[Mandate]:
     mandates = one_to_report(mandates, listed=Q(pk__in=plan.assessments.exclude(mandate=None).values("mandate")))
     if group_id is not None:
         mandates = mandates.filter(group_id=group_id)
+    if level := rules_of(plan).coverage.share_level:
+        held = Mandate.objects.filter(not_ended(), deputy=OuterRef("deputy"), term=OuterRef("term"), level=level)
+        mandates = mandates.annotate(in_share=Exists(held))
     return mandates.order_by("group__order", "pk")
 
 

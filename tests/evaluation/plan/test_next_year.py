@@ -136,8 +136,27 @@ def test_next_years_scheme_makes_next_years_plan(people):
 
 
 def test_a_shifted_day_is_worked_and_stays_in_its_year():
-    days = years_later({"meeting": (date(2026, 10, 1), date(2026, 12, 31))}, 2)["meeting"]
+    days = years_later({"meeting": (date(2026, 10, 2), date(2026, 12, 31))}, 2)["meeting"]
     assert (is_working_day(days[0]), days[1]) == (True, date(2028, 12, 29))
+
+
+@pytest.mark.parametrize(
+    ("days", "moved"),
+    [
+        ((date(2027, 6, 1), date(2027, 9, 30)), (date(2028, 6, 1), date(2028, 9, 30))),
+        ((date(2027, 10, 1), date(2027, 10, 31)), (date(2028, 10, 1), date(2028, 10, 31))),
+        ((date(2027, 2, 1), date(2027, 2, 28)), (date(2028, 2, 1), date(2028, 2, 29))),
+        ((date(2027, 9, 15), date(2027, 9, 30)), (date(2028, 9, 15), date(2028, 9, 29))),
+    ],
+)
+def test_whole_months_stay_whole_and_no_day_leaves_its_month(days, moved):
+    assert years_later({"meeting": days}, 1) == {"meeting": moved}
+
+
+def test_a_shifted_stage_does_not_end_before_the_whole_month_that_it_follows():
+    last = date(2027, 9, 30)
+    moved = years_later({"meeting": (date(2027, 9, 1), last), "rectification": (date(2027, 9, 15), last)}, 1)
+    assert moved["rectification"] == (date(2028, 9, 15), date(2028, 9, 30))
 
 
 def test_the_report_goes_to_whom_the_last_one_went(people):

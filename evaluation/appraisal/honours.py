@@ -4,14 +4,17 @@ from collections.abc import Collection, Sequence
 from decimal import Decimal
 
 from evaluation.appraisal.models import Appraisal, DeputyAppraisal
-from evaluation.appraisal.rules import RECORDS, best_of
+from evaluation.appraisal.rules import RECORDS, Scheme, best_of
 from evaluation.appraisal.states import Honour
+from evaluation.core.rounding import half_up
+from evaluation.points.rules import band_of
 
 
 def award(appraisal: Appraisal, rows: Sequence[DeputyAppraisal], left: Collection[int]) -> None:
     """Set each row's honour and the appraisal's line, without saving. The mandates in `left` take no place.
 
-    The office's choice holds only while the same deputies tie for as many places.
+    The office's choice holds only while the same deputies tie for as many places. Until it has chosen, totals
+    that tie for the last place get their second decimal if that tells them apart.
     """
     scheme = appraisal.scheme
     places = scheme.places(sum(bool(row.veto) or not row.exempt for row in rows))
@@ -21,7 +24,15 @@ def award(appraisal: Appraisal, rows: Sequence[DeputyAppraisal], left: Collectio
         if places and row.total is not None and not (row.talk or row.is_poor or row.mandate_id in left)
     }
     certain, tied = best_of(scores, places)
-    line = {"among": sorted(tied), "places": places - len(certain)} if tied else None
+    line = _line(tied, places - len(certain))
+    is_decided = line == appraisal.decisions.get("line") and appraisal.decisions.get("tie")
+    if scheme.quota_by == "total" and not is_decided:
+        finer = [(row, _to_hundredths(scheme, row, scores[row.mandate_id])) for row in rows if row.mandate_id in tied]
+        if len({total for _row, total in finer}) > 1:
+            for row, total in finer:
+                row.total = scores[row.mandate_id] = total
+            certain, tied = best_of(scores, places)
+            line = _line(tied, places - len(certain))
     if line != appraisal.decisions.get("line"):
         appraisal.decisions |= {"line": line, "tie": {}}
     for row in rows:
@@ -29,3 +40,14 @@ def award(appraisal: Appraisal, rows: Sequence[DeputyAppraisal], left: Collectio
             row.honour = Honour.WITHIN
         elif row.mandate_id in tied:
             row.honour = appraisal.decisions["tie"].get(str(row.mandate_id), Honour.TIED)
+
+
+def _line(tied: Collection[int], places: int) -> dict[str, object] | None:
+    return {"among": sorted(tied), "places": places} if tied else None
+
+
+def _to_hundredths(scheme: Scheme, row: DeputyAppraisal, total: Decimal) -> Decimal:
+    """A total is never rounded into another band."""
+    scores = {key: Decimal(score) for key, score in row.scores.items() if scheme.weighs(key)}
+    finer = half_up(scheme.exact_total(scores), 2)
+    return finer if band_of(scheme.bands, finer) == band_of(scheme.bands, total) else total

@@ -87,11 +87,14 @@ class Scheme:
 
     def total(self, scores: Mapping[str, Decimal]) -> Decimal:
         """The weighted mean of the available scores, to one decimal place; to two where one would change its band."""
+        edges = [band.at_least for band in self.bands if band.at_least is not None]
+        return half_up_beside(self.exact_total(scores), edges)
+
+    def exact_total(self, scores: Mapping[str, Decimal]) -> Fraction:
         there = [source for source in self.sources if source.key in scores]
         weight = sum(source.weight for source in there)
         summed = sum(exact(self.out_of_hundred(source.key, scores[source.key])) * source.weight for source in there)
-        edges = [band.at_least for band in self.bands if band.at_least is not None]
-        return half_up_beside(Fraction(summed, weight or 1), edges)
+        return Fraction(summed, weight or 1)
 
 
 def shares_of(sources: Sequence[Source]) -> list[tuple[str, str]]:

@@ -90,6 +90,25 @@ def test_the_office_decides_a_tie_and_the_bulletin_names_whom_it_chose(office):
     assert sign_in(office.insider).get(reverse("term_table")).text.count("通报表扬") == 2
 
 
+def test_the_second_decimal_decides_the_last_place_and_is_shown(office):
+    appraisal = with_quota(office, quota=2, ranks=True)
+    first, second, third, _last = rate(office, appraisal, 99.1, 93, 92.9, 90)
+    rows = {row.mandate_id: (row.total, row.rank) for row in deputy_appraisals(appraisal)}
+    assert [rows[each] for each in (first, second, third)] == [(Decimal("84.6"), 1), (81.5, 2), (Decimal("81.45"), 3)]
+    assert mandates(deputy_appraisals(appraisal, "best")) == {first, second}
+    assert not awaiting_decision(appraisal)
+
+
+def test_only_equal_totals_are_left_to_the_office_and_its_choice_stands(office):
+    appraisal = with_quota(office, quota=2)
+    first, second, third, _last = rate(office, appraisal, 93, 92.9, 92.9, 90)
+    assert mandates(awaiting_decision(appraisal)) == {second, third}
+    decide_cases(appraisal=appraisal, unreported={}, tie={second: "passed", third: "chosen"}, by=office.insider)
+    assert mandates(deputy_appraisals(appraisal, "best")) == {first, third}
+    rate(office, appraisal, 99, 93, 92.9, 90)
+    assert mandates(deputy_appraisals(appraisal, "best")) == {first, third}
+
+
 def test_a_choice_lapses_when_others_tie(office):
     appraisal = with_quota(office, quota=2)
     _first, second, third, last = rate(office, appraisal, 99, 95, 95, 92)

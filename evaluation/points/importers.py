@@ -36,7 +36,7 @@ from evaluation.points.counting import ALL_SO_FAR, CENT, WORTHLESS
 from evaluation.points.errors import NoTable
 from evaluation.points.importing.colleagues import meet_colleagues, without_corrected
 from evaluation.points.importing.corrections import LedgerComparison, changed_points, replaced_by, stored_rows
-from evaluation.points.importing.doubts import mark_sums, without_deleted, without_missed
+from evaluation.points.importing.doubts import mark_sums, name_identical, without_deleted, without_missed
 from evaluation.points.importing.kept_files import BALANCES, balances_layout, kept_ledger_layout
 from evaluation.points.importing.listed import ask_about_listed, mark_further
 from evaluation.points.importing.near_days import put_on_activity_days
@@ -259,6 +259,8 @@ class LedgerImporter(ReplacingImporter):
         rows = without_corrected(self.by, self.kind, rows, reading.findings)
         rows = without_deleted(self.by.congress_id, rows, reading.findings)
         rows = without_missed(self.by.congress_id, self.rules, rows, reading.findings)
+        if self.kind != BALANCES.kind:
+            name_identical(rows, reading.findings)
         ask_about_sums(self.by.congress, rows, reading.findings)
         mark_further(rows, reading.findings.answers)
         ask_about_listed(self.by.congress, self.rules, [each for each in rows if each.is_new], reading.findings)

@@ -34,6 +34,7 @@ from evaluation.points.rules import BASE, Line
 from evaluation.points.wording import LIMITS, number, with_quantity
 from evaluation.rectification.states import ItemState
 from evaluation.roster.models import Mandate, Membership
+from evaluation.roster.seats.holding import end_of
 from evaluation.roster.seats.levels import held_with
 from evaluation.roster.states import Role
 from evaluation.suggestion.queries import PLANNED_WITHOUT_DAY
@@ -205,8 +206,9 @@ class DutyFile:
         ]
 
     def _granted(self) -> Iterator[tuple[date, str, str, str]]:
-        """What the points table begins a year with, so that the lines add up."""
-        entries = Entry.objects.filter(mandate=self.mandate, key="start").order_by()
+        """What the points table begins a year with, so that the lines add up to the points in the table of years."""
+        scored = [year.year for year in self.years if year.points]
+        entries = Entry.objects.filter(mandate=self.mandate, key="start", year__in=scored).order_by()
         for day, title, points in entries.values_list("day", "title").annotate(Sum("points")):
             if points:
                 words = {"title": title, "state": pgettext("duty file", "points: %s") % number(points)}
@@ -237,8 +239,8 @@ class DutyFile:
     @cached_property
     def _scores(self) -> dict[str, _Score]:
         """Of each record and attendance. A deputy of two levels has them under both mandates, which count once."""
-        own = Entry.objects.filter(mandate=self.mandate)
-        once = Q(mandate=self.mandate) | ~Q(year__in=own.values("year"))
+        own = Q(mandate=self.mandate, year__range=(self.since.year, (end_of(self.mandate) or date.max).year))
+        once = own | ~(Q(mandate=self.mandate) | Q(year__in=Entry.objects.filter(own).values("year")))
         entries = Entry.objects.filter(held_with(self.mandate), once).order_by("pk")
         scores: dict[str, _Score] = defaultdict(_Score)
         for key, points, limited_by in entries.values_list("key", "points", "limited_by"):

@@ -1,5 +1,6 @@
-"""Questions about a ledger's rows that may be none: one was deleted here, was missed, or is a sum."""
+"""Questions about a ledger's rows that may be none: one was deleted here, was missed, is a sum, or is written twice."""
 
+from collections import defaultdict
 from collections.abc import Sequence
 from datetime import date
 from functools import cache
@@ -8,16 +9,18 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from evaluation.core.models import AuditEvent
+from evaluation.core.wording import join_clauses, join_words
 from evaluation.duty.attendance.missed import BOTH, BY_ATTENDANCE, ask_about_missed, missed_question
 from evaluation.duty.attendance.near_days import days_called_same, days_near, span_of_activity
 from evaluation.duty.attendance.summed_rows import Written, marked_sums
 from evaluation.duty.models import Activity, Attendance
+from evaluation.duty.records.row_words import unmarked
 from evaluation.duty.states import THERE, ActivityState, Presence
 from evaluation.duty.transitions import DELETE_RECORD
-from evaluation.points.importing.own_totals import ScoredRow
+from evaluation.points.importing.own_totals import MOST_ROWS, ScoredRow
 from evaluation.points.rules import Table
 from evaluation.roster.models import Congress
-from evaluation.roster.wording import row_in_sentence
+from evaluation.roster.wording import row_in_sentence, row_label
 from evaluation.table_reader.findings import Findings
 
 _LEAVE_OUT, _AGAIN = "不再导入", "重新导入"  # answers are kept, and read in either language
@@ -81,6 +84,29 @@ def without_missed(congress_id: int, rules: Table, rows: Sequence[ScoredRow], fi
     if count := len(rows) - len(kept):
         findings.warn("refused", 0, reason=_("Rows left out because you chose the attendance list: %s.") % count)
     return kept
+
+
+def name_identical(rows: Sequence[ScoredRow], findings: Findings) -> None:
+    """Rows of one ledger are never taken for each other: a deputy can do a thing twice in a day."""
+    alike = defaultdict(list)
+    for each in rows:
+        if not each.row.refused:
+            alike[each.row._replace(day=each.written_day or each.row.day)].append(each)
+    repeats = [(row, same) for row, same in alike.items() if len(same) > 1 and any(each.is_new for each in same)]
+    named = [
+        _("%(name)s, %(day)s, %(title)s (rows %(rows)s)") % {
+            "name": same[0].name, "day": date_format(date.fromisoformat(row.day)), "title": unmarked(row.title),
+            "rows": join_words(str(row_label(each.place, findings)) for each in same[:MOST_ROWS])
+            + "…" * (len(same) > MOST_ROWS),
+        }
+        for row, same in repeats[:MOST_ROWS]
+    ]  # fmt: skip
+    if named:
+        reason = _(
+            "These rows are identical, and each is scored by itself: %s. If one was written twice by mistake, delete "
+            "it and upload the ledger again."
+        )
+        findings.warn("refused", 0, reason=reason % (join_clauses(named) + "…" * (len(repeats) > MOST_ROWS)))
 
 
 def mark_sums(congress: Congress, rows: Sequence[ScoredRow], findings: Findings) -> None:

@@ -11,7 +11,8 @@ from secrets import token_hex
 from typing import Any, NamedTuple
 
 from django.db import connection, transaction
-from django.db.models import Max, Q, Sum
+from django.db.models import Exists, Max, OuterRef, Q, Sum
+from django.db.models.functions import Round
 from django.utils import timezone
 
 from evaluation.core import jobs
@@ -73,14 +74,42 @@ def count_year(congress: Congress, year: int, progress: Callable[[int, int], obj
     table = _counting_table(congress, year)
     if table is None:
         return 0
-    everybody = list(counted_mandates(congress, year).order_by("pk").values_list("pk", flat=True))
-    added, began = 0, {"counted_at": timezone.now(), "sources": sources_of(congress.pk, year)}
+    everybody, not_held = _held_and_not(congress, year)
+    began = {"counted_at": timezone.now(), "sources": sources_of(congress.pk, year)}
+    added = _clear(congress, year, table, not_held)
     for start in range(0, len(everybody), AT_ONCE):
         with transaction.atomic():
             added += _count(congress, year, table, everybody[start : start + AT_ONCE])
         progress(min(start + AT_ONCE, len(everybody)), len(everybody))
     YearCount.objects.update_or_create(congress=congress, year=year, defaults=began)
     return added
+
+
+def _held_and_not(congress: Congress, year: int) -> tuple[list[int], list[int]]:
+    """Return the mandates that were held in the year, and those that were not but still have points in it."""
+    held = Q(pk__in=counted_mandates(congress, year).values("pk"))
+    entries = Entry.objects.filter(mandate=OuterRef("pk"), year=year).order_by().values("key", "line")
+    standing = entries.annotate(left=Round(Sum("points"), 2)).exclude(left=0)
+    mandates = Mandate.objects.filter(held | Exists(standing), deputy__congress=congress).annotate(is_held=held)
+    rows = mandates.order_by("pk").values_list("pk", "is_held")
+    return [pk for pk, is_held in rows if is_held], [pk for pk, is_held in rows if not is_held]
+
+
+def _clear(congress: Congress, year: int, table: PointsTable, mandates: Collection[int]) -> int:
+    """Reverse all that was posted in a year in which these mandates were not held; return how many entries it took."""
+    if not mandates:
+        return 0
+    with transaction.atomic():
+        lock_ledger(congress)
+        new = [
+            {"mandate_id": mandate, "table_id": table.pk, "year": year, "limited_by": "", **values}
+            for mandate, posted in _posted(mandates, year).items()
+            for values in _taken_back(mandate, year, posted)
+        ]
+        if new:
+            _post(new)
+        YearScore.objects.filter(year=year, mandate__in=mandates).delete()
+    return len(new)
 
 
 class Counted(NamedTuple):
@@ -127,13 +156,15 @@ def follow_seats(change: SeatChange) -> None:
             by_year[year].append(mandate)
     for year, mandates in by_year.items():
         congress = Congress.objects.get(pk=change.congress_id)
+        held = set(counted_mandates(congress, year).filter(pk__in=mandates).values_list("pk", flat=True))
+        not_held = [mandate for mandate in mandates if mandate not in held]
         if len(mandates) > WHILE_WAITING:
             key, asked = f"points:seats:{token_hex(8)}", {"year": year, "congress": congress.pk}
             jobs.enqueue(kind="points.count", key=key, congress_id=congress.pk, facts=asked)
         elif table := _counting_table(congress, year):
-            _count(congress, year, table, mandates)
-        counted = counted_mandates(congress, year)
-        YearScore.objects.filter(year=year, mandate__in=mandates).exclude(mandate__in=counted).delete()
+            _count(congress, year, table, sorted(held))
+            _clear(congress, year, table, not_held)
+        YearScore.objects.filter(year=year, mandate__in=not_held).delete()
 
 
 def _forget(congress: Congress, mandates: list[int]) -> None:

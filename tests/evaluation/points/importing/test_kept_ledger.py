@@ -94,6 +94,16 @@ def test_what_the_product_knows_too_counts_once_whichever_came_first(people, cle
     assert points(people) == 15
 
 
+@pytest.mark.slow
+def test_identical_rows_are_named_when_they_come_in_and_each_counts(people, clerk):
+    preview = upload(clerk, HEADING, *receptions(12, 13, 12))
+    page = clerk.get(preview).text
+    assert "分别计分：唐小溪 2025年5月12日 进站接待（行号：2、4）。" in page
+    confirm(clerk, preview)
+    assert points(people) == 15
+    assert "分别计分" not in clerk.get(upload(clerk, HEADING, *receptions(12, 13, 12, 14))).text
+
+
 def test_points_that_differ_from_the_table_are_pointed_out(clerk):
     preview = upload(clerk, (*HEADING, "得分"), (*receptions(1)[0], 8))
     (total,) = clerk.get(preview).context["page"].differing

@@ -4,7 +4,7 @@ import re
 from datetime import date
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import QuerySet, Subquery
 from django.utils import timezone
 
 from documents.facts import Paper
@@ -90,7 +90,7 @@ def changes_between(congress: Congress, first: date, last: date, cases: QuerySet
 
     `cases`: those from which the reader may learn a ground.
     """
-    term = congress.terms.filter(started_on__lte=last).order_by("started_on").last()
+    term = Subquery(congress.terms.filter(started_on__lte=last).order_by("-started_on").values("pk")[:1])
     own = Mandate.objects.filter(term=term, level=congress.level).select_related("deputy", "constituency", "term")
     left = list(own.filter(VACATED, ended_on__range=(first, last)).order_by("ended_on", "pk"))
     came = list(own.filter(by_election__elected_on__range=(first, last)).select_related("by_election"))

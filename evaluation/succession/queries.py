@@ -1,9 +1,11 @@
 """Who reads an exit case, and which seats are vacant."""
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from datetime import date
+
+from django.db.models import Exists, F, Max, OuterRef, Q, QuerySet
 
 from evaluation.core.transitions import NOBODY
-from evaluation.roster.models import Mandate, Membership
+from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.queries import deputies_behind
 from evaluation.roster.states import Role
 from evaluation.succession.models import ByElection, ExitCase, ExitStep
@@ -42,3 +44,12 @@ def vacancies(congress_id: int) -> QuerySet[Mandate]:
 def by_elections(congress_id: int) -> QuerySet[ByElection]:
     held = ByElection.objects.filter(vacancy__term__congress=congress_id)
     return held.select_related("vacancy__deputy", "vacancy__constituency", "vacancy__term", "successor__deputy")
+
+
+def latest_change(congress: Congress, until: date) -> date | None:
+    """The last day up to `until` on which one of the congress's own deputies left early or was by-elected."""
+    days = Mandate.objects.filter(term__congress=congress, level=congress.level).aggregate(
+        left=Max("ended_on", filter=VACATED & Q(ended_on__lte=until)),
+        came=Max("by_election__elected_on", filter=Q(by_election__elected_on__lte=until)),
+    )
+    return max(filter(None, days.values()), default=None)

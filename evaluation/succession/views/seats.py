@@ -98,8 +98,8 @@ def by_elections(request: MemberRequest) -> HttpResponse:
 @only_who_may(transitions.BY_ELECT)
 def mandates_notice(request: MemberRequest) -> HttpResponse:
     """The 公告 about all changes of a period, to read. `?paper=notice` or `report` downloads; `-2`: the second one."""
-    by, today = request.membership, timezone.localdate()
-    form = PeriodForm(request.GET if "last" in request.GET else {"first": today.replace(month=1, day=1), "last": today})
+    by = request.membership
+    form = PeriodForm(request.GET if "last" in request.GET else _proposed_period(request))
     changes = (
         changes_between(by.congress, **form.cleaned_data, cases=queries.visible_to(by)) if form.is_valid() else None
     )
@@ -115,6 +115,15 @@ def mandates_notice(request: MemberRequest) -> HttpResponse:
     context: dict[str, object] = {"form": form, "notices": notices}
     context |= _earlier_term(by.congress_id, **form.cleaned_data) if form.is_valid() else {}
     return render(request, "succession/mandates_notice.html", context, status=422 if form.errors else 200)
+
+
+def _proposed_period(request: MemberRequest) -> dict[str, object]:
+    """Up to today, from `?first=` or else from the start of the year of the latest change."""
+    today = timezone.localdate()
+    if first := request.GET.get("first"):
+        return {"first": first, "last": today}
+    latest = queries.latest_change(request.membership.congress, today) or today
+    return {"first": latest.replace(month=1, day=1), "last": today}
 
 
 def _earlier_term(congress_id: int, first: date, last: date) -> dict[str, object]:

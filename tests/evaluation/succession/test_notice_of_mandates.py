@@ -118,6 +118,24 @@ def test_a_period_without_changes_says_so(changed):
     assert "请核对起止日期" in sign_in(changed.insider).get(reverse("mandates_notice"), asked).text
 
 
+def test_after_new_year_the_period_begins_with_the_year_of_the_latest_change(changed):
+    with time_machine.travel("2027-01-14T10:00:00+08:00"):
+        clerk = sign_in(changed.insider)
+        assert "丁四、己六的代表资格终止" in clerk.get(reverse("mandates_notice")).text
+        vacancy = Mandate.objects.get(deputy__name="甲一")
+        record_by_election(mandate=vacancy, name="辛八", elected_on=date(2027, 1, 8), by=changed.insider)
+        assert clerk.get(reverse("mandates_notice")).context["form"].cleaned_data["first"] == date(2027, 1, 1)
+
+
+def test_a_case_leads_to_a_notice_that_has_its_departure(changed):
+    with time_machine.travel("2027-01-14T10:00:00+08:00"):
+        end_mandate(mandate=changed.deputy_mandate, ended_on=date(2027, 1, 8), reason="调离", by=changed.insider)
+        clerk = sign_in(changed.insider)
+        case = clerk.get(reverse("exit_case", args=[ExitCase.objects.get().code])).text
+        (address,) = re.findall(f'href="({reverse("mandates_notice")}[^"]*)"', case)
+        assert "己六" in clerk.get(address).text
+
+
 def test_after_a_change_of_term_the_page_leads_to_the_old_one(changed):
     open_term(congress=changed.town, number=16, started_on=date(2026, 12, 15), closing=True, by=changed.insider)
     page = sign_in(changed.insider).get(reverse("mandates_notice"), {"first": "2026-01-01", "last": "2026-12-20"}).text

@@ -5,7 +5,7 @@ from decimal import Decimal
 
 from evaluation.appraisal.models import Appraisal, DeputyAppraisal
 from evaluation.appraisal.rules import RECORDS, Scheme, best_of
-from evaluation.appraisal.states import Honour
+from evaluation.appraisal.states import COMMENDED, Honour
 from evaluation.core.rounding import half_up
 from evaluation.points.rules import band_of
 
@@ -19,9 +19,9 @@ def award(appraisal: Appraisal, rows: Sequence[DeputyAppraisal], left: Collectio
     scheme = appraisal.scheme
     places = scheme.places(sum(bool(row.veto) or not row.exempt for row in rows))
     scores = {
-        row.mandate_id: Decimal(row.scores.get(RECORDS, 0)) if scheme.quota_by == "points" else row.total
+        row.mandate_id: score
         for row in rows
-        if places and row.total is not None and not (row.talk or row.is_poor or row.mandate_id in left)
+        if places and (score := _standing(scheme, row)) is not None and row.mandate_id not in left
     }
     certain, tied = best_of(scores, places)
     line = _line(tied, places - len(certain))
@@ -40,6 +40,20 @@ def award(appraisal: Appraisal, rows: Sequence[DeputyAppraisal], left: Collectio
             row.honour = Honour.WITHIN
         elif row.mandate_id in tied:
             row.honour = appraisal.decisions["tie"].get(str(row.mandate_id), Honour.TIED)
+
+
+def passed_over(scheme: Scheme, rows: Sequence[DeputyAppraisal]) -> list[DeputyAppraisal]:
+    """Return those who took no place although they did as well as somebody who did."""
+    scored = [(row, score) for row in rows if (score := _standing(scheme, row)) is not None]
+    last = min((score for row, score in scored if row.honour in COMMENDED), default=None)
+    return [row for row, score in scored if last is not None and score >= last and not row.honour]
+
+
+def _standing(scheme: Scheme, row: DeputyAppraisal) -> Decimal | None:
+    """The score by which the quota goes; None if the year rules out an honour."""
+    if row.total is None or row.talk or row.is_poor:
+        return None
+    return Decimal(row.scores.get(RECORDS, 0)) if scheme.quota_by == "points" else row.total
 
 
 def _line(tied: Collection[int], places: int) -> dict[str, object] | None:

@@ -12,12 +12,13 @@ from documents.speaking import in_chinese
 from documents.statements.appraisal import BY_SERVICE, NOT_ALL_COUNTED, not_held, scaled, without_result
 from documents.statements.count import day_words
 from documents.templates.nodes import chinese_number
+from evaluation.appraisal.honours import passed_over
 from evaluation.appraisal.models import Appraisal
 from evaluation.appraisal.presenters.appraisal import AppraisalPage
 from evaluation.appraisal.queries import deputy_appraisals, has_left
 from evaluation.appraisal.rules import NOT_APPRAISED, RECORDS, RESULT, VETOED, shares_of
 from evaluation.appraisal.schemes import own_note
-from evaluation.appraisal.states import Unreported
+from evaluation.appraisal.states import COMMENDED, Unreported
 from evaluation.appraisal.tables import DeputyAppraisalsTable
 from evaluation.appraisal.working_out import follow_records
 from evaluation.core.lists.name_order import as_listed
@@ -54,13 +55,20 @@ def appraisal_sheet(appraisal: Appraisal) -> AppraisalSheet:
 
 
 def appraisal_bulletin(appraisal: Appraisal) -> AppraisalBulletin:
-    """It does not commend those who had left their seat when the appraisal became final."""
-    best, shared = list(deputy_appraisals(appraisal, "best").select_related("mandate__term")), _shared(appraisal)
-    serving = [row.mandate for row in best if not has_left(row.mandate, shared["made_on"])]
+    """It does not commend those who had left when the appraisal became final. A quota's places stand as confirmed."""
+    scheme, shared = appraisal.scheme, _shared(appraisal)
+    if scheme.quota:
+        rows = list(deputy_appraisals(appraisal))
+        serving = [row.mandate for row in rows if row.honour in COMMENDED]
+        some_left = bool(passed_over(scheme, rows))
+    else:
+        best = list(deputy_appraisals(appraisal, "best"))
+        serving = [row.mandate for row in best if not has_left(row.mandate, shared["made_on"])]
+        some_left = len(serving) < len(best)
     listed = as_listed(appraisal.congress, serving, lambda mandate: mandate.deputy.name)
     commended = tuple(mandate.distinct_name for mandate in listed)
-    ranked_by = appraisal.scheme.quota_by if appraisal.scheme.quota else ""
-    return AppraisalBulletin(**shared, commended=commended, some_left=len(serving) < len(best), ranked_by=ranked_by)
+    ranked_by = scheme.quota_by if scheme.quota else ""
+    return AppraisalBulletin(**shared, commended=commended, some_left=some_left, ranked_by=ranked_by)
 
 
 MAKERS: dict[str, Callable[[Appraisal], Paper]] = {

@@ -188,3 +188,23 @@ def test_the_results_mark_a_deputy_who_has_left(office, day, is_marked):
     Mandate.objects.filter(pk=office.deputy_mandate.pk).update(ended_on=day)
     remarks = {row.name: row.remark for row in appraisal_sheet(begin(office, "halves")).rows}
     assert [name for name, remark in remarks.items() if "日代表资格终止" in remark] == ["唐小溪"] * is_marked
+
+
+@pytest.mark.parametrize(("leaver", "is_said"), [(0, True), (3, False)])
+def test_the_bulletin_says_that_it_passes_over_a_leaver_among_the_best(office, leaver, is_said):
+    appraisal = with_quota(office, quota=2)
+    seats = rate(office, appraisal, 99, 95, 92, 90)
+    Mandate.objects.filter(pk=seats[leaver]).update(ended_on=date(2026, 1, 5))
+    work_out(appraisal)
+    finalise(office, appraisal)
+    said = paper(office, appraisal, "appraisal_bulletin")
+    assert ("居前的2名代表" in said, "不含届中离任的代表" in said) == (True, is_said)
+
+
+def test_a_departure_entered_after_the_confirmation_takes_no_honour_away(office):
+    appraisal = with_quota(office, quota=2)
+    first, *_others = rate(office, appraisal, 99, 95, 92, 90)
+    finalise(office, appraisal)
+    before = paper(office, appraisal, "appraisal_bulletin")
+    Mandate.objects.filter(pk=first).update(ended_on=date(2026, 1, 5))
+    assert paper(office, appraisal, "appraisal_bulletin") == before

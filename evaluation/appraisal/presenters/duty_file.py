@@ -212,7 +212,7 @@ class DutyFile:
         for day, title, points in entries.values_list("day", "title").annotate(Sum("points")):
             if points:
                 words = {"title": title, "state": pgettext("duty file", "points: %s") % number(points)}
-                yield max(day, self.since), BASE.title, _("%(title)s (%(state)s)") % words, ""
+                yield max(day, self.since), BASE.title, _("%(title)s (%(state)s)") % words, f"{day.year}年"
 
     def _told(self, fact: Fact, left: int) -> str:
         """`left`: how much of it repeats nothing."""

@@ -114,7 +114,9 @@ class _Years:
                 told.invited += invited
                 told.came += came
                 told.excused += excused
+        self.levels: dict[tuple[int, int], set[str]] = defaultdict(set)  # by deputy and number of the term
         for seat in self.seats.values():
+            self.levels[seat.deputy, seat.term_number].add(seat.level)
             if not self._is_of_other_term(seat) and seat.level != self.mandates[seat.deputy].level:
                 for told in self.by_deputy[seat.deputy].values():
                     told.has_other_seat = True
@@ -127,7 +129,7 @@ class _Years:
         own, told = self.mandates[seat.deputy], self.by_deputy[seat.deputy].get(year)
         if seat.term_number == own.term.number:
             return told
-        if told is None or told.reports or seat.level != own.level:
+        if told is None or told.reports or not self._has_level_in_both(seat):
             return None
         told.other_term = seat.term_number
         return told
@@ -135,10 +137,15 @@ class _Years:
     def _is_of_other_term(self, seat: _Seat) -> bool:
         return seat.term_number != self.mandates[seat.deputy].term.number
 
+    def _has_level_in_both(self, seat: _Seat) -> bool:
+        """Return whether the deputy sat at one level in this seat's term and in the one that is told."""
+        told = self.levels[seat.deputy, self.mandates[seat.deputy].term.number]
+        return not told.isdisjoint(self.levels[seat.deputy, seat.term_number])
+
     def _heir(self, seat: _Seat) -> FileYear | None:
         """Return the year that tells of the open problems of this seat, if it is of an earlier term."""
         own, years = self.mandates[seat.deputy], self.by_deputy[seat.deputy]
-        if seat.term_number >= own.term.number or seat.level != own.level or not years:
+        if seat.term_number >= own.term.number or not self._has_level_in_both(seat) or not years:
             return None
         return years[min(years.keys() - marginal_years(own.term) or years)]
 

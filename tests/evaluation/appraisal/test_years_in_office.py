@@ -51,6 +51,11 @@ def test_a_departure_entered_late_takes_back_the_next_year_until_it_is_undone(of
     assert posted(office) == scored(office) == {2026: 35, 2027: 35}
 
 
+def test_base_points_are_of_a_year_and_of_no_day(office):
+    (row,) = DutyFile(office.deputy_mandate, office.insider).done
+    assert (row.kind, row.period) == ("基础分", "2026年")
+
+
 def test_a_first_day_moved_later_takes_back_the_year_before(office):
     correct_first_day(mandate=office.deputy_mandate, started_on=date(2027, 1, 5), by=office.insider)
     assert (posted(office), scored(office)) == ({2026: 0, 2027: 35}, {2027: 35})

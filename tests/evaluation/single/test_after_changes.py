@@ -107,9 +107,13 @@ def test_a_print_that_was_right_at_its_meeting_is_not_asked_about(people, clerk)
     assert not clerk.get(reverse("seal_bundle", args=[meeting.plan.code])).context["outdated"]
 
 
-def test_a_re_elected_deputy_has_reported_in_the_year_of_the_change(people, clerk, year):
+@pytest.mark.parametrize("in_other_seat", [False, True])
+def test_a_re_elected_deputy_has_reported_in_the_year_of_the_change(people, clerk, year, in_other_seat):
     old = people.deputy_mandate
     count(hold(clerk, year=year.code, reporting=name(old)), people.insider)
+    if in_other_seat:
+        Mandate.objects.filter(pk=old.pk).update(level="city")
+        Mandate.objects.create(deputy=old.deputy, term=old.term, level=old.level)
     change_term(congress=people.town, number=old.term.number + 1, started_on=day(0), by=people.insider)
     new = Mandate.objects.create(deputy=old.deputy, term=Term.objects.latest("pk"), level=old.level)
     (shown,) = DutyFile(new, people.insider).years

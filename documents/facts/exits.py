@@ -82,6 +82,7 @@ class OfMandates(Paper):
     departures: tuple[Departure, ...] = ()
     arrivals: tuple[Arrival, ...] = ()
     remaining: int | None = None
+    counted_on: date | None = None  # the day of that count, in a paper whose own day is not known
     chairs: tuple[Departure, ...] = ()  # of a town, whose posts have ended with their mandates
 
     @property
@@ -103,7 +104,7 @@ class OfMandates(Paper):
 
     @property
     def strength(self) -> Annotated[str, P("实有代表", "how many deputies remain, as a sentence; may be empty")]:
-        return strength(self.mandate, self.remaining)
+        return strength(self.mandate, self.remaining, self.counted_on)
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -70,5 +70,9 @@ def by_elected(arrivals: Sequence[Arrival], seat: str) -> str:
     return f"{elections}。" if arrivals else ""
 
 
-def strength(seat: str, remaining: int | None) -> str:
-    return "" if remaining is None else f"{seat.removesuffix('代表')}现实有代表{remaining}名。"
+def strength(seat: str, remaining: int | None, counted_on: date | None = None) -> str:
+    """`counted_on`: where the count may not be that of the paper's own day."""
+    if remaining is None:
+        return ""
+    congress = seat.removesuffix("代表")
+    return (f"截至{day_words(counted_on)}，{congress}" if counted_on else f"{congress}现") + f"实有代表{remaining}名。"

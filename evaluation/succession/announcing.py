@@ -43,6 +43,7 @@ class Changes:
     by_elected: Sequence[Mandate] = ()
     remaining: int | None = None
     chairs: Sequence[Departure] = ()
+    counted_on: date | None = None  # of `remaining`, if that is not `day`
 
     @property
     def parts(self) -> list["Changes"]:
@@ -86,6 +87,7 @@ class Changes:
                 for mandate in self.by_elected
             ),
             "remaining": self.remaining,
+            "counted_on": self.counted_on,
         }
 
 

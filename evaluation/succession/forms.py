@@ -158,7 +158,10 @@ class ChangeTermForm(EndsTermForm):
     )
     keeping = forms.BooleanField(
         label=_("Deputies of other levels stay in office"),
-        help_text=_("Their own congress has its own term. Untick this if they were elected anew too."),
+        help_text=_(
+            "Untick this if they were elected anew too. Either way, the new roster counts their service and reports "
+            "from this day."
+        ),
         required=False,
         initial=True,
     )

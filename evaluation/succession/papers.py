@@ -70,7 +70,8 @@ def _of_the_end(case: ExitCase, accepted: ExitStep | None) -> dict[str, Paper]:
     congress, mandate = case.congress, case.mandate
     day = mandate.ended_on if case.state in {ExitState.ACCEPTED, ExitState.ENDED} else None
     others = Mandate.objects.filter(seated(day), term=mandate.term_id, level=mandate.level).exclude(pk=mandate.pk)
-    changes = Changes(congress, seat_in_words(congress, mandate), None, [(mandate, case)], (), others.count() or None)
+    seat, remaining = seat_in_words(congress, mandate), others.count() or None
+    changes = Changes(congress, seat, None, [(mandate, case)], remaining=remaining, counted_on=day)
     papers: dict[str, Paper] = {"report": changes.report()}
     if accepted:
         post = "" if congress.level == Level.TOWN else post_held(mandate)

@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from django.db.models import Exists, F, Max, OuterRef, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from evaluation.core.transitions import NOBODY
 from evaluation.roster.models import Congress, Mandate, Membership
@@ -46,10 +46,16 @@ def by_elections(congress_id: int) -> QuerySet[ByElection]:
     return held.select_related("vacancy__deputy", "vacancy__constituency", "vacancy__term", "successor__deputy")
 
 
-def latest_change(congress: Congress, until: date) -> date | None:
-    """The last day up to `until` on which one of the congress's own deputies left early or was by-elected."""
-    days = Mandate.objects.filter(term__congress=congress, level=congress.level).aggregate(
-        left=Max("ended_on", filter=VACATED & Q(ended_on__lte=until)),
-        came=Max("by_election__elected_on", filter=Q(by_election__elected_on__lte=until)),
-    )
-    return max(filter(None, days.values()), default=None)
+def recent_changes_since(congress: Congress, until: date) -> date:
+    """The first day of the year in which one of the congress's own deputies last left early or was by-elected.
+
+    It is earlier if a seat that was filled in that year fell vacant before.
+    """
+    vacated = Mandate.objects.filter(VACATED, term__congress=congress, level=congress.level, ended_on__lte=until)
+    seats = [
+        (left, filled if filled and filled <= until else left)
+        for left, filled in vacated.values_list("ended_on", "filled_by__elected_on")
+        if left
+    ]
+    new_year = max((last for _left, last in seats), default=until).replace(month=1, day=1)
+    return min([new_year, *(left for left, last in seats if last >= new_year)])

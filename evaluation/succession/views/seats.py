@@ -118,12 +118,9 @@ def mandates_notice(request: MemberRequest) -> HttpResponse:
 
 
 def _proposed_period(request: MemberRequest) -> dict[str, object]:
-    """Up to today, from `?first=` or else from the start of the year of the latest change."""
     today = timezone.localdate()
-    if first := request.GET.get("first"):
-        return {"first": first, "last": today}
-    latest = queries.latest_change(request.membership.congress, today) or today
-    return {"first": latest.replace(month=1, day=1), "last": today}
+    first = request.GET.get("first") or queries.recent_changes_since(request.membership.congress, today)
+    return {"first": first, "last": today}
 
 
 def _earlier_term(congress_id: int, first: date, last: date) -> dict[str, object]:

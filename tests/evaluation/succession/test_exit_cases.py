@@ -282,7 +282,7 @@ def test_where_the_law_ends_a_mandate_nobody_is_advised_or_left_in_office(people
     assert office.post(reverse("record_exit_step", args=[case.code, "ended"]), {DAY: "2026-12-20"}).status_code == 302
     assert Mandate.objects.get(pk=case.mandate_id).ended_on == date(2026, 12, 20)
     report, notice = text_of(case, "report"), text_of(case, "termination")
-    assert f"现实有代表{people.term.mandates.filter(level='town', ended_on=None).count()}名" in notice
+    assert f"大会实有代表{people.term.mandates.filter(level='town', ended_on=None).count()}名" in notice
     assert all(words in report for words in ("青禾镇人大：", BY_LAW[ground], "青禾镇人大代表资格审查委员会"))
     assert (BY_LAW[ground] in notice, "主席团" in notice, "身体" in report) == (
         ground in {"moved", "transferred", "died"},

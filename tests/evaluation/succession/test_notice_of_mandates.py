@@ -118,13 +118,13 @@ def test_a_period_without_changes_says_so(changed):
     assert "请核对起止日期" in sign_in(changed.insider).get(reverse("mandates_notice"), asked).text
 
 
-def test_after_new_year_the_period_begins_with_the_year_of_the_latest_change(changed):
+def test_after_new_year_the_period_reaches_back_to_the_latest_change_and_its_vacancy(changed):
     with time_machine.travel("2027-01-14T10:00:00+08:00"):
         clerk = sign_in(changed.insider)
         assert "丁四、己六的代表资格终止" in clerk.get(reverse("mandates_notice")).text
         vacancy = Mandate.objects.get(deputy__name="甲一")
         record_by_election(mandate=vacancy, name="辛八", elected_on=date(2027, 1, 8), by=changed.insider)
-        assert clerk.get(reverse("mandates_notice")).context["form"].cleaned_data["first"] == date(2027, 1, 1)
+        assert clerk.get(reverse("mandates_notice")).context["form"].cleaned_data["first"] == vacancy.ended_on
 
 
 def test_a_case_leads_to_a_notice_that_has_its_departure(changed):
@@ -166,3 +166,11 @@ def test_the_report_of_a_case_keeps_the_head_count_of_its_day(changed):
     assert remaining() == on_its_day
     end_mandate(mandate=changed.deputy_mandate, ended_on=date(2026, 11, 2), reason="辞职", by=changed.insider)
     assert remaining() == on_its_day
+
+
+def test_the_papers_of_one_case_give_the_day_of_their_count(changed):
+    office, code = sign_in(changed.insider), ExitCase.objects.get().code
+    then = Mandate.objects.filter(seated(date(2026, 9, 1)), term=changed.term, level="town").count()
+    for key in ("report", "termination"):
+        said = "".join(lines_of(office.get(reverse("exit_paper", args=[code, key])).content))
+        assert f"截至2026年9月1日，青禾镇第十五届人民代表大会实有代表{then}名。" in said

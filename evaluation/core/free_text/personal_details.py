@@ -46,9 +46,11 @@ _RELATIVE = (
 )
 _BEFORE_NAME = rf"{_RELATIVE}|我是|我叫|村民|居民|群众|选民|住户|业主|户主|联系人|姓名|\d[室号组]"
 _AFTER_NAME = "反映|来电|来信|表示|提出|同志|先生|女士|老人|等|家|的|说|和|与|因|患|称"
-_GIVEN = rf"(?:(?!{_AFTER_NAME})[\u4e00-\u9fff]){{1,2}}"
+_OF_NAME = rf"(?!{_AFTER_NAME})[\u4e00-\u9fff]"
+_GIVEN = rf"{_OF_NAME}(?:(?![在被把骑]){_OF_NAME})?"
 NAMES = (
     re.compile(rf"(?:{_BEFORE_NAME})[:： ]?(?P<it>{_SURNAME}{_GIVEN})"),
+    re.compile(rf"(?:{_BEFORE_NAME})[:： ]?{_SURNAME}{_GIVEN}[、和](?P<it>{_SURNAME}{_GIVEN})"),
     re.compile(rf"{_SURNAME}(?:{_GIVEN})?(?:先生|女士|大爷|大妈|阿姨|奶奶|爷爷|师傅|同志|老人)"),
     re.compile(rf"(?<![\u4e00-\u9fff]){_SURNAME}{_GIVEN}(?=反映|来电|来信|一家|家[的里中住])"),
 )
@@ -67,9 +69,9 @@ HEALTH = (
 OTHER_NUMBERS = (re.compile(r"(?<![\d.])\d{7,}(?![\d.元万亿米吨亩人平])|[\u4e00-\u9fff][A-Z][·\s]?[A-Z0-9]{5,6}"),)
 _OTHER_SPELLED = re.compile(rf"{_NUMERAL}{{7,}}")
 # How voters name themselves and their neighbours. Too bold for the prose of an office.
-_KIN = f"{_RELATIVE}|侄[子女]|外甥|亲戚|媳妇|老婆|老公|小舅子|孩子"
+_KIN = f"{_RELATIVE}|侄[子女]|外[甥孙]女?|亲戚|媳妇|老婆|老公|小舅子|孩子"
 _MY_KIN = (
-    "[我俺咱]们?(?:[带陪送接替帮和跟给]着?)?家?的?"
+    "[我俺咱]们?(?:[带陪送接替帮和跟给]着?)?家?的?[大二三四小]?"
     f"(?:{_KIN}|老[头婆][子儿]?|老太婆|那口子|当家的|掌柜的|对象|男人|婆[娘姨]|闺女|丫头|亲家|丈[人母]娘?|"
     "[大二三四小老表堂外岳]?[爹娘爸妈父母哥姐兄弟妹嫂叔婶伯舅姑姨爷奶姥公婆孙儿娃]{1,2}[子夫女]?)"
 )
@@ -92,8 +94,9 @@ SPOKEN_NAMES = (
     re.compile(rf"(?={_LONG_NAME}(?:家(?![长庭属电具乡])|的?(?:{_KIN})|[（(]))"),
     re.compile(rf"(?:{_NEXT_DOOR})的?{_SPOKEN}(?=家(?![长庭属电具乡])|一家|两口子|夫妇|的?(?:{_KIN})|说)"),
     re.compile(rf"{_MY_KIN}(?P<it>{_SURNAME}{_GIVEN})"),
+    re.compile(rf"{_MY_KIN}(?P<it>[小阿](?![学区时的孩儿班心店姨婆])[\u4e00-\u9fff])(?=[在去上说要被骑，]|$)"),
     re.compile(rf"的{_LONG_NAME}[也还都就]?(?:说|反映)"),
-    re.compile(rf"[。！，\s]{_LONG_NAME}\s*$"),  # a signature
+    re.compile(rf"[。！，\s]{_LONG_NAME}\s*(?:留言?|敬上|写)?\s*$"),  # a signature
     re.compile(rf"{_SURNAME}(?:{_TITLE})|[老小]{_SURNAME}(?=家|说|头)"),
 )
 # Here even an everyday word is a name: 我叫高峰.

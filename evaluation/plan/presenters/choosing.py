@@ -21,6 +21,7 @@ from evaluation.plan.selection.reporting_again import reporting_again
 from evaluation.plan.wording import share_level_word
 from evaluation.roster.coverage import Caution, GroupProposal
 from evaluation.roster.models import Mandate, Membership
+from evaluation.roster.office import deputies_level
 from evaluation.roster.seats.reported import reported_years
 from evaluation.roster.states import Role
 
@@ -49,6 +50,10 @@ class Choosing:
         self.plan, self.by, self.number = plan, by, number
         self.group_id = by.group_id if by.role == Role.GROUP_LEADER else None
         self.proposal = proposal(plan, self.group_id, self.mandates)
+
+    @property
+    def lacks_own_level(self) -> bool:
+        return deputies_level(self.plan.congress) not in rules_of(self.plan).reporting_level
 
     @cached_property
     def untied(self) -> list[tuple[Plan, str]]:

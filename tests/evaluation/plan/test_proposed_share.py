@@ -3,13 +3,15 @@
 from fractions import Fraction
 
 import pytest
+from django.urls import reverse
 
+from evaluation.plan.models import Plan
 from evaluation.plan.presenters.choosing import Choosing
 from evaluation.plan.selection.proposal import eligible, proposed_mandates
 from evaluation.roster.coverage import Candidate, Rule, propose
 from evaluation.roster.models import Mandate, Term
 from tests.factories import make_plan
-from tests.people import make_deputy
+from tests.people import make_deputy, sign_in
 
 
 def test_the_first_year_of_a_term_gets_its_share_and_not_everybody(people):
@@ -51,3 +53,12 @@ def test_whoever_reports_in_another_seat_counts_for_the_share_too(people, of_cou
 def test_the_share_of_one_level_displaces_nobody_who_is_due():
     due, later = Candidate(1, "", 2024, in_share=False), [Candidate(key, "", 2026) for key in (2, 3, 4)]
     assert propose([due, *later], year=2026, rule=Rule(share=Fraction(2, 3))).chosen == (1, 2, 3)
+
+
+@pytest.mark.parametrize("levels", [["district"], ["district", "town"]])
+def test_the_list_says_why_it_lacks_the_offices_own_deputies(people, levels):
+    plan = make_plan(people.town, reporting_level=levels)
+    Plan.objects.update(state="draft")
+    make_deputy(people.town, people.term, "区里的", level="district")
+    page = sign_in(people.insider).get(reverse("choose_deputies", args=[plan.code])).text
+    assert ("本级人大代表不在本方案的述职范围内" in page) == ("town" not in levels)

@@ -231,11 +231,14 @@ def _next_steps(report: "CountyReport") -> str:
     figures, steps = report.figures, []
     if figures.missing:
         steps.append(f"督促{_listed(figures.missing, report.units)}尽快报送情况")
+    if figures.under_share:
+        steps.append(f"督促未达到比例的{report.units}按方案组织述职")
     if (solved := figures.solved) and solved.part < solved.whole:
         steps.append(f"跟踪尚未解决的{_rest(solved, '项')}问题")
     coverage, successors = figures.coverage, f"{figures.successors}名继任代表" * bool(figures.successors)
     if coverage.part < coverage.whole if coverage else figures.has_rest or 0 < figures.in_term < figures.deputies:
-        rest = _rest(coverage, "名") if coverage and not (figures.is_least or figures.missing) else ""
+        has_others = figures.term_of == "代表" != figures.share_of  # than those of whom the plan asks its share
+        rest = _rest(coverage, "名") if coverage and not (figures.is_least or figures.missing or has_others) else ""
         steps.append(f"安排其余{rest}代表{f'和{successors}' * bool(rest and successors)}述职")
     elif successors:
         steps.append(f"安排{successors}述职")

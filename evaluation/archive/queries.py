@@ -1,5 +1,7 @@
 """Archives and their background jobs as the rest of the code asks for them."""
 
+from datetime import datetime
+
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.translation import gettext as _
 
@@ -105,3 +107,8 @@ def job_label(job: Job, plan: Plan | None = None) -> str:
     """The job in the words of its button."""
     sealing = _("Seal archive") if plan and plan.is_single_meeting else _("Seal year")
     return sealing if job.kind == "archive.seal_bundle" else _("Create and file all documents")
+
+
+def last_return_at(plan: Plan) -> datetime | None:
+    """When the last return of a lower office for the plan's year was taken in."""
+    return plan.congress.returns_received.filter(year=plan.year).values_list("made_at", flat=True).last()

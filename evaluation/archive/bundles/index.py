@@ -32,6 +32,7 @@ from evaluation.archive.filing.register import content_of
 from evaluation.archive.filing.use import DELIVERED, SENT_AHEAD
 from evaluation.archive.models import DeletedPlan, FinalVersion, KeptCopy, Paper, UpwardReport
 from evaluation.archive.papers.addressee import addressee_of
+from evaluation.archive.queries import last_return_at
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.facts import round_of
 from evaluation.plan.parameters import Rules
@@ -168,7 +169,7 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, st
             remark = FROM_PAPER if paper.kind in OF_ITEMS and paper.assessment_id in from_paper else remark
         else:
             continue
-        remark = _sent_up_remark(paper) or remark
+        remark = _sent_up_remark(plan, paper) or remark
         copy = copies.get(paper.pk)
         of_review = unreviewed.get(paper.assessment_id, "") if paper.kind == "duty_report" and not final else ""
         of_copy = beside_final.get(copy.pk) if copy and not final else None
@@ -204,9 +205,14 @@ def _day_under_scheme(plan: Plan) -> date | None:
     return parse_date(read_day(scheme.text.rpartition("\n")[2]) or "") if scheme else None
 
 
-def _sent_up_remark(paper: Paper) -> str:
-    is_sent_up = paper.kind == "county_report" and paper.file_name.startswith(SENT_UP)
-    return f"上报件，{'定稿' if paper.uploaded else '下载时留存'}" if is_sent_up else ""
+def _sent_up_remark(plan: Plan, paper: Paper) -> str:
+    """Nobody records whether a download was sent. One that a return has overtaken may well not have been."""
+    if paper.kind != "county_report" or not paper.file_name.startswith(SENT_UP):
+        return ""
+    if paper.uploaded:
+        return "上报件，定稿"
+    came = last_return_at(plan)
+    return "供上报下载，其后又收到下级统计表" if came and paper.made_at < came else "上报件，下载时留存"
 
 
 def _title_and_day(plan: Plan, paper: Paper) -> tuple[str, date | None]:

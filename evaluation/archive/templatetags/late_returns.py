@@ -5,7 +5,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.archive.bundles.index import SENT_UP
 from evaluation.archive.filing.finals import current_final
-from evaluation.archive.queries import current_bundle
+from evaluation.archive.queries import current_bundle, last_return_at
 from evaluation.plan.models import Plan
 
 register = template.Library()
@@ -14,7 +14,7 @@ register = template.Library()
 @register.simple_tag
 def before_last_return(plan: Plan) -> list[str]:
     """A sentence for each download for the city, and for the bundle. A final version has a warning of its own."""
-    came = plan.congress.returns_received.filter(year=plan.year).values_list("made_at", flat=True).last()
+    came = last_return_at(plan)
     if came is None:
         return []
     is_signed = current_final(plan.congress, None, f"county_report-{plan.year}-higher")

@@ -149,7 +149,7 @@ def test_the_towns_results_say_that_they_cover_fewer_than_were_stated(people, ye
     plan, town = make_plan(people.town, year=year, report_to="higher"), sign_in(people.insider)
     hears(plan, people.term, "town", 20, 21, 22)
     town.post(reverse("own_figures"), {"town_deputies": 40, "town_reported": 8})
-    assert "全年述职的8名代表中，以下只统计已登记测评结果的3名。" in report_of(town, plan)
+    assert "全年述职的8名代表中，以下统计的是其中3名的测评结果。" in report_of(town, plan)
     town.post(reverse("own_figures"), {"town_deputies": 40, "town_reported": 3})
     assert "以下只统计" not in report_of(town, plan)
 

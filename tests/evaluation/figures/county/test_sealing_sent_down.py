@@ -394,3 +394,14 @@ def test_what_was_not_passed_on_is_not_sealed_as_sent(county, people, page, down
     sealing = county.browser.get(reverse("seal_bundle", args=[county.plan.code])).text
     assert files_in(seal(county)) & (unsent | sent) == sent
     assert sealing.count("：不再归档") == (0 if downloads_again else 2)
+
+
+@pytest.mark.parametrize("is_overtaken", [False, True])
+def test_a_download_from_before_the_last_return_is_not_listed_as_what_was_sent(county, people, is_overtaken):
+    county.gets(people.town, LevelFigures("town", 40, 6))
+    county.browser.get(reverse("county_report"), {"year": county.year, "to": "higher", "warned": "yes"})
+    if is_overtaken:
+        county.gets(people.neighbour, LevelFigures("town", 30, 5))
+    seal(county)
+    (remark,) = [row.remark for row in index_rows(county.plan) if "上报" in row.remark]
+    assert remark == ("供上报下载，其后又收到下级统计表" if is_overtaken else "上报件，下载时留存")

@@ -94,3 +94,12 @@ def test_a_town_that_says_anything_of_county_deputies_keeps_its_blank(county, pe
     Deputy.objects.update(township="白石镇")
     county.gets(people.town, row, OF_TOWN, unnamed=totals)
     assert reported_upward(county) is None
+
+
+def test_the_next_steps_name_a_shortfall_and_count_nobody_of_whom_the_plan_asks_no_share(county, people):
+    county.gets(people.neighbour, LevelFigures("district", 6, 3, 3, 0, 3), LevelFigures("town", 30, 8, 8, 0, 8))
+    county.gets(people.town, LevelFigures("district", 6, 1, 1, 0, 1), LevelFigures("town", 30, 8, 8, 0, 8))
+    county.heard_nobody_of_a_town()
+    assert (
+        "一是督促未达到比例的乡镇按方案组织述职。二是跟踪尚未解决的2项问题。三是安排其余代表述职。" in papers(county)[2]
+    )

@@ -38,7 +38,6 @@ class NewsBrief(OfMeeting):
     levels: tuple[tuple[str, int], ...] = ()  # of those who reported; empty where one is not known
     opinions: int = 0  # collected
     carried_opinions: int = 0  # of those, in an earlier year
-    unread_opinions: int = 0  # besides those
     has_late_opinion: bool = False  # not all of them before the day of the meeting
     referred: int = 0  # those of them that went to another body
     voiced_referred: int = 0  # the same of `remarks`

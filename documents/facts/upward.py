@@ -256,7 +256,6 @@ class PresidiumReport(OfYear):
     praise: int = 0  # of the opinions
     complaints: int = 0
     carried_opinions: int = 0  # of the opinions, those that were collected in an earlier year
-    unread_opinions: int = 0  # besides those
     about_absent: int = 0  # of the opinions, those about subjects who left the list
     voiced: int = 0  # in the hall and on ballots
     on_ballots: int = 0  # of those

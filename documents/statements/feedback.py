@@ -136,11 +136,6 @@ def carried_opinions(count: int) -> str:
     return f"其中{count}条为往年征集后转入。" if count else ""
 
 
-def unread_opinions(count: int) -> str:
-    """Return the sentence that ends a passage on the number of opinions, beside which `count` wait to be read."""
-    return f"另有{count}条意见尚待审核，未计入。" if count else ""
-
-
 def referred_opinions(count: int) -> str:
     """Return the sentence that follows a number of opinions, of which `count` were referred."""
     return f"上述意见中，有{count}条{REFERRED}。" if count else ""

@@ -4,13 +4,7 @@ import re
 from typing import TYPE_CHECKING
 
 from documents.statements.count import days_words
-from documents.statements.feedback import (
-    carried_opinions,
-    referred_among,
-    referred_opinions,
-    unread_opinions,
-    written_on_ballots,
-)
+from documents.statements.feedback import carried_opinions, referred_among, referred_opinions, written_on_ballots
 from documents.statements.parts import in_a_row, paragraphs, short_body
 from documents.statements.proceedings import discussing, hearing_of, in_writing, met, voting_on
 from documents.statements.result import recipient
@@ -72,7 +66,6 @@ def discussion(brief: "NewsBrief") -> str:
         said = "" if brief.has_late_opinion else "会前，"
         said += f"通过{brief.channels}收集{'选民' * shared.by_voters}意见{brief.opinions}条{topics}。"
         said += carried_opinions(brief.carried_opinions) + referred_opinions(brief.referred)
-        said += unread_opinions(brief.unread_opinions)
     if spoken := brief.remarks - brief.on_ballots:
         answered = f"，{shared.words.party}现场回答了提问" if brief.answered else ""
         referred = referred_among(brief.voiced_referred)

@@ -8,13 +8,7 @@ from fractions import Fraction
 from typing import TYPE_CHECKING, NamedTuple
 
 from documents.statements.count import day_words, session_fell_short
-from documents.statements.feedback import (
-    carried_opinions,
-    referred_among,
-    referred_opinions,
-    unread_opinions,
-    written_on_ballots,
-)
+from documents.statements.feedback import carried_opinions, referred_among, referred_opinions, written_on_ballots
 from documents.statements.notices import counted
 from documents.statements.parts import NUMERALS, PartRow, in_a_row, numbered, paragraphs
 from documents.statements.plan import concerned
@@ -361,7 +355,6 @@ def _prepared(report: "PresidiumReport") -> str:
         collected = f"收集{'选民' * (shared.by_voters and shared.about_deputies)}意见{report.opinions}条"
         said += f"通过{report.channels_used or shared.channels}{collected}{among and '，其中'}{among}。"
         said += carried_opinions(report.carried_opinions) + referred_opinions(report.referred) + _about_whom(report)
-        said += unread_opinions(report.unread_opinions)
     return said
 
 
@@ -407,7 +400,7 @@ def _results(report: "PresidiumReport", ballots: str = "") -> str:
     words, annex = report.round.words, f"附件{'1' * bool(report.measures)}"
     said = ""
     if (stated := report.stated.reported) > report.deputy_count + _joined_count(report):
-        said = f"全年述职的{stated}名代表中，以下只统计已登记{words.vote}结果的{report.rated_count}名。"
+        said = f"全年述职的{stated}名代表中，以下统计的是其中{report.rated_count}名的{words.vote}结果。"
     said += f"{words.vote}结果为{report.grade_summary}。" if report.grade_summary else ""
     said += f"确定的项目是：{'；'.join(report.chosen)}。" if report.chosen else ""
     said += (

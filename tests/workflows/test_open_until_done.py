@@ -314,3 +314,13 @@ def test_the_years_table_does_not_count_what_was_carried_over_as_mended(people):
         about.items.create(problem=problem, source="self", state=state)
     page = sign_in(people.insider).get(reverse("year_of", args=[about.plan.code])).text
     assert ('done">2/2' in page, "1/2，1项转入以后年度" in page) == (False, True)
+
+
+def test_problems_raised_equally_often_are_named_by_turns_and_alike_ones_last(people):
+    plan = year_of(people)
+    first, other = after_the_meeting(plan), plan.assessments.get(mandate=people.other_mandate)
+    said = [(first, "村口路灯不亮"), (first, "路灯不亮"), (first, "村道太窄"), (other, "河水发臭")]
+    for about, text in said:
+        raised = {"text": text, "heard_on": timezone.localdate(), "is_problem": True, "state": "kept"}
+        listed(Opinion.objects.create(assessment=about, **raised), people.insider)
+    assert presidium_report(plan).main_problems == ("村口路灯不亮", "河水发臭", "村道太窄", "路灯不亮")

@@ -295,7 +295,6 @@ def _opinions(counts: RaisedCounts) -> dict[str, Any]:
     return {
         "opinions": len(counts.collected),
         "carried_opinions": counts.carried,
-        "unread_opinions": counts.unread,
         "praise": counts.natures[Nature.PRAISE],
         "complaints": counts.natures[Nature.PROBLEM],
         "channels_used": channels_of(counts.collected),

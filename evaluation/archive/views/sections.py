@@ -22,8 +22,10 @@ from evaluation.archive.style.templating import render_own
 from evaluation.archive.transitions import TYPE_SECTIONS
 from evaluation.archive.views.papers import plan_of
 from evaluation.core.views import answer, check_form
+from evaluation.opinion.queries import read_by
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.registry import Entry
+from evaluation.result.raised.gathering import count_waiting
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 
@@ -78,7 +80,9 @@ def write_paper(request: MemberRequest, code: str, key: str) -> HttpResponse:
         actions.type_sections(plan=plan, key=key, texts=texts, by=by)
 
     def page() -> dict[str, object]:
-        return _page(plan, entry, paper, form)
+        counts_opinions = entry.kind in {"news_brief", "presidium_report"}
+        unread = count_waiting(read_by(request.membership).filter(plan=plan)) if counts_opinions else 0
+        return _page(plan, entry, paper, form) | {"unread": unread}
 
     then = redirect("write_paper", code, key)
     if "news" in request.POST:  # saved first; 307 hands the same POST on

@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from documents.facts.upward import EarlierMeasures, MeasureRow, OpenRow
 from documents.statements.problems import ITEM_UPHELD, problems_without_sign_off
+from evaluation.core.free_text.similar import ALIKE, likeness
 from evaluation.core.texts import bare
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers.days import day_of
@@ -46,12 +47,16 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
     named, name_of = _fit_to_name(listed), _naming(plan, day)
     worded: Counter[str] = Counter()
     times: Counter[str] = Counter()  # how often each was raised, about whichever subject
+    turn: dict[str, int] = {}  # its place among the problems of its subject
+    so_far: Counter[int] = Counter()
     for item in raised_first:
         if item in named and item.source != ItemSource.LAST_YEAR:
             wording = item.problem.strip().rstrip("。；;.？?！!")
             worded[wording] += 1
             times[wording] += by_subject[item.assessment_id].times_raised(item)
-    ranked = sorted(worded, key=lambda wording: (-times[wording], -worded[wording]))
+            turn.setdefault(wording, so_far[item.assessment_id] + len(listed) * (item.source == ItemSource.SELF))
+            so_far[item.assessment_id] += 1
+    ranked = sorted(worded, key=lambda wording: (-times[wording], -worded[wording], turn[wording]))
     measured = sum(item.is_measured for account in accounts for item in account.items)
     # the lines stand for all problems only if every problem is an item, and every wording is named
     kinds = len(worded) if worded.total() == counts.raised > len(worded) and len(worded) <= MAIN_PROBLEMS else 0
@@ -98,10 +103,21 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
         "ended": counts.ended,
         "has_list": has_step(plan, Stage.RECTIFICATION) and Stage.RECTIFICATION not in plan.on_paper,
         "kinds": kinds,
-        "main_problems": tuple(ranked[:MAIN_PROBLEMS]),
+        "main_problems": _main(ranked),
         "still_open": still_open,
         "reasons": reasons_given(accounts),
     }
+
+
+def _main(ranked: Iterable[str]) -> tuple[str, ...]:
+    """The first few. One that looks like an earlier one comes after the others."""
+    distinct: list[str] = []
+    alike: list[str] = []
+    for wording in ranked:
+        (alike if any(likeness(wording, other) >= ALIKE for other in distinct) else distinct).append(wording)
+        if len(distinct) == MAIN_PROBLEMS:
+            break
+    return (*distinct, *alike)[:MAIN_PROBLEMS]
 
 
 def _fit_to_name(items: Sequence[Item]) -> set[Item]:

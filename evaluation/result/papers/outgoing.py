@@ -93,7 +93,6 @@ def _raised(meetings: Sequence[Meeting]) -> dict[str, Any]:
     return {
         "opinions": len(counts.collected),
         "carried_opinions": counts.carried,
-        "unread_opinions": counts.unread,
         "has_late_opinion": counts.has_late_opinion,
         "remarks": counts.voiced,
         "on_ballots": counts.on_ballots,

@@ -39,7 +39,6 @@ class RaisedCounts:
     problems: Counter[RaisedState] = field(default_factory=Counter)  # collected and voiced ones
     has_late_opinion: bool = False  # one was heard on the day of its subject's meeting, or after it
     on_ballots: int = 0  # of the voiced ones
-    unread: int = 0  # opinions that are not among the collected ones until the office has read them
 
     @property
     def carried(self) -> int:
@@ -49,8 +48,7 @@ class RaisedCounts:
 
 def count_raised(assessments: Assessments) -> RaisedCounts:
     """Count for all these subjects together. Up to five queries."""
-    everything = list(chain.from_iterable(as_told(assessments).values()))
-    entries = list(filter(is_counted, everything))
+    entries = list(filter(is_counted, chain.from_iterable(as_told(assessments).values())))
     referred = [raised.is_collected for raised in entries if raised.state == RaisedState.REFERRED]
     collected = _opinions(entries)
     return RaisedCounts(
@@ -63,7 +61,6 @@ def count_raised(assessments: Assessments) -> RaisedCounts:
         problems=Counter(raised.state for raised in entries if raised.is_problem),
         has_late_opinion=bool(collected) and _has_late(collected, assessments),
         on_ballots=sum(raised.source == BALLOT for raised in entries),
-        unread=_unread(everything),
     )
 
 

@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from django.urls import reverse
 
 from documents.papers import render
 from evaluation.archive.papers.year import presidium_report
@@ -22,6 +23,7 @@ from tests.evaluation.result.raised.town import MET, TANG, Town
 from tests.evaluation.result.sheets import days_ago
 from tests.factories import make_assessment, make_plan
 from tests.golden.reading_back import lines_of
+from tests.people import sign_in
 
 pytestmark = pytest.mark.pages
 
@@ -113,14 +115,16 @@ def test_a_comment_on_a_ballot_is_not_said_to_have_been_spoken(town):
 def test_a_number_of_opinions_says_how_many_still_wait_to_be_read(town):
     first, second = (opinion(town, said, about=town.tang) for said in ("路灯不亮", "常停水"))
     town.meets()
+    brief = reverse("write_paper", args=[town.plan.code, f"news_brief-{town.plan.meetings.get().code}"])
 
-    def papers():
-        made = opinion_summary(town.tang), news_brief(town.plan.meetings.get()), presidium_report(town.plan)
-        return list(map(text_of, made))
+    def told():
+        return text_of(opinion_summary(town.tang)), sign_in(town.people.insider).get(brief).text
 
-    assert not any("尚待审核" in paper for paper in papers())
+    assert not any("条意见尚待审核" in said or "条意见待审核" in said for said in told())
     Opinion.objects.filter(pk=first.pk).update(state="quarantined")
-    assert all("另有1条意见尚待审核，未计入" in paper for paper in papers())
+    summary, page = told()
+    assert ("另有1条意见尚待审核，未计入" in summary, "还有1条意见待审核" in page) == (True, True)
+    assert "待审核" not in text_of(news_brief(town.plan.meetings.get())) + text_of(presidium_report(town.plan))
     Opinion.objects.filter(pk=second.pk).update(state="unread")
-    summary = papers()[0]
+    summary = told()[0]
     assert ("另有2条意见尚待审核" in summary, "未收到" in summary) == (True, False)

@@ -85,6 +85,8 @@ _INTRODUCES = (
     rf"(?:反映|投诉|举报|建议)人|举报|{_TITLE}|{_KIN}|-"  # a dash, as `_NARROW` leaves it
 )
 _NEXT_DOOR = "楼[上下]|对[门面]|旁边|[前后]院|[东西]头|同[村楼院]|房东|租户"
+_SIGNER = rf"(?:{_SURNAME}(?:{_OF_NAME}){{2}}|(?:欧阳|司马|上官|诸葛){_OF_NAME})"
+UNDER_A_SIGNATURE = r"\s?(?:留言?|敬上|写)?\s*(?:(?:20\d\d[年./-])?\d{1,2}[月./-]\d{1,2}[日号]?\s*)?"
 SPOKEN_NAMES = (
     re.compile(r"(?:我叫|姓名[:：]|联系人[:：])\s?(?P<it>[\u4e00-\u9fff]{2,3})(?![\u4e00-\u9fff])"),
     re.compile(rf"(?=(?:{_INTRODUCES})[:： ]?{_SPOKEN}(?={_ENDS_NAME}))"),
@@ -96,7 +98,7 @@ SPOKEN_NAMES = (
     re.compile(rf"{_MY_KIN}(?P<it>{_SURNAME}{_GIVEN})"),
     re.compile(rf"{_MY_KIN}(?P<it>[小阿](?![学区时的孩儿班心店姨婆])[\u4e00-\u9fff])(?=[在去上说要被骑，]|$)"),
     re.compile(rf"的{_LONG_NAME}[也还都就]?(?:说|反映)"),
-    re.compile(rf"[。！，\s]{_LONG_NAME}\s*(?:留言?|敬上|写)?\s*$"),  # a signature
+    re.compile(rf"(?<=[。！，、\s])(?P<it>{_SIGNER})(?=(?:[\s、]+{_SIGNER}){{0,9}}{UNDER_A_SIGNATURE}$)"),
     re.compile(rf"{_SURNAME}(?:{_TITLE})|[老小]{_SURNAME}(?=家|说|头)"),
 )
 # Here even an everyday word is a name: 我叫高峰.
@@ -146,6 +148,7 @@ _NO_NAME = re.compile(
     "任[何务由凭]|许多|严[重格禁查管]|程[序度]|范围|文[化明件体艺物]|金[额融]|康[复养]|万[一元分]|黄[泥土色昏线]|石[头子板桥灰]|江[边水堤]|"
     "田[里地间埂边]|林[地业木子]|[董理]事|何[时况必]|余[下额]|于是|向[上下前来]|易[燃发]|钱[没不都也还]|谢谢|曾经|顾[不客虑]|夏[天季]|"
     "段[时路]|毛[病坯]|雷[雨电]|龙头|付[款费钱出]|张[贴罗]|陈[旧年]|孙[子女]|钟[头点]|史上|叶子|胡[同乱]|贺卡|戴[口头]|武装|"
+    "(?<=[经非时日正平通照往])常|.代表|"
     "罗列|韩国|汤水|[向于任常付][^\\W\\d]?(?:主任|书记|支书|村长|老师|医生)|.[了着过得们]|..[了着过们]"
 )
 _ABOUT_NAME = re.compile(r"(?:[（(][^（()）]{1,12}[）)])?")  # 张有福（五保户）: that tells as much as the name

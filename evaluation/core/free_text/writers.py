@@ -7,7 +7,7 @@ import re
 from collections.abc import Collection, Iterator
 from typing import NamedTuple
 
-from evaluation.core.free_text.personal_details import MASK, Mark
+from evaluation.core.free_text.personal_details import MASK, UNDER_A_SIGNATURE, Mark
 
 _CLAUSE = re.compile(r"(?P<dash>\s*(?:—|--|－－)[—\-－\s]*)?(?P<words>[^，。；！？,;!?\n—（）()]+)")
 _I = "(?:[我俺咱]们?家?|本人)"
@@ -23,9 +23,8 @@ _WHO_ELSE = re.compile(r"家?住(?![院房户宅])|今年\d+岁|[在读上].{1,1
 _RESIDES = re.compile(r"\s*(?:[家现就]?住|家在|地址)")
 _PLACE = r"[\u4e00-\u9fff\d]{0,7}?(?:[栋幢楼组村队区室院班]|单元)的?"
 _PERSON = "居民|村民|住户|业主|选民|群众|家长|党员"
-_SIGNS = "(?:反映|投诉|举报|建议|联系)人|姓名|留言?|敬上|写"
-_CONTACT = rf"(?:{_PERSON}|{_SIGNS}|[我俺]的|联系(?:方式)?|电话|手机|微信|号码?|[是\s:：×])"
-_SIGNED = re.compile(rf"{_CONTACT}*(?:{_PLACE})?{_CONTACT}*")
+_CONTACT = rf"(?:{_PERSON}|(?:反映|投诉|举报|建议|联系)人|姓名|[我俺]的|联系(?:方式)?|电话|手机|微信|号码?|[是\s:：×])"
+_SIGNED = re.compile(rf"{_CONTACT}*(?:{_PLACE})?{_CONTACT}*、*{UNDER_A_SIGNATURE}")
 _UNNAMED = re.compile(rf".{{0,12}}(?:{_PERSON})\s*$")
 _NEAR = r"(?:楼[上下]|对[门面]|隔壁|邻居|[\d一二三四五六七八九十]+(?:号楼|[栋幢楼组队]|单元))"
 _NEIGHBOUR = re.compile(rf"(?<![^\W_])(?:{_I}?(?:{_NEAR}的?)+)(?:{_PERSON})?{MASK}头?")

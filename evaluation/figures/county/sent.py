@@ -14,3 +14,8 @@ def traces_of(congress: Congress, year: int) -> tuple[Trace, ...]:
 def keep_trace(congress: Congress, year: int, trace: Trace, earlier: Sequence[Trace]) -> None:
     if any(trace.values()) and trace not in earlier:
         SentTrace.objects.create(congress=congress, year=year, trace=trace)
+
+
+def forget_traces(congress: Congress, year: int) -> None:
+    """For an office that says that none of those papers was passed on."""
+    SentTrace.objects.filter(congress=congress, year=year).delete()

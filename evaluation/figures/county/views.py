@@ -33,6 +33,7 @@ from evaluation.figures.county.offices import LIST_OFFICES, list_offices
 from evaluation.figures.county.papers import for_higher_congress, report_of
 from evaluation.figures.county.presenters import READERS_OF_RETURNS, SumPage, sum_asked
 from evaluation.figures.county.return_page import ReturnPage
+from evaluation.figures.county.sent import forget_traces
 from evaluation.figures.county.stated import STATE_FIGURES, state_figures
 from evaluation.figures.county.tables import summary_name, summary_workbook
 from evaluation.figures.returns.actions import release_return, set_returns_due
@@ -60,9 +61,9 @@ def _keep_sent(by: Membership, account: Account, name: str, data: bytes) -> None
 def _forget_unsent(request: MemberRequest, year: int) -> None:
     """Call it before the trace of a download is kept: only the first one that is made afresh finds any held back."""
     by = request.membership
-    if sum_asked(request, year).is_afresh and FILE_PAPER.role_may(by):
-        account = SumPage(by, year).account
-        if account.sent_down and account.held_back:
+    if sum_asked(request, year).is_afresh and (account := SumPage(by, year).account).held_back:
+        forget_traces(by.congress, year)
+        if account.sent_down and FILE_PAPER.role_may(by):
             set_unsent_aside(account.sent_down)
 
 

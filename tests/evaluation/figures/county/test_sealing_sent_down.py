@@ -405,3 +405,16 @@ def test_a_download_from_before_the_last_return_is_not_listed_as_what_was_sent(c
     seal(county)
     (remark,) = [row.remark for row in index_rows(county.plan) if "上报" in row.remark]
     assert remark == ("供上报下载，其后又收到下级统计表" if is_overtaken else "上报件，下载时留存")
+
+
+def test_files_that_were_not_passed_on_hold_nothing_back_afterwards(county, people):
+    for count in (6, 9, 10):
+        total = UnnamedTotal(people.town.name, "town", count, votes(count))
+        county.gets(people.town, LevelFigures("town", 40, count, count, 0, count), unnamed=(total,))
+        county.browser.get(reverse("county_report"), {"year": county.year})
+    assert county.account.held_back
+    county.browser.get(reverse("county_report"), {"year": county.year, "afresh": "yes"})
+    assert not county.account.held_back
+    total = UnnamedTotal(people.town.name, "town", 7, votes(7))
+    county.gets(people.town, LevelFigures("town", 40, 7, 7, 0, 7), unnamed=(total,))
+    assert not county.account.held_back, "it differs by one only from a file that nobody got"

@@ -124,8 +124,8 @@ def is_sealed(assessment: Assessment) -> bool:
 
 
 def left_office() -> QuerySet[Assessment]:
-    """Assessments whose mandate has ended. A deputy who was elected again at that level has not left."""
-    held = Mandate.objects.filter(not_ended(), deputy=OuterRef("mandate__deputy"), level=OuterRef("mandate__level"))
+    """Assessments whose mandate has ended. A deputy who was elected again, or has another seat, has not left."""
+    held = Mandate.objects.filter(not_ended(), deputy=OuterRef("mandate__deputy"))
     return Assessment.objects.filter(~Exists(held), mandate__isnull=False)
 
 

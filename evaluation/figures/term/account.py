@@ -43,6 +43,7 @@ class DeputyTerm:
     years: dict[int, FileYear] = field(default_factory=dict)
     has_namesake: bool = False  # in this term
     repeats: set[int] = field(default_factory=set)  # the years whose result brings a new report
+    seat: str = ""  # of a deputy of another level, in a table that has several
 
     @property
     def name(self) -> str:
@@ -158,6 +159,8 @@ class TermAccount:
         names = Counter(row.name for row in rows)
         for row in rows:  # a narrowed table may lack the namesake
             row.has_namesake = names[row.name] > 1 or bool(self.group or self.level)
+            if len(self.levels) > 1 and not self.level and row.mandate.level != self.reader.congress.level:
+                row.seat = _("Deputy at this level: %s") % self.levels[row.mandate.level]
         return sorted(rows, key=lambda row: row.group_order)
 
     def fill(self, rows: Sequence[DeputyTerm]) -> None:

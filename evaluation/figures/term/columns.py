@@ -176,7 +176,7 @@ def _is_unread(reader: ListReader, record: Record, word: str, text: str) -> bool
             cell = reader.line_of(record).cells.get("day")
             return bool(cell) and not (record.values["day"] or _year(in_year(cell, 2024) or cell))
         case "problem" | "state":
-            return bool(re.fullmatch(_NO_REPORT, text))
+            return bool(re.fullmatch(_NO_REPORT, text)) or NOT_REPORTED in text
         case "":
             return not (FIELDS.get(plain_word(word)) in _ABOUT_PERSON or re.search(f"{POSTS}|{WHEREABOUTS}", word))
     return False

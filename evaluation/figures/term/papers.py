@@ -44,7 +44,7 @@ def _row(row: DeputyTerm, years: Sequence[int]) -> TermRow:
         group=row.group,
         cells=tuple(_cell(row, year) for year in years),
         problems=row.problems_in_words,
-        standing="；".join(filter(None, [row.standing, row.service])),
+        standing="；".join(filter(None, [row.standing, row.seat, row.service])),
     )
 
 

@@ -14,6 +14,7 @@ from django.utils.translation import gettext_lazy
 from documents.speaking import in_chinese
 from evaluation.appraisal.presenters.file_year import FileYear, dated_problem
 from evaluation.core.tables import Column, Table
+from evaluation.core.wording import join_clauses
 from evaluation.figures.term.account import DeputyTerm, TermAccount, mark_of, origin_of
 from evaluation.figures.term.papers import term_sheet
 
@@ -109,7 +110,8 @@ class TermTable(Table):
     def render_name(self, value: str, record: DeputyTerm) -> SafeString:
         looks = "nowrap" if len(value) <= _SHORT_NAME else ""
         link = format_html('<a class="{}" href="{}">{}</a>', looks, record.duty_file_address, value)
-        return format_html('{}<br><small class="soft">{}</small>', link, record.service) if record.service else link
+        notes = join_clauses(filter(None, [record.seat, record.service]))
+        return format_html('{}<br><small class="soft">{}</small>', link, notes) if notes else link
 
     def value_name(self, value: str) -> str:
         return value

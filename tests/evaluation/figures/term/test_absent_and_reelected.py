@@ -9,13 +9,17 @@ from django.utils import timezone
 
 from documents.facts.upward import Coverage
 from documents.papers import render
+from documents.speaking import in_chinese
 from evaluation.appraisal.presenters.term_years import years_of
 from evaluation.archive.papers.year import presidium_report
+from evaluation.figures.term.account import TermAccount
 from evaluation.figures.term.columns import REPORTS
+from evaluation.figures.term.papers import term_sheet
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.scheme import implementation_plan, mobilisation_notice
 from evaluation.rectification.actions import add_item, carry_over_items
 from evaluation.rectification.models import Item
+from evaluation.rectification.queries import has_left_office
 from evaluation.roster.models import Mandate, PriorReport
 from evaluation.succession.actions.seats import change_term
 from evaluation.table_reader.records import read_records
@@ -180,3 +184,27 @@ def test_a_deputy_whose_term_ran_out_is_not_said_to_have_lost_the_mandate(people
         assert ("届满未述职" in text, "代表资格终止" in text, "届满。" in text) == (True, False, False)
     plan.assessments.update(participation_reason="调离")
     assert "代表资格终止" in str(results_table(plan, people.insider))
+
+
+def test_a_row_that_says_among_other_words_that_nobody_reported_is_asked_about():
+    reading = read_records("姓名,年度,存在问题,整改情况\n柳承安,2024,,因产假未述职".encode(), REPORTS)
+    assert [error.facts.get("question") for error in reading.errors] == ["value:reported:因产假未述职"]
+
+
+def test_who_keeps_one_of_two_seats_has_not_left(people):
+    own = people.deputy_mandate
+    other = Mandate.objects.create(deputy=own.deputy, term=own.term, level="district")
+    about = make_assessment(make_plan(people.town), other)
+    Mandate.objects.filter(pk=other.pk).update(ended_on=date(2026, 1, 5))
+    assert not has_left_office(about)
+    Mandate.objects.filter(pk=own.pk).update(ended_on=date(2026, 1, 5))
+    assert has_left_office(about)
+
+
+@pytest.mark.parametrize(("level", "said"), [("", "本届未述职；市人大代表"), ("city", "本届未述职")])
+def test_the_table_of_all_levels_marks_the_deputies_of_another(people, level, said):
+    Mandate.objects.filter(pk=people.deputy_mandate.pk).update(level="city")
+    with in_chinese():
+        account = TermAccount(people.term, people.insider, level=level)
+        standings = {row.name: row.standing for row in term_sheet(account, account.rows).rows}
+    assert standings[people.deputy_mandate.deputy.name] == said

@@ -11,7 +11,13 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
 from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, Reopening
-from evaluation.appraisal.queries import awaiting_decision, has_left, left_without_score, result_in_words
+from evaluation.appraisal.queries import (
+    awaiting_decision,
+    deputy_appraisals,
+    has_left,
+    left_without_score,
+    result_in_words,
+)
 from evaluation.appraisal.rules import CONVERTED, HUNDRED, NOT_APPRAISED, RECORDS, RESULT, VETOED, shares_of
 from evaluation.appraisal.schemes import true_note
 from evaluation.appraisal.wording import conversion_in_words
@@ -132,6 +138,15 @@ class AppraisalPage:
         changed = Mandate.objects.filter(pk__in=sums.values("mandate")).select_related("deputy")
         names = [mandate.distinct_name for mandate in changed[: MOST_NAMED + 1]]
         return join_words(names[:MOST_NAMED]) + "…" * (len(names) > MOST_NAMED)
+
+    @cached_property
+    def commended_leavers(self) -> str:
+        """Those who took a place of the quota because their departure was entered only afterwards."""
+        if self.appraisal.finalised_at is None or not self.scheme.quota:
+            return ""
+        day, best = timezone.localdate(self.appraisal.finalised_at), deputy_appraisals(self.appraisal, "best")
+        ended = (row.mandate for row in best.filter(mandate__ended_on__lt=day))
+        return join_words(mandate.distinct_name for mandate in ended if has_left(mandate, day))
 
     @cached_property
     def figures(self) -> list[dict[str, object]]:

@@ -208,3 +208,5 @@ def test_a_departure_entered_after_the_confirmation_takes_no_honour_away(office)
     before = paper(office, appraisal, "appraisal_bulletin")
     Mandate.objects.filter(pk=first).update(ended_on=date(2026, 1, 5))
     assert paper(office, appraisal, "appraisal_bulletin") == before
+    page = sign_in(office.insider).get(reverse("appraisal", args=[appraisal.code])).text
+    assert f"{Mandate.objects.get(pk=first).deputy.name}在考核结果确定前已离任" in page

@@ -59,6 +59,10 @@ class Changes:
         return [replace(self, by_elected=()), *of_presidium * bool(chairs or self.by_elected)]
 
     @property
+    def names(self) -> list[str]:
+        return [mandate.deputy.name for mandate in (*(left for left, _case in self.departed), *self.by_elected)]
+
+    @property
     def announcing(self) -> Office:
         """A town's presidium confirms a new deputy's credentials (选举法 arts. 47, 57)."""
         office = facts_of_office(self.congress, (self.day or timezone.localdate()).year)

@@ -319,8 +319,8 @@ def test_the_years_table_does_not_count_what_was_carried_over_as_mended(people):
 def test_problems_raised_equally_often_are_named_by_turns_and_alike_ones_last(people):
     plan = year_of(people)
     first, other = after_the_meeting(plan), plan.assessments.get(mandate=people.other_mandate)
-    said = [(first, "村口路灯不亮"), (first, "路灯不亮"), (first, "村道太窄"), (other, "河水发臭")]
+    said = [(first, "村口路灯不亮"), (first, "路灯不亮"), (first, "村道\n\n太窄"), (other, "河水发臭")]
     for about, text in said:
         raised = {"text": text, "heard_on": timezone.localdate(), "is_problem": True, "state": "kept"}
         listed(Opinion.objects.create(assessment=about, **raised), people.insider)
-    assert presidium_report(plan).main_problems == ("村口路灯不亮", "河水发臭", "村道太窄", "路灯不亮")
+    assert presidium_report(plan).main_problems == ("村口路灯不亮", "河水发臭", "村道 太窄", "路灯不亮")

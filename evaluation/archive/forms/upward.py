@@ -11,12 +11,13 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from evaluation.archive.catalogue import find
 from evaluation.archive.comparing.outdated import compare_copy, watched
 from evaluation.archive.comparing.uploads import checks_of
 from evaluation.archive.filing.finals import current_final
 from evaluation.archive.forms.archive import UpwardForm
 from evaluation.archive.letters.issuing import letter_of
-from evaluation.archive.models import KeptCopy, UpwardReport
+from evaluation.archive.models import KeptCopy, TypedSection, UpwardReport
 from evaluation.archive.papers.addressee import addressee_of
 from evaluation.archive.transitions import TYPE_SECTIONS
 from evaluation.cases.models import Step
@@ -45,6 +46,7 @@ def _unlike_the_download(plan: Plan, addressee: str) -> Iterator[str]:
     letter = letter_of(plan.congress, plan, "upward")
     if (letter and letter.number) or current_final(plan.congress, plan, "upward"):
         return
+    yield from _overtaken_sections(plan)
     printed = watched().filter(plan=plan, key="upward", is_sent=False).last()
     if addressee and addressee != addressee_of(plan):
         if printed or plan.state != PlanState.RUNNING:  # a sealed year keeps no trace of a download
@@ -54,6 +56,15 @@ def _unlike_the_download(plan: Plan, addressee: str) -> Iterator[str]:
             yield words % addressee
     elif printed and compare_copy(printed):
         yield _("The records have changed, so the filed text will differ from the download. I will send the new one.")
+
+
+def _overtaken_sections(plan: Plan) -> Iterator[str]:
+    """What the office typed stays as it is, with the figures of that day."""
+    drafts = dict(TypedSection.objects.filter(plan=plan, key="upward").values_list("section", "draft"))
+    if drafts and (entry := find(plan, "upward")):
+        words = _("The records changed after you typed “%s”. I have checked its figures.")
+        sections = entry.facts().sections()
+        yield from (words % each.name for each in sections if drafts.get(each.key, each.draft) != each.draft)
 
 
 def _is_fresh(sent: UpwardReport) -> bool:

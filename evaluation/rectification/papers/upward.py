@@ -51,7 +51,7 @@ def problems_of_year(plan: Plan, day: date | None = None) -> dict[str, Any]:
     so_far: Counter[int] = Counter()
     for item in raised_first:
         if item in named and item.source != ItemSource.LAST_YEAR:
-            wording = item.problem.strip().rstrip("。；;.？?！!")
+            wording = " ".join(item.problem.split()).rstrip("。；;.？?！!")
             worded[wording] += 1
             times[wording] += by_subject[item.assessment_id].times_raised(item)
             turn.setdefault(wording, so_far[item.assessment_id] + len(listed) * (item.source == ItemSource.SELF))

@@ -112,7 +112,7 @@ def mandates_notice(request: MemberRequest) -> HttpResponse:
         paper = parts[suffix].report() if asked.startswith("report") and notice.follows_report else notice
         return send_office_paper(request, by.congress, paper, period + suffix)
     notices = [(part.notice(), suffix, period + suffix) for suffix, part in parts.items()]
-    context: dict[str, object] = {"form": form, "notices": notices}
+    context: dict[str, object] = {"form": form, "notices": notices, "names": changes.names if changes else []}
     context |= _earlier_term(by.congress_id, **form.cleaned_data) if form.is_valid() else {}
     return render(request, "succession/mandates_notice.html", context, status=422 if form.errors else 200)
 

@@ -174,3 +174,21 @@ def test_the_papers_of_one_case_give_the_day_of_their_count(changed):
     for key in ("report", "termination"):
         said = "".join(lines_of(office.get(reverse("exit_paper", args=[code, key])).content))
         assert f"截至2026年9月1日，青禾镇第十五届人民代表大会实有代表{then}名。" in said
+
+
+def test_a_further_notice_says_whom_an_issued_one_has_named(changed):
+    clerk, case = sign_in(changed.insider), reverse("exit_case", args=[ExitCase.objects.get().code])
+    assert "已见于" not in clerk.get(reverse("mandates_notice")).text + clerk.get(case).text
+    sheet = {"year": 2026, "number": 1, "signed_by": "周明远", "signed_on": "2026-12-20", "printed_on": "2026-12-21"}
+    clerk.post(reverse("issue_letter", args=["office", "termination_notice-20260715-20261220"]), sheet)
+    assert "丁四、己六已见于青禾镇人大公告2026年第1号" in clerk.get(reverse("mandates_notice")).text
+    assert "己六已见于青禾镇人大公告2026年第1号" in clerk.get(case).text
+
+
+def test_a_case_leads_to_the_notice_that_has_its_successor_too(changed):
+    case = ExitCase.objects.get()
+    record_by_election(mandate=case.mandate, name="辛八", elected_on=date(2026, 12, 1), by=changed.insider)
+    clerk = sign_in(changed.insider)
+    page = clerk.get(reverse("exit_case", args=[case.code])).text
+    (address,) = re.findall(f'href="({reverse("mandates_notice")}[^"]*)"', page)
+    assert "补选辛八" in clerk.get(address).text

@@ -2,12 +2,14 @@
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from documents.papers import render
 from evaluation.archive.actions import correct_upward, report_upward, type_sections
 from evaluation.archive.catalogue import find
 from evaluation.archive.errors import NoSuchSection
 from evaluation.archive.filing.register import content_of
+from evaluation.archive.forms.upward import UpwardEntryForm
 from evaluation.archive.models import KeptCopy, TypedSection, UpwardReport
 from evaluation.plan.models import Plan
 from evaluation.result.models import Result
@@ -125,3 +127,13 @@ def test_a_poor_private_result_is_named_to_the_own_body_and_to_no_other(finished
     assert f"被评为“不称职”的有：{name}。" in "".join(report())
     rule(Plan.objects.get(), report_to_name="临江市人大常委会")
     assert [line for line in report() if name in line or "“不称职”的" in line or "附件" in line] == []
+
+
+@pytest.mark.parametrize("has_changed", [False, True])
+def test_recording_the_report_asks_about_a_section_that_the_records_have_overtaken(finished, people, has_changed):
+    type_sections(plan=finished.plan, key="upward", texts={"methods": "收集意见33条。"}, by=people.insider)
+    if has_changed:
+        TypedSection.objects.update(draft="记录变动之前的草稿")
+    form = UpwardEntryForm({"reported_on": timezone.localdate()}, plan=finished.plan, initial={})
+    form.is_valid()
+    assert ("“主要做法”撰写之后记录有变动" in str(form)) == has_changed

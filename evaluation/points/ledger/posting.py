@@ -12,7 +12,6 @@ from typing import Any, NamedTuple
 
 from django.db import connection, transaction
 from django.db.models import Exists, Max, OuterRef, Q, Sum
-from django.db.models.functions import Round
 from django.utils import timezone
 
 from evaluation.core import jobs
@@ -89,7 +88,7 @@ def _held_and_not(congress: Congress, year: int) -> tuple[list[int], list[int]]:
     """Return the mandates that were held in the year, and those that were not but still have points in it."""
     held = Q(pk__in=counted_mandates(congress, year).values("pk"))
     entries = Entry.objects.filter(mandate=OuterRef("pk"), year=year).order_by().values("key", "line")
-    standing = entries.annotate(left=Round(Sum("points"), 2)).exclude(left=0)
+    standing = entries.annotate(left=Sum("points")).exclude(left__range=(-CENT / 2, CENT / 2))  # SQLite adds floats
     mandates = Mandate.objects.filter(held | Exists(standing), deputy__congress=congress).annotate(is_held=held)
     rows = mandates.order_by("pk").values_list("pk", "is_held")
     return [pk for pk, is_held in rows if is_held], [pk for pk, is_held in rows if not is_held]

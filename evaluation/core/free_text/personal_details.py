@@ -86,7 +86,10 @@ _INTRODUCES = (
 )
 _NEXT_DOOR = "楼[上下]|对[门面]|旁边|[前后]院|[东西]头|同[村楼院]|房东|租户"
 _SIGNER = rf"(?:{_SURNAME}(?:{_OF_NAME}){{2}}|(?:欧阳|司马|上官|诸葛){_OF_NAME})"
-UNDER_A_SIGNATURE = r"\s?(?:留言?|敬上|写)?\s*(?:(?:20\d\d[年./-])?\d{1,2}[月./-]\d{1,2}[日号]?\s*)?"
+_OF_DAY = r"[\d〇零○一二三四五六七八九十]{1,4}"
+UNDER_A_SIGNATURE = rf"\s?(?:留言?|敬上|写)?\s*(?:(?:{_OF_DAY}[年./-])?{_OF_DAY}[月./-]{_OF_DAY}[日号]?\s*)?"
+_SHORT_TOO = rf"{_SURNAME}(?:{_OF_NAME}){{1,2}}"  # a name of two signs counts only beside another
+_SIGNED_OFF = rf"{UNDER_A_SIGNATURE}(?:\)。?\s*)?$"
 SPOKEN_NAMES = (
     re.compile(r"(?:我叫|姓名[:：]|联系人[:：])\s?(?P<it>[\u4e00-\u9fff]{2,3})(?![\u4e00-\u9fff])"),
     re.compile(rf"(?=(?:{_INTRODUCES})[:： ]?{_SPOKEN}(?={_ENDS_NAME}))"),
@@ -98,7 +101,9 @@ SPOKEN_NAMES = (
     re.compile(rf"{_MY_KIN}(?P<it>{_SURNAME}{_GIVEN})"),
     re.compile(rf"{_MY_KIN}(?P<it>[小阿](?![学区时的孩儿班心店姨婆])[\u4e00-\u9fff])(?=[在去上说要被骑，]|$)"),
     re.compile(rf"的{_LONG_NAME}[也还都就]?(?:说|反映)"),
-    re.compile(rf"(?<=[。！，、\s])(?P<it>{_SIGNER})(?=(?:[\s、]+{_SIGNER}){{0,9}}{UNDER_A_SIGNATURE}$)"),
+    re.compile(rf"(?<=[。！，、\s(])(?P<it>{_SIGNER})(?=(?:[\s、]+{_SHORT_TOO}){{0,9}}{_SIGNED_OFF})"),
+    re.compile(rf"(?<=[。！，、\s(])(?P<it>{_SHORT_TOO})(?=(?:[\s、]+{_SHORT_TOO}){{1,9}}{_SIGNED_OFF})"),
+    re.compile(rf"{_SIGNER}[\s、]+(?P<it>{_SHORT_TOO})(?={_SIGNED_OFF})"),
     re.compile(rf"{_SURNAME}(?:{_TITLE})|[老小]{_SURNAME}(?=家|说|头)"),
 )
 # Here even an everyday word is a name: 我叫高峰.

@@ -27,7 +27,7 @@ PIP_EXACTLY := --disable-pip-version-check --require-hashes --no-deps
 PARTS ?= runtime servers develop
 REQUIREMENTS := $(PARTS:%=requirements/%.txt)
 
-.PHONY: webkit setup assets run wheelhouse packages try-packages folder windows test tools lint types contracts migrations test-quick gate slice part test-sqlite test-sweeps test-covered test-services e2e journeys quick simulate faults server bench screenshots
+.PHONY: webkit setup assets run wheelhouse packages try-packages folder windows test tools lint types contracts migrations test-quick gate slice part test-sqlite test-sweeps test-covered test-services e2e quick simulate faults server bench screenshots
 
 setup: .venv/.ready assets
 .venv/.ready: $(REQUIREMENTS)
@@ -152,7 +152,6 @@ simulate: setup  # SHRINK: seconds in which to make each failing story plainer
 	$(PYTEST) -q --tb=short --show-capture=no $(if $(STORY),-n 0) tests/simulation/test_offices.py -k drawn_office
 webkit: setup  # casts a ballot in WebKitGTK; wants webkit2gtk-driver, xvfb and xauth
 	xvfb-run --auto-servernum $(PY) -m pytest tests/webkit_ballot.py
-journeys: e2e  # its name in the first release
 
 screenshots: setup  # pictures of the documentation, into docs/pictures/
 	E2E_SHARPNESS=2 $(PY) -m pytest -q -p no:randomly tests/e2e/screenshots.py

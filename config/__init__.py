@@ -3,7 +3,6 @@
 import atexit
 import gc
 
-from config import former_names  # noqa: F401 - it registers them
 from config.celery import app as celery_app
 
 # Python looks for cycles after every 700 new objects: far too often while modules load or a list is read

@@ -1,7 +1,6 @@
 from django.contrib.auth.decorators import login_not_required
 from django.urls import URLPattern, URLResolver, include, path
 
-from config.former_urls import former
 from config.web import views
 from config.web.routing import ByFirstWord
 
@@ -48,4 +47,4 @@ pages: list[URLPattern | URLResolver] = [
     path("", include("evaluation.public.urls")),
     path("", include("voting.urls")),
 ]
-urlpatterns = [ByFirstWord(pages, former)]
+urlpatterns = [ByFirstWord(pages)]

@@ -20,7 +20,7 @@ from documents.disk import DiskFull, is_disk_full
 from documents.errors import Refusal
 from evaluation.roster.requests import DRAFT, page_before
 
-logger = logging.getLogger("config.middleware")  # its released name: operators filter by it
+logger = logging.getLogger(__name__)
 
 
 class AddressBehindProxy:

@@ -12,11 +12,10 @@ Patterns = Sequence[URLPattern | URLResolver]
 class ByFirstWord(URLResolver):
     """Answers as the patterns would. Each begins with a fixed word, and lists are included at "" without namespace."""
 
-    def __init__(self, patterns: Patterns, former: Patterns = ()) -> None:
-        """`former`: addresses that are only resolved, last. No page links to them."""
+    def __init__(self, patterns: Patterns) -> None:
         super().__init__(RoutePattern(""), patterns)
         lists = defaultdict(list)
-        for pattern in _flat([*patterns, *former]):
+        for pattern in _flat(patterns):
             lists[_first_word(str(pattern.pattern))].append(pattern)
         self._by_word = {word: URLResolver(RoutePattern(""), listed) for word, listed in lists.items()}
 

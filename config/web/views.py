@@ -7,14 +7,13 @@ from urllib.parse import urlencode
 from django.conf import settings
 from django.db import InterfaceError, OperationalError
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect, QueryDict
-from django.shortcuts import redirect, render
+from django.shortcuts import render
 from django.template.loader import render_to_string
 from django.utils import timezone
 from django.utils.translation import check_for_language
 from django.views.decorators.http import require_POST, require_safe
 from django.views.i18n import set_language as switch_language
 
-from config.former_urls import GUIDES
 from config.ui import finding, guides, samples, sizes
 from config.ui import office as offices
 from config.web import uploads
@@ -81,8 +80,6 @@ def help_index(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def guide(request: HttpRequest, name: str) -> HttpResponse:
-    if name in GUIDES:
-        return redirect("guide", GUIDES[name], permanent=True)
     found = guides.read_guide(name)
     if found is None:
         raise Http404

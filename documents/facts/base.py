@@ -15,7 +15,6 @@ from documents.facts.forms import Form
 from documents.facts.parties import Electorate, Voters, is_working_committee
 from documents.facts.sections import Section
 from documents.facts.words import Words, words_of
-from documents.moved import former_arguments
 from documents.placeholder import P as P  # noqa: PLC0414 - the other facts import it from here
 from documents.statements.ballot import ONE_GRADE, BallotForm, on_the_ballot
 from documents.statements.proceedings import discussing, hall_words
@@ -57,7 +56,6 @@ class Office:
         return "，".join(filter(None, (f"联系人：{self.contact}" * bool(self.contact), phone)))
 
 
-@former_arguments(told_by="notified_by")
 @dataclass(frozen=True, kw_only=True, slots=True)
 class Round(Office):
     """What all papers of one yearly evaluation have in common."""

@@ -12,7 +12,6 @@ from typing import Any, Literal
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from documents.moved import former_call
 from evaluation.plan.kinds import RETENTION_YEARS, Coverage, Kind, Parameter, ResultWarning, Section, VoterGroup, rule
 from evaluation.plan.states import OPTIONAL, Source, Stage
 from evaluation.roster.states import Level
@@ -20,7 +19,6 @@ from voting.count.kinds import BallotSpec
 from voting.count.rules import GradingRule, Threshold
 
 
-@former_call("evaluation.former.calls.rules")
 @dataclass(frozen=True, slots=True)
 class Rules:
     """All plan rules, typed. The only place that declares each rule's name, default and page section."""

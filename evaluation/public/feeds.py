@@ -15,7 +15,6 @@ from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_safe
 
 from documents.characters import one_line, printable
-from documents.moved import former_call
 from evaluation.core.calendar import SHANGHAI
 from evaluation.public.articles import without_marks
 from evaluation.public.models import Article, Site
@@ -46,7 +45,6 @@ class PublicFeed(Feed):  # type: ignore[type-arg]  # Feed is not generic at run 
     part: Part
     address: str  # of the feed itself, and so its ID
 
-    @former_call("evaluation.former.calls.feed_object")
     def get_object(self, request: HttpRequest, congress: str) -> Site:
         self.address = request.build_absolute_uri(request.path)
         return site_of(congress, self.part)

@@ -11,7 +11,6 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext_lazy as _
 
-from documents.moved import former_call
 from evaluation.cases.models import Promise
 from evaluation.cases.promises import standing_badge
 from evaluation.core.tables import Column, StateColumn, Table, by_name
@@ -84,7 +83,6 @@ class PromisesTable(Table):
             return in_titles
         return in_titles | Q(text__contains=typed, case__suggestion__approval__hidden="")
 
-    @former_call("evaluation.former.calls.public_text", if_given=(1, str))
     def render_text(self, record: Promise) -> str:
         return record.case.suggestion.approval.shown(record.text)
 
@@ -96,7 +94,6 @@ class PromisesTable(Table):
         first = date_format(record.first_due_on)
         return f"{first} → {date_format(record.due_on)}" if record.postponed_from else first
 
-    @former_call("evaluation.former.calls.outcome_badge")
     def render_outcome(self, record: Promise) -> SafeString:
         return standing_badge(record)
 

@@ -11,7 +11,6 @@ from django.utils.safestring import SafeString
 from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
-from documents.moved import former_call
 from documents.names import marked
 from evaluation.cases.deadlines import earliest
 from evaluation.cases.models import CaseText, Promise
@@ -74,7 +73,6 @@ class SuggestionsTable(Table):
         mark = "late" if due and due < timezone.localdate() else "now" if record.is_planned else MARKS[record.state]
         return format_html('<span class="state {}">{}</span>', mark, self.value_state(record, value))
 
-    @former_call("evaluation.former.calls.plain_value")
     def value_state(self, record: Suggestion, value: str) -> str:
         is_delivered = record.state == State.ANSWERED and (vars(record)["replied_in"] or record.turn) < record.turn
         return str(DELIVERED) if is_delivered else record.get_state_display() if record.is_planned else value
@@ -98,10 +96,8 @@ class PromisesTable(Table):
 
     value_due_on = render_due_on
 
-    @former_call("evaluation.former.calls.outcome_badge")
     def render_outcome(self, record: Promise) -> SafeString:
         return standing_badge(record)
 
-    @former_call("evaluation.former.calls.plain_value", if_given=(1, str))
     def value_outcome(self, record: Any) -> str:
         return str(Standing(record.standing).label)

@@ -26,9 +26,10 @@ from pathlib import Path
 import django
 
 from documents.sandbox.tables import grid
-from evaluation.former.pure_readers import read_ledger
 from evaluation.points.schemes import presets
+from evaluation.points.trial.ledger_file import ledger_layout, ledger_of
 from evaluation.roster.parsing import ReadOptions, read_table
+from evaluation.table_reader.records import read_records
 from evaluation.table_reader.sheets import UnreadableFile, open_file
 from tests.bench import idle
 from tests.bench.budgets import MOST_MEGABYTES, TENFOLD
@@ -51,7 +52,7 @@ def roster(rows: int) -> Callable[[], int]:
 def ledger(rows: int) -> Callable[[], int]:
     lines = [[name(n % 500), date(2025, 1, 1) + timedelta(n % 365), "走访选民", n % 3 + 1] for n in range(rows)]
     data, table = xlsx([["姓名", "日期", "项目", "数量"], *lines]), presets()["shigu"]
-    return lambda: sum(map(len, read_ledger(data, table).people.values()))
+    return lambda: sum(map(len, ledger_of(read_records(data, ledger_layout(table)), table).people.values()))
 
 
 def seconds(read: Callable[[], int], rows: int) -> float:

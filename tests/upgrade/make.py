@@ -16,7 +16,8 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from tests.throwaway import Postgres
-from tests.upgrade.stored import BACKED_UP, FIRST, FOLDERS, PACKED, RELEASES, digests_of_migrations
+from tests.upgrade.digests import digests_of_migrations
+from tests.upgrade.stored import BACKED_UP, FIRST, FOLDERS, PACKED, RELEASES
 
 MADE_ANEW = {"static", "queue", "serve.lock", "db.sqlite3-lock"}
 SECRET_KEY = "the key of a made-up office, published with the tests"

@@ -1,14 +1,14 @@
-"""Records what a release offers to programs: `python -m tests.upgrade.offered NAME [CHECKOUT]`.
+"""Records what a release offers to its users: `python -m tests.upgrade.offered NAME [CHECKOUT]`.
 
 Writes `releases/NAME/offered.txt`, which `test_offered.py` holds every later version to. Without CHECKOUT it records
-this source. The list is made by the checkout's own code, in a process of its own, so this file imports none of ours.
+this source. The list is made by the checkout's own code, in a process of its own, so this file imports no test.
 """
 
 import os
-import pkgutil
 import re
 import subprocess
 import sys
+from importlib.util import find_spec
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -19,7 +19,12 @@ from django.urls import URLResolver, get_resolver
 PACKAGES = ("config", "workflows", "evaluation", "voting", "documents")
 OURS = rf"(?:{'|'.join(PACKAGES)})"
 SETTING = re.compile(r"""(?:\benv(?:\.\w+)?\(|\benviron(?:\.get\(|\[))\s*"([A-Z][A-Z_0-9]+)\"""")
-OF_THE_MACHINE = {"PATH", "LANG", "LANGUAGE", "LC_ALL", "HOME"}
+OF_THE_MACHINE = {"PATH", "LANG", "LANGUAGE", "LC_ALL", "HOME", "SYSTEMROOT", "HTTP_ACCEPT", "REQUEST_METHOD"}
+# Pages behind the sign-in whose addresses stand in QR codes and subscribed calendars
+HANDED_OUT = {"activity", "present_here"}
+# Pages without sign-in whose addresses nobody prints, publishes or subscribes to
+ONLY_LINKED = ("/components/", "/help/", "/language/", "/text-size/", "/set-up/", "/look-up/resolved/")
+NOT_FOR_USERS = {"develop", "decisions", "explanation"}
 
 
 def offered(source):
@@ -29,15 +34,21 @@ def offered(source):
         *commands(),
         *settings(source),
         *targets(source),
-        *python_names(source),
+        *programs(source),
+        *all_placeholders(),
     }
 
 
 def routes(patterns, before="/"):
-    """Without the names of their parts, which no caller sees."""
+    """Yield the addresses that leave the site, without the names of their parts, which no caller sees."""
     for pattern in patterns:
         route = before + re.sub(r"<(?:(\w+):)?\w+>", lambda part: f"<{part[1] or 'str'}>", str(pattern.pattern))
-        yield from routes(pattern.url_patterns, route) if isinstance(pattern, URLResolver) else [f"route {route}"]
+        if isinstance(pattern, URLResolver):
+            yield from routes(pattern.url_patterns, route)
+            continue
+        is_open = not getattr(pattern.callback, "login_required", True) or route.startswith("/v/")
+        if (is_open and not route.startswith(ONLY_LINKED)) or pattern.name in HANDED_OUT:
+            yield f"route {route}"
 
 
 def commands():
@@ -57,41 +68,45 @@ def settings(source):
     return {f"setting {name}" for text in code for name in SETTING.findall(text) if name not in OF_THE_MACHINE}
 
 
+def user_docs(source):
+    pages = [page for page in (source / "docs").rglob("*.md") if page.parent.name not in NOT_FOR_USERS]
+    return "\n".join(
+        page.read_text("utf-8") for page in (*pages, *source.glob("README*.md"), source / "voting/README.md")
+    )
+
+
 def targets(source):
     phony = re.search(r"^\.PHONY:((?:.*\\\n)*.*)", (source / "Makefile").read_text("utf-8"), re.MULTILINE)
-    return {f"make {target}" for target in phony[1].replace("\\", " ").split()}
+    shown = set(re.findall(r"\bmake ([\w-]+)", user_docs(source)))
+    return {f"make {target}" for target in phony[1].split() if target in shown}
 
 
-def python_names(source):
-    """What its READMEs and docs import, run with -m, or name by a dotted path."""
-    pages = [
-        *source.glob("README*.md"),
-        *(page for top in ("docs", *PACKAGES) for page in (source / top).rglob("*.md")),
-    ]
-    for page in pages:
-        text, package = page.read_text("utf-8"), ".".join(page.parent.relative_to(source).parts)
-        names = set(re.findall(rf"(?:`|-m )({OURS}(?:\.\w+)+)", text))
-        if package.startswith(PACKAGES):  # a README beside the code leaves its own package out
-            names |= {f"{package}.{name}" for name in re.findall(r"`([a-z_]+(?:\.\w+)+)[`(]", text)}
-        for module, imported in re.findall(rf"^\s*from ({OURS}[\w.]*) import ([\w, ]+)", text, re.MULTILINE):
-            names |= {f"{module}.{name.split()[0]}" for name in imported.split(",") if name.strip()}
-        yield from (f"python {name}" for name in names if exists(name))
+def programs(source):
+    """Return the modules that the user docs run with `python -m`."""
+    names = re.findall(rf"-m ({OURS}(?:\.\w+)+)", user_docs(source))
+    return {f"program {name}" for name in names if find_spec(name)}
 
 
-def exists(name):
-    try:
-        pkgutil.resolve_name(name)
-    except (ImportError, AttributeError):
-        return False
-    return True
+def all_placeholders():
+    from documents.facts import PAPERS  # noqa: PLC0415 - of the checkout, which is on the path only in its own process
+    from documents.templates.guide import placeholders  # noqa: PLC0415
+
+    for kind in PAPERS:
+        yield from (f"placeholder {kind} {name}" for name in _names(placeholders(kind)))
 
 
-def record(name, checkout=".", script=__file__):
-    source, target = Path(checkout).resolve(), Path(__file__).parent / "releases" / name / f"{Path(script).stem}.txt"
+def _names(placeholders):
+    for placeholder in placeholders:
+        yield placeholder.name
+        yield from (f"{placeholder.name}/{name}" for name in _names(placeholder.inside))
+
+
+def record(name, checkout="."):
+    source, target = Path(checkout).resolve(), Path(__file__).parent / "releases" / name / "offered.txt"
     own = source / ".venv/bin/python"
     with TemporaryDirectory() as data:
         environment = {"PYTHONPATH": str(source), "DJANGO_SETTINGS_MODULE": "config.settings", "DATA_DIR": data}
-        command = [own if own.exists() else sys.executable, "-P", script, "--here"]
+        command = [own if own.exists() else sys.executable, "-P", __file__, "--here"]
         lines = subprocess.check_output(command, cwd=source, env=os.environ | environment)
     target.parent.mkdir(exist_ok=True)
     target.write_bytes(lines)

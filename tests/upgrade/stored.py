@@ -4,11 +4,9 @@ write.py            fills data folders with that release's own code
 migrations.json     the digest of each migration that it shipped
 FOLDER.tar.xz       data/ as it left it, the same rows as postgresql.sql, and known.json: what write.py printed
 backup-DATABASE.age  what its `back_up` made of BACKED_UP, and in backup.txt the key
-offered.txt         its routes, commands, flags, settings and documented names: offered.py
-signatures.txt      its public functions, classes and methods with their arguments: signatures.py
+offered.txt         the commands, flags, settings, addresses and placeholders that it offered to users: offered.py
 """
 
-from hashlib import sha256
 from pathlib import Path
 
 RELEASES = Path(__file__).parent / "releases"
@@ -22,9 +20,3 @@ FOLDERS = {
 }
 BACKED_UP = "vote_left_open"
 PACKED = ".tar.xz"
-
-
-def digests_of_migrations(source: Path) -> dict[str, str]:
-    files = sorted(file for depth in ("*", "*/*") for file in source.glob(f"{depth}/migrations/[0-9]*.py"))
-    # as text: a checkout on Windows may have other line ends
-    return {file.relative_to(source).as_posix(): sha256(file.read_text("utf-8").encode()).hexdigest() for file in files}

@@ -5,9 +5,10 @@ import json
 import pytest
 
 from tests.once import ROOT
+from tests.upgrade.digests import digest, digests_of_migrations, texts_of_migrations
 from tests.upgrade.rows import losses
 from tests.upgrade.running import DATABASES, installation, run, unpack
-from tests.upgrade.stored import FIRST, FOLDERS, RELEASES, digests_of_migrations
+from tests.upgrade.stored import FIRST, FOLDERS, RELEASES
 
 pytestmark = [pytest.mark.sweep, pytest.mark.first]
 NAMES = sorted(FOLDERS.keys() - {FIRST})
@@ -40,12 +41,21 @@ def test_a_backup_that_a_release_wrote_is_restored(release, database, server, tm
 
 
 @pytest.mark.gate
-@pytest.mark.parametrize("release", NAMES)
-def test_released_migrations_stay_as_they_are(release):
-    released, today = json.loads((RELEASES / release / "migrations.json").read_text()), digests_of_migrations(ROOT)
+@pytest.mark.parametrize("recorded", sorted(RELEASES.glob("*/migrations.json")), ids=lambda file: file.parent.name)
+def test_released_migrations_stay_as_they_are(recorded):
+    released, today = json.loads(recorded.read_text()), digests_of_migrations(ROOT)
     assert released
-    touched = [name for name, digest in released.items() if today.get(name) != digest]
+    touched = [name for name in released if today.get(name) != released[name]]
     assert not touched, "Offices have applied these. Put them back, and add a new migration."
+
+
+@pytest.mark.parametrize(
+    ("released", "changed"), [("import title_of", "import first_words"), ("title=masked", "text=masked")]
+)
+def test_a_change_of_more_than_a_module_path_is_noticed(released, changed):
+    name = "station.0005_titles_without_numbers"
+    text = texts_of_migrations(ROOT)[name]
+    assert digest(name, text.replace(released, changed)) != digest(name, text)
 
 
 def test_a_lost_value_is_noticed_and_an_added_one_is_not():

@@ -8,12 +8,12 @@ from django.utils import timezone
 
 from evaluation.archive.actions import report_upward, seal_bundle
 from evaluation.core.models import Todo
-from evaluation.former.functions import settled_after_sealing
 from evaluation.plan.models import Plan
 from evaluation.plan.states import Stage
 from evaluation.rectification import actions
 from evaluation.rectification.errors import ClosedAtSealing, StillInOffice
-from evaluation.rectification.queries import open_items
+from evaluation.rectification.models import Item
+from evaluation.rectification.queries import DONE, open_items
 from evaluation.rectification.todos import follow_mandates
 from evaluation.result.models import Result
 from evaluation.roster.actions import (
@@ -37,6 +37,10 @@ from workflows.overview.year import Year
 from workflows.processes import running_cycle
 
 pytestmark = pytest.mark.slow
+
+
+def settled_after_sealing(plan):
+    return Item.objects.filter(assessment__plan=plan, after_sealing=True, state__in=DONE)
 
 
 def planned(assessment, people, problem, days=90):

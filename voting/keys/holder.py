@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 SYNC = 60.0  # seconds
 START = 60.0  # seconds for which a new holder waits for the database and for keys that another machine may have
 COMMITTED = 600.0  # seconds after which a vote whose key was kept is open in the database, or never will be
-logger = logging.getLogger("voting.key_holder")  # its released name: operators filter by it
+logger = logging.getLogger(__name__)
 
 
 @dataclass(slots=True)

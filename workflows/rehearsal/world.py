@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, Any, cast
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from documents.moved import former_call
 from evaluation.plan.actions import choose_deputies, create_plan, edit_plan, publish_plan, record_approval
 from evaluation.plan.on_paper import possible_on_paper
 from evaluation.plan.papers.scheme import approving_body
@@ -71,7 +70,6 @@ TABLES = {
 TABLES["departments"] = TABLES["county"]
 
 
-@former_call("workflows.former.world", if_given=(8, dict))
 @dataclass
 class World:
     """Everything a player needs at hand. Memberships are those of the made-up office."""

@@ -9,7 +9,6 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
-from documents.moved import former_call
 from documents.speaking import term_in_words
 from evaluation.appraisal.rules import NOT_APPRAISED
 from evaluation.core.wording import join_clauses, join_words, labelled
@@ -36,7 +35,6 @@ class Summary:
     mark: str = ""
 
 
-@former_call("evaluation.former.calls.file_year", if_given=(10, list))
 @dataclass(slots=True)
 class FileYear:
     year: int

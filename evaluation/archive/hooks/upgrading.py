@@ -33,7 +33,7 @@ from evaluation.result.letters import record_handover
 from evaluation.result.queries import notified_on
 from evaluation.roster.queries import system_membership
 
-logger = logging.getLogger("evaluation.archive.upgrading")  # its released name: operators filter by it
+logger = logging.getLogger(__name__)
 
 
 def after_upgrade(*, using: str, **_signal: Any) -> None:

@@ -24,7 +24,7 @@ from evaluation.roster.queries import system_membership
 from evaluation.roster.seats.changes import SeatChange
 from evaluation.roster.seats.holding import TERM_ENDED
 
-logger = logging.getLogger("evaluation.meeting.events")  # its released name: operators filter by it
+logger = logging.getLogger(__name__)
 SEATS = frozenset({
     "roster.end_mandate", "roster.resume_mandate", "roster.close_term", "roster.import_roster", "roster.undo_import",
     "roster.correct_term", "plan.publish_plan", "plan.restore_plan",

@@ -4,7 +4,7 @@ from typing import Any
 
 from django.db import migrations, models
 
-from evaluation.core.personal_details import without_numbers
+from evaluation.core.free_text.personal_details import without_numbers
 
 
 def mask_numbers(apps: Any, _editor: Any) -> None:

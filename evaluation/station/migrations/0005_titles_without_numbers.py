@@ -4,7 +4,7 @@ from typing import Any
 
 from django.db import migrations
 
-from evaluation.station.titles import title_of
+from evaluation.station.concerns.titles import title_of
 
 
 def mask_titles(apps: Any, editor: Any) -> None:

@@ -33,19 +33,3 @@ def test_the_foot_of_a_list_leads_to_its_guide(people: People, signed_in: Callab
     assert "/help/collect-duty-reports/" in browser.get("/reports/").content.decode()
     assert browser.get("/help/collect-duty-reports/").status_code == HTTPStatus.OK
     assert browser.get("/help/nothing/").status_code == HTTPStatus.NOT_FOUND
-
-
-@pytest.mark.django_db
-@pytest.mark.parametrize(
-    ("former", "title"),
-    [
-        ("hold-a-single-meeting", "筹备和变更会议"),
-        ("change-a-meeting", "筹备和变更会议"),
-        ("count-in-the-hall", "纸质投票和计票"),
-        ("count-paper-ballots", "手机投票"),
-    ],
-)
-def test_the_address_of_a_merged_guide_leads_to_its_successor(client: Client, former: str, title: str) -> None:
-    answer = client.get(f"/help/{former}/", follow=True)
-    assert [status for _address, status in answer.redirect_chain] == [HTTPStatus.MOVED_PERMANENTLY]
-    assert answer.context["guide"].title == title

@@ -3,7 +3,6 @@
 import pytest
 
 from evaluation.duty.attendance.text import ABSENT, PARTLY, PRESENT, Mark, read_line
-from evaluation.former.pure_readers import mark_in
 
 NAMES = ["唐小溪", "苏映荷", "温向阳", "阿依古丽·买买提"]
 AWAY, LEAVE, LATE, SPOKE = Mark(ABSENT), Mark(ABSENT, excused=True), Mark(PARTLY), Mark(spoke=True)
@@ -41,11 +40,3 @@ def test_what_is_not_understood_is_named(line: str, unknown: list[str]) -> None:
 
 def test_the_rest_may_have_stayed_away() -> None:
     assert read_line("唐小溪到会，其他人缺席", NAMES).rest == ABSENT
-
-
-@pytest.mark.parametrize(
-    ("cell", "mark"),
-    [("未发言", None), ("未请假", Mark(ABSENT, excused=False)), ("迟到，发言", Mark(PARTLY, spoke=True)), ("", None)],
-)
-def test_a_word_in_a_table(cell: str, mark: Mark | None) -> None:
-    assert mark_in(cell) == mark

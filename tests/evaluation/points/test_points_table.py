@@ -11,14 +11,15 @@ from django.urls import reverse
 from documents.tables import Sheet, to_xlsx
 from evaluation.core.errors import ChangedMeanwhile
 from evaluation.duty.records.adding import record
-from evaluation.former.readers import compare_ledger
 from evaluation.points.actions import adopt_table, draw_up_table, edit_table
 from evaluation.points.errors import DraftExists, NotADraft
 from evaluation.points.forms.tables import RulesForm
 from evaluation.points.models import PointsTable
 from evaluation.points.queries import table_of
 from evaluation.points.schemes import presets
-from evaluation.points.trial.comparing import compare_year
+from evaluation.points.trial.comparing import compare_reading, compare_year
+from evaluation.points.trial.ledger_file import ledger_layout
+from evaluation.table_reader.records import read_records
 from tests.people import People, sign_in
 
 
@@ -94,8 +95,9 @@ def test_who_moves_under_a_new_table_stands_first() -> None:
     rows = [("甲某某", "2025-05-01", "进站接待", 3, ""), ("乙某某", "2025-05-01", "进站接待", 12, "")]
     new = presets()["default"]
     old = PointsTable(data={**PRESET_WITHOUT_LIMIT}).rules
-    moves, findings = compare_ledger(to_xlsx([Sheet("台账", heading, rows)]), new, old)
-    assert not findings
+    reading = read_records(to_xlsx([Sheet("台账", heading, rows)]), ledger_layout(new))
+    assert not reading.errors
+    moves = compare_reading(reading, new, old)
     assert [(move.name, move.moves) for move in moves] == [("乙某某", True), ("甲某某", False)]
 
 

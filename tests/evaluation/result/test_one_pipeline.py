@@ -4,8 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from evaluation.former.results import from_poll, from_tally
-from evaluation.meeting.count.joint import joint_count, signed_count
+from evaluation.meeting.count.joint import joint_count
 from evaluation.meeting.queries import rules_of
 from evaluation.plan.kinds import ResultWarning
 from evaluation.result.actions import make_results
@@ -26,18 +25,19 @@ def test_a_result_stored_without_its_sources_is_checked_and_kept(clerk, people):
     Result.objects.update(counts_used="", rule_text="原有规则")
     (result,) = make_results(meeting=meeting, by=people.insider)
     assert (result.rule_text, result.standing, result.counts_used) == ("原有规则", None, "")
-    assert from_tally(result.tally, rules_of(meeting), people.insider) == [(result, False)]
+    assert list(make_results(meeting=meeting, by=people.insider)) == [result]
     result.grades.filter(order=1).update(count=21)
     with pytest.raises(ResultAltered):
         make_results(meeting=meeting, by=people.insider)
 
 
 @pytest.mark.django_db
-def test_the_result_of_a_poll_is_the_same_by_the_released_function(hall):
+def test_the_results_of_a_poll_are_made_once(hall):
     here = hall("county").to_certified(*["00"] * 6)
     meeting = here.fresh()
-    result, count = make_results(meeting=meeting, by=here.by)[1], signed_count(meeting)
-    assert from_poll(result.assessment, count, count.questions[1], rules_of(meeting)) == (result, False)
+    results = list(make_results(meeting=meeting, by=here.by))
+    assert list(make_results(meeting=meeting, by=here.by)) == results
+    assert Result.objects.count() == len(results) == 2
 
 
 def test_a_warning_leaves_out_of_its_base_whoever_was_recused(clerk, people):

@@ -7,8 +7,8 @@ from io import StringIO
 import pytest
 from django.core.management import CommandError, call_command
 
-from evaluation.former.pure_readers import read_ledger
 from evaluation.points.schemes import presets
+from evaluation.points.trial.ledger_file import ledger_layout, ledger_of
 from evaluation.points.trial.replay import replay
 from evaluation.roster.parsing import ReadOptions, read_table
 from evaluation.table_reader.days import read_date
@@ -83,7 +83,7 @@ LEDGER = "姓名|日期|项目|数量;柳承安|2025-03-05|走访选民|3;石晚
 )
 def test_a_ledger_loses_no_row_and_no_column(sheets, points):
     table = presets()["shigu"]
-    ledger = read_ledger(xlsx(*map(rows, sheets)), table)
+    ledger = ledger_of(read_records(xlsx(*map(rows, sheets)), ledger_layout(table)), table)
     scored = {outcome.name: outcome.points for outcome in replay(table, ledger.people)}
     assert (ledger.findings[0].code if ledger.findings else (scored["柳承安"], scored["石晚晴"])) == points
 

@@ -1,5 +1,6 @@
-"""Random public codes, used in URLs instead of primary keys."""
+"""Random codes: public ones stand in URLs instead of primary keys, and a private one lets a voter look up a case."""
 
+import hashlib
 import secrets
 from typing import TYPE_CHECKING, Any
 
@@ -7,11 +8,22 @@ from django.db import models
 
 # without 0/O, 1/I/L: people read these aloud and type them
 ALPHABET = "23456789ABCDEFGHJKMNPQRSTUVWXYZ"
+PRIVATE_CODE_LETTERS = 16  # 79 bits: a private code cannot be guessed
 
 
 def public_code(length: int = 10) -> str:
     """A random code of `length` letters (31 possibilities each; 10 letters are 49 bits)."""
     return "".join(secrets.choice(ALPHABET) for _ in range(length))
+
+
+def new_private_code() -> str:
+    return public_code(PRIVATE_CODE_LETTERS)
+
+
+def private_code_digest(code: str) -> str:
+    """Return what is stored of a private code, which people type with spaces, hyphens and small letters."""
+    plain = "".join(letter for letter in code.upper() if letter.isalnum())
+    return hashlib.sha256(plain.encode()).hexdigest()
 
 
 if TYPE_CHECKING:

@@ -3,9 +3,9 @@
 from django.utils import timezone
 from django.utils.formats import date_format
 
+from evaluation.core.free_text.submissions import LONGEST
 from evaluation.opinion.errors import ChannelNotInPlan, CollectionClosed, EmptyText, NotCollected, TooLong
 from evaluation.opinion.queries import closing_of
-from evaluation.opinion.rules import LONGEST
 from evaluation.opinion.states import Channel
 from evaluation.plan.models import Assessment
 from evaluation.plan.parameters import Rules

@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from documents.forms.fields import DayField
 from documents.forms.limits import LongTextField, UploadField
 from evaluation.core.forms.recording import DAY, NOTE, OWNER, SCANS, add_recording_fields
+from evaluation.core.free_text.submissions import LONGEST
 from evaluation.core.recording import (
     THE_OFFICE,
     Owner,
@@ -19,7 +20,7 @@ from evaluation.core.wording import join_sentences
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import collectable, collecting
 from evaluation.opinion.recording import collectors
-from evaluation.opinion.rules import LONGEST, LONGEST_TITLE, MOST_NAMED
+from evaluation.opinion.rules import LONGEST_TITLE, MOST_NAMED
 from evaluation.opinion.states import DECIDED, Channel, Nature
 from evaluation.opinion.topics.proposing import split_words
 from evaluation.plan.models import Assessment

@@ -2,14 +2,13 @@
 
 import re
 
-LONGEST = 2000  # characters of one opinion; longer papers go to the office
-LONGEST_CELL = 32_767  # of one in an imported list: all that a cell of Excel holds
+from evaluation.core.free_text.submissions import looks_like_spam
+
+LONGEST_CELL = 32_767  # characters of one opinion in an imported list: all that a cell of Excel holds
 LONGEST_TITLE = 200
 MOST_NAMED = 12  # deputies whom a voter's form shows one below the other
 FLOOD = 60  # opinions over one poster on one day; from then on they are flagged, none is dropped
 
-_ADDRESS = re.compile(r"https?://|www\.", re.IGNORECASE)
-_LONG_RUN = re.compile(r"(.)\1{9,}")
 _NO_OPINION = re.compile("(?:暂时?|目前)?(?:无|没有?)(?:什么|啥|任何|其[他它]|别的)?(?:意见[和或与及]?)?(?:建议)?了?")
 _DOUBTS = {
     "accusation": re.compile(
@@ -35,14 +34,3 @@ def says_nothing(text: str) -> bool:
 def doubts_about(text: str) -> list[str]:
     """Why a text should not go to the deputy in a batch: "spam", "accusation", "abuse", "advertisement"."""
     return ["spam"] * bool(looks_like_spam(text)) + [doubt for doubt, words in _DOUBTS.items() if words.search(text)]
-
-
-def looks_like_spam(text: str) -> str:
-    """Why an anonymous text should be held for a look ("" when it should not). Nothing is ever dropped."""
-    if _ADDRESS.search(text):
-        return "address"
-    if _LONG_RUN.search(text):
-        return "repetition"
-    if not any(letter.isalnum() for letter in text):
-        return "no words"
-    return ""

@@ -14,10 +14,10 @@ from documents.forms.fields import DayField, NumberField, TimeOfDayField
 from documents.forms.limits import LongTextField
 from evaluation.cases.rule_forms import PeriodsForm
 from evaluation.core.forms.photos import PhotosField
+from evaluation.core.free_text.submissions import LONGEST
 from evaluation.core.lists.name_order import name_key
 from evaluation.core.lists.natural_order import Natural
 from evaluation.core.wording import join_words
-from evaluation.opinion.rules import LONGEST
 from evaluation.roster.models import Department, DeputyGroup, Mandate, Membership
 from evaluation.roster.public_names import public_name, public_name_of
 from evaluation.roster.seats.holding import not_ended, seated

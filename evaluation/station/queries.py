@@ -8,11 +8,11 @@ from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from evaluation.cases.deadlines import Deadline, Period
+from evaluation.core.codes import private_code_digest
 from evaluation.core.lists.natural_order import Natural
 from evaluation.core.rule_books import BaseRuleBook
 from evaluation.duty.models import Attendance
 from evaluation.duty.states import ActivityState
-from evaluation.opinion.actions.post_opinion import digest_of
 from evaluation.roster.models import Membership
 from evaluation.roster.public_names import public_name
 from evaluation.roster.seats.holding import seated
@@ -121,14 +121,14 @@ def today_at(station: Station) -> Reception | None:
 
 def slip_of(typed: str) -> str:
     """Normalise a look-up code for use in a URL. Returns an empty string if it is unknown."""
-    known = Concern.objects.filter(code_digest=digest_of(typed)).exists()
+    known = Concern.objects.filter(code_digest=private_code_digest(typed)).exists()
     return "".join(filter(str.isalnum, typed)) if known else ""
 
 
 def concern_of_slip(code: str) -> Concern:
     """Find a concern by its look-up code. Raises UnknownSlip."""
     found = Concern.objects.select_related("congress", "station__congress", "department", "taken_up_as")
-    known = found.filter(code_digest=digest_of(code)).first()
+    known = found.filter(code_digest=private_code_digest(code)).first()
     if known is None:
         raise UnknownSlip
     return known

@@ -7,8 +7,8 @@ from datetime import timedelta
 from itertools import cycle
 from typing import TYPE_CHECKING
 
+from evaluation.core.codes import private_code_digest
 from evaluation.opinion.actions import make_poster, post_opinion
-from evaluation.opinion.actions.post_opinion import digest_of
 from evaluation.opinion.queries import last_look_up_day, opinions
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Participation, Stage
@@ -183,5 +183,5 @@ def _mend(world: World, item: "Item") -> None:
     about = item.assessment
     actions.hand_in_item(item=item, text="广场的六盏灯已全部更换，夜间正常亮灯。", by=world.as_deputy(about))
     actions.sign_off_item(item=item, remarks="已到现场查看，属实。", by=world.as_reviewer(about))
-    opinions().filter(pk=item.opinion_id or 0).update(code_digest=digest_of(LOOK_UP_CODE))
+    opinions().filter(pk=item.opinion_id or 0).update(code_digest=private_code_digest(LOOK_UP_CODE))
     actions.confirm_resolved(code=LOOK_UP_CODE, resolved=True, by=system_membership(world.congress))

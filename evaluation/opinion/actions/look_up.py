@@ -1,6 +1,6 @@
 from django.utils import timezone
 
-from evaluation.opinion.actions.post_opinion import digest_of
+from evaluation.core.codes import private_code_digest
 from evaluation.opinion.errors import UnknownCode
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import last_look_up_day, opinions
@@ -20,4 +20,4 @@ def look_up(code: str, part: int | None = None) -> Opinion:
 
 def parts_of(code: str) -> list[Opinion]:
     """Return the opinion of a private code and what was split off it, whether or not the code has expired."""
-    return list(opinions().filter(code_digest=digest_of(code)).order_by("pk"))
+    return list(opinions().filter(code_digest=private_code_digest(code)).order_by("pk"))

@@ -1,21 +1,19 @@
-import hashlib
 from dataclasses import dataclass
 
 from django.utils import timezone
 
 from evaluation.core.actions import atomic_action
-from evaluation.core.codes import public_code
+from evaluation.core.codes import new_private_code, private_code_digest
+from evaluation.core.free_text.submissions import looks_like_spam
 from evaluation.opinion.checks import check_open, clean_text
 from evaluation.opinion.errors import NotCollected
 from evaluation.opinion.models import Opinion, OpinionPoster
 from evaluation.opinion.queries import recent_posts
-from evaluation.opinion.rules import FLOOD, looks_like_spam
+from evaluation.opinion.rules import FLOOD
 from evaluation.opinion.states import Channel, OpinionState, fields_of
 from evaluation.plan.actions.common import lock_assessments
 from evaluation.plan.models import Assessment
 from evaluation.roster.models import Membership
-
-CODE_LETTERS = 16  # 79 bits: a private code cannot be guessed
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +46,7 @@ def post_opinion(
     check_open(assessment)
     today = timezone.localdate()
     why = looks_like_spam(text) or ("flood" if recent_posts(poster, today) >= FLOOD else "")
-    code = public_code(CODE_LETTERS)
+    code = new_private_code()
     opinion = Opinion.objects.create(
         assessment=assessment,
         channel=Channel.WEB,
@@ -57,12 +55,6 @@ def post_opinion(
         **({"is_problem": is_problem} | fields_of(nature)),
         state=OpinionState.QUARANTINED if why else OpinionState.UNREAD,
         state_reason=why,
-        code_digest=digest_of(code),
+        code_digest=private_code_digest(code),
     )
     return Posted(opinion, code)
-
-
-def digest_of(code: str) -> str:
-    """What is kept of a private code: people type it with spaces, hyphens and small letters."""
-    plain = "".join(letter for letter in code.upper() if letter.isalnum())
-    return hashlib.sha256(plain.encode()).hexdigest()

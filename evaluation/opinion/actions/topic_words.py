@@ -1,9 +1,10 @@
 """An office's own additions to the list of topics."""
 
+from evaluation.core.free_text.submissions import LONGEST
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.opinion.models import OwnTopic
-from evaluation.opinion.rules import LONGEST, LONGEST_TITLE
+from evaluation.opinion.rules import LONGEST_TITLE
 from evaluation.opinion.topics.proposing import split_words
 from evaluation.opinion.transitions import ADD_WORDS, REMOVE_WORDS
 from evaluation.roster.models import Congress, Membership

@@ -13,6 +13,7 @@ from django.utils.translation import pgettext_lazy
 
 from documents.forms.fields import ReasonField
 from documents.statements.headings import POINT_NUMBER
+from evaluation.core.free_text.submissions import LONGEST
 from evaluation.core.templatetags.marks import highlighted
 from evaluation.meeting.actions import add_remark, change_remark
 from evaluation.meeting.models import Remark
@@ -22,7 +23,7 @@ from evaluation.opinion.collation.form import fingerprint
 from evaluation.opinion.collation.page import WHY_MARKED
 from evaluation.opinion.marking import Marking
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.rules import LONGEST, LONGEST_CELL
+from evaluation.opinion.rules import LONGEST_CELL
 from evaluation.opinion.sheets.columns import CHANNELS, NATURE, OPINIONS
 from evaluation.opinion.states import DECIDED, NATURE_WORDS, Channel, Nature
 from evaluation.plan.models import Assessment

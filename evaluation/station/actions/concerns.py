@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING
 from django.urls import reverse
 
 from evaluation.cases.photos import save_photos
-from evaluation.core.codes import public_code
+from evaluation.core.codes import new_private_code, private_code_digest
+from evaluation.core.free_text.submissions import LONGEST, looks_like_spam
 from evaluation.core.notices import announce
 from evaluation.core.recording import (
     acting_deputy_id,
@@ -17,8 +18,6 @@ from evaluation.core.recording import (
 )
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
-from evaluation.opinion.actions.post_opinion import CODE_LETTERS, digest_of
-from evaluation.opinion.rules import LONGEST, looks_like_spam
 from evaluation.roster.models import Department, Mandate, Membership
 from evaluation.roster.seats.holding import not_ended
 from evaluation.roster.states import Role
@@ -111,8 +110,8 @@ def hear(
 
 
 def _slip(concern: Concern) -> Slip:
-    code = public_code(CODE_LETTERS)
-    concern.code_digest = digest_of(code)
+    code = new_private_code()
+    concern.code_digest = private_code_digest(code)
     concern.save()
     return Slip(concern, code)
 

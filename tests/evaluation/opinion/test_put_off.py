@@ -13,8 +13,8 @@ from evaluation.archive.actions import correct_bundle
 from evaluation.archive.errors import NothingToCorrect
 from evaluation.archive.models import Bundle
 from evaluation.archive.unfinished import unfinished
+from evaluation.core.codes import private_code_digest
 from evaluation.opinion import actions
-from evaluation.opinion.actions.post_opinion import digest_of
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import problems_put_off, summary
 from evaluation.plan.models import Assessment, Plan
@@ -39,7 +39,7 @@ def criticise_deferred(plan, people):
         shows_wording=True,
         topic=about.topics.create(title="照明问题"),
         collector=people.insider,
-        code_digest=digest_of(CODE),
+        code_digest=private_code_digest(CODE),
     )
 
 

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from evaluation.opinion.actions.post_opinion import digest_of
+from evaluation.core.codes import private_code_digest
 from evaluation.opinion.models import Opinion
 from evaluation.rectification.actions import add_item, hand_in_item, plan_item, sign_off_item
 
@@ -22,7 +22,9 @@ def raise_five(about):
     """Released, by their words."""
     common = {"channel": "web", "heard_on": timezone.localdate(), "is_problem": True, "state": "kept"}
     return {
-        text: Opinion.objects.create(assessment=about, text=text, code_digest=digest_of(CODES[text]), **common)
+        text: Opinion.objects.create(
+            assessment=about, text=text, code_digest=private_code_digest(CODES[text]), **common
+        )
         for text in FIVE
     }
 

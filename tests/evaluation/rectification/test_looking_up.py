@@ -7,8 +7,8 @@ from documents.statements.problems import what_follows
 from evaluation.appraisal.presenters.term_change import TermChange
 from evaluation.appraisal.presenters.term_years import years_of
 from evaluation.archive.unfinished import going_on, unfinished
+from evaluation.core.codes import private_code_digest
 from evaluation.core.recording import recording
-from evaluation.opinion.actions.post_opinion import digest_of
 from evaluation.opinion.models import Opinion
 from evaluation.plan.models import Plan
 from evaluation.rectification import actions
@@ -103,7 +103,7 @@ def test_sealing_names_a_dispute_about_a_closed_list(dispute, people):
 
 def test_nothing_calls_a_disputed_item_finished(dispute, client):
     Plan.objects.update(state="finished")
-    Opinion.objects.update(code_digest=digest_of(LOOK_UP_CODE))
+    Opinion.objects.update(code_digest=private_code_digest(LOOK_UP_CODE))
     page = client.post(reverse("look_up"), {"code": LOOK_UP_CODE}).text
     assert [words in page for words in ("待核实", "state done", "重新提出")] == [True, False, False]
     report = rectify_report(dispute.item.assessment)

@@ -7,9 +7,9 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from evaluation.core.codes import private_code_digest
 from evaluation.core.models import Notice
 from evaluation.opinion.actions import add_opinion, gather_topic
-from evaluation.opinion.actions.post_opinion import digest_of
 from evaluation.opinion.errors import YearOver
 from evaluation.opinion.models import Opinion
 from evaluation.plan.models import Assessment, Plan
@@ -64,7 +64,7 @@ def item(assessment: Assessment, people: People) -> Item:
     """Made of the first of two gathered opinions; `CODE` is that of the second."""
     first, second = heard(assessment, "路灯不亮", people), heard(assessment, "村口太黑", people)
     gather_topic(assessment=assessment, opinions=[first, second], title="照明", by=people.insider)
-    Opinion.objects.filter(pk=second.pk).update(code_digest=digest_of(CODE))
+    Opinion.objects.filter(pk=second.pk).update(code_digest=private_code_digest(CODE))
     return add_item(assessment=assessment, problem="照明", raised=first, by=people.insider)
 
 

@@ -1,7 +1,7 @@
 import pytest
 
 from evaluation.core.free_text.similar import Likeness, groups, likeness
-from evaluation.opinion.rules import looks_like_spam
+from evaluation.core.free_text.submissions import looks_like_spam
 
 
 @pytest.mark.parametrize(

@@ -2,8 +2,8 @@
 #   make run [PORT=8000] [HOST=127.0.0.1] [DATA_DIR=var]     start the site with its background work
 #   make test                                                style, types, contracts and the quick tests, in minutes
 #   make test ALL=yes [INSTALL=no]                           everything, before a release; installs programs where it may
-#   make quick PART=evaluation/report                        style, types and the quick tests of one part
-#   make part PART=evaluation/report                         all tests of one part, on both databases
+#   make quick PART=evaluation/cycle/report                        style, types and the quick tests of one part
+#   make part PART=evaluation/cycle/report                         all tests of one part, on both databases
 #   make gate, make slice SLICE=3                            what .ci/run adds to make test
 #   make simulate OFFICES=200 [SHRINK=120]                   drawn offices live through two years; STORY=… repeats one
 #   make setup [WHEELS=folder]                               environment and assets only (offline: from wheels)
@@ -128,7 +128,7 @@ contracts: setup
 # during an upgrade; on SQLite the linter takes every rebuilt table for a new NOT NULL column.
 # Those after 0001_initial in --ignore-name are refused only for a unique index on a column that they add, empty.
 # Those of the last three also have old columns, but are weaker than the constraint that they replace.
-OWN_APPS = $(notdir $(patsubst %/migrations,%,$(wildcard */migrations */*/migrations)))
+OWN_APPS = $(notdir $(patsubst %/migrations,%,$(wildcard */migrations evaluation/*/*/migrations)))
 migrations: setup
 	@data=$$(mktemp -d); trap "rm -rf $$data" EXIT; export DATA_DIR=$$data; set -x; \
 	  $(PY) manage.py check && $(PY) manage.py makemigrations --skip-checks --check --dry-run && \

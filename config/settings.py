@@ -30,31 +30,31 @@ ALLOWED_HOSTS: list[str] = env.list("ALLOWED_HOSTS", default=["*"])
 INSTALLED_APPS = [
     "config",
     "workflows",
-    "evaluation.public",
-    "evaluation.archive",
-    "evaluation.succession",
-    "evaluation.appraisal",
-    "evaluation.points",
-    "evaluation.rectification",
-    "evaluation.figures",
-    "evaluation.account",
-    "evaluation.recording",
-    "evaluation.log",
-    "evaluation.station",
-    "evaluation.library",
-    "evaluation.holiday",
-    "evaluation.single",
-    "evaluation.review",
-    "evaluation.result",
-    "evaluation.meeting",
-    "evaluation.opinion",
-    "evaluation.report",
-    "evaluation.plan",
-    "evaluation.suggestion",
-    "evaluation.cases",
-    "evaluation.duty",
-    "evaluation.roster",
-    "evaluation.core",
+    "evaluation.outcomes.public",
+    "evaluation.cycle.archive",
+    "evaluation.outcomes.succession",
+    "evaluation.outcomes.appraisal",
+    "evaluation.outcomes.points",
+    "evaluation.cycle.rectification",
+    "evaluation.outcomes.figures",
+    "evaluation.administration.account",
+    "evaluation.administration.recording",
+    "evaluation.administration.log",
+    "evaluation.work.station",
+    "evaluation.work.library",
+    "evaluation.administration.holiday",
+    "evaluation.cycle.single",
+    "evaluation.cycle.review",
+    "evaluation.cycle.result",
+    "evaluation.cycle.meeting",
+    "evaluation.cycle.opinion",
+    "evaluation.cycle.report",
+    "evaluation.cycle.plan",
+    "evaluation.work.suggestion",
+    "evaluation.base.cases",
+    "evaluation.work.duty",
+    "evaluation.base.roster",
+    "evaluation.base.core",
     "voting",
     "viewflow",
     "viewflow.workflow",
@@ -78,13 +78,13 @@ LOGIN_URL = "sign_in"
 LOGIN_REDIRECT_URL = "/"
 AUTHENTICATION_BACKENDS = [
     "axes.backends.AxesStandaloneBackend",
-    "evaluation.roster.backend.Accounts",
+    "evaluation.base.roster.backend.Accounts",
 ]
 
 MIDDLEWARE = [
     "voting.workers.middleware",
     "workflows.health.HealthMiddleware",  # before the name of the host is looked at
-    "evaluation.meeting.live.NothingNew",  # a thousand times a second
+    "evaluation.cycle.meeting.live.NothingNew",  # a thousand times a second
     "django.middleware.security.SecurityMiddleware",
     "config.web.middleware.ContentSecurityPolicy",
     "voting.middleware.FastPath",  # before anything that could set a cookie
@@ -96,15 +96,15 @@ MIDDLEWARE = [
     "documents.forms.stale_pages.MergeStalePages",
     "django.contrib.auth.middleware.AuthenticationMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",
-    "evaluation.roster.middleware.MembershipMiddleware",
-    "evaluation.account.middleware.Safeguards",
+    "evaluation.base.roster.middleware.MembershipMiddleware",
+    "evaluation.administration.account.middleware.Safeguards",
     "documents.forms.kept_uploads.KeptUploads",
     "axes.middleware.AxesMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
-    "evaluation.review.middleware.SubjectWords",
+    "evaluation.cycle.review.middleware.SubjectWords",
     "config.web.middleware.Refusals",
-    "evaluation.core.pages.per_page.middleware",
+    "evaluation.base.core.pages.per_page.middleware",
 ]
 CSRF_FAILURE_VIEW = "config.web.views.csrf_failure"
 FORM_RENDERER = "config.web.renderers.UiRenderer"  # every form in the rows of the design system
@@ -190,7 +190,7 @@ OIDC_RP_CLIENT_ID: str = env("OIDC_CLIENT_ID", default="")  # given by the city'
 OIDC_USERNAME_CLAIM: str = env("OIDC_USERNAME_CLAIM", default="preferred_username")
 vars().update(directory_settings(env))
 if OIDC_RP_CLIENT_ID:
-    AUTHENTICATION_BACKENDS.append("evaluation.account.directory.Directory")
+    AUTHENTICATION_BACKENDS.append("evaluation.administration.account.directory.Directory")
 # GB/T 22239-2019 level 2 asks for a timeout and for passwords that change; the figures are what assessors expect
 IDLE_MINUTES: int = env.int("IDLE_MINUTES", default=30)
 AXES_FAILURE_LIMIT: int = env.int("SIGN_IN_FAILURES", default=5)

@@ -15,7 +15,7 @@ from django.utils.translation.reloader import translation_file_changed
 from pytest_django import DjangoDbBlocker
 
 from config.catalogues import compile_all
-from evaluation.core.append_only import statements, unprotected
+from evaluation.base.core.append_only import statements, unprotected
 
 LEDGER = "points_entry"
 
@@ -100,8 +100,8 @@ def django_db_setup(django_db_setup: None, django_db_blocker: DjangoDbBlocker) -
 @pytest.fixture(autouse=True)
 def _no_entered_holidays(monkeypatch: pytest.MonkeyPatch) -> None:
     """No test inherits another's holidays, and no count of queries depends on when they were last read."""
-    monkeypatch.setattr("evaluation.holiday.entered.MAX_AGE", float("inf"))
-    monkeypatch.setattr("evaluation.holiday.entered.memory.entries", ())
+    monkeypatch.setattr("evaluation.administration.holiday.entered.MAX_AGE", float("inf"))
+    monkeypatch.setattr("evaluation.administration.holiday.entered.memory.entries", ())
 
 
 @pytest.fixture(autouse=True)

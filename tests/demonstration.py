@@ -2,11 +2,11 @@
 
 from django.utils import timezone
 
-from evaluation.core.installation.demonstration import mark_as_demonstration, note_made_up
-from evaluation.roster.accounts.demo_accounts import PASSWORD, account_entry, office_entry
-from evaluation.roster.actions import change_password
-from evaluation.roster.actions.setting_up import set_up_congress
-from evaluation.roster.models import User
+from evaluation.base.core.installation.demonstration import mark_as_demonstration, note_made_up
+from evaluation.base.roster.accounts.demo_accounts import PASSWORD, account_entry, office_entry
+from evaluation.base.roster.actions import change_password
+from evaluation.base.roster.actions.setting_up import set_up_congress
+from evaluation.base.roster.models import User
 
 
 def made_up_town(settings, folder):

@@ -7,25 +7,25 @@ from typing import Any
 
 from django.utils import timezone
 
-from evaluation.cases.models import Case
-from evaluation.duty.actions import plan_activity
-from evaluation.duty.models import Activity
-from evaluation.opinion.models import Opinion
-from evaluation.opinion.states import OpinionState
-from evaluation.plan.actions import publish_plan, record_approval
-from evaluation.plan.ballots.known_rules import KNOWN
-from evaluation.plan.models import Assessment, ContentItem, Plan, ScheduleEntry
-from evaluation.plan.schemes.shipped import presets
-from evaluation.plan.selection.reviewers import Reviewing
-from evaluation.plan.states import PlanState
-from evaluation.plan.steps import write_steps
-from evaluation.result.models import GradeCount, Result
-from evaluation.roster.actions import Contact, add_departments
-from evaluation.roster.models import Congress, Department, DeputyGroup, Mandate, Membership, Term
-from evaluation.station.actions import add_station
-from evaluation.station.models import Station
-from evaluation.suggestion import actions as suggesting
-from evaluation.suggestion.models import Suggestion
+from evaluation.base.cases.models import Case
+from evaluation.base.roster.actions import Contact, add_departments
+from evaluation.base.roster.models import Congress, Department, DeputyGroup, Mandate, Membership, Term
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.opinion.states import OpinionState
+from evaluation.cycle.plan.actions import publish_plan, record_approval
+from evaluation.cycle.plan.ballots.known_rules import KNOWN
+from evaluation.cycle.plan.models import Assessment, ContentItem, Plan, ScheduleEntry
+from evaluation.cycle.plan.schemes.shipped import presets
+from evaluation.cycle.plan.selection.reviewers import Reviewing
+from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.plan.steps import write_steps
+from evaluation.cycle.result.models import GradeCount, Result
+from evaluation.work.duty.actions import plan_activity
+from evaluation.work.duty.models import Activity
+from evaluation.work.station.actions import add_station
+from evaluation.work.station.models import Station
+from evaluation.work.suggestion import actions as suggesting
+from evaluation.work.suggestion.models import Suggestion
 
 
 def make_plan(congress: Congress, scheme: str = "town", year: int = 2026, **values: Any) -> Plan:

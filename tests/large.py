@@ -15,22 +15,22 @@ from django.urls import resolve
 from django.utils import timezone
 
 from documents.tables import MEDIA_TYPE
-from evaluation.cases.models import Case
-from evaluation.core import todos
-from evaluation.core.models import AuditEvent, Job
-from evaluation.duty.actions import add_record
-from evaluation.meeting.models import AgendaItem, Meeting
-from evaluation.opinion.models import Opinion
-from evaluation.plan.actions import choose_deputies, create_plan, record_approval
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.states import PlanState
-from evaluation.rectification.models import Item
-from evaluation.report.models import DutyReport, ReportVersion
-from evaluation.result.models import GradeCount, Result
-from evaluation.roster.models import Congress, Deputy, DeputyGroup, Mandate, Membership, Term, User
-from evaluation.roster.states import Level, Role
-from evaluation.station.actions import hear, plan_rota
-from evaluation.suggestion.actions import submit
+from evaluation.base.cases.models import Case
+from evaluation.base.core import todos
+from evaluation.base.core.models import AuditEvent, Job
+from evaluation.base.roster.models import Congress, Deputy, DeputyGroup, Mandate, Membership, Term, User
+from evaluation.base.roster.states import Level, Role
+from evaluation.cycle.meeting.models import AgendaItem, Meeting
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.plan.actions import choose_deputies, create_plan, record_approval
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.report.models import DutyReport, ReportVersion
+from evaluation.cycle.result.models import GradeCount, Result
+from evaluation.work.duty.actions import add_record
+from evaluation.work.station.actions import hear, plan_rota
+from evaluation.work.suggestion.actions import submit
 from tests.factories import hand_over, make_activity, make_department, make_plan, make_station, make_suggestion
 from tests.people import join, sign_in
 from workflows.flows import CycleFlow

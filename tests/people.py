@@ -16,9 +16,9 @@ from django.contrib.auth import login
 from django.http import HttpRequest
 from django.test import Client
 
-from evaluation.account.sessions import SessionStore
-from evaluation.roster.backend import BACKEND
-from evaluation.roster.models import (
+from evaluation.administration.account.sessions import SessionStore
+from evaluation.base.roster.backend import BACKEND
+from evaluation.base.roster.models import (
     Congress,
     Constituency,
     Deputy,
@@ -29,7 +29,7 @@ from evaluation.roster.models import (
     User,
     VoterRep,
 )
-from evaluation.roster.states import GroupRole, Level, Role
+from evaluation.base.roster.states import GroupRole, Level, Role
 from tests.replay import replayed
 
 PASSWORD = "Qinghe-2026-rain"

@@ -5,7 +5,7 @@ import re
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from evaluation.roster.models import TableImport
+from evaluation.base.roster.models import TableImport
 from tests.tables import csv_of
 
 

@@ -24,7 +24,7 @@ import psycopg
 from django.conf import settings
 from django.db import connection, transaction
 
-from evaluation.meeting.views import wall
+from evaluation.cycle.meeting.views import wall
 from voting.actions.cast_ballot import _cached_polls
 from voting.keys import folder as key_folder
 from voting.views.booth import _cached_pages

@@ -5,13 +5,13 @@ from django.urls import path
 
 from config.urls import urlpatterns as real
 from documents.errors import Refusal
-from evaluation.core.recording import happened_on
-from evaluation.core.views import answer
-from evaluation.plan.models import Plan
-from evaluation.plan.queries import taking_part
-from evaluation.plan.sheets.cells import ChoiceCell, DayCell, DeadlineCell, SubjectCell, TextCell
-from evaluation.plan.sheets.forms import Sheet, SheetRow
-from evaluation.plan.states import SubjectKind
+from evaluation.base.core.recording import happened_on
+from evaluation.base.core.views import answer
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.queries import taking_part
+from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, DeadlineCell, SubjectCell, TextCell
+from evaluation.cycle.plan.sheets.forms import Sheet, SheetRow
+from evaluation.cycle.plan.states import SubjectKind
 from tests.factories import make_plan
 
 NAMES = ("闻书远", "张伟（石桥村）", "张伟（柳湾村）", "岑雨禾（一组）")

@@ -12,19 +12,19 @@ from zoneinfo import ZoneInfo
 import time_machine
 from django.utils import timezone
 
-from evaluation.appraisal.actions import begin_appraisal, finalise_appraisal, reopen_appraisal
-from evaluation.appraisal.models import Appraisal
-from evaluation.duty import actions as duty
-from evaluation.duty.attendance.text import ABSENT, PRESENT, Mark
-from evaluation.duty.models import Record
-from evaluation.points.actions import adopt_table, draw_up_table
-from evaluation.points.importers import LedgerImporter
-from evaluation.points.ledger.posting import count_year
-from evaluation.points.schemes import presets
-from evaluation.roster.actions import close_term, open_term
-from evaluation.roster.actions.table_imports import keep_upload, save_upload, undo_table_import
-from evaluation.roster.models import Congress, Mandate, TableImport, Term
-from evaluation.roster.states import Level, Role
+from evaluation.base.roster.actions import close_term, open_term
+from evaluation.base.roster.actions.table_imports import keep_upload, save_upload, undo_table_import
+from evaluation.base.roster.models import Congress, Mandate, TableImport, Term
+from evaluation.base.roster.states import Level, Role
+from evaluation.outcomes.appraisal.actions import begin_appraisal, finalise_appraisal, reopen_appraisal
+from evaluation.outcomes.appraisal.models import Appraisal
+from evaluation.outcomes.points.actions import adopt_table, draw_up_table
+from evaluation.outcomes.points.importers import LedgerImporter
+from evaluation.outcomes.points.ledger.posting import count_year
+from evaluation.outcomes.points.schemes import presets
+from evaluation.work.duty import actions as duty
+from evaluation.work.duty.attendance.text import ABSENT, PRESENT, Mark
+from evaluation.work.duty.models import Record
 from tests.people import join, make_deputy, make_user
 
 YEARS = (2025, 2026)

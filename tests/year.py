@@ -11,8 +11,8 @@ import pytest
 import time_machine
 from django.utils import timezone
 
-from evaluation.roster.models import Membership, User
-from evaluation.roster.states import Role
+from evaluation.base.roster.models import Membership, User
+from evaluation.base.roster.states import Role
 from tests.people import PASSWORD, join, make_user
 from workflows.rehearsal.clock import OPENING, SHANGHAI, Clock
 from workflows.rehearsal.duty_year import live_a_year

@@ -1,4 +1,4 @@
-"""What the vote asks about user accounts. `evaluation.meeting` knows them; `hooks` are set at start-up."""
+"""What the vote asks about user accounts. `evaluation.cycle.meeting` knows them; `hooks` are set at start-up."""
 
 from __future__ import annotations
 

@@ -10,19 +10,19 @@ from functools import partial
 from django.db.models import Model
 from viewflow.workflow import PROCESS
 
-from evaluation.archive.transitions import SEAL
-from evaluation.core import audit, todos
-from evaluation.core.undoing.way_back import UNCHANGING
-from evaluation.figures.returns.heard_below import settle_returned
-from evaluation.meeting.models import Meeting
-from evaluation.plan.actions.join_year import release_unheard, settle_heard
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import rules_of
-from evaluation.plan.states import Delivery, Participation, PlanState
-from evaluation.result.models import Objection
-from evaluation.roster.models import Congress, Membership
-from evaluation.roster.queries import system_membership
-from evaluation.roster.seats.changes import SeatChange
+from evaluation.base.core import audit, todos
+from evaluation.base.core.undoing.way_back import UNCHANGING
+from evaluation.base.roster.models import Congress, Membership
+from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.seats.changes import SeatChange
+from evaluation.cycle.archive.transitions import SEAL
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.plan.actions.join_year import release_unheard, settle_heard
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.plan.states import Delivery, Participation, PlanState
+from evaluation.cycle.result.models import Objection
+from evaluation.outcomes.figures.returns.heard_below import settle_returned
 from workflows.position import follow, start_anew
 from workflows.processes import cycle_of
 

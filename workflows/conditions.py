@@ -8,16 +8,16 @@ from collections.abc import Callable
 
 from django.db.models import Q, QuerySet
 
-from evaluation.archive.models import Bundle, UpwardReport
-from evaluation.meeting.hooks.earlier_stages import READY
-from evaluation.meeting.models import AgendaItem
-from evaluation.meeting.queries import rated_in
-from evaluation.meeting.states import MeetingState
-from evaluation.opinion.queries import not_closed
-from evaluation.plan.models import Assessment
-from evaluation.plan.parameters import Rules
-from evaluation.plan.states import Stage
-from evaluation.result.states import ResultState
+from evaluation.cycle.archive.models import Bundle, UpwardReport
+from evaluation.cycle.meeting.hooks.earlier_stages import READY
+from evaluation.cycle.meeting.models import AgendaItem
+from evaluation.cycle.meeting.queries import rated_in
+from evaluation.cycle.meeting.states import MeetingState
+from evaluation.cycle.opinion.queries import not_closed
+from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.parameters import Rules
+from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.result.states import ResultState
 from workflows.scope import Scope
 
 # for `when=` and `listed=`

@@ -4,11 +4,11 @@ from collections.abc import Callable
 from functools import cache, partial
 from typing import Any
 
-from evaluation.archive.unfinished import ALSO_FIRST, Awaited
-from evaluation.plan.models import Plan
-from evaluation.plan.parameters import Rules
-from evaluation.plan.processes import DEFINITIONS, DefinedStep, Definition
-from evaluation.plan.states import Stage
+from evaluation.cycle.archive.unfinished import ALSO_FIRST, Awaited
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.parameters import Rules
+from evaluation.cycle.plan.processes import DEFINITIONS, DefinedStep, Definition
+from evaluation.cycle.plan.states import Stage
 from workflows.graph import nodes_before, nodes_in_order
 from workflows.nodes import Launch, Step
 from workflows.scope import Scope

@@ -7,13 +7,13 @@ from django.apps import apps
 from django.db import transaction
 from django.db.models import Model, Q, QuerySet
 
-from evaluation.core import todos
-from evaluation.core.models import Todo
-from evaluation.duty.todos import FIRST
-from evaluation.plan.models import Assessment
-from evaluation.roster.accounts.lapsing import in_force
-from evaluation.roster.models import Membership
-from evaluation.roster.states import Role
+from evaluation.base.core import todos
+from evaluation.base.core.models import Todo
+from evaluation.base.roster.accounts.lapsing import in_force
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.states import Role
+from evaluation.cycle.plan.models import Assessment
+from evaluation.work.duty.todos import FIRST
 
 # in the order of the locks. A delegation's draft waits for its next leader, because the office may not read drafts
 SUBJECTS = ("plan.assessment", "duty.month", "plan.plan")

@@ -6,7 +6,7 @@ from typing import Any
 
 from viewflow.workflow import Node, flow
 
-from evaluation.plan.states import Stage
+from evaluation.cycle.plan.states import Stage
 
 
 def _sources(node: Node) -> list[Node]:

@@ -1,7 +1,7 @@
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from evaluation.core.pages.site_map import (
+from evaluation.base.core.pages.site_map import (
     BESIDE_NAME,
     EVALUATION,
     Chapter,
@@ -10,9 +10,9 @@ from evaluation.core.pages.site_map import (
     add_menu_entry,
     link_guide,
 )
-from evaluation.plan.queries import A_YEAR
-from evaluation.roster.accounts.audiences import EVERYBODY, LEADERS
-from evaluation.roster.states import Role
+from evaluation.base.roster.accounts.audiences import EVERYBODY, LEADERS
+from evaluation.base.roster.states import Role
+from evaluation.cycle.plan.queries import A_YEAR
 
 add_menu_entry(MenuArea(_("To do"), order=10), "my_todos", _("To do"), EVERYBODY - {Role.AUDITOR})
 add_menu_entry(EVALUATION, "year", pgettext_lazy("menu", "Year"), LEADERS, order=10, stage=A_YEAR)

@@ -6,13 +6,13 @@ from django.db.models import prefetch_related_objects
 from viewflow.workflow import PROCESS, STATUS, flow
 from viewflow.workflow.models import Process, Task
 
-from evaluation.core import todos
-from evaluation.core.models import Todo
-from evaluation.plan.models import Assessment, Plan, PlanStep, StepHold
-from evaluation.plan.states import IN_FORCE, PlanState
-from evaluation.plan.steps import EVERYBODY, has_other_steps, write_steps
-from evaluation.plan.todos import plan_reminders
-from evaluation.roster.models import Membership
+from evaluation.base.core import todos
+from evaluation.base.core.models import Todo
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.plan.models import Assessment, Plan, PlanStep, StepHold
+from evaluation.cycle.plan.states import IN_FORCE, PlanState
+from evaluation.cycle.plan.steps import EVERYBODY, has_other_steps, write_steps
+from evaluation.cycle.plan.todos import plan_reminders
 from workflows.definitions import flow_of, steps_in
 from workflows.deployment import deploy_newcomers
 from workflows.graph import nodes_before, runs_in_rounds

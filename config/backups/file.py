@@ -29,8 +29,8 @@ from config.backups.errors import DatabaseDamaged
 from config.backups.transfer import referenced_files
 from documents.forms import kept_uploads
 from documents.portable import sync_folder, write_whole
-from evaluation.core.installation import demonstration
-from evaluation.roster.models import Congress
+from evaluation.base.core.installation import demonstration
+from evaluation.base.roster.models import Congress
 
 PUBLIC_KEY = Path(settings.DATA_DIR) / "backup.key"
 LOST_FILES = "lost-files.txt"  # in the data folder: names of missing files that no longer fail a backup

@@ -8,9 +8,9 @@ from config.backups.keys import read_key
 from documents.forms.answering import posted
 from documents.forms.limits import UploadField
 from documents.sandbox.limits import MEGABYTE
-from evaluation.account.signing_in import confirm
-from evaluation.roster.middleware import DIRECTORY
-from evaluation.roster.requests import MemberRequest
+from evaluation.administration.account.signing_in import confirm
+from evaluation.base.roster.middleware import DIRECTORY
+from evaluation.base.roster.requests import MemberRequest
 
 
 class PasswordForm(forms.Form):

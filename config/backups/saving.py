@@ -14,10 +14,10 @@ from config.backups import file as backup
 from config.backups.errors import FilesMissing, NoKey
 from config.backups.keys import key_in_use, mark_of
 from documents.sandbox.limits import MEGABYTE
-from evaluation.core.audit import log_event
-from evaluation.roster.accounts.keepers import highest_congresses
-from evaluation.roster.models import Membership
-from evaluation.roster.queries import system_membership
+from evaluation.base.core.audit import log_event
+from evaluation.base.roster.accounts.keepers import highest_congresses
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.queries import system_membership
 from workflows.health import backed_up
 
 

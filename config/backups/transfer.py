@@ -18,9 +18,9 @@ from django.core.management.color import no_style
 from django.db import connections
 from django.db.models import Field, FileField, Model
 
-from evaluation.account.models import Session
-from evaluation.core.installation.schema import lacks_migrations as lacks_migrations  # noqa: PLC0414 - offered here
-from evaluation.core.models import Job, LastRun
+from evaluation.administration.account.models import Session
+from evaluation.base.core.installation.schema import lacks_migrations as lacks_migrations  # noqa: PLC0414 - offered here
+from evaluation.base.core.models import Job, LastRun
 
 AT_ONCE = 500  # rows in one statement
 # Filled before any congress or account exists: by migrations, the sweep and visitors. The source's rows replace them.

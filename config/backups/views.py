@@ -24,10 +24,10 @@ from config.backups.forms import BackupForm, KeepKeyForm, KeyForm, PasswordForm,
 from config.backups.restoring import prepare_restore, waiting_folder
 from config.backups.saving import log_everywhere, send_backup
 from documents.forms.answering import answer_form, posted
-from evaluation.roster.models import Membership
-from evaluation.roster.requests import MemberRequest
-from evaluation.roster.views.keepers import backup_keeper_of
-from evaluation.roster.views.set_up import turned_away
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.roster.views.keepers import backup_keeper_of
+from evaluation.base.roster.views.set_up import turned_away
 from workflows.health import backup_sign, is_backed_up_since, key_replaced
 
 OFFERED = "backup_key"  # session: the public half of a key that was shown and is not in use yet

@@ -13,7 +13,7 @@ from config.desktop import site
 from config.desktop.commands import Logged
 from config.desktop.telling import Trouble
 from config.serving.programs import is_used
-from evaluation.core.installation.ports import PORT
+from evaluation.base.core.installation.ports import PORT
 
 _DATABASE: Final = "db.sqlite3"
 _NOT_COPIED: Final = ("serve.lock", site.LOCK, "before-upgrade")

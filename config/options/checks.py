@@ -13,7 +13,7 @@ from django.utils import timezone
 
 from config.background.settings import EMBEDDED
 from documents.portable import is_open_to_all
-from evaluation.core.calendar import missing_year
+from evaluation.base.core.calendar import missing_year
 
 IDLE_HABIT = 30  # minutes; what assessors of level 2 accept (see config/options/security.py)
 FAILURES_HABIT = 5

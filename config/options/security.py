@@ -20,7 +20,7 @@ def security_settings(env: environ.Env, *, tls: bool, behind_proxy: bool) -> dic
         "SECURE_REFERRER_POLICY": "same-origin",
         "SECURE_CROSS_ORIGIN_OPENER_POLICY": "same-origin" if tls else None,  # browsers ignore it on plain http
         "X_FRAME_OPTIONS": "DENY",
-        "SESSION_ENGINE": "evaluation.account.sessions",
+        "SESSION_ENGINE": "evaluation.administration.account.sessions",
         "SESSION_COOKIE_SECURE": tls,
         "SESSION_COOKIE_HTTPONLY": True,
         "SESSION_COOKIE_SAMESITE": "Lax",
@@ -42,10 +42,10 @@ def security_settings(env: environ.Env, *, tls: bool, behind_proxy: bool) -> dic
             {"NAME": "django.contrib.auth.password_validation.CommonPasswordValidator"},
         ],
         "AXES_COOLOFF_TIME": timedelta(minutes=env.int("SIGN_IN_LOCK_MINUTES", default=30)),
-        "AXES_HANDLER": "evaluation.account.limits.Limits",
+        "AXES_HANDLER": "evaluation.administration.account.limits.Limits",
         "AXES_ENABLE_ACCESS_FAILURE_LOG": True,  # kept for six months (网络安全法), then deleted by a job
         "AXES_RESET_ON_SUCCESS": True,
-        "AXES_LOCKOUT_CALLABLE": "evaluation.roster.views.signing.locked",
+        "AXES_LOCKOUT_CALLABLE": "evaluation.base.roster.views.signing.locked",
         "AXES_SENSITIVE_PARAMETERS": ["username", "ip_address", "password", "token", "secret", "pin", "code"],
         "AXES_VERBOSE": False,
     }

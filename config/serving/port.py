@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Final
 
 from documents.portable import UNIX, write_whole
-from evaluation.core.installation.ports import FORMER_PORT, PORT, read_port
+from evaluation.base.core.installation.ports import FORMER_PORT, PORT, read_port
 
 USUAL: Final = 8000
 _OTHERS: Final = range(8001, 9000)

@@ -33,12 +33,12 @@ from documents.grades import glossed
 from documents.pictures.bars import bars_of
 from documents.pictures.patterns import defs
 from documents.speaking import term_in_words
-from evaluation.core.installation import demonstration
-from evaluation.core.installation.demonstration import is_demonstration
-from evaluation.core.tables import Table
-from evaluation.core.wording import join_words
-from evaluation.roster.accounts.demo_accounts import may_take_tour
-from evaluation.roster.models import Congress
+from evaluation.base.core.installation import demonstration
+from evaluation.base.core.installation.demonstration import is_demonstration
+from evaluation.base.core.tables import Table
+from evaluation.base.core.wording import join_words
+from evaluation.base.roster.accounts.demo_accounts import may_take_tour
+from evaluation.base.roster.models import Congress
 
 register = template.Library()
 

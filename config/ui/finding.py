@@ -12,8 +12,8 @@ from django.utils.translation import gettext_lazy as _
 from config.ui.dates import friendly
 from config.ui.guides import grouped_guides
 from config.ui.navigation import OPTIONAL, menu_of
-from evaluation.core.pages.site_map import Hit, SearchKind, search_kinds
-from evaluation.roster.models import Membership
+from evaluation.base.core.pages.site_map import Hit, SearchKind, search_kinds
+from evaluation.base.roster.models import Membership
 
 MOST = 6  # of each kind; the list of the kind has the rest
 MOST_UNLISTED = 50  # of a kind that no list has

@@ -11,7 +11,7 @@ from markdown import markdown
 
 from config.places import guides_folder
 from documents.speaking import plain_language
-from evaluation.core.pages.site_map import Chapter, guide_by_path, guide_entries
+from evaluation.base.core.pages.site_map import Chapter, guide_by_path, guide_entries
 
 FOLDER = guides_folder()
 GUIDE_OF = guide_by_path  # the first part of an address: the guide that is about it

@@ -2,7 +2,7 @@
 
 from django.http import HttpRequest
 
-from evaluation.roster.models import Congress
+from evaluation.base.roster.models import Congress
 
 
 def known(request: HttpRequest) -> Congress | None:

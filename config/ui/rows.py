@@ -13,14 +13,14 @@ from django.utils.safestring import mark_safe
 from django_tables2.utils import signature
 
 from config.ui import dates
-from evaluation.core.lists.cells import reader
+from evaluation.base.core.lists.cells import reader
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
     from django.utils.safestring import SafeString
 
-    from evaluation.core.tables import Table
+    from evaluation.base.core.tables import Table
 
 
 def rows_of(table: Table) -> SafeString:

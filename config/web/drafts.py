@@ -10,9 +10,9 @@ from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.utils.crypto import salted_hmac
 
-from evaluation.account import second_factor
-from evaluation.roster.middleware import activity_seconds
-from evaluation.roster.requests import DRAFT
+from evaluation.administration.account import second_factor
+from evaluation.base.roster.middleware import activity_seconds
+from evaluation.base.roster.requests import DRAFT
 
 _LIFE = timedelta(days=7)  # as in draft_store.js
 _ID = re.compile(r"[a-z0-9]{1,32}(?= )")

@@ -18,7 +18,7 @@ from config.ui.folds import unfold_errors
 from config.web.drafts import confirm_draft
 from documents.disk import DiskFull, is_disk_full
 from documents.errors import Refusal
-from evaluation.roster.requests import DRAFT, page_before
+from evaluation.base.roster.requests import DRAFT, page_before
 
 logger = logging.getLogger(__name__)
 

@@ -19,9 +19,9 @@ from config.ui import office as offices
 from config.web import uploads
 from config.web.middleware import refused, typed_texts
 from documents.disk import DiskFull, is_disk_full
-from evaluation.core.tables import looked_for
-from evaluation.roster.models import User
-from evaluation.roster.requests import page_before, safe_path
+from evaluation.base.core.tables import looked_for
+from evaluation.base.roster.models import User
+from evaluation.base.roster.requests import page_before, safe_path
 
 
 def bad_request(request: HttpRequest, exception: Exception) -> HttpResponse:

@@ -1,4 +1,4 @@
-"""Who votes, as papers name them. `evaluation.plan.parties` decides it for a plan."""
+"""Who votes, as papers name them. `evaluation.cycle.plan.parties` decides it for a plan."""
 
 import re
 from dataclasses import dataclass

@@ -32,7 +32,7 @@ def bare_not_found(monkeypatch: pytest.MonkeyPatch) -> None:
 def no_own_address(monkeypatch: pytest.MonkeyPatch) -> None:
     """The page of the hall does not look up this computer's addresses."""
     for lookup in ("by_name", "by_interface"):
-        monkeypatch.setattr(f"evaluation.core.installation.addresses.{lookup}", tuple)
+        monkeypatch.setattr(f"evaluation.base.core.installation.addresses.{lookup}", tuple)
 
 
 @pytest.fixture

@@ -15,7 +15,7 @@ from documents.bundle.retention import RETAINED
 from documents.facts import PAPERS
 from documents.facts.base import is_row, slots_of
 from documents.layout.fonts import LATIN
-from evaluation.suggestion.forms.rules import WITH_DATE
+from evaluation.work.suggestion.forms.rules import WITH_DATE
 
 SPOKEN = ("placeholder", "title", "aria-label", "alt", "data-label", "data-confirm")
 UNSPOKEN = {"script", "style", "noscript", "template", "code", "kbd"}
@@ -110,7 +110,7 @@ def everything_in_the_database() -> Callable[[str], bool]:
         fields = [field.name for field in model._meta.concrete_fields if isinstance(field, kinds)]
         if fields:
             found += (str(value) for row in model._default_manager.values_list(*fields) for value in row)
-    found += (scheme.read_text(encoding="utf-8") for scheme in sorted(EVALUATION.glob("*/presets/*.toml")))
+    found += (scheme.read_text(encoding="utf-8") for scheme in sorted(EVALUATION.glob("*/*/presets/*.toml")))
     found += [*RETAINED.values(), WITH_DATE, LATIN]
     # the English explanations of the placeholders quote Chinese examples
     found += (meaning for paper in PAPERS.values() for meaning in _meanings(paper))

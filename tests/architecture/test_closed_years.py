@@ -19,16 +19,16 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.errors import Refusal
-from evaluation.meeting.actions import AgreedOfficer, Invitee, OfficerPin, SheetRow
-from evaluation.meeting.models import AgendaItem, Attendee, Meeting, Remark
-from evaluation.opinion.actions import OpinionRow, Placing, make_poster, post_opinion
-from evaluation.opinion.states import Nature
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.states import PlanState
-from evaluation.rectification.models import Item
-from evaluation.report.actions import open_report, save_draft, submit_report
-from evaluation.report.models import ReportBatch
-from evaluation.roster.queries import system_membership
+from evaluation.base.roster.queries import system_membership
+from evaluation.cycle.meeting.actions import AgreedOfficer, Invitee, OfficerPin, SheetRow
+from evaluation.cycle.meeting.models import AgendaItem, Attendee, Meeting, Remark
+from evaluation.cycle.opinion.actions import OpinionRow, Placing, make_poster, post_opinion
+from evaluation.cycle.opinion.states import Nature
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.report.actions import open_report, save_draft, submit_report
+from evaluation.cycle.report.models import ReportBatch
 from tests.architecture.test_permissions import COLUMNS, _poll, _post, browser_of, table_of
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import People
@@ -82,14 +82,14 @@ OUTLIVES = {
     # so does the deputy's word on a result, and the correction of a tally; the bundle stays as it is
     "feed_back", "announce_results", "acknowledge_result", "raise_objection", "answer_objection", "record_reply",
     "take_back_acknowledgement", "take_back_objection", "take_back_feedback", "correct_tally",
-    # and so does an opinion that was not released; tests/evaluation/opinion/test_outstanding.py has the limits
+    # and so does an opinion that was not released; tests/evaluation/cycle/opinion/test_outstanding.py has the limits
     "refer_opinion", "set_aside_opinion", "put_back_opinion",
 }  # fmt: skip
 
 
 def actions_of(stage: str) -> Iterator[tuple[str, Callable[..., object]]]:
     """The public functions of the stage's actions that take `by=`."""
-    module = importlib.import_module(f"evaluation.{stage}.actions")
+    module = importlib.import_module(f"evaluation.cycle.{stage}.actions")
     for name, function in inspect.getmembers(module, inspect.isfunction):
         if name.startswith("_") or name in AFTERWARDS or not function.__module__.startswith(module.__name__):
             continue

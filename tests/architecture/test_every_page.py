@@ -12,8 +12,8 @@ from django.urls import NoReverseMatch, Resolver404, get_resolver, resolve, reve
 
 from documents.conversion.libreoffice import LibreOfficeMissing, to_pdf
 from documents.tables import MEDIA_TYPE
-from evaluation.core.models import Job
-from evaluation.roster.models import Membership
+from evaluation.base.core.models import Job
+from evaluation.base.roster.models import Membership
 from tests.architecture.reading import Page, everything_in_the_database, faulty_controls
 from tests.year import Year
 
@@ -41,7 +41,7 @@ ROLES = ["organiser", "group_leader", "deputy", "collector", "teller", "presidiu
 @pytest.fixture
 def copies_compared(monkeypatch):
     """No worker runs here, and until it has, a page itself gathers the few papers that the walk has downloaded."""
-    monkeypatch.setattr("evaluation.archive.comparing.outdated.comparisons", lambda _plan: Job.objects.none())
+    monkeypatch.setattr("evaluation.cycle.archive.comparing.outdated.comparisons", lambda _plan: Job.objects.none())
 
 
 def _views() -> Iterator[str]:
@@ -126,7 +126,7 @@ def one_pdf(monkeypatch: pytest.MonkeyPatch) -> None:
     def convert(files: list[bytes], ending: str = "docx") -> list[bytes]:
         return made.get(ending) or made.setdefault(ending, to_pdf(files, ending=ending))
 
-    for module in ("evaluation.core.papers", "documents.pictures.pdf"):
+    for module in ("evaluation.base.core.papers", "documents.pictures.pdf"):
         monkeypatch.setattr(f"{module}.to_pdf", convert)
 
 

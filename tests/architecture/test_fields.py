@@ -13,7 +13,7 @@ from config.catalogues import ROOT
 from documents.forms import fields
 from documents.forms.kept_uploads import BoundUpload
 from documents.forms.limits import LongTextField
-from evaluation.core.forms.fields import TicksField
+from evaluation.base.core.forms.fields import TicksField
 from tests.architecture.reading import CHINESE, faulty_controls
 from tests.architecture.test_translations import LAYERS
 from tests.config.test_limits import subclasses

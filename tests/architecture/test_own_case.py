@@ -8,26 +8,26 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from evaluation.archive.actions import upload_final
-from evaluation.archive.catalogue import entries
-from evaluation.archive.errors import OwnCase
-from evaluation.archive.letters.issuing import draft_of
-from evaluation.archive.models import FinalVersion
-from evaluation.archive.readers import FOR_EVERYBODY
-from evaluation.archive.transitions import ASK_TO_SEAL, REPORT, SEAL
-from evaluation.core.errors import NotYourself
-from evaluation.meeting.models import Meeting
-from evaluation.plan.queries import rules_of
-from evaluation.plan.views.deputies import FORMS
-from evaluation.result.actions import feed_back
-from evaluation.result.models import Result
-from evaluation.result.queries import visible_to
-from evaluation.result.tally.actions import record_held_meeting
-from evaluation.roster.states import Role
+from evaluation.base.core.errors import NotYourself
+from evaluation.base.roster.states import Role
+from evaluation.cycle.archive.actions import upload_final
+from evaluation.cycle.archive.catalogue import entries
+from evaluation.cycle.archive.errors import OwnCase
+from evaluation.cycle.archive.letters.issuing import draft_of
+from evaluation.cycle.archive.models import FinalVersion
+from evaluation.cycle.archive.readers import FOR_EVERYBODY
+from evaluation.cycle.archive.transitions import ASK_TO_SEAL, REPORT, SEAL
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.plan.views.deputies import FORMS
+from evaluation.cycle.result.actions import feed_back
+from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.queries import visible_to
+from evaluation.cycle.result.tally.actions import record_held_meeting
 from tests.architecture.private_facts.crawling import Addresses, read
 from tests.architecture.private_facts.planting import UNTOLD_VOTES
-from tests.evaluation.result.sheets import signed_sheet
-from tests.evaluation.single.typed import answers, day, hold, sheet
+from tests.evaluation.cycle.result.sheets import signed_sheet
+from tests.evaluation.cycle.single.typed import answers, day, hold, sheet
 from tests.factories import make_assessment, make_plan
 from tests.people import join, make_user, sign_in
 from voting.count.totals import SheetTotals, TotalsRow
@@ -66,7 +66,7 @@ def evaluated(people, request):
 @pytest.mark.usefixtures("bare_not_found", "no_own_address")
 def test_no_address_gives_the_own_untold_result(people, evaluated, monkeypatch):
     monkeypatch.setattr("django.test.client.store_rendered_templates", lambda *_args, **_more: None)
-    for module in ("evaluation.core.papers", "documents.pictures.pdf"):
+    for module in ("evaluation.base.core.papers", "documents.pictures.pdf"):
         monkeypatch.setattr(f"{module}.to_pdf", lambda files, **_how: files)
     about, meeting = Result.objects.get().assessment, Meeting.objects.get()
     addresses = Addresses({about.code, about.plan.code, meeting.code}, ())

@@ -37,12 +37,12 @@ from django.test import Client
 from django.urls import URLPattern, URLResolver, get_resolver, reverse
 from django.utils.http import urlencode
 
-from evaluation.meeting.models import Meeting
-from evaluation.meeting.transitions import AtMeeting, accounts_for
-from evaluation.roster.backend import BACKEND, Accounts
-from evaluation.roster.middleware import SEEN
-from evaluation.roster.models import Department, Membership
-from evaluation.roster.states import Role
+from evaluation.base.roster.backend import BACKEND, Accounts
+from evaluation.base.roster.middleware import SEEN
+from evaluation.base.roster.models import Department, Membership
+from evaluation.base.roster.states import Role
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.transitions import AtMeeting, accounts_for
 from tests.people import People, join, make_user
 
 pytestmark = [pytest.mark.sweep, pytest.mark.gate]
@@ -175,7 +175,7 @@ def substitutes_found_once(monkeypatch: pytest.MonkeyPatch) -> None:
         key = transition.name, meeting.pk
         return found.get(key) or found.setdefault(key, accounts_for(transition, meeting))
 
-    monkeypatch.setattr("evaluation.meeting.transitions.accounts_for", find)
+    monkeypatch.setattr("evaluation.cycle.meeting.transitions.accounts_for", find)
 
 
 @pytest.mark.once

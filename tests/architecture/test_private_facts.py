@@ -17,12 +17,12 @@ import pytest
 from django.urls import Resolver404, resolve, reverse
 from django.utils import timezone
 
-from evaluation.core.models import Notice
-from evaluation.duty.actions import renew_calendar_address
-from evaluation.meeting.models import Meeting
-from evaluation.plan.models import Assessment, Plan
-from evaluation.roster.models import Membership, User
-from evaluation.suggestion.models import Suggestion
+from evaluation.base.core.models import Notice
+from evaluation.base.roster.models import Membership, User
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.work.duty.actions import renew_calendar_address
+from evaluation.work.suggestion.models import Suggestion
 from tests.architecture.private_facts.crawling import ROUTES, Addresses, codes_of_marked_rows, facts_in, read
 from tests.architecture.private_facts.planting import EMPLOYER, MARKERS, MarkedYear, three_deputies
 from tests.architecture.test_permissions import _signed_in, accounts_read_once, browser_of  # noqa: F401 - a fixture
@@ -64,9 +64,11 @@ def year(transactional_db, tmp_path, monkeypatch):
     monkeypatch.setattr("workflows.rehearsal.ballots.RARE", 0.5)
     monkeypatch.setattr("workflows.rehearsal.world._chosen", three_deputies)
     monkeypatch.setattr("django.test.client.store_rendered_templates", lambda *_args, **_more: None)
-    for module in ("evaluation.core.papers", "documents.pictures.pdf"):  # what would be converted is read instead
+    for module in ("evaluation.base.core.papers", "documents.pictures.pdf"):  # what would be converted is read instead
         monkeypatch.setattr(f"{module}.to_pdf", lambda files, **_how: files)
-    monkeypatch.setattr("evaluation.appraisal.working_out._is_behind", lambda *_facts: False)  # the planted scores stay
+    monkeypatch.setattr(
+        "evaluation.outcomes.appraisal.working_out._is_behind", lambda *_facts: False
+    )  # the planted scores stay
     chance = Random(2026)  # noqa: S311 - people, choices and the clock; never a secret
     with made_up_time(date(2026, 11, 2), chance) as clock:
         lived = MarkedYear(clock, chance, tmp_path).live()

@@ -1,4 +1,4 @@
-"""Python rounds a half to the even digit, an office rounds it up. So figures go through `evaluation.core.rounding`."""
+"""Python rounds a half to the even digit, an office rounds it up. So figures go through `core.rounding`."""
 
 import ast
 import re
@@ -19,17 +19,17 @@ NO_FIGURES = {  # file, or file:function → why it may round in another way
     "documents/sandbox/picture.py:*": "pixels",
     "voting/slips/sheet.py:*": "lengths on a page",
     "documents/facts/suggestions.py:bar": "the length of a bar",
-    "evaluation/meeting/presenters/outcome.py:middle": "the length of a bar",
-    "evaluation/meeting/presenters/outcome.py:outcome": "the length of a bar",
+    "evaluation/cycle/meeting/presenters/outcome.py:middle": "the length of a bar",
+    "evaluation/cycle/meeting/presenters/outcome.py:outcome": "the length of a bar",
     "config/templates/ui/gallery_identity.html": "the length of a bar",
-    "evaluation/archive/forms/house_style.py:clean": "line spacing in twentieths of a point",
+    "evaluation/cycle/archive/forms/house_style.py:clean": "line spacing in twentieths of a point",
     "documents/sandbox/tables/xlsx.py:number": "the seconds of a time in a cell",
-    "evaluation/meeting/actions/clock.py:*": "the seconds of a running clock",
+    "evaluation/cycle/meeting/actions/clock.py:*": "the seconds of a running clock",
     "documents/wordcount/speech.py:estimate": "an estimate of minutes, below the layer that rounds",
-    "evaluation/table_reader/cells.py:*": "reads a month that was typed as 1975.10",
-    "evaluation/points/ledger/posting.py:_posted": "SQLite sums hundredths as floats",
-    "evaluation/points/queries.py:changed_since": "SQLite sums hundredths as floats",
-    "evaluation/core/rounding.py:half_up": "only pads with zeros",
+    "evaluation/base/table_reader/cells.py:*": "reads a month that was typed as 1975.10",
+    "evaluation/outcomes/points/ledger/posting.py:_posted": "SQLite sums hundredths as floats",
+    "evaluation/outcomes/points/queries.py:changed_since": "SQLite sums hundredths as floats",
+    "evaluation/base/core/rounding.py:half_up": "only pads with zeros",
     "config/management/commands/back_up.py:*": "the size of a file",
     "config/installers/__main__.py:main": "the size of a file",
     "workflows/health/*": "readings of the machine",

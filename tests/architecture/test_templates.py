@@ -74,7 +74,7 @@ def test_every_page_stands_on_the_common_base() -> None:
     assert whole == [
         "config/templates/base.html",
         "config/templates/errors/plain.html",  # stands where the base itself fails
-        "evaluation/meeting/templates/meeting/wall.html",  # no ways, no strip and no foot: only the scene
+        "evaluation/cycle/meeting/templates/meeting/wall.html",  # no ways, no strip and no foot: only the scene
         _name(MAIL),
     ]
 

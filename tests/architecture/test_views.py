@@ -11,32 +11,36 @@ ROOT = Path(__file__).resolve().parents[2]
 BULK = "one refused row does not stop the others"
 BOOTH = "the booth has its own pages, and answers scripts in JSON"
 BY_HAND = {
-    "evaluation/appraisal/views/confirming.py": {"confirm_appraisal": "shows what is in the way; nothing is done"},
-    "evaluation/appraisal/views/yearly.py": {"allowances": "a filter; nothing is done"},
-    "evaluation/core/views.py": {"do_each": BULK},
-    "evaluation/figures/returns/views.py": {"returns_preview": "the preview stays, with a day for each return"},
-    "evaluation/meeting/views/running.py": {
+    "evaluation/outcomes/appraisal/views/confirming.py": {
+        "confirm_appraisal": "shows what is in the way; nothing is done"
+    },
+    "evaluation/outcomes/appraisal/views/yearly.py": {"allowances": "a filter; nothing is done"},
+    "evaluation/base/core/views.py": {"do_each": BULK},
+    "evaluation/outcomes/figures/returns/views.py": {
+        "returns_preview": "the preview stays, with a day for each return"
+    },
+    "evaluation/cycle/meeting/views/running.py": {
         "agree_scrutineers": "a form for each row",
         "officers_action": "one refusal changes the form",
     },
-    "evaluation/opinion/views/collation.py": {"_collate": "the screen comes back after success too"},
-    "evaluation/plan/views/editing.py": {"publish_plan": "shows what is missing instead of a form"},
-    "evaluation/points/views/ledgers.py": {"_received": "a calculation; nothing is done"},
-    "evaluation/roster/views/table_imports.py": {
+    "evaluation/cycle/opinion/views/collation.py": {"_collate": "the screen comes back after success too"},
+    "evaluation/cycle/plan/views/editing.py": {"publish_plan": "shows what is missing instead of a form"},
+    "evaluation/outcomes/points/views/ledgers.py": {"_received": "a calculation; nothing is done"},
+    "evaluation/base/roster/views/table_imports.py": {
         "_save": "the preview is no form; it stays with its answers",
         "_obstacle": "says why there is no button",
     },
-    "evaluation/report/views/reviewing.py": {"remark_on_passage": "the form comes back after success too"},
-    "evaluation/report/views/writing.py": {
+    "evaluation/cycle/report/views/reviewing.py": {"remark_on_passage": "the form comes back after success too"},
+    "evaluation/cycle/report/views/writing.py": {
         "autosave_report": "answers in JSON",
         "write_report": "an edit conflict has its own page",
         "_take_file": "the typed text is saved already",
     },
-    "evaluation/rectification/views/items.py": {"close_lists": "one optional day beside a button"},
-    "evaluation/suggestion/views/bulk.py": {"_answer": BULK, "_run": BULK},
-    "evaluation/suggestion/views/meeting.py": {"hand_over_meeting": BULK},
-    "evaluation/suggestion/views/answers.py": {"_answered": BULK},
-    "evaluation/succession/views/seats.py": {"mandates_notice": "a filter; nothing is done"},
+    "evaluation/cycle/rectification/views/items.py": {"close_lists": "one optional day beside a button"},
+    "evaluation/work/suggestion/views/bulk.py": {"_answer": BULK, "_run": BULK},
+    "evaluation/work/suggestion/views/meeting.py": {"hand_over_meeting": BULK},
+    "evaluation/work/suggestion/views/answers.py": {"_answered": BULK},
+    "evaluation/outcomes/succession/views/seats.py": {"mandates_notice": "a filter; nothing is done"},
     "voting/views/booth.py": {"_cast_by_form": BOOTH, "_cast_by_script": BOOTH, "_store": "counts refusals"},
 }
 

@@ -4,12 +4,12 @@ import pytest
 from django import forms
 from django.utils import translation
 
-from evaluation.opinion import forms as opinion
-from evaluation.rectification.forms import ledger
-from evaluation.rectification.forms import steps as rectification
-from evaluation.rectification.views import list_form, ruling
-from evaluation.result import forms as result
-from evaluation.result.follow_up import forms as follow_up
+from evaluation.cycle.opinion import forms as opinion
+from evaluation.cycle.rectification.forms import ledger
+from evaluation.cycle.rectification.forms import steps as rectification
+from evaluation.cycle.rectification.views import list_form, ruling
+from evaluation.cycle.result import forms as result
+from evaluation.cycle.result.follow_up import forms as follow_up
 
 
 @pytest.mark.parametrize("module", [opinion, rectification, ledger, list_form, ruling, result, follow_up])

@@ -28,7 +28,7 @@ from tests.throwaway import Postgres
 
 def _visits(*, every: bool) -> dict[str, Callable[[], Any]]:
     """By a name that is the same in both cities, whose addresses differ."""
-    from evaluation.roster.models import Congress, Membership  # noqa: PLC0415 - after django.setup()
+    from evaluation.base.roster.models import Congress, Membership  # noqa: PLC0415 - after django.setup()
     from tests.large import BELOW, add_other_work, make_city, pages_of_city  # noqa: PLC0415
     from tests.people import sign_in  # noqa: PLC0415
 

@@ -15,9 +15,9 @@ django.setup()
 from django.core.management import call_command  # noqa: E402 - Django first
 from django.utils import timezone  # noqa: E402 - Django first
 
-from evaluation.meeting.live import version_of  # noqa: E402 - Django first
-from evaluation.meeting.models import Meeting  # noqa: E402 - Django first
-from evaluation.roster.models import Congress  # noqa: E402 - Django first
+from evaluation.base.roster.models import Congress  # noqa: E402 - Django first
+from evaluation.cycle.meeting.live import version_of  # noqa: E402 - Django first
+from evaluation.cycle.meeting.models import Meeting  # noqa: E402 - Django first
 from tests.factories import make_plan  # noqa: E402 - Django first
 from tests.voting.hall import ORGANISER, Hall, make_poll  # noqa: E402 - Django first
 from voting.actions.print_slips import MAX_SLIPS, confirm_batch, print_more_slips  # noqa: E402 - Django first

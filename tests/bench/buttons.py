@@ -26,7 +26,7 @@ from tests.throwaway import free_port
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from tests.evaluation.meeting.hall import Hall
+    from tests.evaluation.cycle.meeting.hall import Hall
 
 CLIENTS, VOTERS, LIMIT = 30, 30, 0.5
 
@@ -75,8 +75,8 @@ def buttons(here: Hall, clerk: HTTP) -> Iterator[tuple[str, float]]:
     """Each button of the run sheet in its order, with the seconds until the next page is there."""
     from django.urls import reverse  # noqa: PLC0415 - after django.setup()
 
-    from evaluation.meeting.queries import agenda_of  # noqa: PLC0415
-    from tests.evaluation.meeting.hall import PIN  # noqa: PLC0415
+    from evaluation.cycle.meeting.queries import agenda_of  # noqa: PLC0415
+    from tests.evaluation.cycle.meeting.hall import PIN  # noqa: PLC0415
     from voting.states import Role  # noqa: PLC0415
 
     code = here.meeting.code
@@ -131,7 +131,7 @@ def main() -> int:
         from django.urls import reverse  # noqa: PLC0415
 
         from tests.config.serving.test_serve import Site  # noqa: PLC0415
-        from tests.evaluation.meeting.hall import Hall  # noqa: PLC0415
+        from tests.evaluation.cycle.meeting.hall import Hall  # noqa: PLC0415
         from tests.people import make_people, sign_in  # noqa: PLC0415
 
         call_command("migrate", verbosity=0)

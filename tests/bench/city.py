@@ -22,7 +22,7 @@ from tests.bench.pages import BUDGET, age_database, milliseconds_of, queries_of,
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator
 
-    from evaluation.roster.models import Congress, Membership, Term
+    from evaluation.base.roster.models import Congress, Membership, Term
 
 DEPUTIES, FEW = int(os.environ.get("DEPUTIES", "10000")), 40
 ACTIVITIES, YEARS, IN_A_GROUP = 200, 10, 100
@@ -58,7 +58,7 @@ FROM roster_mandate m WHERE m.term_id = %s
 
 def members() -> "dict[str, Membership]":
     """Who looks at the pages: an organiser and a deputy of the city, and the same of the small congress."""
-    from evaluation.roster.models import Membership  # noqa: PLC0415 - after django.setup()
+    from evaluation.base.roster.models import Membership  # noqa: PLC0415 - after django.setup()
 
     names = {"heqing": "office", "tangxiaoxi": "deputy", "linju": "small office", "mosheng": "small deputy"}
     found = Membership.objects.select_related("user", "congress").filter(user__username__in=names)
@@ -94,7 +94,7 @@ def _fill(congress: "Congress", term: "Term", by: "Membership", deputies: int) -
     """Two terms of five years with the same deputies."""
     from django.db import connection, transaction  # noqa: PLC0415 - after django.setup()
 
-    from evaluation.roster.models import Deputy, DeputyGroup, Mandate, Term  # noqa: PLC0415
+    from evaluation.base.roster.models import Deputy, DeputyGroup, Mandate, Term  # noqa: PLC0415
 
     this_year = datetime.now(UTC).year
     term.started_on = date(this_year - 4, 1, 1)
@@ -120,9 +120,9 @@ def _fill(congress: "Congress", term: "Term", by: "Membership", deputies: int) -
 
 
 def _year(cursor: object, congress: "Congress", term: "Term", by: "Membership", year: int) -> None:
-    from evaluation.duty.attendance.sums import sum_up_years  # noqa: PLC0415
-    from evaluation.duty.models import Activity, Month  # noqa: PLC0415 - after django.setup()
-    from evaluation.roster.models import Mandate  # noqa: PLC0415
+    from evaluation.base.roster.models import Mandate  # noqa: PLC0415
+    from evaluation.work.duty.attendance.sums import sum_up_years  # noqa: PLC0415
+    from evaluation.work.duty.models import Activity, Month  # noqa: PLC0415 - after django.setup()
 
     now, first, after = datetime.now(UTC), datetime(year, 1, 1, tzinfo=UTC), datetime(year + 1, 1, 1, tzinfo=UTC)
     length = (min(after, now) - first) / (ACTIVITIES + 1)

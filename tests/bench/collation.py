@@ -14,7 +14,7 @@ from django.db import transaction
 
 from tests.bench.budgets import PAGE_MS
 from tests.bench.pages import ROUNDS, milliseconds_of, set_up, within
-from tests.evaluation.opinion.pairs import TUNED_ON, labelled
+from tests.evaluation.cycle.opinion.pairs import TUNED_ON, labelled
 
 OPINIONS = 400
 
@@ -29,8 +29,8 @@ def taken_back(press: Callable[[], object]) -> float:
 def main() -> int:
     with tempfile.TemporaryDirectory() as folder:
         set_up(Path(folder))
-        from evaluation.opinion.models import Opinion  # noqa: PLC0415 - after django.setup()
-        from tests.evaluation.opinion.screen import Screen  # noqa: PLC0415
+        from evaluation.cycle.opinion.models import Opinion  # noqa: PLC0415 - after django.setup()
+        from tests.evaluation.cycle.opinion.screen import Screen  # noqa: PLC0415
         from tests.factories import make_assessment, make_plan  # noqa: PLC0415
         from tests.people import make_people, sign_in  # noqa: PLC0415
 

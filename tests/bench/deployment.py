@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING
 import django
 
 if TYPE_CHECKING:
-    from evaluation.plan.models import Assessment, Plan
+    from evaluation.cycle.plan.models import Assessment, Plan
 
 ROUNDS, DEPUTIES, ALONE = 3, 400, 30
 LIMIT = 1.0  # all at once must not be slower than one by one
@@ -26,8 +26,8 @@ LIMIT = 1.0  # all at once must not be slower than one by one
 
 def plan_of(year: int, people: int) -> "Plan":
     """A running plan of a congress of its own with so many deputies, each with an open problem of last year."""
-    from evaluation.plan.models import Assessment  # noqa: PLC0415 - after django.setup()
-    from evaluation.roster.models import Congress, Deputy, Mandate, Term  # noqa: PLC0415
+    from evaluation.base.roster.models import Congress, Deputy, Mandate, Term  # noqa: PLC0415
+    from evaluation.cycle.plan.models import Assessment  # noqa: PLC0415 - after django.setup()
     from tests.factories import make_plan  # noqa: PLC0415
 
     congress = Congress.objects.create(code=f"c{year}", name="云岚县人大", level="county")
@@ -59,9 +59,9 @@ def alone(assessments: Iterable["Assessment"]) -> float:
     """The median of single starts."""
     from django.db import transaction  # noqa: PLC0415
 
-    from evaluation.core import todos  # noqa: PLC0415
-    from evaluation.plan.models import Assessment  # noqa: PLC0415
-    from evaluation.roster.queries import system_membership  # noqa: PLC0415
+    from evaluation.base.core import todos  # noqa: PLC0415
+    from evaluation.base.roster.queries import system_membership  # noqa: PLC0415
+    from evaluation.cycle.plan.models import Assessment  # noqa: PLC0415
     from workflows import deployment  # noqa: PLC0415
 
     spent = []

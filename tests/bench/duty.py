@@ -12,14 +12,14 @@ from tests.bench.city import city, compare
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from evaluation.roster.models import Membership
+    from evaluation.base.roster.models import Membership
 
 
 def last_activity(who: "Membership") -> str:
     """The page of the activity that was held last."""
     from django.urls import reverse  # noqa: PLC0415 - after django.setup()
 
-    from evaluation.duty.models import Activity  # noqa: PLC0415
+    from evaluation.work.duty.models import Activity  # noqa: PLC0415
 
     return reverse("activity", args=[Activity.objects.filter(congress=who.congress_id).latest("begins_at").code])
 

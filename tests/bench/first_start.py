@@ -11,7 +11,7 @@ import time
 import urllib.request
 from pathlib import Path
 
-from evaluation.core.installation.demonstration import PROGRESS
+from evaluation.base.core.installation.demonstration import PROGRESS
 from tests.bench.budgets import FIRST_START
 from tests.throwaway import free_port, wait_until_answers
 

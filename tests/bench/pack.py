@@ -23,8 +23,8 @@ def seconds_for_packs() -> tuple[dict[tuple[int, int], list[float]], list[float]
     from django.test import Client  # noqa: PLC0415 - after django.setup()
     from django.urls import reverse  # noqa: PLC0415
 
-    from evaluation.single.forms import MOST_REPORTING, MOST_VOTERS  # noqa: PLC0415
-    from tests.evaluation.single.typed import hold  # noqa: PLC0415
+    from evaluation.cycle.single.forms import MOST_REPORTING, MOST_VOTERS  # noqa: PLC0415
+    from tests.evaluation.cycle.single.typed import hold  # noqa: PLC0415
     from tests.people import PASSWORD  # noqa: PLC0415
 
     clerk = Client(headers={"host": "127.0.0.1:8000"})

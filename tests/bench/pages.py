@@ -118,7 +118,7 @@ def steps(people: Any) -> list[tuple[str, int]]:
     """A deputy saves a draft and hands in, the organiser accepts, a collector writes down: queries of each POST."""
     from django.urls import reverse  # noqa: PLC0415
 
-    from evaluation.report.actions import open_report  # noqa: PLC0415
+    from evaluation.cycle.report.actions import open_report  # noqa: PLC0415
     from tests.factories import make_assessment, make_plan  # noqa: PLC0415
     from tests.people import sign_in  # noqa: PLC0415
 
@@ -173,7 +173,7 @@ def main() -> int:
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         set_up(folder, os.environ.get("DATABASE_URL") or stack.enter_context(Postgres(durable=False)).url())
-        from evaluation.roster.models import Congress  # noqa: PLC0415 - after django.setup()
+        from evaluation.base.roster.models import Congress  # noqa: PLC0415 - after django.setup()
         from tests.large import add_other_work, make_city, pages_of_city  # noqa: PLC0415
         from tests.people import make_people  # noqa: PLC0415
 

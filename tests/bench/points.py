@@ -14,7 +14,7 @@ from tests.bench.duty import page
 from tests.bench.pages import age_database
 
 if TYPE_CHECKING:
-    from evaluation.roster.models import Membership
+    from evaluation.base.roster.models import Membership
 
 MINUTES = 10  # at most, for two million attendances
 
@@ -23,11 +23,11 @@ def count(by: "Membership") -> float:
     """Adopt a table, if there is none, and bring the ledger of this year up to date; return the minutes."""
     from django.utils import timezone  # noqa: PLC0415 - after django.setup()
 
-    from evaluation.appraisal.actions import begin_appraisal  # noqa: PLC0415
-    from evaluation.points.actions import adopt_table, draw_up_table  # noqa: PLC0415
-    from evaluation.points.ledger.posting import count_year  # noqa: PLC0415
-    from evaluation.points.queries import table_of  # noqa: PLC0415
-    from evaluation.points.schemes import presets  # noqa: PLC0415
+    from evaluation.outcomes.appraisal.actions import begin_appraisal  # noqa: PLC0415
+    from evaluation.outcomes.points.actions import adopt_table, draw_up_table  # noqa: PLC0415
+    from evaluation.outcomes.points.ledger.posting import count_year  # noqa: PLC0415
+    from evaluation.outcomes.points.queries import table_of  # noqa: PLC0415
+    from evaluation.outcomes.points.schemes import presets  # noqa: PLC0415
 
     year = timezone.localdate().year
     if table_of(by.congress, year) is None:
@@ -51,7 +51,7 @@ def appraisal(who: "Membership") -> str:
 def duty_file(who: "Membership") -> str:
     from django.urls import reverse  # noqa: PLC0415 - after django.setup()
 
-    from evaluation.roster.models import Mandate  # noqa: PLC0415
+    from evaluation.base.roster.models import Mandate  # noqa: PLC0415
 
     own = Mandate.objects.filter(deputy=who.deputy_id) if who.deputy_id else Mandate.objects.filter(
         deputy__congress=who.congress_id

@@ -23,7 +23,9 @@ from tests.bench.pages import set_up
 
 
 def seconds_for(towns: int) -> float:
-    made_up, story = (import_module(f"tests.evaluation.figures.county.{name}") for name in ("made_up", "story"))
+    made_up, story = (
+        import_module(f"tests.evaluation.outcomes.figures.county.{name}") for name in ("made_up", "story")
+    )
     clerk, browser = story.office(f"county{towns}", "云岚县人大", "county")
     names, term, packed = list(map(made_up.town_name, range(towns))), clerk.congress.terms.get(), io.BytesIO()
     browser.post(reverse("send_down"), {"names": "\n".join(names)})
@@ -34,7 +36,7 @@ def seconds_for(towns: int) -> float:
                 story.make_deputy(clerk.congress, term, deputy, level="county")
     began = sum(os.times()[:4])
     browser.post(reverse("returns_in"), {"returns": SimpleUploadedFile("统计表.zip", packed.getvalue())}, follow=True)
-    last = import_module("evaluation.figures.models").ReturnFile.objects.filter(waits_for=clerk).last()
+    last = import_module("evaluation.outcomes.figures.models").ReturnFile.objects.filter(waits_for=clerk).last()
     browser.post(reverse("returns_preview"), {"save": last.pk}, follow=True)
     answers = [browser.get(reverse(name)) for name in ("subordinates", "returns_summary", "county_report")]
     taken = sum(os.times()[:4]) - began

@@ -25,7 +25,7 @@ from django.utils import timezone
 
 from tests.bench.budgets import PAGE_MS, SHEET_MS
 from tests.bench.pages import Cost, measured, set_up
-from tests.evaluation.opinion.pairs import TUNED_ON, labelled
+from tests.evaluation.cycle.opinion.pairs import TUNED_ON, labelled
 from tests.tabs import Tab
 
 FEW, MANY, A_DEPUTY = 40, 400, 4
@@ -34,9 +34,9 @@ SAVED, MOST_TIMES = "measures, saved", 2
 
 def costs_with(rows: int) -> dict[str, Cost]:
     """Of a year in which the results are told, and so many problems wait for their measures."""
-    from evaluation.core import todos  # noqa: PLC0415 - after django.setup()
-    from evaluation.opinion.models import Opinion  # noqa: PLC0415
-    from evaluation.plan.models import Assessment  # noqa: PLC0415
+    from evaluation.base.core import todos  # noqa: PLC0415 - after django.setup()
+    from evaluation.cycle.opinion.models import Opinion  # noqa: PLC0415
+    from evaluation.cycle.plan.models import Assessment  # noqa: PLC0415
     from tests.factories import make_assessment, make_plan, make_result  # noqa: PLC0415
     from tests.people import make_deputy, make_people, sign_in  # noqa: PLC0415
     from workflows.position import start_anew  # noqa: PLC0415

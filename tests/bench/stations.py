@@ -41,9 +41,9 @@ SELECT id, (id % 900) || ' heard{congress} station' || ({first} + id % {stations
 
 
 def fill(people: Any) -> None:
-    from evaluation.core.free_text.search import pairs_of  # noqa: PLC0415 - after django.setup()
-    from evaluation.station.concerns.sums import sum_up  # noqa: PLC0415
-    from evaluation.station.models import Station  # noqa: PLC0415
+    from evaluation.base.core.free_text.search import pairs_of  # noqa: PLC0415 - after django.setup()
+    from evaluation.work.station.concerns.sums import sum_up  # noqa: PLC0415
+    from evaluation.work.station.models import Station  # noqa: PLC0415
 
     Station.objects.bulk_create(
         Station(congress=people.town, name=f"第{n}联络站", address=f"第{n}街", heard=CONCERNS // STATIONS)
@@ -73,10 +73,10 @@ def main() -> int:
         set_up(Path(os.environ.get("BENCH_DATA", throwaway)))
         from django.urls import reverse  # noqa: PLC0415 - after django.setup()
 
-        from evaluation.public.models import Site  # noqa: PLC0415
-        from evaluation.public.states import Part  # noqa: PLC0415
-        from evaluation.roster.models import Membership  # noqa: PLC0415
-        from evaluation.station.models import Concern  # noqa: PLC0415
+        from evaluation.base.roster.models import Membership  # noqa: PLC0415
+        from evaluation.outcomes.public.models import Site  # noqa: PLC0415
+        from evaluation.outcomes.public.states import Part  # noqa: PLC0415
+        from evaluation.work.station.models import Concern  # noqa: PLC0415
         from tests.people import make_people  # noqa: PLC0415
 
         if not Concern.objects.exists():

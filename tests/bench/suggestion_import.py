@@ -23,7 +23,7 @@ def seconds_for(clerk, names, count):
     from django.urls import reverse  # noqa: PLC0415
     from django.utils.timezone import localdate  # noqa: PLC0415
 
-    from evaluation.suggestion.models import Suggestion  # noqa: PLC0415
+    from evaluation.work.suggestion.models import Suggestion  # noqa: PLC0415
     from tests.tables import workbook  # noqa: PLC0415
     from workflows.jobs.run import run_due  # noqa: PLC0415
 

@@ -47,11 +47,11 @@ def fill(people: Any) -> None:
     from django.db import transaction  # noqa: PLC0415 - after django.setup()
     from django.utils import timezone  # noqa: PLC0415
 
-    from evaluation.cases.models import Case, CaseText, Promise  # noqa: PLC0415
-    from evaluation.core.free_text.search import pairs_of  # noqa: PLC0415
-    from evaluation.roster.models import Department, Deputy, Mandate  # noqa: PLC0415
-    from evaluation.suggestion.models import Handling, Rating, Reply, Signer  # noqa: PLC0415
-    from evaluation.suggestion.queries import word_of  # noqa: PLC0415
+    from evaluation.base.cases.models import Case, CaseText, Promise  # noqa: PLC0415
+    from evaluation.base.core.free_text.search import pairs_of  # noqa: PLC0415
+    from evaluation.base.roster.models import Department, Deputy, Mandate  # noqa: PLC0415
+    from evaluation.work.suggestion.models import Handling, Rating, Reply, Signer  # noqa: PLC0415
+    from evaluation.work.suggestion.queries import word_of  # noqa: PLC0415
     from tests.factories import add_suggestion  # noqa: PLC0415
 
     chance, today = random.Random(7), timezone.localdate()  # noqa: S311 - made-up data, the same every time
@@ -121,9 +121,9 @@ def main() -> int:
         set_up(folder)
         from django.urls import reverse  # noqa: PLC0415 - after django.setup()
 
-        from evaluation.roster.models import Membership  # noqa: PLC0415
-        from evaluation.suggestion.figures.yearly import SECTIONS  # noqa: PLC0415
-        from evaluation.suggestion.models import Suggestion  # noqa: PLC0415
+        from evaluation.base.roster.models import Membership  # noqa: PLC0415
+        from evaluation.work.suggestion.figures.yearly import SECTIONS  # noqa: PLC0415
+        from evaluation.work.suggestion.models import Suggestion  # noqa: PLC0415
         from tests.people import make_people, sign_in  # noqa: PLC0415
 
         if not Suggestion.objects.exists():

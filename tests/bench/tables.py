@@ -26,11 +26,11 @@ from pathlib import Path
 import django
 
 from documents.sandbox.tables import grid
-from evaluation.points.schemes import presets
-from evaluation.points.trial.ledger_file import ledger_layout, ledger_of
-from evaluation.roster.parsing import ReadOptions, read_table
-from evaluation.table_reader.records import read_records
-from evaluation.table_reader.sheets import UnreadableFile, open_file
+from evaluation.base.roster.parsing import ReadOptions, read_table
+from evaluation.base.table_reader.records import read_records
+from evaluation.base.table_reader.sheets import UnreadableFile, open_file
+from evaluation.outcomes.points.schemes import presets
+from evaluation.outcomes.points.trial.ledger_file import ledger_layout, ledger_of
 from tests.bench import idle
 from tests.bench.budgets import MOST_MEGABYTES, TENFOLD
 from tests.bench.pages import set_up
@@ -145,9 +145,9 @@ def import_ledger(folder: Path, button: str) -> int:
     from django.db.models import Sum  # noqa: PLC0415
     from django.urls import reverse  # noqa: PLC0415
 
-    from evaluation.duty.models import Record  # noqa: PLC0415
-    from evaluation.roster.models import TableImport  # noqa: PLC0415
-    from tests.evaluation.points.office import adopt  # noqa: PLC0415
+    from evaluation.base.roster.models import TableImport  # noqa: PLC0415
+    from evaluation.work.duty.models import Record  # noqa: PLC0415
+    from tests.evaluation.outcomes.points.office import adopt  # noqa: PLC0415
     from tests.people import make_deputy, make_people, sign_in  # noqa: PLC0415
     from workflows.jobs.run import run_due  # noqa: PLC0415
 

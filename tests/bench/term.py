@@ -18,7 +18,7 @@ DEPUTIES = 600
 def main() -> int:
     with tempfile.TemporaryDirectory() as folder:
         set_up(Path(folder))
-        from evaluation.roster.models import PriorReport  # noqa: PLC0415 - after django.setup()
+        from evaluation.base.roster.models import PriorReport  # noqa: PLC0415 - after django.setup()
         from tests.people import make_people, sign_in  # noqa: PLC0415
 
         people = make_people()

@@ -78,7 +78,7 @@ def main() -> int:
         os.environ |= {"EMAIL_URL": "dummymail://", "EMAIL_FROM": "duty@npc.example.org"}
         os.environ.pop("DATABASE_URL", None)  # it measures a database of its own
         set_up(folder, stack.enter_context(Postgres(durable=False)).url() if "postgresql" in sys.argv else "")
-        from evaluation.log.sealing import seal_log  # noqa: PLC0415 - after django.setup()
+        from evaluation.administration.log.sealing import seal_log  # noqa: PLC0415 - after django.setup()
         from workflows.jobs.runners.pruning import delete_what_is_over  # noqa: PLC0415
         from workflows.rehearsal import names  # noqa: PLC0415
         from workflows.rehearsal.year import play_year  # noqa: PLC0415

@@ -12,7 +12,7 @@ from random import Random
 import pytest
 import time_machine
 
-from evaluation.core.calendar import SHANGHAI
+from evaluation.base.core.calendar import SHANGHAI
 
 YEARS = range(2027, 2041)  # public holidays are announced a year ahead: those of nearly all these years are not known
 

@@ -4,7 +4,7 @@ import time
 from datetime import datetime
 from random import Random
 
-from evaluation.core.calendar import SHANGHAI
+from evaluation.base.core.calendar import SHANGHAI
 from tests.clock.plugin import YEARS, draw
 
 

@@ -21,7 +21,7 @@ from django.urls import URLResolver, get_resolver
 
 from config.celery import app
 from config.serving import programs
-from evaluation.core.lists.long_exports import MAKE_LIST
+from evaluation.base.core.lists.long_exports import MAKE_LIST
 from tests.throwaway import free_port, wait_until_answers
 from tests.tools import NGINX, need
 from workflows.jobs.registry import BULK, OUTGOING, URGENT, kinds

@@ -18,17 +18,17 @@ from documents.photographs import LONGEST_SIDE
 from documents.sandbox import limits as sandbox
 from documents.sandbox.tables import grid
 from documents.templates import upload as templates
-from evaluation.core.forms.scans import MOST_SCANS
-from evaluation.duty.forms import RecordForm
-from evaluation.library.actions import MOST_ARTICLES
-from evaluation.library.models import Text
-from evaluation.opinion import rules as opinions
-from evaluation.public.forms import ArticleForm
-from evaluation.rectification import evidence
-from evaluation.report.actions.batches import MOST_FILES
-from evaluation.station.forms import HearForm
-from evaluation.suggestion.forms.writing import SuggestionForm
-from evaluation.table_reader.sheets import MOST_LINES
+from evaluation.base.core.forms.scans import MOST_SCANS
+from evaluation.base.table_reader.sheets import MOST_LINES
+from evaluation.cycle.opinion import rules as opinions
+from evaluation.cycle.rectification import evidence
+from evaluation.cycle.report.actions.batches import MOST_FILES
+from evaluation.outcomes.public.forms import ArticleForm
+from evaluation.work.duty.forms import RecordForm
+from evaluation.work.library.actions import MOST_ARTICLES
+from evaluation.work.library.models import Text
+from evaluation.work.station.forms import HearForm
+from evaluation.work.suggestion.forms.writing import SuggestionForm
 
 MB = sandbox.MEGABYTE
 TYPED = "这是已经填写好的一段较长的文字，不应当因为超过上限而丢失。"
@@ -95,8 +95,8 @@ def test_every_upload_and_text_field_declares_a_limit():
     fields = {
         f"{form.__module__}.{form.__name__}.{name}": field for form in ours for name, field in form.base_fields.items()
     }
-    assert "evaluation.library.forms.TextForm.file" in fields
-    del fields["evaluation.roster.forms.signing.SignInForm.username"]  # Django gives it the length of its column
+    assert "evaluation.work.library.forms.TextForm.file" in fields
+    del fields["evaluation.base.roster.forms.signing.SignInForm.username"]  # Django gives it the length of its column
     assert not [name for name, field in fields.items() if not has_a_limit(field)]
 
 

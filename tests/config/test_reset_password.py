@@ -9,9 +9,9 @@ from django.test import Client
 from django.urls import reverse
 from django_otp.plugins.otp_totp.models import TOTPDevice
 
-from evaluation.core.models import AuditEvent
-from evaluation.roster.actions import reset_password
-from evaluation.roster.models import User
+from evaluation.base.core.models import AuditEvent
+from evaluation.base.roster.actions import reset_password
+from evaluation.base.roster.models import User
 from tests.people import PASSWORD, join, sign_in
 
 

@@ -8,14 +8,14 @@ from typing import Any, cast
 from django.db.models import Model
 
 from documents.bundle import Folder
-from evaluation.core.transitions import Transition
-from evaluation.opinion.sheets import columns as sheet
-from evaluation.plan.parameters import PARAMETERS
-from evaluation.plan.schemes.shipped import Preset, presets
-from evaluation.plan.states import Source, Stage
-from evaluation.plan.wording import words_for
-from evaluation.roster.states import ROLE_SENTENCES, Role
-from evaluation.table_reader.headers import TAKEN_OVER, WORDS
+from evaluation.base.core.transitions import Transition
+from evaluation.base.roster.states import ROLE_SENTENCES, Role
+from evaluation.base.table_reader.headers import TAKEN_OVER, WORDS
+from evaluation.cycle.opinion.sheets import columns as sheet
+from evaluation.cycle.plan.parameters import PARAMETERS
+from evaluation.cycle.plan.schemes.shipped import Preset, presets
+from evaluation.cycle.plan.states import Source, Stage
+from evaluation.cycle.plan.wording import words_for
 from voting.models import Poll
 from voting.states import CHART
 
@@ -114,8 +114,8 @@ Arrow = tuple[str, Iterable[str], str | None]
 
 def _moves() -> Iterator[tuple[type[Model], list[Arrow]]]:
     found: dict[type[Model], list[Arrow]] = {}
-    for path in sorted((ROOT / "evaluation").glob("*/transitions.py")):
-        for item in vars(import_module(f"evaluation.{path.parent.name}.transitions")).values():
+    for path in sorted((ROOT / "evaluation").glob("*/*/transitions.py"), key=lambda path: path.parent.name):
+        for item in vars(import_module(f"evaluation.{path.parents[1].name}.{path.parent.name}.transitions")).values():
             if isinstance(item, Transition) and item.to is not None:
                 model = item.rows().model
                 states: Iterable[str] = item.within or [value for value, _label in _state_of(model).choices or ()]

@@ -9,10 +9,10 @@ from documents.statements import decisions, feedback, news, upward
 from documents.statements.chair import words_at
 from documents.statements.parts import under_a_heading
 from documents.statements.problems import ProblemCounts, problems_accounted
-from evaluation.plan.models import Plan
-from evaluation.rectification.problems.account import account_of
-from evaluation.roster.models import Congress
-from evaluation.roster.office import staff_office_of
+from evaluation.base.roster.models import Congress
+from evaluation.base.roster.office import staff_office_of
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.rectification.problems.account import account_of
 from tests.documents.test_paper_shapes import said
 from tests.factories import make_assessment, make_plan, make_result
 

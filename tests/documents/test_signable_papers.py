@@ -13,11 +13,11 @@ from documents.papers import render
 from documents.samples import sample
 from documents.statements.parts import numbered
 from documents.statements.proceedings import met
-from evaluation.archive.letters.issuing import framed
-from evaluation.archive.models import Letter as Signed
-from evaluation.rectification.problems.points import points_in
-from evaluation.roster.models import Congress
-from evaluation.roster.office import organiser_of, signature_of, staff_office_of
+from evaluation.base.roster.models import Congress
+from evaluation.base.roster.office import organiser_of, signature_of, staff_office_of
+from evaluation.cycle.archive.letters.issuing import framed
+from evaluation.cycle.archive.models import Letter as Signed
+from evaluation.cycle.rectification.problems.points import points_in
 from tests.documents.test_paper_shapes import said
 from tests.golden.reading_back import lines_of
 

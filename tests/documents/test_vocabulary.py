@@ -14,10 +14,10 @@ from documents.facts import PAPERS, OfRound
 from documents.speaking import in_chinese, plain_language, speaking_of
 from documents.vocabulary import other_subjects, reword
 from documents.wording import wording
-from evaluation.opinion.forms import ListForm
-from evaluation.opinion.sheets.columns import OPINIONS
+from evaluation.cycle.opinion.forms import ListForm
+from evaluation.cycle.opinion.sheets.columns import OPINIONS
 from tests.documents.reworded import as_golden_text, dead_phrases, shown
-from tests.evaluation.review.words import about_deputies
+from tests.evaluation.cycle.review.words import about_deputies
 
 OF_A_PLAN = [kind for kind, facts in PAPERS.items() if issubclass(facts, OfRound) or kind == "archive_index"]
 PLACEHOLDER = re.compile(r"\{\{[^{}]*\}\}")

@@ -11,7 +11,7 @@ from django.test import Client
 from playwright.sync_api import Browser, expect, sync_playwright
 from pytest_django.live_server_helper import LiveServer
 
-from evaluation.roster.models import Membership
+from evaluation.base.roster.models import Membership
 from tests.e2e.browser import ARGUMENTS, CHROMIUM, COUNTS, Visitor, WithoutBarriers
 from tests.e2e.profiles import Profiles
 from tests.once import once

@@ -5,12 +5,12 @@ from datetime import date
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from evaluation.opinion.actions import add_opinion
-from evaluation.plan.models import Assessment
-from evaluation.report.actions import accept_report, open_report, save_draft, submit_report
-from evaluation.report.models import DutyReport
-from evaluation.result.models import Result
-from evaluation.result.states import ResultState
+from evaluation.cycle.opinion.actions import add_opinion
+from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.report.actions import accept_report, open_report, save_draft, submit_report
+from evaluation.cycle.report.models import DutyReport
+from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.states import ResultState
 from tests.e2e.browser import Visitor
 from tests.factories import make_assessment, make_plan, make_result, released
 from tests.people import People

@@ -6,15 +6,15 @@ from datetime import date
 from django.test import Client
 from django.urls import reverse
 
-from evaluation.opinion.models import OpinionPoster
-from evaluation.plan.models import Assessment
-from evaluation.rectification.actions import hand_in_item, plan_item
-from evaluation.rectification.models import Item
-from evaluation.rectification.states import ItemState
-from evaluation.report.actions import save_draft, submit_report
-from evaluation.result.actions import acknowledge_result
-from evaluation.roster.models import Membership
-from evaluation.roster.states import Role
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.states import Role
+from evaluation.cycle.opinion.models import OpinionPoster
+from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.rectification.actions import hand_in_item, plan_item
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.states import ItemState
+from evaluation.cycle.report.actions import save_draft, submit_report
+from evaluation.cycle.result.actions import acknowledge_result
 from tests.e2e.paper_town import ITEMS
 from tests.tables import workbook
 

@@ -8,7 +8,7 @@ from django.urls import reverse
 from PIL import Image
 from playwright.sync_api import FilePayload, Locator
 
-from evaluation.plan.models import Assessment
+from evaluation.cycle.plan.models import Assessment
 from tests.e2e.browser import Visitor
 from tests.golden.reading_back import lines_of
 

@@ -24,14 +24,14 @@ from documents.facts import KINDS, Letter
 from documents.papers import render
 from documents.samples import sample
 from documents.statements.mandates import Departure
-from evaluation.archive.style.house_style import usual_masthead
-from evaluation.meeting.actions import open_vote, start_clock, stop_clock
-from evaluation.meeting.models import Meeting
-from evaluation.result.actions import announce_results
+from evaluation.cycle.archive.style.house_style import usual_masthead
+from evaluation.cycle.meeting.actions import open_vote, start_clock, stop_clock
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.result.actions import announce_results
 from tests.e2e.browser import Visitor
 from tests.e2e.conftest import Opens
 from tests.e2e.givens import REPORT
-from tests.evaluation.meeting.hall import Hall
+from tests.evaluation.cycle.meeting.hall import Hall
 from tests.factories import make_plan
 from tests.people import People
 from tests.voting.hall import PIN, make_poll

@@ -4,15 +4,15 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.opinion.models import Opinion
-from evaluation.plan.states import SubjectKind
-from evaluation.rectification import actions
-from evaluation.rectification.models import Item
-from evaluation.result.models import Result
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.plan.states import SubjectKind
+from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.result.models import Result
 from tests.e2e.counting import Effort
 from tests.e2e.pasting import paste
-from tests.evaluation.rectification.five import CODES, LAMPS, ROAD, handed_in, listed, raise_five, solved
-from tests.evaluation.result.sheets import days_ago
+from tests.evaluation.cycle.rectification.five import CODES, LAMPS, ROAD, handed_in, listed, raise_five, solved
+from tests.evaluation.cycle.result.sheets import days_ago
 from tests.factories import make_assessment, make_plan, make_result
 from tests.golden.reading_back import lines_of
 

@@ -2,10 +2,10 @@
 
 import pytest
 
-from evaluation.core.drawings.qr import qr
-from evaluation.opinion.actions import make_poster
-from evaluation.opinion.models import Opinion
-from evaluation.rectification.models import Item
+from evaluation.base.core.drawings.qr import qr
+from evaluation.cycle.opinion.actions import make_poster
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.rectification.models import Item
 from tests.e2e.conftest import Opens
 from tests.factories import make_assessment, make_plan
 from tests.people import People

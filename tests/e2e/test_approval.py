@@ -2,9 +2,9 @@
 
 from django.urls import reverse
 
-from evaluation.public.actions import switch_parts
-from evaluation.public.states import Part
-from evaluation.suggestion.actions import submit
+from evaluation.outcomes.public.actions import switch_parts
+from evaluation.outcomes.public.states import Part
+from evaluation.work.suggestion.actions import submit
 from tests.factories import hand_over, make_department, make_suggestion
 
 

@@ -6,8 +6,8 @@ import pytest
 from django.urls import reverse
 from django.utils.timezone import localdate
 
-from evaluation.roster.models import Term
-from evaluation.succession.actions.seats import change_term
+from evaluation.base.roster.models import Term
+from evaluation.outcomes.succession.actions.seats import change_term
 
 
 @pytest.mark.parametrize("device", ["desk", "phone"])

@@ -4,9 +4,9 @@ import pytest
 from django.urls import reverse
 from playwright.sync_api import expect
 
-from evaluation.meeting.models import Remark
-from tests.evaluation.meeting.hall import Hall
-from tests.evaluation.meeting.test_changed_plans import print_all
+from evaluation.cycle.meeting.models import Remark
+from tests.evaluation.cycle.meeting.hall import Hall
+from tests.evaluation.cycle.meeting.test_changed_plans import print_all
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -2,12 +2,12 @@
 
 import pytest
 
-from evaluation.opinion.actions import close_collection, make_poster
-from evaluation.opinion.models import Opinion
-from evaluation.plan.models import Assessment
-from evaluation.rectification.actions import add_item, sign_off_item
+from evaluation.cycle.opinion.actions import close_collection, make_poster
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.rectification.actions import add_item, sign_off_item
 from tests.e2e.conftest import Opens
-from tests.evaluation.rectification.five import handed_in
+from tests.evaluation.cycle.rectification.five import handed_in
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 

@@ -6,13 +6,13 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Locator, expect
 
-from evaluation.opinion.models import Opinion
-from evaluation.opinion.queries import summary, waiting
-from evaluation.plan.models import Assessment
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.opinion.queries import summary, waiting
+from evaluation.cycle.plan.models import Assessment
 from tests.e2e.conftest import Opens
 from tests.e2e.givens import report_being_written
 from tests.e2e.keyboard import presses_key, tabs_to
-from tests.evaluation.opinion.pairs import labelled
+from tests.evaluation.cycle.opinion.pairs import labelled
 from tests.people import People
 
 MOST_CLICKS = 20
@@ -41,7 +41,7 @@ def arrive(people: People, texts: list[str], **said: bool) -> Assessment:
 
 
 def test_forty_untidy_opinions_are_collated_in_twenty_clicks(people: People, desk: Opens, phone: Opens) -> None:
-    town = labelled(Path(__file__).parents[1] / "evaluation/opinion/grouped/town.csv")
+    town = labelled(Path(__file__).parents[1] / "evaluation/cycle/opinion/grouped/town.csv")
     about = arrive(people, sorted([*(text for text, _label in town[:32]), *UNTIDY], key=lambda text: text[::-1]))
     assert waiting().count() == 40
     phone(people.insider).opens(f"/opinions/about/{about.code}/collate/").sees("待核对5条")

@@ -2,7 +2,7 @@
 
 import pytest
 
-from evaluation.opinion.models import Opinion
+from evaluation.cycle.opinion.models import Opinion
 from tests.e2e.conftest import Opens
 from tests.e2e.givens import report_being_written
 from tests.people import People

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from django.utils import timezone
 
-from evaluation.plan.states import Stage
+from evaluation.cycle.plan.states import Stage
 from tests.e2e.conftest import Opens
 from tests.factories import make_plan
 from tests.people import People

@@ -6,11 +6,11 @@ from django.utils import timezone
 
 from documents.finals import lines_of_draft
 from documents.tables import MEDIA_TYPE
-from evaluation.figures.county.offices import list_offices
-from evaluation.roster.models import Term
-from evaluation.roster.states import Level
+from evaluation.base.roster.models import Term
+from evaluation.base.roster.states import Level
+from evaluation.outcomes.figures.county.offices import list_offices
 from tests.e2e.counting import Effort
-from tests.evaluation.figures.county.made_up import deputy_names, return_file, town_name
+from tests.evaluation.outcomes.figures.county.made_up import deputy_names, return_file, town_name
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import make_deputy
 

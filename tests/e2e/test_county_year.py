@@ -5,7 +5,7 @@ import pytest
 from tests.e2e.counting import Effort
 from tests.e2e.paper_town import word_file
 from tests.e2e.test_town_on_paper import OFFICE, _office_in_december, downloads, fills, goes_on, picks  # noqa: F401
-from tests.evaluation.figures.county.made_up import deputy_names, return_file, town_name
+from tests.evaluation.outcomes.figures.county.made_up import deputy_names, return_file, town_name
 from tests.golden.reading_back import lines_of
 from tests.table_habits import xlsx
 

@@ -7,9 +7,9 @@ from django.urls import reverse
 from django.utils.timezone import localdate
 from playwright.sync_api import expect
 
-from evaluation.rectification.actions import return_item
-from evaluation.rectification.models import Item
-from evaluation.report.models import DutyReport
+from evaluation.cycle.rectification.actions import return_item
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.report.models import DutyReport
 from tests.e2e.conftest import Opens
 from tests.e2e.givens import PARAGRAPH, REPORT, report_being_written, result_notified
 from tests.people import People

@@ -6,10 +6,10 @@ from pathlib import Path
 import pytest
 from django.utils.timezone import localdate
 
-from evaluation.duty.actions import add_record
-from evaluation.duty.kinds import Kind
-from evaluation.duty.models import Activity, Record
-from evaluation.duty.states import Answer, RecordState
+from evaluation.work.duty.actions import add_record
+from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.models import Activity, Record
+from evaluation.work.duty.states import Answer, RecordState
 from tests.documents.test_photographs import photograph
 from tests.e2e.conftest import Opens
 from tests.factories import make_activity

@@ -7,10 +7,10 @@ import pytest
 import time_machine
 from django.urls import reverse
 
-from evaluation.roster.models import Congress, User
+from evaluation.base.roster.models import Congress, User
 from tests.e2e.pressing import Control, controls_within_reach, database_kept, fault_of
-from tests.evaluation.ballots.counted import record
-from tests.evaluation.single.typed import day, hold
+from tests.evaluation.cycle.ballots.counted import record
+from tests.evaluation.cycle.single.typed import day, hold
 from tests.people import PASSWORD, sign_in
 from workflows.rehearsal.clock import made_up_time
 from workflows.rehearsal.play import play
@@ -29,7 +29,7 @@ pytestmark = [
 @pytest.fixture(autouse=True)
 def _no_libreoffice(monkeypatch):
     """It needs seconds to start, and `test_every_page.py` lets it convert."""
-    for module in ("evaluation.core.papers", "documents.pictures.pdf"):
+    for module in ("evaluation.base.core.papers", "documents.pictures.pdf"):
         monkeypatch.setattr(f"{module}.to_pdf", lambda files, **_how: [b"%PDF-1.7"] * len(files))
 
 

@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 from django.utils import timezone
 
-from evaluation.archive.actions import seal_bundle
-from evaluation.rectification.actions import add_item
-from tests.evaluation.archive.signed import PDF, edited
+from evaluation.cycle.archive.actions import seal_bundle
+from evaluation.cycle.rectification.actions import add_item
+from tests.evaluation.cycle.archive.signed import PDF, edited
 from tests.factories import make_assessment, make_plan, make_result
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -5,10 +5,10 @@ from datetime import timedelta
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.plan.states import Stage
+from evaluation.cycle.plan.states import Stage
 from tests.e2e import problems
 from tests.e2e.conftest import Opens
-from tests.evaluation.rectification.five import CLINIC, CODES, EXIT, LAMPS, ROAD, WATER, raise_five
+from tests.evaluation.cycle.rectification.five import CLINIC, CODES, EXIT, LAMPS, ROAD, WATER, raise_five
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import People
 

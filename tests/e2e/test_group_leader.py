@@ -2,10 +2,10 @@
 
 import pytest
 
-from evaluation.plan.actions import create_plan
-from evaluation.plan.models import Assessment
-from evaluation.report.models import DutyReport
-from evaluation.roster.models import VoterRep
+from evaluation.base.roster.models import VoterRep
+from evaluation.cycle.plan.actions import create_plan
+from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.report.models import DutyReport
 from tests.e2e.conftest import Opens
 from tests.e2e.givens import report_handed_in, result_graded
 from tests.people import People

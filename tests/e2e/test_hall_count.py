@@ -5,10 +5,10 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from evaluation.meeting.models import RecordedTally
-from evaluation.meeting.queries import agenda_of
+from evaluation.cycle.meeting.models import RecordedTally
+from evaluation.cycle.meeting.queries import agenda_of
 from tests.e2e.counting import Effort
-from tests.evaluation.single.typed import day, hold
+from tests.evaluation.cycle.single.typed import day, hold
 from tests.golden.reading_back import lines_of
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -8,19 +8,19 @@ from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from evaluation.meeting.actions import do_step
-from evaluation.meeting.queries import open_step
-from evaluation.opinion.actions import make_poster, post_opinion
-from evaluation.opinion.queries import summary
-from evaluation.report.actions import open_report
-from evaluation.result.actions import acknowledge_result, feed_back
-from evaluation.roster.queries import system_membership
+from evaluation.base.roster.queries import system_membership
+from evaluation.cycle.meeting.actions import do_step
+from evaluation.cycle.meeting.queries import open_step
+from evaluation.cycle.opinion.actions import make_poster, post_opinion
+from evaluation.cycle.opinion.queries import summary
+from evaluation.cycle.report.actions import open_report
+from evaluation.cycle.result.actions import acknowledge_result, feed_back
 from tests.e2e import problems
 from tests.e2e.test_collation import COUNT_CLICKS, MOST_CLICKS
 from tests.e2e.test_deputy_writes import writes_from_the_start
 from tests.e2e.test_meeting_day import confirms
 from tests.e2e.test_voter import chooses, is_counted
-from tests.evaluation.meeting.hall import Hall
+from tests.evaluation.cycle.meeting.hall import Hall
 
 pytestmark = pytest.mark.django_db(transaction=True)
 # the office's wording → what voters wrote

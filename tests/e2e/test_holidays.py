@@ -3,7 +3,7 @@
 import pytest
 import time_machine
 
-from evaluation.roster.states import Role
+from evaluation.base.roster.states import Role
 from tests.people import join, make_user
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -10,7 +10,7 @@ from django import forms
 from django.db import connection
 
 from documents.forms.stale_pages import EditConflict
-from evaluation.roster.models import Congress
+from evaluation.base.roster.models import Congress
 from tests.architecture.conftest import no_own_address  # noqa: F401 - a fixture
 from tests.architecture.test_stale_pages import _target, forms_by_links
 from tests.e2e.pressing import database_kept

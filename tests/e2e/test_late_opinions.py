@@ -2,11 +2,11 @@
 
 from pathlib import Path
 
-from evaluation.opinion.models import Opinion
-from evaluation.plan.models import Plan
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.plan.models import Plan
 from tests.e2e.conftest import Opens
 from tests.e2e.test_collation import arrive
-from tests.evaluation.roster.parsing.test_office_tables import rows
+from tests.evaluation.base.roster.parsing.test_office_tables import rows
 from tests.people import People
 from tests.table_habits import xlsx
 

@@ -2,9 +2,9 @@
 
 import pytest
 
-from evaluation.plan.sheets.forms import Sheet
-from evaluation.report.actions import open_report
-from tests.evaluation.report.test_batches import word
+from evaluation.cycle.plan.sheets.forms import Sheet
+from evaluation.cycle.report.actions import open_report
+from tests.evaluation.cycle.report.test_batches import word
 from tests.factories import make_assessment, make_plan
 from tests.sample_sheet import make_sheet, saved
 

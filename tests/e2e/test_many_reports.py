@@ -7,9 +7,9 @@ import docx
 import pytest
 from django.urls import reverse
 
-from evaluation.plan.models import Assessment
-from evaluation.report.actions import open_reports
-from evaluation.report.models import DutyReport
+from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.report.actions import open_reports
+from evaluation.cycle.report.models import DutyReport
 from tests.e2e.conftest import Opens
 from tests.factories import make_assessment, make_plan
 from tests.people import People, make_deputy

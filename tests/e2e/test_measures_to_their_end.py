@@ -3,9 +3,9 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.rectification.models import Item
+from evaluation.cycle.rectification.models import Item
 from tests.e2e.counting import Effort
-from tests.evaluation.rectification.five import CODES, EXIT, LAMPS, ROAD, raise_five
+from tests.evaluation.cycle.rectification.five import CODES, EXIT, LAMPS, ROAD, raise_five
 from tests.workflows.test_open_until_done import after_the_meeting, measure, year_of
 
 pytestmark = pytest.mark.django_db(transaction=True)

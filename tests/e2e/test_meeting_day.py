@@ -10,17 +10,17 @@ from django.conf import LazySettings
 from playwright.sync_api import Dialog, Locator, Route, expect
 from pytest_django.live_server_helper import LiveServer
 
-from evaluation.meeting.actions import end_trial_vote, end_vote, open_vote, take_back_slip
-from evaluation.meeting.models import Meeting
-from evaluation.meeting.queries import attendance_of, rules_of
-from evaluation.meeting.states import MeetingState
-from evaluation.result.tally.cells import Cells
+from evaluation.cycle.meeting.actions import end_trial_vote, end_vote, open_vote, take_back_slip
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.queries import attendance_of, rules_of
+from evaluation.cycle.meeting.states import MeetingState
+from evaluation.cycle.result.tally.cells import Cells
 from tests.e2e.browser import Visitor
 from tests.e2e.conftest import Opens
 from tests.e2e.givens import records_destroyed
-from tests.evaluation.ballots.counted import add_vote, codes, record
-from tests.evaluation.meeting.hall import PIN, Hall
-from tests.evaluation.single.typed import day, hold
+from tests.evaluation.cycle.ballots.counted import add_vote, codes, record
+from tests.evaluation.cycle.meeting.hall import PIN, Hall
+from tests.evaluation.cycle.single.typed import day, hold
 from tests.people import People
 from voting.actions.cast_ballot import _cached_polls
 

@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.evaluation.single.test_in_the_year import name, year  # noqa: F401 - a fixture
-from tests.evaluation.single.typed import day
+from tests.evaluation.cycle.single.test_in_the_year import name, year  # noqa: F401 - a fixture
+from tests.evaluation.cycle.single.typed import day
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

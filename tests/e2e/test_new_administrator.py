@@ -2,8 +2,8 @@
 
 import pytest
 
-from evaluation.plan.models import Plan
-from evaluation.roster.models import Membership, User
+from evaluation.base.roster.models import Membership, User
+from evaluation.cycle.plan.models import Plan
 from tests.e2e.conftest import Opens
 from tests.e2e.test_organisers_year import takes_over
 from tests.people import PASSWORD

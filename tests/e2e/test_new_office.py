@@ -2,9 +2,9 @@
 
 import pytest
 
-from evaluation.plan.models import Plan
-from evaluation.roster.models import Congress
-from tests.evaluation.single.typed import day
+from evaluation.base.roster.models import Congress
+from evaluation.cycle.plan.models import Plan
+from tests.evaluation.cycle.single.typed import day
 from tests.people import join, make_user
 
 pytestmark = pytest.mark.django_db(transaction=True)

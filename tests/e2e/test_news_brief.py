@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.evaluation.single.test_news_brief import POOR, brief_page
+from tests.evaluation.cycle.single.test_news_brief import POOR, brief_page
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -9,11 +9,11 @@ from django.utils import timezone
 from PIL import Image, ImageDraw
 from playwright.sync_api import expect
 
-from evaluation.duty.models import Record
-from evaluation.meeting.actions import create_meeting
-from evaluation.opinion.models import Opinion
-from evaluation.rectification import actions as rectification
-from evaluation.station.actions import hear
+from evaluation.cycle.meeting.actions import create_meeting
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.rectification import actions as rectification
+from evaluation.work.duty.models import Record
+from evaluation.work.station.actions import hear
 from tests.e2e.givens import report_being_written
 from tests.factories import make_assessment, make_plan, make_result, make_station
 from tests.people import make_deputy

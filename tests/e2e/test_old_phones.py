@@ -3,9 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
-from evaluation.account.sessions import SessionStore
-from evaluation.report.actions import save_draft
-from evaluation.report.models import DutyReport
+from evaluation.administration.account.sessions import SessionStore
+from evaluation.cycle.report.actions import save_draft
+from evaluation.cycle.report.models import DutyReport
 from tests.e2e.browser import Visitor
 from tests.e2e.givens import report_being_written
 from tests.e2e.test_voter import _clean, chooses_each, is_counted, room, scans  # noqa: F401 - fixtures

@@ -8,17 +8,17 @@ import pytest
 from django.urls import reverse
 from playwright.sync_api import expect
 
-from evaluation.opinion.models import Opinion
-from evaluation.opinion.queries import closing_of, released, waiting
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.opinion.queries import closing_of, released, waiting
 from tests.e2e.counting import Effort
 from tests.e2e.pasting import paste
 from tests.e2e.test_collation import UNTIDY
-from tests.evaluation.opinion.pairs import labelled
+from tests.evaluation.cycle.opinion.pairs import labelled
 from tests.factories import make_assessment, make_plan
 from tests.people import make_deputy
 
 NAMES = ("陈样例", "沈样例", "高样例", "钱样例", "周样例")
-TEXTS = [text for text, _label in labelled(Path(__file__).parents[1] / "evaluation/opinion/grouped/town.csv")]
+TEXTS = [text for text, _label in labelled(Path(__file__).parents[1] / "evaluation/cycle/opinion/grouped/town.csv")]
 FROM_THE_YEAR = 1  # the click that opens the sheet
 
 

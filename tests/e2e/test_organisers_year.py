@@ -16,20 +16,20 @@ from django.conf import LazySettings
 from django.test import Client
 from django.urls import reverse
 
-from evaluation.meeting.actions import do_step, start_clock, stop_clock
-from evaluation.meeting.models import Meeting
-from evaluation.plan.models import Plan
-from evaluation.plan.states import PlanState
-from evaluation.rectification.actions import hand_in_item, plan_item
-from evaluation.rectification.models import Item
-from evaluation.report.actions import accept_report, save_draft, submit_report
-from evaluation.report.models import DutyReport
-from evaluation.result.actions import acknowledge_result
-from evaluation.result.models import Result
-from evaluation.roster.actions.setting_up import set_up_congress
-from evaluation.roster.models import Membership, User
-from evaluation.roster.queries import memberships_of, system_membership
-from evaluation.roster.states import Level, Role
+from evaluation.base.roster.actions.setting_up import set_up_congress
+from evaluation.base.roster.models import Membership, User
+from evaluation.base.roster.queries import memberships_of, system_membership
+from evaluation.base.roster.states import Level, Role
+from evaluation.cycle.meeting.actions import do_step, start_clock, stop_clock
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.rectification.actions import hand_in_item, plan_item
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.report.actions import accept_report, save_draft, submit_report
+from evaluation.cycle.report.models import DutyReport
+from evaluation.cycle.result.actions import acknowledge_result
+from evaluation.cycle.result.models import Result
 from tests.e2e.browser import Visitor
 from tests.e2e.conftest import Opens
 from tests.e2e.givens import REPORT

@@ -3,13 +3,13 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.archive.actions import report_upward, seal_bundle, type_sections, upload_final
-from evaluation.plan.models import Plan
-from tests.evaluation.archive.comparing.test_kept_copies import NAMES, correct, count, issue
-from tests.evaluation.archive.signed import PDF, download, edited
-from tests.evaluation.review.test_reviews import failed_review
-from tests.evaluation.review.test_sealed_review import passed_at_second
-from tests.evaluation.single.typed import day, hold, pack
+from evaluation.cycle.archive.actions import report_upward, seal_bundle, type_sections, upload_final
+from evaluation.cycle.plan.models import Plan
+from tests.evaluation.cycle.archive.comparing.test_kept_copies import NAMES, correct, count, issue
+from tests.evaluation.cycle.archive.signed import PDF, download, edited
+from tests.evaluation.cycle.review.test_reviews import failed_review
+from tests.evaluation.cycle.review.test_sealed_review import passed_at_second
+from tests.evaluation.cycle.single.typed import day, hold, pack
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

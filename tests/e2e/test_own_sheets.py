@@ -3,10 +3,10 @@
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from evaluation.points.models import YearScore
+from evaluation.outcomes.points.models import YearScore
 from tests.e2e.conftest import Opens
-from tests.evaluation.points.importing.test_corrected_ledger import CORRECTED, FIRST, HEAD
-from tests.evaluation.points.office import adopt
+from tests.evaluation.outcomes.points.importing.test_corrected_ledger import CORRECTED, FIRST, HEAD
+from tests.evaluation.outcomes.points.office import adopt
 from tests.people import People
 from tests.tables import workbook
 

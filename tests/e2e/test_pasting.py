@@ -8,7 +8,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.rectification.actions import add_item, plan_item
+from evaluation.cycle.rectification.actions import add_item, plan_item
 from tests.e2e.pasting import paste
 from tests.factories import make_assessment, make_plan, make_result
 from tests.sample_sheet import NoteRow, make_sheet

@@ -2,9 +2,9 @@
 
 import pytest
 
-from evaluation.roster.models import Membership
+from evaluation.base.roster.models import Membership
 from tests.e2e.conftest import Opens
-from tests.evaluation.roster.accounts.test_personal_link import card
+from tests.evaluation.base.roster.accounts.test_personal_link import card
 from tests.people import People
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -7,14 +7,14 @@ from pathlib import Path
 import docx
 import pytest
 
-from evaluation.plan.models import Plan
-from evaluation.plan.states import PlanState
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.states import PlanState
 from tests.e2e.conftest import Opens
 from tests.people import People
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
-SCHEME = Path(__file__).parents[1] / "evaluation/plan/recognition/samples/table_of_days.toml"
+SCHEME = Path(__file__).parents[1] / "evaluation/cycle/plan/recognition/samples/table_of_days.toml"
 ABOUT = ("不得超过1500字", "1500字左右")  # can be meant as a limit or not
 
 

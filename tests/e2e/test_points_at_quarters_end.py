@@ -5,8 +5,8 @@ from datetime import date, timedelta
 import pytest
 from django.utils import timezone
 
-from evaluation.duty.records.adding import record
-from evaluation.points.models import Quarter
+from evaluation.outcomes.points.models import Quarter
+from evaluation.work.duty.records.adding import record
 from tests.e2e.conftest import Opens
 from tests.people import People
 from workflows.jobs.run import run_due

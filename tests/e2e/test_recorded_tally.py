@@ -3,10 +3,10 @@
 import pytest
 from django.utils import timezone
 
-from evaluation.plan.queries import rules_of
-from evaluation.result.models import Result
-from evaluation.result.tally.actions import record_held_meeting
-from tests.evaluation.result.sheets import signed_sheet
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.tally.actions import record_held_meeting
+from tests.evaluation.cycle.result.sheets import signed_sheet
 from tests.factories import make_assessment, make_plan
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -7,8 +7,8 @@ from django.urls import reverse
 from django.utils import timezone
 from PIL import Image
 
-from evaluation.core.models import Recording
-from evaluation.report.actions import open_report
+from evaluation.base.core.models import Recording
+from evaluation.cycle.report.actions import open_report
 from tests.factories import make_assessment, make_plan, make_result
 
 

@@ -6,9 +6,9 @@ import docx
 import pytest
 from playwright.sync_api import FilePayload, expect
 
-from evaluation.report.actions import return_report, save_draft, submit_report
-from evaluation.report.models import DutyReport
-from evaluation.report.states import ReportState
+from evaluation.cycle.report.actions import return_report, save_draft, submit_report
+from evaluation.cycle.report.models import DutyReport
+from evaluation.cycle.report.states import ReportState
 from tests.e2e.conftest import Opens
 from tests.e2e.givens import report_being_written, report_handed_in
 from tests.e2e.keyboard import is_in_focus, presses_key, tabs_to

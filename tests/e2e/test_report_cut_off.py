@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from evaluation.report.actions import remark_on_passage, return_report, save_draft
-from evaluation.report.models import DutyReport, PassageRemark
+from evaluation.cycle.report.actions import remark_on_passage, return_report, save_draft
+from evaluation.cycle.report.models import DutyReport, PassageRemark
 from tests.e2e.browser import Visitor
 from tests.e2e.conftest import Opens
 from tests.e2e.givens import report_being_written, report_handed_in

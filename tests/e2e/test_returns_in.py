@@ -4,9 +4,9 @@ import pytest
 from django.utils import timezone
 
 from documents.tables import MEDIA_TYPE
-from evaluation.figures.returns.queries import current_returns
-from evaluation.roster.models import Congress, Term
-from evaluation.roster.states import Level
+from evaluation.base.roster.models import Congress, Term
+from evaluation.base.roster.states import Level
+from evaluation.outcomes.figures.returns.queries import current_returns
 from tests.e2e.counting import Effort
 from tests.people import make_deputy
 from tests.table_habits import xlsx

@@ -4,8 +4,8 @@ import re
 
 from playwright.sync_api import expect
 
-from evaluation.plan.actions import create_plan
-from evaluation.plan.queries import rules_of
+from evaluation.cycle.plan.actions import create_plan
+from evaluation.cycle.plan.queries import rules_of
 from tests.e2e.conftest import Opens
 from tests.people import People
 

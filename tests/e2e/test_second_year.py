@@ -7,16 +7,16 @@ import pytest
 from django.conf import LazySettings
 from time_machine import TimeMachineFixture
 
-from evaluation.archive.models import UpwardReport
-from evaluation.plan.actions import defer_assessment
-from evaluation.plan.models import Plan
-from evaluation.plan.states import PlanState
-from evaluation.result.tally.actions import record_held_meeting
-from evaluation.roster.models import Mandate
+from evaluation.base.roster.models import Mandate
+from evaluation.cycle.archive.models import UpwardReport
+from evaluation.cycle.plan.actions import defer_assessment
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.result.tally.actions import record_held_meeting
 from tests.e2e.conftest import Opens
 from tests.e2e.counting import Effort
 from tests.e2e.test_town_on_paper import downloads, fills, goes_on
-from tests.evaluation.result.sheets import signed_sheet
+from tests.evaluation.cycle.result.sheets import signed_sheet
 from tests.factories import make_assessment, make_plan
 from tests.golden.reading_back import lines_of
 from tests.people import People, make_deputy

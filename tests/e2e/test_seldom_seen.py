@@ -2,13 +2,13 @@
 
 import pytest
 
-from evaluation.opinion.actions import make_poster
-from evaluation.report.actions import open_report, save_draft
-from evaluation.report.models import DutyReport
+from evaluation.cycle.opinion.actions import make_poster
+from evaluation.cycle.report.actions import open_report, save_draft
+from evaluation.cycle.report.models import DutyReport
 from tests.e2e.browser import barriers
 from tests.e2e.conftest import Opens
 from tests.e2e.givens import PARAGRAPH
-from tests.evaluation.meeting.hall import Hall
+from tests.evaluation.cycle.meeting.hall import Hall
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.evaluation.ballots.test_shortfalls import with_quorum
-from tests.evaluation.meeting.hall import Hall
+from tests.evaluation.cycle.ballots.test_shortfalls import with_quorum
+from tests.evaluation.cycle.meeting.hall import Hall
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

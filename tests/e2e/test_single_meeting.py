@@ -7,11 +7,11 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from evaluation.meeting.actions import set_hall_address
-from evaluation.single.actions import prepare_phones
+from evaluation.cycle.meeting.actions import set_hall_address
+from evaluation.cycle.single.actions import prepare_phones
 from tests.e2e.browser import COUNTING
-from tests.evaluation.meeting.hall import ORGANISER
-from tests.evaluation.single.typed import NAMES, day, hold
+from tests.evaluation.cycle.meeting.hall import ORGANISER
+from tests.evaluation.cycle.single.typed import NAMES, day, hold
 from tests.golden.reading_back import lines_of
 from tests.people import PASSWORD
 from voting.actions.cast_ballot import cast_ballot

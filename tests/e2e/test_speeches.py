@@ -2,7 +2,7 @@
 
 from django.urls import reverse
 
-from tests.evaluation.meeting.run_sheet.test_speeches import at_step, review_meeting
+from tests.evaluation.cycle.meeting.run_sheet.test_speeches import at_step, review_meeting
 
 
 def test_speeches_reach_the_minutes(people, transactional_db, desk, phone):

@@ -5,11 +5,11 @@ from datetime import time
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.public.actions import switch_parts
-from evaluation.public.states import Part
-from evaluation.roster.states import Role
-from evaluation.station.actions import announce_rota, plan_rota
-from evaluation.station.models import Station
+from evaluation.base.roster.states import Role
+from evaluation.outcomes.public.actions import switch_parts
+from evaluation.outcomes.public.states import Part
+from evaluation.work.station.actions import announce_rota, plan_rota
+from evaluation.work.station.models import Station
 from tests.e2e.conftest import Opens
 from tests.factories import make_station
 from tests.people import People, join, make_user

@@ -5,13 +5,13 @@ from dataclasses import replace
 import pytest
 from playwright.sync_api import expect
 
-from evaluation.meeting.models import Meeting
-from evaluation.meeting.queries import poll_of
-from evaluation.result.models import Result
-from evaluation.roster.models import VoterRep
+from evaluation.base.roster.models import VoterRep
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.queries import poll_of
+from evaluation.cycle.result.models import Result
 from tests.e2e.counting import Effort
-from tests.evaluation.meeting.hall import PIN
-from tests.evaluation.single.typed import NAMES, day
+from tests.evaluation.cycle.meeting.hall import PIN
+from tests.evaluation.cycle.single.typed import NAMES, day
 from tests.factories import make_assessment, make_plan
 from tests.people import make_deputy
 from voting.actions.cast_ballot import cast_ballot

@@ -10,9 +10,9 @@ from django.conf import LazySettings
 from playwright.sync_api import Locator, expect
 from time_machine import TimeMachineFixture
 
-from evaluation.plan.models import Plan
-from evaluation.rectification.models import Item
-from evaluation.rectification.states import ItemState
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.states import ItemState
 from tests.e2e import phone_street as street
 from tests.e2e import test_street_meeting as hall
 from tests.e2e.browser import Visitor

@@ -11,8 +11,8 @@ import pytest
 from django.conf import LazySettings
 from time_machine import TimeMachineFixture
 
-from evaluation.plan.models import Plan
-from evaluation.plan.states import PlanState
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.states import PlanState
 from tests.e2e.browser import Visitor
 from tests.e2e.conftest import Opens
 from tests.e2e.counting import Effort

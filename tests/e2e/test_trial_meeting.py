@@ -3,8 +3,8 @@
 import pytest
 from django.urls import reverse
 
-from tests.evaluation.single.test_taking_back import NAMES, enter
-from tests.evaluation.single.typed import day, hold
+from tests.evaluation.cycle.single.test_taking_back import NAMES, enter
+from tests.evaluation.cycle.single.typed import day, hold
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

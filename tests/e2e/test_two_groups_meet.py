@@ -3,9 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
-from evaluation.meeting.models import RecordedRow
+from evaluation.cycle.meeting.models import RecordedRow
 from tests.e2e.counting import Effort
-from tests.evaluation.single.typed import day
+from tests.evaluation.cycle.single.typed import day
 from tests.factories import make_assessment, make_plan
 from tests.people import make_deputy
 

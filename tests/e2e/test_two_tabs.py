@@ -8,9 +8,9 @@ from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from evaluation.meeting.actions import create_meeting
-from evaluation.public.actions import switch_parts
-from evaluation.public.models import Site
+from evaluation.cycle.meeting.actions import create_meeting
+from evaluation.outcomes.public.actions import switch_parts
+from evaluation.outcomes.public.models import Site
 from tests.factories import make_activity, make_plan
 from tests.people import make_deputy
 

@@ -8,7 +8,7 @@ import pytest
 from django.conf import LazySettings
 from django.utils import timezone
 
-from evaluation.meeting.models import Meeting
+from evaluation.cycle.meeting.models import Meeting
 from tests.e2e.browser import Visitor
 from tests.e2e.conftest import Opens
 from tests.factories import make_plan

@@ -3,8 +3,8 @@
 import pytest
 from django.urls import reverse
 
-from tests.evaluation.ballots.counted import hold_with, standings
-from tests.evaluation.ballots.test_uploaded_sheets import FIRST, SECOND, hall
+from tests.evaluation.cycle.ballots.counted import hold_with, standings
+from tests.evaluation.cycle.ballots.test_uploaded_sheets import FIRST, SECOND, hall
 from tests.table_habits import xlsx
 
 

@@ -4,9 +4,9 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.appraisal.actions import begin_appraisal
-from evaluation.appraisal.models import Appraisal
-from evaluation.suggestion.actions import submit, treat_as_letter
+from evaluation.outcomes.appraisal.actions import begin_appraisal
+from evaluation.outcomes.appraisal.models import Appraisal
+from evaluation.work.suggestion.actions import submit, treat_as_letter
 from tests.factories import make_suggestion
 
 

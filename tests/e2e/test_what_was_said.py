@@ -3,12 +3,12 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.opinion.models import Opinion
-from evaluation.result.models import Handover
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.result.models import Handover
 from tests.e2e.counting import Effort
 from tests.e2e.pasting import paste
-from tests.evaluation.result.raised.town import OTHER, TANG, Town
-from tests.evaluation.result.sheets import days_ago
+from tests.evaluation.cycle.result.raised.town import OTHER, TANG, Town
+from tests.evaluation.cycle.result.sheets import days_ago
 
 pytestmark = pytest.mark.django_db(transaction=True)
 SAID = (

@@ -8,18 +8,18 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.appraisal.actions import end_old_accounts
-from evaluation.core.transitions import allowed
-from evaluation.duty.actions import renew_calendar_address
-from evaluation.duty.transitions import ANSWER
-from evaluation.meeting.models import Meeting, StepDone
-from evaluation.plan.queries import plans_seen_by
-from evaluation.result.queries import visible_to
-from evaluation.roster import actions
-from evaluation.roster.errors import RoleWithoutSeat
-from evaluation.roster.models import Mandate, Membership
-from evaluation.roster.queries import memberships_of
-from evaluation.roster.states import GroupRole, Role
+from evaluation.base.core.transitions import allowed
+from evaluation.base.roster import actions
+from evaluation.base.roster.errors import RoleWithoutSeat
+from evaluation.base.roster.models import Mandate, Membership
+from evaluation.base.roster.queries import memberships_of
+from evaluation.base.roster.states import GroupRole, Role
+from evaluation.cycle.meeting.models import Meeting, StepDone
+from evaluation.cycle.plan.queries import plans_seen_by
+from evaluation.cycle.result.queries import visible_to
+from evaluation.outcomes.appraisal.actions import end_old_accounts
+from evaluation.work.duty.actions import renew_calendar_address
+from evaluation.work.duty.transitions import ANSWER
 from tests.factories import make_activity, make_assessment, make_plan, make_result
 from tests.people import join, sign_in
 from tests.voting.hall import make_poll

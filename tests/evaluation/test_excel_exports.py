@@ -12,17 +12,17 @@ from django.urls import reverse
 from django.utils.timezone import localdate, make_aware
 from openpyxl import load_workbook
 
-from evaluation.archive.models import Paper
-from evaluation.meeting.actions import create_meeting
-from evaluation.meeting.models import AgendaItem, Attendee
-from evaluation.opinion.actions import add_opinion
-from evaluation.rectification.actions import add_item
-from evaluation.report.actions import open_report
-from evaluation.result.models import GradeCount, Result
-from evaluation.result.presenters.result import totals_of
-from evaluation.roster.actions import make_personal_link
-from evaluation.roster.models import Membership, UploadedTable
-from evaluation.roster.presenters.preview import SHOWN
+from evaluation.base.roster.actions import make_personal_link
+from evaluation.base.roster.models import Membership, UploadedTable
+from evaluation.base.roster.presenters.preview import SHOWN
+from evaluation.cycle.archive.models import Paper
+from evaluation.cycle.meeting.actions import create_meeting
+from evaluation.cycle.meeting.models import AgendaItem, Attendee
+from evaluation.cycle.opinion.actions import add_opinion
+from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.report.actions import open_report
+from evaluation.cycle.result.models import GradeCount, Result
+from evaluation.cycle.result.presenters.result import totals_of
 from tests.factories import make_assessment, make_plan, released
 from tests.people import People
 from tests.tables import DEPUTY_HEADER, TOWN_ROSTER, workbook

@@ -7,29 +7,29 @@ import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.archive.actions import file_papers, seal_bundle, upload_final
-from evaluation.archive.models import FinalVersion, Paper, UpwardReport
-from evaluation.archive.papers.year import presidium_report
-from evaluation.core.forms.scans import ScannedFile
-from evaluation.core.models import AuditEvent, Job, Recording, Scan, Todo
-from evaluation.core.recording import recording
-from evaluation.meeting.models import Meeting
-from evaluation.opinion.models import Opinion
-from evaluation.plan.actions import record_paper_stages, replace_assessment
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import schedule_of
-from evaluation.public.queries import results_of
-from evaluation.rectification import actions as rectification
-from evaluation.rectification.models import Item
-from evaluation.rectification.papers.items import rectify_plan
-from evaluation.report.actions import save_draft
-from evaluation.report.models import DutyReport, ReportVersion
-from evaluation.result.follow_up.actions import publish_results, record_talk
-from evaluation.result.models import Talk
-from evaluation.result.tally.actions import record_held_meeting
-from tests.evaluation.archive.kept import run_comparisons
-from tests.evaluation.result.sheets import signed_sheet, typed
-from tests.evaluation.result.test_follow_up import asked, told
+from evaluation.base.core.forms.scans import ScannedFile
+from evaluation.base.core.models import AuditEvent, Job, Recording, Scan, Todo
+from evaluation.base.core.recording import recording
+from evaluation.cycle.archive.actions import file_papers, seal_bundle, upload_final
+from evaluation.cycle.archive.models import FinalVersion, Paper, UpwardReport
+from evaluation.cycle.archive.papers.year import presidium_report
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.plan.actions import record_paper_stages, replace_assessment
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.queries import schedule_of
+from evaluation.cycle.rectification import actions as rectification
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.papers.items import rectify_plan
+from evaluation.cycle.report.actions import save_draft
+from evaluation.cycle.report.models import DutyReport, ReportVersion
+from evaluation.cycle.result.follow_up.actions import publish_results, record_talk
+from evaluation.cycle.result.models import Talk
+from evaluation.cycle.result.tally.actions import record_held_meeting
+from evaluation.outcomes.public.queries import results_of
+from tests.evaluation.cycle.archive.kept import run_comparisons
+from tests.evaluation.cycle.result.sheets import signed_sheet, typed
+from tests.evaluation.cycle.result.test_follow_up import asked, told
 from tests.factories import make_assessment, make_plan, make_result
 
 pytestmark = pytest.mark.slow

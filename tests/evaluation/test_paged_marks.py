@@ -4,14 +4,14 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.duty.actions import record_sentence
-from evaluation.duty.tables import TickTable
-from evaluation.meeting.actions import create_meeting
-from evaluation.meeting.models import Attendee, Meeting
-from evaluation.plan.models import Plan
-from evaluation.public.models import Profile
-from evaluation.rectification.actions import add_item, hand_in_item, plan_item
-from evaluation.rectification.models import Item
+from evaluation.cycle.meeting.actions import create_meeting
+from evaluation.cycle.meeting.models import Attendee, Meeting
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.rectification.actions import add_item, hand_in_item, plan_item
+from evaluation.cycle.rectification.models import Item
+from evaluation.outcomes.public.models import Profile
+from evaluation.work.duty.actions import record_sentence
+from evaluation.work.duty.tables import TickTable
 from tests.factories import make_activity, make_assessment, make_plan
 from tests.people import sign_in
 from tests.tabs import Tab
@@ -75,7 +75,7 @@ def test_a_mark_on_another_page_that_a_colleague_changed_too_is_a_conflict(peopl
 
 @pytest.mark.slow
 def test_ticks_of_those_who_report_survive_paging(people, monkeypatch):
-    monkeypatch.setattr("evaluation.plan.presenters.choosing.A_PAGE", 2)
+    monkeypatch.setattr("evaluation.cycle.plan.presenters.choosing.A_PAGE", 2)
     plan = make_plan(people.town, reporting_level=["town", "county"])
     for mandate in (people.leader_mandate, people.deputy_mandate):
         make_assessment(plan, mandate)
@@ -92,7 +92,7 @@ def test_ticks_of_those_who_report_survive_paging(people, monkeypatch):
 
 @pytest.mark.slow
 def test_ticks_for_written_reports_survive_paging(people, monkeypatch):
-    monkeypatch.setattr("evaluation.plan.views.delivery.A_PAGE", 1)
+    monkeypatch.setattr("evaluation.cycle.plan.views.delivery.A_PAGE", 1)
     plan = make_plan(people.town)
     first, second = (make_assessment(plan, mandate) for mandate in (people.leader_mandate, people.deputy_mandate))
     plan.assessments.filter(pk=first.pk).update(delivery="written")
@@ -103,7 +103,7 @@ def test_ticks_for_written_reports_survive_paging(people, monkeypatch):
 
 
 def test_a_paper_sign_in_sheet_is_saved_from_all_its_pages(people, monkeypatch):
-    monkeypatch.setattr("evaluation.meeting.views.desk.ROWS_A_PAGE", 1)
+    monkeypatch.setattr("evaluation.cycle.meeting.views.desk.ROWS_A_PAGE", 1)
     meeting = create_meeting(
         plan=make_plan(people.town), title="述职评议会", place="镇政府", starts_at=timezone.now(), by=people.insider
     )
@@ -116,7 +116,7 @@ def test_a_paper_sign_in_sheet_is_saved_from_all_its_pages(people, monkeypatch):
 
 
 def test_consents_survive_paging(people, monkeypatch):
-    monkeypatch.setattr("evaluation.public.views.consents.A_PAGE", 2)
+    monkeypatch.setattr("evaluation.outcomes.public.views.consents.A_PAGE", 2)
     tab = tab_of(people, "record_consents")
     tab = tab.enter(names(tab, "")[1], "0710-5550101").press("下一页")
     assert tab.enter(names(tab, "")[1], "0710-5550102").press().status == 302
@@ -125,7 +125,7 @@ def test_consents_survive_paging(people, monkeypatch):
 
 @pytest.mark.slow
 def test_items_ticked_on_several_pages_are_signed_off_together(people, monkeypatch):
-    monkeypatch.setattr("evaluation.rectification.views.signing_off.PER_PAGE", 1)
+    monkeypatch.setattr("evaluation.cycle.rectification.views.signing_off.PER_PAGE", 1)
     assessment = make_assessment(make_plan(people.town), people.deputy_mandate)
     for problem in ("走访偏少", "调研不深", "建议不多"):
         item = add_item(assessment=assessment, source="question", problem=problem, by=people.insider)

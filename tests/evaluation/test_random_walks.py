@@ -10,14 +10,14 @@ import pytest
 from django.db import transaction
 from django.db.models import Model
 
-from evaluation.core.transitions import allowed
-from evaluation.plan.models import Plan
-from evaluation.plan.states import PlanState
-from evaluation.rectification.actions import carry_over_items
-from evaluation.rectification.models import Item
-from evaluation.rectification.states import ItemState
-from evaluation.rectification.transitions import CARRY_OVER
-from tests.evaluation.report.test_report_transitions import everybody
+from evaluation.base.core.transitions import allowed
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.rectification.actions import carry_over_items
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.states import ItemState
+from evaluation.cycle.rectification.transitions import CARRY_OVER
+from tests.evaluation.cycle.report.test_report_transitions import everybody
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 from tests.replay import replayed
@@ -31,7 +31,7 @@ MODELS = sorted(actions_by_model(), key=lambda model: model.__name__)
 SEED = os.environ.get("WALK_SEED", "0")
 # transitions that no `@action` has, and where they are tried
 WITHOUT_ACTION = {
-    "holiday.enter_holidays": "it is about the installation and no row: see tests/evaluation/holiday",
+    "holiday.enter_holidays": "it is about the installation and no row: see tests/evaluation/administration/holiday",
     "opinion.make_poster": "the second one of this name, which `make_poster` checks for a poster about one deputy",
     "rectification.carry_over_item": "moves many rows at once: see the last test",
 }

@@ -9,13 +9,13 @@ import pytest
 import time_machine
 from django.utils import timezone
 
-from evaluation.core.errors import DayInFuture, NotAllowed, NotTheOwner
-from evaluation.core.models import AuditEvent, Recording
-from evaluation.core.recording import THE_OFFICE, recording
-from evaluation.core.transitions import may_record
-from evaluation.recording.queries import listed_for, may_read, may_read_papers
-from evaluation.roster.models import Deputy
-from evaluation.roster.states import Role
+from evaluation.administration.recording.queries import listed_for, may_read, may_read_papers
+from evaluation.base.core.errors import DayInFuture, NotAllowed, NotTheOwner
+from evaluation.base.core.models import AuditEvent, Recording
+from evaluation.base.core.recording import THE_OFFICE, recording
+from evaluation.base.core.transitions import may_record
+from evaluation.base.roster.models import Deputy
+from evaluation.base.roster.states import Role
 from tests.evaluation.test_random_walks import cast  # noqa: F401 - a fixture
 from tests.people import join
 from tests.walker.cycle import update

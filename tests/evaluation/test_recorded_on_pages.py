@@ -8,18 +8,18 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.core.models import Notice, Recording
-from evaluation.core.recording import recording, recordings_of
-from evaluation.duty.actions import record_sentence
-from evaluation.duty.models import DutyYear, Record
-from evaluation.library.actions import add_text
-from evaluation.opinion.models import Opinion
-from evaluation.recording.queries import listed_for
-from evaluation.roster.states import Role
-from evaluation.station.actions import new_slip
-from evaluation.station.models import Concern
-from evaluation.suggestion import actions as suggesting
-from evaluation.suggestion.models import Suggestion
+from evaluation.administration.recording.queries import listed_for
+from evaluation.base.core.models import Notice, Recording
+from evaluation.base.core.recording import recording, recordings_of
+from evaluation.base.roster.states import Role
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.work.duty.actions import record_sentence
+from evaluation.work.duty.models import DutyYear, Record
+from evaluation.work.library.actions import add_text
+from evaluation.work.station.actions import new_slip
+from evaluation.work.station.models import Concern
+from evaluation.work.suggestion import actions as suggesting
+from evaluation.work.suggestion.models import Suggestion
 from tests import factories
 from tests.people import join, make_user, sign_in
 

@@ -6,10 +6,10 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from evaluation.archive.views.wording import default_file
-from evaluation.points.forms.tables import HandEntryForm
-from evaluation.points.importers import LedgerImporter
-from evaluation.report.forms import DraftForm, RemarkForm, ReviewForm
+from evaluation.cycle.archive.views.wording import default_file
+from evaluation.cycle.report.forms import DraftForm, RemarkForm, ReviewForm
+from evaluation.outcomes.points.forms.tables import HandEntryForm
+from evaluation.outcomes.points.importers import LedgerImporter
 
 
 @pytest.mark.parametrize(

@@ -13,12 +13,12 @@ from django.utils.timezone import localdate, now
 from documents.forms.locking import SaveLock
 from documents.forms.merging import controls_of, merge, proposed, shown_by
 from documents.forms.stale_pages import TOKEN, MergeStalePages
-from evaluation.core.models import AuditEvent
-from evaluation.meeting.actions import create_meeting, set_agenda
-from evaluation.rectification.actions import add_item, plan_item
-from evaluation.roster.models import Congress, Deputy
-from evaluation.suggestion.actions import submit
-from evaluation.suggestion.states import Supervision
+from evaluation.base.core.models import AuditEvent
+from evaluation.base.roster.models import Congress, Deputy
+from evaluation.cycle.meeting.actions import create_meeting, set_agenda
+from evaluation.cycle.rectification.actions import add_item, plan_item
+from evaluation.work.suggestion.actions import submit
+from evaluation.work.suggestion.states import Supervision
 from tests.architecture.permissions import archive
 from tests.factories import hand_over, make_assessment, make_department, make_plan, make_suggestion
 from tests.people import sign_in

@@ -5,27 +5,27 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from evaluation.appraisal import actions as appraisal
-from evaluation.appraisal.models import Appraisal
-from evaluation.cases.errors import StepBuiltOn
-from evaluation.cases.models import Step
-from evaluation.core.errors import ChangedMeanwhile, NotAllowed, ReasonMissing
-from evaluation.core.models import AuditEvent, Job, Notice, Recording
-from evaluation.core.recording import recording
-from evaluation.duty import actions as duty
-from evaluation.duty.attendance.text import Mark
-from evaluation.duty.errors import DeputiesReplied
-from evaluation.duty.models import Activity, DutyYear, Record
-from evaluation.library import actions as library
-from evaluation.points import actions as points
-from evaluation.points.actions.taking_back import take_back_adoption
-from evaluation.points.models import YearScore
-from evaluation.public import actions as public
-from evaluation.station import actions as station
-from evaluation.station.presenters import SlipPage
-from evaluation.suggestion import actions as suggestion
-from evaluation.suggestion.errors import ReplyIsPublic
-from evaluation.suggestion.models import Suggestion
+from evaluation.base.cases.errors import StepBuiltOn
+from evaluation.base.cases.models import Step
+from evaluation.base.core.errors import ChangedMeanwhile, NotAllowed, ReasonMissing
+from evaluation.base.core.models import AuditEvent, Job, Notice, Recording
+from evaluation.base.core.recording import recording
+from evaluation.outcomes.appraisal import actions as appraisal
+from evaluation.outcomes.appraisal.models import Appraisal
+from evaluation.outcomes.points import actions as points
+from evaluation.outcomes.points.actions.taking_back import take_back_adoption
+from evaluation.outcomes.points.models import YearScore
+from evaluation.outcomes.public import actions as public
+from evaluation.work.duty import actions as duty
+from evaluation.work.duty.attendance.text import Mark
+from evaluation.work.duty.errors import DeputiesReplied
+from evaluation.work.duty.models import Activity, DutyYear, Record
+from evaluation.work.library import actions as library
+from evaluation.work.station import actions as station
+from evaluation.work.station.presenters import SlipPage
+from evaluation.work.suggestion import actions as suggestion
+from evaluation.work.suggestion.errors import ReplyIsPublic
+from evaluation.work.suggestion.models import Suggestion
 from tests import factories
 from tests.evaluation.test_random_walks import cast  # noqa: F401 - a fixture
 from tests.walker.walker import reload

@@ -7,16 +7,16 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.forms.stale_pages import TOKEN
-from evaluation.appraisal.actions.appraising import begin_appraisal
-from evaluation.archive.models import LetterNumber
-from evaluation.duty.models import Attendance, Record, WorkPlan
-from evaluation.plan.models import Plan
-from evaluation.points.actions import draw_up_table
-from evaluation.points.schemes import presets
-from evaluation.rectification import actions as rectifying
-from evaluation.report import actions as reporting
-from evaluation.suggestion.actions import submit
-from evaluation.suggestion.models import Suggestion
+from evaluation.cycle.archive.models import LetterNumber
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.rectification import actions as rectifying
+from evaluation.cycle.report import actions as reporting
+from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal
+from evaluation.outcomes.points.actions import draw_up_table
+from evaluation.outcomes.points.schemes import presets
+from evaluation.work.duty.models import Attendance, Record, WorkPlan
+from evaluation.work.suggestion.actions import submit
+from evaluation.work.suggestion.models import Suggestion
 from tests.architecture.permissions import archive, duty
 from tests.factories import make_activity, make_assessment, make_plan, make_result, make_suggestion
 from tests.people import sign_in
@@ -155,7 +155,7 @@ def test_a_points_table_that_was_edited_is_not_adopted(people, clerk):
 
 def test_an_appraisal_whose_rules_changed_is_not_finalised(people, clerk, monkeypatch):
     for check in ("check_finalising", "check_complete"):
-        monkeypatch.setattr(f"evaluation.appraisal.actions.{check}", lambda _appraisal: None)
+        monkeypatch.setattr(f"evaluation.outcomes.appraisal.actions.{check}", lambda _appraisal: None)
     appraisal = begin_appraisal(congress=people.town, year=2025, scheme="rongchang", by=people.insider)
     tab = Tab(clerk, reverse("confirm_appraisal", args=[appraisal.code]), TOKEN)
     rules = Tab(clerk, reverse("edit_appraisal_rules", args=[appraisal.code]), "poor_years")

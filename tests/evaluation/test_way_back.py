@@ -11,8 +11,8 @@ from django.template import Context, Template
 from django.utils import timezone, translation
 
 from config.catalogues import ROOT
-from evaluation.core.undoing.reversals import REVERSALS
-from evaluation.core.undoing.way_back import IRREVERSIBLE, Correction, Undo
+from evaluation.base.core.undoing.reversals import REVERSALS
+from evaluation.base.core.undoing.way_back import IRREVERSIBLE, Correction, Undo
 from tests.evaluation.test_random_walks import cast  # noqa: F401 - a fixture
 from tests.walker.undoing import Undoer
 from tests.walker.walker import actions_by_model, all_transitions, transition_of
@@ -20,9 +20,9 @@ from tests.walker.world import World
 
 # The undo needs the uploaded table, which these actions know nothing of. The named tests undo them.
 UNDONE_BY_IMPORTER = {
-    "appraisal.take_earlier_years": "tests/evaluation/roster/importing/test_table_imports.py",
-    "figures.import_reports": "tests/evaluation/figures/term/test_earlier_reports.py",
-    "suggestion.import_list": "tests/evaluation/suggestion/test_intake.py",
+    "appraisal.take_earlier_years": "tests/evaluation/base/roster/importing/test_table_imports.py",
+    "figures.import_reports": "tests/evaluation/outcomes/figures/term/test_earlier_reports.py",
+    "suggestion.import_list": "tests/evaluation/work/suggestion/test_intake.py",
 }
 MODELS = [
     model

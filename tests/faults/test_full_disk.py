@@ -14,11 +14,11 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.cases.models import Step
-from evaluation.core.lists import long_exports as long_lists
-from evaluation.core.models import Job
-from evaluation.rectification.actions import add_item, plan_item
-from evaluation.roster.models import Membership
+from evaluation.base.cases.models import Step
+from evaluation.base.core.lists import long_exports as long_lists
+from evaluation.base.core.models import Job
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.rectification.actions import add_item, plan_item
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 from workflows.jobs.run import run_due

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from evaluation.roster.coverage import Candidate, Rule, deadline, propose
+from evaluation.base.roster.coverage import Candidate, Rule, deadline, propose
 
 FIRST = 2017
 candidates = st.lists(

@@ -12,11 +12,11 @@ from django.utils.translation import override
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from evaluation.plan.ballots.contradictions import contradiction
-from evaluation.plan.ballots.simulation import Trial, Votes
-from evaluation.plan.parameters import Rules
-from evaluation.plan.schemes.shipped import presets
-from evaluation.plan.wording import rule_words
+from evaluation.cycle.plan.ballots.contradictions import contradiction
+from evaluation.cycle.plan.ballots.simulation import Trial, Votes
+from evaluation.cycle.plan.parameters import Rules
+from evaluation.cycle.plan.schemes.shipped import presets
+from evaluation.cycle.plan.wording import rule_words
 from voting.count.rules import BASES, GradingRule, GradingStep, Operator, Threshold, grade
 
 SCALE = ("优秀", "称职", "基本称职", "不称职")

@@ -14,13 +14,13 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from openpyxl import load_workbook
 
-from evaluation.figures.county.account import Account, OfficeRow
-from evaluation.figures.county.disclosure import Results, disclosure
-from evaluation.figures.county.own_year import OwnYear
-from evaluation.figures.county.papers import _year_sum
-from evaluation.figures.county.tables import summary_workbook
-from evaluation.figures.returns.contents import Contents, NamedResult, UnnamedTotal
-from evaluation.roster.models import Congress
+from evaluation.base.roster.models import Congress
+from evaluation.outcomes.figures.county.account import Account, OfficeRow
+from evaluation.outcomes.figures.county.disclosure import Results, disclosure
+from evaluation.outcomes.figures.county.own_year import OwnYear
+from evaluation.outcomes.figures.county.papers import _year_sum
+from evaluation.outcomes.figures.county.tables import summary_workbook
+from evaluation.outcomes.figures.returns.contents import Contents, NamedResult, UnnamedTotal
 
 COUNTY = Congress(pk=1, name="云岚县人大", level="county")
 TOWNS = [Congress(pk=pk, name=name, level="town") for pk, name in ((2, "青禾镇人大"), (3, "白石镇人大"))]

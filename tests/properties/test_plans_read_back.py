@@ -6,18 +6,18 @@ from datetime import date
 import pytest
 
 from documents.papers import render
-from evaluation.plan.actions import create_plan
-from evaluation.plan.actions.bare_names import TypedName
-from evaluation.plan.ballots.known_rules import KNOWN
-from evaluation.plan.models import Plan
-from evaluation.plan.papers.scheme import implementation_plan
-from evaluation.plan.parties import upward_addressee
-from evaluation.plan.queries import schedule_of
-from evaluation.plan.recognition import clean
-from evaluation.plan.schemes.from_text import read, scheme_in
-from evaluation.plan.states import OPTIONAL
-from evaluation.plan.validation import find_errors
-from evaluation.review.actions import start_review
+from evaluation.cycle.plan.actions import create_plan
+from evaluation.cycle.plan.actions.bare_names import TypedName
+from evaluation.cycle.plan.ballots.known_rules import KNOWN
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.papers.scheme import implementation_plan
+from evaluation.cycle.plan.parties import upward_addressee
+from evaluation.cycle.plan.queries import schedule_of
+from evaluation.cycle.plan.recognition import clean
+from evaluation.cycle.plan.schemes.from_text import read, scheme_in
+from evaluation.cycle.plan.states import OPTIONAL
+from evaluation.cycle.plan.validation import find_errors
+from evaluation.cycle.review.actions import start_review
 from tests.factories import make_assessment
 from tests.golden.reading_back import lines_of
 from voting.count.kinds import CHOSEN_OR_NOT, FOR_AGAINST, KINDS, BallotSpec

@@ -11,26 +11,26 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.appraisal.presenters.term_change import TermChange
-from evaluation.archive.catalogue import find
-from evaluation.archive.papers.year import presidium_report
-from evaluation.figures.county.account import account_of as year_of_office
-from evaluation.meeting.actions import add_remark
-from evaluation.opinion.actions import add_opinion, make_poster, post_opinion
-from evaluation.plan.models import Assessment
-from evaluation.rectification import actions
-from evaluation.rectification.overview import by_year
-from evaluation.rectification.problems.account import account_of
-from evaluation.result.letters import letters_of
-from evaluation.result.models import Result, VoterRemark
-from evaluation.result.papers.outgoing import news_brief
-from evaluation.result.papers.raised import opinion_summary
-from evaluation.result.raised.comments import add_comments
-from evaluation.result.raised.gathering import RaisedState, everything_raised
-from evaluation.result.raised.settling import Settlement, settle, turns_in_the_hall
-from evaluation.result.telling.actions import hand_over_letter
-from evaluation.roster.queries import system_membership
-from tests.evaluation.result.raised.town import Town
+from evaluation.base.roster.queries import system_membership
+from evaluation.cycle.archive.catalogue import find
+from evaluation.cycle.archive.papers.year import presidium_report
+from evaluation.cycle.meeting.actions import add_remark
+from evaluation.cycle.opinion.actions import add_opinion, make_poster, post_opinion
+from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.overview import by_year
+from evaluation.cycle.rectification.problems.account import account_of
+from evaluation.cycle.result.letters import letters_of
+from evaluation.cycle.result.models import Result, VoterRemark
+from evaluation.cycle.result.papers.outgoing import news_brief
+from evaluation.cycle.result.papers.raised import opinion_summary
+from evaluation.cycle.result.raised.comments import add_comments
+from evaluation.cycle.result.raised.gathering import RaisedState, everything_raised
+from evaluation.cycle.result.raised.settling import Settlement, settle, turns_in_the_hall
+from evaluation.cycle.result.telling.actions import hand_over_letter
+from evaluation.outcomes.appraisal.presenters.term_change import TermChange
+from evaluation.outcomes.figures.county.account import account_of as year_of_office
+from tests.evaluation.cycle.result.raised.town import Town
 from tests.factories import make_assessment, make_plan
 from workflows.overview.year import Year
 

@@ -160,7 +160,7 @@ def proxy_holds_a_city(phones: int = 16_000) -> None:
 
 def make_next_version() -> None:
     """It has one more migration, one more service, and another site for nginx."""
-    migrations, servers = Path(SOURCE, "evaluation/library/migrations"), Path(SOURCE, "deploy/servers")
+    migrations, servers = Path(SOURCE, "evaluation/work/library/migrations"), Path(SOURCE, "deploy/servers")
     last = (migrations / "max_migration.txt").read_text().strip()
     (migrations / "max_migration.txt").write_text("9999_added\n")
     (migrations / "9999_added.py").write_text(

@@ -5,9 +5,9 @@ from datetime import date
 
 from django.test import Client
 
-from evaluation.roster.models import Congress, Deputy, Membership, Term
-from evaluation.roster.saving import mark_namesakes
-from evaluation.roster.states import GroupRole, Level, Role
+from evaluation.base.roster.models import Congress, Deputy, Membership, Term
+from evaluation.base.roster.saving import mark_namesakes
+from evaluation.base.roster.states import GroupRole, Level, Role
 from tests.people import PASSWORD, join, make_deputy, make_user, sign_in
 from tests.simulation import model
 from tests.simulation.page import Page

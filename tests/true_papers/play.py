@@ -13,26 +13,26 @@ from django.test import Client
 from django.urls import reverse
 
 from documents.papers import render
-from evaluation.archive.actions import file_papers, seal_bundle
-from evaluation.archive.catalogue import entries
-from evaluation.core.calendar import SHANGHAI
-from evaluation.meeting import actions as meetings
-from evaluation.meeting.attendees.invitees import Invitee
-from evaluation.meeting.models import Meeting
-from evaluation.plan import actions as plans
-from evaluation.plan.actions.bare_names import TypedName
-from evaluation.plan.ballots.known_rules import KNOWN
-from evaluation.plan.models import Plan
-from evaluation.plan.on_paper import possible_on_paper
-from evaluation.plan.queries import rules_of
-from evaluation.result.actions import feed_back
-from evaluation.result.queries import results_of
-from evaluation.review.actions import record_steps, start_review
-from evaluation.review.ratings import ratings_of
-from evaluation.review.states import Step as ReviewStep
-from evaluation.roster.models import Congress, Term
-from evaluation.roster.states import Role
-from tests.evaluation.single.typed import answers, confirming
+from evaluation.base.core.calendar import SHANGHAI
+from evaluation.base.roster.models import Congress, Term
+from evaluation.base.roster.states import Role
+from evaluation.cycle.archive.actions import file_papers, seal_bundle
+from evaluation.cycle.archive.catalogue import entries
+from evaluation.cycle.meeting import actions as meetings
+from evaluation.cycle.meeting.attendees.invitees import Invitee
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.plan import actions as plans
+from evaluation.cycle.plan.actions.bare_names import TypedName
+from evaluation.cycle.plan.ballots.known_rules import KNOWN
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.on_paper import possible_on_paper
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.result.actions import feed_back
+from evaluation.cycle.result.queries import results_of
+from evaluation.cycle.review.actions import record_steps, start_review
+from evaluation.cycle.review.ratings import ratings_of
+from evaluation.cycle.review.states import Step as ReviewStep
+from tests.evaluation.cycle.single.typed import answers, confirming
 from tests.golden.reading_back import lines_of
 from tests.people import join, make_deputy, make_user, sign_in
 from tests.true_papers import record as facts

@@ -2,12 +2,12 @@
 
 from collections.abc import Callable
 
-from evaluation.meeting import actions
-from evaluation.meeting.models import Meeting
-from evaluation.meeting.queries import open_step
-from evaluation.result.actions import announce_results, keep_results_private
-from evaluation.roster.models import Membership
-from tests.evaluation.meeting.hall import ORGANISER, PIN, Hall
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.meeting import actions
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.queries import open_step
+from evaluation.cycle.result.actions import announce_results, keep_results_private
+from tests.evaluation.cycle.meeting.hall import ORGANISER, PIN, Hall
 from tests.true_papers.record import COMMENT, Record
 from voting.actions.cast_ballot import cast_ballot
 from voting.actions.enrol_officer import identify_officer

@@ -10,37 +10,37 @@ from django.template.loader import render_to_string
 
 from documents.facts import Paper
 from documents.papers import render
-from evaluation.archive.actions import report_upward, seal_bundle
-from evaluation.archive.catalogue import entries, of_meeting
-from evaluation.core.calendar import SHANGHAI
-from evaluation.core.models import Todo
-from evaluation.core.recording import in_person, recording
-from evaluation.figures.statistics import all_parts
-from evaluation.meeting import actions as meetings
-from evaluation.meeting.actions.add_vote import add_vote
-from evaluation.meeting.models import Fault, Meeting
-from evaluation.meeting.recorded import proposed_title
-from evaluation.opinion import actions as opinions
-from evaluation.plan import actions as plans
-from evaluation.plan.actions.bare_names import TypedName
-from evaluation.plan.forms.ballot import ChosenBallot
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.papers.registry import Entry
-from evaluation.plan.papers.scheme import approving_body
-from evaluation.plan.queries import rules_of
-from evaluation.rectification import actions as items
-from evaluation.rectification.signers import signers_of
-from evaluation.report import actions as reports
-from evaluation.report.models import DutyReport
-from evaluation.result.actions import feed_back
-from evaluation.result.tally.actions import correct_tally, record_held_meeting, record_tally
-from evaluation.result.tally.signed_sheet import RatedDeputy, SignedSheet
-from evaluation.review.actions import rate_again, record_steps, start_review
-from evaluation.roster.models import Congress, DeputyGroup, Membership, Term
-from evaluation.roster.states import GroupRole, Role
-from evaluation.single.actions import hold_meeting
-from evaluation.single.counts import withdraw_tally
-from evaluation.single.outline import Outline
+from evaluation.base.core.calendar import SHANGHAI
+from evaluation.base.core.models import Todo
+from evaluation.base.core.recording import in_person, recording
+from evaluation.base.roster.models import Congress, DeputyGroup, Membership, Term
+from evaluation.base.roster.states import GroupRole, Role
+from evaluation.cycle.archive.actions import report_upward, seal_bundle
+from evaluation.cycle.archive.catalogue import entries, of_meeting
+from evaluation.cycle.meeting import actions as meetings
+from evaluation.cycle.meeting.actions.add_vote import add_vote
+from evaluation.cycle.meeting.models import Fault, Meeting
+from evaluation.cycle.meeting.recorded import proposed_title
+from evaluation.cycle.opinion import actions as opinions
+from evaluation.cycle.plan import actions as plans
+from evaluation.cycle.plan.actions.bare_names import TypedName
+from evaluation.cycle.plan.forms.ballot import ChosenBallot
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.papers.registry import Entry
+from evaluation.cycle.plan.papers.scheme import approving_body
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.rectification import actions as items
+from evaluation.cycle.rectification.signers import signers_of
+from evaluation.cycle.report import actions as reports
+from evaluation.cycle.report.models import DutyReport
+from evaluation.cycle.result.actions import feed_back
+from evaluation.cycle.result.tally.actions import correct_tally, record_held_meeting, record_tally
+from evaluation.cycle.result.tally.signed_sheet import RatedDeputy, SignedSheet
+from evaluation.cycle.review.actions import rate_again, record_steps, start_review
+from evaluation.cycle.single.actions import hold_meeting
+from evaluation.cycle.single.counts import withdraw_tally
+from evaluation.cycle.single.outline import Outline
+from evaluation.outcomes.figures.statistics import all_parts
 from tests.golden.reading_back import lines_of
 from tests.people import join, make_deputy, make_user
 from tests.true_papers.play import FOR_THE_HALL

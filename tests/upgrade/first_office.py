@@ -34,18 +34,18 @@ from config.upgrading import COPIES
 from documents.bundle.verify import verify as verify_bundle
 from documents.samples import sample
 from documents.tables import MEDIA_TYPE
-from evaluation.archive.models import Bundle, OwnTemplate, UpwardReport
-from evaluation.archive.style.templating import render_own
-from evaluation.core.models import AuditEvent, Notice
-from evaluation.log.labels import chinese
-from evaluation.meeting.actions import OfficerPin
-from evaluation.meeting.actions.roll import organiser
-from evaluation.meeting.queries import poll_of
-from evaluation.plan.models import Plan
-from evaluation.rectification.models import Item
-from evaluation.result.actions import announce_results
-from evaluation.result.models import Result
-from evaluation.roster.models import Membership, User
+from evaluation.administration.log.labels import chinese
+from evaluation.base.core.models import AuditEvent, Notice
+from evaluation.base.roster.models import Membership, User
+from evaluation.cycle.archive.models import Bundle, OwnTemplate, UpwardReport
+from evaluation.cycle.archive.style.templating import render_own
+from evaluation.cycle.meeting.actions import OfficerPin
+from evaluation.cycle.meeting.actions.roll import organiser
+from evaluation.cycle.meeting.queries import poll_of
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.result.actions import announce_results
+from evaluation.cycle.result.models import Result
 from tests.people import sign_in
 from tests.upgrade import office, ways_back
 from tests.upgrade.first_rows import compare

@@ -70,9 +70,8 @@ def settings(source):
 
 def user_docs(source):
     pages = [page for page in (source / "docs").rglob("*.md") if page.parent.name not in NOT_FOR_USERS]
-    return "\n".join(
-        page.read_text("utf-8") for page in (*pages, *source.glob("README*.md"), source / "voting/README.md")
-    )
+    pages += [*source.glob("README*.md"), source / "voting/README.md"]
+    return "\n".join(page.read_text("utf-8") for page in pages)
 
 
 def targets(source):
@@ -91,14 +90,13 @@ def all_placeholders():
     from documents.facts import PAPERS  # noqa: PLC0415 - of the checkout, which is on the path only in its own process
     from documents.templates.guide import placeholders  # noqa: PLC0415
 
-    for kind in PAPERS:
-        yield from (f"placeholder {kind} {name}" for name in _names(placeholders(kind)))
+    return {f"placeholder {name}" for kind in PAPERS for name in _names(placeholders(kind))}
 
 
 def _names(placeholders):
     for placeholder in placeholders:
         yield placeholder.name
-        yield from (f"{placeholder.name}/{name}" for name in _names(placeholder.inside))
+        yield from _names(placeholder.inside)
 
 
 def record(name, checkout="."):

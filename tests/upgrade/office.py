@@ -18,11 +18,11 @@ from django.db import connection
 from django.utils import timezone
 
 from config.backups import transfer
-from evaluation.core.models import Job
-from evaluation.log import sealing as log
-from evaluation.points.ledger import sealing as points
-from evaluation.roster.models import Congress, Membership, User
-from evaluation.roster.states import Role
+from evaluation.administration.log import sealing as log
+from evaluation.base.core.models import Job
+from evaluation.base.roster.models import Congress, Membership, User
+from evaluation.base.roster.states import Role
+from evaluation.outcomes.points.ledger import sealing as points
 from tests.upgrade import work
 from tests.upgrade.pages import open_pages
 from tests.upgrade.rows import losses, read_tables

@@ -17,8 +17,8 @@ from django.db.migrations.recorder import MigrationRecorder
 
 from config.backups import file as backup
 from config.backups import transfer
-from evaluation.plan.models import Plan
-from evaluation.report.models import ReportVersion
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.report.models import ReportVersion
 from tests.upgrade.rows import read_tables
 from voting.models import Poll
 from workflows.processes import running_cycle

@@ -9,27 +9,27 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.bundle.verify import verify as verify_bundle
-from evaluation.archive.actions import correct_bundle
-from evaluation.archive.queries import current_bundle
-from evaluation.core.models import Todo
-from evaluation.core.transitions import allowed
-from evaluation.meeting.models import Meeting
-from evaluation.meeting.queries import poll_of
-from evaluation.meeting.recorded import tally_of
-from evaluation.plan.actions import add_assessment, remove_assessment
-from evaluation.plan.actions.taking_back import delete_plan
-from evaluation.plan.models import Plan
-from evaluation.plan.states import PlanState
-from evaluation.plan.todos import period_of
-from evaluation.result.queries import results_of
-from evaluation.result.tally.actions import correct_tally, sheet_of
-from evaluation.roster.actions import add_deputy, correct_term, take_back_term
-from evaluation.roster.models import Mandate, Membership, Term, User
-from evaluation.roster.states import Role
-from evaluation.single.counts import withdraw_tally
-from evaluation.single.taking_back import delete_meeting, withdraw_meeting
-from evaluation.single.transitions import DELETE
-from evaluation.succession.actions.seats import change_term
+from evaluation.base.core.models import Todo
+from evaluation.base.core.transitions import allowed
+from evaluation.base.roster.actions import add_deputy, correct_term, take_back_term
+from evaluation.base.roster.models import Mandate, Membership, Term, User
+from evaluation.base.roster.states import Role
+from evaluation.cycle.archive.actions import correct_bundle
+from evaluation.cycle.archive.queries import current_bundle
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.queries import poll_of
+from evaluation.cycle.meeting.recorded import tally_of
+from evaluation.cycle.plan.actions import add_assessment, remove_assessment
+from evaluation.cycle.plan.actions.taking_back import delete_plan
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.plan.todos import period_of
+from evaluation.cycle.result.queries import results_of
+from evaluation.cycle.result.tally.actions import correct_tally, sheet_of
+from evaluation.cycle.single.counts import withdraw_tally
+from evaluation.cycle.single.taking_back import delete_meeting, withdraw_meeting
+from evaluation.cycle.single.transitions import DELETE
+from evaluation.outcomes.succession.actions.seats import change_term
 from tests.people import sign_in
 from tests.walker.voiding import void_count
 from tests.walker.walker import undone

@@ -17,39 +17,39 @@ from openpyxl import load_workbook
 
 from documents.bundle.verify import verify as verify_bundle
 from documents.samples import sample
-from evaluation.archive.actions import file_papers, report_upward, seal_bundle
-from evaluation.archive.comparing.outdated import compare_copy
-from evaluation.archive.filing.finals import current_final
-from evaluation.archive.models import KeptCopy, OwnTemplate
-from evaluation.archive.style.templating import render_own
-from evaluation.cases.models import Step
-from evaluation.core.models import Todo
-from evaluation.core.todos import todos_in
-from evaluation.figures.models import OfficeReturn, ReturnedDeputy
-from evaluation.figures.returns.actions import withdraw_return
-from evaluation.meeting.actions import OfficerPin, certify_vote, count_vote, do_step, end_vote
-from evaluation.meeting.models import Meeting, Remark
-from evaluation.meeting.queries import open_step, poll_of
-from evaluation.opinion.models import Opinion
-from evaluation.opinion.queries import counted_opinions, released, waiting
-from evaluation.plan.actions import add_step
-from evaluation.plan.models import Plan
-from evaluation.plan.todos import period_of
-from evaluation.points.ledger.posting import count_year
-from evaluation.points.models import YearScore
-from evaluation.rectification.actions import hand_in_item, sign_off_item
-from evaluation.rectification.models import Item
-from evaluation.rectification.queries import open_items, overdue
-from evaluation.report.models import ReportOriginal, ReportVersion
-from evaluation.result.actions import announce_results, keep_results_private
-from evaluation.result.letters import letters_of
-from evaluation.result.models import Result, VoterRemark
-from evaluation.result.queries import results_of
-from evaluation.result.raised.gathering import RaisedState
-from evaluation.result.raised.settling import Settlement, settle
-from evaluation.roster.actions.table_imports import undo_table_import
-from evaluation.roster.models import Membership, TableImport
-from evaluation.roster.states import Role
+from evaluation.base.cases.models import Step
+from evaluation.base.core.models import Todo
+from evaluation.base.core.todos import todos_in
+from evaluation.base.roster.actions.table_imports import undo_table_import
+from evaluation.base.roster.models import Membership, TableImport
+from evaluation.base.roster.states import Role
+from evaluation.cycle.archive.actions import file_papers, report_upward, seal_bundle
+from evaluation.cycle.archive.comparing.outdated import compare_copy
+from evaluation.cycle.archive.filing.finals import current_final
+from evaluation.cycle.archive.models import KeptCopy, OwnTemplate
+from evaluation.cycle.archive.style.templating import render_own
+from evaluation.cycle.meeting.actions import OfficerPin, certify_vote, count_vote, do_step, end_vote
+from evaluation.cycle.meeting.models import Meeting, Remark
+from evaluation.cycle.meeting.queries import open_step, poll_of
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.opinion.queries import counted_opinions, released, waiting
+from evaluation.cycle.plan.actions import add_step
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.todos import period_of
+from evaluation.cycle.rectification.actions import hand_in_item, sign_off_item
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.queries import open_items, overdue
+from evaluation.cycle.report.models import ReportOriginal, ReportVersion
+from evaluation.cycle.result.actions import announce_results, keep_results_private
+from evaluation.cycle.result.letters import letters_of
+from evaluation.cycle.result.models import Result, VoterRemark
+from evaluation.cycle.result.queries import results_of
+from evaluation.cycle.result.raised.gathering import RaisedState
+from evaluation.cycle.result.raised.settling import Settlement, settle
+from evaluation.outcomes.figures.models import OfficeReturn, ReturnedDeputy
+from evaluation.outcomes.figures.returns.actions import withdraw_return
+from evaluation.outcomes.points.ledger.posting import count_year
+from evaluation.outcomes.points.models import YearScore
 from tests.people import sign_in
 from tests.tabs import Tab
 from tests.upgrade import ways_back

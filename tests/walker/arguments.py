@@ -11,50 +11,50 @@ from django.utils import timezone
 
 from documents.finals import Upload
 from documents.templates import default_file
-from evaluation.appraisal import actions as appraisal
-from evaluation.archive import actions as archive
-from evaluation.archive.bundles.attachments import Attachment
-from evaluation.duty import actions as duty
-from evaluation.figures.county import offices, stated
-from evaluation.figures.returns import actions as returns
-from evaluation.figures.returns.contents import Contents
-from evaluation.figures.term.actions import import_reports
-from evaluation.library import actions as library
-from evaluation.meeting import actions as meeting
-from evaluation.meeting.models import AgendaItem, Attendee, Remark, Speech
-from evaluation.opinion import actions as opinion
-from evaluation.opinion.states import Nature
-from evaluation.plan import actions as plan
-from evaluation.plan.actions.bare_names import TypedName
-from evaluation.plan.actions.join_year import joinable_years
-from evaluation.plan.selection.matching import bare_names, free_mandates
-from evaluation.points import actions as points
-from evaluation.points.schemes import presets as points_presets
-from evaluation.public import actions as public
-from evaluation.rectification import actions as rectification
-from evaluation.rectification.models import Item
-from evaluation.rectification.transitions import UNLIST
-from evaluation.report import actions as report
-from evaluation.report.models import PassageRemark
-from evaluation.result.models import VoterRemark
-from evaluation.result.raised.actions import reword_raised
-from evaluation.result.raised.comments import add_comments
-from evaluation.result.raised.gathering import RaisedState
-from evaluation.result.raised.settling import Settlement, settle_raised, split_raised
-from evaluation.result.tally import actions as tally_actions
-from evaluation.result.tally.decisions import decide_shortfalls
-from evaluation.review import actions as review
-from evaluation.roster import actions as roster
-from evaluation.roster.importing.read_for import read_for
-from evaluation.roster.models import Mandate, User, VoterRep
-from evaluation.station import actions as station
-from evaluation.station.rules import Rules
-from evaluation.succession.actions import exits, seats
-from evaluation.suggestion import actions as suggestion
-from evaluation.suggestion.schemes import presets as suggestion_presets
-from tests.evaluation.result.sheets import signed_sheet
-from tests.evaluation.roster.taking import TANG
-from tests.evaluation.roster.taking import roster as roster_file
+from evaluation.base.roster import actions as roster
+from evaluation.base.roster.importing.read_for import read_for
+from evaluation.base.roster.models import Mandate, User, VoterRep
+from evaluation.cycle.archive import actions as archive
+from evaluation.cycle.archive.bundles.attachments import Attachment
+from evaluation.cycle.meeting import actions as meeting
+from evaluation.cycle.meeting.models import AgendaItem, Attendee, Remark, Speech
+from evaluation.cycle.opinion import actions as opinion
+from evaluation.cycle.opinion.states import Nature
+from evaluation.cycle.plan import actions as plan
+from evaluation.cycle.plan.actions.bare_names import TypedName
+from evaluation.cycle.plan.actions.join_year import joinable_years
+from evaluation.cycle.plan.selection.matching import bare_names, free_mandates
+from evaluation.cycle.rectification import actions as rectification
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.transitions import UNLIST
+from evaluation.cycle.report import actions as report
+from evaluation.cycle.report.models import PassageRemark
+from evaluation.cycle.result.models import VoterRemark
+from evaluation.cycle.result.raised.actions import reword_raised
+from evaluation.cycle.result.raised.comments import add_comments
+from evaluation.cycle.result.raised.gathering import RaisedState
+from evaluation.cycle.result.raised.settling import Settlement, settle_raised, split_raised
+from evaluation.cycle.result.tally import actions as tally_actions
+from evaluation.cycle.result.tally.decisions import decide_shortfalls
+from evaluation.cycle.review import actions as review
+from evaluation.outcomes.appraisal import actions as appraisal
+from evaluation.outcomes.figures.county import offices, stated
+from evaluation.outcomes.figures.returns import actions as returns
+from evaluation.outcomes.figures.returns.contents import Contents
+from evaluation.outcomes.figures.term.actions import import_reports
+from evaluation.outcomes.points import actions as points
+from evaluation.outcomes.points.schemes import presets as points_presets
+from evaluation.outcomes.public import actions as public
+from evaluation.outcomes.succession.actions import exits, seats
+from evaluation.work.duty import actions as duty
+from evaluation.work.library import actions as library
+from evaluation.work.station import actions as station
+from evaluation.work.station.rules import Rules
+from evaluation.work.suggestion import actions as suggestion
+from evaluation.work.suggestion.schemes import presets as suggestion_presets
+from tests.evaluation.base.roster.taking import TANG
+from tests.evaluation.base.roster.taking import roster as roster_file
+from tests.evaluation.cycle.result.sheets import signed_sheet
 from tests.tables import workbook
 from tests.walker.world import World
 from voting.models import Officer
@@ -66,7 +66,7 @@ SCHEME = "述职报告不超过2000字，述职不超过10分钟。测评分满�
 
 
 def _untouched_proposals(assessment):
-    """One with reported work stays on the list: tests/evaluation/rectification/test_account.py has that refusal."""
+    """One with reported work stays on the list: rectification/test_account.py has that refusal."""
     return assessment.items.filter(*(need.holds for need in UNLIST.needs), is_proposal=True, state__in=UNLIST.within)
 
 

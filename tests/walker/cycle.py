@@ -9,35 +9,35 @@ from typing import Any, TypeVar
 from django.db.models import Model
 from django.utils import timezone
 
-from evaluation.appraisal.importers import EarlierResultsImporter
-from evaluation.archive import actions as archive
-from evaluation.archive.models import Bundle
-from evaluation.core.recording import recording
-from evaluation.meeting import actions as meeting
-from evaluation.meeting.models import Meeting
-from evaluation.meeting.states import RemarkKind
-from evaluation.opinion import actions as opinion
-from evaluation.opinion.models import Opinion, OpinionPoster
-from evaluation.plan import actions as plan
-from evaluation.plan.models import Assessment, Plan
-from evaluation.points.models import PointsTable
-from evaluation.points.schemes import presets, table_data
-from evaluation.rectification import actions as rectification
-from evaluation.rectification.models import Decision, Dispute, Item
-from evaluation.report import actions as report
-from evaluation.report.models import DutyReport
-from evaluation.result.actions import acknowledge_result
-from evaluation.result.models import Result
-from evaluation.result.tally.actions import record_held_meeting
-from evaluation.roster import models as roster
-from evaluation.roster.actions.table_imports import keep_upload, save_upload
-from evaluation.roster.queries import system_membership
-from evaluation.roster.states import Role
+from evaluation.base.core.recording import recording
+from evaluation.base.roster import models as roster
+from evaluation.base.roster.actions.table_imports import keep_upload, save_upload
+from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.states import Role
+from evaluation.cycle.archive import actions as archive
+from evaluation.cycle.archive.models import Bundle
+from evaluation.cycle.meeting import actions as meeting
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.states import RemarkKind
+from evaluation.cycle.opinion import actions as opinion
+from evaluation.cycle.opinion.models import Opinion, OpinionPoster
+from evaluation.cycle.plan import actions as plan
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.rectification import actions as rectification
+from evaluation.cycle.rectification.models import Decision, Dispute, Item
+from evaluation.cycle.report import actions as report
+from evaluation.cycle.report.models import DutyReport
+from evaluation.cycle.result.actions import acknowledge_result
+from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.tally.actions import record_held_meeting
+from evaluation.outcomes.appraisal.importers import EarlierResultsImporter
+from evaluation.outcomes.points.models import PointsTable
+from evaluation.outcomes.points.schemes import presets, table_data
 from tests import factories
-from tests.evaluation.meeting.hall import Hall
-from tests.evaluation.result.sheets import signed_sheet
-from tests.evaluation.roster.taking import NEW, take
-from tests.evaluation.roster.taking import roster as roster_file
+from tests.evaluation.base.roster.taking import NEW, take
+from tests.evaluation.base.roster.taking import roster as roster_file
+from tests.evaluation.cycle.meeting.hall import Hall
+from tests.evaluation.cycle.result.sheets import signed_sheet
 from tests.people import People, join, make_deputy, make_user
 
 M = TypeVar("M", bound=Model)

@@ -3,11 +3,11 @@
 from django.db import transaction
 from django.db.models import Model
 
-from evaluation.core import todos
-from evaluation.core.models import Todo
-from evaluation.plan.models import Assessment, Plan, StepHold
-from evaluation.plan.states import IN_FORCE, PlanState
-from evaluation.plan.steps import write_steps
+from evaluation.base.core import todos
+from evaluation.base.core.models import Todo
+from evaluation.cycle.plan.models import Assessment, Plan, StepHold
+from evaluation.cycle.plan.states import IN_FORCE, PlanState
+from evaluation.cycle.plan.steps import write_steps
 from workflows.position import start_anew, waiting
 from workflows.processes import running_cycle
 from workflows.scope import round_of

@@ -9,8 +9,8 @@ from typing import NamedTuple
 from django.db import connection
 from django.db.models import Model
 
-from evaluation.core.models import AuditEvent
-from evaluation.roster.models import Membership
+from evaluation.base.core.models import AuditEvent
+from evaluation.base.roster.models import Membership
 from tests.walker.arguments import Action
 from tests.walker.walker import (
     Walker,

@@ -8,19 +8,20 @@ from io import BytesIO
 from typing import Any
 from zipfile import ZipFile
 
+from django.apps import apps
 from django.db import connection
 from django.db.models import Model
 from django.test import Client
 from django.urls import reverse
 from lxml import etree
 
-from evaluation.core import todos
-from evaluation.core.undoing.reversals import REVERSALS
-from evaluation.core.undoing.way_back import Undo
-from evaluation.plan.models import Assessment
-from evaluation.rectification.models import Item
-from evaluation.roster.models import Membership
-from evaluation.roster.states import Role
+from evaluation.base.core import todos
+from evaluation.base.core.undoing.reversals import REVERSALS
+from evaluation.base.core.undoing.way_back import Undo
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.states import Role
+from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.rectification.models import Item
 from tests.walker.arguments import Action
 from tests.walker.cycle import update
 from tests.walker.position import plans_of, restart
@@ -88,7 +89,8 @@ def actions_named(name: str) -> list[Action]:
 def first_page_of(module: str) -> list[str]:
     if module in LISTED_ON:
         return [reverse(LISTED_ON[module])]
-    patterns = import_module(f"{'workflows' if module == 'notices' else 'evaluation'}.{module}.urls").urlpatterns
+    package = "workflows.notices" if module == "notices" else apps.get_app_config(module).name
+    patterns = import_module(f"{package}.urls").urlpatterns
     return [reverse(pattern.name) for pattern in patterns if not pattern.pattern.converters][:1]
 
 

@@ -19,9 +19,9 @@ from django.db.models import Model
 import evaluation
 import workflows
 from documents.errors import Refusal
-from evaluation.core.errors import NotAllowed
-from evaluation.core.transitions import Transition, allowed
-from evaluation.roster.models import Membership, User
+from evaluation.base.core.errors import NotAllowed
+from evaluation.base.core.transitions import Transition, allowed
+from evaluation.base.roster.models import Membership, User
 from tests.walker.arguments import Action, Arguments
 from tests.walker.cycle import M, update
 from tests.walker.position import assert_restart_changes_nothing, plans_of, restart
@@ -61,7 +61,9 @@ def transition_of(action: Action) -> Transition[Any]:
 
 
 def name_of(action: Action) -> str:
-    return f"{action.__module__.split('.')[1]}.{action.__name__}"
+    """Return the name of the action's app, or of its package in `workflows`, with the action's own."""
+    layer, *packages = action.__module__.split(".")
+    return f"{packages[1 if layer == 'evaluation' else 0]}.{action.__name__}"
 
 
 def states_of(model: type[Model]) -> list[str]:

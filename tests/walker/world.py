@@ -9,52 +9,52 @@ from django.core.files.base import ContentFile
 from django.db.models import Model
 from django.utils import timezone
 
-from evaluation.appraisal.actions import begin_appraisal
-from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal
-from evaluation.archive import actions as archive
-from evaluation.archive.bundles.attachments import Attachment
-from evaluation.archive.comparing.editions import edition
-from evaluation.archive.models import KeptCopy, Paper, Supplement, UpwardReport
-from evaluation.core.models import Call, GroupChat, Job, Notice, Recording
-from evaluation.core.recording import Owner
-from evaluation.core.recording import recording as as_recorder
-from evaluation.duty import actions as duty
-from evaluation.duty.models import Activity, Attendance, Record, WorkPlan
-from evaluation.figures.models import OfficeReturn
-from evaluation.figures.returns.actions import release_return
-from evaluation.figures.returns.contents import Contents
-from evaluation.library.actions import add_text, read_text
-from evaluation.library.models import Reading, Text
-from evaluation.meeting.models import Meeting
-from evaluation.plan.actions import create_meeting_plan, join_year
-from evaluation.plan.actions.bare_names import TypedName, add_name
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.steps import write_steps
-from evaluation.points import actions as points
-from evaluation.points.ledger.posting import count_year
-from evaluation.points.models import PointsTable, Quarter
-from evaluation.points.schemes import presets
-from evaluation.public.models import Article
-from evaluation.rectification.models import Item
-from evaluation.report.actions import add_original, extend_report, open_report, submit_report
-from evaluation.report.models import DutyReport
-from evaluation.result.actions import feed_back, make_results, raise_objection
-from evaluation.result.models import Publication, Result, Talk
-from evaluation.result.tally.actions import record_held_meeting
-from evaluation.review.actions import start_review
-from evaluation.review.models import RecordedStep
-from evaluation.roster.actions import add_deputy
-from evaluation.roster.models import Congress, Constituency, Department, Deputy, Mandate, PriorReport, VoterRep
-from evaluation.station import actions as station
-from evaluation.station.models import Concern, Station
-from evaluation.succession.actions import exits
-from evaluation.succession.actions.seats import record_by_election
-from evaluation.succession.models import ByElection, ExitCase, ExitStep
-from evaluation.suggestion import actions as suggestion
-from evaluation.suggestion.models import Suggestion
+from evaluation.base.core.models import Call, GroupChat, Job, Notice, Recording
+from evaluation.base.core.recording import Owner
+from evaluation.base.core.recording import recording as as_recorder
+from evaluation.base.roster.actions import add_deputy
+from evaluation.base.roster.models import Congress, Constituency, Department, Deputy, Mandate, PriorReport, VoterRep
+from evaluation.cycle.archive import actions as archive
+from evaluation.cycle.archive.bundles.attachments import Attachment
+from evaluation.cycle.archive.comparing.editions import edition
+from evaluation.cycle.archive.models import KeptCopy, Paper, Supplement, UpwardReport
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.plan.actions import create_meeting_plan, join_year
+from evaluation.cycle.plan.actions.bare_names import TypedName, add_name
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.steps import write_steps
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.report.actions import add_original, extend_report, open_report, submit_report
+from evaluation.cycle.report.models import DutyReport
+from evaluation.cycle.result.actions import feed_back, make_results, raise_objection
+from evaluation.cycle.result.models import Publication, Result, Talk
+from evaluation.cycle.result.tally.actions import record_held_meeting
+from evaluation.cycle.review.actions import start_review
+from evaluation.cycle.review.models import RecordedStep
+from evaluation.outcomes.appraisal.actions import begin_appraisal
+from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal
+from evaluation.outcomes.figures.models import OfficeReturn
+from evaluation.outcomes.figures.returns.actions import release_return
+from evaluation.outcomes.figures.returns.contents import Contents
+from evaluation.outcomes.points import actions as points
+from evaluation.outcomes.points.ledger.posting import count_year
+from evaluation.outcomes.points.models import PointsTable, Quarter
+from evaluation.outcomes.points.schemes import presets
+from evaluation.outcomes.public.models import Article
+from evaluation.outcomes.succession.actions import exits
+from evaluation.outcomes.succession.actions.seats import record_by_election
+from evaluation.outcomes.succession.models import ByElection, ExitCase, ExitStep
+from evaluation.work.duty import actions as duty
+from evaluation.work.duty.models import Activity, Attendance, Record, WorkPlan
+from evaluation.work.library.actions import add_text, read_text
+from evaluation.work.library.models import Reading, Text
+from evaluation.work.station import actions as station
+from evaluation.work.station.models import Concern, Station
+from evaluation.work.suggestion import actions as suggestion
+from evaluation.work.suggestion.models import Suggestion
 from tests import factories
-from tests.evaluation.points.office import keep_points
-from tests.evaluation.result.sheets import signed_sheet
+from tests.evaluation.cycle.result.sheets import signed_sheet
+from tests.evaluation.outcomes.points.office import keep_points
 from tests.people import make_deputy
 from tests.walker.cycle import Cycle, update
 from voting.models import Poll

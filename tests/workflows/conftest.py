@@ -5,8 +5,8 @@ from contextlib import AbstractContextManager
 
 import pytest
 
-from evaluation.plan.actions import choose_deputies, create_plan
-from evaluation.plan.models import Assessment, Plan
+from evaluation.cycle.plan.actions import choose_deputies, create_plan
+from evaluation.cycle.plan.models import Assessment, Plan
 from tests.factories import publish
 from tests.people import People
 from tests.replay import replayed

@@ -18,9 +18,9 @@ django.setup()
 from django.conf import settings  # noqa: E402
 from django.db import transaction  # noqa: E402
 
-from evaluation.core import jobs  # noqa: E402 - models are there only now
-from evaluation.core.codes import public_code  # noqa: E402
-from evaluation.roster.models import Congress  # noqa: E402
+from evaluation.base.core import jobs  # noqa: E402 - models are there only now
+from evaluation.base.core.codes import public_code  # noqa: E402
+from evaluation.base.roster.models import Congress  # noqa: E402
 from workflows.jobs.registry import Ending, Style, runner  # noqa: E402
 from workflows.jobs.work import Work  # noqa: E402
 

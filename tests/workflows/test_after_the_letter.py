@@ -8,30 +8,30 @@ from django.utils import timezone
 
 from documents.papers import render
 from documents.statements.count import day_words
-from evaluation.archive.catalogue import find
-from evaluation.archive.papers.year import presidium_report
-from evaluation.archive.unfinished import unfinished
-from evaluation.core.calendar import last_day_as_told
-from evaluation.core.models import Todo
-from evaluation.core.recording import recording
-from evaluation.opinion.actions import reword_opinion
-from evaluation.plan.models import Plan
-from evaluation.plan.papers.scheme import implementation_plan
-from evaluation.rectification import actions
-from evaluation.rectification.models import Decision, Item
-from evaluation.rectification.papers.items import rectify_ledger, rectify_notice, rectify_plan, rectify_report
-from evaluation.rectification.problems.following import NOT_WORDED
-from evaluation.rectification.todos import DECIDE, PLAN
-from evaluation.result.models import Result
-from evaluation.result.queries import measures_due
-from evaluation.result.raised.actions import reword_raised
-from evaluation.result.raised.gathering import RaisedState
-from evaluation.result.raised.settling import Settlement, settle
-from evaluation.result.telling.actions import hand_over_letter
-from tests.evaluation.rectification.five import ROAD, raise_five
-from tests.evaluation.result.raised.three_ways import opinion
-from tests.evaluation.result.raised.town import MET, OTHER, TANG, Town
-from tests.evaluation.result.sheets import days_ago
+from evaluation.base.core.calendar import last_day_as_told
+from evaluation.base.core.models import Todo
+from evaluation.base.core.recording import recording
+from evaluation.cycle.archive.catalogue import find
+from evaluation.cycle.archive.papers.year import presidium_report
+from evaluation.cycle.archive.unfinished import unfinished
+from evaluation.cycle.opinion.actions import reword_opinion
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.papers.scheme import implementation_plan
+from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.models import Decision, Item
+from evaluation.cycle.rectification.papers.items import rectify_ledger, rectify_notice, rectify_plan, rectify_report
+from evaluation.cycle.rectification.problems.following import NOT_WORDED
+from evaluation.cycle.rectification.todos import DECIDE, PLAN
+from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.queries import measures_due
+from evaluation.cycle.result.raised.actions import reword_raised
+from evaluation.cycle.result.raised.gathering import RaisedState
+from evaluation.cycle.result.raised.settling import Settlement, settle
+from evaluation.cycle.result.telling.actions import hand_over_letter
+from tests.evaluation.cycle.rectification.five import ROAD, raise_five
+from tests.evaluation.cycle.result.raised.three_ways import opinion
+from tests.evaluation.cycle.result.raised.town import MET, OTHER, TANG, Town
+from tests.evaluation.cycle.result.sheets import days_ago
 from tests.golden.reading_back import lines_of
 from tests.tabs import Tab
 from tests.workflows.test_nothing_raised_is_hidden import hits

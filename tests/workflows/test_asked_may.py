@@ -9,15 +9,15 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.core import todos
-from evaluation.core.todos import Kind, Who
-from evaluation.plan.models import Assessment
-from evaluation.plan.todos import period_of
-from evaluation.rectification.models import Item
-from evaluation.report.actions import freeze_version, open_report
-from evaluation.roster.models import Membership
-from evaluation.roster.states import Role
-from tests.evaluation.report.test_report_transitions import everybody
+from evaluation.base.core import todos
+from evaluation.base.core.todos import Kind, Who
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.states import Role
+from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.todos import period_of
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.report.actions import freeze_version, open_report
+from tests.evaluation.cycle.report.test_report_transitions import everybody
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import People, join, sign_in
 from workflows.flows import CycleFlow

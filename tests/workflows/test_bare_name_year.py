@@ -12,24 +12,24 @@ from openpyxl import load_workbook
 from documents.bundle.verify import verify
 from documents.papers import render
 from documents.tables import MEDIA_TYPE
-from evaluation.archive.actions import file_papers, report_upward, seal_bundle
-from evaluation.archive.catalogue import entries
-from evaluation.core.models import Recording, Todo
-from evaluation.core.recording import recording
-from evaluation.meeting import actions as meetings
-from evaluation.opinion.actions import add_opinion, close_collection
-from evaluation.plan.actions import create_plan, tie_names
-from evaluation.plan.actions.bare_names import add_name
-from evaluation.rectification import actions as rectifying
-from evaluation.report.actions import accept_report, save_draft, submit_report
-from evaluation.result import actions as results
-from evaluation.result.follow_up.actions import record_talk
-from evaluation.result.tally.actions import record_held_meeting
-from evaluation.roster.models import Congress, Deputy, Term
-from evaluation.roster.seats.reported import reported_years
+from evaluation.base.core.models import Recording, Todo
+from evaluation.base.core.recording import recording
+from evaluation.base.roster.models import Congress, Deputy, Term
+from evaluation.base.roster.seats.reported import reported_years
+from evaluation.cycle.archive.actions import file_papers, report_upward, seal_bundle
+from evaluation.cycle.archive.catalogue import entries
+from evaluation.cycle.meeting import actions as meetings
+from evaluation.cycle.opinion.actions import add_opinion, close_collection
+from evaluation.cycle.plan.actions import create_plan, tie_names
+from evaluation.cycle.plan.actions.bare_names import add_name
+from evaluation.cycle.rectification import actions as rectifying
+from evaluation.cycle.report.actions import accept_report, save_draft, submit_report
+from evaluation.cycle.result import actions as results
+from evaluation.cycle.result.follow_up.actions import record_talk
+from evaluation.cycle.result.tally.actions import record_held_meeting
 from tests.architecture.reading import Page
-from tests.evaluation.meeting.hall import Hall
-from tests.evaluation.result.sheets import signed_sheet
+from tests.evaluation.cycle.meeting.hall import Hall
+from tests.evaluation.cycle.result.sheets import signed_sheet
 from tests.factories import publish, released
 from tests.golden.reading_back import lines_of
 from tests.people import join, make_deputy, make_user

@@ -8,7 +8,7 @@ from celery import Celery
 from django.conf import settings
 from django.utils import timezone
 
-from evaluation.core.models import Job, LastRun
+from evaluation.base.core.models import Job, LastRun
 from workflows import health
 from workflows.jobs import claim, sweeper
 

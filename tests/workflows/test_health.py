@@ -16,8 +16,8 @@ from django.urls import reverse
 from django.utils import timezone
 from pytest_django import Settings
 
-from evaluation.core.models import Job, LastRun, Notice
-from evaluation.roster.models import Membership, User
+from evaluation.base.core.models import Job, LastRun, Notice
+from evaluation.base.roster.models import Membership, User
 from tests.people import People
 from workflows import health
 from workflows.jobs import sweeper

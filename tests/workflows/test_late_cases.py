@@ -6,15 +6,15 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.core.models import Todo
-from evaluation.rectification import actions as rectifying
-from evaluation.roster.models import User
-from evaluation.station import actions as stations
-from evaluation.station.queries import due_on
-from evaluation.station.rules import Rules
-from evaluation.suggestion import actions as suggesting
-from evaluation.suggestion.models import Suggestion
-from tests.evaluation.suggestion.test_promises import DAY, DUE, deadline, handled, on, reply, spring, submitted  # noqa: F401
+from evaluation.base.core.models import Todo
+from evaluation.base.roster.models import User
+from evaluation.cycle.rectification import actions as rectifying
+from evaluation.work.station import actions as stations
+from evaluation.work.station.queries import due_on
+from evaluation.work.station.rules import Rules
+from evaluation.work.suggestion import actions as suggesting
+from evaluation.work.suggestion.models import Suggestion
+from tests.evaluation.work.suggestion.test_promises import DAY, DUE, deadline, handled, on, reply, spring, submitted  # noqa: F401
 from tests.factories import make_assessment, make_department, make_plan, make_station
 from tests.people import join, make_user, sign_in
 from workflows.management.upgrading import refresh_todos

@@ -6,15 +6,15 @@ import pytest
 import time_machine
 from django.urls import reverse
 
-from evaluation.core.models import Notice, Todo
-from evaluation.plan.actions import choose_deputies, create_plan, record_approval, record_paper_stages
-from evaluation.plan.errors import WrongPaperStages
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.on_paper import on_paper
-from evaluation.report.models import DutyReport
-from evaluation.result.models import Result
-from evaluation.roster.forms.office import CardsForm
-from tests.evaluation.plan.test_plan_pages import as_typed
+from evaluation.base.core.models import Notice, Todo
+from evaluation.base.roster.forms.office import CardsForm
+from evaluation.cycle.plan.actions import choose_deputies, create_plan, record_approval, record_paper_stages
+from evaluation.cycle.plan.errors import WrongPaperStages
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.on_paper import on_paper
+from evaluation.cycle.report.models import DutyReport
+from evaluation.cycle.result.models import Result
+from tests.evaluation.cycle.plan.test_plan_pages import as_typed
 from tests.workflows import play
 from workflows.jobs.run import run_due
 from workflows.jobs.runners.reminders import remind_every_morning

@@ -19,13 +19,13 @@ from django.utils.html import escape, strip_tags
 
 from documents.bundle.verify import verify, verify_supplement
 from documents.statements.count import day_words
-from evaluation.core import todos
-from evaluation.core.models import Todo
-from evaluation.core.recording import recording, recordings_of
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.states import Participation, PlanState
-from evaluation.rectification.models import Decision
-from evaluation.roster.models import User
+from evaluation.base.core import todos
+from evaluation.base.core.models import Todo
+from evaluation.base.core.recording import recording, recordings_of
+from evaluation.base.roster.models import User
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.states import Participation, PlanState
+from evaluation.cycle.rectification.models import Decision
 from tests.golden.reading_back import lines_of
 from tests.people import PASSWORD, sign_in
 from voting.verify import verify as verify_book

@@ -7,16 +7,16 @@ from django.urls import reverse
 
 from config.ui import finding
 from documents.statements.count import day_words
-from evaluation.appraisal.presenters.duty_file import DutyFile
-from evaluation.appraisal.presenters.term_change import TermChange
-from evaluation.archive.actions import report_upward
-from evaluation.rectification import actions
-from evaluation.rectification.problems.account import account_of
-from evaluation.result.models import VoterRemark
-from evaluation.result.raised.actions import reword_raised
-from tests.evaluation.rectification.five import EXIT, ROAD, raise_five
-from tests.evaluation.rectification.test_sheets import fill, sheet
-from tests.evaluation.result.raised.town import TANG, Town
+from evaluation.cycle.archive.actions import report_upward
+from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.problems.account import account_of
+from evaluation.cycle.result.models import VoterRemark
+from evaluation.cycle.result.raised.actions import reword_raised
+from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
+from evaluation.outcomes.appraisal.presenters.term_change import TermChange
+from tests.evaluation.cycle.rectification.five import EXIT, ROAD, raise_five
+from tests.evaluation.cycle.rectification.test_sheets import fill, sheet
+from tests.evaluation.cycle.result.raised.town import TANG, Town
 from tests.people import sign_in
 from tests.workflows.test_open_until_done import after_the_meeting, measure, report_of, year_of
 

@@ -7,26 +7,26 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.statements.count import day_words
-from evaluation.archive.actions import report_upward, seal_bundle
-from evaluation.archive.papers.year import presidium_report
-from evaluation.opinion.models import Opinion
-from evaluation.plan.actions import choose_deputies, create_plan
-from evaluation.plan.models import Plan
-from evaluation.plan.states import Stage
-from evaluation.plan.steps import has_step
-from evaluation.rectification import actions
-from evaluation.rectification.errors import SignOffNeeded
-from evaluation.rectification.models import Item
-from evaluation.rectification.papers.items import rectify_ledger
-from evaluation.rectification.queries import open_items, overdue
-from evaluation.result.models import Objection, Result
-from evaluation.result.papers.results import feedback_letter
-from evaluation.result.raised.actions import reword_raised
-from evaluation.roster.models import Deputy, Mandate, Term
-from tests.evaluation.rectification.five import CODES, EXIT, LAMPS, ROAD, WATER, listed, raise_five, solved
-from tests.evaluation.rectification.test_following import text_of
-from tests.evaluation.rectification.test_sheets import fill, sheet
-from tests.evaluation.result.raised.town import TANG, Town
+from evaluation.base.roster.models import Deputy, Mandate, Term
+from evaluation.cycle.archive.actions import report_upward, seal_bundle
+from evaluation.cycle.archive.papers.year import presidium_report
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.plan.actions import choose_deputies, create_plan
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.plan.steps import has_step
+from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.errors import SignOffNeeded
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.papers.items import rectify_ledger
+from evaluation.cycle.rectification.queries import open_items, overdue
+from evaluation.cycle.result.models import Objection, Result
+from evaluation.cycle.result.papers.results import feedback_letter
+from evaluation.cycle.result.raised.actions import reword_raised
+from tests.evaluation.cycle.rectification.five import CODES, EXIT, LAMPS, ROAD, WATER, listed, raise_five, solved
+from tests.evaluation.cycle.rectification.test_following import text_of
+from tests.evaluation.cycle.rectification.test_sheets import fill, sheet
+from tests.evaluation.cycle.result.raised.town import TANG, Town
 from tests.factories import make_result, publish
 from tests.golden.reading_back import lines_of
 from tests.people import sign_in

@@ -6,17 +6,8 @@ import pytest
 from django.core.management.sql import emit_post_migrate_signal
 from django.utils import timezone
 
-from evaluation.archive.actions import report_upward, seal_bundle
-from evaluation.core.models import Todo
-from evaluation.plan.models import Plan
-from evaluation.plan.states import Stage
-from evaluation.rectification import actions
-from evaluation.rectification.errors import ClosedAtSealing, StillInOffice
-from evaluation.rectification.models import Item
-from evaluation.rectification.queries import DONE, open_items
-from evaluation.rectification.todos import follow_mandates
-from evaluation.result.models import Result
-from evaluation.roster.actions import (
+from evaluation.base.core.models import Todo
+from evaluation.base.roster.actions import (
     add_deputy,
     close_term,
     correct_term,
@@ -25,8 +16,17 @@ from evaluation.roster.actions import (
     reopen_term,
     resume_mandate,
 )
-from evaluation.roster.models import Mandate, Term
-from tests.evaluation.roster.taking import TANG, roster, take
+from evaluation.base.roster.models import Mandate, Term
+from evaluation.cycle.archive.actions import report_upward, seal_bundle
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.errors import ClosedAtSealing, StillInOffice
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.queries import DONE, open_items
+from evaluation.cycle.rectification.todos import follow_mandates
+from evaluation.cycle.result.models import Result
+from tests.evaluation.base.roster.taking import TANG, roster, take
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import sign_in
 from tests.walker.position import assert_restart_changes_nothing

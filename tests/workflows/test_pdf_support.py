@@ -8,8 +8,8 @@ import pytest
 from django.urls import reverse
 
 from documents.conversion import libreoffice, pdf_support
-from evaluation.archive.actions import filing
-from evaluation.archive.models import Paper
+from evaluation.cycle.archive.actions import filing
+from evaluation.cycle.archive.models import Paper
 from voting.slips.font import SOURCE
 
 

@@ -9,15 +9,15 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.core.models import Todo
-from evaluation.duty.actions import add_record
-from evaluation.duty.kinds import Kind
-from evaluation.plan.actions import hand_over, name_reviewer
-from evaluation.plan.errors import NothingToHandOver
-from evaluation.plan.models import Plan
-from evaluation.roster.actions import close_term, end_role, reopen_term
-from evaluation.roster.models import Membership, Term
-from evaluation.roster.states import Role
+from evaluation.base.core.models import Todo
+from evaluation.base.roster.actions import close_term, end_role, reopen_term
+from evaluation.base.roster.models import Membership, Term
+from evaluation.base.roster.states import Role
+from evaluation.cycle.plan.actions import hand_over, name_reviewer
+from evaluation.cycle.plan.errors import NothingToHandOver
+from evaluation.cycle.plan.models import Plan
+from evaluation.work.duty.actions import add_record
+from evaluation.work.duty.kinds import Kind
 from tests.people import People
 from tests.workflows.play import meeting_held, reports_done
 from workflows.jobs.sweeper import sweep

@@ -1,6 +1,6 @@
 """The home page names what somebody did, not one of the to-dos that it could have answered."""
 
-from evaluation.core.audit import log_event
+from evaluation.base.core.audit import log_event
 from workflows.overview.inbox import done_by
 
 

@@ -9,14 +9,14 @@ import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.archive.unfinished import unfinished
-from evaluation.meeting.models import Meeting
-from evaluation.plan.actions import record_paper_stages
-from evaluation.plan.errors import WrongPaperStages
-from evaluation.plan.models import Plan
-from evaluation.plan.papers import scheme
-from evaluation.plan.processes import DEFINITIONS
-from evaluation.plan.states import PlanState, Stage
+from evaluation.cycle.archive.unfinished import unfinished
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.plan.actions import record_paper_stages
+from evaluation.cycle.plan.errors import WrongPaperStages
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.papers import scheme
+from evaluation.cycle.plan.processes import DEFINITIONS
+from evaluation.cycle.plan.states import PlanState, Stage
 from tests.workflows import play
 from workflows import flows
 from workflows.definitions import FLOWS, defines

@@ -8,15 +8,15 @@ from django.urls import reverse
 
 from documents.bundle.verify import verify
 from documents.papers import render
-from evaluation.archive.actions import file_papers, seal_bundle
-from evaluation.archive.catalogue import entries
-from evaluation.meeting.papers.minutes import meeting_record, meeting_summary
-from evaluation.result.actions import acknowledge_result
-from evaluation.result.models import Result
-from evaluation.result.papers.results import result_sheet
-from evaluation.result.tally.actions import correct_tally, record_held_meeting, sheet_of
-from evaluation.result.tally.signed_sheet import RatedDeputy
-from tests.evaluation.result.sheets import days_ago, signed_sheet
+from evaluation.cycle.archive.actions import file_papers, seal_bundle
+from evaluation.cycle.archive.catalogue import entries
+from evaluation.cycle.meeting.papers.minutes import meeting_record, meeting_summary
+from evaluation.cycle.result.actions import acknowledge_result
+from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.papers.results import result_sheet
+from evaluation.cycle.result.tally.actions import correct_tally, record_held_meeting, sheet_of
+from evaluation.cycle.result.tally.signed_sheet import RatedDeputy
+from tests.evaluation.cycle.result.sheets import days_ago, signed_sheet
 from tests.golden.reading_back import lines_of
 from tests.workflows.play import waiting
 

@@ -19,14 +19,14 @@ from django.urls import reverse
 from django.utils import timezone
 from openpyxl import load_workbook
 
-from evaluation.meeting.models import Meeting
-from evaluation.meeting.presenters.outcome import outcomes_of
-from evaluation.meeting.queries import open_step
-from evaluation.meeting.steps import Step
-from evaluation.result.models import Result
-from evaluation.roster.models import Membership, User
-from evaluation.roster.states import Role
-from tests.evaluation.archive.agreement import contradictions_in
+from evaluation.base.roster.models import Membership, User
+from evaluation.base.roster.states import Role
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.presenters.outcome import outcomes_of
+from evaluation.cycle.meeting.queries import open_step
+from evaluation.cycle.meeting.steps import Step
+from evaluation.cycle.result.models import Result
+from tests.evaluation.cycle.archive.agreement import contradictions_in
 from tests.golden.reading_back import lines_of
 from tests.people import PASSWORD, sign_in
 from voting.count.rules import count, result_facts

@@ -8,20 +8,20 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.archive.catalogue import entries
-from evaluation.archive.models import Bundle
-from evaluation.plan.actions import choose_deputies, record_approval
-from evaluation.plan.errors import NotItsTurn
-from evaluation.plan.models import Plan
-from evaluation.plan.processes import DEFINITIONS
-from evaluation.plan.schemes import shipped as schemes
-from evaluation.plan.states import PlanState, Stage
-from evaluation.rectification.actions import add_item
-from evaluation.rectification.errors import NotRectified
-from evaluation.report.actions import save_draft
-from evaluation.report.models import DutyReport
-from tests.evaluation.plan.test_plan_pages import as_typed
-from tests.evaluation.result.sheets import typed
+from evaluation.cycle.archive.catalogue import entries
+from evaluation.cycle.archive.models import Bundle
+from evaluation.cycle.plan.actions import choose_deputies, record_approval
+from evaluation.cycle.plan.errors import NotItsTurn
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.processes import DEFINITIONS
+from evaluation.cycle.plan.schemes import shipped as schemes
+from evaluation.cycle.plan.states import PlanState, Stage
+from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.rectification.errors import NotRectified
+from evaluation.cycle.report.actions import save_draft
+from evaluation.cycle.report.models import DutyReport
+from tests.evaluation.cycle.plan.test_plan_pages import as_typed
+from tests.evaluation.cycle.result.sheets import typed
 from tests.workflows import play
 from workflows import flows
 from workflows.definitions import FLOWS, defines

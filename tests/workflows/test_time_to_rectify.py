@@ -5,18 +5,18 @@ from django.urls import reverse
 
 from documents.papers import render
 from documents.statements.count import day_words
-from evaluation.core.calendar import last_day_as_told
-from evaluation.core.models import Todo
-from evaluation.plan.forms.rules import RulesForm
-from evaluation.plan.papers.scheme import implementation_plan
-from evaluation.rectification.actions import add_item
-from evaluation.rectification.models import Item
-from evaluation.rectification.papers.items import rectify_notice, rectify_plan
-from evaluation.rectification.todos import PLAN
-from evaluation.result.models import Result
-from evaluation.result.telling.actions import hand_over_letter
-from tests.evaluation.result.raised.town import MET, OTHER, TANG, Town
-from tests.evaluation.result.sheets import days_ago
+from evaluation.base.core.calendar import last_day_as_told
+from evaluation.base.core.models import Todo
+from evaluation.cycle.plan.forms.rules import RulesForm
+from evaluation.cycle.plan.papers.scheme import implementation_plan
+from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.papers.items import rectify_notice, rectify_plan
+from evaluation.cycle.rectification.todos import PLAN
+from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.telling.actions import hand_over_letter
+from tests.evaluation.cycle.result.raised.town import MET, OTHER, TANG, Town
+from tests.evaluation.cycle.result.sheets import days_ago
 from tests.golden.reading_back import lines_of
 from tests.tabs import Tab
 from workflows.overview.year import Year

@@ -23,21 +23,21 @@ from pytest_django import DjangoDbBlocker
 from viewflow.workflow.models import Task
 
 from documents.papers import render
-from evaluation.archive.bundles.contents import bundle_entries
-from evaluation.archive.catalogue import entries
-from evaluation.archive.filing.register import count_papers, filed_papers
-from evaluation.archive.models import Bundle, Paper, PrunedPapers
-from evaluation.core import todos
-from evaluation.core.models import AuditEvent, Todo
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import taking_part
-from evaluation.plan.states import PlanState
-from evaluation.rectification.models import Item
-from evaluation.rectification.problems.account import accounts_of, counts_of
-from evaluation.report.models import ReportVersion
-from evaluation.report.start import CLOSING
-from evaluation.roster.models import Membership, User
-from tests.evaluation.archive.agreement import contradictions_in
+from evaluation.base.core import todos
+from evaluation.base.core.models import AuditEvent, Todo
+from evaluation.base.roster.models import Membership, User
+from evaluation.cycle.archive.bundles.contents import bundle_entries
+from evaluation.cycle.archive.catalogue import entries
+from evaluation.cycle.archive.filing.register import count_papers, filed_papers
+from evaluation.cycle.archive.models import Bundle, Paper, PrunedPapers
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.queries import taking_part
+from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.problems.account import accounts_of, counts_of
+from evaluation.cycle.report.models import ReportVersion
+from evaluation.cycle.report.start import CLOSING
+from tests.evaluation.cycle.archive.agreement import contradictions_in
 from tests.golden.reading_back import lines_of
 from tests.people import PASSWORD, sign_in
 from voting.book import is_frozen

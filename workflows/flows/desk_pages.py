@@ -5,9 +5,9 @@ from operator import itemgetter
 from django.utils.translation import gettext_lazy as _
 
 from documents.facts import KINDS
-from evaluation.rectification import todos as rectification
-from evaluation.report import todos as report
-from evaluation.result import todos as result
+from evaluation.cycle.rectification import todos as rectification
+from evaluation.cycle.report import todos as report
+from evaluation.cycle.result import todos as result
 from workflows.nodes import DeskPage
 
 

@@ -3,8 +3,8 @@
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from evaluation.plan.models import Assessment
-from evaluation.result.queries import has_letter
+from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.result.queries import has_letter
 
 
 def feedback_letter(about: Assessment) -> tuple[str, str]:

@@ -4,12 +4,12 @@ from django.utils.translation import gettext_lazy as _
 from viewflow import this
 from viewflow.workflow import Activation, flow
 
-from evaluation.plan.actions import finish_plan
-from evaluation.plan.processes import Offer
-from evaluation.plan.states import Process, Stage
-from evaluation.rectification import todos as rectification
-from evaluation.result import todos as result
-from evaluation.roster.queries import system_membership
+from evaluation.base.roster.queries import system_membership
+from evaluation.cycle.plan.actions import finish_plan
+from evaluation.cycle.plan.processes import Offer
+from evaluation.cycle.plan.states import Process, Stage
+from evaluation.cycle.rectification import todos as rectification
+from evaluation.cycle.result import todos as result
 from workflows import conditions
 from workflows.definitions import defines
 from workflows.flows import links

@@ -1,6 +1,6 @@
 """工作评议: departments, officials or reports, from the investigation to a rating that is passed.
 
-A further rating is a single meeting under the same rules (`evaluation/review/ratings.py`); this process waits for it.
+A further rating is a single meeting under the same rules (`review/ratings.py`); this process waits for it.
 """
 
 from functools import partial
@@ -9,16 +9,16 @@ from django.utils.translation import gettext_lazy as _
 from viewflow import this
 from viewflow.workflow import Activation, flow
 
-from evaluation.plan.actions import finish_plan
-from evaluation.plan.states import Process, Stage
-from evaluation.plan.todos import waived_on_paper
-from evaluation.rectification import todos as rectification
-from evaluation.report import todos as report
-from evaluation.result import todos as result
-from evaluation.review import todos as review
-from evaluation.review.ratings import ratings_of
-from evaluation.review.sealing import awaited_ratings
-from evaluation.roster.queries import system_membership
+from evaluation.base.roster.queries import system_membership
+from evaluation.cycle.plan.actions import finish_plan
+from evaluation.cycle.plan.states import Process, Stage
+from evaluation.cycle.plan.todos import waived_on_paper
+from evaluation.cycle.rectification import todos as rectification
+from evaluation.cycle.report import todos as report
+from evaluation.cycle.result import todos as result
+from evaluation.cycle.review import todos as review
+from evaluation.cycle.review.ratings import ratings_of
+from evaluation.cycle.review.sealing import awaited_ratings
 from workflows import conditions, deployment
 from workflows.definitions import defines
 from workflows.flows.common import LOCK
@@ -117,7 +117,7 @@ class ReviewFlow(flow.Flow):
         over=nobody_is_rated_again,
     ).Next(this.archive)
 
-    # -- like a year it does not wait for rectification; it does for further ratings (`evaluation/review/sealing.py`)
+    # -- like a year it does not wait for rectification; it does for further ratings (`review/sealing.py`)
     archive = Step(
         _("Archive the review"),
         stage=Stage.ARCHIVE,

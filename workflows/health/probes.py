@@ -15,7 +15,7 @@ from django.conf import settings
 from django.db import DatabaseError, Error, connection
 from django.http import HttpRequest, HttpResponse
 
-from evaluation.core.installation.schema import lacks_migrations
+from evaluation.base.core.installation.schema import lacks_migrations
 from voting.keys.network import unreachable_holders
 from voting.models import Poll
 from voting.states import State

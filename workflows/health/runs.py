@@ -4,7 +4,7 @@ from datetime import datetime
 
 from django.utils import timezone
 
-from evaluation.core.models import LastRun
+from evaluation.base.core.models import LastRun
 
 NEW_KEY = "backup_key"  # on record from when the key is replaced until the next backup
 

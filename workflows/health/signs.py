@@ -18,10 +18,10 @@ from django.utils.formats import date_format
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.calendar import missing_year
-from evaluation.core.installation.demonstration import is_demonstration
-from evaluation.core.models import Job, LastRun
-from evaluation.roster.accounts.keepers import highest_congresses, most_administered
+from evaluation.base.core.calendar import missing_year
+from evaluation.base.core.installation.demonstration import is_demonstration
+from evaluation.base.core.models import Job, LastRun
+from evaluation.base.roster.accounts.keepers import highest_congresses, most_administered
 from voting.keys.network import unreachable_holders
 from workflows.health.runs import NEW_KEY, last_run
 

@@ -1,4 +1,4 @@
-"""Background work. `evaluation.core.jobs.enqueue` writes a job, this package runs it. The states of a job:
+"""Background work. `evaluation.base.core.jobs.enqueue` writes a job, this package runs it. The states of a job:
 
 waiting ──claim──▶ claimed ──▶ done
    ▲                  │├─────▶ failed      refused, or tried too often

@@ -11,7 +11,7 @@ from django.db.models import F, QuerySet
 from django.db.models.functions import Now
 from django.utils import timezone
 
-from evaluation.core.models import Job
+from evaluation.base.core.models import Job
 
 State = Job.State
 LONGEST_WAIT = timedelta(hours=1)

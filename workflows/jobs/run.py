@@ -8,8 +8,8 @@ from django.utils.translation import gettext_noop
 from documents.characters import printable
 from documents.disk import is_disk_full
 from documents.errors import Refusal
-from evaluation.core.jobs import TRIED_AGAIN, NotSent
-from evaluation.core.models import Job
+from evaluation.base.core.jobs import TRIED_AGAIN, NotSent
+from evaluation.base.core.models import Job
 from workflows.jobs import claim
 from workflows.jobs.registry import Ending, Runner, Style, find
 from workflows.jobs.work import Work, heartbeat

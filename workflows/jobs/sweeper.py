@@ -8,7 +8,7 @@ from django.db.models import Q
 from django.db.models.functions import Now
 from django.utils import timezone
 
-from evaluation.core.models import Job, LastRun
+from evaluation.base.core.models import Job, LastRun
 from workflows.jobs import claim
 from workflows.jobs.registry import BULK, OUTGOING, Style, find, kinds
 from workflows.jobs.run import INTERRUPTED, PROGRAM_ERROR

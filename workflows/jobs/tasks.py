@@ -12,7 +12,7 @@ from threading import Thread
 
 from celery import shared_task
 
-from evaluation.core.models import Job
+from evaluation.base.core.models import Job
 from workflows.jobs import claim, sweeper
 from workflows.jobs.registry import URGENT, find
 from workflows.jobs.run import run

@@ -5,9 +5,9 @@ from django.http import FileResponse, Http404, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_safe
 
-from evaluation.core.lists.long_exports import MAKE_LIST
-from evaluation.core.models import Job
-from evaluation.roster.requests import MemberRequest
+from evaluation.base.core.lists.long_exports import MAKE_LIST
+from evaluation.base.core.models import Job
+from evaluation.base.roster.requests import MemberRequest
 
 
 @require_safe

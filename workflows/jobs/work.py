@@ -11,7 +11,7 @@ from typing import Any, TypeVar
 from django.db import DatabaseError, connection
 from django.db.models import Model
 
-from evaluation.core.models import Job
+from evaluation.base.core.models import Job
 from workflows.jobs import claim
 
 logger = logging.getLogger(__name__)

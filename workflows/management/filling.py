@@ -15,10 +15,10 @@ from django.db.models.signals import post_save
 from django.utils import timezone
 
 from documents.portable import STOP_SIGNALS, locked
-from evaluation.core.installation import demonstration
-from evaluation.core.installation.demonstration import Progress, note_made_up, save_progress
-from evaluation.roster.accounts.demo_accounts import PASSWORD, account_entry, office_entry
-from evaluation.roster.models import Congress, User
+from evaluation.base.core.installation import demonstration
+from evaluation.base.core.installation.demonstration import Progress, note_made_up, save_progress
+from evaluation.base.roster.accounts.demo_accounts import PASSWORD, account_entry, office_entry
+from evaluation.base.roster.models import Congress, User
 from workflows.rehearsal.demonstration import FIRST_TOWN, make_part, parts
 from workflows.rehearsal.play import OnProgress
 

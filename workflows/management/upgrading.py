@@ -6,14 +6,14 @@ from typing import Any, TextIO
 from django.db import DEFAULT_DB_ALIAS, connection, transaction
 from viewflow.workflow.models import Process
 
-from evaluation.core import todos
-from evaluation.core.installation.schema import lacks_migrations
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.states import PlanState
-from evaluation.plan.steps import write_steps
-from evaluation.roster.saving.namesakes import mark_namesakes
-from evaluation.suggestion.models import Suggestion
-from evaluation.suggestion.states import State as SuggestionState
+from evaluation.base.core import todos
+from evaluation.base.core.installation.schema import lacks_migrations
+from evaluation.base.roster.saving.namesakes import mark_namesakes
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.plan.steps import write_steps
+from evaluation.work.suggestion.models import Suggestion
+from evaluation.work.suggestion.states import State as SuggestionState
 from workflows.position import follow, start_anew
 
 REPORT_EVERY = 100  # plans; a city's ten years take some minutes

@@ -3,10 +3,10 @@
 from django.utils import timezone
 from django.utils.formats import date_format
 
-from evaluation.core import jobs
-from evaluation.core.models import Call, GroupChat, Job
-from evaluation.core.transitions import Logged, action
-from evaluation.roster.models import Congress, Membership
+from evaluation.base.core import jobs
+from evaluation.base.core.models import Call, GroupChat, Job
+from evaluation.base.core.transitions import Logged, action
+from evaluation.base.roster.models import Congress, Membership
 from workflows.notices import group_chat
 from workflows.notices.errors import AlreadyCalled, UnknownRobot
 from workflows.notices.transitions import (

@@ -9,8 +9,8 @@ from urllib.parse import urlsplit
 from django.conf import settings
 from django.utils.translation import override
 
-from evaluation.core.jobs import NotSent
-from evaluation.core.wording import format_message
+from evaluation.base.core.jobs import NotSent
+from evaluation.base.core.wording import format_message
 from workflows.notices.robots import ADDRESSES, KEYWORD, SIGNED, NotConfirmed, Robot
 
 # the services of mainland offices, and plain JSON for a gateway inside the office's network

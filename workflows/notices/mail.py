@@ -10,9 +10,9 @@ from django.template.loader import render_to_string
 from django.utils.translation import gettext, override
 
 from documents.characters import one_line, printable
-from evaluation.core.jobs import NotSent
-from evaluation.core.models import Notice
-from evaluation.core.references import texts_of
+from evaluation.base.core.jobs import NotSent
+from evaluation.base.core.models import Notice
+from evaluation.base.core.references import texts_of
 from workflows.notices.queries import roles_of
 
 logger = logging.getLogger(__name__)

@@ -8,9 +8,9 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.models import Call, GroupChat, Job, Notice
-from evaluation.core.references import texts_of
-from evaluation.core.wording import format_message
+from evaluation.base.core.models import Call, GroupChat, Job, Notice
+from evaluation.base.core.references import texts_of
+from evaluation.base.core.wording import format_message
 
 KINDS: dict[str, Promise] = {
     "notice.mail": _("Email to %(whom)s"),

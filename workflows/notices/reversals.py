@@ -4,7 +4,7 @@ from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.undoing.reversals import Reversal, fixed_page, register
+from evaluation.base.core.undoing.reversals import Reversal, fixed_page, register
 from workflows.notices import actions
 
 register(

@@ -12,7 +12,7 @@ from urllib.error import HTTPError, URLError
 from urllib.parse import urlencode
 from urllib.request import Request, urlopen
 
-from evaluation.core.jobs import NotSent
+from evaluation.base.core.jobs import NotSent
 
 # each is followed by the robot's token
 ADDRESSES = {

@@ -5,7 +5,7 @@ from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.tables import Column, Table, TemplateColumn
+from evaluation.base.core.tables import Column, Table, TemplateColumn
 
 
 class CallsTable(Table):

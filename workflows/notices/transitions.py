@@ -5,12 +5,12 @@ from functools import partial
 from django.db.models import Q
 from django.utils import timezone
 
-from evaluation.core.models import Call, GroupChat, Job
-from evaluation.core.transitions import NOBODY, Condition, Transition
-from evaluation.core.undoing.way_back import NO_CHANGE, Correction, Undo
-from evaluation.roster.models import Congress, Membership
-from evaluation.roster.relations import staff
-from evaluation.roster.states import OFFICE_ROLES, Role
+from evaluation.base.core.models import Call, GroupChat, Job
+from evaluation.base.core.transitions import NOBODY, Condition, Transition
+from evaluation.base.core.undoing.way_back import NO_CHANGE, Correction, Undo
+from evaluation.base.roster.models import Congress, Membership
+from evaluation.base.roster.relations import staff
+from evaluation.base.roster.states import OFFICE_ROLES, Role
 from workflows.notices.errors import NotStuck
 
 STUCK = (Job.State.FAILED, Job.State.UNCERTAIN)

@@ -9,10 +9,10 @@ from django.conf import settings
 from django.core.mail import EmailMessage
 from django.utils.translation import gettext, gettext_noop
 
-from evaluation.core.audit import log_event
-from evaluation.core.jobs import NotSent
-from evaluation.core.models import GroupChat
-from evaluation.roster.models import Membership
+from evaluation.base.core.audit import log_event
+from evaluation.base.core.jobs import NotSent
+from evaluation.base.core.models import GroupChat
+from evaluation.base.roster.models import Membership
 from workflows.notices import group_chat, mail
 from workflows.notices.errors import BotTestFailed, MailTestFailed, NoMailServer, RecipientRefused, Unconfirmed
 from workflows.notices.robots import NotConfirmed

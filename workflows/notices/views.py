@@ -13,13 +13,13 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
-from evaluation.core.notices import mark_read
-from evaluation.core.references import texts_of
-from evaluation.core.tables import render_list
-from evaluation.core.views import answer, only_who_may
-from evaluation.roster.models import Membership
-from evaluation.roster.requests import MemberRequest
-from evaluation.roster.transitions import CREATE_CONGRESS
+from evaluation.base.core.notices import mark_read
+from evaluation.base.core.references import texts_of
+from evaluation.base.core.tables import render_list
+from evaluation.base.core.views import answer, only_who_may
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.roster.transitions import CREATE_CONGRESS
 from workflows.notices import actions, group_chat, mail, transitions, trying
 from workflows.notices.forms import GroupChatForm, RecipientForm
 from workflows.notices.presenters import CallLine, NoticeLine, stuck_lines

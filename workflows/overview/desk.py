@@ -14,20 +14,20 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from evaluation.archive.todos import corrections_of
-from evaluation.core.models import Todo
-from evaluation.meeting.models import Meeting
-from evaluation.meeting.states import NOT_OVER, MeetingState, VotingBy
-from evaluation.meeting.transitions import CHANGE
-from evaluation.plan.models import Plan
-from evaluation.plan.queries import rules_of
-from evaluation.plan.states import PlanState
-from evaluation.plan.todos import period_of
-from evaluation.rectification.todos import APPROVE
-from evaluation.result.follow_up.queries import publishable
-from evaluation.result.todos import ACKNOWLEDGE, GIVE_RESULT
-from evaluation.roster.models import Membership
-from evaluation.roster.states import Role
+from evaluation.base.core.models import Todo
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.states import Role
+from evaluation.cycle.archive.todos import corrections_of
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.states import NOT_OVER, MeetingState, VotingBy
+from evaluation.cycle.meeting.transitions import CHANGE
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.plan.todos import period_of
+from evaluation.cycle.rectification.todos import APPROVE
+from evaluation.cycle.result.follow_up.queries import publishable
+from evaluation.cycle.result.todos import ACKNOWLEDGE, GIVE_RESULT
 from workflows.definitions import flow_of, steps_in
 from workflows.flows.desk_pages import COUNT, PACK, PROGRESS, PUBLICATION, UPWARD
 from workflows.kinds import PRIVATE

@@ -5,10 +5,10 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from evaluation.meeting.states import MeetingState
-from evaluation.plan.on_paper import ENTERED_ELSEWHERE
-from evaluation.plan.queries import rules_of
-from evaluation.plan.states import SEALED, PlanState, Stage
+from evaluation.cycle.meeting.states import MeetingState
+from evaluation.cycle.plan.on_paper import ENTERED_ELSEWHERE
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.plan.states import SEALED, PlanState, Stage
 from workflows.definitions import flow_of
 from workflows.flows.desk_pages import PUBLICATION
 from workflows.graph import nodes_in_order

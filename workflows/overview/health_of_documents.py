@@ -11,7 +11,7 @@ from documents.conversion.pdf_support import (
     libreoffice_version,
     missing_official_fonts,
 )
-from evaluation.core.wording import join_words
+from evaluation.base.core.wording import join_words
 from workflows.health import HealthCheck
 
 

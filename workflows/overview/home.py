@@ -16,22 +16,22 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
 from documents.vocabulary import DEPUTY, reword
-from evaluation.core.models import Todo
-from evaluation.core.pages.asks import Reply, asked_of
-from evaluation.core.tables import number_of
-from evaluation.meeting.transitions import records_held_meetings
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import has_joined
-from evaluation.plan.states import NO_YEAR, PlanState, Stage
-from evaluation.plan.subjects import subject_name
-from evaluation.plan.todos import period_of
-from evaluation.plan.transitions import CHOOSE, REMIND
-from evaluation.rectification.models import Item
-from evaluation.rectification.queries import ESCALATED, escalated_to, overdue
-from evaluation.result.follow_up.queries import publishable
-from evaluation.result.follow_up.transitions import PUBLISH
-from evaluation.roster.models import Congress, DeputyGroup, Membership
-from evaluation.roster.states import Role
+from evaluation.base.core.models import Todo
+from evaluation.base.core.pages.asks import Reply, asked_of
+from evaluation.base.core.tables import number_of
+from evaluation.base.roster.models import Congress, DeputyGroup, Membership
+from evaluation.base.roster.states import Role
+from evaluation.cycle.meeting.transitions import records_held_meetings
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.queries import has_joined
+from evaluation.cycle.plan.states import NO_YEAR, PlanState, Stage
+from evaluation.cycle.plan.subjects import subject_name
+from evaluation.cycle.plan.todos import period_of
+from evaluation.cycle.plan.transitions import CHOOSE, REMIND
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.queries import ESCALATED, escalated_to, overdue
+from evaluation.cycle.result.follow_up.queries import publishable
+from evaluation.cycle.result.follow_up.transitions import PUBLISH
 from workflows.flows.desk_pages import PUBLICATION
 from workflows.kinds import PRIVATE
 from workflows.overview.desk import Desk, Turn, desks_of, has_desk

@@ -6,9 +6,9 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from evaluation.core.models import AuditEvent
-from evaluation.roster.models import Membership
-from evaluation.roster.states import HANDED_OVER
+from evaluation.base.core.models import AuditEvent
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.states import HANDED_OVER
 from workflows.overview.inbox import done_by
 from workflows.overview.year import Year
 

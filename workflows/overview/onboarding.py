@@ -7,17 +7,17 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from evaluation.core.tables import number_of
-from evaluation.plan.from_above import is_left_to_towns
-from evaluation.plan.models import Plan
-from evaluation.plan.presenters.choosing import first_names
-from evaluation.plan.selection.proposal import deferred_in, still_due
-from evaluation.plan.states import PlanState
-from evaluation.rectification.queries import FOLLOWED, OPEN, open_earlier_problems
-from evaluation.rectification.queries import visible_to as items_visible_to
-from evaluation.roster.models import Membership, VoterRep
-from evaluation.roster.queries import deputies_visible_to
-from evaluation.roster.states import Level, Role
+from evaluation.base.core.tables import number_of
+from evaluation.base.roster.models import Membership, VoterRep
+from evaluation.base.roster.queries import deputies_visible_to
+from evaluation.base.roster.states import Level, Role
+from evaluation.cycle.plan.from_above import is_left_to_towns
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.presenters.choosing import first_names
+from evaluation.cycle.plan.selection.proposal import deferred_in, still_due
+from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.rectification.queries import FOLLOWED, OPEN, open_earlier_problems
+from evaluation.cycle.rectification.queries import visible_to as items_visible_to
 
 
 @dataclass(frozen=True, slots=True)

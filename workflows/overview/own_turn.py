@@ -7,15 +7,15 @@ from datetime import datetime
 from django.db.models import OuterRef, Subquery
 from django.urls import reverse
 
-from evaluation.core.tables import number_of
-from evaluation.meeting.models import AgendaItem
-from evaluation.meeting.states import NOT_OVER
-from evaluation.opinion.queries import released
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.relations import own
-from evaluation.plan.states import Delivery, Participation, PlanState
-from evaluation.roster.models import Membership
-from evaluation.roster.states import Role
+from evaluation.base.core.tables import number_of
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.states import Role
+from evaluation.cycle.meeting.models import AgendaItem
+from evaluation.cycle.meeting.states import NOT_OVER
+from evaluation.cycle.opinion.queries import released
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.relations import own
+from evaluation.cycle.plan.states import Delivery, Participation, PlanState
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,10 +8,10 @@ from operator import or_
 
 from django.db.models import Q
 
-from evaluation.core.models import Todo
-from evaluation.roster.accounts.lapsing import WITH_A_SEAT, in_force
-from evaluation.roster.models import Deputy, Membership
-from evaluation.roster.states import Role
+from evaluation.base.core.models import Todo
+from evaluation.base.roster.accounts.lapsing import WITH_A_SEAT, in_force
+from evaluation.base.roster.models import Deputy, Membership
+from evaluation.base.roster.states import Role
 
 Addressee = tuple[object, ...]
 

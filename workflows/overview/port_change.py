@@ -1,10 +1,10 @@
 """What the home page says after the site had to take another port."""
 
-from evaluation.core.installation.ports import recent_port_change
-from evaluation.meeting.models import Meeting
-from evaluation.meeting.states import NOT_OVER
-from evaluation.roster.models import Membership
-from evaluation.roster.states import Role
+from evaluation.base.core.installation.ports import recent_port_change
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.states import Role
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.states import NOT_OVER
 
 
 def port_change_facts(who: Membership) -> dict[str, object]:

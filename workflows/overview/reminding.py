@@ -8,16 +8,16 @@ from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext_noop
 
-from evaluation.core.models import Notice, Todo
-from evaluation.core.notices import send
-from evaluation.core.references import refer_to_subject
-from evaluation.core.transitions import Logged, action
-from evaluation.core.wording import serialise
-from evaluation.plan.models import Plan
-from evaluation.plan.todos import period_of
-from evaluation.plan.transitions import REMIND
-from evaluation.roster.models import Membership
-from evaluation.roster.queries import SEES_WHOLE_CONGRESS
+from evaluation.base.core.models import Notice, Todo
+from evaluation.base.core.notices import send
+from evaluation.base.core.references import refer_to_subject
+from evaluation.base.core.transitions import Logged, action
+from evaluation.base.core.wording import serialise
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.queries import SEES_WHOLE_CONGRESS
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.todos import period_of
+from evaluation.cycle.plan.transitions import REMIND
 from workflows.overview.inbox import Line, lines
 from workflows.overview.people import Person, people_behind
 

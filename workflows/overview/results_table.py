@@ -5,16 +5,16 @@ from typing import TYPE_CHECKING
 from django.db.models import F, Q
 from django.utils.translation import gettext as _
 
-from evaluation.archive.papers.joined import joined_plans
-from evaluation.meeting.models import way_of
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import assessments_seen_by, counted_in, rules_of
-from evaluation.plan.subjects import subject_name
-from evaluation.rectification.problems.account import accounts_of
-from evaluation.rectification.queries import lists_visible_to
-from evaluation.result.models import GradeCount
-from evaluation.result.queries import visible_to
-from evaluation.roster.models import Membership
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.archive.papers.joined import joined_plans
+from evaluation.cycle.meeting.models import way_of
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.queries import assessments_seen_by, counted_in, rules_of
+from evaluation.cycle.plan.subjects import subject_name
+from evaluation.cycle.rectification.problems.account import accounts_of
+from evaluation.cycle.rectification.queries import lists_visible_to
+from evaluation.cycle.result.models import GradeCount
+from evaluation.cycle.result.queries import visible_to
 
 if TYPE_CHECKING:
     from documents.tables import Value

@@ -5,21 +5,21 @@ from typing import Any
 from django.db.models import Case, DateField, Exists, F, OuterRef, Q, QuerySet, Subquery, When
 from django.db.models.functions import Coalesce, TruncDate
 
-from evaluation.archive.models import Bundle, UpwardReport
-from evaluation.cases.models import Step as CaseStep
-from evaluation.meeting.models import Meeting
-from evaluation.meeting.states import MeetingState
-from evaluation.opinion.models import CollectionClosing
-from evaluation.opinion.outstanding import with_open_poster
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.states import Participation, Stage
-from evaluation.rectification.models import ListClosing
-from evaluation.rectification.transitions import PLAN as PLAN_ITEM
-from evaluation.rectification.transitions import SETTLING
-from evaluation.report.models import ReportReview, ReportVersion
-from evaluation.result.models import Handover, Result
-from evaluation.review.models import RecordedStep
-from evaluation.review.states import Step
+from evaluation.base.cases.models import Step as CaseStep
+from evaluation.cycle.archive.models import Bundle, UpwardReport
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.states import MeetingState
+from evaluation.cycle.opinion.models import CollectionClosing
+from evaluation.cycle.opinion.outstanding import with_open_poster
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.states import Participation, Stage
+from evaluation.cycle.rectification.models import ListClosing
+from evaluation.cycle.rectification.transitions import PLAN as PLAN_ITEM
+from evaluation.cycle.rectification.transitions import SETTLING
+from evaluation.cycle.report.models import ReportReview, ReportVersion
+from evaluation.cycle.result.models import Handover, Result
+from evaluation.cycle.review.models import RecordedStep
+from evaluation.cycle.review.states import Step
 
 PLAN = OuterRef("plan")
 _WORK = sorted({PLAN_ITEM.name, *SETTLING})  # on an item

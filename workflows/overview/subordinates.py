@@ -9,19 +9,19 @@ from django.db.models.expressions import Combinable
 from django.db.models.functions import Cast, Coalesce, Concat
 from django.utils import timezone
 
-from evaluation.core.models import Todo
-from evaluation.core.tables import number_of
-from evaluation.core.transitions import through
-from evaluation.plan.models import Assessment
-from evaluation.plan.queries import plans_seen_by
-from evaluation.plan.states import IN_FORCE, NO_YEAR, Participation, PlanState, Process, SubjectKind
-from evaluation.rectification.models import Item
-from evaluation.rectification.queries import standings
-from evaluation.result.models import Result
-from evaluation.result.queries import public_results
-from evaluation.roster.lower_offices import WORKS_HERE
-from evaluation.roster.models import Congress, Membership
-from evaluation.roster.states import Level, Role
+from evaluation.base.core.models import Todo
+from evaluation.base.core.tables import number_of
+from evaluation.base.core.transitions import through
+from evaluation.base.roster.lower_offices import WORKS_HERE
+from evaluation.base.roster.models import Congress, Membership
+from evaluation.base.roster.states import Level, Role
+from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.queries import plans_seen_by
+from evaluation.cycle.plan.states import IN_FORCE, NO_YEAR, Participation, PlanState, Process, SubjectKind
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.queries import standings
+from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.queries import public_results
 from workflows.kinds import kinds
 
 ABOVE = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM})

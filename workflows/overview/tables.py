@@ -11,22 +11,22 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from documents.statements.problems import ProblemCounts
-from evaluation.core.tables import Column, NumberColumn, Table
-from evaluation.core.wording import labelled
-from evaluation.meeting.states import MeetingState
-from evaluation.plan.ballots.poor_results import poor_grades
-from evaluation.plan.presenters.subject_column import SubjectColumn
-from evaluation.plan.states import Delivery, Participation
-from evaluation.plan.subjects import subject_columns, subject_search
-from evaluation.rectification.problems.account import accounts_of
-from evaluation.report.states import ReportState
-from evaluation.result.queries import visible_to as results_visible_to
-from evaluation.result.states import ResultState
+from evaluation.base.core.tables import Column, NumberColumn, Table
+from evaluation.base.core.wording import labelled
+from evaluation.cycle.meeting.states import MeetingState
+from evaluation.cycle.plan.ballots.poor_results import poor_grades
+from evaluation.cycle.plan.presenters.subject_column import SubjectColumn
+from evaluation.cycle.plan.states import Delivery, Participation
+from evaluation.cycle.plan.subjects import subject_columns, subject_search
+from evaluation.cycle.rectification.problems.account import accounts_of
+from evaluation.cycle.report.states import ReportState
+from evaluation.cycle.result.queries import visible_to as results_visible_to
+from evaluation.cycle.result.states import ResultState
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
 
-    from evaluation.plan.models import Assessment
+    from evaluation.cycle.plan.models import Assessment
     from workflows.overview.subordinates import Subordinate
     from workflows.overview.year import Year
 

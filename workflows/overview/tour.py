@@ -12,16 +12,16 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from documents.forms.answering import posted
-from evaluation.core.drawings.qr import qr
-from evaluation.core.views import answer
-from evaluation.meeting import steps
-from evaluation.meeting.models import Meeting
-from evaluation.meeting.queries import poll_of
-from evaluation.meeting.states import MeetingState
-from evaluation.roster.accounts.demo_accounts import may_take_tour
-from evaluation.roster.models import Membership
-from evaluation.roster.requests import MemberRequest, phones_reach, printed_address
-from evaluation.single.presenters import single_meetings
+from evaluation.base.core.drawings.qr import qr
+from evaluation.base.core.views import answer
+from evaluation.base.roster.accounts.demo_accounts import may_take_tour
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.requests import MemberRequest, phones_reach, printed_address
+from evaluation.cycle.meeting import steps
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.queries import poll_of
+from evaluation.cycle.meeting.states import MeetingState
+from evaluation.cycle.single.presenters import single_meetings
 from voting.queries.figures import turnout
 from voting.states import State
 from workflows.overview.tour_meeting import BALLOTS, OFFICERS, TITLE, go_on, open_meeting

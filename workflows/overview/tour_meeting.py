@@ -3,20 +3,28 @@
 from django.db import transaction
 from django.utils import timezone
 
-from evaluation.meeting import steps
-from evaluation.meeting.actions import AgreedOfficer, OfficerPin, certify_vote, count_vote, do_step, end_vote, open_vote
-from evaluation.meeting.actions.roll import organiser
-from evaluation.meeting.actions.run_sheet import turn_wall
-from evaluation.meeting.actions.short_steps import finish_reports, hand_out_to, name_officers, start_with
-from evaluation.meeting.models import Meeting
-from evaluation.meeting.queries import open_step, poll_of
-from evaluation.meeting.states import VotingBy
-from evaluation.plan.actions.bare_names import TypedName
-from evaluation.plan.forms.ballot import USUAL_SCALE
-from evaluation.result.actions import announce_results
-from evaluation.roster.models import Membership
-from evaluation.single.actions import hold_meeting, prepare_phones
-from evaluation.single.outline import Outline
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.meeting import steps
+from evaluation.cycle.meeting.actions import (
+    AgreedOfficer,
+    OfficerPin,
+    certify_vote,
+    count_vote,
+    do_step,
+    end_vote,
+    open_vote,
+)
+from evaluation.cycle.meeting.actions.roll import organiser
+from evaluation.cycle.meeting.actions.run_sheet import turn_wall
+from evaluation.cycle.meeting.actions.short_steps import finish_reports, hand_out_to, name_officers, start_with
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.queries import open_step, poll_of
+from evaluation.cycle.meeting.states import VotingBy
+from evaluation.cycle.plan.actions.bare_names import TypedName
+from evaluation.cycle.plan.forms.ballot import USUAL_SCALE
+from evaluation.cycle.result.actions import announce_results
+from evaluation.cycle.single.actions import hold_meeting, prepare_phones
+from evaluation.cycle.single.outline import Outline
 from voting.actions.cast_ballot import cast_ballot
 from voting.actions.print_slips import confirm_batch, print_slips
 from voting.codes import new_tracker

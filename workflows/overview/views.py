@@ -14,22 +14,22 @@ from django.views.decorators.vary import vary_on_headers
 
 from documents.conversion.libreoffice import can_make_pdf
 from documents.pictures.chart import picture_of
-from evaluation.core.drawings.pictures import as_picture
-from evaluation.core.lists.long_exports import leave_to_worker
-from evaluation.core.tables import render_list, rows_as_excel
-from evaluation.core.views import only_for
-from evaluation.figures.county.presenters import READERS_OF_RETURNS, sum_asked
-from evaluation.figures.returns.years import years_of
-from evaluation.plan.models import Plan
-from evaluation.plan.queries import has_joined, plans_seen_by, running_plan
-from evaluation.plan.states import NO_YEAR, PlanState
-from evaluation.plan.transitions import REMIND
-from evaluation.review.queries import reviews_visible_to
-from evaluation.roster.requests import MemberRequest
-from evaluation.roster.states import Level, Role
-from evaluation.roster.transitions import CREATE_CONGRESS
-from evaluation.roster.views.keepers import administrator_of, backup_keeper_of
-from evaluation.single.presenters import home_card
+from evaluation.base.core.drawings.pictures import as_picture
+from evaluation.base.core.lists.long_exports import leave_to_worker
+from evaluation.base.core.tables import render_list, rows_as_excel
+from evaluation.base.core.views import only_for
+from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.roster.states import Level, Role
+from evaluation.base.roster.transitions import CREATE_CONGRESS
+from evaluation.base.roster.views.keepers import administrator_of, backup_keeper_of
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.queries import has_joined, plans_seen_by, running_plan
+from evaluation.cycle.plan.states import NO_YEAR, PlanState
+from evaluation.cycle.plan.transitions import REMIND
+from evaluation.cycle.review.queries import reviews_visible_to
+from evaluation.cycle.single.presenters import home_card
+from evaluation.outcomes.figures.county.presenters import READERS_OF_RETURNS, sum_asked
+from evaluation.outcomes.figures.returns.years import years_of
 from workflows.definitions import flow_of
 from workflows.deployment import is_deploying, unfinished_deployment
 from workflows.health import further_signs, health_checks, overdue_backup

@@ -14,16 +14,16 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from documents.vocabulary import reword
-from evaluation.core.models import Todo
-from evaluation.core.todos import WRITTEN, title_of
-from evaluation.core.transitions import NOBODY
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.states import Participation
-from evaluation.plan.todos import period_of
-from evaluation.rectification.todos import CARRY_OUT, RULE
-from evaluation.roster.models import Membership
-from evaluation.roster.queries import SEES_WHOLE_CONGRESS
-from evaluation.roster.states import Role
+from evaluation.base.core.models import Todo
+from evaluation.base.core.todos import WRITTEN, title_of
+from evaluation.base.core.transitions import NOBODY
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.queries import SEES_WHOLE_CONGRESS
+from evaluation.base.roster.states import Role
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.states import Participation
+from evaluation.cycle.plan.todos import period_of
+from evaluation.cycle.rectification.todos import CARRY_OUT, RULE
 from workflows.kinds import PRIVATE
 from workflows.overview.people import Addressee, Person, addressee_of, people_behind
 

@@ -12,26 +12,26 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
-from evaluation.core.models import Todo
-from evaluation.core.tables import number_of
-from evaluation.meeting.models import AgendaItem
-from evaluation.meeting.queries import rated_in
-from evaluation.opinion.queries import released
-from evaluation.plan.models import Assessment, Plan, PlanStep, ScheduleEntry
-from evaluation.plan.on_paper import ENTERED_ELSEWHERE, stages_on_paper
-from evaluation.plan.queries import counted_in, own_part, rules_of, schedule_of
-from evaluation.plan.states import SEALED, Participation, PlanState, Stage
-from evaluation.plan.steps import listed_stages, steps_of
-from evaluation.plan.todos import period_of
-from evaluation.rectification.models import Item
-from evaluation.rectification.queries import DONE, ESCALATED
-from evaluation.rectification.states import ItemState
-from evaluation.rectification.todos import outlasting_the_stage
-from evaluation.result.raised_counts import number_counted
-from evaluation.result.todos import ANSWER, GIVE_RESULT, HAND_OVER, READ_REMARKS
-from evaluation.result.work_deadline import rectification_ends
-from evaluation.roster.models import Membership
-from evaluation.roster.states import Role
+from evaluation.base.core.models import Todo
+from evaluation.base.core.tables import number_of
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.states import Role
+from evaluation.cycle.meeting.models import AgendaItem
+from evaluation.cycle.meeting.queries import rated_in
+from evaluation.cycle.opinion.queries import released
+from evaluation.cycle.plan.models import Assessment, Plan, PlanStep, ScheduleEntry
+from evaluation.cycle.plan.on_paper import ENTERED_ELSEWHERE, stages_on_paper
+from evaluation.cycle.plan.queries import counted_in, own_part, rules_of, schedule_of
+from evaluation.cycle.plan.states import SEALED, Participation, PlanState, Stage
+from evaluation.cycle.plan.steps import listed_stages, steps_of
+from evaluation.cycle.plan.todos import period_of
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.queries import DONE, ESCALATED
+from evaluation.cycle.rectification.states import ItemState
+from evaluation.cycle.rectification.todos import outlasting_the_stage
+from evaluation.cycle.result.raised_counts import number_counted
+from evaluation.cycle.result.todos import ANSWER, GIVE_RESULT, HAND_OVER, READ_REMARKS
+from evaluation.cycle.result.work_deadline import rectification_ends
 from workflows.definitions import flow_of, unrecorded
 from workflows.graph import nodes_before
 from workflows.kinds import PRIVATE, kinds

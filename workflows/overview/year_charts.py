@@ -11,21 +11,21 @@ from django.utils.translation import pgettext
 
 from documents.grades import glossed
 from documents.statements.problems import total_of
-from evaluation.core.drawings.patterns import patterns_of
-from evaluation.opinion import queries as opinions
-from evaluation.opinion.models import Opinion
-from evaluation.opinion.presenters import topics_chart
-from evaluation.opinion.states import OpinionState
-from evaluation.plan.queries import counting_in
-from evaluation.plan.selection.proposal import covered
-from evaluation.plan.states import Stage
-from evaluation.plan.subjects import subject_columns
-from evaluation.rectification import overview
-from evaluation.rectification import queries as rectification
-from evaluation.result import queries as results
-from evaluation.result.models import Result
-from evaluation.result.presenters.result import chart_of
-from evaluation.roster.states import Role
+from evaluation.base.core.drawings.patterns import patterns_of
+from evaluation.base.roster.states import Role
+from evaluation.cycle.opinion import queries as opinions
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.opinion.presenters import topics_chart
+from evaluation.cycle.opinion.states import OpinionState
+from evaluation.cycle.plan.queries import counting_in
+from evaluation.cycle.plan.selection.proposal import covered
+from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.plan.subjects import subject_columns
+from evaluation.cycle.rectification import overview
+from evaluation.cycle.rectification import queries as rectification
+from evaluation.cycle.result import queries as results
+from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.presenters.result import chart_of
 from workflows.overview.year import OVER, Year
 
 Chart = dict[str, Any]

@@ -11,10 +11,10 @@ from documents.pictures.chart import ROW, TEXT, TITLE, draw_chart, height_of
 from documents.pictures.drawing import GOLD, LINE, PAGE, RED, SOFT, Drawing, width_of
 from documents.pictures.patterns import defs
 from documents.pictures.tally import MOST, draw_tally
-from evaluation.archive.papers.year_results import ballots_in_all
-from evaluation.result.models import Result
-from evaluation.result.raised_counts import number_counted
-from evaluation.roster.office import organiser_of, staff_office_of
+from evaluation.base.roster.office import organiser_of, staff_office_of
+from evaluation.cycle.archive.papers.year_results import ballots_in_all
+from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.raised_counts import number_counted
 from workflows.overview.year_charts import YearCharts
 
 LEFT, RIGHT = 17, 193

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from django.test import Client
 from django.urls import reverse
 
-from evaluation.meeting.actions.roll import organiser
+from evaluation.cycle.meeting.actions.roll import organiser
 from voting.actions.cast_ballot import seal_here
 from voting.actions.end_casting import destroy_surplus
 from voting.actions.enter_paper import enter_paper, enter_totals, resolve_paper_difference
@@ -22,7 +22,7 @@ from voting.queries.figures import surplus
 from voting.queries.results import book_bytes, book_name, totals_bytes, totals_name
 
 if TYPE_CHECKING:
-    from evaluation.meeting.models import Meeting
+    from evaluation.cycle.meeting.models import Meeting
     from voting.models import Poll
     from voting.specs import Actor
     from workflows.rehearsal.world import World

@@ -12,11 +12,11 @@ from random import Random
 
 from django.contrib.auth import get_user_model
 
-from evaluation.plan.schemes.shipped import presets
-from evaluation.plan.states import Process, Stage
-from evaluation.roster.actions import change_password
-from evaluation.roster.queries import memberships_of
-from evaluation.roster.states import Level, Role
+from evaluation.base.roster.actions import change_password
+from evaluation.base.roster.queries import memberships_of
+from evaluation.base.roster.states import Level, Role
+from evaluation.cycle.plan.schemes.shipped import presets
+from evaluation.cycle.plan.states import Process, Stage
 from workflows.rehearsal import departments
 from workflows.rehearsal.clock import SHANGHAI, made_up_time
 from workflows.rehearsal.duty_year import bring_in_ledger, live_a_year

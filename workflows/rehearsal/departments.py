@@ -3,24 +3,24 @@
 from datetime import datetime, time, timedelta
 from typing import TYPE_CHECKING
 
-from evaluation.archive.actions import issue_letter
-from evaluation.archive.letters.issuing import proposed_number
-from evaluation.core.calendar import working_days_from
-from evaluation.meeting.actions import make_ready
-from evaluation.opinion.actions import add_opinion, release_opinions
-from evaluation.plan.actions import publish_plan, record_approval
-from evaluation.plan.actions.bare_names import TypedName
-from evaluation.plan.papers.scheme import approving_body
-from evaluation.plan.queries import schedule_of
-from evaluation.plan.states import Stage
-from evaluation.rectification.actions import add_item, hand_in_item, plan_item
-from evaluation.rectification.problems.raised import candidates
-from evaluation.report.actions import save_draft, submit_report
-from evaluation.result.actions import write_letter
-from evaluation.result.grading.poor_results import with_poor_result
-from evaluation.review.actions import rate_again, record_step, start_review
-from evaluation.review.states import Step
-from evaluation.roster.actions.enrol import Contact, add_departments
+from evaluation.base.core.calendar import working_days_from
+from evaluation.base.roster.actions.enrol import Contact, add_departments
+from evaluation.cycle.archive.actions import issue_letter
+from evaluation.cycle.archive.letters.issuing import proposed_number
+from evaluation.cycle.meeting.actions import make_ready
+from evaluation.cycle.opinion.actions import add_opinion, release_opinions
+from evaluation.cycle.plan.actions import publish_plan, record_approval
+from evaluation.cycle.plan.actions.bare_names import TypedName
+from evaluation.cycle.plan.papers.scheme import approving_body
+from evaluation.cycle.plan.queries import schedule_of
+from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.rectification.actions import add_item, hand_in_item, plan_item
+from evaluation.cycle.rectification.problems.raised import candidates
+from evaluation.cycle.report.actions import save_draft, submit_report
+from evaluation.cycle.result.actions import write_letter
+from evaluation.cycle.result.grading.poor_results import with_poor_result
+from evaluation.cycle.review.actions import rate_again, record_step, start_review
+from evaluation.cycle.review.states import Step
 from workflows.rehearsal import meeting_day, paper_work
 from workflows.rehearsal.clock import SHANGHAI
 from workflows.rehearsal.open_todo import OpenTodo
@@ -29,10 +29,10 @@ from workflows.rehearsal.texts import Spoken
 from workflows.rehearsal.world import World
 
 if TYPE_CHECKING:
-    from evaluation.archive.actions.issue_letter import Sheet
-    from evaluation.meeting.models import Meeting
-    from evaluation.plan.models import Assessment
-    from evaluation.roster.models import Membership
+    from evaluation.base.roster.models import Membership
+    from evaluation.cycle.archive.actions.issue_letter import Sheet
+    from evaluation.cycle.meeting.models import Meeting
+    from evaluation.cycle.plan.models import Assessment
 
 SCHEME = "departments"
 FAILS = "县水利局"

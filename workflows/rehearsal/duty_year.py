@@ -5,7 +5,12 @@ from datetime import date, datetime, time, timedelta
 from random import Random
 from typing import TYPE_CHECKING
 
-from evaluation.duty.actions import (
+from evaluation.base.roster.queries import mandates_visible_to
+from evaluation.outcomes.points.actions import adopt_table, draw_up_table, import_ledger
+from evaluation.outcomes.points.ledger.entering import LedgerRow
+from evaluation.outcomes.points.ledger.posting import count_year
+from evaluation.outcomes.points.schemes import presets
+from evaluation.work.duty.actions import (
     add_record,
     answer_invitation,
     check_record,
@@ -15,20 +20,15 @@ from evaluation.duty.actions import (
     refuse_record,
     verify_record,
 )
-from evaluation.duty.attendance.text import ABSENT, PARTLY, PRESENT, Mark
-from evaluation.duty.kinds import Kind
-from evaluation.duty.queries import invitations_of, people_of
-from evaluation.duty.states import Reason
-from evaluation.points.actions import adopt_table, draw_up_table, import_ledger
-from evaluation.points.ledger.entering import LedgerRow
-from evaluation.points.ledger.posting import count_year
-from evaluation.points.schemes import presets
-from evaluation.roster.queries import mandates_visible_to
+from evaluation.work.duty.attendance.text import ABSENT, PARTLY, PRESENT, Mark
+from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.queries import invitations_of, people_of
+from evaluation.work.duty.states import Reason
 from workflows.rehearsal.clock import SHANGHAI
 
 if TYPE_CHECKING:
-    from evaluation.duty.models import Activity
-    from evaluation.roster.models import Membership
+    from evaluation.base.roster.models import Membership
+    from evaluation.work.duty.models import Activity
     from workflows.rehearsal.world import World
 
 

@@ -1,9 +1,9 @@
 """The office's list of reports from before it had the product, so that the term's table has several years."""
 
-from evaluation.figures.importers import ReportsImporter
-from evaluation.roster.actions.table_imports import keep_upload, save_upload
-from evaluation.roster.queries import mandates_visible_to
-from evaluation.roster.seats.levels import one_each
+from evaluation.base.roster.actions.table_imports import keep_upload, save_upload
+from evaluation.base.roster.queries import mandates_visible_to
+from evaluation.base.roster.seats.levels import one_each
+from evaluation.outcomes.figures.importers import ReportsImporter
 from workflows.rehearsal.world import World
 
 _HEADING = "姓名,年度,参评人数,满意,基本满意,不满意,评议结果,存在问题,整改情况"

@@ -9,24 +9,24 @@ from typing import TYPE_CHECKING
 from PIL import Image, ImageDraw
 
 from documents.finals.sample import with_sentence_added
-from evaluation.archive.actions import upload_final
-from evaluation.archive.catalogue import entries
-from evaluation.archive.letters.issuing import draft_of
-from evaluation.core.forms.scans import ScannedFile
-from evaluation.core.recording import recording
-from evaluation.meeting.actions import change_meeting, correct_name, set_delivery, settle_changes
-from evaluation.meeting.queries import agenda_of
-from evaluation.plan.states import Delivery
-from evaluation.report.actions import submit_report
-from evaluation.result.actions import raise_objection
-from evaluation.roster.actions import end_mandate
+from evaluation.base.core.forms.scans import ScannedFile
+from evaluation.base.core.recording import recording
+from evaluation.base.roster.actions import end_mandate
+from evaluation.cycle.archive.actions import upload_final
+from evaluation.cycle.archive.catalogue import entries
+from evaluation.cycle.archive.letters.issuing import draft_of
+from evaluation.cycle.meeting.actions import change_meeting, correct_name, set_delivery, settle_changes
+from evaluation.cycle.meeting.queries import agenda_of
+from evaluation.cycle.plan.states import Delivery
+from evaluation.cycle.report.actions import submit_report
+from evaluation.cycle.result.actions import raise_objection
 from workflows.rehearsal import texts
 from workflows.rehearsal.mishaps import Mishap, mandate_of
 
 if TYPE_CHECKING:
-    from evaluation.meeting.models import AgendaItem, Meeting
-    from evaluation.plan.models import Assessment
-    from evaluation.roster.models import Membership
+    from evaluation.base.roster.models import Membership
+    from evaluation.cycle.meeting.models import AgendaItem, Meeting
+    from evaluation.cycle.plan.models import Assessment
     from workflows.rehearsal.world import World
 
 RESIGNATION = "辞去代表职务"

@@ -12,14 +12,14 @@ from typing import TYPE_CHECKING, cast
 from django.utils.translation import gettext_lazy as _
 
 from documents.errors import Refusal
-from evaluation.roster.states import GroupRole
+from evaluation.base.roster.states import GroupRole
 from workflows.rehearsal import names
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
 
-    from evaluation.plan.models import Assessment
-    from evaluation.roster.models import Mandate
+    from evaluation.base.roster.models import Mandate
+    from evaluation.cycle.plan.models import Assessment
 
 ALL = "all"
 

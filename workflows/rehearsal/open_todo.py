@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 from workflows.kinds import kinds
 
 if TYPE_CHECKING:
-    from evaluation.core.models import Todo
-    from evaluation.plan.models import Assessment, Plan
-    from evaluation.roster.models import DeputyGroup
+    from evaluation.base.core.models import Todo
+    from evaluation.base.roster.models import DeputyGroup
+    from evaluation.cycle.plan.models import Assessment, Plan
 
 
 @dataclass(frozen=True, slots=True)

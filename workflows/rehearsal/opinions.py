@@ -3,15 +3,15 @@
 from itertools import cycle, islice
 from typing import TYPE_CHECKING
 
-from evaluation.opinion import actions
-from evaluation.opinion.collation.decisions import Collation
-from evaluation.opinion.states import Nature
-from evaluation.roster.queries import system_membership
+from evaluation.base.roster.queries import system_membership
+from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.collation.decisions import Collation
+from evaluation.cycle.opinion.states import Nature
 from workflows.rehearsal.world import World
 
 if TYPE_CHECKING:
-    from evaluation.plan.models import Assessment
-    from evaluation.roster.models import Membership
+    from evaluation.base.roster.models import Membership
+    from evaluation.cycle.plan.models import Assessment
 
 FORTY = 40
 ACCUSATION, ADVERT = "听说修路的包工头给村干部送了红包。", "无抵押当天放款，加微信详询"

@@ -3,9 +3,9 @@
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from evaluation.meeting.queries import rated_on, rules_of
-from evaluation.result.tally.actions import record_tally
-from evaluation.result.tally.signed_sheet import RatedDeputy, SignedSheet
+from evaluation.cycle.meeting.queries import rated_on, rules_of
+from evaluation.cycle.result.tally.actions import record_tally
+from evaluation.cycle.result.tally.signed_sheet import RatedDeputy, SignedSheet
 from voting.count.totals import SheetTotals, TotalsRow
 from workflows.rehearsal import ballots, incidents
 from workflows.rehearsal.clock import SHANGHAI
@@ -13,7 +13,7 @@ from workflows.rehearsal.mishaps import Mishap
 from workflows.rehearsal.world import World
 
 if TYPE_CHECKING:
-    from evaluation.meeting.models import Meeting
+    from evaluation.cycle.meeting.models import Meeting
 
 SIGNERS = 4
 

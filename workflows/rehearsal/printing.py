@@ -3,13 +3,13 @@
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
-from evaluation.archive.actions.copies import keep_printed
-from evaluation.archive.letters.issuing import make_draft
-from evaluation.plan.papers.registry import Entry
+from evaluation.cycle.archive.actions.copies import keep_printed
+from evaluation.cycle.archive.letters.issuing import make_draft
+from evaluation.cycle.plan.papers.registry import Entry
 from workflows.rehearsal.world import World
 
 if TYPE_CHECKING:
-    from evaluation.plan.models import Plan
+    from evaluation.cycle.plan.models import Plan
 
 
 def print_papers(world: World, plan: "Plan", offered: Iterable[Entry], *kinds: str) -> None:

@@ -7,17 +7,17 @@ from datetime import timedelta
 from itertools import cycle
 from typing import TYPE_CHECKING
 
-from evaluation.core.codes import private_code_digest
-from evaluation.opinion.actions import make_poster, post_opinion
-from evaluation.opinion.queries import last_look_up_day, opinions
-from evaluation.plan.queries import rules_of
-from evaluation.plan.states import Participation, Stage
-from evaluation.plan.steps import has_step
-from evaluation.rectification import actions
-from evaluation.rectification.problems.account import account_of
-from evaluation.rectification.problems.raised import Candidate, is_followed, key_of
-from evaluation.roster.accounts.demo_accounts import LOOK_UP_CODE
-from evaluation.roster.queries import system_membership
+from evaluation.base.core.codes import private_code_digest
+from evaluation.base.roster.accounts.demo_accounts import LOOK_UP_CODE
+from evaluation.base.roster.queries import system_membership
+from evaluation.cycle.opinion.actions import make_poster, post_opinion
+from evaluation.cycle.opinion.queries import last_look_up_day, opinions
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.plan.states import Participation, Stage
+from evaluation.cycle.plan.steps import has_step
+from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.problems.account import account_of
+from evaluation.cycle.rectification.problems.raised import Candidate, is_followed, key_of
 from workflows.rehearsal import incidents, texts
 from workflows.rehearsal.mishaps import Mishap
 from workflows.rehearsal.open_todo import OpenTodo
@@ -25,8 +25,8 @@ from workflows.rehearsal.play import plays
 from workflows.rehearsal.world import World
 
 if TYPE_CHECKING:
-    from evaluation.plan.models import Assessment
-    from evaluation.rectification.models import Item
+    from evaluation.cycle.plan.models import Assessment
+    from evaluation.cycle.rectification.models import Item
 
 DISPUTED, LEFT_OUT, NOT_TAKEN_UP = "通村公路边沟堵塞", "自来水夏季水压不足", "高速公路未设本地出口"
 MENDED = "文化广场照明损坏"

@@ -2,14 +2,14 @@
 
 from datetime import datetime, time, timedelta
 
-from evaluation.meeting.queries import rated_on
-from evaluation.plan.actions.bare_names import TypedName
-from evaluation.plan.forms.ballot import ChosenBallot
-from evaluation.plan.states import SubjectKind
-from evaluation.result.tally.actions import record_tally
-from evaluation.result.tally.signed_sheet import RatedDeputy, SignedSheet
-from evaluation.single.actions import hold_meeting
-from evaluation.single.outline import Outline
+from evaluation.cycle.meeting.queries import rated_on
+from evaluation.cycle.plan.actions.bare_names import TypedName
+from evaluation.cycle.plan.forms.ballot import ChosenBallot
+from evaluation.cycle.plan.states import SubjectKind
+from evaluation.cycle.result.tally.actions import record_tally
+from evaluation.cycle.result.tally.signed_sheet import RatedDeputy, SignedSheet
+from evaluation.cycle.single.actions import hold_meeting
+from evaluation.cycle.single.outline import Outline
 from voting.count.kinds import CHOSEN_OR_NOT, BallotSpec
 from voting.count.totals import SheetTotals, TotalsRow
 from workflows.rehearsal.clock import SHANGHAI

@@ -2,12 +2,12 @@
 
 from datetime import timedelta
 
-from evaluation.figures.county.account import account_of, note_sent
-from evaluation.figures.county.offices import list_offices
-from evaluation.figures.returns.actions import release_return, set_returns_due, store_return
-from evaluation.figures.returns.contents import Contents, LevelFigures, UnnamedTotal
-from evaluation.plan.schemes.shipped import presets
-from evaluation.plan.states import Process
+from evaluation.cycle.plan.schemes.shipped import presets
+from evaluation.cycle.plan.states import Process
+from evaluation.outcomes.figures.county.account import account_of, note_sent
+from evaluation.outcomes.figures.county.offices import list_offices
+from evaluation.outcomes.figures.returns.actions import release_return, set_returns_due, store_return
+from evaluation.outcomes.figures.returns.contents import Contents, LevelFigures, UnnamedTotal
 from workflows.rehearsal.world import World
 
 _LISTED = ("石桥乡", "柳岸街道", "松溪镇")

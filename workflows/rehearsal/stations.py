@@ -5,12 +5,12 @@ from typing import TYPE_CHECKING
 
 import time_machine
 
-from evaluation.public.actions import approve_suggestion, switch_parts, write_article
-from evaluation.public.preview import Preview
-from evaluation.public.queries import awaiting_approval
-from evaluation.public.states import Part
-from evaluation.roster.queries import mandates_visible_to, system_membership
-from evaluation.station import actions
+from evaluation.base.roster.queries import mandates_visible_to, system_membership
+from evaluation.outcomes.public.actions import approve_suggestion, switch_parts, write_article
+from evaluation.outcomes.public.preview import Preview
+from evaluation.outcomes.public.queries import awaiting_approval
+from evaluation.outcomes.public.states import Part
+from evaluation.work.station import actions
 
 if TYPE_CHECKING:
     from workflows.rehearsal.world import World

@@ -8,13 +8,13 @@ from typing import TYPE_CHECKING
 
 import time_machine
 
-from evaluation.roster.actions import Contact, add_departments
-from evaluation.roster.queries import mandates_visible_to
-from evaluation.suggestion import actions
+from evaluation.base.roster.actions import Contact, add_departments
+from evaluation.base.roster.queries import mandates_visible_to
+from evaluation.work.suggestion import actions
 
 if TYPE_CHECKING:
-    from evaluation.roster.models import Membership
-    from evaluation.suggestion.models import Suggestion
+    from evaluation.base.roster.models import Membership
+    from evaluation.work.suggestion.models import Suggestion
     from workflows.rehearsal.world import World
 
 DEPARTMENTS = (

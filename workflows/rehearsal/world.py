@@ -11,32 +11,32 @@ from typing import TYPE_CHECKING, Any, cast
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from evaluation.plan.actions import choose_deputies, create_plan, edit_plan, publish_plan, record_approval
-from evaluation.plan.on_paper import possible_on_paper
-from evaluation.plan.papers.scheme import approving_body
-from evaluation.plan.queries import rules_of, schedule_of, taking_part
-from evaluation.plan.schemes.shipped import presets
-from evaluation.plan.selection.proposal import eligible, proposed_mandates
-from evaluation.plan.states import Stage
-from evaluation.roster.actions import create_user, grant_role, import_roster
-from evaluation.roster.actions.setting_up import set_up_congress
-from evaluation.roster.importing.read_for import read_for
-from evaluation.roster.queries import (
+from evaluation.base.roster.actions import create_user, grant_role, import_roster
+from evaluation.base.roster.actions.setting_up import set_up_congress
+from evaluation.base.roster.importing.read_for import read_for
+from evaluation.base.roster.queries import (
     mandates_visible_to,
     memberships_of,
     standing_members_visible_to,
     system_membership,
     voter_reps_visible_to,
 )
-from evaluation.roster.states import GroupRole, Level, Role
+from evaluation.base.roster.states import GroupRole, Level, Role
+from evaluation.cycle.plan.actions import choose_deputies, create_plan, edit_plan, publish_plan, record_approval
+from evaluation.cycle.plan.on_paper import possible_on_paper
+from evaluation.cycle.plan.papers.scheme import approving_body
+from evaluation.cycle.plan.queries import rules_of, schedule_of, taking_part
+from evaluation.cycle.plan.schemes.shipped import presets
+from evaluation.cycle.plan.selection.proposal import eligible, proposed_mandates
+from evaluation.cycle.plan.states import Stage
 from workflows.rehearsal import names, texts
 from workflows.rehearsal.clock import Clock
 from workflows.rehearsal.mishaps import Mishap, Mishaps, mandate_of
 
 if TYPE_CHECKING:
-    from evaluation.opinion.actions.post_opinion import Posted
-    from evaluation.plan.models import Assessment, Plan
-    from evaluation.roster.models import Congress, Deputy, Mandate, Membership
+    from evaluation.base.roster.models import Congress, Deputy, Mandate, Membership
+    from evaluation.cycle.opinion.actions.post_opinion import Posted
+    from evaluation.cycle.plan.models import Assessment, Plan
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from pathlib import Path
 from random import Random
 
-from evaluation.archive.queries import supplements_of
+from evaluation.cycle.archive.queries import supplements_of
 from workflows.rehearsal import departments, meeting_day, paper_work
 from workflows.rehearsal.clock import Clock, made_up_time
 from workflows.rehearsal.mishaps import Mishap, Mishaps

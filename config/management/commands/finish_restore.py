@@ -8,9 +8,9 @@ from django.core.management import BaseCommand, call_command
 from config.backups import file as backup
 from config.backups import transfer
 from config.backups.restoring import waiting_folder
-from evaluation.core.audit import log_event
-from evaluation.roster.models import Congress
-from evaluation.roster.queries import system_membership
+from evaluation.base.core.audit import log_event
+from evaluation.base.roster.models import Congress
+from evaluation.base.roster.queries import system_membership
 from workflows.health import backed_up
 
 NOT_EMPTY = "The uploaded backup was not restored: there is data here now. / 本机已有数据，上传的备份未予恢复。"

@@ -19,10 +19,10 @@ from config.background.settings import EMBEDDED
 from config.backups.transfer import tables
 from config.serving.programs import Prepared, only_program
 from config.upgrading import refuse_unknown_data, trial_version
-from evaluation.core.installation import demonstration
-from evaluation.roster.accounts.demo_accounts import demo_accounts
-from evaluation.roster.actions.setting_up import set_up_path
-from evaluation.roster.models import Congress
+from evaluation.base.core.installation import demonstration
+from evaluation.base.roster.accounts.demo_accounts import demo_accounts
+from evaluation.base.roster.actions.setting_up import set_up_path
+from evaluation.base.roster.models import Congress
 from workflows.management.commands.demo import account_lines
 from workflows.management.terminal import terminal_language
 

@@ -8,9 +8,9 @@ from django.conf import settings
 from django.core.management import BaseCommand, CommandError
 
 from config.backups.transfer import lacks_migrations
-from evaluation.account import second_factor
-from evaluation.account.recovery import administrators, recover_account
-from evaluation.roster.models import User
+from evaluation.administration.account import second_factor
+from evaluation.administration.account.recovery import administrators, recover_account
+from evaluation.base.roster.models import User
 
 NO_DATA = (
     "{folder} holds no data of this version. Check DATA_DIR; after an upgrade, start the site once.\n"

@@ -28,9 +28,9 @@ from config.serving.port import USUAL, free_port, remember_port
 from config.serving.programs import PYTHON, Prepared, Web, beat, is_used, only_program, worker
 from config.serving.supervisor import CannotKeepAlive, Process, Supervisor, guarded
 from documents.portable import without_quick_edit, write_whole
-from evaluation.core.installation import demonstration
-from evaluation.core.installation.addresses import OPEN_TO_PHONES, PHONES_REFUSED, THIS_COMPUTER
-from evaluation.core.installation.ports import PORTS
+from evaluation.base.core.installation import demonstration
+from evaluation.base.core.installation.addresses import OPEN_TO_PHONES, PHONES_REFUSED, THIS_COMPUTER
+from evaluation.base.core.installation.ports import PORTS
 
 ANY_ADDRESS = "0.0.0.0"  # noqa: S104 - for the phones of a hall
 ANYWHERE = {ANY_ADDRESS, "::"}

@@ -5,7 +5,7 @@ from typing import Any
 from django.core.files.base import ContentFile
 from django.utils.timezone import localdate
 
-from evaluation.duty.actions import (
+from evaluation.work.duty.actions import (
     add_record,
     answer_invitation,
     object_to_attendance,
@@ -13,7 +13,7 @@ from evaluation.duty.actions import (
     refuse_record,
     renew_calendar_address,
 )
-from evaluation.duty.models import Record
+from evaluation.work.duty.models import Record
 from tests.documents.test_photographs import photograph
 from tests.factories import make_activity
 from tests.people import People

@@ -1,7 +1,7 @@
 """The address of the yearly figures; `tests/architecture/test_permissions.py` tells how to read this."""
 
-from evaluation.figures.returns.actions import release_return
-from evaluation.figures.returns.contents import Contents
+from evaluation.outcomes.figures.returns.actions import release_return
+from evaluation.outcomes.figures.returns.contents import Contents
 
 TABLE = """
 # name             method insider leader o_lead deputy o_dep collect teller presid admin | strang s_dep superi | nobody

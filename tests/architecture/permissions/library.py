@@ -5,7 +5,7 @@ from typing import Any
 from django.core.files.base import ContentFile
 from django.utils.timezone import localdate
 
-from evaluation.library.actions import add_text
+from evaluation.work.library.actions import add_text
 from tests.people import People
 
 # a text of the town with a file

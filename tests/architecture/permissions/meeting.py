@@ -3,9 +3,9 @@
 from datetime import UTC, datetime
 from typing import Any
 
-from evaluation.meeting.actions import create_meeting, set_agenda
-from evaluation.meeting.models import Attendee, Remark
-from evaluation.plan.models import Assessment
+from evaluation.cycle.meeting.actions import create_meeting, set_agenda
+from evaluation.cycle.meeting.models import Attendee, Remark
+from evaluation.cycle.plan.models import Assessment
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 

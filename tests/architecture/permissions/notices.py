@@ -5,10 +5,10 @@ from typing import Any
 from django.core.files.base import ContentFile
 from django.core.files.storage import default_storage
 
-from evaluation.core import jobs
-from evaluation.core.lists.long_exports import MAKE_LIST
-from evaluation.core.models import Call, GroupChat, Job
-from evaluation.core.notices import announce
+from evaluation.base.core import jobs
+from evaluation.base.core.lists.long_exports import MAKE_LIST
+from evaluation.base.core.models import Call, GroupChat, Job
+from evaluation.base.core.notices import announce
 from tests.people import People
 
 # one notice to `deputy` of the first group, to be said by telephone; a mail that failed; a group robot

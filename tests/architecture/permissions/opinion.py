@@ -3,7 +3,7 @@
 from datetime import date
 from typing import Any
 
-from evaluation.opinion.actions import add_opinion, make_poster
+from evaluation.cycle.opinion.actions import add_opinion, make_poster
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 

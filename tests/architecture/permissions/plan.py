@@ -4,9 +4,9 @@ from typing import Any
 
 from django.utils import timezone
 
-from evaluation.plan.actions import choose_deputies, create_plan, read_plan, record_approval
-from evaluation.plan.models import Plan
-from evaluation.plan.queries import draft_fingerprint, list_fingerprint
+from evaluation.cycle.plan.actions import choose_deputies, create_plan, read_plan, record_approval
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.queries import draft_fingerprint, list_fingerprint
 from tests.factories import make_plan, publish
 from tests.people import People
 

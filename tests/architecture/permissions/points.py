@@ -3,9 +3,9 @@
 from datetime import date
 from typing import Any
 
-from evaluation.points.actions import draw_up_table
-from evaluation.points.models import Quarter
-from evaluation.points.schemes import presets
+from evaluation.outcomes.points.actions import draw_up_table
+from evaluation.outcomes.points.models import Quarter
+from evaluation.outcomes.points.schemes import presets
 from tests.people import People
 
 # a draft of the town: nobody but its organiser sees it; what is in force is for everybody

@@ -1,15 +1,15 @@
 """Addresses of public pages; `tests/architecture/test_permissions.py` tells how to read this.
 
-That each is closed until the office switches it on stands in `tests/evaluation/public/`.
+That each is closed until the office switches it on stands in `tests/evaluation/outcomes/public/`.
 """
 
 from typing import Any
 
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from evaluation.public.actions import approve_suggestion, save_profile, switch_parts, write_article
-from evaluation.public.states import Part
-from evaluation.suggestion.actions import submit
+from evaluation.outcomes.public.actions import approve_suggestion, save_profile, switch_parts, write_article
+from evaluation.outcomes.public.states import Part
+from evaluation.work.suggestion.actions import submit
 from tests.documents.test_photographs import photograph
 from tests.factories import hand_over, make_department, make_plan, make_station, make_suggestion
 from tests.people import People

@@ -2,9 +2,9 @@
 
 from django.utils import timezone
 
-from evaluation.core.forms.scans import ScannedFile
-from evaluation.core.recording import recording, recordings_of
-from evaluation.report.actions import open_report, save_draft, submit_report
+from evaluation.base.core.forms.scans import ScannedFile
+from evaluation.base.core.recording import recording, recordings_of
+from evaluation.cycle.report.actions import open_report, save_draft, submit_report
 from tests.factories import make_activity, make_assessment, make_plan
 
 TABLE = """

@@ -6,7 +6,7 @@ from typing import Any
 from django.core.files.base import ContentFile
 from django.utils.timezone import localdate
 
-from evaluation.rectification.actions import add_item, hand_in_item, plan_item, report_progress
+from evaluation.cycle.rectification.actions import add_item, hand_in_item, plan_item, report_progress
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 

@@ -2,7 +2,14 @@
 
 from typing import Any
 
-from evaluation.report.actions import add_original, open_report, read_files, save_draft, store_files, submit_report
+from evaluation.cycle.report.actions import (
+    add_original,
+    open_report,
+    read_files,
+    save_draft,
+    store_files,
+    submit_report,
+)
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 

@@ -4,8 +4,8 @@ from typing import Any
 
 from django.utils import timezone
 
-from evaluation.meeting.models import AgendaItem, Meeting
-from evaluation.result.models import GradeCount, Result
+from evaluation.cycle.meeting.models import AgendaItem, Meeting
+from evaluation.cycle.result.models import GradeCount, Result
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from tests.evaluation.review.reviews import running_review
+from tests.evaluation.cycle.review.reviews import running_review
 from tests.people import People
 
 TABLE = """

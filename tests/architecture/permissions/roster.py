@@ -5,10 +5,10 @@ from typing import Any
 
 from django.utils import timezone
 
-from evaluation.core.lists.columns import Offer
-from evaluation.roster.actions import make_personal_link
-from evaluation.roster.models import RosterImport, TableImport, UploadedTable
-from evaluation.roster.saving.undoing import TABLES
+from evaluation.base.core.lists.columns import Offer
+from evaluation.base.roster.actions import make_personal_link
+from evaluation.base.roster.models import RosterImport, TableImport, UploadedTable
+from evaluation.base.roster.saving.undoing import TABLES
 from tests.people import PASSWORD, People
 from tests.tables import TOWN_ROSTER, workbook
 

@@ -5,11 +5,11 @@ from typing import Any
 
 from django.utils import timezone
 
-from evaluation.plan.actions.bare_names import TypedName
-from evaluation.result.tally.actions import record_tally
-from evaluation.single.actions import hold_meeting
-from evaluation.single.outline import Outline
-from tests.evaluation.result.sheets import signed_sheet
+from evaluation.cycle.plan.actions.bare_names import TypedName
+from evaluation.cycle.result.tally.actions import record_tally
+from evaluation.cycle.single.actions import hold_meeting
+from evaluation.cycle.single.outline import Outline
+from tests.evaluation.cycle.result.sheets import signed_sheet
 from tests.people import People
 
 TABLE = """

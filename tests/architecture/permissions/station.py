@@ -1,6 +1,6 @@
 """Addresses of stations; `tests/architecture/test_permissions.py` tells how to read this.
 
-What keepers and departments may do stands in `tests/evaluation/station/`.
+What keepers and departments may do stands in `tests/evaluation/work/station/`.
 """
 
 from datetime import time, timedelta
@@ -9,8 +9,8 @@ from typing import Any
 from django.core.files.base import ContentFile
 from django.utils import timezone
 
-from evaluation.cases.models import Photo
-from evaluation.station.actions import hear, plan_rota
+from evaluation.base.cases.models import Photo
+from evaluation.work.station.actions import hear, plan_rota
 from tests.factories import make_station
 from tests.people import People
 

@@ -2,10 +2,10 @@
 
 from datetime import date
 
-from evaluation.appraisal.models import Appraisal
-from evaluation.roster.models import Mandate
-from evaluation.succession.actions.exits import open_case, record_talk
-from evaluation.succession.actions.seats import record_by_election
+from evaluation.base.roster.models import Mandate
+from evaluation.outcomes.appraisal.models import Appraisal
+from evaluation.outcomes.succession.actions.exits import open_case, record_talk
+from evaluation.outcomes.succession.actions.seats import record_by_election
 from tests.people import make_deputy
 
 TABLE = """

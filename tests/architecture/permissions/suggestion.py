@@ -1,6 +1,6 @@
 """Addresses of suggestions; `tests/architecture/test_permissions.py` tells how to read this.
 
-What departments may do stands in `tests/evaluation/suggestion/test_moves.py`.
+What departments may do stands in `tests/evaluation/work/suggestion/test_moves.py`.
 """
 
 from typing import Any
@@ -8,9 +8,9 @@ from typing import Any
 from django.core.files.base import ContentFile
 from django.utils.timezone import localdate
 
-from evaluation.cases.models import Photo
-from evaluation.core.recording import recording
-from evaluation.suggestion.actions import return_to_change, submit
+from evaluation.base.cases.models import Photo
+from evaluation.base.core.recording import recording
+from evaluation.work.suggestion.actions import return_to_change, submit
 from tests.factories import hand_over, make_department, make_suggestion
 from tests.people import People
 

@@ -8,7 +8,7 @@ from typing import Any
 
 from django.utils import timezone
 
-from evaluation.meeting.models import Meeting
+from evaluation.cycle.meeting.models import Meeting
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 from tests.voting.hall import ORGANISER, make_poll

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from evaluation.plan.actions import choose_deputies, create_plan
+from evaluation.cycle.plan.actions import choose_deputies, create_plan
 from tests.factories import publish
 from tests.people import People
 

@@ -8,32 +8,32 @@ from decimal import Decimal
 
 from django.utils import timezone
 
-from evaluation.appraisal.actions import ask_for_files, begin_appraisal
-from evaluation.archive.actions import ask_for_kit, file_supplement, upload_final
-from evaluation.core.forms.scans import ScannedFile
-from evaluation.core.recording import recording
-from evaluation.opinion.actions import add_opinion, keep_opinion, refer_opinion, reword_opinion, set_aside_opinion
-from evaluation.plan.actions import create_plan
-from evaluation.plan.models import Plan
-from evaluation.plan.queries import rules_of
-from evaluation.plan.selection.proposal import proposed_mandates
-from evaluation.plan.states import PlanState
-from evaluation.points.models import YearScore
-from evaluation.rectification.actions import accept_dispute, add_item
-from evaluation.report.actions import open_report, save_draft
-from evaluation.result import actions as results
-from evaluation.result.follow_up.actions import record_talk
-from evaluation.result.models import Result
-from evaluation.result.tally.actions import record_held_meeting
-from evaluation.roster.actions import grant_leave
-from evaluation.roster.models import Deputy, Mandate, Membership, User
-from evaluation.roster.models.deputy import TERM_DETAILS
-from evaluation.roster.saving import mark_namesakes
-from evaluation.roster.states import Level, Role
-from evaluation.station import actions as stations
-from evaluation.succession.actions import exits
-from evaluation.suggestion import actions as suggestions
-from tests.evaluation.result.sheets import signed_sheet
+from evaluation.base.core.forms.scans import ScannedFile
+from evaluation.base.core.recording import recording
+from evaluation.base.roster.actions import grant_leave
+from evaluation.base.roster.models import Deputy, Mandate, Membership, User
+from evaluation.base.roster.models.deputy import TERM_DETAILS
+from evaluation.base.roster.saving import mark_namesakes
+from evaluation.base.roster.states import Level, Role
+from evaluation.cycle.archive.actions import ask_for_kit, file_supplement, upload_final
+from evaluation.cycle.opinion.actions import add_opinion, keep_opinion, refer_opinion, reword_opinion, set_aside_opinion
+from evaluation.cycle.plan.actions import create_plan
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.plan.selection.proposal import proposed_mandates
+from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.rectification.actions import accept_dispute, add_item
+from evaluation.cycle.report.actions import open_report, save_draft
+from evaluation.cycle.result import actions as results
+from evaluation.cycle.result.follow_up.actions import record_talk
+from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.tally.actions import record_held_meeting
+from evaluation.outcomes.appraisal.actions import ask_for_files, begin_appraisal
+from evaluation.outcomes.points.models import YearScore
+from evaluation.outcomes.succession.actions import exits
+from evaluation.work.station import actions as stations
+from evaluation.work.suggestion import actions as suggestions
+from tests.evaluation.cycle.result.sheets import signed_sheet
 from tests.factories import make_assessment, make_department, make_plan, make_station, make_suggestion
 from tests.people import PASSWORD, join, make_deputy, make_user
 from voting.count.totals import SheetTotals, TotalsRow

@@ -17,10 +17,10 @@ from pytest_django import Settings
 
 from config.backups import file as backup
 from config.backups import transfer
-from evaluation.core.models import LastRun
-from evaluation.log.models import LogSeal
-from evaluation.report.actions import open_report
-from evaluation.roster.models import Congress
+from evaluation.administration.log.models import LogSeal
+from evaluation.base.core.models import LastRun
+from evaluation.base.roster.models import Congress
+from evaluation.cycle.report.actions import open_report
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 from voting.models import Poll

@@ -28,11 +28,11 @@ from config.format_one import FORMAT_TWO
 from config.management.commands import back_up, migrate
 from config.management.commands import restore as restore_command
 from config.web import uploads
-from evaluation.core.models import AuditEvent, LastRun
-from evaluation.log.models import LogSeal
-from evaluation.roster.actions import setting_up
-from evaluation.roster.models import Congress, Membership, User
-from evaluation.roster.states import Role
+from evaluation.administration.log.models import LogSeal
+from evaluation.base.core.models import AuditEvent, LastRun
+from evaluation.base.roster.actions import setting_up
+from evaluation.base.roster.models import Congress, Membership, User
+from evaluation.base.roster.states import Role
 from tests.people import People, join
 from workflows import health
 

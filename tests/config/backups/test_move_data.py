@@ -24,8 +24,8 @@ ROOT = Path(__file__).resolve().parents[3]
 LIVED_IN = """
 import django; django.setup()
 from django.contrib.contenttypes.models import ContentType
-from evaluation.core.audit import log_event
-from evaluation.roster.models import Congress, Deputy, Membership, User
+from evaluation.base.core.audit import log_event
+from evaluation.base.roster.models import Congress, Deputy, Membership, User
 town = Congress.objects.create(code="qinghe", name="青禾镇人大", level="town")
 user = User.objects.create_user("miao", password="Qinghe-2026-rain", name="苗青", email="miao@example.org")
 by = Membership.objects.create(user=user, congress=town, role="organiser")
@@ -37,7 +37,7 @@ ContentType.objects.filter(model="deputy").update(model="deputy")
 """
 LOOK = """
 import django; django.setup()
-from evaluation.roster.models import Deputy, User
+from evaluation.base.roster.models import Deputy, User
 user = User.objects.get()
 print(Deputy.objects.count(), user.name, user.check_password("Qinghe-2026-rain"), user.date_joined.timestamp(),
       user.memberships.get().deputy.name == "述职人")

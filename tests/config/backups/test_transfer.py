@@ -4,7 +4,7 @@ import pytest
 from django.test import Client
 
 from config.backups import transfer
-from evaluation.roster.models import Congress
+from evaluation.base.roster.models import Congress
 from tests.voting.hall import make_poll
 from voting.models.ballot import Ballot
 from workflows.jobs.run import run_due

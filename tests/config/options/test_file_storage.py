@@ -17,10 +17,10 @@ from django.test import Client
 from django.urls import reverse
 
 from config.options.storage import file_storage
-from evaluation.archive.models import Bundle
-from evaluation.report.actions import open_report
-from evaluation.report.models import ReportVersion
-from evaluation.roster.models import Membership
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.archive.models import Bundle
+from evaluation.cycle.report.actions import open_report
+from evaluation.cycle.report.models import ReportVersion
 from tests.config.backups.test_move_data import python
 from tests.factories import make_assessment, make_plan
 from tests.once import with_tables

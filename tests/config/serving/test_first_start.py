@@ -15,7 +15,7 @@ from django.template.loader import render_to_string
 from config import command
 from config.management.commands import prepare_site
 from config.web.views import server_error
-from evaluation.roster.models import Congress
+from evaluation.base.roster.models import Congress
 from tests.once import OF_A_SERVER, ROOT
 from workflows.management.commands import demo
 

@@ -5,7 +5,7 @@ import socket
 import pytest
 
 from config.serving import port
-from evaluation.core.installation.ports import recent_port_change
+from evaluation.base.core.installation.ports import recent_port_change
 from tests.throwaway import free_port
 
 

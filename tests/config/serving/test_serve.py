@@ -26,7 +26,7 @@ from config.management.commands.prepare_site import (
 from config.serving.markers import running_address
 from config.serving.programs import Web
 from config.serving.supervisor import Process, Supervisor
-from evaluation.roster.models import Congress
+from evaluation.base.roster.models import Congress
 from tests.once import with_tables
 from tests.throwaway import answers, children, free_port
 

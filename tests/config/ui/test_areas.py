@@ -6,18 +6,18 @@ import pytest
 from django.urls import reverse
 
 from config.ui.navigation import menu_of
-from evaluation.core.pages.site_map import optional_areas
-from evaluation.duty.records.adding import record
-from evaluation.library.models import Text
-from evaluation.plan.ballots.words import is_decision
-from evaluation.public.models import Site
-from evaluation.rectification.actions import add_item
-from evaluation.roster.actions import create_congress
-from evaluation.roster.actions.setting_up import set_up_congress
-from evaluation.roster.models import Congress, Mandate, Membership
-from evaluation.station.models import Station
+from evaluation.base.core.pages.site_map import optional_areas
+from evaluation.base.roster.actions import create_congress
+from evaluation.base.roster.actions.setting_up import set_up_congress
+from evaluation.base.roster.models import Congress, Mandate, Membership
+from evaluation.cycle.plan.ballots.words import is_decision
+from evaluation.cycle.rectification.actions import add_item
+from evaluation.outcomes.public.models import Site
+from evaluation.work.duty.records.adding import record
+from evaluation.work.library.models import Text
+from evaluation.work.station.models import Station
 from tests.architecture.reading import Page
-from tests.evaluation.single.typed import confirming, day, hold, sheet
+from tests.evaluation.cycle.single.typed import confirming, day, hold, sheet
 from tests.factories import make_plan
 from tests.people import PASSWORD, sign_in
 from voting.count.kinds import BallotSpec

@@ -6,7 +6,7 @@ import time_machine
 from django.utils import translation
 
 from config.ui.dates import due, exact, friendly
-from evaluation.core.wording import stored_day
+from evaluation.base.core.wording import stored_day
 
 SHANGHAI = ZoneInfo("Asia/Shanghai")
 NOON = datetime(2026, 11, 18, 12, 0, tzinfo=SHANGHAI)

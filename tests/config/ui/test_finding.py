@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from config.catalogues import ROOT, catalogues
 from config.ui.navigation import menu_of
-from tests.evaluation.single.typed import hold
+from tests.evaluation.cycle.single.typed import hold
 from tests.people import sign_in
 
 OTHER_WORDS = re.compile(

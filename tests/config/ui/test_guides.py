@@ -8,7 +8,7 @@ from django.test import Client
 from django.utils.translation import override
 
 from config.ui.guides import FOLDER, GUIDE_OF, grouped_guides, read_guide
-from evaluation.roster.models import Membership
+from evaluation.base.roster.models import Membership
 from tests.people import People
 
 

@@ -8,7 +8,7 @@ from django.urls import path
 
 from config.urls import urlpatterns as real
 from config.web.drafts import draft_account
-from evaluation.account import second_factor
+from evaluation.administration.account import second_factor
 
 pytestmark = pytest.mark.urls(__name__)
 

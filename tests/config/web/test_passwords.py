@@ -3,7 +3,7 @@ from django.contrib.auth.password_validation import validate_password
 from django.core.exceptions import ValidationError
 
 from config.web.passwords import Argon2id, kinds_in
-from evaluation.roster.models import User
+from evaluation.base.roster.models import User
 
 
 @pytest.mark.parametrize(

@@ -14,12 +14,12 @@ from config.urls import urlpatterns as real
 from config.web.middleware import Refusals
 from config.web.views import server_error
 from documents.errors import Refusal
-from evaluation.core.errors import NotAllowed
-from evaluation.meeting.errors import BeingEvaluated
-from evaluation.report.errors import EditedElsewhere, OverLimit
-from evaluation.roster.middleware import A_MINUTE, SEEN
-from evaluation.roster.models import Membership, User
-from evaluation.roster.states import Role
+from evaluation.base.core.errors import NotAllowed
+from evaluation.base.roster.middleware import A_MINUTE, SEEN
+from evaluation.base.roster.models import Membership, User
+from evaluation.base.roster.states import Role
+from evaluation.cycle.meeting.errors import BeingEvaluated
+from evaluation.cycle.report.errors import EditedElsewhere, OverLimit
 from tests.people import People, join
 
 SignedIn = Callable[[Membership], Client]
@@ -174,7 +174,7 @@ def test_a_full_disk_leaves_pages_readable_and_is_named_when_a_choice_cannot_be_
     session = clerk.session
     session[SEEN] = int(timezone.now().timestamp()) - 2 * A_MINUTE
     session.save()
-    monkeypatch.setattr("evaluation.account.models.Session.save", full)
+    monkeypatch.setattr("evaluation.administration.account.models.Session.save", full)
     assert clerk.get("/").status_code == 200
     clerk.raise_request_exception = False
     assert "磁盘已满" in clerk.post(reverse("switch_membership"), {"membership": other.pk}).text

@@ -8,9 +8,9 @@ from django.test import Client, RequestFactory
 
 from config.ui import navigation, sizes
 from config.web import views
-from evaluation.plan.models import Plan
-from evaluation.roster.models import Membership
-from evaluation.roster.requests import name_office, page_before
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.requests import name_office, page_before
+from evaluation.cycle.plan.models import Plan
 from tests.factories import make_plan
 from tests.people import People
 

@@ -15,7 +15,7 @@ from documents.sandbox import FileError
 from documents.sandbox.__main__ import read_file
 from documents.sandbox.numerals import numeral
 from documents.wordcount import count
-from evaluation.library.articles import parse
+from evaluation.work.library.articles import parse
 from tests.documents.extraction.test_extracting_docx import field
 from tests.documents.wordfiles import MAIN, OFFICE, SPACES, docx, paragraph, part, parts_of, zipped
 

@@ -10,7 +10,7 @@ from documents.finals.reading import UnfitUpload
 from documents.papers import render
 from documents.samples import sample
 from documents.sandbox.limits import MAX_FILE
-from evaluation.archive.comparing.uploads import CERTIFIED, TITLES
+from evaluation.cycle.archive.comparing.uploads import CERTIFIED, TITLES
 
 NAMES = {"苏晚亭", "欧阳𠮷", "陈㛃", "罗春生", "唐小溪"}
 PDF, JPEG = b"%PDF-1.4\n", b"\xff\xd8\xff\xe0"

@@ -6,7 +6,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from documents.forms.fields import DecimalNumberField, NumberField
 from documents.forms.limits import LongTextField, limit_other_fields
-from evaluation.core.forms.fields import FilesField
+from evaluation.base.core.forms.fields import FilesField
 
 
 def form_with(field, typed=None):

@@ -15,8 +15,8 @@ from config.backups import file as backup
 from documents.forms import kept_uploads
 from documents.forms.kept_uploads import BOX, KEPT_FOR
 from documents.forms.limits import UploadField
-from evaluation.core.forms.fields import FilesField
-from evaluation.station.models import Concern
+from evaluation.base.core.forms.fields import FilesField
+from evaluation.work.station.models import Concern
 from tests.documents.test_photographs import photograph
 from tests.factories import make_station
 from workflows.jobs.runners.pruning import delete_what_is_over

@@ -13,7 +13,7 @@ from docx.oxml.ns import nsdecls
 
 from documents.sandbox import FileError
 from documents.sandbox.tables.opening import open_table
-from evaluation.table_reader.sheets import sheets_from
+from evaluation.base.table_reader.sheets import sheets_from
 from tests.office import save_as
 from tests.once import once
 

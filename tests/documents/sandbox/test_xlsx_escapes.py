@@ -5,7 +5,7 @@ import zipfile
 
 import pytest
 
-from evaluation.table_reader.sheets import open_sheets
+from evaluation.base.table_reader.sheets import open_sheets
 from tests.documents.wordfiles import zipped
 from tests.tables import workbook
 

@@ -7,18 +7,18 @@ from zipfile import ZipFile
 from django.urls import reverse
 
 from documents.papers import render
-from evaluation.archive.catalogue import entries
-from evaluation.archive.queries import current_bundle
-from evaluation.core import todos
-from evaluation.core.transitions import allowed
-from evaluation.figures.views import CHAPTERS
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.states import PlanState
-from evaluation.plan.todos import period_of
-from evaluation.plan.transitions import PUBLISH
-from evaluation.rectification.todos import follow_mandates
-from evaluation.result.todos import TELL_AGAIN
-from evaluation.roster.models import Membership
+from evaluation.base.core import todos
+from evaluation.base.core.transitions import allowed
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.archive.catalogue import entries
+from evaluation.cycle.archive.queries import current_bundle
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.plan.todos import period_of
+from evaluation.cycle.plan.transitions import PUBLISH
+from evaluation.cycle.rectification.todos import follow_mandates
+from evaluation.cycle.result.todos import TELL_AGAIN
+from evaluation.outcomes.figures.views import CHAPTERS
 from tests.golden.reading_back import lines_of
 from tests.walker.undoing import read
 from tests.walker.winter.story import REASON, YEAR, Office

@@ -7,25 +7,25 @@ from datetime import timedelta
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.archive.actions import correct_bundle, report_upward
-from evaluation.archive.queries import current_bundle
-from evaluation.core.models import Todo
-from evaluation.meeting.actions import sign_in
-from evaluation.meeting.models import Meeting
-from evaluation.meeting.queries import open_step
-from evaluation.meeting.recorded import tally_of
-from evaluation.plan import actions as plans
-from evaluation.plan.todos import period_of
-from evaluation.result.actions import feed_back
-from evaluation.result.tally.actions import correct_tally, record_tally
-from evaluation.result.tally.decisions import decide_shortfalls, to_decide
-from evaluation.result.todos import TELL_AGAIN
-from evaluation.roster.actions import add_deputy, correct_term, take_back_term
-from evaluation.single.actions import call_off
-from evaluation.succession.actions.seats import change_term
-from tests.evaluation.meeting.hall import Hall
-from tests.evaluation.result.sheets import signed_sheet
-from tests.evaluation.single.typed import pack, paper
+from evaluation.base.core.models import Todo
+from evaluation.base.roster.actions import add_deputy, correct_term, take_back_term
+from evaluation.cycle.archive.actions import correct_bundle, report_upward
+from evaluation.cycle.archive.queries import current_bundle
+from evaluation.cycle.meeting.actions import sign_in
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.queries import open_step
+from evaluation.cycle.meeting.recorded import tally_of
+from evaluation.cycle.plan import actions as plans
+from evaluation.cycle.plan.todos import period_of
+from evaluation.cycle.result.actions import feed_back
+from evaluation.cycle.result.tally.actions import correct_tally, record_tally
+from evaluation.cycle.result.tally.decisions import decide_shortfalls, to_decide
+from evaluation.cycle.result.todos import TELL_AGAIN
+from evaluation.cycle.single.actions import call_off
+from evaluation.outcomes.succession.actions.seats import change_term
+from tests.evaluation.cycle.meeting.hall import Hall
+from tests.evaluation.cycle.result.sheets import signed_sheet
+from tests.evaluation.cycle.single.typed import pack, paper
 from tests.factories import publish
 from tests.walker.voiding import void_count
 from tests.walker.winter.story import REASON, STRANDS, YEAR, Office

@@ -8,23 +8,23 @@ from django.db.models import Model
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.archive.actions import report_upward, seal_bundle
-from evaluation.meeting.models import Meeting
-from evaluation.plan import actions as plans
-from evaluation.plan.actions.bare_names import TypedName
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.on_paper import possible_on_paper
-from evaluation.plan.queries import rules_of
-from evaluation.rectification.actions import add_item
-from evaluation.result.actions import answer_objection, feed_back, raise_objection
-from evaluation.result.models import Result
-from evaluation.result.tally.actions import record_held_meeting, record_tally
-from evaluation.result.tally.signed_sheet import SignedSheet
-from evaluation.review.actions import rate_again, start_review
-from evaluation.roster.actions import add_deputy
-from evaluation.succession.actions.seats import change_term
-from tests.evaluation.result.sheets import signed_sheet
-from tests.evaluation.single.typed import hold, pack, paper
+from evaluation.base.roster.actions import add_deputy
+from evaluation.cycle.archive.actions import report_upward, seal_bundle
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.plan import actions as plans
+from evaluation.cycle.plan.actions.bare_names import TypedName
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.on_paper import possible_on_paper
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.result.actions import answer_objection, feed_back, raise_objection
+from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.tally.actions import record_held_meeting, record_tally
+from evaluation.cycle.result.tally.signed_sheet import SignedSheet
+from evaluation.cycle.review.actions import rate_again, start_review
+from evaluation.outcomes.succession.actions.seats import change_term
+from tests.evaluation.cycle.result.sheets import signed_sheet
+from tests.evaluation.cycle.single.typed import hold, pack, paper
 from tests.factories import publish
 from tests.people import People, sign_in
 

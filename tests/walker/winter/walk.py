@@ -8,7 +8,7 @@ from random import Random
 
 from django.utils import timezone
 
-from evaluation.core.calendar import SHANGHAI
+from evaluation.base.core.calendar import SHANGHAI
 from tests.people import People
 from tests.walker.winter import looking
 from tests.walker.winter.mistakes import MISTAKES, Mistake, Moves

@@ -7,11 +7,11 @@ archive. No step may be done early.
 from viewflow import this
 from viewflow.workflow import flow
 
-from evaluation.plan.actions import finish_plan
-from evaluation.plan.states import Stage
-from evaluation.report import todos as report
-from evaluation.result import todos as result
-from evaluation.roster.queries import system_membership
+from evaluation.base.roster.queries import system_membership
+from evaluation.cycle.plan.actions import finish_plan
+from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.report import todos as report
+from evaluation.cycle.result import todos as result
 from workflows import conditions, deployment
 from workflows.definitions import defines
 from workflows.flows.common import LOCK

@@ -3,7 +3,7 @@
 from viewflow import this
 from viewflow.workflow import flow
 
-from evaluation.plan.states import Stage
+from evaluation.cycle.plan.states import Stage
 from workflows import conditions
 from workflows.definitions import defines
 from workflows.flows.common import LOCK

@@ -6,15 +6,15 @@ import pytest
 from django.db import connection
 from viewflow.workflow.models import Process
 
-from evaluation.archive.actions import report_upward
-from evaluation.archive.models import Bundle
-from evaluation.core.audit import log_event
-from evaluation.core.models import Todo
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import taking_part
-from evaluation.plan.states import PlanState
-from evaluation.rectification.actions import add_item, close_list
-from evaluation.result.states import ResultState
+from evaluation.base.core.audit import log_event
+from evaluation.base.core.models import Todo
+from evaluation.cycle.archive.actions import report_upward
+from evaluation.cycle.archive.models import Bundle
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.queries import taking_part
+from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.rectification.actions import add_item, close_list
+from evaluation.cycle.result.states import ResultState
 from tests.people import People
 from tests.workflows import play
 from tests.workflows.conftest import Committed

@@ -6,11 +6,12 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
-from evaluation.core.models import Todo
-from evaluation.meeting.models import AgendaItem, Remark
-from evaluation.opinion.actions import add_opinion, close_collection
-from evaluation.plan.models import Assessment, Plan
-from evaluation.rectification.actions import (
+from evaluation.base.core.models import Todo
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.meeting.models import AgendaItem, Remark
+from evaluation.cycle.opinion.actions import add_opinion, close_collection
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.rectification.actions import (
     add_item,
     close_list,
     hand_in_item,
@@ -20,8 +21,7 @@ from evaluation.rectification.actions import (
     return_item,
     sign_off_item,
 )
-from evaluation.rectification.models import Item
-from evaluation.roster.models import Membership
+from evaluation.cycle.rectification.models import Item
 from tests.factories import released
 from tests.people import People, sign_in
 from tests.tabs import Tab

@@ -2,13 +2,13 @@
 
 import pytest
 
-from evaluation.core.audit import log_event
-from evaluation.meeting.models import Meeting
-from evaluation.meeting.states import MeetingState
-from evaluation.opinion.actions import close_collection, reopen_collection
-from evaluation.opinion.errors import CollectionPast
-from evaluation.plan.models import Assessment, Plan
-from evaluation.roster.models import Membership
+from evaluation.base.core.audit import log_event
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.states import MeetingState
+from evaluation.cycle.opinion.actions import close_collection, reopen_collection
+from evaluation.cycle.opinion.errors import CollectionPast
+from evaluation.cycle.plan.models import Assessment, Plan
 from tests.people import People
 from tests.workflows import play
 from tests.workflows.conftest import Committed

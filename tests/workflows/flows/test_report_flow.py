@@ -3,12 +3,12 @@ from datetime import date
 import pytest
 import time_machine
 
-from evaluation.core.models import AuditEvent, Notice, Todo
-from evaluation.plan.actions import amend_plan, name_reviewer
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import schedule_of
-from evaluation.report.actions import extend_report, return_report, withdraw_report
-from evaluation.report.models import DutyReport
+from evaluation.base.core.models import AuditEvent, Notice, Todo
+from evaluation.cycle.plan.actions import amend_plan, name_reviewer
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.queries import schedule_of
+from evaluation.cycle.report.actions import extend_report, return_report, withdraw_report
+from evaluation.cycle.report.models import DutyReport
 from tests.people import People
 from tests.workflows import play
 from tests.workflows.conftest import Committed

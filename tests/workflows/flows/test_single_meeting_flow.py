@@ -11,12 +11,13 @@ from django.urls import reverse
 from django.utils import timezone
 from docx import Document
 
-from evaluation.archive.actions import report_upward, seal_bundle
-from evaluation.archive.bundles.index import index_rows
-from evaluation.archive.catalogue import entries
-from evaluation.core.models import Todo
-from evaluation.meeting.actions import cancel_meeting
-from evaluation.plan.actions import (
+from evaluation.base.core.models import Todo
+from evaluation.base.roster.models import Congress, Membership
+from evaluation.cycle.archive.actions import report_upward, seal_bundle
+from evaluation.cycle.archive.bundles.index import index_rows
+from evaluation.cycle.archive.catalogue import entries
+from evaluation.cycle.meeting.actions import cancel_meeting
+from evaluation.cycle.plan.actions import (
     add_step,
     amend_plan,
     copy_plan,
@@ -24,15 +25,21 @@ from evaluation.plan.actions import (
     publish_plan,
     revise_meeting_plan,
 )
-from evaluation.plan.actions.bare_names import add_name
-from evaluation.plan.errors import InvalidPlan, NoSuchStep, NotItsTurn, OnlyForAYear, StepNotOffered, VoteFixesRules
-from evaluation.plan.models import Plan, PlanStep
-from evaluation.plan.queries import rules_of
-from evaluation.plan.states import PlanState
-from evaluation.report.models import DutyReport
-from evaluation.result.tally.actions import record_held_meeting
-from evaluation.roster.models import Congress, Membership
-from tests.evaluation.result.sheets import signed_sheet
+from evaluation.cycle.plan.actions.bare_names import add_name
+from evaluation.cycle.plan.errors import (
+    InvalidPlan,
+    NoSuchStep,
+    NotItsTurn,
+    OnlyForAYear,
+    StepNotOffered,
+    VoteFixesRules,
+)
+from evaluation.cycle.plan.models import Plan, PlanStep
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.report.models import DutyReport
+from evaluation.cycle.result.tally.actions import record_held_meeting
+from tests.evaluation.cycle.result.sheets import signed_sheet
 from tests.workflows import play
 from workflows.management.upgrading import refresh_todos
 from workflows.overview.subordinates import progress_of_subordinates

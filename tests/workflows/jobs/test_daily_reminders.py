@@ -5,11 +5,11 @@ from datetime import date, datetime
 import pytest
 import time_machine
 
-from evaluation.core.calendar import SHANGHAI
-from evaluation.core.models import Job, Notice, Todo
-from evaluation.roster.models import Membership
-from evaluation.station.actions import hear
-from evaluation.suggestion import actions
+from evaluation.base.core.calendar import SHANGHAI
+from evaluation.base.core.models import Job, Notice, Todo
+from evaluation.base.roster.models import Membership
+from evaluation.work.station.actions import hear
+from evaluation.work.suggestion import actions
 from tests.factories import hand_over, make_department, make_station, make_suggestion
 from tests.people import People
 from workflows.jobs.run import run_due

@@ -7,10 +7,10 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext
 
-from evaluation.core.models import Job
-from evaluation.plan.actions import cancel_plan
-from evaluation.plan.models import Plan
-from evaluation.rectification.models import Item
+from evaluation.base.core.models import Job
+from evaluation.cycle.plan.actions import cancel_plan
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.rectification.models import Item
 from tests.factories import make_assessment, make_plan
 from tests.people import People, sign_in
 from workflows import deployment

@@ -6,10 +6,10 @@ from unittest.mock import patch
 import pytest
 from django.utils.timezone import localdate
 
-from evaluation.core.models import AuditEvent, Todo
-from evaluation.plan.models import Assessment, Plan
-from evaluation.rectification.models import Item
-from evaluation.result.models import Result
+from evaluation.base.core.models import AuditEvent, Todo
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.result.models import Result
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 from tests.workflows import play

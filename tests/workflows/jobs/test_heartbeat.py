@@ -6,7 +6,7 @@ from unittest.mock import patch
 from django.db import OperationalError
 from pytest_django import Settings
 
-from evaluation.core.models import Job
+from evaluation.base.core.models import Job
 from workflows.jobs import claim
 from workflows.jobs.work import heartbeat
 

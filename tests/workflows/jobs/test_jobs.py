@@ -13,8 +13,8 @@ from django.db.models.functions import Now
 from django.utils import timezone
 
 from documents.errors import Refusal
-from evaluation.core import jobs
-from evaluation.core.models import Job
+from evaluation.base.core import jobs
+from evaluation.base.core.models import Job
 from workflows.jobs import claim, registry, sweeper, tasks
 from workflows.jobs.registry import NotSent, Style, runner
 from workflows.jobs.run import UNKNOWN, run, run_due

@@ -13,11 +13,11 @@ from django.urls import reverse
 from django.utils import timezone
 from openpyxl import load_workbook
 
-from evaluation.core.lists import long_exports as long_lists
-from evaluation.core.models import Job, Notice
-from evaluation.report.actions import open_report
-from evaluation.report.models import DutyReport
-from evaluation.roster.models import Membership
+from evaluation.base.core.lists import long_exports as long_lists
+from evaluation.base.core.models import Job, Notice
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.report.actions import open_report
+from evaluation.cycle.report.models import DutyReport
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 from workflows.jobs.run import run_due

@@ -5,12 +5,12 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from evaluation.core.models import Job
-from evaluation.duty.records.adding import record
-from evaluation.points.actions import adopt_table, ask_to_publish, draw_up_table
-from evaluation.points.models import Quarter, YearScore
-from evaluation.points.schemes import presets
-from evaluation.points.states import QuarterState
+from evaluation.base.core.models import Job
+from evaluation.outcomes.points.actions import adopt_table, ask_to_publish, draw_up_table
+from evaluation.outcomes.points.models import Quarter, YearScore
+from evaluation.outcomes.points.schemes import presets
+from evaluation.outcomes.points.states import QuarterState
+from evaluation.work.duty.records.adding import record
 from tests.people import People
 from workflows.jobs.run import run_due
 from workflows.jobs.runners.points import count_every_day

@@ -7,11 +7,11 @@ import time_machine
 from axes.models import AccessFailureLog
 from django.utils import timezone
 
-from evaluation.account.sessions import SessionStore
-from evaluation.core import jobs
-from evaluation.core.models import Job, Notice
-from evaluation.core.notices import announce
-from evaluation.roster.models import Congress
+from evaluation.administration.account.sessions import SessionStore
+from evaluation.base.core import jobs
+from evaluation.base.core.models import Job, Notice
+from evaluation.base.core.notices import announce
+from evaluation.base.roster.models import Congress
 from tests.people import People
 from workflows.jobs.run import run, run_due
 from workflows.jobs.runners.account import forget_sign_ins, seal_every_day

@@ -7,7 +7,7 @@ from random import Random
 import pytest
 from django.core.management import CommandError
 
-from evaluation.table_reader.sheets import open_file
+from evaluation.base.table_reader.sheets import open_file
 from tests.table_habits import xlsx
 from tests.workflows.count_habits import score_sheet, totals_sheet
 from tests.workflows.management.test_count_votes import THREE, count  # noqa: F401 - a fixture

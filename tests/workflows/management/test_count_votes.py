@@ -35,7 +35,7 @@ GRADED = [
 
 @pytest.fixture
 def count(tmp_path, monkeypatch):
-    monkeypatch.setattr("evaluation.table_reader.sheets._opened", opened_here)
+    monkeypatch.setattr("evaluation.base.table_reader.sheets._opened", opened_here)
 
     def run(table, *options):
         (tmp_path / "totals").write_bytes(table if isinstance(table, bytes) else delimited(table))

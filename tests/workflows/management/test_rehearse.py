@@ -9,15 +9,15 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.core.installation import demonstration
-from evaluation.core.installation.demonstration import mark_as_demonstration
-from evaluation.core.models import AuditEvent, Todo
-from evaluation.figures.county.account import account_of
-from evaluation.plan.models import Plan
-from evaluation.rectification.models import Item
-from evaluation.roster.accounts.demo_accounts import LOOK_UP_CODE, SEES, demo_accounts
-from evaluation.roster.lower_offices import WORKS_HERE
-from evaluation.roster.models import Congress, Membership
+from evaluation.base.core.installation import demonstration
+from evaluation.base.core.installation.demonstration import mark_as_demonstration
+from evaluation.base.core.models import AuditEvent, Todo
+from evaluation.base.roster.accounts.demo_accounts import LOOK_UP_CODE, SEES, demo_accounts
+from evaluation.base.roster.lower_offices import WORKS_HERE
+from evaluation.base.roster.models import Congress, Membership
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.rectification.models import Item
+from evaluation.outcomes.figures.county.account import account_of
 from workflows.management.commands import demo
 from workflows.overview.home import HomePage
 from workflows.rehearsal.demonstration import OFFICES

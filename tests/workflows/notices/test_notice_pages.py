@@ -5,11 +5,11 @@ from collections.abc import Callable
 import pytest
 from django.test import Client
 
-from evaluation.core import jobs
-from evaluation.core.models import AuditEvent, Call, GroupChat, Job, Notice
-from evaluation.core.notices import announce
-from evaluation.roster.errors import NotAllowed
-from evaluation.roster.models import Membership
+from evaluation.base.core import jobs
+from evaluation.base.core.models import AuditEvent, Call, GroupChat, Job, Notice
+from evaluation.base.core.notices import announce
+from evaluation.base.roster.errors import NotAllowed
+from evaluation.base.roster.models import Membership
 from tests.people import People
 from workflows.jobs.run import run_due
 from workflows.notices import actions

@@ -15,10 +15,10 @@ from django.utils import timezone
 
 from config.options.mail import mail_settings
 from config.options.storage import file_storage
-from evaluation.core.jobs import NotSent
-from evaluation.core.models import Call, GroupChat, Job
-from evaluation.core.notices import announce
-from evaluation.roster.models import User
+from evaluation.base.core.jobs import NotSent
+from evaluation.base.core.models import Call, GroupChat, Job
+from evaluation.base.core.notices import announce
+from evaluation.base.roster.models import User
 from tests.people import People
 from tests.stand_ins import SECRET, Mailbox, ObjectStorage, Robots, certificate, serving
 from workflows import health

@@ -16,9 +16,9 @@ from django.core.mail import EmailMultiAlternatives
 from django.urls import reverse
 from pytest_django import Settings
 
-from evaluation.core.calendar import SHANGHAI
-from evaluation.core.models import Call, GroupChat, Job, Notice
-from evaluation.core.notices import announce, mark_read
+from evaluation.base.core.calendar import SHANGHAI
+from evaluation.base.core.models import Call, GroupChat, Job, Notice
+from evaluation.base.core.notices import announce, mark_read
 from tests.people import People
 from workflows.jobs.run import run_due
 from workflows.notices import group_chat

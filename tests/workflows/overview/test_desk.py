@@ -10,17 +10,17 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from evaluation.core.models import Todo
-from evaluation.core.recording import recording
-from evaluation.core.todos import refresh_all
-from evaluation.meeting.models import Meeting
-from evaluation.plan.models import Assessment, Plan
-from evaluation.rectification.actions import add_item, plan_item
-from evaluation.result.actions import raise_objection
-from evaluation.result.models import Result
-from evaluation.result.states import ResultState
-from evaluation.roster.models import Membership
-from evaluation.roster.states import Role
+from evaluation.base.core.models import Todo
+from evaluation.base.core.recording import recording
+from evaluation.base.core.todos import refresh_all
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.states import Role
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.rectification.actions import add_item, plan_item
+from evaluation.cycle.result.actions import raise_objection
+from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.states import ResultState
 from tests.factories import make_result
 from tests.people import People, sign_in
 from tests.workflows import play

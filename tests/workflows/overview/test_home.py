@@ -10,13 +10,13 @@ from django.test import Client
 from django.urls import reverse
 from django.utils.timezone import localdate, now
 
-from evaluation.core.models import Todo
-from evaluation.opinion.actions import close_collection
-from evaluation.plan.actions import choose_deputies, copy_plan, create_plan, edit_plan
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.states import PlanState, Stage
-from evaluation.report.actions import return_report
-from evaluation.roster.models import Membership
+from evaluation.base.core.models import Todo
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.opinion.actions import close_collection
+from evaluation.cycle.plan.actions import choose_deputies, copy_plan, create_plan, edit_plan
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.states import PlanState, Stage
+from evaluation.cycle.report.actions import return_report
 from tests.factories import make_activity, make_result, publish
 from tests.people import People
 from tests.workflows import play

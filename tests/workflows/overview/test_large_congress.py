@@ -11,13 +11,13 @@ from django.test import Client, TestCase
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from evaluation.core.models import Todo
-from evaluation.plan.actions import defer_assessment
-from evaluation.plan.models import Plan
-from evaluation.plan.parameters import Rules
-from evaluation.rectification.queries import overdue
-from evaluation.roster.models import Deputy, Membership
-from evaluation.roster.queries import deputies_behind
+from evaluation.base.core.models import Todo
+from evaluation.base.roster.models import Deputy, Membership
+from evaluation.base.roster.queries import deputies_behind
+from evaluation.cycle.plan.actions import defer_assessment
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.parameters import Rules
+from evaluation.cycle.rectification.queries import overdue
 from tests.large import analyse, fill, make_city, pages_of
 from tests.people import People
 from workflows.overview.reminding import remind_people

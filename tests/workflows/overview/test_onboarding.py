@@ -4,11 +4,11 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from evaluation.plan.actions import create_plan
-from evaluation.plan.presenters.choosing import Choosing
-from evaluation.roster.models import Membership
-from evaluation.roster.queries import report_years
-from tests.evaluation.roster.taking import NEW, roster
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.queries import report_years
+from evaluation.cycle.plan.actions import create_plan
+from evaluation.cycle.plan.presenters.choosing import Choosing
+from tests.evaluation.base.roster.taking import NEW, roster
 from tests.people import People, make_deputy, sign_in
 
 

@@ -4,8 +4,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from evaluation.rectification.todos import CARRY_OUT
-from tests.evaluation.result.sheets import days_ago
+from evaluation.cycle.rectification.todos import CARRY_OUT
+from tests.evaluation.cycle.result.sheets import days_ago
 from tests.factories import make_plan
 from workflows.flows.desk_pages import PROGRESS, UPWARD
 from workflows.overview.desk import Desk

@@ -3,12 +3,12 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.meeting.models import Meeting
-from evaluation.plan.queries import rules_of
-from evaluation.result.actions import feed_back
-from evaluation.result.tally.actions import record_held_meeting
-from evaluation.roster.states import Role
-from tests.evaluation.result.sheets import signed_sheet
+from evaluation.base.roster.states import Role
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.result.actions import feed_back
+from evaluation.cycle.result.tally.actions import record_held_meeting
+from tests.evaluation.cycle.result.sheets import signed_sheet
 from tests.factories import make_assessment, make_plan
 from tests.people import join, sign_in
 from voting.count.totals import SheetTotals, TotalsRow

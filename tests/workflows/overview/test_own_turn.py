@@ -6,9 +6,9 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.meeting.models import AgendaItem, Meeting
-from evaluation.opinion.actions import make_poster, post_opinion
-from evaluation.roster.queries import system_membership
+from evaluation.base.roster.queries import system_membership
+from evaluation.cycle.meeting.models import AgendaItem, Meeting
+from evaluation.cycle.opinion.actions import make_poster, post_opinion
 from tests.factories import make_assessment, make_plan, released
 
 pytestmark = pytest.mark.slow

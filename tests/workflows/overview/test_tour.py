@@ -3,8 +3,8 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.meeting.models import Meeting
-from evaluation.meeting.queries import poll_of
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.queries import poll_of
 from tests.demonstration import made_up_town
 from voting.actions.cast_ballot import cast_ballot
 from voting.codes import new_tracker

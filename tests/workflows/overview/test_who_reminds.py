@@ -8,9 +8,9 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.core.models import Notice, Todo
-from evaluation.plan.models import Plan
-from evaluation.roster.models import Membership
+from evaluation.base.core.models import Notice, Todo
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.plan.models import Plan
 from tests.people import People
 
 

@@ -12,11 +12,11 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.utils.timezone import localdate
 
-from evaluation.core.models import Notice
-from evaluation.plan.actions import create_plan, defer_assessment
-from evaluation.plan.models import Assessment, Plan
-from evaluation.rectification.actions import add_item, plan_item
-from evaluation.roster.models import Membership
+from evaluation.base.core.models import Notice
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.plan.actions import create_plan, defer_assessment
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.rectification.actions import add_item, plan_item
 from tests.people import People, make_deputy
 from tests.workflows import play
 from tests.workflows.conftest import Committed

@@ -7,12 +7,12 @@ import pytest
 from django.test import Client
 from django.utils.timezone import localdate
 
-from evaluation.opinion.models import Opinion
-from evaluation.plan.models import Plan
-from evaluation.rectification.models import Item
-from evaluation.rectification.states import ItemSource, ItemState
-from evaluation.result.models import Result
-from evaluation.roster.models import Membership
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.states import ItemSource, ItemState
+from evaluation.cycle.result.models import Result
 from tests.architecture.reading import Page
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import People, make_deputy

@@ -5,10 +5,10 @@ from datetime import timedelta
 from axes.models import AccessFailureLog, AccessLog
 from django.utils import timezone
 
-from evaluation.account.sessions import SessionStore
-from evaluation.core import jobs
-from evaluation.log.sealing import seal_log
-from evaluation.roster.models import Congress
+from evaluation.administration.account.sessions import SessionStore
+from evaluation.administration.log.sealing import seal_log
+from evaluation.base.core import jobs
+from evaluation.base.roster.models import Congress
 from workflows.jobs.registry import Style, runner
 from workflows.jobs.sweeper import on_sweep
 from workflows.jobs.work import Work, for_each

@@ -1,15 +1,15 @@
 """Long work of the archive: papers are made and the year is sealed in the background."""
 
-from evaluation.archive.actions import file_papers, seal_bundle, store_kit
-from evaluation.archive.actions.copies import keep_printed
-from evaluation.archive.actions.supplements import RECTIFICATION_JOB, file_rectification, supplement_rectification
-from evaluation.archive.comparing.outdated import COMPARE_JOB
-from evaluation.archive.hooks.stale_drafts import compare_papers
-from evaluation.archive.letters.kit import kit_of
-from evaluation.meeting.models import Meeting
-from evaluation.plan.models import Assessment, Plan
-from evaluation.roster.models import Membership
-from evaluation.roster.queries import system_membership
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.queries import system_membership
+from evaluation.cycle.archive.actions import file_papers, seal_bundle, store_kit
+from evaluation.cycle.archive.actions.copies import keep_printed
+from evaluation.cycle.archive.actions.supplements import RECTIFICATION_JOB, file_rectification, supplement_rectification
+from evaluation.cycle.archive.comparing.outdated import COMPARE_JOB
+from evaluation.cycle.archive.hooks.stale_drafts import compare_papers
+from evaluation.cycle.archive.letters.kit import kit_of
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.plan.models import Assessment, Plan
 from workflows.jobs.registry import Ending, Style, runner
 from workflows.jobs.work import Work
 

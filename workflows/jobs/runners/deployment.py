@@ -2,10 +2,10 @@
 
 from django.db import transaction
 
-from evaluation.plan.models import Plan
-from evaluation.plan.queries import taking_part
-from evaluation.plan.states import PlanState
-from evaluation.roster.queries import system_membership
+from evaluation.base.roster.queries import system_membership
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.queries import taking_part
+from evaluation.cycle.plan.states import PlanState
 from workflows.deployment import deploy_some
 from workflows.jobs.registry import Style, runner
 from workflows.jobs.work import Work

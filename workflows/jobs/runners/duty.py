@@ -6,12 +6,12 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext_noop
 
-from evaluation.core import jobs
-from evaluation.core.calendar import morning, working_days_from
-from evaluation.core.notices import announce
-from evaluation.duty.models import Activity, DutyRules
-from evaluation.roster.models import Congress, Membership
-from evaluation.roster.states import Role
+from evaluation.base.core import jobs
+from evaluation.base.core.calendar import morning, working_days_from
+from evaluation.base.core.notices import announce
+from evaluation.base.roster.models import Congress, Membership
+from evaluation.base.roster.states import Role
+from evaluation.work.duty.models import Activity, DutyRules
 from workflows.jobs.registry import Ending, runner
 from workflows.jobs.sweeper import on_sweep
 from workflows.jobs.work import Work

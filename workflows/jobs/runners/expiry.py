@@ -12,14 +12,14 @@ from django.db import transaction
 from django.db.models import Min, Model
 from django.utils import timezone
 
-from evaluation.core import todos
-from evaluation.core.audit import log_event
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import rules_of
-from evaluation.rectification.actions import escalate_item
-from evaluation.rectification.models import Item
-from evaluation.rectification.queries import unescalated
-from evaluation.roster.queries import system_membership
+from evaluation.base.core import todos
+from evaluation.base.core.audit import log_event
+from evaluation.base.roster.queries import system_membership
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.rectification.actions import escalate_item
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.queries import unescalated
 
 logger = logging.getLogger(__name__)
 M = TypeVar("M", bound=Model)

@@ -9,16 +9,16 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils.translation import gettext_noop
 
-from evaluation.core import todos
-from evaluation.core.calendar import FIRST_ENTERED_YEAR
-from evaluation.core.models import Todo
-from evaluation.core.notices import announce
-from evaluation.duty.models import Activity
-from evaluation.holiday import entered
-from evaluation.holiday.actions import FOLLOW
-from evaluation.holiday.queries import receptions_on_holidays
-from evaluation.roster.models import Membership
-from evaluation.roster.states import Role
+from evaluation.administration.holiday import entered
+from evaluation.administration.holiday.actions import FOLLOW
+from evaluation.administration.holiday.queries import receptions_on_holidays
+from evaluation.base.core import todos
+from evaluation.base.core.calendar import FIRST_ENTERED_YEAR
+from evaluation.base.core.models import Todo
+from evaluation.base.core.notices import announce
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.states import Role
+from evaluation.work.duty.models import Activity
 from workflows.jobs.registry import Style, runner
 from workflows.jobs.work import Work
 

@@ -12,11 +12,11 @@ from django.utils import timezone, translation
 from django.utils.translation import gettext_noop
 from django_htmx.middleware import HtmxDetails
 
-from evaluation.core.audit import log_event
-from evaluation.core.lists.long_exports import MAKE_LIST
-from evaluation.core.models import Job
-from evaluation.core.notices import announce
-from evaluation.roster.models import Membership
+from evaluation.base.core.audit import log_event
+from evaluation.base.core.lists.long_exports import MAKE_LIST
+from evaluation.base.core.models import Job
+from evaluation.base.core.notices import announce
+from evaluation.base.roster.models import Membership
 from workflows.jobs.registry import Ending, Style, runner
 from workflows.jobs.work import Work
 

@@ -9,11 +9,11 @@ from django.urls import reverse
 from django.utils import timezone, translation
 from django.utils.translation import gettext_noop
 
-from evaluation.core import jobs
-from evaluation.core.models import Call, GroupChat, Job, Notice
-from evaluation.core.notices import announce
-from evaluation.roster.models import Deputy, Membership
-from evaluation.roster.states import Role
+from evaluation.base.core import jobs
+from evaluation.base.core.models import Call, GroupChat, Job, Notice
+from evaluation.base.core.notices import announce
+from evaluation.base.roster.models import Deputy, Membership
+from evaluation.base.roster.states import Role
 from workflows.health import worth_a_notice
 from workflows.jobs.registry import Ending, Style, runner
 from workflows.jobs.sweeper import on_sweep

@@ -5,17 +5,17 @@ from contextlib import suppress
 from django.utils import timezone
 
 from documents.errors import Refusal
-from evaluation.appraisal.actions import finalise_appraisal
-from evaluation.appraisal.models import Appraisal
-from evaluation.appraisal.working_out import work_out_open
-from evaluation.core import jobs
-from evaluation.points.actions import publish_quarter
-from evaluation.points.ledger.entering import enter_rows
-from evaluation.points.ledger.posting import count_year
-from evaluation.points.ledger.sealing import seal
-from evaluation.points.models import LedgerImport, Quarter
-from evaluation.points.queries import counting_congresses
-from evaluation.roster.models import Congress, Membership
+from evaluation.base.core import jobs
+from evaluation.base.roster.models import Congress, Membership
+from evaluation.outcomes.appraisal.actions import finalise_appraisal
+from evaluation.outcomes.appraisal.models import Appraisal
+from evaluation.outcomes.appraisal.working_out import work_out_open
+from evaluation.outcomes.points.actions import publish_quarter
+from evaluation.outcomes.points.ledger.entering import enter_rows
+from evaluation.outcomes.points.ledger.posting import count_year
+from evaluation.outcomes.points.ledger.sealing import seal
+from evaluation.outcomes.points.models import LedgerImport, Quarter
+from evaluation.outcomes.points.queries import counting_congresses
 from workflows.jobs.registry import Ending, Style, runner
 from workflows.jobs.sweeper import on_sweep
 from workflows.jobs.work import Work

@@ -5,14 +5,14 @@ from datetime import datetime, timedelta
 from django.utils import timezone
 
 from documents.forms.kept_uploads import delete_expired_uploads
-from evaluation.archive.filing.register import prune_papers
-from evaluation.core import jobs
-from evaluation.core.models import Job, Notice
-from evaluation.log.archiving import move_old_events
-from evaluation.plan.models import Plan
-from evaluation.plan.states import PlanState, Process
-from evaluation.report.models import ReportVersion
-from evaluation.roster.models import Congress
+from evaluation.administration.log.archiving import move_old_events
+from evaluation.base.core import jobs
+from evaluation.base.core.models import Job, Notice
+from evaluation.base.roster.models import Congress
+from evaluation.cycle.archive.filing.register import prune_papers
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.states import PlanState, Process
+from evaluation.cycle.report.models import ReportVersion
 from voting.database import scrub
 from voting.pruning import prune_polls
 from workflows.jobs.registry import Style, runner

@@ -2,8 +2,8 @@
 
 from django.utils import translation
 
-from evaluation.report.actions import read_files
-from evaluation.report.models import ReportBatch
+from evaluation.cycle.report.actions import read_files
+from evaluation.cycle.report.models import ReportBatch
 from workflows.jobs.registry import Ending, Style, runner
 from workflows.jobs.work import Work
 

@@ -2,11 +2,11 @@
 
 from django.utils import translation
 
-from evaluation.roster.actions.table_imports import SAVE_TABLE, replacement_of, save_upload
-from evaluation.roster.errors import PreviewChanged
-from evaluation.roster.importing.importer import importer_of
-from evaluation.roster.models import TableImport
-from evaluation.roster.presenters.table_import import ImportPage
+from evaluation.base.roster.actions.table_imports import SAVE_TABLE, replacement_of, save_upload
+from evaluation.base.roster.errors import PreviewChanged
+from evaluation.base.roster.importing.importer import importer_of
+from evaluation.base.roster.models import TableImport
+from evaluation.base.roster.presenters.table_import import ImportPage
 from workflows.jobs.registry import Ending, Style, runner
 from workflows.jobs.work import Work
 

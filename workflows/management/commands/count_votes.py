@@ -10,22 +10,22 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError
 from django.utils.translation import gettext as _
 
-from evaluation.core.rounding import half_up
-from evaluation.plan.ballots.known_rules import KNOWN
-from evaluation.result.sheets.questions import Expected
-from evaluation.result.sheets.reader import read_count_file
-from evaluation.result.sheets.score_file import ScoreSheets, agrees
-from evaluation.result.sheets.totals_file import TotalsList
-from evaluation.result.tally.file_grading import grade_list, list_votes
-from evaluation.result.tally.file_ranking import Result, rank_scores, rank_votes
-from evaluation.roster.errors import UnreadableTable
-from evaluation.roster.forms.table_answers import answer_argument
-from evaluation.roster.wording import reason_on_sheet
-from evaluation.table_reader.cells import squeezed
-from evaluation.table_reader.findings import Finding, Findings, Severity
-from evaluation.table_reader.headers import plain_word
-from evaluation.table_reader.rows import SHEET, in_order
-from evaluation.table_reader.sheets import Sheet, UnreadableFile, open_file
+from evaluation.base.core.rounding import half_up
+from evaluation.base.roster.errors import UnreadableTable
+from evaluation.base.roster.forms.table_answers import answer_argument
+from evaluation.base.roster.wording import reason_on_sheet
+from evaluation.base.table_reader.cells import squeezed
+from evaluation.base.table_reader.findings import Finding, Findings, Severity
+from evaluation.base.table_reader.headers import plain_word
+from evaluation.base.table_reader.rows import SHEET, in_order
+from evaluation.base.table_reader.sheets import Sheet, UnreadableFile, open_file
+from evaluation.cycle.plan.ballots.known_rules import KNOWN
+from evaluation.cycle.result.sheets.questions import Expected
+from evaluation.cycle.result.sheets.reader import read_count_file
+from evaluation.cycle.result.sheets.score_file import ScoreSheets, agrees
+from evaluation.cycle.result.sheets.totals_file import TotalsList
+from evaluation.cycle.result.tally.file_grading import grade_list, list_votes
+from evaluation.cycle.result.tally.file_ranking import Result, rank_scores, rank_votes
 from workflows.management.commands.read_table import finding_in_words
 
 _CHOSEN = {True: "入选", False: "未入选", None: "并列待定"}

@@ -9,25 +9,25 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from documents.errors import Refusal
-from evaluation.appraisal import schemes
-from evaluation.appraisal.sheets.columns import EARLIER_RESULTS, ratings_layout
-from evaluation.duty.attendance.grid import grid_layout
-from evaluation.duty.attendance.sheet import ATTENDANCE
-from evaluation.figures.returns.reading.files import Batch, unpacked
-from evaluation.figures.returns.reading.offices import Offices
-from evaluation.figures.term.columns import REPORTS
-from evaluation.opinion.sheets.columns import OPINIONS, read_with_topics
-from evaluation.points.schemes import presets
-from evaluation.points.trial.ledger_file import ledger_layout
-from evaluation.roster.errors import UnreadableTable
-from evaluation.roster.forms.table_answers import answer_argument
-from evaluation.roster.presenters.preview_data import refused
-from evaluation.roster.presenters.table_import import reading_data
-from evaluation.suggestion.intake.columns import SUGGESTIONS
-from evaluation.suggestion.replies.sheet import replies_layout
-from evaluation.table_reader.layouts import Layout
-from evaluation.table_reader.records import read_records
-from evaluation.table_reader.sheets import UnreadableFile
+from evaluation.base.roster.errors import UnreadableTable
+from evaluation.base.roster.forms.table_answers import answer_argument
+from evaluation.base.roster.presenters.preview_data import refused
+from evaluation.base.roster.presenters.table_import import reading_data
+from evaluation.base.table_reader.layouts import Layout
+from evaluation.base.table_reader.records import read_records
+from evaluation.base.table_reader.sheets import UnreadableFile
+from evaluation.cycle.opinion.sheets.columns import OPINIONS, read_with_topics
+from evaluation.outcomes.appraisal import schemes
+from evaluation.outcomes.appraisal.sheets.columns import EARLIER_RESULTS, ratings_layout
+from evaluation.outcomes.figures.returns.reading.files import Batch, unpacked
+from evaluation.outcomes.figures.returns.reading.offices import Offices
+from evaluation.outcomes.figures.term.columns import REPORTS
+from evaluation.outcomes.points.schemes import presets
+from evaluation.outcomes.points.trial.ledger_file import ledger_layout
+from evaluation.work.duty.attendance.grid import grid_layout
+from evaluation.work.duty.attendance.sheet import ATTENDANCE
+from evaluation.work.suggestion.intake.columns import SUGGESTIONS
+from evaluation.work.suggestion.replies.sheet import replies_layout
 
 KINDS = (
     "attendance",

@@ -21,6 +21,7 @@ earlier = SimpleNamespace(**runpy.run_path(str(Path(__file__).parents[1] / "bc00
 from django.conf import settings
 from django.core.management import call_command
 from django.test import override_settings
+from tests.evaluation.ballots.counted import add_vote, hold_with, record
 
 from documents.errors import Refusal
 from documents.papers import NAMES
@@ -34,7 +35,6 @@ from evaluation.result.actions import raise_objection
 from evaluation.result.models import Result
 from evaluation.roster.models import User
 from evaluation.roster.queries import system_membership
-from tests.evaluation.ballots.counted import add_vote, hold_with, record
 from tests.people import sign_in
 from workflows.jobs.run import run_due
 from workflows.management.commands.demo import PASSWORD

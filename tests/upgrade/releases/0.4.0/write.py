@@ -23,6 +23,7 @@ from django.core.management import call_command
 from django.test import override_settings
 from django.test.utils import setup_test_environment
 from django.urls import reverse
+from tests.evaluation.points.office import confirm
 
 from evaluation.archive.actions import correct_bundle
 from evaluation.meeting.recorded import tally_of
@@ -35,7 +36,6 @@ from evaluation.result.queries import results_of
 from evaluation.result.tally_actions import correct_tally, sheet_of
 from evaluation.roster.models import User
 from tests.documents.wordfiles import docx, paragraph
-from tests.evaluation.points.office import confirm
 from tests.people import sign_in
 from tests.tables import workbook
 from workflows.jobs.run import run_due

@@ -24,6 +24,7 @@ from django.core.management import call_command
 from django.test import override_settings
 from django.test.utils import setup_test_environment
 from django.urls import reverse
+from tests.evaluation.figures.county import made_up, story
 
 from evaluation.archive.catalogue import entries
 from evaluation.archive.models import KeptCopy
@@ -40,7 +41,6 @@ from evaluation.report.models import ReportOriginal
 from evaluation.result.models import VoterRemark
 from evaluation.roster.actions import add_deputy
 from evaluation.roster.models import User
-from tests.evaluation.figures.county import made_up, story
 from tests.people import sign_in
 from workflows.management.commands.demo import PASSWORD
 from workflows.rehearsal import ballots, texts

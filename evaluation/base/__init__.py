@@ -1,0 +1,1 @@
+"""What everything stands on: shared mechanisms, the reader of tables, the roster and cases."""

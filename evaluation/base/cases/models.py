@@ -1,0 +1,111 @@
+"""A case is an issue with a responsible party and a deadline. It ends when the person who raised it confirms a fix.
+
+Each kind of case (`Suggestion`, `Concern`, the rectification `Item`) extends `Case` through multi-table inheritance.
+"""
+
+from datetime import date
+
+from django.db import models
+from django.utils import timezone
+from django.utils.translation import gettext_lazy as _
+
+from evaluation.base.cases.deadlines import Deadline
+from evaluation.base.cases.states import Outcome
+from evaluation.base.core.codes import CodeField
+from evaluation.base.core.free_text.search import SearchText
+from evaluation.base.roster.models import Congress, Department, Membership
+
+
+class Case(models.Model):
+    """The base for all kinds of case: a title, a history of steps, and promises."""
+
+    code = CodeField()
+    congress = models.ForeignKey(Congress, models.PROTECT, related_name="cases")
+    title = models.CharField(_("Title"), max_length=100)
+    made_at = models.DateTimeField(auto_now_add=True)
+
+    class Meta:
+        ordering = ["-pk"]
+
+    def __str__(self) -> str:
+        return self.title
+
+
+class Step(models.Model):
+    """An entry in a case's history, visible to anyone who can see the case."""
+
+    case = models.ForeignKey(Case, models.CASCADE, related_name="steps")
+    at = models.DateTimeField(default=timezone.now)  # when it happened
+    by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
+    action = models.CharField(max_length=60)  # the audit event name, such as "suggestion.hand_over"
+    words = models.TextField(blank=True)  # a reason, or what was done
+    due_on = models.DateField(null=True, blank=True)  # the deadline set by this step
+    recording = models.ForeignKey("core.Recording", models.PROTECT, null=True, blank=True, related_name="+")
+    changes = models.JSONField(null=True, blank=True)  # `changes.Change`s; null: it stored none
+    undone_action = models.CharField(max_length=60, blank=True, default="", db_default="")  # once it is taken back
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"{self.case_id} {self.action}"
+
+
+class Promise(models.Model):
+    """A commitment with a due date. Postponing it marks this row as missed and creates a new one."""
+
+    case = models.ForeignKey(Case, models.CASCADE, related_name="promises", db_index=False)
+    text = models.CharField(_("Promised action"), max_length=200)
+    due_on = models.DateField(_("Complete by"))
+    outcome = models.CharField(max_length=10, choices=Outcome, default=Outcome.OPEN)
+    note = models.CharField(_("Delivery details"), max_length=300, blank=True)  # what was done, or why it was not
+    department = models.ForeignKey(Department, models.PROTECT, null=True, blank=True, related_name="+")  # who promised
+    postponed_from = models.DateField(null=True, blank=True)  # the day named in the reply, if `due_on` is a later one
+    asked_until = models.DateField(null=True, blank=True)  # a postponement on which the office has yet to decide
+    settled_on = models.DateField(null=True, blank=True)  # when it got its outcome
+    made_at = models.DateTimeField(auto_now_add=True)
+
+    class Meta:
+        ordering = ["pk"]
+        indexes = [
+            models.Index(fields=["outcome", "due_on"], name="promise_due"),
+            models.Index(fields=["case", "outcome", "due_on"], name="promise_found"),
+        ]
+        constraints = [
+            models.UniqueConstraint(fields=["case"], condition=models.Q(outcome=Outcome.OPEN), name="promise_one_open"),
+        ]
+
+    def __str__(self) -> str:
+        return self.text
+
+    @property
+    def first_due_on(self) -> date:
+        """The day named in the reply."""
+        return self.postponed_from or self.due_on
+
+    @property
+    def deadline(self) -> Deadline:
+        return Deadline(timezone.localdate(self.made_at), self.first_due_on, self.postponed_from and self.due_on)
+
+
+class Photo(models.Model):
+    """A photo of the issue or of a fulfilled promise, re-encoded at a smaller size without metadata."""
+
+    case = models.ForeignKey(Case, models.CASCADE, related_name="photos")
+    promise = models.ForeignKey(Promise, models.CASCADE, null=True, blank=True, related_name="photos")
+    image = models.FileField(upload_to="cases/%Y/%m")
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return str(self.image)
+
+
+class CaseText(SearchText):
+    """The search index entry for a case."""
+
+    case = models.OneToOneField(Case, models.CASCADE, primary_key=True, related_name="search_text")
+
+    def __str__(self) -> str:
+        return str(self.case_id)

@@ -1,0 +1,16 @@
+from django.apps import AppConfig
+from django.db.backends.signals import connection_created
+from django.db.models.signals import post_migrate
+
+from evaluation.base.core.lists.natural_order import teach_sqlite
+
+
+class CoreConfig(AppConfig):
+    name = "evaluation.base.core"
+    label = "core"
+
+    def ready(self) -> None:
+        from evaluation.base.core.free_text.search import make_indexes  # noqa: PLC0415 - models wait for all apps
+
+        post_migrate.connect(make_indexes)
+        connection_created.connect(teach_sqlite)

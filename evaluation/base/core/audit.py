@@ -1,0 +1,99 @@
+"""The audit log: who did what, written in the action's transaction.
+
+Other layers can register listeners. `workflows` uses one to advance the yearly process, so views, commands and the
+rehearsal all drive it the same way.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Iterator, Sequence
+from contextlib import contextmanager
+from contextvars import ContextVar
+from typing import TYPE_CHECKING
+
+from evaluation.base.core.models import AuditEvent
+from evaluation.base.core.recording import logged_with
+
+if TYPE_CHECKING:
+    from django.db.models import Model
+
+    from evaluation.base.roster.models import Membership
+
+Listener = Callable[["Membership", str, "Sequence[Model]"], None]
+_listeners: list[Listener] = []
+_Held = dict[str, list[tuple["Membership", "Model"]]]  # action → who did it to what
+_held: ContextVar[_Held | None] = ContextVar("held_events", default=None)
+_left: ContextVar[dict[Hashable, Callable[[], object]] | None] = ContextVar("left_to_the_end", default=None)
+
+
+def on_event(listener: Listener) -> None:
+    """Register `listener(by, action, targets)`: it is called after each event, inside the transaction."""
+    if listener not in _listeners:
+        _listeners.append(listener)
+
+
+@contextmanager
+def told_together(*actions: str) -> Iterator[None]:
+    """Tell the listeners of these actions once, at the end, with all their targets. Each is logged at once as ever.
+
+    For a block in one transaction that is undone as a whole if any part fails, and that reads no to-dos.
+    """
+    held: _Held = {action: [] for action in actions}
+    token = _held.set(held)
+    try:
+        yield
+    finally:
+        _held.reset(token)
+    for action, events in held.items():
+        if events:
+            _tell(events[-1][0], action, [target for _by, target in events])
+
+
+@contextmanager
+def in_one_go() -> Iterator[None]:
+    """Mark a block of many actions in one transaction: what listeners leave to its end is done once."""
+    left: dict[Hashable, Callable[[], object]] = {}
+    token = _left.set(left)
+    try:
+        yield
+    finally:
+        _left.reset(token)
+    for work in left.values():
+        work()
+
+
+def at_the_end(key: Hashable, work: Callable[[], object]) -> bool:
+    """Leave work to the end of `in_one_go`, once for each key. Return False outside such a block."""
+    if (left := _left.get()) is not None:
+        left[key] = work
+    return left is not None
+
+
+def log_event(by: Membership, action: str, target: Model, **facts: str | int | bool | None) -> None:
+    """Log that `by` did `action` ("<stage>.<action>") to `target`. Keep secrets and long text out of `facts`."""
+    log_events(by, action, [target], **facts)
+
+
+def log_events(by: Membership, action: str, targets: Sequence[Model], **facts: str | int | bool | None) -> None:
+    """Log one event per target; all must be of one model."""
+    AuditEvent.objects.bulk_create(
+        AuditEvent(
+            congress_id=by.congress_id,
+            user_id=by.user_id,
+            role=by.role,
+            action=action,
+            target_type=target._meta.label_lower,  # noqa: SLF001 - Django documents it
+            target_id=target.pk,
+            facts={**facts, **logged_with(by)},
+        )
+        for target in targets
+    )
+    if (held := _held.get()) and action in held:
+        held[action] += [(by, target) for target in targets]
+    else:
+        _tell(by, action, targets)
+
+
+def _tell(by: Membership, action: str, targets: Sequence[Model]) -> None:
+    for listener in _listeners:
+        listener(by, action, targets)

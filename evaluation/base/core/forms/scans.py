@@ -1,0 +1,91 @@
+"""Scans of papers: photos, PDF and Word files, known by their content and never by their name."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pathlib import PurePath
+from typing import TYPE_CHECKING, Any
+
+from django import forms
+from django.utils.functional import lazy
+from django.utils.translation import gettext_lazy as _
+
+from documents.photographs import LARGEST_FILE, UnreadablePhotograph, shrink
+from evaluation.base.core.forms.fields import FilesField, SeveralFiles
+from evaluation.base.core.forms.photos import ACCEPTED, refusal_of
+
+if TYPE_CHECKING:
+    from django.core.files.base import File
+
+MOST_SCANS = 30
+MEGABYTES = LARGEST_FILE // 2**20
+# kept as they are, and only ever sent as downloads
+DOCUMENTS = {b"%PDF-": (".pdf",), b"PK\x03\x04": (".docx", ".wps", ".ofd"), b"\xd0\xcf\x11\xe0": (".doc", ".wps")}
+
+
+@dataclass(frozen=True, slots=True)
+class ScannedFile:
+    name: str
+    data: bytes
+
+
+def is_picture_or_pdf(data: bytes) -> bool:
+    return data.startswith((b"%PDF-", b"\xff\xd8\xff", b"\x89PNG")) or data[4:8] == b"ftyp" or data[8:12] == b"WEBP"
+
+
+def is_document(name: str, data: bytes) -> bool:
+    """Whether it is a PDF or Word file, which is kept as it is."""
+    return bool(_ending_of(name, data))
+
+
+def _ending_of(name: str, data: bytes) -> str:
+    given = PurePath(name).suffix.lower()
+    endings = next((endings for head, endings in DOCUMENTS.items() if data.startswith(head)), ())
+    return endings[0] if len(endings) == 1 else given if given in endings else ""
+
+
+def read_scan(file: File[bytes]) -> ScannedFile:
+    """A photo becomes a small JPEG without what the camera wrote into it. Raises ValidationError."""
+    path = PurePath(file.name or "")
+    if file.size > LARGEST_FILE:
+        words = _("“%(name)s” is larger than %(limit)s MB. Scan it at a lower resolution or in parts.")
+        raise forms.ValidationError(words % {"name": path.name, "limit": MEGABYTES})
+    data, stem = file.read(), path.stem[-100:]
+    if ending := _ending_of(path.name, data):
+        return ScannedFile(stem + ending, data)
+    try:
+        return ScannedFile(f"{stem}.jpg", shrink(data).jpeg)
+    except UnreadablePhotograph as error:
+        if error.cause != "damaged":
+            raise forms.ValidationError(str(refusal_of(error, path.name))) from None
+        words = _("“%(name)s” could not be opened as a photo, PDF or Word file. Choose another file or leave it out.")
+        raise forms.ValidationError(words % {"name": path.name}) from None
+
+
+def _limits() -> str:
+    return _("Photos, PDF or Word: up to %(count)s files of %(limit)s MB each.") % {
+        "count": MOST_SCANS,
+        "limit": MEGABYTES,
+    }
+
+
+class ScansField(FilesField):
+    """An optional upload of several pages. It cleans to a list of `ScannedFile`."""
+
+    def __init__(self, **options: Any) -> None:
+        usual: dict[str, Any] = {
+            "label": _("Scans or photos"),
+            "required": False,
+            "largest": LARGEST_FILE,
+            "widget": SeveralFiles(attrs={"accept": f"{ACCEPTED},.pdf,.doc,.docx,.wps,.ofd"}),
+            "help_text": lazy(_limits, str)(),
+        }
+        super().__init__(**(usual | options))
+
+    def clean(self, data: Any, initial: Any = None) -> list[ScannedFile]:
+        files = super().clean(data, initial)
+        if len(files) > MOST_SCANS:
+            raise forms.ValidationError(
+                _("Choose up to %(count)s files, or join them in one PDF.") % {"count": MOST_SCANS}
+            )
+        return [read_scan(file) for file in files]

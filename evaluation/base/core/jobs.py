@@ -1,0 +1,85 @@
+"""Background jobs: an action creates a job in its transaction, and a worker runs it after the commit.
+
+`workflows` registers the listener that wakes the worker. If that fails (say, the broker is down), the sweeper picks
+the job up a few seconds later.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from datetime import datetime, timedelta
+from functools import partial
+from threading import local
+from weakref import ref
+
+from django.db import transaction
+from django.utils import timezone
+from django.utils.translation import gettext_noop
+
+from evaluation.base.core.models import Job
+
+LONGEST_REASON = 300
+TRIED_AGAIN = gettext_noop("This attempt met a system error. The job will be tried again automatically.")
+_listeners: list[Callable[[Sequence[Job]], None]] = []
+
+
+class NotSent(Exception):  # noqa: N818 - an answer, not an error of the program
+    """Nothing was sent (connection or address refused): it may be tried again.
+
+    `reason`: the other side's own words. `for_good`: it would refuse again. `wait`: it asks for this pause.
+    """
+
+    def __init__(self, reason: str = "", *, for_good: bool = False, wait: timedelta | None = None) -> None:
+        self.reason, self.for_good, self.wait = " ".join(str(reason).split())[:LONGEST_REASON], for_good, wait
+        super().__init__(self.reason)
+
+
+def on_enqueue(listener: Callable[[Sequence[Job]], None]) -> None:
+    """Register `listener(jobs)`: it is called once for all jobs of a commit that are due."""
+    if listener not in _listeners:
+        _listeners.append(listener)
+
+
+def enqueue(
+    *,
+    kind: str,
+    key: str,
+    congress_id: int | None,
+    facts: Mapping[str, str | int | bool | None] | None = None,
+    due_at: datetime | None = None,
+    of: int = 0,
+) -> Job:
+    """Create a job in the caller's transaction, unless one with this key exists."""
+    values = {
+        "kind": kind, "congress_id": congress_id, "facts": dict(facts or {}), "due_at": due_at or timezone.now(),
+        "of": of,
+    }  # fmt: skip
+    job, created = Job.objects.get_or_create(key=key, defaults=values)
+    if created and job.due_at <= timezone.now():
+        wake_worker_after_commit(job)
+    return job
+
+
+class _Commit(list[Job]):
+    """The jobs of one transaction. Only its on-commit hooks keep it alive, so a rollback discards it.
+
+    Jobs from a rolled-back savepoint may remain; the worker finds no row for them.
+    """
+
+
+_here = local()
+
+
+def wake_worker_after_commit(job: Job) -> None:
+    commit: _Commit | None = getattr(_here, "commit", lambda: None)()
+    if commit is None:
+        commit = _Commit()
+        _here.commit = ref(commit)
+    commit.append(job)
+    transaction.on_commit(partial(_wake, commit))
+
+
+def _wake(commit: _Commit) -> None:
+    """The first hook sends all jobs."""
+    waiting = list(commit)
+    commit.clear()
+    for listener in _listeners if waiting else ():
+        listener(waiting)

@@ -1,0 +1,50 @@
+"""Prompts on the home page that are computed on each request instead of being stored.
+
+Use them for what goes to thousands of people, such as invitations, where to-dos would need a row per person.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from datetime import date
+
+    from evaluation.base.roster.models import Membership
+
+
+@dataclass(frozen=True, slots=True)
+class Reply:
+    """A one-click reply on the home page. `otherwise` labels the link to the other options."""
+
+    url: str
+    field: tuple[str, str]  # what the button posts
+    words: str
+    otherwise: str
+
+
+@dataclass(frozen=True, slots=True)
+class Ask:
+    title: str
+    url: str
+    about: str = ""
+    due_on: date | None = None
+    reply: Reply | None = None
+    is_first: bool = False  # it comes before all dated work
+
+
+Question = Callable[["Membership"], Iterable[Ask]]
+_questions: list[Question] = []
+
+
+def asks(question: Question) -> Question:
+    """Register a function that returns a membership's prompts. It runs on every home page request."""
+    if question not in _questions:
+        _questions.append(question)
+    return question
+
+
+def asked_of(who: Membership) -> list[Ask]:
+    return [ask for question in _questions for ask in question(who)]

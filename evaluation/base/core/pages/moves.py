@@ -1,0 +1,50 @@
+"""Action buttons on a detail page, each with its transition and form."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Generic, cast
+
+from django.utils import timezone
+
+from evaluation.base.core.recording import recording
+from evaluation.base.core.transitions import M, Transition, allowed_among
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable
+
+    from django.forms import Form
+    from django.utils.functional import Promise
+
+    from evaluation.base.roster.models import Membership
+
+
+@dataclass(frozen=True, slots=True)
+class Move(Generic[M]):
+    """`name` is the URL slug, `button` the label; `help` explains the effect."""
+
+    name: str
+    transition: Transition[M]
+    do: Callable[..., object]
+    form: Callable[..., Form]  # a form class that takes extra arguments
+    button: str | Promise
+    help: str | Promise = ""
+    is_aside: bool = False  # optional; nobody is waiting for it
+
+    @property
+    def asks(self) -> bool:
+        """Whether it has form fields or help text to show."""
+        return bool(cast("type[Form]", self.form).base_fields) or bool(self.help)
+
+
+def possible(moves: Iterable[Move[M]], row: M, by: Membership) -> list[Move[M]]:
+    """The moves `by` may perform on the row now, in one query."""
+    known = list(moves)
+    may = allowed_among(by, [move.transition for move in known], row)
+    return [move for move in known if move.transition in may]
+
+
+def recordable(moves: Iterable[Move[M]], row: M, by: Membership) -> list[Move[M]]:
+    """The moves that `by` can only record for somebody else, and may record now. At most one query."""
+    others = [move for move in moves if move.transition.recorded and not move.transition.role_may(by)]
+    return possible(others, row, recording(by, on=timezone.localdate()))

@@ -1,0 +1,162 @@
+"""Where an app registers its menu entries, search and guides: in its `navigation.py`, imported when Django starts.
+
+Within an area, the search page or a chapter of the help, entries are sorted by rising `order`.
+"""
+
+from bisect import insort
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from enum import Enum
+from operator import attrgetter, itemgetter
+from typing import TYPE_CHECKING, Any
+
+from django.db.models import QuerySet
+from django.utils.functional import Promise
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from evaluation.base.core.free_text.search import TextSearch
+
+if TYPE_CHECKING:
+    from evaluation.base.roster.models import Membership
+
+
+@dataclass(frozen=True, eq=False)
+class MenuArea:
+    """An item of the main menu. If a role sees only one of its pages, it takes that page's label."""
+
+    label: Promise
+    order: int
+
+
+EVALUATION = MenuArea(pgettext_lazy("menu", "Evaluation"), order=20)
+DUTIES = MenuArea(pgettext_lazy("menu", "Duties"), order=30)
+DEPUTIES = MenuArea(_("Deputies"), order=60)
+BESIDE_NAME = None  # instead of an area: the menu under the reader's name
+
+
+@dataclass(frozen=True, eq=False)
+class OptionalArea:
+    """Work beyond the evaluation. Its menu entries appear once an office switches it on, or it holds data."""
+
+    name: str  # stored in `Congress.areas`
+    label: Promise
+    about: Promise
+    data: Callable[[int], Iterable[QuerySet[Any]]]  # of the congress with this ID: any row is enough
+
+
+@dataclass(frozen=True)
+class MenuEntry:
+    area: MenuArea | None
+    url_name: str
+    label: Promise
+    roles: frozenset[str]
+    order: int
+    stage: str  # hidden in offices whose plans never have this stage
+    optional: OptionalArea | None = None
+    paths: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Hit:
+    title: str
+    url: str
+    about: str | datetime = ""
+
+
+Rows = Callable[["Membership", str], QuerySet[Any] | Sequence[Any]]
+Texts = Callable[["Membership", str], TextSearch]
+
+
+@dataclass(frozen=True)
+class SearchKind:
+    label: Promise
+    list_name: str
+    rows: Rows
+    hit: Callable[[Any], Hit]
+    order: int
+    texts: Texts | None
+    is_listed: bool = True
+
+
+class Chapter(Enum):
+    """The parts of the help index, in the order of the work."""
+
+    START = 1
+    EVALUATION = 2
+    ALL_YEAR = 3
+    DOCUMENTS = 4
+
+    @property
+    def label(self) -> Promise:
+        return {
+            Chapter.START: _("Getting started"),
+            Chapter.EVALUATION: _("Annual evaluation"),
+            Chapter.ALL_YEAR: _("All year round"),
+            Chapter.DOCUMENTS: _("Documents and data"),
+        }[self]
+
+
+@dataclass(frozen=True)
+class GuideEntry:
+    chapter: Chapter
+    name: str
+    order: int
+
+
+menu_entries: list[MenuEntry] = []
+search_kinds: list[SearchKind] = []
+guide_entries: list[GuideEntry] = []
+guide_by_path: dict[str, str] = {}
+_ORDER = attrgetter("order")
+
+
+def add_menu_entry(
+    area: MenuArea | None,
+    url_name: str,
+    label: Promise,
+    roles: Iterable[str],
+    *,
+    order: int = 0,
+    stage: str = "",
+    optional: OptionalArea | None = None,
+    paths: tuple[str, ...] = (),
+) -> None:
+    """Show a page to these roles. The view still checks access itself. `paths`: where else it is the current one."""
+    insort(menu_entries, MenuEntry(area, url_name, label, frozenset(roles), order, stage, optional, paths), key=_ORDER)
+
+
+def optional_areas() -> list[OptionalArea]:
+    """In the order of the main menu."""
+    places = [(entry.area.order, entry.optional) for entry in menu_entries if entry.area and entry.optional]
+    return list(dict.fromkeys(optional for _order, optional in sorted(places, key=itemgetter(0))))
+
+
+def add_search(
+    label: Promise,
+    list_name: str,
+    rows: Rows,
+    hit: Callable[[Any], Hit],
+    *,
+    order: int,
+    texts: Texts | None = None,
+    is_listed: bool = True,
+) -> None:
+    """Search `rows(by, typed)` for everybody whose menu has the list `list_name`.
+
+    `texts`: the full-text search that `rows` uses, if any, so that the page can say when it was cut short.
+    `is_listed`: that list has these rows too, so that the search shows only the first few.
+    """
+    insort(search_kinds, SearchKind(label, list_name, rows, hit, order, texts, is_listed), key=_ORDER)
+
+
+def add_guide(chapter: Chapter, name: str, *, order: int, paths: Iterable[str] = ()) -> None:
+    """List `docs/how-to/NAME.md` in the help, and link to it from the pages under these paths."""
+    insort(guide_entries, GuideEntry(chapter, name, order), key=_ORDER)
+    link_guide(name, paths=paths)
+
+
+def link_guide(name: str, *, paths: Iterable[str]) -> None:
+    """Link to a guide from every page whose address begins with one of `paths`, such as "reports"."""
+    guide_by_path.update(dict.fromkeys(paths, name))

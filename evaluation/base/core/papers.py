@@ -1,0 +1,58 @@
+"""Document download responses, and the papers of an office that belong to no yearly plan."""
+
+import re
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from django.http import HttpRequest, HttpResponse
+
+from documents.conversion.libreoffice import to_pdf
+from documents.downloads import WORD as WORD  # noqa: PLC0414 - others import it from here
+from documents.downloads import download
+from documents.facts import KINDS, Paper, kind_of
+from documents.finals import media_type
+from documents.papers import file_name, render
+
+if TYPE_CHECKING:
+    from evaluation.base.roster.models import Congress
+
+# makes one paper of a congress from its reference, such as a year or a code; None if there is no such paper
+Source = Callable[["Congress", str], Paper | None]
+office_papers: dict[str, Source] = {}  # by kind; an app adds its own in its `catalogue.py`
+# set by the archive: the name and bytes of a paper's final version, by its key, those of an issued letter,
+# and a paper in the office's own wording
+final_file: Callable[["Congress", str], tuple[str, bytes] | None] = lambda _congress, _key: None  # noqa: E731
+issued_file: Callable[["Congress", str], tuple[str, bytes] | None] = lambda _congress, _key: None  # noqa: E731
+render_for: Callable[["Congress", Paper], bytes] = lambda _congress, paper: render(paper)  # noqa: E731
+
+
+def of_year(make: Callable[["Congress", int], Paper]) -> Source:
+    """The source of a paper whose reference is its year."""
+    return lambda congress, year: make(congress, int(year)) if re.fullmatch("20[0-9]{2}", year) else None
+
+
+def send_word(data: bytes, name: str, *, pdf: bool = False) -> HttpResponse:
+    """A Word file to download; `pdf`: as PDF. Raises LibreOfficeMissing."""
+    kind = WORD
+    if pdf:
+        (data,) = to_pdf([data])
+        name, kind = name.removesuffix(".docx") + ".pdf", "application/pdf"
+    return download(data, name, kind)
+
+
+def send_paper(request: HttpRequest, paper: Paper, prefix: str = "") -> HttpResponse:
+    """The document as a Word file, or with `?as=pdf` as PDF. `prefix` comes before the usual file name."""
+    return send_word(render(paper), prefix + file_name(paper), pdf=request.GET.get("as") == "pdf")
+
+
+def send_office_paper(
+    request: HttpRequest, congress: "Congress", paper: Paper, reference: object, prefix: str = "", *, key: str = ""
+) -> HttpResponse:
+    """The same for one of `office_papers`: its final version, or as it was issued. `key`: that of a letter."""
+    key, pdf = key or f"{kind_of(paper)}-{reference}", request.GET.get("as") == "pdf"
+    if final := final_file(congress, key):
+        name, data = final
+        return download(data, name, media_type(name))
+    if KINDS[kind_of(paper)].letter and (issued := issued_file(congress, key)):
+        return send_word(issued[1], issued[0], pdf=pdf)
+    return send_word(render_for(congress, paper), prefix + file_name(paper), pdf=pdf)

@@ -1,0 +1,316 @@
+"""Recording for somebody (代录): the office enters what happened on paper or by telephone, with its real day.
+
+There is no second set of actions. A transition says who may record it (`recorded=`), and the recorder runs the
+ordinary action with a membership that carries the entry:
+
+    raise_objection(result=result, text=text, by=recording(clerk, on=day, scans=scans))
+
+Inside an action, `happened_at(by)` is the time to store and `recording_of(by)` the row to refer to.
+"""
+
+from __future__ import annotations
+
+from copy import copy
+from dataclasses import dataclass, replace
+from datetime import date, datetime, time
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from django.apps import apps
+from django.core.files.base import ContentFile
+from django.db import transaction
+from django.db.models import Model, Q, QuerySet
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.formats import date_format
+from django.utils.translation import gettext, gettext_noop
+
+from evaluation.base.core.errors import DayInFuture, DayTooEarly, NotTheOwner
+from evaluation.base.core.models import Recording, Scan
+from evaluation.base.core.notices import announce
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Sequence
+
+    from documents.errors import Refusal
+    from evaluation.base.core.forms.scans import ScannedFile
+    from evaluation.base.roster.models import Department, Deputy, Membership
+
+FIRST_DAY = date(2000, 1, 1)  # anything earlier is a slip of the keyboard
+RECORDED = gettext_noop("%(name)s recorded something for you that happened on %(day)s. Check that it is right.")
+
+
+@dataclass(frozen=True, slots=True)
+class Owner:
+    """Whose action it is: a deputy, an account, a unit, or only a name."""
+
+    name: str
+    deputy_id: int | None = None
+    member_id: int | None = None
+    department_id: int | None = None
+
+    @classmethod
+    def of_deputy(cls, deputy: Deputy) -> Owner:
+        return cls(deputy.distinct_name, deputy_id=deputy.pk)
+
+    @classmethod
+    def of_member(cls, member: Membership) -> Owner:
+        return cls(str(member.user), member_id=member.pk)
+
+    @classmethod
+    def of_department(cls, department: Department) -> Owner:
+        return cls(department.name, department_id=department.pk)
+
+
+THE_OFFICE = Owner("")  # among several owners: the recorder may have done it in their own right
+
+
+@dataclass(frozen=True, slots=True)
+class Recordable:
+    """How a transition may be recorded.
+
+    by       who may record it. Nobody records anything about themselves: leave those rows out
+    owners   who may have done it to this row, the likeliest first; nobody if it is the office's own work
+    readers  the rows whose recordings and scans a membership may read, besides the owner and the recorder
+    about    whom the row concerns, if that is not the owner
+    deputies further owners, where one of many deputies may have done it; leave the recorder out
+    private  the note and scans are for `readers` alone, even if the owner or the recorder is not among them
+    """
+
+    by: Callable[[Membership], Q]
+    owners: Callable[[Any], Sequence[Owner]]
+    readers: Callable[[Membership], QuerySet[Any]] | None = None
+    about: Callable[[Any], str] = lambda _row: ""
+    deputies: Callable[[Any, Membership], Sequence[Owner]] = lambda _row, _by: ()
+    private: bool = False
+
+    def owners_for(self, row: Model, by: Membership) -> list[Owner]:
+        """Everybody for whom `by` may record it."""
+        return [*self.owners(row), *self.deputies(row, by)]
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """What the recorder says about an action."""
+
+    day: date
+    note: str = ""
+    scans: Sequence[ScannedFile] = ()
+    owner: Owner | None = None
+    is_running: bool = False  # the action has begun: those that it calls belong to the same recording
+    row: Recording | None = None
+
+
+RECORDABLE: dict[str, Recordable] = {}  # by the name of the transition
+
+
+def recording(
+    by: Membership, *, on: date, note: str = "", scans: Sequence[ScannedFile] = (), owner: Owner | None = None
+) -> Membership:
+    """`by` as the recorder of something that happened `on` that day. Name the `owner` if there are several."""
+    return _with_entry(by, Entry(on, note.strip(), scans, owner))
+
+
+def continuing(by: Membership, saved: Recording) -> Membership:
+    """`by` for a further action that stands on the same sheet: it gets no recording and no notification of its own."""
+    owner = Owner(saved.owner_name, saved.deputy_id, saved.member_id, saved.department_id)
+    return _with_entry(by, Entry(saved.happened_on, owner=owner, is_running=True, row=saved))
+
+
+def in_person(by: Membership) -> Membership:
+    """The same membership without an entry: for what the recorder does now, in their own right."""
+    return _with_entry(by, None)
+
+
+def _with_entry(by: Membership, entry: Entry | None) -> Membership:
+    recorder = copy(by)
+    vars(recorder)["entry"] = entry
+    return recorder
+
+
+def entry_of(by: Membership) -> Entry | None:
+    return getattr(by, "entry", None)
+
+
+def recording_of(by: Membership) -> Recording | None:
+    """Inside an action: its recording, for a foreign key of the rows that it writes."""
+    entry = entry_of(by)
+    return entry.row if entry and entry.row and entry.row.pk else None
+
+
+def owner_of(by: Membership) -> Owner | None:
+    """Inside an action: for whom it is being recorded."""
+    entry = entry_of(by)
+    return entry.owner if entry else None
+
+
+def acting_deputy_id(by: Membership) -> int | None:
+    """Inside an action, in place of `by.deputy_id`: the deputy who did it."""
+    return (owner_of(by) or THE_OFFICE).deputy_id if entry_of(by) else by.deputy_id
+
+
+def acting_department_id(by: Membership) -> int | None:
+    """Inside an action, in place of `by.department_id`: the unit that did it."""
+    return (owner_of(by) or THE_OFFICE).department_id if entry_of(by) else by.department_id
+
+
+def backdate(row: Model, by: Membership, field: str = "made_at") -> None:
+    """Put the time at which it happened into an `auto_now_add` field of a row that the action has just created."""
+    if entry_of(by):
+        setattr(row, field, happened_at(by))
+        row.save(update_fields=[field])
+
+
+def discard_recording(by: Membership) -> None:
+    """For an action that finds its work done already, as after a double click: keep no second recording."""
+    if saved := recording_of(by):
+        saved.delete()
+
+
+def happened_on(by: Membership) -> date:
+    entry = entry_of(by)
+    return entry.day if entry else timezone.localdate()
+
+
+def happened_at(by: Membership) -> datetime:
+    """Now, or noon of an earlier day. Nobody gave that hour: where there is a recording, show the day alone."""
+    day = happened_on(by)
+    return timezone.now() if day == timezone.localdate() else timezone.make_aware(datetime.combine(day, time(12)))
+
+
+def check_event_day(
+    day: date, first: date | datetime | None = None, what: object = "", *, ahead: type[Refusal] = DayInFuture
+) -> None:
+    """The one check of the day on which something happened: not after today, and not before `first`.
+
+    `what` is a sentence about `first`. Raises DayTooEarly, or `ahead` for a day that is still to come.
+    """
+    if day > timezone.localdate():
+        raise ahead(day=date_format(day))
+    earliest = timezone.localdate(first) if isinstance(first, datetime) else first
+    if earliest and day < earliest:
+        raise DayTooEarly(day=date_format(day), first=date_format(earliest), event=what)
+    if day < FIRST_DAY:
+        raise DayTooEarly(day=date_format(day), first=date_format(FIRST_DAY), event="")
+
+
+def event_day_error(day: date | None) -> str:
+    """`check_event_day` for a field or a row of a spreadsheet: what is wrong with the day, or nothing."""
+    try:
+        if day:
+            check_event_day(day)
+    except DayInFuture:
+        return gettext("This day has not come yet. Enter the day on which it happened.")
+    except DayTooEarly:
+        return gettext("This day is too long ago. Check the year.")
+    return ""
+
+
+def check_not_before(by: Membership, earliest: date | datetime | None, what: object) -> None:
+    """Raise DayTooEarly if the recorded day lies before `what`, which happened at `earliest`."""
+    if entry_of(by):
+        check_event_day(happened_on(by), earliest, what)
+
+
+def recordings_of(*targets: Model | QuerySet[Any]) -> QuerySet[Recording]:
+    """The recordings of these rows, or of the rows of these querysets, in the order of entry; no withdrawn one."""
+    wanted = Q(pk__in=[])
+    for target in targets:
+        if isinstance(target, Model):
+            wanted |= Q(target_type=_type_of(type(target)), target_id=target.pk)
+        else:
+            wanted |= about_rows(target)
+    return Recording.objects.filter(wanted, withdrawn_at=None).select_related("entered_by__user", "deputy")
+
+
+def withdraw_recordings(mistaken: QuerySet[Recording]) -> None:
+    """For an action that takes an entry back. The owner and the office still find it, marked; its scans go."""
+    for scan in Scan.objects.filter(recording__in=mistaken):
+        delete_scan(scan)
+    Recording.objects.filter(pk__in=mistaken.values("pk")).update(withdrawn_at=timezone.now())
+
+
+def save_scans(saved: Recording, scans: Sequence[ScannedFile]) -> None:
+    for scan in scans:
+        ending = scan.name.rpartition(".")[2]
+        Scan(recording=saved, name=scan.name).file.save(f"{saved.code}.{ending}", ContentFile(scan.data))
+
+
+def delete_scan(scan: Scan) -> None:
+    transaction.on_commit(partial(scan.file.storage.delete, scan.file.name or ""))
+    scan.delete()
+
+
+def about_rows(rows: QuerySet[Any]) -> Q:
+    """Selects the recordings of these rows."""
+    return Q(target_type=_type_of(rows.model), target_id__in=rows.order_by().values("pk"))
+
+
+def _type_of(model: type[Model]) -> str:
+    return model._meta.label_lower  # noqa: SLF001 - Django documents it
+
+
+def begin(name: str, recordable: Recordable, row: Model, by: Membership, entry: Entry) -> Membership:
+    """For `@action`: check the entry and save its row. Return the membership that the action runs with."""
+    today = timezone.localdate()
+    check_event_day(entry.day)
+    owners = recordable.owners_for(row, by)
+    if entry.owner and entry.owner not in (owners or [THE_OFFICE]):
+        raise NotTheOwner(name=entry.owner.name)
+    owner = entry.owner or next(iter(owners), None)
+    if owner == THE_OFFICE or (owner and owner.member_id and by.user_id in _users_of(owner)):
+        owner = None  # the recorder's own work, perhaps in another role
+    if owner is None and entry.day == today and not entry.scans and not entry.note:
+        return _with_entry(by, replace(entry, is_running=True))  # nothing to keep beyond the log
+    whose = owner or THE_OFFICE
+    saved = Recording.objects.create(
+        congress_id=by.congress_id,
+        action=name,
+        target_type=_type_of(type(row)),
+        target_id=row.pk,
+        about=recordable.about(row)[:120],
+        happened_on=entry.day,
+        entered_by=in_person(by),
+        note=entry.note,
+        owner_name=whose.name[:120],
+        deputy_id=whose.deputy_id,
+        member_id=whose.member_id,
+        department_id=whose.department_id,
+    )
+    return _with_entry(by, replace(entry, owner=owner, is_running=True, row=saved))
+
+
+def finish(by: Membership, made: Model | None) -> None:
+    """For `@action`, once it has succeeded: store the scans and tell the owner. `made`: a row that it created."""
+    entry, saved = entry_of(by), recording_of(by)
+    if entry is None or saved is None:
+        return
+    if made is not None:
+        saved.target_type, saved.target_id = _type_of(type(made)), made.pk
+        saved.save(update_fields=["target_type", "target_id"])
+    save_scans(saved, entry.scans)
+    if entry.owner:
+        announce(  # not outward: a call to the owner about each sheet would cost more than entering it
+            congress_id=saved.congress_id,
+            to=_users_of(entry.owner),
+            key=f"recorded:{saved.code}",
+            text=RECORDED,
+            facts={"name": str(by.user), "day": saved.happened_on},
+            link=reverse("recording", args=[saved.code]),
+            outward=False,
+        )
+
+
+def logged_with(by: Membership) -> dict[str, str]:
+    """What the audit log keeps of a recording, beside the recorder and the time of entry."""
+    saved = recording_of(by)
+    if saved is None:
+        return {}
+    day = {"recording": saved.code, "happened_on": saved.happened_on.isoformat()}
+    return day | ({"recorded_for": saved.owner_name} if saved.owner_name else {})
+
+
+def _users_of(owner: Owner) -> set[int]:
+    whose = Q(pk=owner.member_id or 0) | Q(deputy=owner.deputy_id or 0) | Q(department=owner.department_id or 0)
+    accounts = apps.get_model("roster.Membership").objects.filter(whose, ended_at=None)
+    return set(accounts.values_list("user", flat=True))

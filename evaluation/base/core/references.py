@@ -1,0 +1,72 @@
+"""Notices refer to a private title instead of copying it, and each reader is shown what they may read at that moment.
+
+A notice stores a neutral name, such as a number, and beside it where the title is:
+
+    {"title": "三次会议第12号建议", "title@": "suggestion.suggestion:40"}
+"""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any
+
+from django.db.models import Model, QuerySet
+
+from evaluation.base.core.models import Notice
+from evaluation.base.core.wording import format_message
+
+if TYPE_CHECKING:
+    from evaluation.base.roster.models import Membership
+
+SUFFIX = "@"
+
+
+@dataclass(frozen=True, slots=True)
+class PrivateTitles:
+    """`visible_to`: the owning module's rule. `neutral_name`: what anybody may call a row."""
+
+    model: type[Model]
+    visible_to: Callable[["Membership"], QuerySet[Any]]
+    neutral_name: Callable[[Any], str]
+
+
+_private: dict[str, PrivateTitles] = {}
+
+
+def register(titles: PrivateTitles) -> None:
+    _private[titles.model._meta.label_lower] = titles  # noqa: SLF001 - Django documents it
+
+
+def refer(name: str, row: Model) -> dict[str, str]:
+    """The facts that stand for the row's title under this name."""
+    label = row._meta.label_lower  # noqa: SLF001 - Django documents it
+    return {name: _private[label].neutral_name(row), name + SUFFIX: f"{label}:{row.pk}"}
+
+
+def refer_to_subject(name: str, label: str, pk: int) -> dict[str, str]:
+    """`refer` for the subject of a to-do. Empty if its kind has no private titles."""
+    row = _private[label].model._default_manager.filter(pk=pk).first() if label in _private else None  # noqa: SLF001 - Django documents it
+    return refer(name, row) if row else {}
+
+
+def texts_of(notices: Sequence[Notice], readers: Iterable["Membership"]) -> list[str]:
+    """Each notice's sentence, with the titles that one of these roles may read now."""
+    wanted: dict[str, set[int]] = defaultdict(set)
+    for notice in notices:
+        for label, _colon, pk in (reference.partition(":") for reference in _references(notice).values()):
+            wanted[label].add(int(pk))
+    titles = {
+        f"{label}:{pk}": title
+        for reader in (readers if wanted else ())
+        for label, ids in wanted.items()
+        for pk, title in _private[label].visible_to(reader).filter(pk__in=ids).values_list("pk", "title")
+    }
+    texts = []
+    for notice in notices:
+        readable = {name: titles[reference] for name, reference in _references(notice).items() if reference in titles}
+        texts.append(format_message(notice.text, notice.facts | readable))
+    return texts
+
+
+def _references(notice: Notice) -> dict[str, str]:
+    return {name.removesuffix(SUFFIX): fact for name, fact in notice.facts.items() if name.endswith(SUFFIX)}

@@ -1,0 +1,350 @@
+"""Lists: one definition of columns gives the page, its form on a phone, its search and sorting, and the Excel file.
+
+Each stage declares its lists in `tables.py`, with the columns of django-tables2:
+
+    class ReportsTable(Table):
+        title = _("Duty reports")                                           # names the Excel file
+        search = by_name("deputy__")                                        # what `?q=` looks through
+        name = Column(_("Name"), accessor="deputy__distinct_name", order_by="deputy__pinyin",
+                      linkify=("report", [A("code")]))                      # the first column names the row
+        state = StateColumn(_("State"), marks={"accepted": "done"})         # a choice is shown in words
+        words = NumberColumn(_("Words"), order_by="words")                  # with `order_by` it can be sorted
+        phone = Column(_("Telephone"), visible=False)                       # in the Excel file only
+        actions = TemplateColumn(_("Change"), "report/buttons.html")        # on the page only; `record` is the row
+
+        def render_words(self, record: Report) -> str: ...                  # the cell, if it is more than a value
+        def value_words(self, record: Report) -> int: ...                   # the same in the Excel file, if it differs
+
+The view answers with `render_list(request, ReportsTable(reports), "report/reports.html", {...})`; the template says
+`{% include "ui/table.html" %}`, and `{% search_box … %}` where `search` is set. The same address with `?format=xlsx`
+gives all rows as an Excel file, which a worker makes if they are many. Cells hold dates and numbers as such; the page
+writes dates in words. The office can choose the file's columns (`list_columns`), among them those named in `optional`.
+Rows may be a queryset or a list; fetch what the cells show (`select_related`), or every row costs a query.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import datetime
+from functools import reduce
+from operator import or_
+from typing import TYPE_CHECKING, Any, ClassVar, TypeGuard, cast
+
+import django_tables2
+from django.core.paginator import Paginator
+from django.db.models import CharField, Count, OrderBy, OuterRef, Q, QuerySet, Subquery, TextField
+from django.db.models.functions import Coalesce
+from django.shortcuts import render
+from django.template import Context
+from django.template.context_processors import csrf
+from django.template.loader import get_template
+from django.utils import timezone, translation
+from django.utils.functional import cached_property
+from django.utils.html import format_html
+from django.utils.safestring import SafeString
+from django.utils.translation import gettext as _
+
+from documents.downloads import download
+from documents.tables import MEDIA_TYPE, Sheet, Value, to_xlsx
+from evaluation.base.core.lists.cells import exportable, percent_of, values_of
+from evaluation.base.core.lists.columns import Offer, choice_page, columns_asked
+from evaluation.base.core.lists.long_exports import leave_to_worker
+from evaluation.base.core.lists.name_order import name_key
+from evaluation.base.core.lists.natural_order import Natural, any_numerals
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping, Sequence
+
+    from django.http import HttpRequest, HttpResponse
+    from django.utils.functional import Promise
+
+    from evaluation.base.core.free_text.search import TextSearch
+
+
+LONGEST = 100  # characters of a search
+
+
+class Column(django_tables2.Column):
+    """A column that can be sorted if `order_by` says by what."""
+
+    empty_values = ()  # `render_…` is called for every row
+
+    def __init__(
+        self, verbose_name: str | Promise, *, order_by: str | Sequence[str] | None = None, **options: Any
+    ) -> None:
+        super().__init__(verbose_name, order_by=order_by, orderable=order_by is not None, **options)
+
+    def render(self, value: object, record: object, bound_column: Any) -> object:
+        """The value itself. Raises the error of a wrong accessor, which the library would show as an empty cell."""
+        return bound_column.accessor.resolve(record) if value is None else value
+
+    def order(self, queryset: QuerySet[Any], is_descending: bool) -> tuple[QuerySet[Any], bool]:  # noqa: FBT001
+        """Rows of equal value keep the usual order of the list, so that no page misses one."""
+        keys = [_sort_key(queryset, key) for key in (self.order_by.opposite if is_descending else self.order_by)]
+        return queryset.order_by(*keys, *queryset.query.order_by, "pk"), True
+
+
+def _sort_key(rows: QuerySet[Any], key: str) -> str | OrderBy:
+    """A column that sorts by pinyin follows the office's order of names; other text, the numbers in it."""
+    path, descending = key.removeprefix("-"), key.startswith("-")
+    if path.endswith("pinyin"):
+        return OrderBy(name_key(path.removesuffix("pinyin")), descending=descending)
+    field = rows.all().query.resolve_ref(path).output_field
+    is_text = isinstance(field, CharField | TextField) and not field.choices
+    return OrderBy(Natural(path), descending=descending) if is_text else key
+
+
+class NumberColumn(Column):
+    attrs: ClassVar = {"cell": {"class": "number"}}
+
+
+class StateColumn(Column):
+    """A state in words, marked as `marks` says: state → done, now or late."""
+
+    def __init__(self, verbose_name: str | Promise, *, marks: Mapping[str, str], **options: Any) -> None:
+        super().__init__(verbose_name, **options)
+        self.marks = marks
+
+    def render(self, value: object, record: object, bound_column: Any) -> object:
+        mark = self.marks.get(bound_column.accessor.resolve(record), "")
+        return format_html('<span class="state {}">{}</span>', mark, value)
+
+    def value(self, value: object) -> object:
+        return value
+
+
+class TemplateColumn(django_tables2.TemplateColumn):
+    """A cell with a template of its own; the Excel file, if the column is in it, holds the plain value."""
+
+    def __init__(
+        self, verbose_name: str | Promise, template_name: str, *, exclude_from_export: bool = True, **options: Any
+    ) -> None:
+        options |= {"verbose_name": verbose_name, "exclude_from_export": exclude_from_export}
+        super().__init__(template_name=template_name, **options)
+
+    def render(self, table: Table, **cell: Any) -> SafeString:
+        template = cast("Any", get_template(self.template_name)).template
+        with table.cell_context.push(self.get_context_data(table=table, **cell)):
+            return SafeString(template.render(table.cell_context).strip())  # the template has escaped its values
+
+    def value(self, value: object) -> object:
+        return value
+
+
+class Table(django_tables2.Table):
+    title: str | Promise = ""
+    search: Sequence[str] = ()  # lookups; one of them must match
+    reads: Sequence[str] = ()  # where the rows are wide: the only columns that cells and links need
+    excel_language: str | None = None  # of the headings, if it is not the reader's
+    has_excel = False  # whether export links stand below it: only where a view answers them
+    has_title_row = False  # in the Excel file: for a list that is printed and signed, without empty columns
+    excel_address = ""  # of that view, if it is not the page's own
+    optional: Sequence[str] = ()  # columns that only a file has, and only if the office chooses them
+    exported: Sequence[str] = ()  # the columns of the file that is being made, for `complete`
+    per_page = 50
+    # on a phone: "cards brief" runs the values on in one line, "cards brief named" each after its heading
+    looks = "cards"
+    counted_ahead = 1000  # rows behind the page: to count ten years of them would take longer than all the rest
+    has_more = False  # than were counted
+    search_is_cut = False
+
+    def __init__(self, rows: QuerySet[Any] | Sequence[Any], **options: Any) -> None:
+        super().__init__(rows, **{"attrs": {"class": self.looks}, "orderable": False, **options})
+        if isinstance(rows, QuerySet) and "order_by" not in options:
+            # the library sorts again by the columns that it recognises in the order, which can change that order
+            if self.data.data.query.order_by[:1] != rows.query.order_by[:1]:
+                self._order_by = None  # no heading claims it
+            self.data.data = rows
+
+    def complete(self, rows: Sequence[Any]) -> None:
+        """Give the rows of a page what their query leaves out: sums that would be worked out for every row to sort."""
+
+    def notes(self) -> Sequence[str]:
+        """Return the lines below the table in the Excel file."""
+        return ()
+
+    def text_search(self, typed: str) -> TextSearch | None:  # noqa: ARG002 - for subclasses
+        """Override to answer `?q=` by full-text search instead of the lookups in `search`."""
+        return None
+
+    def search_filter(self, typed: str) -> Q:
+        """The rows that `?q=` asks for."""
+        if texts := self.text_search(typed):
+            return texts.matches()
+        words = {typed, "".join(typed.split())}  # some write 唐 小溪
+        return reduce(or_, (word_filter(lookup, word) for lookup in self.search for word in words))
+
+    @cached_property
+    def cell_context(self) -> Context:
+        """One for the templates of all cells: the library would run the context processors for each."""
+        request = getattr(self, "request", None)
+        given = getattr(self, "context", Context()).flatten()
+        return Context(given | ({"request": request, **csrf(request)} if request else {}))
+
+    @property
+    def is_sortable(self) -> bool:
+        return any(column.orderable for column in self.columns)
+
+
+def word_filter(lookup: str, word: str) -> Q:
+    """Chinese has no capitals. For `icontains` PostgreSQL would still put every row into capitals, which is slow.
+
+    A constituency or a group is also found by another spelling of its number.
+    """
+    if lookup.endswith(("constituency__name__contains", "group__name__contains")) and (pattern := any_numerals(word)):
+        return Q(**{lookup: word}) | Q(**{lookup.replace("__contains", "__regex"): pattern})
+    return Q(**{lookup.replace("__icontains", "__contains") if word.lower() == word.upper() else lookup: word})
+
+
+def by_name(path: str = "") -> tuple[str, ...]:
+    """For `search`: a part of the name, or the beginning of its pinyin or initials. `path` leads to the person."""
+    return f"{path}name__contains", f"{path}pinyin__istartswith", f"{path}initials__istartswith"
+
+
+def name_of(path: str) -> tuple[str, ...]:
+    """For `reads`: what the `distinct_name` of the deputy at `path` is made of."""
+    return f"{path}__name", f"{path}__mark"
+
+
+def number_of(rows: QuerySet[Any], field: str, outer: str = "pk") -> Coalesce:
+    """For `annotate`: how many of these refer by `field` to the outer row. Counted only for rows that are read."""
+    counted = rows.filter(**{field: OuterRef(outer)}).order_by().values(field).annotate(found=Count("*"))
+    return Coalesce(Subquery(counted.values("found")), 0)
+
+
+def looked_for(request: HttpRequest) -> str:
+    """What `?q=` asks for; nobody types more, and SQLite refuses to compare with a whole book."""
+    return request.GET.get("q", "").strip()[:LONGEST]
+
+
+def wants_excel(request: HttpRequest) -> bool:
+    return request.GET.get("format") == "xlsx"
+
+
+def render_list(
+    request: HttpRequest,
+    table: Table,
+    template: str,
+    context: Mapping[str, object] | None = None,
+    *,
+    excel: bool = True,
+) -> HttpResponse:
+    """A page of the table as searched and sorted, or all of it as an Excel file. `excel=False` offers no file."""
+    table.request, table.has_excel = request, excel
+    typed = looked_for(request)
+    if typed and table.search:
+        table.data.data = table.data.data.filter(table.search_filter(typed))
+    if "sort" in request.GET:
+        table.order_by = request.GET["sort"]
+    if excel and wants_excel(request):
+        return leave_to_worker(request, str(table.title), table.data.data) or table_as_excel(request, table)
+    if typed and table.search and (texts := table.text_search(typed)):
+        table.search_is_cut = texts.is_cut()
+    if _is_of_rows(table.data.data):
+        _count_ahead(table, table.data.data, request.GET.get("page", ""))
+    table.paginator = Paginator(table.rows, table.per_page)
+    table.page = table.paginator.get_page(request.GET.get("page"))
+    table.page.object_list.data = _completed(table, table.page.object_list.data)
+    return render(request, template, {"table": table, **(context or {})})
+
+
+def table_as_excel(request: HttpRequest, table: Table) -> HttpResponse:
+    offer = _offer(table)
+    if page := choice_page(request, offer):
+        return page
+    columns = columns_asked(request, offer)
+    table.exported = [column.name for column in columns]
+    table.data.data = _completed(table, table.data.data)
+    on_progress = getattr(request, "on_progress", None)  # where a worker makes the file
+    with translation.override(table.excel_language or translation.get_language()):
+        lines = []
+        for number, line in enumerate(values_of(table, table.exported)):
+            lines.append(line)
+            if on_progress:
+                on_progress(number, len(table.data.data))
+        name = str(table.title)
+        sheet = Sheet(name, [each.heading for each in columns], lines[1:], name * table.has_title_row, table.notes())
+        return send_excel(name, [_without_empty_columns(sheet) if table.has_title_row else sheet])
+
+
+def _without_empty_columns(sheet: Sheet) -> Sheet:
+    filled = [at for at in range(len(sheet.heading)) if any(row[at] not in {None, ""} for row in sheet.rows)]
+    heading, *rows = ([line[at] for at in filled] for line in (sheet.heading, *sheet.rows))
+    return replace(sheet, heading=list(map(str, heading)), rows=rows) if filled else sheet
+
+
+def _offer(table: Table) -> Offer:
+    with translation.override(table.excel_language or translation.get_language()):
+        headings = {name: str(column.header) for name, column in exportable(table).items()}
+    usual = [name for name in headings if name not in table.optional]
+    return Offer(f"{type(table).__module__}.{type(table).__name__}", str(table.title), headings, usual)
+
+
+def rows_as_excel(
+    request: HttpRequest,
+    list_key: str,
+    title: str,
+    heading: Sequence[str],
+    rows: Sequence[Sequence[Value]],
+    *,
+    signed: Sequence[str] = (),
+) -> HttpResponse:
+    """`table_as_excel` for a list that has no `Table`. Its page includes `ui/columns_link.html`.
+
+    A list with lines to be `signed` below it has its title above it.
+    """
+    offer = Offer.of_headings(list_key, title, heading)
+    if page := choice_page(request, offer):
+        return page
+    columns = columns_asked(request, offer)
+    cells = (dict(zip(offer.usual, row, strict=False)) for row in rows)
+    chosen = [[row.get(column.name) for column in columns] for row in cells]
+    return send_excel(title, [Sheet(title, [each.heading for each in columns], chosen, title * bool(signed), signed)])
+
+
+def _count_ahead(table: Table, rows: QuerySet[Any], page: str) -> None:
+    """Count the rows up to this page and some way beyond. The page then says "more than"."""
+    most = (int(page[:6]) if page.isdecimal() else 1) * table.per_page + table.counted_ahead
+    count = rows.values("pk").order_by()[: most + 1].count()
+    table.has_more = count > most
+    table.data._length = min(count, most)  # noqa: SLF001 - where the library keeps its own count
+
+
+def _is_of_rows(data: QuerySet[Any] | Sequence[Any]) -> TypeGuard[QuerySet[Any]]:
+    """Not of values, nor a list."""
+    return isinstance(data, QuerySet) and getattr(data, "_fields", None) is None
+
+
+def _narrowed(table: Table, rows: QuerySet[Any]) -> QuerySet[Any]:
+    if not table.reads:
+        return rows.all()
+    joined = {path.rpartition("__")[0] for path in table.reads} - {""}
+    narrow = rows.select_related(None).only(*table.reads)
+    return narrow.select_related(*joined) if joined else narrow
+
+
+def _completed(table: Table, rows: QuerySet[Any] | Sequence[Any]) -> list[Any]:
+    fetched = list(_narrowed(table, rows) if _is_of_rows(rows) else rows)
+    table.complete(fetched)
+    return fetched
+
+
+def as_excel(name: str, heading: Sequence[str], rows: Sequence[Sequence[Value]]) -> HttpResponse:
+    """A download called `name`.xlsx; its sheet bears the same name."""
+    return send_excel(name, [Sheet(name, heading, rows)])
+
+
+def statistics_as_excel(name: str, sections: Iterable[Any]) -> HttpResponse:
+    """One sheet of all sections. Each has a `title` and `lines`, and these have `words`, `count` and `share`."""
+    rows = [(one.title, line.words, line.count, percent_of(line.share)) for one in sections for line in one.lines]
+    return as_excel(name, [_("Section"), _("Statistic"), _("Count"), _("Share (%)")], rows)
+
+
+def send_excel(name: str, sheets: Iterable[Sheet]) -> HttpResponse:
+    """Several sheets in one download. Times are those on the wall."""
+    local = [replace(sheet, rows=[[_on_the_wall(value) for value in row] for row in sheet.rows]) for sheet in sheets]
+    return download(to_xlsx(local), f"{name}.xlsx", MEDIA_TYPE)
+
+
+def _on_the_wall(value: Value) -> Value:
+    return timezone.localtime(value) if isinstance(value, datetime) else value

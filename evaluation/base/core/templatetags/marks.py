@@ -1,0 +1,20 @@
+from collections.abc import Iterable
+
+from django import template
+from django.utils.html import format_html, format_html_join
+from django.utils.safestring import SafeString
+
+from evaluation.base.core.free_text.personal_details import Mark, marks_in, pieces
+
+register = template.Library()
+
+
+@register.filter
+def marked(text: str, spare: str = "") -> SafeString:
+    """The text with names, numbers and addresses highlighted, except for the name `spare`."""
+    return highlighted(text, marks_in(text, spare=[spare]))
+
+
+def highlighted(text: str, marks: Iterable[Mark]) -> SafeString:
+    runs = pieces(text, [(mark.start, mark.end) for mark in marks])
+    return format_html_join("", "{}", ([format_html("<mark>{}</mark>", run) if is_in else run] for run, is_in in runs))

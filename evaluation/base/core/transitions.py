@@ -1,0 +1,309 @@
+"""Transitions: who may do what to a row, in which states, and the resulting state.
+
+Each module declares them in its `transitions.py`. One declaration guards the action, controls the button and finds
+the rows a user can act on. See `evaluation/cycle/report` for an example.
+"""
+
+from __future__ import annotations
+
+import functools
+import inspect
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import KW_ONLY, dataclass
+from functools import reduce
+from operator import and_
+from types import MappingProxyType
+from typing import TYPE_CHECKING, Any, Generic, NamedTuple, ParamSpec, TypeVar, cast
+
+from django.core.exceptions import ObjectDoesNotExist
+from django.db import connection
+from django.db.models import BooleanField, ExpressionWrapper, Model, Q, QuerySet
+from django.utils import timezone
+
+from documents.rollback import atomic_with_files
+from evaluation.base.core import recording
+from evaluation.base.core.audit import log_event
+from evaluation.base.core.errors import DeletedMeanwhile, NotAllowed, NotRecordable, NotYourself
+from evaluation.base.core.undoing import way_back
+
+if TYPE_CHECKING:
+    from documents.errors import Refusal
+    from evaluation.base.roster.models import Membership
+
+M = TypeVar("M", bound=Model)
+P = ParamSpec("P")
+R = TypeVar("R")
+T = TypeVar("T")
+
+Relation = Callable[["Membership"], Q]  # selects the rows that a membership is related to
+Rows = Callable[[], QuerySet[M]]
+Facts = Mapping[str, str | int | bool | None]
+
+NOBODY = Q(pk__in=[])
+
+
+def through(field: str, asked: Q) -> Q:
+    """Prefix each lookup in the Q with `field`. This gives a join; a subquery would scan the related table."""
+    parts = (
+        through(field, part) if isinstance(part, Q) else (f"{field}__{part[0]}", part[1])
+        for part in cast("list[Q | tuple[str, object]]", asked.children)
+    )
+    return Q(*parts, _connector=asked.connector, _negated=asked.negated)
+
+
+class Logged(NamedTuple, Generic[R]):
+    """An action's return value: the caller's result and the data for the audit log."""
+
+    result: R
+    facts: Facts | None = MappingProxyType({})  # None: log nothing
+    about: Model | None = None  # the row to log against; None: the action's subject
+
+
+@dataclass(frozen=True, slots=True)
+class Condition:
+    """A precondition on a row, and the refusal raised if it fails.
+
+    The refusal's messages may use %(role)s, %(state)s and %(name)s.
+    """
+
+    holds: Q
+    refusal: type[Refusal]
+
+
+@dataclass(frozen=True, slots=True)
+class Transition(Generic[M]):
+    """The rules for one action on one model.
+
+    name      the name in the audit log: "<stage>.<action>"
+    rows      returns the base queryset
+    who       who may do it; `never` excludes people even if `who` matches
+    within    the allowed source states (empty: any); other states raise `not_now`
+    to        the target state; None leaves it unchanged, and so it is for the states in `keeps`
+    needs     further preconditions
+    locks     related rows to lock as well, from the plan down; other actions that lock them will wait
+    recorded  who may enter it for its owner, or later with its real day (`recording.py`); None: nobody
+    back      how a mistake is put right (`way_back.py`); a test requires it of every transition of the product
+    """
+
+    name: str
+    _: KW_ONLY
+    rows: Rows[M]
+    who: Relation
+    never: Relation = lambda _by: NOBODY
+    within: Collection[str] = ()
+    not_now: type[Refusal] = NotAllowed
+    to: str | None = None
+    keeps: Collection[str] = ()
+    needs: Sequence[Condition] = ()
+    locks: Sequence[str] = ()
+    recorded: recording.Recordable | None = None
+    back: way_back.WayBack | None = None
+
+    def __post_init__(self) -> None:
+        if self.recorded:
+            recording.RECORDABLE[self.name] = self.recorded
+        if isinstance(self.back, way_back.Irreversible):
+            way_back.IRREVERSIBLE[self.name] = self.back
+        if self.back is way_back.NO_CHANGE:
+            way_back.UNCHANGING.add(self.name)
+
+    def also_needs(self, condition: Condition) -> None:
+        """For a later module, when Django starts: a precondition on rows that this one cannot import."""
+        object.__setattr__(self, "needs", [*self.needs, condition])
+
+    def people(self, by: Membership) -> list[Condition]:
+        """The permission checks, regardless of state."""
+        return [
+            Condition(~self.never(by), NotYourself),
+            Condition(self._open_rows(by), NotRecordable if recording.entry_of(by) else NotAllowed),
+        ]
+
+    def _open_rows(self, by: Membership) -> Q:
+        """The rows for which `by` has permission: as a recorder if the membership carries an entry."""
+        entry = recording.entry_of(by)
+        if by.ended_at is not None:
+            return NOBODY
+        if entry is None:
+            return self.who(by)
+        if self.recorded:
+            return self.recorded.by(by)
+        return self.who(by) if entry.is_running else NOBODY  # called by an action that is being recorded
+
+    def conditions(self, by: Membership) -> list[Condition]:
+        """All conditions in the order they are checked: permission, `needs`, state."""
+        return [
+            *self.people(by),
+            *self.needs,
+            *([Condition(Q(state__in=self.within), self.not_now)] if self.within else []),
+        ]
+
+    def open_to(self, by: Membership) -> QuerySet[M]:
+        """The rows to which `by` may do this now."""
+        return self.rows().filter(*_holds(self.conditions(by)))
+
+    def flag(self, by: Membership) -> ExpressionWrapper[Q]:
+        """An expression for `annotate`: whether `by` may do this now. Saves a query per row."""
+        return _all_of(_holds(self.conditions(by)))
+
+    def check(self, by: Membership, row: M) -> None:
+        """Check permission, `needs` and state; raise the refusal for the first that fails."""
+        conditions = self.conditions(by)
+        if not self.meets(row, conditions):
+            self._refuse(by, row, conditions)
+
+    def may(self, by: Membership, row: M) -> bool:
+        """Whether `by` has permission, in any state."""
+        return self.meets(row, self.people(by))
+
+    def meets(self, row: M, conditions: Sequence[Condition]) -> bool:
+        """Whether the row, as it is in the database now, meets all of them."""
+        return self.rows().filter(*_holds(conditions), pk=row.pk).exists()
+
+    def role_may(self, by: Membership) -> bool:
+        """Whether this membership could have permission for any row at all."""
+        return self._open_rows(by) != NOBODY
+
+    def permit_role(self, by: Membership) -> None:
+        """Raise NotAllowed unless `role_may` is true."""
+        if not self.role_may(by):
+            raise NotAllowed(role=by.get_role_display())
+
+    def permit(self, by: Membership, row: M) -> None:
+        """Check permission only, and raise if it is missing. Call this before validating a form."""
+        self._refuse(by, row, self.people(by))
+
+    def row_of(self, subject: Model) -> M:
+        """The row to check and lock; by default the subject itself."""
+        return cast("M", subject)
+
+    def moves(self, row: M) -> bool:
+        """Return whether the action leaves this row in the state `to`."""
+        return self.to is not None and cast("Any", row).state not in self.keeps
+
+    def lock(self, by: Membership, subject: Model) -> tuple[M, Model]:
+        """Lock the row and check all conditions. Return the reloaded (row, subject), or raise the refusal."""
+        pk = self.row_of(subject).pk
+        if connection.features.has_select_for_update:  # SQLite's transaction has locked everything already
+            self._lock_rows(pk)
+        # joined data may be stale after waiting for the locks, so read the row only now, while checking it
+        conditions = self.conditions(by)
+        passed = self.rows().filter(*_holds(conditions), pk=pk).first()
+        row = passed or self._reload(pk)
+        if not passed:
+            self._refuse(by, row, conditions)
+        return row, row
+
+    def log(self, by: Membership, about: Model, facts: Facts) -> None:
+        log_event(by, self.name, about, **facts)
+
+    def _reload(self, pk: Any) -> M:
+        return self.rows().get(pk=pk)
+
+    def _lock_rows(self, pk: Any) -> None:
+        """PostgreSQL locks in the order listed; using the same order everywhere prevents deadlocks."""
+        same = self.rows().order_by().select_related(None).prefetch_related(None)
+        same = same.select_related(*self.locks) if self.locks else same
+        same = same.only("pk", *(f"{other}__id" for other in self.locks))
+        same.select_for_update(of=(*self.locks, "self"), no_key=True).get(pk=pk)
+
+    def _refuse(self, by: Membership, row: M, conditions: Sequence[Condition]) -> None:
+        for condition in conditions:
+            if not self.meets(row, [condition]):
+                state = cast("Any", self._reload(row.pk)).get_state_display() if self.within else ""
+                raise condition.refusal(role=by.get_role_display(), state=state, name=str(row))
+
+
+def allowed(by: Membership, transition: Transition[M], subject: Model) -> bool:
+    """Whether `by` may do this to the row now. Use it to show a button."""
+    row = transition.row_of(subject)
+    if transition.within and cast("Any", row).state not in transition.within:
+        return False  # saves a query for most buttons on a page
+    return transition.meets(row, transition.conditions(by))
+
+
+def may_record(by: Membership, transition: Transition[M], subject: Model, *, in_any_state: bool = False) -> bool:
+    """Whether `by` may record this for its owner now. Use it to show a button."""
+    recorder = recording.recording(by, on=timezone.localdate())
+    if not transition.role_may(recorder):
+        return False
+    return (
+        transition.may(recorder, transition.row_of(subject)) if in_any_state else allowed(recorder, transition, subject)
+    )
+
+
+def allowed_among(by: Membership, transitions: Collection[Transition[M]], row: M) -> list[Transition[M]]:
+    """The transitions `by` may apply to the row now, in one query. For pages with many buttons."""
+    state = getattr(row, "state", None)
+    fitting = [one for one in transitions if one.role_may(by) and (not one.within or state in one.within)]
+    if not fitting:
+        return []
+    return _open(fitting, fitting[0], row, [one.conditions(by) for one in fitting])
+
+
+def who_may(accounts: Sequence[Membership], transition: Transition[M], row: M) -> list[Membership]:
+    """The accounts with permission for this row, in any state. One query."""
+    return _open(accounts, transition, row, [transition.people(by) for by in accounts])
+
+
+def _open(choices: Sequence[T], of: Transition[M], row: M, conditions: Sequence[Sequence[Condition]]) -> list[T]:
+    """The choices whose conditions are all true of the row. One that they share is asked once."""
+    asked = list(dict.fromkeys(one.holds for needed in conditions for one in needed))
+    rows = of.rows().filter(pk=row.pk).order_by().values_list(*(_all_of([holds]) for holds in asked))
+    met = {holds for flags in (rows[:1] if choices else ()) for holds, flag in zip(asked, flags, strict=True) if flag}
+    return [choice for choice, needed in zip(choices, conditions, strict=True) if met.issuperset(_holds(needed))]
+
+
+def _holds(conditions: Sequence[Condition]) -> tuple[Q, ...]:
+    return tuple(one.holds for one in conditions)
+
+
+def _all_of(holds: Sequence[Q]) -> ExpressionWrapper[Q]:
+    return ExpressionWrapper(reduce(and_, holds), BooleanField())
+
+
+def action(transition: Transition[M]) -> Callable[[Callable[P, Logged[R]]], Callable[P, R]]:
+    """Turn a function into the atomic action for a transition.
+
+    Its arguments are keyword-only: the row first, and `by`. The decorator locks and reloads the row, then checks the
+    transition, which may raise a refusal. The function saves its own changes and returns `Logged(result, facts)`.
+    The decorator then sets the state, writes the audit log and returns `result`.
+    """
+
+    def make(function: Callable[P, Logged[R]]) -> Callable[P, R]:
+        subject, *others = inspect.signature(function).parameters.values()
+        if "by" not in {p.name for p in others} or any(
+            p.kind not in {p.KEYWORD_ONLY, p.VAR_KEYWORD} for p in (subject, *others)
+        ):
+            message = f"{function.__module__}.{function.__name__}: an action takes keywords only, `by` among them"
+            raise TypeError(message)
+
+        @functools.wraps(function)
+        def wrapper(*args: P.args, **kwargs: P.kwargs) -> R:
+            given = cast("dict[str, Any]", kwargs)
+            by = given["by"]
+            with atomic_with_files():
+                try:
+                    row, changed = transition.lock(by, given[subject.name])
+                except ObjectDoesNotExist:
+                    raise DeletedMeanwhile from None
+                given[subject.name] = changed
+                entry = recording.entry_of(by)
+                records = False
+                if entry and transition.recorded and not entry.is_running:
+                    records = True
+                    by = given["by"] = recording.begin(transition.name, transition.recorded, row, by, entry)
+                result, facts, about = function(*args, **kwargs)
+                if transition.moves(row):
+                    cast("Any", row).state = transition.to
+                    row.save(update_fields=["state"])
+                if records:
+                    recording.finish(by, about)
+                # a recording is logged even where the owner's own step is not
+                if facts is not None or (records and recording.recording_of(by)):
+                    transition.log(by, about or changed, facts or {})
+            return result
+
+        vars(wrapper)["transition"] = transition  # for tests that try every action
+        return wrapper
+
+    return make

@@ -1,0 +1,9 @@
+from django.apps import AppConfig
+
+
+class RosterConfig(AppConfig):
+    name = "evaluation.base.roster"
+    label = "roster"
+
+    def ready(self) -> None:
+        from evaluation.base.roster import reversals  # noqa: F401, PLC0415 - it needs the loaded models

@@ -1,0 +1,54 @@
+"""Compares imported voter representatives and committee attendees with the stored lists."""
+
+from collections.abc import Collection, Iterable
+from dataclasses import replace
+from typing import Any, TypeVar
+
+from django.db.models import QuerySet
+
+from evaluation.base.roster.comparing.persons import Identified, Identifier
+from evaluation.base.roster.comparing.steps import Answers, Change, Step, differences
+from evaluation.base.roster.models import Congress, ListedPerson
+from evaluation.base.roster.parsing import AttendanceRow, VoterRow
+from evaluation.base.roster.parsing.identity import marks_of
+
+Row = TypeVar("Row", bound=VoterRow | AttendanceRow)
+
+
+def compare_listed(
+    model: type[ListedPerson], congress: Congress, rows: Iterable[Row], answers: Answers, decided: Collection[str]
+) -> tuple[list[Step[Any, Any]], Identified[Any, Any]]:
+    """Compare rows with the list. On who votes, the user's answers override the table."""
+    people: QuerySet[ListedPerson] = QuerySet(model).filter(congress=congress)
+    if "group" in model.FROM_TABLE:
+        people = people.select_related("group", "constituency")  # type: ignore[misc]  # of voter representatives
+    identified = Identifier[Any, Any]([(person, marks_of(person)) for person in people], answers, decided).identify(
+        rows
+    )
+    steps = []
+    for entry in identified.entries:
+        row = _with_votes(entry.row, entry.person, answers)
+        step: Step[Any, Any] = Step(row, entry.person)
+        if entry.person is not None:
+            step.changes = _changes(entry.person, row)
+        steps.append(step)
+    return steps, identified
+
+
+def _with_votes(row: Row, person: ListedPerson | None, answers: Answers) -> Row:
+    if answer := answers.get(f"votes:{row.row}"):
+        return replace(row, votes=answer == "yes")
+    if person is not None and person.votes_in_table == row.entitlement.votes:
+        return replace(row, votes=person.votes)  # the table says nothing new, so what people set by hand stays
+    return row
+
+
+def _changes(person: ListedPerson, row: Row) -> list[Change]:
+    known = {name: getattr(person, name) for name in person.FROM_TABLE}
+    known |= {name: str(known[name] or "") for name in ("group", "constituency") if name in known}
+    changes = differences((name, value, getattr(row, name)) for name, value in known.items())
+    changes += differences([("is_active", person.is_active, True), ("votes", person.votes, row.votes)])
+    votes, before = row.entitlement.votes, person.votes_in_table
+    if votes != before and (before is not None or votes != person.votes):
+        changes.append(Change("votes_in_table", before, votes))
+    return changes

@@ -1,0 +1,144 @@
+"""The preview of everything an import would change."""
+
+import hashlib
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from django.db.models import QuerySet
+
+from documents.names import marked
+from evaluation.base.roster.comparing.deputies import compare
+from evaluation.base.roster.comparing.listed import compare_listed
+from evaluation.base.roster.comparing.persons import Identified, Question
+from evaluation.base.roster.comparing.steps import Answers, Step
+from evaluation.base.roster.models import (
+    Congress,
+    Deputy,
+    DeputyGroup,
+    KnownRepeat,
+    ListedPerson,
+    StandingMember,
+    Term,
+    VoterRep,
+)
+from evaluation.base.roster.parsing import AttendanceRow, DeputyRow, Finding, Kind, ParsedTable, Severity, VoterRow
+from evaluation.base.roster.queries import Totals, running_term
+from evaluation.base.table_reader.groups import as_known
+
+AnyStep = Step[Any, Any]
+LISTED: dict[str, type[ListedPerson]] = {"voters": VoterRep, "attendance": StandingMember}
+
+
+@dataclass(frozen=True, slots=True)
+class Preview:
+    """`absent`: how many are known here and not in the table; they are left as they are."""
+
+    kind: Kind | None
+    parsed: ParsedTable
+    steps: Sequence[AnyStep]
+    term: Term | None
+    absent: int
+    identified: Identified[Any, Any] = field(default_factory=lambda: Identified([]))
+    absent_members: Sequence[ListedPerson] = ()  # of the committee's list
+    leaving: bool = False  # whether they are taken off the list
+    asks_for_term: bool = False  # the title names a later term: the page asks, the command only warns
+    absent_names: Sequence[str] = ()  # of deputies and voter representatives
+
+    def _with(self, outcome: str) -> list[AnyStep]:
+        return [step for step in self.steps if step.outcome == outcome]
+
+    @property
+    def created(self) -> list[AnyStep]:
+        return self._with("created")
+
+    @property
+    def changed(self) -> list[AnyStep]:
+        return self._with("changed")
+
+    @property
+    def left_alone(self) -> list[AnyStep]:
+        return self._with("left_alone")
+
+    @property
+    def errors(self) -> list[Finding]:
+        return self.parsed.errors
+
+    @property
+    def warnings(self) -> list[Finding]:
+        return self.parsed.warnings
+
+    @property
+    def totals(self) -> Totals:
+        """Of the committee's list as it will be, or of the voter representatives in the table."""
+        votes = [step.row.votes for step in self.steps] if self.kind != "deputies" else []
+        return Totals.of([*votes, *(member.votes for member in self.absent_members if not self.leaving)])
+
+    @property
+    def questions(self) -> list[Question]:
+        """Namesakes that the user must confirm as the same person or different people."""
+        return self.identified.questions
+
+    @property
+    def unanswered(self) -> int:
+        return sum(question.answer is None for question in self.questions) + self.totals.doubtful
+
+    @property
+    def digest(self) -> str:
+        """A hash of the pending changes, which ensures that the user confirms exactly what was shown."""
+        shown = [
+            (step.person and step.person.pk, step.first, step.row, step.changes, step.new_years, step.new_mandate)
+            for step in self.steps
+        ]
+        left = [member.pk for member in self.absent_members if self.leaving]
+        return hashlib.sha256(repr((shown, left)).encode()).hexdigest()
+
+
+def preview_of(congress: Congress, parsed: ParsedTable, answers: Answers | None = None) -> Preview:
+    """Compare a parsed table with the stored data, even if it has errors. Raises NoTerm for deputies."""
+    answers = answers or {}
+    if parsed.kind is None:
+        return Preview(parsed.kind, parsed, [], None, 0)
+    kind, parsed = parsed.kind, _with_known_groups(congress, parsed)
+    decided = set(KnownRepeat.objects.filter(congress=congress).values_list("digest", flat=True))
+    if kind == "deputies":
+        term = running_term(congress)
+        steps, odd, who = compare(congress, term, parsed.deputies(), answers, decided)
+        asks = False
+        if parsed.term not in (None, term.number) and {row.level for row in parsed.deputies()} == {congress.level}:
+            asks = (parsed.term or 0) > term.number and answers.get("term") != "yes"
+            odd.append(
+                Finding(Severity.WARNING, "term_elsewhere", 0, facts={"term": parsed.term, "running": term.number})
+            )
+        findings = sorted([*parsed.findings, *odd, *who.findings], key=lambda finding: finding.row)
+        there = Deputy.objects.filter(mandates__term=term, mandates__ended_on=None).distinct()
+        seen = {step.person.pk for step in steps if step.person}
+        names = [marked(name, mark) for pk, name, mark in there.values_list("pk", "name", "mark") if pk not in seen]
+        parsed = replace(parsed, findings=tuple(findings))
+        return Preview("deputies", parsed, steps, term, len(names), who, asks_for_term=asks, absent_names=names)
+    model = LISTED[kind]
+    rows: list[VoterRow | AttendanceRow] = [*parsed.voters(), *parsed.attendance()]
+    listed, people = compare_listed(model, congress, rows, answers, decided)
+    parsed = replace(parsed, findings=(*parsed.findings, *people.findings))
+    seen = {step.person.pk for step in listed if step.person is not None}
+    active: QuerySet[ListedPerson] = QuerySet(model).filter(congress=congress, is_active=True)
+    gone = [person for person in active if person.pk not in seen]
+    leaving = bool(gone) and answers.get("absent") == "no"
+    on_list = gone if parsed.kind == "attendance" else []
+    names = [] if on_list else [person.name for person in gone]
+    return Preview(parsed.kind, parsed, listed, None, len(gone), people, on_list, leaving=leaving, absent_names=names)
+
+
+def _with_known_groups(congress: Congress, parsed: ParsedTable) -> ParsedTable:
+    """Map group names to existing groups, and warn about voters whom no group would invite."""
+    if parsed.kind == "attendance":
+        return parsed
+    known = list(DeputyGroup.objects.filter(congress=congress).values_list("name", flat=True))
+    people: list[DeputyRow | VoterRow] = [*parsed.deputies(), *parsed.voters()]
+    names = as_known([row.group for row in people], known)
+    rows = tuple(replace(row, group=names.get(row.group, "")) for row in people)
+    alone = sum(not row.group for row in parsed.voters())
+    if not alone or not (known or names):
+        return replace(parsed, rows=rows)
+    odd = Finding(Severity.WARNING, "group_missing", 0, facts={"people": alone})
+    return replace(parsed, rows=rows, findings=(odd, *parsed.findings))

@@ -1,0 +1,136 @@
+from collections.abc import Sequence
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+from django.utils.translation import gettext_lazy as _
+
+from documents.forms.fields import DayField, ReasonField
+from evaluation.base.roster.models import Congress, Constituency, Deputy, DeputyGroup, Mandate
+from evaluation.base.roster.models.deputy import EDITABLE
+from evaluation.base.roster.seats.holding import start_of
+from evaluation.base.roster.states import EXPLAINED_LEVELS, GroupRole, Level
+from evaluation.base.table_reader.cells import read_month, read_name
+
+
+class DeputyForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class takes no argument when it runs
+    """The facts of a person, changed by hand; `lock_version` is what was shown."""
+
+    lock_version = forms.IntegerField(widget=forms.HiddenInput)
+
+    class Meta:
+        model = Deputy
+        fields = [*EDITABLE, "lock_version"]
+
+    def __init__(self, *args: Any, mandates: Sequence[Mandate] = (), **kwargs: Any) -> None:
+        """`mandates` each get a field for their first day; that of the first is `started_on`."""
+        super().__init__(*args, **kwargs)
+        self.mandates = {f"started_on_{row.pk}" if place else "started_on": row for place, row in enumerate(mandates)}
+        for name, mandate in self.mandates.items():
+            about = {"number": mandate.term.in_words, "level": mandate.get_level_display()}
+            self.fields[name] = DayField(
+                label=_("First day in office (%(level)s, term %(number)s)") % about, initial=start_of(mandate),
+                help_text=_("After a by-election, the day of the election. Absences before it do not count."),
+                required=False,
+            )  # fmt: skip
+
+    def clean(self) -> dict[str, Any]:
+        """`first_days`: mandate → its corrected first day."""
+        data = super().clean() or {}
+        typed = {mandate: data.pop(name, None) for name, mandate in self.mandates.items()}
+        days = {mandate: day for mandate, day in typed.items() if day and day != start_of(mandate)}
+        return data | {"first_days": days} if days else data
+
+    def clean_name(self) -> str:
+        return clean_name(self.cleaned_data["name"])
+
+    def clean_birth_month(self) -> str:
+        return clean_month(self.cleaned_data["birth_month"])
+
+
+class AddDeputyForm(forms.Form):
+    name = forms.CharField(label=_("Name"), max_length=60)
+    level = forms.TypedChoiceField(label=_("Level"), choices=EXPLAINED_LEVELS, coerce=Level)
+    started_on = DayField(label=_("Elected on"))
+    group = forms.ModelChoiceField(DeputyGroup.objects.none(), label=_("Group"), required=False)
+    constituency = forms.ModelChoiceField(Constituency.objects.none(), label=_("Constituency"), required=False)
+    namesake = forms.BooleanField(
+        label=_("Different person with the same name"),
+        required=False,
+        help_text=_("Only tick this if someone else on the roster has the same name."),
+    )
+    same_person = forms.BooleanField(
+        label=_("Same person, with a further mandate"),
+        required=False,
+        help_text=_("For somebody on the roster who is also a deputy at another level."),
+    )
+
+    def __init__(self, *args: Any, congress: Congress | None = None, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        for name, model in (("group", DeputyGroup), ("constituency", Constituency)):
+            if (offered := model.objects.filter(congress=congress)).exists():
+                self.fields[name].queryset = offered  # type: ignore[attr-defined]  # a ModelChoiceField
+            else:
+                del self.fields[name]
+
+    def clean(self) -> dict[str, Any]:
+        if self.cleaned_data.get("namesake") and self.cleaned_data.get("same_person"):
+            self.add_error("same_person", _("Tick only one of the two boxes."))
+        return self.cleaned_data
+
+    def clean_name(self) -> str:
+        return clean_name(self.cleaned_data["name"])
+
+
+class LeaveForm(forms.Form):
+    reason = ReasonField(required=False, help_text=_("Clear this field to cancel the leave."))
+    until = DayField(
+        label=_("End date"),
+        required=False,
+        help_text=_("Without an end date, leave continues until it is cancelled."),
+    )
+
+
+class MoveForm(forms.Form):
+    """Where a mandate belongs."""
+
+    group = forms.ModelChoiceField(DeputyGroup.objects.none(), label=_("Group"), required=False)
+    new_group = forms.CharField(
+        label=_("Or create a group"),
+        max_length=40,
+        required=False,
+        help_text=_("Enter a name, for example “第六代表小组”."),
+    )
+    group_role = forms.ChoiceField(label=_("Role in group"), choices=GroupRole.choices)
+    constituency = forms.ModelChoiceField(Constituency.objects.none(), label=_("Constituency"), required=False)
+
+    def __init__(self, *args: Any, congress: Congress, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["group"].queryset = congress.groups.all()  # type: ignore[attr-defined]  # a ModelChoiceField
+        self.fields["constituency"].queryset = congress.constituencies.all()  # type: ignore[attr-defined]  # likewise
+
+    def clean_group_role(self) -> GroupRole:
+        return GroupRole(self.cleaned_data["group_role"])
+
+
+class EndMandateForm(forms.Form):
+    ended_on = DayField(label=_("End date"))
+    reason = ReasonField(help_text=_("For example, resignation, death or recall."))
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["ended_on"].initial = timezone.localdate()
+
+
+def clean_name(written: str) -> str:
+    name = read_name(written)
+    if name is None:
+        raise forms.ValidationError(_("This does not look like a name. Put any note to tell people apart in brackets."))
+    return name
+
+
+def clean_month(written: str) -> str:
+    month = read_month(written) if written else ""
+    if month is None:
+        raise forms.ValidationError(_("Enter the year and month, for example 1973-01."))
+    return month

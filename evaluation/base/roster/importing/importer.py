@@ -1,0 +1,180 @@
+"""What a module declares to have its tables previewed, saved and undone. See docs/develop/add-an-importer.md."""
+
+from abc import ABC, abstractmethod
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, replace
+from datetime import date
+from functools import cached_property
+from typing import Any, ClassVar
+
+from django.db.models import Q, QuerySet
+from django.http import HttpResponse
+from django.utils import timezone
+from django.utils.functional import Promise
+from django.utils.module_loading import autodiscover_modules
+from django.utils.translation import gettext_lazy
+
+from documents.names import marked
+from evaluation.base.roster.errors import ImportBuiltOn, UnreadableTable
+from evaluation.base.roster.models import Deputy, KnownAnswer, Membership, TableImport
+from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.table_reader.layouts import Layout
+from evaluation.base.table_reader.namesakes import Namesake, Namesakes
+from evaluation.base.table_reader.records import Reading, read_records
+from evaluation.base.table_reader.sheets import UnreadableFile
+
+_MOST = 0.75  # of a file's days, for it to be about their year
+_IMPORTERS: dict[str, type["Importer"]] = {}
+# Later modules say here whether something that they issued rests on an import: (import, the year that it is about).
+# Each answers with a sentence that names it, or with nothing.
+ISSUED_SINCE: list[Callable[[TableImport, int], str]] = []
+
+
+@dataclass(frozen=True, slots=True)
+class Saved:
+    """What the user is told, and what `Importer.undo` will need; None if there is nothing to take back."""
+
+    message: str
+    undo: dict[str, Any] | None = None
+    removed: dict[str, Any] | None = None  # by a replacement
+
+
+class Importer(ABC):
+    """One kind of table for one person and one `target`, such as an activity's code. Declared in `importers.py`.
+
+    Making one checks the person's permission, and raises Http404 or a refusal.
+    """
+
+    kind: ClassVar[str]
+    button: ClassVar[Promise]
+    caution: Promise | str = ""  # shown above the button
+    our_total: ClassVar[Promise] = gettext_lazy("After the import")  # heads `Comparison.ours`
+    at_once: ClassVar[int | None] = None  # a confirmed table with more rows is saved by a worker
+    shares: ClassVar[tuple[str, ...]] = ()  # how questions begin whose answers hold in whichever table they were given
+
+    def __init_subclass__(cls) -> None:
+        if hasattr(cls, "kind"):
+            _IMPORTERS[cls.kind] = cls
+
+    def __init__(self, by: Membership, target: str = "") -> None:
+        self.by, self.target = by, target
+
+    @property
+    @abstractmethod
+    def layout(self) -> Layout:
+        """The columns."""
+
+    @property
+    @abstractmethod
+    def back(self) -> str:
+        """The address of the page that shows what was imported."""
+
+    @classmethod
+    def recognises(cls, data: bytes) -> bool:  # noqa: ARG003 - for subclasses
+        """Return whether a file that was sent as a roster is plainly of this kind, and so is previewed as one."""
+        return False
+
+    @property
+    def memory(self) -> str:
+        """Tables with the same memory share the answers about columns and values."""
+        return self.kind
+
+    def remembers(self, question: str) -> bool:  # noqa: ARG002 - for subclasses
+        """Return whether the answer about this column or value holds for later tables too."""
+        return True
+
+    def target_of(self, reading: Reading) -> str:  # noqa: ARG002 - for subclasses
+        """Return the target that an unchecked upload is meant for, which need not be that of the page."""
+        return self.target
+
+    def check(self, reading: Reading) -> None:  # noqa: B027 - optional
+        """Add what only the database can tell to `reading.findings`."""
+
+    def show(self, request: MemberRequest, reading: Reading) -> HttpResponse | None:  # noqa: ARG002 - for subclasses
+        """The page that answers a table which is only tried. None for one that is saved."""
+        return None
+
+    def save(self, reading: Reading) -> Saved:
+        """Save a reading without errors through the module's actions. May raise a Refusal."""
+        raise NotImplementedError
+
+    def check_undo(self, done: TableImport) -> None:  # noqa: B027 - optional
+        """Raise ImportBuiltOn, naming what stands in the way of `undo`. Writes nothing."""
+
+    def doubts_about_undoing(self, done: TableImport) -> list[str]:  # noqa: ARG002 - for subclasses
+        """What does not forbid `undo`, but must be confirmed first."""
+        return []
+
+    def undo(self, done: TableImport) -> None:
+        """Take back what `save` did. Raises ImportBuiltOn."""
+        raise NotImplementedError
+
+    @cached_property
+    def printed(self) -> tuple[str, ...]:
+        """Namesakes as pages, papers and findings name them."""
+        return tuple(person.printed for people in self.namesakes.values() for person in people)
+
+    @cached_property
+    def namesakes(self) -> Namesakes:
+        """What the roster knows of each, over all terms."""
+        traits = ("mark", "employer_title", "township", "mandates__group__name", "mandates__constituency__name")
+        days = ("mandates__started_on", "mandates__term__started_on", "mandates__ended_on", "mandates__term__ended_on")
+        rows = Deputy.objects.filter(congress=self.by.congress_id).exclude(mark="").values_list("name", *days, *traits)
+        people: dict[str, dict[str, tuple[dict[str, list[str]], list[tuple[int, int]]]]] = defaultdict(dict)
+        for name, started, opened, ended, closed, *values in rows:
+            known, years = people[name].setdefault(marked(name, values[0]), ({trait: [] for trait in traits}, []))
+            if opened:
+                years.append((max(started or opened, opened).year, min(ended or date.max, closed or date.max).year))
+            for trait, value in zip(traits, values, strict=True):
+                known[trait] += [value] if value else []
+        return {name: [Namesake(printed, *same[printed]) for printed in same] for name, same in people.items()}
+
+    def known_answers(self) -> QuerySet[KnownAnswer]:
+        ours = Q(*(Q(question__startswith=start) for start in self.shares), memory=self.memory, _connector=Q.OR)
+        return KnownAnswer.objects.filter(ours, congress=self.by.congress_id)
+
+    def remembered(self) -> dict[str, str]:
+        known = self.known_answers().values_list("question", "answer")
+        return {key: answer for key, answer in known if self.remembers(key)}
+
+    def read(self, data: bytes, answers: dict[str, str] | None = None, *, checked: bool = True) -> Reading:
+        """Read a file, with what this office answered before. Only a `checked` one may be shown or saved.
+
+        Raises UnreadableTable.
+        """
+        answers = self.remembered() | (answers or {})
+        try:
+            shared = {name: people for name, people in self.namesakes.items() if len(people) > 1}
+            reading = read_records(data, replace(self.layout, printed=self.printed, namesakes=shared), answers)
+        except UnreadableFile as unreadable:
+            raise UnreadableTable.of(unreadable) from unreadable
+        reading.findings.answers = answers
+        if checked:
+            self.check(reading)
+        return reading
+
+
+def year_of_most(days: Iterable[object]) -> int | None:
+    """Return the year of nearly all of a file's days, unless it has yet to begin."""
+    years = Counter(day.year for day in days if isinstance(day, date))
+    usual = (year for year, count in years.items() if count >= years.total() * _MOST)
+    return next((year for year in usual if year <= timezone.localdate().year), None)
+
+
+def importer_of(table: TableImport, by: Membership) -> Importer:
+    autodiscover_modules("importers")
+    return _IMPORTERS[table.kind](by, table.target)
+
+
+def importer_recognising(data: bytes, by: Membership) -> Importer | None:
+    autodiscover_modules("importers")
+    return next((importer(by) for importer in _IMPORTERS.values() if importer.recognises(data)), None)
+
+
+def check_not_built_on(done: TableImport, *years: int, now: str = "") -> None:
+    """Raise ImportBuiltOn, naming what was issued since the import. `now`: what to do, if not the usual."""
+    for year in years:
+        for issued in ISSUED_SINCE:
+            if why := issued(done, year):
+                raise ImportBuiltOn(why=why, now=now or str(ImportBuiltOn.now))

@@ -1,0 +1,37 @@
+from evaluation.base.roster.models.congress import Congress, Constituency, Department, DeputyGroup, Term
+from evaluation.base.roster.models.corrections import NameCorrection
+from evaluation.base.roster.models.deputy import Deputy, Mandate, PriorReport
+from evaluation.base.roster.models.people import Membership, PersonalLink, User
+from evaluation.base.roster.models.tables import (
+    KnownAnswer,
+    KnownColumn,
+    KnownRepeat,
+    RosterImport,
+    TableImport,
+    UploadedTable,
+)
+from evaluation.base.roster.models.voters import ListedPerson, StandingMember, VoterRep
+
+__all__ = [
+    "Congress",
+    "Constituency",
+    "Department",
+    "Deputy",
+    "DeputyGroup",
+    "KnownAnswer",
+    "KnownColumn",
+    "KnownRepeat",
+    "ListedPerson",
+    "Mandate",
+    "Membership",
+    "NameCorrection",
+    "PersonalLink",
+    "PriorReport",
+    "RosterImport",
+    "StandingMember",
+    "TableImport",
+    "Term",
+    "UploadedTable",
+    "User",
+    "VoterRep",
+]

@@ -1,0 +1,196 @@
+from typing import Any
+
+from django.db import models
+from django.db.models.fields.json import KT
+from django.db.models.functions import Coalesce
+from django.utils.formats import date_format
+from django.utils.text import capfirst
+from django.utils.translation import gettext_lazy as _
+
+from documents.names import marked
+from evaluation.base.roster.models.congress import Congress, Constituency, DeputyGroup, Term
+from evaluation.base.roster.states import LEFT_THAT_YEAR, GroupRole, Level, Sex
+from evaluation.base.roster.stroke_field import StrokesField
+from evaluation.base.table_reader.rows import DETAIL_NAMES
+
+EDITABLE = ("name", *DETAIL_NAMES, "email")  # by hand; no table brings an email address
+# what the composition counts and a new roster may change; another sex or month of birth is a correction
+TERM_DETAILS = ("party", "ethnicity", "education", "category", "township")
+
+
+def detail_in_term(name: str) -> Coalesce:
+    """Return one of `Mandate.details`, for a query of mandates."""
+    return Coalesce(KT(f"last_details__{name}"), f"deputy__{name}", output_field=models.CharField())
+
+
+class Deputy(models.Model):
+    """A person on a congress's roster of deputies. Their elected seats are stored as mandates."""
+
+    congress = models.ForeignKey(Congress, models.PROTECT, related_name="deputies")
+    name = models.CharField(_("name"), max_length=60)
+    sex = models.CharField(_("sex"), max_length=6, choices=Sex, blank=True)
+    # offices write 1973.01: a year and a month, no day
+    birth_month = models.CharField(
+        _("born"), max_length=7, blank=True, help_text=_("year and month, for example 1973-01")
+    )
+    party = models.CharField(_("political affiliation"), max_length=30, blank=True)
+    ethnicity = models.CharField(_("ethnic group"), max_length=30, blank=True, default="", db_default="")
+    education = models.CharField(_("education"), max_length=30, blank=True, default="", db_default="")
+    employer_title = models.CharField(_("employer and job title"), max_length=120, blank=True)
+    category = models.CharField(_("category"), max_length=40, blank=True)
+    township = models.CharField(_("township"), max_length=60, blank=True)
+    phone = models.CharField(_("phone"), max_length=30, blank=True)
+    email = models.EmailField(_("email"), blank=True)
+    # distinguishes namesakes within a congress; always shown next to the name
+    mark = models.CharField(max_length=20, blank=True, editable=False)
+    pinyin = models.CharField(max_length=120, blank=True, editable=False)
+    strokes = StrokesField()
+    initials = models.CharField(max_length=30, blank=True, editable=False)
+    lock_version = models.PositiveIntegerField(default=0)  # optimistic lock, incremented on every change
+
+    class Meta:
+        ordering = ["pk"]
+        indexes = [
+            models.Index(fields=["congress", "name"], name="deputy_name"),
+            models.Index(fields=["congress", "initials"], name="deputy_initials"),
+        ]
+
+    def __str__(self) -> str:
+        return self.distinct_name
+
+    @property
+    def distinct_name(self) -> str:
+        """张伟, or 张伟（石桥村） where the roster has another 张伟."""
+        return marked(self.name, self.mark)
+
+    @property
+    def title_beside_name(self) -> str:
+        """The unit and post, for a line that begins with the distinct name; empty where the name says it already."""
+        return "" if self.mark and self.employer_title.startswith(self.mark) else self.employer_title
+
+    @property
+    def labelled_details(self) -> list[tuple[str, str]]:
+        """Without the name and the employer, which head the deputy's page."""
+        columns: list[Any] = [self._meta.get_field(name) for name in EDITABLE if name not in {"name", "employer_title"}]
+        values = {column: getattr(self, column.name) for column in columns}
+        return [
+            (str(capfirst(column.verbose_name)), str(dict(column.flatchoices).get(value, value)))
+            for column, value in values.items()
+        ]
+
+
+class Mandate(models.Model):
+    """What a deputy was elected to, for one term. The level decides the procedure."""
+
+    deputy = models.ForeignKey(Deputy, models.PROTECT, related_name="mandates")
+    term = models.ForeignKey(Term, models.PROTECT, related_name="mandates")
+    level = models.CharField(_("level"), max_length=10, choices=Level)
+    group = models.ForeignKey(
+        DeputyGroup, models.PROTECT, null=True, blank=True, related_name="mandates", verbose_name=_("group")
+    )
+    group_role = models.CharField(_("role in group"), max_length=14, choices=GroupRole, default=GroupRole.MEMBER)
+    constituency = models.ForeignKey(
+        Constituency,
+        models.PROTECT,
+        null=True,
+        blank=True,
+        related_name="mandates",
+        verbose_name=_("constituency"),
+    )
+    re_elected = models.BooleanField(_("re-elected"), null=True, blank=True)
+    started_on = models.DateField(_("start date"), null=True, blank=True)
+    ended_on = models.DateField(_("end date"), null=True, blank=True)
+    end_reason = models.CharField(_("reason for ending"), max_length=200, blank=True)
+    # on leave: deferred when the year's list is proposed; without a last day until it is taken back
+    leave_reason = models.CharField(_("reason for leave"), max_length=200, blank=True)
+    leave_until = models.DateField(_("on leave until"), null=True, blank=True)
+    # the deputy's `employer_title` when the term ended; NULL while it runs, and where that was not kept
+    last_post = models.CharField(max_length=120, null=True, blank=True, editable=False)  # noqa: DJ001 - blank is a value
+    last_details = models.JSONField(null=True, blank=True, editable=False)  # likewise, the deputy's `TERM_DETAILS`
+
+    class Meta:
+        ordering = ["pk"]
+        constraints = [
+            models.UniqueConstraint(fields=["deputy", "term", "level"], name="mandate_once"),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.deputy} ({self.get_level_display()})"
+
+    @property
+    def post(self) -> str:
+        """Return the deputy's employer and job title in this term, whatever a later roster says."""
+        return self.deputy.employer_title if self.last_post is None else self.last_post
+
+    @property
+    def details(self) -> dict[str, str]:
+        """Return the deputy's `TERM_DETAILS` in this term, whatever a later roster says."""
+        return self.last_details or {name: getattr(self.deputy, name) for name in TERM_DETAILS}
+
+    @property
+    def distinct_name(self) -> str:
+        """As the deputy's, but a namesake who is told by the post has that of this term."""
+        deputy = self.deputy
+        is_by_post = deputy.mark and deputy.employer_title.startswith(deputy.mark)
+        if is_by_post and self.last_post and not self.last_post.startswith(deputy.mark):
+            return marked(deputy.name, self.last_post)
+        return deputy.distinct_name
+
+    @property
+    def title_beside_name(self) -> str:
+        """Return the post of this term, or nothing where the distinct name says it already."""
+        mark = self.deputy.mark
+        is_said = mark and (self.post.startswith(mark) or self.distinct_name != self.deputy.distinct_name)
+        return "" if is_said else self.post
+
+    @property
+    def has_last_day(self) -> bool:
+        return self.ended_on is not None and self.end_reason != LEFT_THAT_YEAR
+
+    @property
+    def end_in_words(self) -> str:
+        """Return the last day, or its year where no more is known."""
+        if self.ended_on is None:
+            return ""
+        return (
+            date_format(self.ended_on) if self.has_last_day else _("the year %(year)s") % {"year": self.ended_on.year}
+        )
+
+    @property
+    def term_number(self) -> int | None:
+        """None at another level than the congress's: that has terms of its own, which the roster does not know."""
+        return self.term.number if self.level == self.deputy.congress.level else None
+
+
+class PriorReport(models.Model):
+    """A year in which a deputy reported before this product kept the record (已述职年度).
+
+    A roster gives the year alone. The office's list of earlier reports may give the rest.
+    """
+
+    mandate = models.ForeignKey(Mandate, models.CASCADE, related_name="prior_reports")
+    year = models.PositiveSmallIntegerField(_("year"))
+    is_listed = models.BooleanField(default=False, db_default=False)  # in that list
+    day = models.DateField(null=True, blank=True)
+    voters = models.PositiveIntegerField(null=True, blank=True)
+    votes = models.JSONField(default=list, db_default=[])  # pairs of grade and count
+    grade = models.CharField(max_length=20, blank=True, default="", db_default="")
+    problem = models.TextField(blank=True, default="", db_default="")
+    is_rectified = models.BooleanField(default=False, db_default=False)  # the list says so
+    is_settled = models.BooleanField(default=False, db_default=False)  # the office has said so since
+    is_dropped = models.BooleanField(default=False, db_default=False)  # it was settled without being done
+
+    class Meta:
+        ordering = ["year"]
+        constraints = [models.UniqueConstraint(fields=["mandate", "year"], name="prior_once")]
+
+    def __str__(self) -> str:
+        return str(self.year)
+
+    @property
+    def has_open_problem(self) -> bool:
+        return bool(self.problem) and not (self.is_rectified or self.is_settled)
+
+    @property
+    def has_dropped_problem(self) -> bool:
+        return self.is_settled and self.is_dropped

@@ -1,0 +1,114 @@
+from django.db import models
+
+from evaluation.base.roster.models.congress import Congress
+from evaluation.base.roster.models.people import User
+
+
+class UploadedTable(models.Model):
+    """A table between its preview and its confirmation; it holds telephone numbers and is removed either way."""
+
+    congress = models.ForeignKey(Congress, models.CASCADE, related_name="uploaded_tables")
+    by = models.ForeignKey(User, models.CASCADE, related_name="+")
+    kind = models.CharField(max_length=12, blank=True)  # chosen by the person; blank: as the header says
+    file_name = models.CharField(max_length=120)
+    data = models.BinaryField()
+    answers = models.JSONField(default=dict)  # what the person answered in the preview, e.g. {"votes:12": "no"}
+    made_at = models.DateTimeField(auto_now_add=True)
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return self.file_name
+
+
+class KnownRepeat(models.Model):
+    """Two differing rows confirmed as the same person, so that a repeat import does not ask again."""
+
+    congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
+    digest = models.CharField(max_length=64)
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["congress", "digest"], name="repeat_once")]
+
+    def __str__(self) -> str:
+        return self.digest
+
+
+class KnownColumn(models.Model):
+    """What a column of this office's tables holds, matched by hand once."""
+
+    congress = models.ForeignKey(Congress, models.CASCADE, related_name="known_columns")
+    word = models.CharField(max_length=60)  # as the header says
+    field = models.CharField(max_length=20, blank=True)  # of `parsing.headers.WORDS`; empty: not read
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["congress", "word"], name="column_once")]
+
+    def __str__(self) -> str:
+        return self.word
+
+
+class RosterImport(models.Model):
+    """A completed import, with what it created and changed so that it can be undone."""
+
+    congress = models.ForeignKey(Congress, models.CASCADE, related_name="imports")
+    by = models.ForeignKey("roster.Membership", models.PROTECT, related_name="+")
+    made_at = models.DateTimeField(auto_now_add=True)
+    file_name = models.CharField(max_length=120)
+    created = models.JSONField(default=dict)  # model → primary keys
+    changed = models.JSONField(default=dict)  # model → primary key → field → [before, after]
+    undone_at = models.DateTimeField(null=True, blank=True)
+
+    class Meta:
+        ordering = ["-pk"]
+
+    def __str__(self) -> str:
+        return self.file_name
+
+
+class TableImport(models.Model):
+    """Any other table: waiting in its preview with its file, then saved with what is needed to undo it."""
+
+    congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
+    by = models.ForeignKey("roster.Membership", models.PROTECT, related_name="+")
+    kind = models.CharField(max_length=20)  # of an `importing.Importer`
+    target = models.CharField(max_length=40, blank=True)  # the code of what it is imported into
+    file_name = models.CharField(max_length=120)
+    data = models.BinaryField()  # emptied on saving
+    answers = models.JSONField(default=dict)
+    made_at = models.DateTimeField(auto_now_add=True)
+    saved_at = models.DateTimeField(null=True, blank=True)
+    summary = models.CharField(max_length=200, blank=True)
+    undo = models.JSONField(default=dict)  # empty: there is nothing to take back
+    undone_at = models.DateTimeField(null=True, blank=True)
+    removed = models.JSONField(null=True, blank=True)  # from the imports that it replaced: `saving.removals.Removal`
+    replaced_by = models.ForeignKey(
+        "self", models.SET_NULL, null=True, blank=True, related_name="replaced", db_index=False
+    )
+
+    class Meta:
+        ordering = ["-pk"]
+
+    def __str__(self) -> str:
+        return self.file_name
+
+    @property
+    def has_undo(self) -> bool:
+        return bool(self.undo or self.removed) and not self.undone_at
+
+
+class KnownAnswer(models.Model):
+    """What a column or a value means in this office's tables of one kind, asked once."""
+
+    congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
+    memory = models.CharField(max_length=40)  # `importing.Importer.memory`
+    question = models.CharField(max_length=100)  # "column:WORD" or "value:FIELD:TEXT"
+    answer = models.CharField(max_length=60, blank=True)
+
+    class Meta:
+        ordering = ["pk"]
+        constraints = [models.UniqueConstraint(fields=["congress", "memory", "question"], name="answer_once")]
+
+    def __str__(self) -> str:
+        return self.question

@@ -1,0 +1,55 @@
+from functools import reduce
+from operator import or_
+
+from django.db.models import Exists, F, OuterRef, QuerySet
+from django.urls import reverse
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from evaluation.base.core.pages.site_map import (
+    BESIDE_NAME,
+    DEPUTIES,
+    Chapter,
+    Hit,
+    MenuArea,
+    add_guide,
+    add_menu_entry,
+    add_search,
+)
+from evaluation.base.core.tables import by_name, word_filter
+from evaluation.base.core.wording import join_words
+from evaluation.base.roster.accounts.audiences import LEADERS, OFFICE
+from evaluation.base.roster.models import Mandate, Membership
+from evaluation.base.roster.queries import mandates_visible_to
+from evaluation.base.roster.seats.holding import has_ended
+from evaluation.base.roster.states import Role
+
+LOOKUPS = (*by_name("deputy__"), "deputy__employer_title__contains", "constituency__name__contains")
+
+
+def search(by: Membership, typed: str) -> QuerySet[Mandate]:
+    asked = reduce(or_, (word_filter(lookup, typed) for lookup in LOOKUPS))
+    seen = mandates_visible_to(by)
+    later = seen.filter(deputy=OuterRef("deputy"), term__number__gt=OuterRef("term__number"))
+    own = seen.filter(asked, ~Exists(later), deputy__congress=by.congress_id)  # not the whole city
+    serving_first = own.order_by(F("ended_on").desc(nulls_first=True), "group__order", "pk")
+    return serving_first.select_related("deputy", "group", "constituency", "term")
+
+
+def hit(mandate: Mandate) -> Hit:
+    former = gettext("former deputy, term %(number)s") % {"number": mandate.term.in_words} if has_ended(mandate) else ""
+    where = join_words(part for part in (former, mandate.group, mandate.constituency) if part)
+    return Hit(mandate.deputy.distinct_name, reverse("deputy", args=[mandate.deputy_id]), where)
+
+
+add_menu_entry(DEPUTIES, "deputies", _("Deputies"), LEADERS | OFFICE)
+add_menu_entry(MenuArea(_("Settings"), order=90), "settings", _("Settings"), {Role.ADMINISTRATOR})
+add_menu_entry(BESIDE_NAME, "choose_areas", _("More areas of work"), OFFICE, order=85)
+add_menu_entry(BESIDE_NAME, "settings", _("Settings"), {Role.ORGANISER}, order=90)
+add_search(_("Deputies"), "deputies", search, hit, order=10)
+add_guide(Chapter.START, "import-a-roster", order=10, paths=["deputies", "voters", "import"])
+add_guide(Chapter.START, "import-a-table", order=15, paths=["imports"])
+add_guide(Chapter.DOCUMENTS, "export-a-list", order=25, paths=["lists"])
+add_guide(Chapter.START, "set-up-accounts", order=20, paths=["people"])
+add_guide(Chapter.START, "replace-a-lost-card", order=30, paths=["cards"])
+add_guide(Chapter.START, "choose-your-areas", order=5, paths=["areas", "start"])

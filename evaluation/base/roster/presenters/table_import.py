@@ -1,0 +1,242 @@
+"""The preview of any declared kind of table: questions, findings and records."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from decimal import Decimal
+from typing import Any
+
+from django.utils import timezone
+from django.utils.translation import gettext as _
+
+from evaluation.base.roster.importing.replacing import Replacement
+from evaluation.base.roster.parsing import Finding
+from evaluation.base.roster.presenters.account import FileAccount, Question
+from evaluation.base.roster.presenters.preview import SHOWN, CellLine, corrected_lines
+from evaluation.base.roster.presenters.replacement import ReplacementPage
+from evaluation.base.roster.wording import reason_of, reason_on_sheet, row_in_sentence, row_label
+from evaluation.base.table_reader.headers import plain_word
+from evaluation.base.table_reader.layouts import Column
+from evaluation.base.table_reader.records import Comparison, Reading, Record
+from evaluation.base.table_reader.rows import FURTHER_NAME, SHEET
+
+MOST_SLIPS = 3  # rows with one unknown word that are still offered for correction one by one
+MOST_COLUMNS = 8  # of a wider table, optional ones that are empty throughout are not shown
+YEARS_BACK = 5  # a term
+
+
+class ImportPage:
+    """`answers` are those given for this file, `remembered` those for all of its kind.
+
+    `earlier` are those given for earlier files, which are only proposed.
+
+    With a `replacement` the findings are those of replacing; `digest` and `can_add` are still about adding.
+    """
+
+    def __init__(
+        self,
+        reading: Reading,
+        answers: Mapping[str, str],
+        remembered: Mapping[str, str],
+        replacement: Replacement | None = None,
+        earlier: Mapping[str, str] | None = None,
+    ) -> None:
+        self._added, self.can_add, self.replacement = reading, reading.is_settled, replacement
+        reading = replacement.reading if replacement else reading
+        self.can_add &= not any("doubt" in finding.facts for finding in reading.findings.all)
+        self._earlier = earlier or {}
+        self.changes = ReplacementPage(replacement) if replacement and replacement.replaced else None
+        self.reading, self._answers, self._remembered = reading, answers, remembered
+        self._columns = reading.layout.by_key
+        self.labels = {key: column.words[0] for key, column in self._columns.items()}
+        errors = _folded(_once(reading.errors, reading), reading.errors)
+        errors = [each for each in errors if each.row or "question" not in each.facts]
+        warnings = [each for each in _once(reading.warnings, reading) if each.code != "column_unread"]
+        warnings = [each for each in warnings if "question" not in each.facts]  # shown as questions
+        self.errors = [self._cell_line(finding) for finding in errors[:SHOWN]]
+        self.warnings = [self._cell_line(finding) for finding in warnings[:SHOWN]]
+        self.more = len(errors) + len(warnings) - len(self.errors) - len(self.warnings)
+        self.more_rows = max(len(reading.records) - SHOWN, 0)
+        self.account = FileAccount(reading.findings, self.labels)
+
+    @property
+    def digest(self) -> str:
+        """Changes with anything that would be saved, and with any finding."""
+        warnings = [each for each in self._added.warnings if each.code != "column_unread"]
+        return self._added.digest([*warnings, *self._added.totals])
+
+    @property
+    def differing(self) -> list[Comparison]:
+        return [total for total in self.reading.totals if total.theirs != total.ours]
+
+    @property
+    def agreeing(self) -> list[Comparison]:
+        return [total for total in self.reading.totals if total.theirs == total.ours]
+
+    @property
+    def value_questions(self) -> list[Question]:
+        asked: dict[str, list[Finding]] = {}
+        for finding in _once([*self.reading.errors, *self.reading.warnings], self.reading):
+            if "question" in finding.facts:
+                asked.setdefault(str(finding.facts["question"]), []).append(finding)
+        return [self._question(key, findings) for key, findings in list(asked.items())[:SHOWN]]
+
+    @property
+    def asks_only_about_this_file(self) -> bool:
+        """What an empty cell or a missing year means is not remembered."""
+        doubts = {each.facts["question"] for each in self.reading.warnings if "doubt" in each.facts}
+        return all(question.key.endswith(":") or question.key in doubts for question in self.value_questions)
+
+    def _question(self, key: str, findings: list[Finding]) -> Question:
+        rows = "、".join(str(row_in_sentence(each.row, self.reading.findings)) for each in findings[:8])
+        about = {"row": rows + "…" * (len(findings) > 8), "column": findings[0].column}  # noqa: PLR2004 - a line's worth
+        label = _("Row %(row)s, %(column)s: %(text)s") % {**about, "text": reason_of(findings[0])}
+        label = label if findings[0].row else reason_of(findings[0])
+        own = str(findings[0].facts.get("choices", "")).splitlines()  # where only the database knows them
+        if findings[0].code == "year_missing":
+            own = [str(timezone.localdate().year - back) for back in (*range(YEARS_BACK + 1), -1)]
+        choices = own or self._columns[str(findings[0].facts["field"])].choices
+        proposed = self._earlier.get(key, str(findings[0].facts.get("proposed", "")))
+        return Question(key, label, [(word, word) for word in choices], proposed)
+
+    @property
+    def column_questions(self) -> list[Question]:
+        choices = [("", _("Do not import this column")), *self.labels.items()]
+        unknown = {use.word: use.examples for use in self.reading.findings.columns if use.field is None}
+        return [
+            Question(f"column:{plain_word(word)[:60]}", f"{word}（{examples}）" if examples else word, choices)
+            for word, examples in unknown.items()
+        ]
+
+    @property
+    def corrected(self) -> list[CellLine]:
+        findings = self.reading.findings
+        return corrected_lines(self._answers, findings.placed | self.labels, lambda row: row_in_sentence(row, findings))
+
+    @property
+    def answered(self) -> list[tuple[str, str, str]]:
+        """(key, the word of the file, what it is read as) of all answers about columns and values."""
+        answered = []
+        for key, answer in {**self._remembered, **self._answers}.items():
+            if key.startswith("column:"):
+                answered.append((key, key.removeprefix("column:"), self.labels.get(answer) or _("Not imported")))
+            elif key.startswith("value:"):
+                _value, field, text = key.split(":", 2)
+                dated = self.labels.get(field.removesuffix("_year")) if field.endswith("_year") else ""
+                answered.append((key, text.removesuffix(":") or dated or "—", answer))
+        return answered
+
+    @property
+    def headings(self) -> list[str]:
+        return [column.words[0] for column in self._shown_columns]
+
+    @property
+    def _shown_columns(self) -> list[Column]:
+        fields = self.reading.records[0].values if self.reading.records else {}
+        columns = [column for column in self._columns.values() if not column.repeats or column.field in fields]
+        if len(columns) <= MOST_COLUMNS:
+            return columns
+        filled = {
+            key for record in self.reading.records for key, value in record.values.items() if value not in {None, ""}
+        }
+        return [column for column in columns if column.needed or column.field in filled]
+
+    def _cell(self, record: Record, column: Column, chosen: dict[object, str]) -> str:
+        value = record.values[column.field]
+        words = column.in_words(self.reading.cell(f"cell:{record.row}:{column.field}")) if column.in_words else ""
+        return words or _shown(chosen.get(value, value))
+
+    @property
+    def rows(self) -> list[tuple[int | str, list[tuple[str, str]]]]:
+        """The first records: the row, and (heading, value) of each cell."""
+        columns = self._shown_columns
+        words = [
+            {value: word for word in reversed(column.choices) if (value := column.read(word)) is not None}
+            for column in columns
+        ]
+        return [
+            (
+                row_label(record.row, self.reading.findings),
+                [
+                    (column.words[0], self._cell(record, column, chosen))
+                    for column, chosen in zip(columns, words, strict=True)
+                ],
+            )
+            for record in self.reading.records[:SHOWN]
+        ]
+
+    def _cell_line(self, finding: Finding) -> CellLine:
+        field = finding.facts.get("field")
+        if "folded" in finding.facts:
+            reason = _("%(reason)s Rows: %(count)s. Answer the question above once for all of them.")
+            reason %= {"reason": reason_of(finding), "count": finding.facts["folded"]}
+            place, leave = f"{row_label(finding.row, self.reading.findings)}…", str(finding.facts["leave"])
+            return CellLine(finding.row, place, finding.column, reason.replace("。 ", "。"), "", "", leave=leave)
+        key = f"cell:{finding.row}:{field}" if field else ""
+        name = self.reading.cell(f"cell:{finding.row}:name")
+        return CellLine(
+            finding.row, row_label(finding.row, self.reading.findings), finding.column, reason_of(finding), key,
+            self.reading.cell(key) if key else "", name=name if self.reading.layout.people else "",
+            leave=str(finding.facts.get("leave", "")), is_listed=bool(name),
+            is_header=finding.code == "column_unsaid" or "for_column" in finding.facts,
+            suggested=tuple(str(finding.facts.get("suggested", "")).splitlines()),
+        )  # fmt: skip
+
+
+def _once(findings: list[Finding], reading: Reading) -> list[Finding]:
+    """Several records from one row share its cells; what is wrong with one of these is said once."""
+    first: dict[tuple[object, ...], Finding] = {}
+    for each in findings:
+        cell = reading.cell(f"cell:{each.row}:{each.facts.get('field', '')}")
+        first.setdefault((each.code, each.row % FURTHER_NAME, each.column, cell, *each.facts.items()), each)
+    return list(first.values())
+
+
+def _folded(findings: list[Finding], everywhere: list[Finding]) -> list[Finding]:
+    """One line for a word that many rows have. Empty cells may each mean something else, and stay apart."""
+    rows: dict[object, list[int]] = {}
+    for each in everywhere:
+        if "question" in each.facts and each.code != "value_blank" and each.row:
+            rows.setdefault(each.facts["question"], []).append(each.row)
+    kept = []
+    for each in findings:
+        same = rows.get(each.facts.get("question"), [])
+        count = len({row % FURTHER_NAME for row in same}) if same and each.row == same[0] else 0
+        if len(same) <= MOST_SLIPS:
+            kept.append(each)
+        elif count:
+            leave = " ".join(f"cell:{row}:name" for row in same)
+            kept.append(replace(each, facts={**each.facts, "folded": count, "leave": leave}))
+    return kept
+
+
+def _shown(value: object) -> str:
+    if isinstance(value, tuple):
+        return "、".join(map(str, value))
+    return "—" if value is None or value == "" else str(value)
+
+
+def reading_data(reading: Reading) -> dict[str, Any]:
+    """A reading for programs: `read_table --json`. Findings about the whole table are reported at row 1."""
+    return {
+        "rows": [
+            {"row": record.row % SHEET, **{name: _plain(value) for name, value in record.values.items()}}
+            for record in reading.records
+        ],
+        "findings": [
+            {
+                "row": finding.row % SHEET or 1,
+                "column": finding.column or None,
+                "severity": finding.severity.value,
+                "text": reason_on_sheet(finding, reading.findings),
+            }
+            for finding in _once([*reading.errors, *reading.warnings], reading)
+        ],
+    }
+
+
+def _plain(value: object) -> object:
+    if isinstance(value, tuple):
+        return list(map(str, value))
+    if isinstance(value, Decimal):
+        return int(value) if value == value.to_integral_value() else float(value)
+    return value if value is None or isinstance(value, int) else str(value) or None

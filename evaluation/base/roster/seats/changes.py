@@ -1,0 +1,84 @@
+"""Whatever moves the first or last day of a mandate tells the later modules, which put right what follows from it."""
+
+from collections.abc import Callable, Collection, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from datetime import date
+
+from django.utils import timezone
+
+from evaluation.base.roster.seats.holding import NO_TENURE, Seat, Tenure, seats_of
+
+
+@dataclass(frozen=True, slots=True)
+class Move:
+    """`before` is NO_TENURE for a new mandate, `after` for one that is about to be deleted."""
+
+    before: Tenure
+    after: Tenure
+
+    def gains(self, day: date) -> bool:
+        return self.after.covers(day) and not self.before.covers(day)
+
+    def touches(self, day: date) -> bool:
+        return (self.before.covers(day), self.before.reaches(day)) != (self.after.covers(day), self.after.reaches(day))
+
+    def touches_year(self, year: int) -> bool:
+        first, last = date(year, 1, 1), date(year, 12, 31)
+        spans = [(max(tenure.first, first), min(tenure.end, last)) for tenure in (self.before, self.after)]
+        return spans[0] != spans[1] and any(begins <= ends for begins, ends in spans)
+
+
+@dataclass(frozen=True, slots=True)
+class SeatChange:
+    """Both maps are by mandate ID. `seats` are all that the congress has now; `deputies` those whose days moved."""
+
+    congress_id: int
+    moves: dict[int, Move]
+    seats: dict[int, Seat]
+    deputies: set[int]
+
+    @property
+    def leaving(self) -> list[int]:
+        """The mandates that are about to be deleted."""
+        return [pk for pk in self.moves if pk not in self.seats]
+
+    @property
+    def regained(self) -> list[int]:
+        """The mandates that had ended, and are held again today."""
+        today = timezone.localdate()
+        return [pk for pk, move in self.moves.items() if move.gains(today) and move.before.first <= today]
+
+
+_listeners: list[Callable[[SeatChange], None]] = []
+
+
+def on_seat_change(listener: Callable[[SeatChange], None], *, first: bool = False) -> None:
+    """Register a listener; it is called inside the transaction. `first`: others read the rows that it changes."""
+    if listener not in _listeners:
+        _listeners.insert(0 if first else len(_listeners), listener)
+
+
+@contextmanager
+def changing_seats(congress_id: int, *, leaving: Collection[int] = (), checking: bool = False) -> Iterator[None]:
+    """Around a change of days. `leaving`: mandates that will be deleted afterwards, so nothing should stay on them.
+
+    `checking`: report every mandate, so that lists which were wrong already are put right too.
+    """
+    before = seats_of(congress_id)
+    yield
+    after = seats_of(congress_id)
+    gone = set(leaving)
+    seats = {pk: seat for pk, seat in after.items() if pk not in gone}
+    every = {pk: Move(*(side[pk].tenure if pk in side else NO_TENURE for side in (before, seats))) for pk in after}
+    moves = {pk: move for pk, move in every.items() if checking or move.before != move.after}
+    if moves:
+        change = SeatChange(congress_id, moves, seats, {after[pk].deputy_id for pk in moves})
+        for listener in _listeners:
+            listener(change)
+
+
+def release_seats(congress_id: int, mandates: Collection[int]) -> None:
+    """Before mandates are deleted: their mere invitations go."""
+    with changing_seats(congress_id, leaving=mandates):
+        pass

@@ -1,0 +1,236 @@
+"""Views of the deputies: the list, one person, changes by hand."""
+
+from copy import copy
+from datetime import date
+from functools import partial
+
+from django.contrib import messages
+from django.db.models import Count, F, Q
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.formats import localize
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from documents.forms.answering import posted
+from evaluation.base.core.actions import atomic_action
+from evaluation.base.core.lists.name_order import NameOrder, name_key
+from evaluation.base.core.tables import render_list, statistics_as_excel, wants_excel
+from evaluation.base.core.views import answer, only_for, only_who_may
+from evaluation.base.roster import actions, queries, transitions
+from evaluation.base.roster.accounts.audiences import READ_DUTY_FILES
+from evaluation.base.roster.forms.deputies import AddDeputyForm, DeputyForm, EndMandateForm, LeaveForm, MoveForm
+from evaluation.base.roster.models import Deputy, Mandate, Membership, Term
+from evaluation.base.roster.office import deputies_level
+from evaluation.base.roster.presenters.composition import parts_of
+from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.roster.seats.holding import has_ended, in_open_term, is_over, not_ended, running, runs_on
+from evaluation.base.roster.seats.levels import OWN_LEVEL_FIRST
+from evaluation.base.roster.seats.re_election import with_re_election
+from evaluation.base.roster.seats.reported import reported_years
+from evaluation.base.roster.seats.terms import term_on, terms_of
+from evaluation.base.roster.states import Role
+from evaluation.base.roster.tables import DeputiesTable
+
+
+@require_safe
+def deputies(request: MemberRequest) -> HttpResponse:
+    """The deputies of today's term, or of `?term=`, by group. For a running term the file has those who serve."""
+    by = request.membership
+    terms, term = terms_of(by.congress_id), _term_asked(request)
+    group = request.GET.get("group", "")
+    mandates = queries.listed_mandates(by, term, group=group)
+    is_running = term and not is_over(term)
+    if wants_excel(request):  # a row for each mandate, as an import reads it
+        rows = with_re_election(mandates.filter(not_ended()) if is_running else mandates)
+    else:
+        rows = queries.by_person(mandates).annotate(runs_on=running(), is_held=not_ended())
+    if by.congress.name_order == NameOrder.STROKES:
+        rows = rows.order_by("group__order", name_key("deputy__"), "pk")
+    table = DeputiesTable(rows)
+    table.years = reported_years(mandates)
+    table.further = {} if wants_excel(request) else queries.levels_by_person(mandates)
+    if not table.years:
+        table.columns.hide("reported")
+    for column in queries.empty_columns(mandates):
+        table.columns.hide(column)
+    if not queries.reads_personal_data(by):
+        table.columns.hide("remark")  # the reasons for leave and for the end of a mandate
+    left_early = Q(ended_on__lt=term.ended_on) if term and term.ended_on else ~not_ended()
+    is_own = Q(deputy__in=mandates.filter(level=deputies_level(by.congress)).values("deputy"))
+    counted = {"left": left_early, "own": is_own, "of_other_levels": ~is_own}
+    counts = {name: Count("pk", filter=which) for name, which in counted.items()}
+    facts = {
+        "term": term,
+        "terms": terms,
+        "is_running": is_running,
+        **({} if request.GET.get("q") else queries.by_person(mandates).aggregate(**counts)),
+        "groups": queries.groups_visible_to(by),
+        "group": group,
+        "may_change": transitions.IMPORT.role_may(by),
+        "sees_all": by.role in queries.SEES_WHOLE_CONGRESS,
+    }
+    return render_list(request, table, "roster/deputies.html", facts, excel=transitions.IMPORT.role_may(by))
+
+
+@require_safe
+def deputy(request: MemberRequest, number: int) -> HttpResponse:
+    person = _person(request, number)
+    mandates = (
+        queries.mandates_visible_to(request.membership)
+        .filter(deputy=person)
+        .order_by(F("ended_on").asc(nulls_first=True), "-term__number", OWN_LEVEL_FIRST, "pk")
+    )
+    known = person.labelled_details
+    held = list(with_re_election(mandates).select_related("deputy__congress", "term", "group", "constituency"))
+    years = reported_years(held)
+    facts = {
+        "person": person,
+        "personal": queries.reads_personal_data(request.membership),
+        "known": [(what, value) for what, value in known if value],
+        "missing": [what for what, value in known if not value],
+        "mandates": held,
+        "running": [mandate for mandate in held if runs_on(mandate)],
+        "ended": [mandate for mandate in held if has_ended(mandate)],
+        "in_open_term": mandates.filter(in_open_term()),
+        "reported": [(mandate, sorted(years[mandate.pk])) for mandate in held],
+        "may_change": transitions.EDIT_DEPUTY.role_may(request.membership),
+        "may_note": transitions.GRANT_LEAVE.role_may(request.membership),
+        "reads_file": request.membership.role in READ_DUTY_FILES,
+    }
+    return render(request, "roster/deputy.html", facts)
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(transitions.EDIT_DEPUTY)
+def edit_deputy(request: MemberRequest, number: int) -> HttpResponse:
+    person = _person(request, number)
+    mandates = list(person.mandates.select_related("term").order_by("-term__number", "pk"))
+
+    @atomic_action
+    def save(
+        *, by: Membership, lock_version: int, first_days: dict[Mandate, date] | None = None, **details: str
+    ) -> None:
+        actions.edit_deputy(deputy=person, lock_version=lock_version, facts=details, by=by)
+        for mandate, day in (first_days or {}).items():
+            actions.correct_first_day(mandate=mandate, started_on=day, by=by)
+
+    return answer(
+        request,
+        save,
+        DeputyForm(posted(request), instance=copy(person), mandates=mandates),
+        template="roster/edit_deputy.html",
+        facts={"person": person},
+        message=_("Changes saved."),
+        then=redirect("deputy", number=number),
+    )
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(transitions.ADD_DEPUTY)
+def add_deputy(request: MemberRequest) -> HttpResponse:
+    congress = request.membership.congress
+    if request.method == "GET" and not Term.objects.filter(congress=congress, ended_on=None).exists():
+        return redirect(reverse("open_term", query={"for": "deputy"}))
+
+    def added(mandate: Mandate) -> HttpResponse:
+        messages.success(request, _("%(name)s added to the roster.") % {"name": mandate.deputy.name})
+        return redirect("edit_deputy", number=mandate.deputy_id)
+
+    form = AddDeputyForm(posted(request), initial={"level": deputies_level(congress)}, congress=congress)
+    return answer(
+        request, partial(actions.add_deputy, congress=congress), form, template="roster/add_deputy.html", then=added
+    )
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(transitions.GRANT_LEAVE)
+def grant_leave(request: MemberRequest, number: int) -> HttpResponse:
+    mandate = _mandate(request, number)
+    known = {"reason": mandate.leave_reason, "until": mandate.leave_until}
+    return answer(
+        request,
+        partial(actions.grant_leave, mandate=mandate),
+        LeaveForm(posted(request), initial=known),
+        template="roster/grant_leave.html",
+        facts={"mandate": mandate},
+        message=_("Leave recorded. The next proposed list will take it into account."),
+        then=redirect("deputy", number=mandate.deputy_id),
+    )
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(transitions.MOVE_MANDATE)
+def move_mandate(request: MemberRequest, number: int) -> HttpResponse:
+    """Another group, constituency or role in the group."""
+    mandate = _mandate(request, number)
+    known = {"group": mandate.group_id, "group_role": mandate.group_role, "constituency": mandate.constituency_id}
+    return answer(
+        request,
+        partial(actions.move_mandate, mandate=mandate),
+        MoveForm(posted(request), congress=request.membership.congress, initial=known),
+        template="roster/move_mandate.html",
+        facts={"mandate": mandate},
+        message=_("Changes saved."),
+        then=redirect("deputy", number=mandate.deputy_id),
+    )
+
+
+@require_POST
+@only_who_may(transitions.RESUME_MANDATE)
+def resume_mandate(request: MemberRequest, number: int) -> HttpResponse:
+    mandate = _mandate(request, number)
+    actions.resume_mandate(mandate=mandate, by=request.membership)
+    messages.success(request, _("Mandate restored. Both changes stay on record."))
+    return redirect("deputy", number=mandate.deputy_id)
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(transitions.END_MANDATE)
+def end_mandate(request: MemberRequest, number: int) -> HttpResponse:
+    mandate = _mandate(request, number)
+
+    def ended(changed: Mandate) -> HttpResponse:
+        text = _("%(name)s's mandate has ended.") if has_ended(changed) else _("%(name)s's mandate ends on %(day)s.")
+        messages.success(request, text % {"name": changed.deputy.name, "day": localize(changed.ended_on)})
+        return redirect("deputy", number=changed.deputy_id)
+
+    return answer(
+        request,
+        partial(actions.end_mandate, mandate=mandate),
+        EndMandateForm(posted(request)),
+        template="roster/end_mandate.html",
+        facts={"mandate": mandate},
+        then=ended,
+        edits=False,
+    )
+
+
+@require_safe
+@only_for(Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM)
+def composition(request: MemberRequest) -> HttpResponse:
+    """Of whom the deputies are made up: published figures, as tables and charts, or as one Excel table."""
+    term = _term_asked(request)
+    made_of = queries.composition_of(term) if term else None
+    parts = parts_of(made_of) if made_of else []
+    if wants_excel(request):
+        return statistics_as_excel(_("Composition"), parts)
+    return render(request, "roster/composition.html", {"term": term, "made_of": made_of, "parts": parts})
+
+
+def _term_asked(request: MemberRequest) -> Term | None:
+    """Return the term that `?term=` names, or else today's."""
+    congress_id = request.membership.congress_id
+    asked = (term for term in terms_of(congress_id) if str(term.number) == request.GET.get("term"))
+    return next(asked, None) or term_on(congress_id, timezone.localdate())
+
+
+def _person(request: MemberRequest, number: int) -> Deputy:
+    return get_object_or_404(queries.deputies_visible_to(request.membership), pk=number)
+
+
+def _mandate(request: MemberRequest, number: int) -> Mandate:
+    visible = queries.mandates_visible_to(request.membership).select_related("deputy", "term")
+    return get_object_or_404(visible, pk=number)

@@ -1,0 +1,216 @@
+"""The preview, confirmation and undoing of every table but the rosters, which are also compared with the lists."""
+
+import re
+from functools import partial
+
+from django.contrib import messages
+from django.db.models import Q
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
+from django.utils.html import format_html
+from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods, require_POST
+
+from documents.errors import Refusal
+from evaluation.base.core.models import Job
+from evaluation.base.core.views import answer
+from evaluation.base.roster.actions import table_imports as actions
+from evaluation.base.roster.errors import DoneBefore, PreviewGone
+from evaluation.base.roster.forms.table_answers import answers_given
+from evaluation.base.roster.forms.tables import UndoForm
+from evaluation.base.roster.importing.importer import Importer, importer_of
+from evaluation.base.roster.importing.replacing import Replacement, ReplacingImporter
+from evaluation.base.roster.models import TableImport
+from evaluation.base.roster.presenters.table_import import ImportPage
+from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.roster.transitions import UNDO_TABLE_IMPORT
+from evaluation.base.roster.wording import reason_with_cell
+from evaluation.base.table_reader.records import Reading
+
+MOST_WARNINGS = 5
+IMPORT_ID = re.compile(r"[0-9]{1,18}")
+
+
+def receive_table(request: MemberRequest, importer: Importer, file_name: str, data: bytes) -> HttpResponse:
+    """Answer an upload with its preview. Raises UnreadableTable.
+
+    The pages send `preview`. A program that does not has a table without errors saved at once: added, or with
+    `replace` in place of all earlier imports.
+    """
+    reading = importer.read(data, checked=False)
+    if (target := importer.target_of(reading)) != importer.target:
+        importer = type(importer)(importer.by, target)
+        reading = importer.read(data, checked=False)
+    if "preview" not in request.POST:
+        importer.check(reading)
+    table = actions.keep_upload(importer, file_name, data)
+    if "preview" in request.POST:
+        return redirect("table_import", table.pk)
+    replacement = None
+    if "replace" in request.POST:
+        actions.keep_answers(importer, table, _all_earlier(importer), ())
+        replacement = actions.replacement_of(importer, table, reading)
+    checked = replacement.reading if replacement else reading
+    if checked.errors or (replacement and not replacement.is_ready):
+        return _preview(request, importer, table, _read(importer, table) if replacement else reading, status=422)
+    for finding in checked.warnings[:MOST_WARNINGS]:
+        messages.warning(request, reason_with_cell(finding, reading.findings))
+    return _save(request, importer, table, reading, replacement)
+
+
+@never_cache
+@require_http_methods(["GET", "POST"])
+def table_import(request: MemberRequest, number: int) -> HttpResponse:
+    """The preview. Whichever button is pressed, all that was typed or chosen is kept."""
+    by = request.membership
+    table = TableImport.objects.filter(
+        Q(by=by) | Q(UNDO_TABLE_IMPORT.who(by), saved_at__isnull=False), pk=number
+    ).first()
+    if table is None:
+        raise PreviewGone
+    importer = importer_of(table, by)
+    if page := _saved_or_saving(request, importer, table):
+        return page
+    if "discard" in request.POST:
+        table.delete()
+        messages.info(request, _("The spreadsheet was not imported."))
+        return redirect(importer.back)
+    is_confirmed = "confirm" in request.POST or "replace" in request.POST
+    reading = importer.read(bytes(table.data), table.answers, checked=not is_confirmed)
+    if request.method == "GET":
+        return _preview(request, importer, table, reading)
+    answers = answers_given(request.POST, reading) | _imports_chosen(request, importer)
+    if actions.IN_PART in request.POST:
+        answers[actions.IN_PART] = "yes" * bool(request.POST[actions.IN_PART])
+    was_unread = not reading.records
+    del reading  # a long one is not held twice
+    actions.keep_answers(importer, table, answers, request.POST.getlist("undo"))
+    if was_unread and not is_confirmed:  # the answers may have named the columns that tell its year
+        target = importer.target_of(importer.read(bytes(table.data), table.answers, checked=False))
+        TableImport.objects.filter(pk=table.pk).update(target=target)
+    return _confirm(request, importer, table) if is_confirmed else redirect("table_import", number)
+
+
+def _confirm(request: MemberRequest, importer: Importer, table: TableImport) -> HttpResponse:
+    """Save only what the preview showed."""
+    reading, is_replacing = _read(importer, table), "replace" in request.POST
+    digest = request.POST["replace" if is_replacing else "confirm"]
+    replacement = actions.replacement_of(importer, table, reading) if is_replacing else None
+    if is_replacing:
+        is_as_shown = replacement is not None and replacement.is_ready and digest == replacement.digest
+    else:
+        is_as_shown = reading.is_settled and digest == ImportPage(reading, {}, {}).digest
+    if not is_as_shown:
+        messages.warning(request, _why_another_look(table))
+    elif importer.at_once is None or len(reading.records) <= importer.at_once:
+        return _save(request, importer, table, reading, replacement)
+    else:
+        actions.save_later(table, digest, replacing=is_replacing)
+    return redirect("table_import", table.pk)
+
+
+def _why_another_look(table: TableImport) -> str:
+    alike = TableImport.objects.filter(UNDO_TABLE_IMPORT.who(table.by), kind=table.kind, target=table.target)
+    since = alike.filter(saved_at__gt=table.made_at, undone_at=None).exclude(by=table.by)
+    if last := since.order_by("saved_at").last():
+        return _(
+            "Nothing was imported yet. %(name)s imported “%(file)s” after your upload. "
+            "Your spreadsheet may undo those corrections: check the preview again."
+        ) % {"name": last.by.user.name, "file": last.file_name}
+    return _("Nothing was imported yet. Your changes are in the preview: check it again.")
+
+
+def _read(importer: Importer, table: TableImport) -> Reading:
+    return importer.read(bytes(table.data), table.answers)
+
+
+def _imports_chosen(request: MemberRequest, importer: Importer) -> dict[str, str]:
+    """Which imports to replace: the button `compare` chooses all or none, else those that are ticked."""
+    if "compare" in request.POST:
+        return _all_earlier(importer) if request.POST["compare"] else {actions.REPLACES: ""}
+    ticked = request.POST.getlist(actions.REPLACES)
+    return {actions.REPLACES: ",".join(filter(IMPORT_ID.fullmatch, ticked))} if ticked else {}
+
+
+def _all_earlier(importer: Importer) -> dict[str, str]:
+    earlier = importer.imports().values_list("pk", flat=True) if isinstance(importer, ReplacingImporter) else ()
+    return {actions.REPLACES: ",".join(map(str, earlier))}
+
+
+def _saved_or_saving(request: MemberRequest, importer: Importer, table: TableImport) -> HttpResponse | None:
+    """None while the table waits in its preview, which then says why a worker could not save it."""
+    job = actions.saving_job(table) if importer.at_once and not table.saved_at else None
+    is_polled = "HX-Request" in request.headers
+    if job and job.state in {Job.State.WAITING, Job.State.CLAIMED}:
+        template = "roster/saving_job.html" if is_polled else "roster/table_saving.html"
+        return render(request, template, {"table": table, "job": job})
+    if is_polled:
+        return HttpResponse(headers={"HX-Refresh": "true"})
+    if table.saved_at:
+        context = {"table": table, "importer": importer, "obstacle": _obstacle(importer, table)}
+        return render(request, "roster/table_imported.html", context)
+    if job and job.error and request.method == "GET":
+        messages.error(request, _("The last attempt saved nothing: %(reason)s") % {"reason": _(job.error)})
+    return None
+
+
+def _obstacle(importer: Importer, done: TableImport) -> str:
+    """Why the import can no longer be undone."""
+    try:
+        if done.has_undo:
+            actions.check_order_of_undoing(importer, done)
+            if done.undo:
+                importer.check_undo(done)
+            if done.removed and isinstance(importer, ReplacingImporter):
+                importer.check_put_back(done)
+    except Refusal as refusal:
+        return str(refusal)
+    return ""
+
+
+def _preview(
+    request: MemberRequest, importer: Importer, table: TableImport, reading: Reading, status: int = 200
+) -> HttpResponse:
+    replacement = actions.replacement_of(importer, table, reading)
+    page = ImportPage(reading, table.answers, importer.remembered(), replacement, actions.earlier_answers(table))
+    errors = [(error.place, error.column, error.reason) for error in page.errors]
+    context = {"table": table, "importer": importer, "page": page, "errors": errors}
+    return render(request, "roster/table_import.html", context, status=status)
+
+
+def _save(
+    request: MemberRequest, importer: Importer, table: TableImport, reading: Reading, replacement: Replacement | None
+) -> HttpResponse:
+    if shown := importer.show(request, reading):
+        table.delete()
+        return shown
+    try:
+        saved = actions.save_upload(importer, table, reading, replacement)
+    except DoneBefore:
+        return redirect("table_import", table.pk)
+    except Refusal as refusal:
+        messages.error(request, str(refusal))
+        return _preview(request, importer, table, _read(importer, table), status=refusal.status)
+    link = reverse("table_import", args=[table.pk])
+    undoable = format_html('{} <a href="{}">{}</a>', saved.message, link, _("Undo import"))
+    messages.success(request, undoable if saved.undo or saved.removed else saved.message)
+    return redirect(importer.back)
+
+
+@require_POST
+def undo_table_import(request: MemberRequest, number: int) -> HttpResponse:
+    by = request.membership
+    done = get_object_or_404(TableImport, UNDO_TABLE_IMPORT.who(by), pk=number)
+    importer = importer_of(done, by)
+    can_be_undone = done.undo and not done.undone_at and not _obstacle(importer, done)
+    return answer(
+        request,
+        partial(actions.undo_table_import, done=done),
+        UndoForm(request.POST, doubts=importer.doubts_about_undoing(done) if can_be_undone else ()),
+        template="roster/table_imported.html",
+        facts={"table": done, "importer": importer},
+        message=_("Import undone."),
+        then=redirect(importer.back),
+    )

@@ -1,0 +1,107 @@
+"""Pages for the lists of voter representatives and of those expected at a committee's meeting."""
+
+from django import forms
+from django.contrib import messages
+from django.db.models import QuerySet
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_safe
+
+from documents.forms.stale_pages import remember, saving
+from evaluation.base.core.forms.fields import TicksField
+from evaluation.base.core.tables import render_list
+from evaluation.base.core.views import only_for, only_who_may
+from evaluation.base.roster import actions, queries, transitions
+from evaluation.base.roster.diversity import choose
+from evaluation.base.roster.models import StandingMember, VoterRep
+from evaluation.base.roster.presenters.voters import dimensions, voter_lines
+from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.roster.states import Role
+from evaluation.base.roster.tables import ListedTable, StandingMembersTable, VoterRepsTable
+
+USUAL = 30  # town scheme 三: 人数一般在30人左右; the plan of the year may say another number
+
+
+@require_safe
+def voter_reps(request: MemberRequest) -> HttpResponse:
+    """The voter representatives who take part."""
+    by = request.membership
+    reps = queries.voter_reps_visible_to(by).select_related("group").order_by("group__order", "pk")
+    facts = {
+        "may_enrol": transitions.ENROL_VOTERS.role_may(by),
+        "groups": queries.groups_visible_to(by) if transitions.CHOOSE_VOTERS.role_may(by) else [],
+    }
+    pool, table = queries.voter_reps_visible_to(by, pool=True), VoterRepsTable(reps.select_related("constituency"))
+    if not reps.exclude(constituency=None).exists():
+        table.columns.hide("constituency")
+    return _render_listed(request, table, "roster/voter_reps.html", pool, facts)
+
+
+class _ChoiceForm(forms.Form):
+    chosen = TicksField()
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(transitions.CHOOSE_VOTERS)
+def choose_voters(request: MemberRequest, number: int) -> HttpResponse:
+    """Who of a group's list takes part; the diversity of the choice is shown beside it."""
+    by = request.membership
+    group = get_object_or_404(queries.groups_visible_to(by), pk=number)
+    reps = list(queries.voter_reps_visible_to(by, pool=True).filter(group=group).order_by("pk"))
+    if request.method == "POST":
+        wanted = set(request.POST.getlist("chosen"))
+        chosen = [rep for rep in reps if str(rep.pk) in wanted]
+        with saving(request):
+            count = actions.choose_voters(group=group, chosen=chosen, by=by)
+        messages.success(request, _("Voter representatives selected: %(count)s.") % {"count": count})
+        return redirect("choose_voters", number=number)
+    form = remember(request, _ChoiceForm(initial={"chosen": [rep.pk for rep in reps if rep.is_active]}))
+    voters = queries.voters_for_diversity(reps, year=timezone.localdate().year)
+    wished = request.GET.get("count", "")
+    proposed = wished.isdecimal()
+    keys = choose(voters, int(wished)) if proposed else tuple(rep.pk for rep in reps if rep.is_active)
+    facts = {
+        "form": form,
+        "group": group,
+        "lines": voter_lines(reps, voters, keys),
+        "dimensions": dimensions(voters, keys),
+        "count": len(keys),
+        "proposed": proposed,
+        "wished": wished if proposed else USUAL,
+    }
+    return render(request, "roster/choose_voters.html", facts)
+
+
+@require_safe
+@only_for(Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM)
+def standing_members(request: MemberRequest) -> HttpResponse:
+    """Those due at a meeting of the committee, and the guests."""
+    by = request.membership
+    table = StandingMembersTable(queries.standing_members_visible_to(by))
+    pool = queries.standing_members_visible_to(by, pool=True)
+    return _render_listed(request, table, "roster/standing_members.html", pool, {})
+
+
+def _render_listed(
+    request: MemberRequest,
+    table: ListedTable,
+    template: str,
+    pool: QuerySet[VoterRep] | QuerySet[StandingMember],
+    facts: dict[str, object],
+) -> HttpResponse:
+    """The list with its totals. Users who may edit it also see removed people and can export to Excel."""
+    may_change = transitions.IMPORT.role_may(request.membership)
+    facts |= {
+        "totals": queries.Totals.of(list(pool.filter(is_active=True).values_list("votes", flat=True))),
+        "may_change": may_change,
+    }
+    if may_change:
+        facts |= {
+            "open_pairs": queries.open_pairs(request.membership.congress),
+            "taken_off": pool.filter(is_active=False),
+        }
+    else:
+        table.columns.hide("change")
+    return render_list(request, table, template, facts, excel=may_change)

@@ -1,0 +1,1 @@
+"""The annual cycle: plan, reports, opinions, meeting, results, rectification and archive."""

@@ -1,0 +1,313 @@
+"""Keeping a paper as it left the office, and what the office decides about a copy."""
+
+from collections.abc import Sequence
+from datetime import date
+
+from django.db import transaction
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.utils import timezone
+
+from documents.statements.count import day_words
+from evaluation.base.core import todos
+from evaluation.base.core.models import Job
+from evaluation.base.core.transitions import Logged, action
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.archive.actions.storing import UNSEALED, drafts, drop_papers, filed_as, free_name, store_paper
+from evaluation.cycle.archive.bundles.of_record import place_for, place_of
+from evaluation.cycle.archive.catalogue import find
+from evaluation.cycle.archive.comparing.editions import edition
+from evaluation.cycle.archive.comparing.outdated import (
+    compare_copy,
+    comparisons,
+    digest_of,
+    entry_of,
+    perhaps_unused,
+    present_lines,
+    watched,
+)
+from evaluation.cycle.archive.errors import ChangedAgain, NotOutdated
+from evaluation.cycle.archive.filing.finals import current_final, lines_of
+from evaluation.cycle.archive.filing.register import lock_plan
+from evaluation.cycle.archive.filing.use import (
+    BEFORE_A_MEETING,
+    DELIVERED,
+    OF_RECTIFICATION,
+    SENT_AHEAD,
+    holder_of,
+    is_form,
+    state_of_meeting,
+)
+from evaluation.cycle.archive.letters.issuing import Draft, make_draft
+from evaluation.cycle.archive.models import OF_A_FINAL, KeptCopy, Paper
+from evaluation.cycle.archive.papers import private_grades
+from evaluation.cycle.archive.queries import is_sealed
+from evaluation.cycle.archive.transitions import ACCEPT_OUTDATED, DISCARD_COPY, OUT, TAKE_BACK_ACCEPTANCE
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.states import MeetingState
+from evaluation.cycle.plan.actions.common import reason_given
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.papers.registry import Entry
+from evaluation.cycle.result.models import Publication
+
+
+@transaction.atomic
+def keep_printed(plan: Plan, handed: Sequence[Draft], by: Membership) -> None:
+    """Keep what the office takes away to print; the caller has asked who may.
+
+    A draft plan has no archive. A sealed one keeps what is about rectification, and what replaces an outdated print.
+    """
+    plan = lock_plan(holder_of(plan) if all(draft.entry.meeting_code for draft in handed) else plan)
+    for draft in handed if plan.state in OUT else ():
+        private_grades.note_given_out(plan, draft.entry)
+        if not is_sealed(plan) or draft.entry.kind in OF_RECTIFICATION or _is_reprint(plan, draft):
+            _keep_printed(plan, draft, by)
+
+
+def _is_reprint(plan: Plan, draft: Draft) -> bool:
+    printed = watched().filter(plan=plan, key=draft.entry.key, is_sent=False)
+    return any(copy.outdated_digest or compare_copy(copy) for copy in printed)
+
+
+def _keep_printed(plan: Plan, draft: Draft, by: Membership) -> None:
+    entry, lines, blank = draft.entry, lines_of(draft.facts, is_unsent=True), is_form(draft.facts)
+    if blank and not entry.meeting_code:
+        return
+    state = state_of_meeting(entry.meeting_code) if blank or entry.kind in BEFORE_A_MEETING else None
+    if state == MeetingState.CLOSED:
+        return  # it is printed for the files, and was not in the hall
+    standing = plan.copies_kept.filter(key=entry.key, is_sent=False, is_replaced=False).exclude(OF_A_FINAL)
+    standing = standing.select_related("paper")
+    same = next((copy for copy in standing if digest_of(copy.lines) == digest_of(lines)), None)
+    if same:
+        is_redone = same.paper and not draft.is_in(same.paper) and _is_unsealed(same.paper)  # another date or template
+        is_redone = is_redone and same.paper and same.paper.edition == edition()  # not just a new release's wording
+        if same.paper and is_redone and not _delivered(standing).filter(pk=same.pk).exists():
+            former, same.paper = same.paper, _store(plan, draft, same.paper.file_name, by)
+            same.save(update_fields=["paper"])
+            _drop_unused(former)
+        return
+    if state != MeetingState.UNDER_WAY:  # else both were used in the hall
+        _delivered(standing).update(is_sent=True, is_replaced=True)
+        standing.update(is_replaced=True)
+    paper = None if blank else _store(plan, draft, free_name(plan, entry, _name_of(plan, draft)), by)
+    _add_copy(plan, entry, paper, lines, by, is_form=blank)
+
+
+def _delivered(copies: QuerySet[KeptCopy]) -> QuerySet[KeptCopy]:
+    """The prints that went out. Once replaced, they count as sent.
+
+    They are a review's letter that stood when its delivery was recorded, and the bulletin of a publication that stood
+    when the next one was.
+    """
+    letter = Q(
+        kind__in=DELIVERED, assessment__review_steps__step="letter", assessment__review_steps__entered_at__gte=F("at")
+    )
+    publications = Publication.objects.filter(plan=OuterRef("plan"))
+    before, after = (
+        publications.filter(entered_at__lte=OuterRef("at")),
+        publications.filter(entered_at__gt=OuterRef("at")),
+    )
+    bulletin = Q(Exists(before), Exists(after), kind="result_bulletin")
+    return copies.filter(letter | bulletin, is_sent=False, paper__final=None)
+
+
+def _name_of(plan: Plan, draft: Draft) -> str:
+    """A text that was sealed beside an outdated print cannot be dropped. Under its name the reprint takes its place."""
+    made = filed_as(plan, draft.entry).filter(uploaded=False, letter=None, copies=None, file_name__endswith="版）.docx")
+    beside = (
+        [paper for paper in made.exclude(UNSEALED) if place_of(paper) == place_for(draft.entry)]
+        if is_sealed(plan)
+        else []
+    )
+    return beside[-1].file_name if beside else draft.name
+
+
+def _store(plan: Plan, draft: Draft, name: str, by: Membership) -> Paper:
+    entry = draft.entry
+    paper = store_paper(
+        data=draft.data, file_name=name, by=by, plan=plan, kind=entry.kind, assessment=entry.assessment,
+        meeting_code=entry.meeting_code, written_on=draft.facts.made_on,
+    )  # fmt: skip
+    _drop_drafts_beside(plan, entry, paper)
+    return paper
+
+
+def _drop_drafts_beside(plan: Plan, entry: Entry, paper: Paper) -> None:
+    others = drafts().filter(pk__in=filed_as(plan, entry)).exclude(pk=paper.pk)
+    drop_papers([other for other in others if place_of(other) == place_of(paper)])
+
+
+def _is_unsealed(paper: Paper) -> bool:
+    return Paper.objects.filter(UNSEALED, pk=paper.pk).exists()
+
+
+def _drop_unused(paper: Paper) -> None:
+    drop_papers(drafts().filter(pk=paper.pk))
+
+
+def _add_copy(
+    plan: Plan, entry: Entry, paper: Paper | None, lines: Sequence[str], by: Membership, **flags: bool
+) -> KeptCopy:
+    about = f"（{entry.about}）" if entry.about else ""
+    return KeptCopy.objects.create(
+        plan=plan, key=entry.key, kind=entry.kind, title=f"{entry.title}{about}"[:200], assessment=entry.assessment,
+        meeting_code=entry.meeting_code, paper=paper, lines=list(lines), edition=edition(), by=by, **flags,
+    )  # fmt: skip
+
+
+def follow_final(plan: Plan | None, key: str) -> None:
+    """After a final version came or went: the current one has a copy, which says what the facts said at its upload."""
+    if plan is None:
+        return
+    copies = plan.copies_kept.filter(key=key)
+    copies.filter(OF_A_FINAL).delete()
+    final, entry = current_final(plan.congress, plan, key), find(plan, key)
+    if (
+        final
+        and entry
+        and final.plan_id == plan.pk
+        and not copies.filter(paper__final=final, is_replaced=False).exists()
+    ):
+        lines = final.draft_lines if final.edition == edition() else lines_of(entry.facts())
+        copy = _add_copy(plan, entry, final.files.all()[0], lines, final.uploaded_by)
+        copies.filter(pk=copy.pk).update(at=final.uploaded_at)
+        compare_copies(watched().filter(pk=copy.pk))
+
+
+def make_way(plan: Plan, key: str) -> None:
+    """Before a paper is sent: it takes the place of the copies so far.
+
+    A letter stays in the archive, as does a report that is corrected. One that was right is only filed anew.
+    """
+    earlier = plan.copies_kept.filter(key=key, is_replaced=False)
+    earlier.filter(OF_A_FINAL).delete()
+    asked = list(earlier.filter(is_sent=True).values_list("pk", flat=True))
+    earlier.filter(is_sent=True, outdated_digest="", paper__letter=None, paper__final=None).update(is_sent=False)
+    _delivered(earlier).update(is_sent=True, is_replaced=True)
+    earlier.update(is_replaced=True)
+    if asked:
+        todos.refresh(KeptCopy, asked)
+
+
+def keep_sent(plan: Plan, entry: Entry, paper: Paper, by: Membership) -> KeptCopy:
+    """Note that this file was issued or reported. A final version says what the facts said at its upload."""
+    final = current_final(plan.congress, plan, entry.key)
+    lines = final.draft_lines if final and final.edition == edition() else lines_of(entry.facts())
+    copy = _add_copy(plan, entry, paper, lines, by, is_sent=True)
+    private_grades.note_given_out(plan, entry)
+    if final:
+        compare_copies(KeptCopy.objects.filter(pk=copy.pk))
+    else:
+        _drop_drafts_beside(plan, entry, paper)
+    return copy
+
+
+def compare_copies(copies: QuerySet[KeptCopy]) -> None:
+    """Note which are outdated, for the to-dos and for pages that cannot make so many papers."""
+    for number in list(copies.values_list("pk", flat=True)):
+        with transaction.atomic():
+            row = KeptCopy.objects.select_for_update(of=["self"], no_key=True).filter(pk=number)
+            if copy := row.select_related("plan__congress").first():
+                _note_comparison(copy)
+
+
+def compare_before_meeting(meeting: Meeting, **_signal: object) -> None:
+    """Its prints are not compared once it has begun, so a comparison that still waits is made now."""
+    plan = holder_of(meeting.plan)
+    if comparisons(plan.pk).exclude(state=Job.State.DONE).exists():
+        compare_copies(watched().filter(plan=plan, meeting_code=meeting.code, kind__in=BEFORE_A_MEETING))
+
+
+def note_another_day(meeting: Meeting, former: date, **_signal: object) -> None:
+    """Its prints are history by now. Those that bear the former day are outdated all the same."""
+    prints = holder_of(meeting.plan).copies_kept.filter(
+        meeting_code=meeting.code, kind__in=BEFORE_A_MEETING, is_form=False, is_sent=False, is_replaced=False
+    )
+    no_text = digest_of(())  # none can be made now; a print that was outdated before keeps its own digest
+    for copy in prints.exclude(OF_A_FINAL).select_related("paper"):
+        if _bears(copy, timezone.localdate(meeting.starts_at)):
+            prints.filter(pk=copy.pk, outdated_digest=no_text).update(outdated_digest="")
+        elif _bears(copy, former):
+            prints.filter(pk=copy.pk, outdated_digest="").update(outdated_digest=no_text)
+
+
+def _bears(copy: KeptCopy, day: date) -> bool:
+    """A paper for the hall is dated by its meeting. One that is sent ahead has a date of its own."""
+    is_dated = copy.kind not in SENT_AHEAD and copy.paper is not None and copy.paper.written_on == day
+    return is_dated or any(day_words(day) in line for line in copy.lines)
+
+
+def _note_comparison(copy: KeptCopy) -> None:
+    was = copy.outdated_digest
+    if copy.edition != edition():
+        _follow_edition(copy)
+    else:
+        copy.outdated_digest = outdated.digest if (outdated := compare_copy(copy)) else ""
+        if copy.outdated_digest != was:
+            copy.save(update_fields=["outdated_digest"])
+    if copy.is_sent and copy.outdated_digest != was:
+        todos.refresh(KeptCopy, [copy.pk])
+
+
+def _follow_edition(copy: KeptCopy) -> None:
+    """What was right stays right in the new wording, and what was answered stays answered."""
+    lines = present_lines(copy)
+    if not copy.outdated_digest:
+        copy.lines = lines
+    else:
+        copy.accepted_digest = digest_of(lines) if copy.is_accepted else copy.accepted_digest
+        copy.outdated_digest = digest_of(lines)
+    copy.edition = edition()
+    copy.save()
+
+
+@action(ACCEPT_OUTDATED)
+def accept_outdated(*, copy: KeptCopy, reason: str, by: Membership, seen: str = "") -> Logged[KeptCopy]:
+    """Leave a paper that was sent without a correction. `seen`: the digest of the text that the office compared.
+
+    A print of `perhaps_unused` is kept as it was used in the hall. Raises NotOutdated, ChangedAgain, ReasonMissing.
+    """
+    if copy.is_sent:
+        outdated = compare_copy(copy)
+        if outdated is None:
+            raise NotOutdated
+        if seen and seen != outdated.digest:
+            raise ChangedAgain
+        copy.outdated_digest = outdated.digest
+    copy.accepted_digest = copy.outdated_digest
+    copy.accepted_because, copy.accepted_at, copy.accepted_by = reason_given(reason)[:200], timezone.now(), by
+    copy.save()
+    return Logged(copy, {"kind": copy.kind})
+
+
+@action(TAKE_BACK_ACCEPTANCE)
+def take_back_acceptance(*, copy: KeptCopy, by: Membership) -> Logged[KeptCopy]:
+    """The to-do comes back."""
+    copy.accepted_digest, copy.accepted_because, copy.accepted_at, copy.accepted_by = "", "", None, None
+    copy.save()
+    return Logged(copy, {"kind": copy.kind})
+
+
+@action(DISCARD_COPY)
+def discard_copy(*, copy: KeptCopy, by: Membership, replace: bool = False) -> Logged[None]:
+    """The paper was only looked at: its copy goes, and the one before it counts again.
+
+    `replace`: of a print that the hall never saw, the present text is filed instead. Raises NotOutdated.
+    """
+    plan, paper = copy.plan, copy.paper
+    entry = entry_of(copy) if replace and perhaps_unused().filter(pk=copy.pk).exists() else None
+    if replace and entry is None:
+        raise NotOutdated
+    others = plan.copies_kept.filter(key=copy.key).exclude(pk=copy.pk)
+    before = others.last()
+    if before and not replace and not before.is_sent and not others.filter(is_replaced=False).exists():
+        others.filter(pk=before.pk).update(is_replaced=False)
+    KeptCopy.objects.filter(pk=copy.pk).delete()
+    if paper:
+        _drop_unused(paper)
+    if entry:
+        draft = make_draft(plan.congress, entry)
+        _store(plan, draft, free_name(plan, entry, draft.name), by)
+    if before and before.is_replaced:  # one that stood all along may be history by now
+        compare_copies(others.filter(is_replaced=False))
+    return Logged(None, {"kind": copy.kind} | ({"replace": True} if replace else {}), about=plan)

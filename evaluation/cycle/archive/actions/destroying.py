@@ -1,0 +1,78 @@
+"""Destroying material after its retention period."""
+
+from collections.abc import Iterable
+from functools import partial
+
+from django.db import transaction
+from django.utils import timezone
+
+from documents.bundle.retention import may_be_destroyed_from
+from documents.facts import KINDS
+from evaluation.base.core import todos
+from evaluation.base.core.models import Scan
+from evaluation.base.core.transitions import Logged, action
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.archive.bundles.attachments import attachments
+from evaluation.cycle.archive.bundles.retention import classes_of
+from evaluation.cycle.archive.errors import TooEarly, WitnessNeeded
+from evaluation.cycle.archive.filing.register import filed_papers
+from evaluation.cycle.archive.letters.kit import FOR_THE_HALL
+from evaluation.cycle.archive.models import Destruction, KeptCopy, Kit, Paper
+from evaluation.cycle.archive.queries import supplements_of
+from evaluation.cycle.archive.transitions import DESTROY
+from evaluation.cycle.plan.actions.common import reason_given
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.rectification.models import Evidence
+from evaluation.cycle.report.models import ReportOriginal
+
+
+@action(DESTROY)
+def destroy_material(
+    *, plan: Plan, retention_class: str, reason: str, witness: Membership, by: Membership
+) -> Logged[Destruction]:
+    """Destroy the papers, final versions and scans of one retention class after its period, before a witness.
+
+    `retention_class` is a key of `documents.bundle.RETAINED`. Sealed bundles hold copies: they are destroyed by hand
+    on the media they lie on. A supplement goes with the last class in it. The record stays.
+    Raises ReasonMissing, WitnessNeeded, TooEarly.
+    """
+    why = reason_given(reason)
+    if witness.user_id == by.user_id or witness.congress_id != plan.congress_id:
+        raise WitnessNeeded
+    first = may_be_destroyed_from(classes_of(plan)[retention_class], plan.year)
+    if first is None or timezone.localdate().year < first:
+        raise TooEarly(until=first - 1 if first else "∞")
+    kinds = [key for key, kind in KINDS.items() if kind.retention == retention_class]
+    papers = filed_papers(plan, kind__in=kinds)
+    attached = {each.row: each.title for each in attachments(plan) if each.row and each.kind in kinds}
+    if "duty_report" in kinds:  # those of earlier versions too, which no bundle holds
+        originals = ReportOriginal.objects.filter(report__assessment__plan=plan)
+        attached |= {row: KINDS["duty_report"].name for row in originals if row not in attached}
+        plan.report_batches.all().delete()
+    gone = {retention_class, *plan.destructions.values_list("retention_class", flat=True)}
+    supplements = [each for each in supplements_of(plan).exclude(file="") if gone.issuperset(each.retention_classes)]
+    what = [f"{paper.file_name} {paper.sha256}" for paper in papers]
+    what += [f"{title} {row.name}" for row, title in attached.items()]
+    what += [f"补充卷{supplement.number} {supplement.sha256}" for supplement in supplements]
+    destruction = Destruction.objects.create(
+        plan=plan, retention_class=retention_class, what="\n".join(what), reason=why, by=by, witnessed_by=witness
+    )
+    copies = plan.copies_kept.filter(kind__in=kinds)
+    numbers = list(copies.values_list("pk", flat=True))
+    copies.delete()  # they hold the text too, as do the kits
+    todos.refresh(KeptCopy, numbers)
+    kits = Kit.objects.filter(meeting__plan=plan) if {*FOR_THE_HALL, "duty_report"} & {*kinds} else ()
+    delete_with_files([*papers, *attached, *kits])
+    plan.final_versions.filter(kind__in=kinds).delete()  # they hold the text too
+    plan.typed_sections.filter(kind__in=kinds).delete()
+    for supplement in supplements:
+        supplements_of(plan).filter(pk=supplement.pk).update(file="")
+        transaction.on_commit(partial(supplement.file.delete, save=False))
+    return Logged(destruction, {"retention_class": retention_class, "papers": len(what)})
+
+
+def delete_with_files(rows: Iterable[Paper | Kit | Scan | Evidence | ReportOriginal]) -> None:
+    """Delete rows now and their files once it is certain that the rows are gone."""
+    for row in rows:
+        row.delete()
+        transaction.on_commit(partial(row.file.delete, save=False))

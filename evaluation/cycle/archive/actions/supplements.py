@@ -1,0 +1,140 @@
+"""Supplements (补充卷): what comes after sealing is sealed beside the bundle, which never changes."""
+
+from collections.abc import Sequence
+
+from django.db.models import Max, Model
+
+from documents.facts import KINDS
+from evaluation.base.core import jobs
+from evaluation.base.core.transitions import Logged, action
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.queries import system_membership
+from evaluation.cycle.archive.actions.copies import compare_copies
+from evaluation.cycle.archive.actions.filing import Progress, file_drafts, file_pdfs, to_be_filed
+from evaluation.cycle.archive.bundles.attachments import Attachment, attachments, of_talk
+from evaluation.cycle.archive.bundles.contents import supplement_entries
+from evaluation.cycle.archive.bundles.index import supplement_rows
+from evaluation.cycle.archive.bundles.of_record import papers_in, stem_of, superseded_in
+from evaluation.cycle.archive.bundles.writing import write_to
+from evaluation.cycle.archive.catalogue import deputies_of, of_deputy, of_plan
+from evaluation.cycle.archive.comparing.outdated import outdated_prints, watched
+from evaluation.cycle.archive.errors import NothingToSupplement
+from evaluation.cycle.archive.filing.register import filed_papers, pending_papers
+from evaluation.cycle.archive.models import Paper, Supplement
+from evaluation.cycle.archive.queries import current_bundle, is_sealed, supplements_of
+from evaluation.cycle.archive.transitions import SUPPLEMENT
+from evaluation.cycle.plan.actions.common import reason_given
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.queries import DONE, unresolved
+from evaluation.cycle.rectification.transitions import SETTLING
+from evaluation.cycle.report.models import DutyReport, ReportOriginal
+from evaluation.cycle.report.transitions import ADD_ORIGINAL
+from evaluation.cycle.result.follow_up.transitions import RECORD_TALK
+from evaluation.cycle.result.models import Talk
+
+RECTIFICATION_JOB = "archive.supplement_rectification"
+RECTIFICATION_PAPERS = ("rectify_notice", "rectify_plan", "rectify_report")
+
+
+@action(SUPPLEMENT)
+def file_supplement(
+    *,
+    plan: Plan,
+    reason: str,
+    by: Membership,
+    papers: Sequence[Paper] | None = None,
+    attached: Sequence[Attachment] = (),
+) -> Logged[Supplement]:
+    """Seal filed papers as a supplement to the year's bundle; without `papers` all that were filed since sealing.
+
+    Raises NothingToSupplement, ReasonMissing.
+    """
+    why, bundle = reason_given(reason)[:200], current_bundle(plan)
+    papers = pending_papers(plan) if papers is None else papers
+    if bundle is None or not (papers or attached):
+        raise NothingToSupplement
+    number = (supplements_of(plan).aggregate(last=Max("number"))["last"] or 0) + 1
+    classes = sorted(
+        {KINDS[kind].retention for kind in [paper.kind for paper in papers] + [each.kind for each in attached]}
+    )
+    supplement = Supplement(bundle=bundle, number=number, reason=why, retention_classes=classes, sealed_by=by)
+    entries = supplement_entries(papers, attached, superseded_in(plan, papers))
+    rows = supplement_rows(plan, papers, attached, number)
+    write_to(supplement, plan, entries, rows, supplements=bundle.sha256, reason=why)
+    Paper.objects.filter(pk__in=[paper.pk for paper in papers]).update(pending=False)
+    return Logged(supplement, {"supplements": bundle.sha256, "sha256": supplement.sha256})
+
+
+def ask_for_supplement(_by: Membership, event: str, targets: Sequence[Model]) -> None:
+    """Listens to the log: once the last open item of a deputy of a sealed year is settled, a job files the papers.
+
+    A talk or a report's original that is entered after sealing makes a supplement at once.
+    """
+    for talk in targets if event == RECORD_TALK.name else ():
+        if isinstance(talk, Talk):
+            _supplement_talk(talk)
+    for report in targets if event == ADD_ORIGINAL.name else ():
+        if isinstance(report, DutyReport):
+            _supplement_original(report.assessment)
+    if event not in SETTLING:
+        return
+    for item in {item.assessment_id: item for item in targets if isinstance(item, Item)}.values():
+        about = item.assessment
+        if is_sealed(about.plan) and not unresolved(about).exists():
+            last_step = about.items.aggregate(last=Max("steps"))["last"]  # an item may be reopened and settled again
+            key = f"supplement:{about.plan.code}:{about.pk}:{last_step}"
+            facts = {"assessment": about.pk}
+            jobs.enqueue(kind=RECTIFICATION_JOB, key=key, congress_id=about.plan.congress_id, facts=facts)
+
+
+def _supplement_talk(talk: Talk) -> None:
+    plan = talk.assessment.plan
+    if is_sealed(plan) and current_bundle(plan) and (attached := of_talk(talk)):
+        file_supplement(plan=plan, papers=(), attached=attached, reason="约谈记录", by=system_membership(plan.congress))
+
+
+def _supplement_original(about: Assessment) -> None:
+    plan = about.plan
+    if not (is_sealed(plan) and current_bundle(plan)):
+        return
+    if attached := [each for each in attachments(plan, about) if isinstance(each.row, ReportOriginal)]:
+        reason = f"{attached[0].title}原件"
+        file_supplement(plan=plan, papers=(), attached=attached, reason=reason, by=system_membership(plan.congress))
+
+
+def file_rectification(
+    *, assessment: Assessment, by: Membership, progress: Progress = lambda _done, _of: None
+) -> list[Paper]:
+    """File a deputy's rectification papers as they stand, and the ledger with the year's last item.
+
+    Returns the last making of each, and its PDF if the year was filed with PDFs; no outdated print that is sealed.
+    """
+    plan = assessment.plan
+    own = of_deputy(deputies_of(plan).get(pk=assessment.pk))
+    wanted = [entry for entry in own if entry.kind in RECTIFICATION_PAPERS]
+    if not Item.objects.filter(assessment__plan=plan).exclude(state__in=DONE).exists():
+        wanted += [entry for entry in of_plan(plan) if entry.kind == "rectify_ledger"]
+    compare_copies(watched().filter(plan=plan, key__in=[entry.key for entry in wanted]))
+    file_drafts(plan, to_be_filed(plan, wanted), by, beside_finals=True)
+    kinds = {"kind__in": [entry.kind for entry in wanted], "uploaded": False}
+    sealed = outdated_prints(plan).filter(paper__pending=False).select_related("paper").defer("lines")
+    outdated = {stem_of(copy.paper) for copy in sealed if copy.paper}
+
+    def filed() -> list[Paper]:
+        papers = [*filed_papers(plan, assessment=assessment, **kinds), *filed_papers(plan, assessment=None, **kinds)]
+        return list({paper.file_name: paper for paper in papers_in(papers) if stem_of(paper) not in outdated}.values())
+
+    if plan.papers.filter(file_name__endswith=".pdf", uploaded=False).exists():
+        file_pdfs(plan, filed(), by, lambda done: progress(done, len(wanted) + 1))
+    last = {paper.file_name: paper for paper in filed()}
+    # the PDF of an earlier making would contradict the Word file
+    return [paper for name, paper in last.items() if paper.pk >= last.get(f"{name[:-4]}.docx", paper).pk]
+
+
+def supplement_rectification(*, assessment: Assessment, papers: Sequence[Paper], by: Membership) -> None:
+    """Seal what `file_rectification` returned, with the deputy's evidence, unless all of it is sealed already."""
+    attached = [each for each in attachments(assessment.plan, assessment) if each.kind in RECTIFICATION_PAPERS]
+    reason = f"整改材料（{assessment.subject.name}）"
+    if attached or any(paper.pending for paper in papers):
+        file_supplement(plan=assessment.plan, papers=papers, attached=attached, reason=reason, by=by)

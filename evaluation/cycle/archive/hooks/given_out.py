@@ -1,0 +1,23 @@
+"""Whether results have left the office on paper, for `typing_mistakes`. A print may lie on the clerk's desk."""
+
+from datetime import datetime
+from typing import Any
+
+from django.db.models import Q, QuerySet
+
+from evaluation.cycle.archive.filing.use import holder_of, tells_results
+from evaluation.cycle.archive.models import OF_A_FINAL, Bundle, KeptCopy, UpwardReport
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.result.models import Result
+
+
+def has_left_office(*, plan: Plan, results: QuerySet[Result], since: datetime, **_signal: Any) -> bool:
+    """Sealed, reported upward, issued with a number, or signed as a final version."""
+    plans = {plan.pk, holder_of(plan).pk, plan.part_of_id or plan.pk}
+    about = Q(assessment=None) | Q(assessment__in=results.values("assessment"))
+    copies = KeptCopy.objects.filter(Q(is_sent=True) | OF_A_FINAL, about, plan__in=plans, at__gt=since)
+    return (
+        Bundle.objects.filter(plan__in=plans, sealed_at__gt=since).exists()
+        or UpwardReport.objects.filter(plan__in=plans, at__gt=since).exists()
+        or any(map(tells_results, copies.values_list("kind", flat=True)))
+    )

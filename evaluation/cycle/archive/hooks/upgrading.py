@@ -1,0 +1,133 @@
+"""After an upgrade, papers that left the office are compared in the new release's wording."""
+
+import logging
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Any
+
+from django.db import DEFAULT_DB_ALIAS, connection, transaction
+from django.db.models import Q
+from django.utils import timezone
+
+from documents.finals import check, lines_of_draft
+from documents.finals.changes import plain
+from evaluation.base.core.installation.schema import lacks_migrations
+from evaluation.base.core.texts import bare
+from evaluation.base.core.todos import refresh
+from evaluation.base.roster.queries import system_membership
+from evaluation.cycle.archive.actions.copies import compare_copies, follow_final, keep_sent
+from evaluation.cycle.archive.actions.seal_bundle import seal_further_ratings
+from evaluation.cycle.archive.comparing.editions import edition
+from evaluation.cycle.archive.comparing.outdated import OPEN, watched
+from evaluation.cycle.archive.comparing.uploads import CERTIFIED
+from evaluation.cycle.archive.errors import NotALetter
+from evaluation.cycle.archive.filing.finals import lines_of_facts
+from evaluation.cycle.archive.filing.register import content_of
+from evaluation.cycle.archive.filing.use import had_feedback
+from evaluation.cycle.archive.letters.outgoing import find_paper
+from evaluation.cycle.archive.models import Bundle, FinalVersion, KeptCopy, Letter, Paper, UpwardReport
+from evaluation.cycle.meeting.models import RecordedTally
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.papers.registry import Entry
+from evaluation.cycle.plan.states import PlanState
+from evaluation.cycle.result.letters import record_handover
+from evaluation.cycle.result.queries import notified_on
+
+logger = logging.getLogger(__name__)
+
+
+def after_upgrade(*, using: str, **_signal: Any) -> None:
+    """`post_migrate`, also without new migrations: a release may change nothing but words."""
+    if using != DEFAULT_DB_ALIAS or KeptCopy._meta.db_table not in connection.introspection.table_names():  # noqa: SLF001 - Django documents it
+        return
+    if not (KeptCopy.objects.exists() or Paper.objects.exists() or Bundle.objects.exists()) or lacks_migrations(using):
+        return
+    try:
+        follow_release()
+    except Exception:
+        logger.exception("Papers that left the office were not all compared; the next start tries again")
+
+
+def follow_release() -> None:
+    # releases that recorded no handover did not know this rule either
+    earlier = watched().filter(kind="feedback_letter", plan__state=PlanState.RUNNING).exclude(edition=edition())
+    earlier = earlier.exclude(plan__parameters__has_key="hands_over_letters")
+    for copy in earlier.filter(assessment__result__notified_at__isnull=False, assessment__result__handovers=None):
+        _note_handover(copy)
+    finals = FinalVersion.objects.filter(Q(plan=None) | Q(plan__state__in=OPEN), withdrawn_because="")
+    for final in finals.exclude(edition=edition()).select_related("congress", "plan"):
+        _follow_final(final)
+    letters = Letter.objects.filter(plan__state__in=OPEN, withdrawn_because="", paper__isnull=False, paper__copies=None)
+    for letter in letters.select_related("plan__congress", "paper"):
+        _adopt(letter.plan, letter.key, letter.paper)
+    reports = UpwardReport.objects.filter(plan__state__in=OPEN).exclude(plan__copies_kept__key="upward")
+    for report in reports.select_related("plan__congress", "paper"):
+        signed = Paper.objects.filter(plan=report.plan, final__key="upward", final__withdrawn_because="")
+        _adopt(report.plan, "upward", report.paper or signed.last())
+    signed_papers = finals.filter(plan__isnull=False).exclude(files__copies__isnull=False)
+    for final in signed_papers.select_related("plan__congress"):
+        with transaction.atomic():
+            follow_final(final.plan, final.key)
+    compare_copies(watched().exclude(edition=edition()))
+    left_open = Plan.objects.single_meetings().filter(state=PlanState.RUNNING).values("copied_from")
+    for bundle in Bundle.objects.filter(plan__in=left_open, corrects=None).select_related("plan__congress"):
+        with transaction.atomic():
+            seal_further_ratings(bundle, system_membership(bundle.plan.congress))
+
+
+@transaction.atomic
+def _note_handover(copy: KeptCopy) -> None:
+    """A letter that the deputy got before handovers were recorded. What it left out is for a further letter.
+
+    Only other figures, another name or another written evaluation still make it outdated.
+    """
+    about, text = copy.assessment, plain("".join(copy.lines))
+    if not (about and hasattr(about, "result") and (copy.is_sent or had_feedback(about))):
+        return
+    result = about.result
+    day = notified_on(result) or timezone.localdate(copy.at)
+    if result.handovers.exists() or not record_handover(result, day, lambda told: plain(bare(told.wording)) in text):
+        return
+    refresh(Assessment, [about.pk])
+    has_figures = result.made_at <= copy.at and not _tally_corrected(copy.plan, copy.at)
+    has_words = all(plain(words) in text for words in (about.subject.plain_name, *result.feedback_text.split()))
+    if copy.outdated_digest and not copy.accepted_digest and has_figures and has_words:
+        KeptCopy.objects.filter(pk=copy.pk).update(outdated_digest="")
+        refresh(KeptCopy, [copy.pk])
+
+
+def _follow_final(final: FinalVersion) -> None:
+    entry = find_paper(final.congress, final.plan, final.key)
+    try:
+        if entry and not _has_old_figures(final.plan, entry, final.draft_lines, final.uploaded_at):
+            final.draft_lines = lines_of_facts(entry)
+    except NotALetter:  # a reminder of something that is no longer due
+        pass
+    final.edition = edition()
+    final.save(update_fields=["draft_lines", "edition"])
+
+
+@transaction.atomic
+def _adopt(plan: Plan | None, key: str, paper: Paper | None) -> None:
+    """A paper that was sent before copies were kept."""
+    entry = find_paper(plan.congress, plan, key) if plan else None
+    if not (plan and entry and paper):
+        return
+    copy = KeptCopy.objects.filter(pk=keep_sent(plan, entry, paper, paper.made_by).pk)
+    copy.update(at=paper.made_at)
+    if not paper.uploaded and _tally_corrected(plan, paper.made_at):
+        sent = lines_of_draft(content_of(paper))
+        if _has_old_figures(plan, entry, sent, paper.made_at):
+            copy.update(lines=list(sent))
+            compare_copies(copy)
+
+
+def _tally_corrected(plan: Plan, since: datetime) -> bool:
+    return RecordedTally.objects.filter(meeting__plan=plan, corrects__isnull=False, recorded_at__gt=since).exists()
+
+
+def _has_old_figures(plan: Plan | None, entry: Entry, lines: Sequence[str], made_at: datetime) -> bool:
+    """Across two wordings only this is certain: a tally was corrected since, and the figures are others."""
+    if not (plan and entry.kind in CERTIFIED and _tally_corrected(plan, made_at)):
+        return False
+    return bool(check(lines, lines_of_facts(entry), names=(), certified=True).figures)

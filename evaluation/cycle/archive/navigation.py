@@ -1,0 +1,25 @@
+from django.utils.translation import pgettext_lazy
+
+from evaluation.base.core.pages.site_map import (
+    EVALUATION,
+    Chapter,
+    add_guide,
+    add_menu_entry,
+)
+from evaluation.base.roster.states import Role
+from evaluation.cycle.plan.states import Stage
+
+add_menu_entry(
+    EVALUATION,
+    "list_archives",
+    pgettext_lazy("menu", "Archive"),
+    {Role.ORGANISER, Role.PRESIDIUM},
+    order=70,
+    stage=Stage.ARCHIVE,
+)
+add_guide(Chapter.EVALUATION, "archive-and-report", order=70, paths=["archive"])
+add_guide(Chapter.DOCUMENTS, "write-a-paper", order=3)
+add_guide(Chapter.DOCUMENTS, "upload-a-final-version", order=5, paths=["papers"])
+add_guide(Chapter.DOCUMENTS, "send-an-official-letter", order=10)
+add_guide(Chapter.DOCUMENTS, "set-the-house-style", order=15, paths=["house-style"])
+add_guide(Chapter.DOCUMENTS, "change-the-wording-of-a-paper", order=20)

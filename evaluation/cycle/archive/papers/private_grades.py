@@ -1,0 +1,31 @@
+"""Asks which private grades a report to another office may count. The app `figures` answers, as for a return."""
+
+from collections import Counter
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from django.db.models import Q
+
+from documents.facts import PresidiumReport
+from evaluation.cycle.archive.papers.names_upward import named_by_choice
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.papers.registry import Entry
+from evaluation.cycle.result.queries import public_results
+
+
+@dataclass(frozen=True, slots=True)
+class CountedGrades:
+    private: Counter[str]  # grade → how many of the unnamed are counted under it
+    withheld: int
+    note_sent: Callable[[], None]
+
+
+# set by `evaluation.outcomes.figures` when the site starts. It takes the plan, and which of its results go by name
+leaving: Callable[[Plan, Q], CountedGrades]
+
+
+def note_given_out(plan: Plan, entry: Entry) -> None:
+    """Remember which private grades this paper counts, if any, so that no later one of the year gives them away."""
+    report = entry.facts() if entry.kind == "presidium_report" else None
+    if isinstance(report, PresidiumReport) and report.unnamed and report.grade_summary:
+        leaving(plan, public_results() | named_by_choice(plan, report.addressee)).note_sent()  # noqa: F821

@@ -1,0 +1,342 @@
+"""From a whole year to the papers about all of it: 测评结果通报 and 述职评议工作报告. Each sentence has its rows."""
+
+from collections import Counter, defaultdict
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from django.db.models import Count, Exists, OuterRef, Q, QuerySet
+from django.utils import timezone
+
+from documents.facts import PresidiumReport, ResultBulletin
+from documents.facts.base import BLANK_NAME
+from documents.facts.upward import DeferredRow, ObjectionRow, ReplacedRow
+from documents.speaking import in_chinese
+from documents.statements.count import day_words
+from documents.statements.unnamed import FEWEST_UNNAMED, leaving_out
+from documents.statements.upward import PoorResult, Published
+from documents.vocabulary import word_for
+from evaluation.base.roster.models import Mandate
+from evaluation.base.roster.seats.holding import TERM_ENDED, not_ended
+from evaluation.cycle.archive.models import Bundle, UpwardReport
+from evaluation.cycle.archive.papers import private_grades, stated_year
+from evaluation.cycle.archive.papers.addressee import addressee_of
+from evaluation.cycle.archive.papers.joined import joined_meetings, joined_plans
+from evaluation.cycle.archive.papers.names_upward import named_by_choice
+from evaluation.cycle.archive.papers.who_reported import all_on_time, who_reported
+from evaluation.cycle.archive.papers.who_told import who_told
+from evaluation.cycle.archive.papers.year_results import grades_in_words, meetings_with, year_results
+from evaluation.cycle.archive.queries import without_result
+from evaluation.cycle.meeting.models import Remark
+from evaluation.cycle.meeting.recorded import AS_RECORDED
+from evaluation.cycle.meeting.states import MeetingState, RemarkKind
+from evaluation.cycle.opinion.papers import channels_of
+from evaluation.cycle.opinion.states import Nature
+from evaluation.cycle.plan.ballots.poor_results import poor_grades
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.on_paper import stages_on_paper
+from evaluation.cycle.plan.papers.days import day_of
+from evaluation.cycle.plan.papers.facts import vocabulary_of
+from evaluation.cycle.plan.papers.scheme import cited_title
+from evaluation.cycle.plan.parties import is_within_the_office, upward_parties
+from evaluation.cycle.plan.queries import rules_of, taking_part
+from evaluation.cycle.plan.states import MAY_RETURN, Participation, PlanState, Stage
+from evaluation.cycle.plan.subjects import subject_name
+from evaluation.cycle.rectification.papers.upward import problems_of_year
+from evaluation.cycle.report.states import ReportState
+from evaluation.cycle.result.follow_up.queries import publications_of
+from evaluation.cycle.result.grading.poor_results import is_poor_result
+from evaluation.cycle.result.letters import letters_delivered
+from evaluation.cycle.result.models import Objection, Result, Talk
+from evaluation.cycle.result.papers.meetings import with_occasion
+from evaluation.cycle.result.papers.outgoing import chosen_projects
+from evaluation.cycle.result.papers.raised import RaisedCounts, count_raised
+from evaluation.cycle.result.queries import awaits_first_letter, meeting_of, public_results, results_of
+from evaluation.cycle.result.raised.gathering import RaisedState
+
+QUOTED = 120  # characters of the answer to an objection; a longer one stands in its own letter only
+RAISING = (Stage.OPINIONS, Stage.MEETING, Stage.RECTIFICATION)  # the stages in which problems are written down
+
+
+def published_results(plan: Plan) -> QuerySet[Result]:
+    return Result.objects.filter(public_results(), assessment__plan=plan)
+
+
+def result_bulletin(plan: Plan) -> ResultBulletin:
+    """测评结果通报 of the results that are public: dated by the day on which the last one became so."""
+    results = published_results(plan)
+    last, publication = results.order_by("notified_at", "pk").last(), publications_of(plan).last()
+    unpublished = Result.objects.filter(assessment__plan=plan).exclude(pk__in=results).count()
+    bulletin = ResultBulletin(
+        **year_results(plan, results) | (_who_else_reported(plan, results) if unpublished else {}),
+        made_on=publication.day if publication else day_of(last.notified_at if last else None),
+        unpublished=unpublished,
+        rule=last.rule_text if last else "",
+        use_of_result=rules_of(plan).use_of_result,
+        joined=joined_meetings(plan, for_everybody=True),
+    )
+    return with_occasion(_with_further_ratings(bulletin, plan, results) if plan.is_review else bulletin, results)
+
+
+def _who_else_reported(plan: Plan, published: QuerySet[Result]) -> dict[str, Any]:
+    """A meeting is told as it was held, also with those whose results are not public."""
+    there = {pk for meeting in meetings_with(published) for pk in results_of(meeting).values_list("pk", flat=True)}
+    whole = year_results(plan, Result.objects.filter(Q(pk__in=there) | Q(pk__in=published)))
+    return {"unnamed": len(whole["results"]) - published.count(), **{key: whole[key] for key in ("written", "silent")}}
+
+
+def _with_further_ratings(bulletin: ResultBulletin, plan: Plan, first: QuerySet[Result]) -> ResultBulletin:
+    """Those that are public, as the first rating is: to be rated again gives that one away."""
+    further = _further_results(plan).filter(public_results(), assessment__repeats__result__in=first)
+    days = [published or day_of(told) for published, told in further.values_list("publication__day", "notified_at")]
+    made_on = bulletin.made_on and max([bulletin.made_on, *filter(None, days)])
+    return replace(bulletin, rated_again=_rated_again(plan, further), made_on=made_on)
+
+
+def presidium_report(plan: Plan) -> PresidiumReport:
+    """The year as it is reported upward, dated by the day on which it was."""
+    sent, results = UpwardReport.objects.filter(plan=plan).first(), Result.objects.filter(assessment__plan=plan)
+    bundles = [archived.bundles.first() for archived in (plan, *joined_plans(plan))]
+    parties = upward_parties(plan, sent.addressee if sent else addressee_of(plan))
+    questions = Remark.objects.filter(
+        agenda_item__assessment__plan=plan, agenda_item__meeting__practice_of=None, kind=RemarkKind.QUESTION
+    )
+    with in_chinese():
+        on_paper = "、".join(str(Stage(stage).label) for stage in stages_on_paper(plan) if stage != Stage.MEETING)
+    year = year_results(plan, results)
+    year["round"] = replace(year["round"], notified_by=who_told(plan, year["round"].notified_by))
+    handed_in = Counter(taking_part(plan).values_list("report__state", flat=True))
+    told = [day_of(moment) for moment in results.exclude(notified_at=None).values_list("notified_at", flat=True)]
+    raised = count_raised(plan.assessments.all())
+    report = PresidiumReport(
+        **year,
+        **who_reported(plan, year["last_on"], {row.name for row in year["silent"]}, sent.reported_on if sent else None),
+        **_missing(plan, raised),
+        **_opinions(raised),
+        **_rectification(plan, results, sent.reported_on if sent else None, raised),
+        made_on=sent.reported_on if sent else None,
+        addressee=parties.addressee or BLANK_NAME,
+        reporter=parties.sender or BLANK_NAME,
+        has_letterhead=parties.has_letterhead,
+        waiting=without_result().filter(plan=plan).count(),
+        investigated=taking_part(plan).filter(review_steps__step="investigation").count() if plan.is_review else 0,
+        reviewed=handed_in[ReportState.ACCEPTED],
+        handed_in=handed_in[ReportState.ACCEPTED] + handed_in[ReportState.SUBMITTED],
+        on_time=all_on_time(plan),
+        scheme=cited_title(plan, year["round"]),
+        answered=questions.exclude(answer="").exists(),
+        told=len(told),
+        letters=sum(map(bool, letters_delivered(plan).values())) if plan.is_review or awaits_first_letter(plan) else 0,
+        told_on=told[0] if len(set(told)) == 1 else None,
+        **_of_the_votes(results),
+        publications=_publications(plan, sent.reported_on if sent else date.max),
+        objections=_objections(results),
+        talks=Talk.objects.filter(result__in=results, held=True).values("result").distinct().count(),
+        on_paper=on_paper,
+        stated=stated_year.of_plan(plan),
+        rated_again=_rated_again(plan, _further_results(plan)) if plan.is_review else "",
+        joined=joined_meetings(plan),
+        next_steps=_reporting_again(plan, results, sent.reported_on if sent else None),
+        archived=all(sealed and not (sent and _was_sent_before(sent, sealed)) for sealed in bundles),
+    )
+    report = replace(report, chosen=_chosen(plan)) if report.round.decides else replace(report, rule="")
+    report = replace(report, coverage=None, levels=()) if report.stated.levels else report
+    report = replace(report, none_raised=False) if report.stated.problems else report
+    report = report if report.results else replace(report, measures=())
+    if is_within_the_office(parties.addressee, plan.congress):
+        return with_occasion(replace(report, poor=() if report.round.decides else _poor(plan, results)), results)
+    chosen = named_by_choice(plan, parties.addressee)
+    joined = joined_meetings(plan, with_private=False, also=chosen)
+    earlier = report.earlier and replace(report.earlier, measures=())
+    report = replace(_without_reasons(report), measures=(), earlier=earlier, joined=joined)
+    if report.round.announced or not results.filter(publication=None).exists():
+        return with_occasion(report, results)
+    return _without_private_results(with_occasion(report, results, with_votes=False), plan, chosen)
+
+
+def _publications(plan: Plan, until: date) -> tuple[Published, ...]:
+    if not rules_of(plan).published_later:
+        return ()
+    made = publications_of(plan).filter(day__lte=until).annotate(count=Count("results")).order_by("day", "pk")
+    return tuple(Published(*row) for row in made.values_list("day", "way", "count"))
+
+
+def _chosen(plan: Plan) -> tuple[str, ...]:
+    held = plan.meetings.filter(adds_to=None, state=MeetingState.CLOSED)
+    return tuple(name for meeting in held for name in chosen_projects(meeting))
+
+
+def _poor(plan: Plan, results: QuerySet[Result]) -> tuple[PoorResult, ...]:
+    rules = rules_of(plan)
+    rated = results.select_related("assessment__mandate__deputy").prefetch_related("grades")
+    return tuple(
+        PoorResult(result.assessment.subject.name, result.grade * (result.grade in poor_grades(rules)), result.is_last)
+        for result in rated.order_by("assessment__order", "pk")
+        if is_poor_result(result, rules)
+    )
+
+
+def _without_reasons(report: PresidiumReport) -> PresidiumReport:
+    """For a body outside the office: why somebody did not speak or left the list is often an illness."""
+    return replace(
+        report,
+        written=tuple(replace(row, reason="") for row in report.written),
+        silent=tuple(replace(row, reason="") for row in report.silent),
+        deferred=tuple(replace(row, reason="") for row in report.deferred),
+        withdrawn=tuple(replace(row, reason="") for row in report.withdrawn),
+        replaced=tuple(replace(row, reason="") for row in report.replaced),
+    )
+
+
+def _without_private_results(report: PresidiumReport, plan: Plan, chosen: Q) -> PresidiumReport:
+    """For a body outside the office: they are counted, and only those that the office has `chosen` have a name."""
+    results, named = Result.objects.filter(assessment__plan=plan), public_results() | chosen
+    published = set(published_results(plan).values_list(subject_name("assessment__"), flat=True))
+    public = year_results(plan, results.filter(named))
+    names = {row.name for row in public["results"]}
+    counted = private_grades.leaving(plan, named)
+    # one grade for all would give away that of a deputy who is named for an open item
+    is_telling = len(counted.private) == 1 and bool(report.still_open)
+    grades = Counter(row.grade for row in public["results"]) + counted.private
+    summary = "" if is_telling else grades_in_words(plan, grades, report.round.words.counted)
+    is_too_few = 0 < len(report.results) - len(public["results"]) < FEWEST_UNNAMED
+    return replace(
+        report,
+        round=replace(report.round, scores=tuple(row for row in report.round.scores if row.name in names)),
+        results=public["results"],
+        grid=public["grid"],
+        unnamed=len(report.results) - len(public["results"]),
+        has_private_names=names != published,
+        grade_summary=leaving_out(summary, counted.withheld, report.round.words.counted),
+        talks=0 if is_too_few else report.talks,
+        oral_names="",
+        objections=tuple(
+            row if row.name in published else replace(row, name="", answer="") for row in report.objections
+        ),
+        next_steps=("按照实施方案，安排有关代表于次年再次述职",) if report.next_steps and not is_too_few else (),
+        rated_again="",
+        table_note="",
+    )
+
+
+def _of_the_votes(results: QuerySet[Result]) -> dict[str, Any]:
+    """Every result of a vote carries its head count."""
+    rows = list(results.values("poll_code", "tally", "due", "rule_text", "tally__announced_at_meeting"))
+    due = {(row["poll_code"], row["tally"]): row["due"] for row in rows}
+    return {
+        "due": sum(due.values()),
+        "all_told_in_hall": bool(rows) and all(row["tally__announced_at_meeting"] for row in rows),
+        "rule": rows[-1]["rule_text"] if rows else "",
+    }
+
+
+def _further_results(plan: Plan) -> QuerySet[Result]:
+    return Result.objects.filter(assessment__repeats__plan=plan).exclude(assessment__plan__state=PlanState.CANCELLED)
+
+
+def _rated_again(plan: Plan, further: QuerySet[Result]) -> str:
+    """These further ratings of a review, in their order."""
+    sentences, vote = [], word_for("vote", vocabulary_of(plan))
+    for result in further.select_related("assessment__plan").prefetch_related("grades").order_by("pk"):
+        meeting, name = meeting_of(result.assessment), result.assessment.subject.name
+        day = f"{day_words(timezone.localdate(meeting.starts_at))}，" if meeting else ""
+        grade = f"{vote}结果为“{result.grade}”，" if result.grade else ""
+        standing = "未通过" if is_poor_result(result, rules_of(result.assessment.plan)) else "已通过"
+        sentences.append(f"{day}对{name}再次进行{vote}，{grade}{standing}。")
+    return "".join(sentences)
+
+
+def _reporting_again(plan: Plan, results: QuerySet[Result], day: date | None) -> tuple[str, ...]:
+    """Name those with a poor result, unless they had left by the report's day, or the new roster lacks them."""
+    rules = rules_of(plan)
+    if "report_again" not in rules.after_poor or not plan.is_about_deputies:
+        return ()
+    roster = Mandate.objects.filter(
+        not_ended(day), term__congress=plan.congress_id, level=OuterRef("assessment__mandate__level")
+    )
+    may_stay = Exists(roster.filter(deputy=OuterRef("assessment__mandate__deputy"))) | ~Exists(roster)
+    stayed = not_ended(day, "assessment__mandate") | Q(may_stay, assessment__mandate__end_reason__in=TERM_ENDED)
+    seated = results.filter(stayed).order_by("assessment__order", "pk")
+    rated = seated.select_related("assessment__mandate__deputy").prefetch_related("grades")
+    names = "、".join(result.assessment.subject.name for result in rated if is_poor_result(result, rules))
+    return (f"按照实施方案，安排{names}代表于次年再次述职",) if names else ()
+
+
+def _was_sent_before(sent: UpwardReport, sealed: Bundle) -> bool:
+    return sent.at < sealed.sealed_at or sent.reported_on < timezone.localdate(sealed.sealed_at)
+
+
+def _missing(plan: Plan, raised: RaisedCounts) -> dict[str, Any]:
+    """Who was on the list and is no longer, each under the reason why, and how many opinions are about them."""
+    gone = plan.assessments.exclude(participation=Participation.ACTIVE).order_by("order", "pk")
+    gone = gone.exclude(replaced_by__plan__part_of=plan)  # they have reported after all
+    rows: dict[str, list[DeferredRow]] = defaultdict(list)
+    opinions, about_absent = Counter(opinion.assessment_id for opinion in raised.collected), 0
+    for about in gone.select_related("mandate__deputy", "replaced_by__mandate__deputy"):
+        name, reason = about.subject.name, _bare(about.participation_reason.removeprefix(AS_RECORDED))
+        successor = about.replaced_by.subject.name if about.replaced_by else ""
+        replaced = about.participation == Participation.REPLACED
+        row = (
+            ReplacedRow(name=name, reason=reason, successor=successor)
+            if replaced
+            else DeferredRow(name=name, reason=reason, with_term=about.participation_reason in TERM_ENDED)
+        )
+        rows[about.participation].append(row)
+        about_absent += opinions[about.pk] if about.participation in MAY_RETURN else 0
+    return {
+        "about_absent": about_absent,
+        "deferred": tuple(rows[Participation.DEFERRED]),
+        "withdrawn": tuple(rows[Participation.WITHDRAWN]),
+        "replaced": tuple(rows[Participation.REPLACED]),
+    }
+
+
+def _opinions(counts: RaisedCounts) -> dict[str, Any]:
+    return {
+        "opinions": len(counts.collected),
+        "carried_opinions": counts.carried,
+        "praise": counts.natures[Nature.PRAISE],
+        "complaints": counts.natures[Nature.PROBLEM],
+        "channels_used": channels_of(counts.collected),
+        "voiced": counts.voiced,
+        "on_ballots": counts.on_ballots,
+        "referred": counts.referred,
+        "voiced_referred": counts.voiced_referred,
+        "has_late_opinion": counts.has_late_opinion,
+        "problems_raised": counts.problems.total(),
+        "problems_referred": counts.problems[RaisedState.REFERRED],
+        "problems_set_aside": counts.problems[RaisedState.SET_ASIDE],
+    }
+
+
+def _objections(results: QuerySet[Result]) -> tuple[ObjectionRow, ...]:
+    objections = Objection.objects.filter(result__in=results).select_related("result__assessment__mandate__deputy")
+    return tuple(
+        ObjectionRow(
+            name=objection.result.assessment.subject.name,
+            raised_on=timezone.localdate(objection.raised_at),
+            answered_on=day_of(objection.answered_at),
+            answer=_quoted(objection.answer),
+        )
+        for objection in objections.order_by("result__assessment__order", "pk")
+    )
+
+
+def _quoted(text: str) -> str:
+    return _bare(" ".join(text.split())) if len(text) <= QUOTED else ""
+
+
+def _bare(text: str) -> str:
+    """The paper puts its own mark behind it."""
+    return text.strip().rstrip("。；;.？?！!")
+
+
+def _rectification(plan: Plan, results: QuerySet[Result], day: date | None, raised: RaisedCounts) -> dict[str, Any]:
+    problems = problems_of_year(plan, day)
+    # of a stage on paper, a single meeting or one that was entered afterwards, no row tells what was raised
+    unknown = (
+        plan.is_single_meeting
+        or any(stage in plan.on_paper for stage in RAISING)
+        or results.exclude(tally=None).exists()
+    )
+    return problems | {"none_raised": not (problems["problems"] or raised.has_problem or unknown) and results.exists()}

@@ -1,0 +1,112 @@
+"""The page of a paper with typed sections: a box for each, beside the paper as it will be printed."""
+
+from typing import Any, NamedTuple
+
+from django import forms
+from django.http import Http404, HttpResponse
+from django.shortcuts import redirect
+from django.utils.html import format_html
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from documents.facts import Paper
+from documents.forms.answering import posted
+from documents.forms.limits import LongTextField
+from documents.preview import preview_of
+from evaluation.base.core.views import answer, check_form
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.requests import MemberRequest
+from evaluation.cycle.archive import actions
+from evaluation.cycle.archive.catalogue import find
+from evaluation.cycle.archive.filing.sections import last_years_texts, typed_in
+from evaluation.cycle.archive.letters.issuing import fixed_record
+from evaluation.cycle.archive.readers import check_reading, check_replacing
+from evaluation.cycle.archive.style.templating import render_own
+from evaluation.cycle.archive.transitions import TYPE_SECTIONS
+from evaluation.cycle.archive.views.papers import plan_of
+from evaluation.cycle.opinion.queries import read_by
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.papers.registry import Entry
+from evaluation.cycle.result.raised.gathering import count_waiting
+
+LONGEST_LINE = 120  # as the title of a news item
+
+
+class SectionsForm(forms.Form):
+    def __init__(self, data: Any, paper: Paper) -> None:
+        super().__init__(data)
+        typed = dict(paper.typed_sections)
+        for section in paper.sections():
+            self.fields[section.key] = LongTextField(
+                label=format_html('<span lang="zh-Hans">{}</span>', section.name),
+                required=False,
+                initial=typed.get(section.key, section.draft),
+                widget=forms.Textarea(attrs={"rows": 2 if section.is_line else 6, "lang": "zh-Hans"}),
+                **({"longest": LONGEST_LINE} if section.is_line else {}),
+            )
+
+
+class SectionBox(NamedTuple):
+    """`is_stale`: the draft has changed since the text was typed. `is_unprinted`: the paper lacks the text."""
+
+    field: forms.BoundField
+    draft: str
+    is_typed: bool
+    is_stale: bool
+    is_unprinted: bool
+    last_year: tuple[int, str] | None
+
+
+def paper_to_write(by: Membership, code: str, key: str) -> tuple[Plan, Entry]:
+    """A paper with sections that this person may read, or 404."""
+    plan = plan_of(by, code)
+    entry = find(plan, key)
+    if entry is None or not entry.has_sections or not check_reading(by, plan, entry):
+        raise Http404
+    return plan, entry
+
+
+@require_http_methods(["GET", "POST"])
+def write_paper(request: MemberRequest, code: str, key: str) -> HttpResponse:
+    plan, entry = paper_to_write(request.membership, code, key)
+    check_form(request, TYPE_SECTIONS, plan)
+    check_replacing(request.membership, plan, entry)
+    paper = entry.facts()
+    form = SectionsForm(posted(request), paper)
+
+    def save(*, by: Membership, **typed: str) -> None:
+        reset = request.POST.get("reset")
+        texts = {name: None if name == reset else text for name, text in typed.items() if name in request.POST}
+        actions.type_sections(plan=plan, key=key, texts=texts, by=by)
+
+    def page() -> dict[str, object]:
+        counts_opinions = entry.kind in {"news_brief", "presidium_report"}
+        unread = count_waiting(read_by(request.membership).filter(plan=plan)) if counts_opinions else 0
+        return _page(plan, entry, paper, form) | {"unread": unread}
+
+    then = redirect("write_paper", code, key)
+    if "news" in request.POST:  # saved first; 307 hands the same POST on
+        then = redirect("brief_as_news", code, key, preserve_request=True)
+    return answer(request, save, form, template="archive/write_paper.html", facts=page, message=_("Saved."), then=then)
+
+
+def _page(plan: Plan, entry: Entry, paper: Paper, form: SectionsForm) -> dict[str, object]:
+    blocks = preview_of(render_own(plan.congress, paper))
+    printed = "".join("".join(block.text for block in blocks).split())
+    stored, earlier = {row.section: row for row in typed_in(plan, entry)}, last_years_texts(plan, entry)
+    boxes = []
+    for section in paper.sections():
+        row = stored.get(section.key)
+        lines = ("".join(line.split()).rstrip("。") for line in (row.text if row else "").splitlines())
+        boxes.append(
+            SectionBox(
+                form[section.key],
+                section.draft,
+                is_typed=row is not None,
+                is_stale=row is not None and row.draft != section.draft,
+                is_unprinted=any(line not in printed for line in lines),
+                last_year=earlier.get(section.key),
+            )
+        )
+    is_fixed = fixed_record(plan.congress, plan, entry) is not None
+    return {"plan": plan, "entry": entry, "boxes": boxes, "blocks": blocks, "is_fixed": is_fixed}

@@ -1,0 +1,31 @@
+from django.db.models import QuerySet
+from django.urls import reverse
+from django.utils.formats import date_format
+from django.utils.timezone import localdate
+from django.utils.translation import gettext_lazy as _
+
+from evaluation.base.core.pages.site_map import (
+    EVALUATION,
+    Chapter,
+    Hit,
+    add_guide,
+    add_menu_entry,
+    add_search,
+)
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.states import Role
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.queries import visible_to
+
+
+def search(by: Membership, typed: str) -> QuerySet[Meeting]:
+    return visible_to(by).filter(title__icontains=typed).order_by("-starts_at", "-pk")
+
+
+def hit(meeting: Meeting) -> Hit:
+    return Hit(meeting.title, reverse("meeting", args=[meeting.code]), date_format(localdate(meeting.starts_at)))
+
+
+add_search(_("Meetings"), "meetings", search, hit, order=18)
+add_menu_entry(EVALUATION, "meetings", _("Meetings"), {Role.ORGANISER, Role.GROUP_LEADER, Role.TELLER}, order=50)
+add_guide(Chapter.EVALUATION, "hold-the-meeting", order=58, paths=["votes"])

@@ -1,0 +1,124 @@
+"""What happened at a meeting, from its run sheet and its list: the minutes say this and no more."""
+
+from collections.abc import Mapping
+from typing import Any, cast
+
+from documents.facts.minutes import ReasonRow
+from documents.statements.speeches import ADDRESSES, Address, SpeechRow
+from documents.vocabulary import reword
+from evaluation.cycle.meeting import steps
+from evaluation.cycle.meeting.models import AgendaItem, Attendee, Meeting, StepDone, line_of
+from evaluation.cycle.meeting.proceedings.spelling import respelling
+from evaluation.cycle.meeting.queries import agenda_of, done_steps, is_absent, is_short, left_out_of, rules_of
+from evaluation.cycle.meeting.recorded import AS_RECORDED
+from evaluation.cycle.meeting.states import ClockState, Presence
+from evaluation.cycle.meeting.steps import Step
+from evaluation.cycle.plan.papers.facts import deputy_row
+from evaluation.cycle.plan.states import Delivery, Participation
+
+DID_NOT_COME = "未到会"
+
+
+def proceedings(meeting: Meeting) -> dict[str, Any]:
+    """The fields of the minutes that say who reported and how, who was excused, and what was skipped."""
+    done, respell = done_steps(meeting), respelling(meeting)
+    excused = list(meeting.attendees.filter(presence=Presence.LEAVE))
+    never_came = [person for person in excused if person.signed_in_at is None]
+    spoke, written, silent, listed, skipped, gone = [], [], [], [], [], []
+    agenda = AgendaItem.with_left.filter(meeting=meeting)
+    for item in agenda.select_related("assessment__mandate__deputy", "assessment__group"):
+        name, turn = item.subject.name, done.get(Step(steps.REPORT, item.order).key)
+        if item.left_at and not (turn and turn.at <= item.left_at):
+            gone.append(item.assessment)
+            continue
+        facts = turn.facts if turn else vars(item.assessment)
+        missed = "" if steps.QUORUM in done else _missed(item, turn)  # that step is of the full run sheet
+        if reason := _skipped(turn) or _away(item, facts, line_of(item.assessment, never_came)) or missed:
+            silent.append(ReasonRow(name=name, reason=respell(reason)))
+        elif facts.get("delivery") == Delivery.WRITTEN:
+            written.append(ReasonRow(name=name, reason=respell(facts["delivery_reason"])))
+        elif turn or item.clock != ClockState.WAITING:
+            spoke.append(deputy_row(item.assessment))
+        else:
+            listed.append(name)
+        if reason := _skipped(done.get(Step(steps.QUESTIONS, item.order).key)):
+            skipped.append(
+                ReasonRow(
+                    name=reword("向{name}代表提问", meeting.plan.subjects).format(name=name), reason=respell(reason)
+                )
+            )
+    speeches = [
+        SpeechRow(cast("Address", row.kind), respell(row.speaker), respell(row.text)) for row in meeting.speeches.all()
+    ]
+    for kind, name in ADDRESSES.items():
+        is_minuted = any(row.kind == kind for row in speeches)
+        if (reason := _skipped(done.get(kind))) and not is_minuted:
+            skipped.append(ReasonRow(name=name, reason=respell(reason)))
+        elif kind in done and kind != steps.LEADERSHIP and not is_minuted:
+            speeches.append(SpeechRow(kind))
+    deferred = [about for about in gone if about.participation == Participation.DEFERRED]
+    return {
+        "reporting": tuple(spoke),
+        "written": tuple(written),
+        "silent": tuple(silent),
+        "listed": tuple(listed),
+        "left_out": tuple(
+            ReasonRow(name=about.subject.name, reason=respell(about.participation_reason.removeprefix(AS_RECORDED)))
+            for about in dict.fromkeys((*left_out_of(meeting), *deferred))
+        ),
+        "skipped": tuple(skipped),
+        "excused": tuple(ReasonRow(name=person.name, reason=_leave(person)) for person in excused),
+        "speeches": tuple(speeches),
+        "discussion": _discussion(meeting, done),
+        "leader_spoke": steps.LEADERSHIP in done and not _skipped(done[steps.LEADERSHIP]),
+        "opened": (steps.SIGN_IN if is_short(meeting) else steps.QUORUM) in done,
+        "closed": steps.CLOSE in done,
+    }
+
+
+def _discussion(meeting: Meeting, done: Mapping[str, StepDone]) -> str:
+    """Return what is known of questions and comments: "held", "foreseen", or nothing if they were all skipped."""
+    if meeting.adds_to_id or steps.QUESTIONS not in rules_of(meeting).sequence:
+        return ""
+    turns = (done.get(Step(steps.QUESTIONS, item.order).key) for item in agenda_of(meeting))
+    if taken := [turn for turn in turns if turn]:
+        return "" if all(map(_skipped, taken)) else "held"
+    return "foreseen"
+
+
+def silent_at(meeting: Meeting) -> set[str]:
+    """The names of those on the agenda who neither spoke nor report in writing."""
+    written = {item.subject.name for item in agenda_of(meeting) if item.written}
+    return {row.name for row in proceedings(meeting)["silent"]} - written
+
+
+def _missed(item: AgendaItem, turn: StepDone | None) -> str:
+    """The short run sheet asks about everybody who is not checked in, so its list is the record of who came."""
+    passed = turn and turn.facts.get("delivery") != Delivery.WRITTEN and item.clock == ClockState.WAITING
+    if not (passed and is_short(item.meeting) and is_absent(item)):
+        return ""
+    line = line_of(item.assessment, item.meeting.attendees.all())
+    return DID_NOT_COME if line and line.signed_in_at is None else ""
+
+
+def _skipped(step: StepDone | None) -> str:
+    return str(step.facts.get("skipped", "")) if step else ""
+
+
+def _away(item: AgendaItem, facts: dict[str, Any], person: Attendee | None) -> str:
+    """A deputy who was excused and never came did not speak, even if the step was clicked through."""
+    oral = facts.get("delivery") != Delivery.WRITTEN
+    return f"请假：{person.leave_reason}" if person and oral and item.clock == ClockState.WAITING else ""
+
+
+def _leave(person: Attendee) -> str:
+    """Only voters count towards 应到 and 请假, so anybody else is marked as what they are."""
+    reason = f"签到后离会：{person.leave_reason}" if person.signed_in_at else person.leave_reason
+    part = (
+        reword("述职代表", person.meeting.plan.subjects)
+        if person.reports
+        else "工作人员"
+        if person.staff
+        else "列席人员"
+    )
+    return reason if person.votes else f"{part}，{reason}"

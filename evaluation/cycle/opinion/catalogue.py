@@ -1,0 +1,28 @@
+"""The papers about opinions that can be made now."""
+
+from collections.abc import Iterator
+from functools import partial
+
+from evaluation.cycle.opinion.papers import forum_records, opinion_form, visit_record, visits_of
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.papers.registry import Entry, Offer, departed_papers, deputy_papers, plan_papers, ready_made
+from evaluation.cycle.plan.states import Stage
+
+
+@plan_papers.register(order=30, stage=Stage.OPINIONS)
+def forums(plan: Plan) -> Iterator[Entry]:
+    for number, forum in enumerate(forum_records(plan), 1):
+        yield Entry(f"forum_record-{number}", "forum_record", forum.place, ready_made(forum))
+
+
+@deputy_papers.register(order=20, stage=Stage.OPINIONS)
+def opinions(assessment: Assessment) -> Iterator[Offer]:
+    yield Offer("opinion_form", partial(opinion_form, assessment))
+
+
+@deputy_papers.register(order=22, stage=Stage.OPINIONS)
+@departed_papers.register(order=22, stage=Stage.OPINIONS)
+def collected(assessment: Assessment) -> Iterator[Offer]:
+    """What was released counts in the year's report, also once the deputy has left the list."""
+    for number, visit in enumerate(visits_of(assessment), 1):
+        yield Offer("visit_record", partial(visit_record, assessment, visit), f"-{number}")

@@ -1,0 +1,173 @@
+"""Forms of the opinion stage."""
+
+import re
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+from django.utils.translation import gettext_lazy as _
+
+from documents.forms.fields import DayField
+from documents.forms.limits import LongTextField, UploadField
+from evaluation.base.core.forms.recording import DAY, NOTE, OWNER, SCANS, add_recording_fields
+from evaluation.base.core.free_text.submissions import LONGEST
+from evaluation.base.core.recording import (
+    THE_OFFICE,
+    Owner,
+    event_day_error,
+)
+from evaluation.base.core.wording import join_sentences
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.states import Role
+from evaluation.base.table_reader.sheets import LARGEST_FILE
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.opinion.queries import collectable, collecting
+from evaluation.cycle.opinion.recording import collectors
+from evaluation.cycle.opinion.rules import LONGEST_TITLE, MOST_NAMED
+from evaluation.cycle.opinion.states import DECIDED, Channel, Nature
+from evaluation.cycle.opinion.topics.proposing import split_words
+from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.plan.subjects import subject_name
+
+READERS = _("Read by the office or a reader whom it names. Names and numbers are taken out before the deputy sees it.")
+NO_LONGER = _(
+    "Opinion collection for this deputy has closed. Your text is still below. Choose another deputy or contact the "
+    "congress office."
+)
+
+
+class _NatureSelect(forms.RadioSelect):
+    def value_from_datadict(self, data: Any, files: Any, name: str) -> Any:
+        """A page that was opened under an earlier release sends a ticked `is_problem`."""
+        return Nature.PROBLEM.value if data.get("is_problem") else super().value_from_datadict(data, files, name)
+
+
+def _nature_field() -> forms.ChoiceField:
+    choices = [(nature.value, nature.label) for nature in DECIDED]
+    return forms.ChoiceField(label=_("Kind of opinion"), choices=choices, required=False, widget=_NatureSelect)
+
+
+class OpinionForm(forms.Form):
+    """One opinion as it was heard; there is no field for who said it."""
+
+    assessment = forms.ModelChoiceField(
+        label=_("About"), queryset=Assessment.objects.none(), error_messages={"invalid_choice": NO_LONGER}
+    )
+    channel = forms.ChoiceField(label=_("Collection channel"), widget=forms.RadioSelect)
+    heard_on = DayField(label=_("Date"))
+    place = forms.CharField(label=_("Place"), required=False, max_length=80)
+    text = LongTextField(
+        label=_("Opinion"), longest=LONGEST, widget=forms.Textarea(attrs={"rows": 5}),
+        help_text=join_sentences(_("Use the person's own words. Do not record who said it."), READERS),
+    )  # fmt: skip
+    tags = forms.CharField(
+        label=_("Topics"),
+        required=False,
+        max_length=100,
+        help_text=_("Separate with spaces or commas. Used in charts."),
+    )
+    nature = _nature_field()
+
+    def __init__(self, *args: object, by: Membership, **kwargs: object) -> None:
+        super().__init__(*args, **kwargs)  # type: ignore[arg-type]  # Django's own signature
+        plans = collecting(by)
+        about = collectable(by, plans)
+        self.fields["assessment"].queryset = about  # type: ignore[attr-defined]
+        # names alone: a county's thousand deputies need not be loaded whole to fill a list
+        found = list(about.values_list("pk", "plan", subject_name()))
+        names = [(pk, name) for pk, _plan, name in found]
+        self.fields["assessment"].choices = lambda: [("", "---------"), *names]  # type: ignore[attr-defined]
+        here = {plan for _pk, plan, _name in found}
+        named = {channel for plan in plans if plan.pk in here for channel in rules_of(plan).channels}
+        self.fields["channel"].choices = [c for c in Channel.choices if c[0] in named and c[0] != Channel.WEB]  # type: ignore[attr-defined]
+        self.fields["heard_on"].initial = timezone.localdate
+        if by.role == Role.ORGANISER:
+            add_recording_fields(self, [THE_OFFICE, *map(Owner.of_member, collectors(by.congress_id))], required=False)
+            del self.fields[DAY]  # it is `heard_on`
+            self.fields[SCANS].help_text = _("Cover the name of whoever said it before you take the photo.")
+            if OWNER in self.fields:
+                self.fields[OWNER].label = _("Collected by")
+
+    def clean(self) -> dict[str, Any]:
+        """The office's own notes have their day already, and need no recording unless something is attached."""
+        data = super().clean() or {}
+        owner = data.pop(OWNER, None) or THE_OFFICE
+        is_recorded = owner != THE_OFFICE or data.get(SCANS) or data.get(NOTE)
+        return data | {OWNER: owner, DAY: data.get("heard_on")} if is_recorded else data
+
+    def clean_tags(self) -> list[str]:
+        return [tag for tag in re.split(r"[\s,，、;；]+", self.cleaned_data["tags"]) if tag]
+
+    def clean_heard_on(self) -> object:
+        day = self.cleaned_data["heard_on"]
+        if error := event_day_error(day):
+            raise forms.ValidationError(error)
+        return day
+
+
+class ListForm(forms.Form):
+    file = UploadField(
+        largest=LARGEST_FILE,
+        label=_("Excel or CSV file"),
+        help_text=_("Columns: 评议对象 (who), 方式 (channel), 日期 (date), 意见 (opinion); optional: 地点, 是否问题."),
+    )
+
+
+class PostForm(forms.Form):
+    """The anonymous form: the opinion, and about whom if the poster stands for several."""
+
+    assessment = forms.ModelChoiceField(
+        label=_("About"), queryset=Assessment.objects.none(), error_messages={"invalid_choice": NO_LONGER}
+    )
+    text = LongTextField(
+        label=_("Your opinion"),
+        longest=LONGEST,
+        widget=forms.Textarea(attrs={"rows": 6}),
+        help_text=join_sentences(_("We do not ask who you are. Do not include your name or phone number."), READERS),
+    )
+    nature = _nature_field()
+
+    def __init__(self, *args: object, about: list[Assessment], **kwargs: object) -> None:
+        super().__init__(*args, **kwargs)  # type: ignore[arg-type]  # Django's own signature
+        field = self.fields["assessment"]
+        if len(about) <= MOST_NAMED:
+            field.widget, field.empty_label = forms.RadioSelect(), None  # type: ignore[attr-defined]
+        field.queryset = Assessment.objects.filter(pk__in=[a.pk for a in about]).select_related("mandate__deputy")  # type: ignore[attr-defined]
+        field.label_from_instance = lambda a: a.subject.public_name  # type: ignore[attr-defined]
+        if len(about) == 1:
+            field.initial = about[0]
+            field.widget = forms.HiddenInput()
+
+
+class TopicForm(forms.Form):
+    title = forms.CharField(label=_("Summarise as"), max_length=200)
+    opinions = forms.ModelMultipleChoiceField(
+        Opinion.objects.none(),
+        label=_("Opinions collected"),
+        error_messages={"required": _("Tick similar opinions and summarise them in one sentence.")},
+    )
+
+    def __init__(self, *args: object, assessment: Assessment, **kwargs: object) -> None:
+        super().__init__(*args, **kwargs)  # type: ignore[arg-type]  # Django's own signature
+        self.fields["opinions"].queryset = assessment.opinions.all()  # type: ignore[attr-defined]
+
+    def clean_opinions(self) -> list[Opinion]:
+        return list(self.cleaned_data["opinions"])
+
+
+class OwnTopicForm(forms.Form):
+    title = forms.CharField(
+        label=_("Topic"),
+        max_length=LONGEST_TITLE,
+        widget=forms.TextInput(attrs={"list": "topic-titles"}),
+        help_text=_("Choose a usual topic, or enter a new one. It is proposed as the title of the group."),
+    )
+    words = forms.CharField(
+        label=_("Everyday words"), max_length=LONGEST, help_text=_("Separate with spaces or commas.")
+    )
+
+    def clean_words(self) -> str:
+        if not split_words(self.cleaned_data["words"]):
+            raise forms.ValidationError(_("Enter at least one word."))
+        return str(self.cleaned_data["words"])

@@ -1,0 +1,141 @@
+"""The papers about opinions. None names whoever said something."""
+
+from collections import Counter
+from collections.abc import Iterable
+from datetime import date
+from typing import TYPE_CHECKING
+
+from documents.facts import ForumRecord, OpinionForm, SpeechRow, VisitRecord
+from documents.speaking import in_chinese
+from evaluation.base.core.free_text.personal_details import MASK, marks_in, masked
+from evaluation.base.roster.states import Role
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.opinion.queries import counted_opinions, released
+from evaluation.cycle.opinion.states import Channel
+from evaluation.cycle.opinion.topics.proposing import topic_list
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.papers.facts import CHANNEL_WORDS, about, reviewer_words, round_of
+from evaluation.cycle.plan.queries import due_on, rules_of
+from evaluation.cycle.plan.states import Stage
+
+if TYPE_CHECKING:
+    from evaluation.base.roster.models import Membership
+
+PLACE_NAME = 3  # characters in a row that can name a place
+
+
+def channel_words(channel: str) -> str:
+    with in_chinese():
+        return str(Channel(channel).label)
+
+
+def channels_of(opinions: Iterable[Opinion]) -> str:
+    """The ways in which they came in: 走访、座谈."""
+    used = {opinion.channel for opinion in opinions}
+    return "、".join(CHANNEL_WORDS.get(channel) or channel_words(channel) for channel in Channel if channel in used)
+
+
+def usual_topics_of(opinions: Iterable[Opinion]) -> tuple[str, ...]:
+    """The matters under which the office has grouped problems, the commonest first.
+
+    Only those of the usual list that are no reproach, because they are for the public.
+    """
+    matters = {topic.title for topic in topic_list().topics if topic.title.endswith("问题")}
+    titles = (opinion.topic.title for opinion in opinions if opinion.is_problem and opinion.topic)
+    grouped = Counter(title for title in titles if title in matters)
+    return tuple(title.removesuffix("问题") for title, _times in grouped.most_common())
+
+
+def opinion_form(assessment: Assessment) -> OpinionForm:
+    """征求意见表: a blank form to carry along on visits."""
+    plan = assessment.plan
+    return OpinionForm(
+        round=round_of(plan),
+        made_on=None,
+        **about(assessment),
+        items=tuple(plan.content_items.values_list("text", flat=True)),
+        return_by=due_on(plan, Stage.OPINIONS),
+        return_to=reviewer_words(plan, rules_of(plan)),
+    )
+
+
+def _who_heard(opinions: list[Opinion]) -> str:
+    """Of one collector's opinions. Who imports a list, or types in the office, need not have been there."""
+    by = opinions[0].collector
+    if by is None or by.role == Role.ORGANISER or any(opinion.is_imported for opinion in opinions):
+        return ""
+    return by.user.name
+
+
+def _hides_home(opinion: Opinion) -> bool:
+    """Whether the office took out where the voter lives. The place of a visit would give it back."""
+    said = opinion.original
+    homes = (mark for mark in marks_in(said) if mark.kind in {"address", "description"})
+    return any(said[mark.start : mark.end] not in opinion.text for mark in homes)
+
+
+def _place_words(place: str, opinions: list[Opinion]) -> str:
+    """Without what the office took out of the opinions that were heard there."""
+    runs = {place[start : start + PLACE_NAME] for start in range(len(place) - PLACE_NAME + 1)}
+    hidden = [run for run in runs if any(run in each.original and run not in each.text for each in opinions)]
+    marked = [place[mark.start : mark.end] for mark in marks_in(place)]
+    return masked(place, [*hidden, *marked])
+
+
+def visits_of(assessment: Assessment) -> list[list[Opinion]]:
+    """What was heard at each visit: one for each day, place and collector."""
+    visits: dict[tuple[object, str, Membership], list[Opinion]] = {}
+    for opinion in counted_opinions(assessment).filter(channel=Channel.VISIT).select_related("collector__user"):
+        if opinion.collector is not None:
+            visits.setdefault((opinion.heard_on, opinion.place, opinion.collector), []).append(opinion)
+    return list(visits.values())
+
+
+def visit_record(assessment: Assessment, statements: list[Opinion]) -> VisitRecord:
+    """走访记录. What nobody entered is left open for the pen."""
+    place = statements[0].place
+    return VisitRecord(
+        round=round_of(assessment.plan),
+        made_on=statements[0].heard_on,
+        **about(assessment),
+        on=statements[0].heard_on,
+        place=MASK if place and any(map(_hides_home, statements)) else _place_words(place, statements),
+        collector=_who_heard(statements),
+        visited="选民",
+        opinions=tuple(opinion.text for opinion in statements),
+    )
+
+
+def visit_records(assessment: Assessment) -> list[VisitRecord]:
+    return [visit_record(assessment, statements) for statements in visits_of(assessment)]
+
+
+def forum_records(plan: Plan) -> list[ForumRecord]:
+    """座谈会记录: one for each day, place and recorder, about all deputies of whom people spoke there.
+
+    Who presided and how many came is nobody's entry: both are left open for the pen.
+    """
+    at_forums = released().filter(assessment__plan=plan, channel=Channel.FORUM, collector__isnull=False)
+    at_forums = at_forums.select_related("assessment__mandate__deputy", "collector__user")
+    forums: dict[tuple[date, str, Membership], list[Opinion]] = {}
+    for opinion in at_forums.order_by("heard_on", "place", "pk"):
+        if opinion.collector is not None:
+            forums.setdefault((opinion.heard_on, opinion.place, opinion.collector), []).append(opinion)
+    return [_forum(plan, day, place, statements) for (day, place, _by), statements in forums.items()]
+
+
+def _forum(plan: Plan, day: date, place: str, statements: list[Opinion]) -> ForumRecord:
+    names = [opinion.assessment.subject.name for opinion in statements]
+    several = len(set(names)) > 1
+    return ForumRecord(
+        round=round_of(plan),
+        made_on=day,
+        on=day,
+        place=_place_words(place, statements),
+        recorder=_who_heard(statements),
+        concerning="、".join(dict.fromkeys(names)),
+        speeches=tuple(
+            SpeechRow(speaker="与会群众", text=f"关于{name}：{opinion.text}" if several else opinion.text)
+            for name, opinion in zip(names, statements, strict=True)
+        ),
+    )

@@ -1,0 +1,59 @@
+"""Helpers shared by plan actions."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from documents.forms.fields import LONGEST_REASON
+from evaluation.base.core.undoing.reversals import given_reason
+from evaluation.cycle.plan.models import Assessment, ContentItem, Plan, ScheduleEntry
+from evaluation.cycle.plan.parameters import with_objections
+from evaluation.cycle.plan.queries import scheme_of
+from evaluation.cycle.plan.states import Source
+from evaluation.cycle.plan.validation import Schedule
+
+LONG_REASON = 5000  # characters; for the reasons of a whole plan, whose columns have no limit
+
+
+def lock_assessments(*assessments: Assessment) -> None:
+    """Lock these rows in a fixed order until the action ends, serialising it with any concurrent closing."""
+    rows = Assessment.objects.select_for_update().filter(pk__in=[each.pk for each in assessments]).order_by("pk")
+    list(rows.values_list("pk", flat=True))
+
+
+def reason_given(reason: str, room: int = LONGEST_REASON) -> str:
+    """`given_reason` with the room of a plan's column."""
+    return given_reason(reason, longest=room)
+
+
+def with_changes(plan: Plan, changes: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, Any]]:
+    """The plan's parameters with `changes` ({key: {"value": …, "basis": …, "source": …}}) laid over them.
+
+    A value that differs from the scheme's becomes the office's own (source "local"); one that is put back
+    to the scheme's takes the scheme's source again: a default is never shown as anybody's rule.
+    """
+    parameters = {key: dict(entry) for key, entry in plan.parameters.items()}
+    preset = scheme_of(plan)
+    for key, change in with_objections(changes).items():
+        original = preset.parameters.get(key) if preset else None
+        if original is not None and original["value"] == change["value"] and not change.get("basis"):
+            parameters[key] = dict(original)
+        elif key not in parameters or parameters[key]["value"] != change["value"] or "basis" in change:
+            source, basis = change.get("source", Source.LOCAL), change.get("basis", "")
+            parameters[key] = {"value": change["value"], "source": source, "basis": basis}
+    return parameters
+
+
+def replace_items(plan: Plan, texts: list[str]) -> None:
+    """Replace the plan's content items, in this order."""
+    plan.content_items.all().delete()
+    ContentItem.objects.bulk_create(
+        ContentItem(plan=plan, order=order, text=text.strip()) for order, text in enumerate(texts, 1)
+    )
+
+
+def replace_schedule(plan: Plan, schedule: Schedule) -> None:
+    """Replace the plan's schedule."""
+    plan.schedule.all().delete()
+    ScheduleEntry.objects.bulk_create(
+        ScheduleEntry(plan=plan, stage=stage, starts_on=first, due_on=last) for stage, (first, last) in schedule.items()
+    )

@@ -1,0 +1,335 @@
+from typing import ClassVar
+
+from django.db import models
+from django.db.models import Q
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from evaluation.base.core.codes import CodeField
+from evaluation.base.roster.models import Congress, Department, DeputyGroup, Mandate, Membership, Term
+from evaluation.base.roster.seats.holding import TERM_ENDED
+from evaluation.base.roster.stroke_field import StrokesField
+from evaluation.cycle.plan.states import NO_YEAR, Delivery, Participation, PlanState, Process, Stage, SubjectKind
+from evaluation.cycle.plan.subjects import KINDS, Subject
+
+
+class PlanQuerySet(models.QuerySet["Plan"]):
+    def years(self) -> "PlanQuerySet":
+        """The yearly plans for deputies."""
+        return self.exclude(process__in=NO_YEAR)
+
+    def single_meetings(self) -> "PlanQuerySet":
+        return self.filter(process=Process.MEETING)
+
+
+class Plan(models.Model):
+    """The implementation plan (实施方案) of one year: every rule that varies between places is a parameter.
+
+    `parameters` maps a key of `evaluation.cycle.plan.parameters` to {"value": …, "source": Source, "basis": text};
+    the typed reading of it is `parameters.Rules.of(plan.parameters)`.
+    """
+
+    code = CodeField()
+    congress = models.ForeignKey(Congress, models.PROTECT, related_name="plans")
+    term = models.ForeignKey(Term, models.PROTECT, related_name="plans", null=True, blank=True)
+    year = models.PositiveSmallIntegerField(_("year"))
+    title = models.CharField(_("title"), max_length=120)
+    scheme = models.CharField(_("scheme"), max_length=30)  # key of the preset it was made from
+    process = models.CharField(max_length=30, default="cycle", db_default="cycle")  # name of its definition
+    subjects = models.CharField(max_length=12, default="deputy", db_default="deputy")  # a key of `SUBJECTS`
+    parameters = models.JSONField(_("parameters"), default=dict)
+    state = models.CharField(_("state"), max_length=10, choices=PlanState, default=PlanState.DRAFT)
+    copied_from = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="copies")
+    # of a single meeting: the year in which it counts. It keeps its own rules, results and archive
+    part_of = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="joined")
+    lock_version = models.PositiveIntegerField(default=0)  # optimistic lock, incremented on every save
+    steps_done = models.JSONField(default=list)  # URL names of the pages that were saved or answered
+    published_at = models.DateTimeField(null=True, blank=True)
+    published_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
+    frozen_digest = models.CharField(max_length=64, blank=True)  # SHA-256 of what publishing froze
+    # who must have reported this year and was left off all the same: their names as published, and why
+    left_off = models.TextField(blank=True)
+    left_off_reason = models.CharField(max_length=200, blank=True)
+    on_paper = models.JSONField(default=dict, db_default={})  # stage → the day (ISO) on which it was done on paper
+    finished_at = models.DateTimeField(null=True, blank=True)
+    cancelled_reason = models.TextField(blank=True)
+
+    objects = PlanQuerySet.as_manager()
+
+    class Meta:
+        ordering = ["-year", "pk"]
+        indexes = [models.Index(fields=["congress", "year"], name="plan_year")]
+
+    def __str__(self) -> str:
+        return self.title
+
+    @property
+    def is_single_meeting(self) -> bool:
+        return self.process == Process.MEETING
+
+    @property
+    def is_review(self) -> bool:
+        return self.process == Process.REVIEW
+
+    @property
+    def rates_again(self) -> bool:
+        """Whether it is a further rating of the review that it was `copied_from`."""
+        return self.is_single_meeting and self.copied_from_id is not None
+
+    @property
+    def is_year(self) -> bool:
+        """Whether it is one of `years()`."""
+        return not self.is_single_meeting and not self.is_review
+
+    @property
+    def is_about_deputies(self) -> bool:
+        return self.subjects == SubjectKind.DEPUTY
+
+    def get_state_display(self) -> str:  # type: ignore[no-redef]  # Django adds its own only where there is none
+        """A single meeting owes no report upward."""
+        if self.is_single_meeting and self.state == PlanState.SEALED:
+            return str(pgettext_lazy("a plan", "Sealed"))
+        return str(PlanState(self.state).label)
+
+
+class PlanStep(models.Model):
+    """One step of a published plan, as its process definition wrote it. Read them through `plan.steps`."""
+
+    plan = models.ForeignKey(Plan, models.CASCADE, related_name="steps", db_index=False)
+    name = models.CharField(max_length=40)  # of its node in the definition
+    order = models.PositiveSmallIntegerField()
+    stage = models.CharField(max_length=14)  # a `Stage`
+    waits_for = models.JSONField(default=dict)  # stage → the names of its steps that come before this one
+    asks = models.JSONField(default=list)  # the kinds of to-dos about single subjects that belong to it
+    is_strict = models.BooleanField()  # its stage is refused until its turn; otherwise only nobody is asked before
+    is_listed = models.BooleanField()  # its stage has dates, a place on the year's line and a menu entry
+    is_optional = models.BooleanField()  # offered with a button
+    is_taken = models.BooleanField()  # false for an optional step until that button is pressed
+
+    class Meta:
+        ordering = ["order"]
+        constraints = [
+            models.UniqueConstraint(fields=["plan", "name"], name="step_once"),
+            models.CheckConstraint(condition=Q(is_taken=True) | Q(is_optional=True), name="step_taken"),
+        ]
+
+    def __str__(self) -> str:
+        return self.name
+
+
+class StepHold(models.Model):
+    """The process has not come to a strict step yet, in one round. It deletes the row when it does."""
+
+    step = models.ForeignKey(PlanStep, models.CASCADE, related_name="holds", db_index=False)
+    round = models.PositiveBigIntegerField()  # the key of a group, or 0 for everybody
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["step", "round"], name="hold_once")]
+
+    def __str__(self) -> str:
+        return f"{self.step} {self.round}"
+
+
+class ContentItem(models.Model):
+    """One item that every report has to speak about (述职内容)."""
+
+    plan = models.ForeignKey(Plan, models.CASCADE, related_name="content_items")
+    order = models.PositiveSmallIntegerField()
+    text = models.CharField(max_length=200)
+
+    class Meta:
+        ordering = ["order"]
+        constraints = [models.UniqueConstraint(fields=["plan", "order"], name="content_order")]
+
+    def __str__(self) -> str:
+        return self.text
+
+
+class ScheduleEntry(models.Model):
+    """When a stage begins and by when it is due, both days included."""
+
+    plan = models.ForeignKey(Plan, models.CASCADE, related_name="schedule")
+    stage = models.CharField(max_length=14, choices=Stage)
+    starts_on = models.DateField()
+    due_on = models.DateField()
+
+    class Meta:
+        ordering = ["starts_on", "pk"]
+        constraints = [
+            models.UniqueConstraint(fields=["plan", "stage"], name="schedule_once"),
+            models.CheckConstraint(condition=models.Q(due_on__gte=models.F("starts_on")), name="schedule_order"),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.get_stage_display()} {self.starts_on} – {self.due_on}"
+
+
+class SchemeText(models.Model):
+    """The text of the scheme that an office uploaded, and from which its plan was drawn up."""
+
+    plan = models.OneToOneField(Plan, models.CASCADE, related_name="scheme_text")
+    text = models.TextField()  # as `recognition.clean` returns it
+    file_name = models.CharField(max_length=120, blank=True)  # empty: it was pasted
+    file = models.FileField(upload_to="schemes/%Y", blank=True, default="", db_default="")  # as it was uploaded
+    pasted = models.TextField(blank=True, default="", db_default="")  # as it was pasted
+    # whether it is this plan's own scheme, not an earlier year's; None: nobody said, see `schemes.of_record`
+    is_of_record = models.BooleanField(null=True)
+    confirmed_at = models.DateTimeField(null=True, blank=True)  # when somebody compared the rules with the text
+
+    def __str__(self) -> str:
+        return self.file_name or str(self.plan)
+
+
+class Approval(models.Model):
+    """A body's approval of a draft. Valid only for the exact version that the body saw."""
+
+    plan = models.ForeignKey(Plan, models.CASCADE, related_name="approvals")
+    body = models.CharField(_("approved by"), max_length=120)  # 云岚县人大常委会主任会议
+    number = models.PositiveSmallIntegerField(_("meeting number"), null=True, blank=True)
+    decided_on = models.DateField(_("date"))
+    draft = models.CharField(max_length=80)  # `queries.draft_fingerprint` of what was approved
+    recorded_at = models.DateTimeField(auto_now_add=True)
+    recorded_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"{self.meeting} {self.decided_on}"
+
+    @property
+    def meeting(self) -> str:
+        """As papers name it: 云岚县人大常委会第12次主任会议."""
+        if not self.number:
+            return self.body
+        kind = next((kind for kind in ("主任会议", "会议") if self.body.endswith(kind)), "")
+        return f"{self.body.removesuffix(kind)}第{self.number}次{kind or '会议'}"
+
+
+class Amendment(models.Model):
+    """A dated change of a published plan: what was, what is, why, by whom."""
+
+    plan = models.ForeignKey(Plan, models.PROTECT, related_name="amendments")
+    at = models.DateTimeField(auto_now_add=True)
+    by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
+    reason = models.TextField()
+    before = models.JSONField()
+    after = models.JSONField()
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"{self.plan} {self.at:%Y-%m-%d}"
+
+
+class Assessment(models.Model):
+    """One subject in one plan. Reports, opinions, meetings, results and items all link to it.
+
+    It belongs to the congress that evaluates (the plan's), which need not be the one that elected.
+    """
+
+    code = CodeField()
+    plan = models.ForeignKey(Plan, models.PROTECT, related_name="assessments", db_index=False)
+    kind = models.CharField(
+        max_length=12, choices=SubjectKind, default=SubjectKind.DEPUTY, db_default=SubjectKind.DEPUTY
+    )
+    # a deputy's own, or the one to which a bare name was tied: whose report for the term this is
+    mandate = models.ForeignKey(
+        Mandate, models.PROTECT, null=True, blank=True, related_name="assessments", db_index=False
+    )
+    # of a subject that the roster does not name; read them through `subject`
+    name = models.CharField(_("name"), max_length=60, blank=True, default="", db_default="")
+    post = models.CharField(_("post"), max_length=120, blank=True, default="", db_default="")
+    pinyin = models.CharField(max_length=120, blank=True, editable=False, default="", db_default="")
+    strokes = StrokesField()
+    initials = models.CharField(max_length=30, blank=True, editable=False, default="", db_default="")
+    # the unit whose accounts write and answer for it
+    department = models.ForeignKey(
+        Department, models.PROTECT, null=True, blank=True, related_name="assessments", db_index=False
+    )
+    # of a further rating: the first assessment of this subject, in its review
+    repeats = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="repeated", db_index=False)
+    group = models.ForeignKey(DeputyGroup, models.PROTECT, null=True, blank=True, related_name="assessments")
+    order = models.PositiveSmallIntegerField(_("order"), default=0)
+    participation = models.CharField(
+        _("participation"), max_length=10, choices=Participation, default=Participation.ACTIVE
+    )
+    participation_reason = models.CharField(_("reason"), max_length=200, blank=True)
+    delivery = models.CharField(
+        _("form of report"), max_length=10, choices=Delivery, default=Delivery.ORAL, db_default=Delivery.ORAL
+    )
+    delivery_reason = models.CharField(_("reason"), max_length=200, blank=True, default="", db_default="")
+    replaced_by = models.OneToOneField("self", models.PROTECT, null=True, blank=True, related_name="replaces")
+    # who reviews, informs and signs off; the substitute where the leader is the deputy (nobody does it for himself)
+    reviewer = models.ForeignKey(
+        Membership, models.PROTECT, null=True, blank=True, related_name="reviews", verbose_name=_("reviewer")
+    )
+    # the plan's year while the deputy reports by it; empty in a draft, in a cancelled plan and for whoever left
+    reports_in = models.PositiveSmallIntegerField(null=True, blank=True, editable=False)
+    made_at = models.DateTimeField(auto_now_add=True)
+
+    class Meta:
+        ordering = ["order", "pk"]
+        constraints = [
+            models.UniqueConstraint(fields=["plan", "mandate"], name="assessment_once"),
+            models.UniqueConstraint(fields=["mandate", "reports_in"], name="assessment_once_a_year"),
+            models.CheckConstraint(
+                condition=models.Q(reports_in=None) | models.Q(participation=Participation.ACTIVE),
+                name="assessment_reports",
+            ),
+            models.CheckConstraint(
+                condition=Q(kind=SubjectKind.DEPUTY, mandate__isnull=False, name="", post="")
+                | Q(kind=SubjectKind.NAME) & ~Q(name="")
+                | Q(kind__in=["department", "official", "matter"], mandate=None) & ~Q(name=""),
+                name="assessment_subject",
+            ),
+            models.UniqueConstraint(fields=["plan", "name"], condition=~Q(name=""), name="assessment_name_once"),
+        ]
+        indexes = [models.Index(fields=["plan", "participation"], name="assessment_participation")]
+
+    def __str__(self) -> str:
+        return self.subject.name
+
+    @property
+    def subject(self) -> Subject:
+        return KINDS[self.kind](self)
+
+    @property
+    def ended_with_term(self) -> bool:
+        return self.participation == Participation.WITHDRAWN and self.participation_reason in TERM_ENDED
+
+    def get_participation_display(self) -> str:  # type: ignore[no-redef]  # Django lets a model override it
+        """Tell a term that ran out from a mandate that ended early: the deputy may have been elected again."""
+        label = _("Term ended before reporting") if self.ended_with_term else Participation(self.participation).label
+        return str(label)
+
+
+class Closing(models.Model):
+    """Something about one deputy was closed, and perhaps opened again. Each closing is a row of its own.
+
+    So the record shows both. `turn` counts from 1: two people who press at once cannot close it twice.
+    """
+
+    assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="%(class)ss", db_index=False)
+    turn = models.PositiveSmallIntegerField()
+    closed_at = models.DateTimeField()
+    closed_by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
+    reopened_at = models.DateTimeField(null=True, blank=True)
+    reopened_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+", db_index=False)
+    reason = models.CharField(max_length=200, blank=True)  # why it was opened again
+
+    class Meta:
+        abstract = True
+        ordering: ClassVar = ["turn"]
+        constraints: ClassVar = [
+            models.UniqueConstraint(fields=["assessment", "turn"], name="%(class)s_turn"),
+            models.CheckConstraint(
+                condition=Q(reopened_at=None, reopened_by=None, reason="")
+                | Q(reopened_at__isnull=False, reopened_by__isnull=False) & ~Q(reason=""),
+                name="%(class)s_whole",
+            ),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.assessment} {self.turn}"

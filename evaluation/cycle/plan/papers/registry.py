@@ -1,0 +1,107 @@
+"""Where an app registers its papers: in its `catalogue.py`, which is imported when Django starts.
+
+A source is a function that yields the papers that can be made now. Lists show sources by rising `order`.
+"""
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Generic, NamedTuple, TypeVar, cast
+
+from documents.bundle import Folder
+from documents.facts import KINDS, Paper
+from documents.papers import file_name
+from documents.vocabulary import DEPUTY, NAME_OF_PAPER, reword
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.steps import steps_of
+
+if TYPE_CHECKING:
+    from evaluation.cycle.meeting.models import Meeting
+
+Row = TypeVar("Row")
+Yielded = TypeVar("Yielded")
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """A paper that can be made now. `key` names it in addresses; `facts` is called when it is wanted."""
+
+    key: str
+    kind: str
+    about: str
+    facts: Callable[[], Paper]
+    assessment: Assessment | None = None
+    meeting_code: str = ""
+    subjects: str = DEPUTY
+    occasion: str = ""  # in the file's name, where another plan has a paper about the same subject
+
+    @property
+    def title(self) -> str:
+        is_further = self.kind in {"rectify_notice", "rectify_plan"} and self.key.count("-") > 1
+        return "补充" * is_further + reword(KINDS[self.kind].name, self.subjects, NAME_OF_PAPER)
+
+    def file_name(self, paper: Paper) -> str:
+        """The name under which it is filed: of several meetings or visits each has its own."""
+        name = file_name(paper)
+        number = self.key.rpartition("-")[2]
+        tail = f"（{self.about}）" if self.meeting_code else number if number.isdecimal() else ""
+        return name.replace(".docx", f"{f'（{self.occasion}）' if self.occasion else ''}{tail}.docx")
+
+    @property
+    def has_sections(self) -> bool:
+        """Whether the office may type parts of it."""
+        return KINDS[self.kind].facts.sections is not Paper.sections
+
+    @property
+    def folder(self) -> Folder:
+        return KINDS[self.kind].folder
+
+    @property
+    def retention(self) -> str:
+        return KINDS[self.kind].retention
+
+
+class Offer(NamedTuple):
+    """A paper about one deputy or meeting. `suffix`, such as "-2", tells several of one kind apart."""
+
+    kind: str
+    make: Callable[[], Paper]
+    suffix: str = ""
+
+
+class Sources(Generic[Row, Yielded]):
+    """The registered sources of the papers about one kind of row."""
+
+    def __init__(self) -> None:
+        self._sources: list[tuple[int, Callable[[Row], Iterable[Yielded]], str]] = []
+
+    def register(
+        self, *, order: int, stage: str = ""
+    ) -> Callable[[Callable[[Row], Iterable[Yielded]]], Callable[[Row], Iterable[Yielded]]]:
+        """`stage`: the source is asked only about plans that have a step of it."""
+
+        def add(source: Callable[[Row], Iterable[Yielded]]) -> Callable[[Row], Iterable[Yielded]]:
+            self._sources.append((order, source, stage))
+            self._sources.sort(key=lambda pair: (pair[0], pair[1].__module__))
+            return source
+
+        return add
+
+    def papers(self, row: Row) -> Iterator[Yielded]:
+        plan = row if isinstance(row, Plan) else cast("Assessment", row).plan
+        by_stage = any(stage for _order, _source, stage in self._sources)
+        stages = {step.stage for step in steps_of(plan)} if by_stage else set()
+        for _order, source, stage in self._sources:
+            if not stage or stage in stages:
+                yield from source(row)
+
+
+plan_papers: Sources[Plan, Entry] = Sources()
+deputy_papers: Sources[Assessment, Offer] = Sources()  # asked only about those who take part
+deferred_papers: Sources[Assessment, Offer] = Sources()
+departed_papers: Sources[Assessment, Offer] = Sources()  # of whoever left the list, for whatever reason
+meeting_papers: "Sources[Meeting, Offer]" = Sources()
+
+
+def ready_made(paper: Paper) -> Callable[[], Paper]:
+    """For a source that has made its paper already."""
+    return lambda: paper

@@ -1,0 +1,332 @@
+"""A plan's own papers: the scheme (实施方案), the notices that issue and launch it, and a deferral."""
+
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from django.db.models import Min, Q
+
+from documents.facts import (
+    Deferral,
+    DeputyRow,
+    ImplementationPlan,
+    IssuingNotice,
+    MobilisationNotice,
+    OpenItem,
+    Round,
+    ScheduleRow,
+)
+from documents.facts.parties import Electorate, is_working_committee
+from documents.facts.planning import OfPlan
+from documents.facts.words import words_of
+from documents.speaking import in_chinese, speaking_of
+from documents.statements.count import day_words
+from documents.statements.plan import concerned
+from evaluation.base.roster.office import organiser_of, staff_office_of
+from evaluation.base.roster.seats.holding import TERM_ENDED
+from evaluation.cycle.plan import parties
+from evaluation.cycle.plan.from_above import can_go_down, is_for_towns, is_left_to_towns
+from evaluation.cycle.plan.models import Assessment, Plan, SchemeText
+from evaluation.cycle.plan.on_paper import stages_on_paper
+from evaluation.cycle.plan.papers import rule_sentences
+from evaluation.cycle.plan.papers.days import day_of, span_words
+from evaluation.cycle.plan.papers.facts import (
+    about,
+    deputy_row,
+    level_word,
+    period_words,
+    post_words,
+    reviewer_words,
+    round_of,
+    vocabulary_of,
+)
+from evaluation.cycle.plan.parameters import Rules, with_defaults
+from evaluation.cycle.plan.queries import approval_of, due_on, list_fingerprint, rules_of, schedule_of
+from evaluation.cycle.plan.schemes.of_record import own_scheme
+from evaluation.cycle.plan.schemes.rescheduling import Days
+from evaluation.cycle.plan.schemes.shipped import preset_named
+from evaluation.cycle.plan.states import OPTIONAL, Delivery, Participation, PlanState, Source, Stage
+from evaluation.cycle.plan.wording import default_title, how_decided, own_line_words, warnings_words
+
+STAGE_WORDS = {
+    Stage.DEPLOYMENT: ("动员部署", "制定并印发方案，部署{w.review}有关工作。"),
+    Stage.INVESTIGATION: ("调查研究", "组织调查，形成调查报告。"),
+    Stage.DRAFTING: ("撰写报告", "{w.party}撰写书面{w.report}并按时上交。"),
+    Stage.REVIEW: ("审核报告", "审核{w.report}，提出修改意见。"),
+    Stage.OPINIONS: ("征求意见", "通过{channels}等形式征求{asked}意见建议。"),
+    Stage.CIRCULATION: ("印发报告", "将{w.report}发给参会人员。"),
+    Stage.MEETING: ("{w.review}", "召开{meeting}，听取{w.oral}，提问{debate}，进行无记名{w.vote}。"),
+    Stage.FEEDBACK: ("反馈结果", "向{concerned}反馈{w.vote}结果和{debate}意见。"),
+    Stage.RECTIFICATION: ("整改提高", "针对问题制定{measures}。"),
+    Stage.RATING_AGAIN: ("再次{w.vote}", "对{w.vote}未通过的，听取整改情况报告，再次进行{w.vote}。"),
+    Stage.ARCHIVE: ("整理归档", "收集{w.review}材料，整理归档。"),
+    Stage.REPORTING: ("总结上报", "汇总{w.vote}结果和{debate}情况，形成报告上报。"),
+}
+# the end of a term amends no plan
+_AS_PLANNED = Q(participation=Participation.ACTIVE) | Q(
+    participation=Participation.WITHDRAWN, participation_reason__in=TERM_ENDED
+)
+
+
+def _listed(plan: Plan) -> list[Assessment]:
+    return list(plan.assessments.filter(_AS_PLANNED).select_related("mandate__deputy", "group"))
+
+
+def _composition(rows: tuple[DeputyRow, ...]) -> str:
+    counted = Counter(row.category for row in rows if row.category)
+    return "、".join(f"{category}{count}人" for category, count in counted.items())
+
+
+def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> ImplementationPlan:
+    """实施方案. `open_items` are what a later stage knows to be unsettled from the year before."""
+    rules = rules_of(plan)
+    listed = _listed(plan)
+    reporting = tuple(replace(deputy_row(about), post=post_words(about)) for about in listed)
+    of_plan = _of_plan(plan, rules, listed)
+    dates = schedule_of(plan)
+    with in_chinese(), speaking_of(vocabulary_of(plan)):
+        rule = how_decided(rules) + warnings_words(rules.warnings)
+        own_line = own_line_words(rules) if rules.own_line != "filled" else ""
+    drafting = dates.get(Stage.DRAFTING)
+    if plan.is_review:  # its opinions come before its reports
+        dates = dict(sorted(dates.items(), key=lambda entry: entry[1][0]))
+    shared = round_of(plan)
+    if not plan.is_review:  # the days of a stage outlast the stage
+        dates = {stage: days for stage, days in dates.items() if stage not in OPTIONAL or stage in rules.stages}
+    if shared.decides and Stage.RECTIFICATION not in rules.stages:  # nothing is rated, so nothing is rated again
+        dates = {stage: days for stage, days in dates.items() if stage not in {Stage.RECTIFICATION, Stage.RATING_AGAIN}}
+    is_named = bool(rules.report_to_name) or plan.parameters["report_to"]["source"] != Source.DEFAULT
+    reports_upward = is_named or (Stage.REPORTING in dates and _is_stated(plan, "report_to"))
+    approval = approval_of(plan)
+    return ImplementationPlan(
+        round=shared,
+        **of_plan,
+        basis=rules.legal_basis,
+        status=_status(plan),
+        period=period_words(rules, plan.year, plan.subjects),
+        items=tuple(plan.content_items.values_list("text", flat=True)),
+        reporting=reporting,
+        schedule=tuple(_dated_row(plan, Stage(stage), dates, shared) for stage in dates),
+        composition=_composition(reporting),
+        selection=rule_sentences.selection(rules, has_groups=of_plan["by_groups"])
+        + "述职按选区进行。" * rules.by_constituency,
+        chosen_by="各乡镇（街道）" * (not listed and is_left_to_towns(plan)),
+        voters_about=rules.voters_about if rules.voters_about > rules.voters_minimum else 0,
+        invited=rules.invited,
+        quorum=rule_sentences.attendance(rules, shared.words, with_quorum=_has_quorum(plan, rules)),
+        rule=rule,
+        own_line=own_line,
+        use_of_result=rules.use_of_result,
+        report_due=day_words(drafting[1]) if drafting else "",
+        report_to=_who_collects(plan, rules),
+        open_items=open_items,
+        procedure=rule_sentences.procedure(rules, shared.words),
+        own_constituency=rules.own_constituency_only,
+        published_later=rules.published_later,
+        after_poor="" if shared.decides else rule_sentences.after_poor(rules, shared.words),
+        objection_days=rules.objection_days if rules.objections and _is_stated(plan, "objection_days") else 0,
+        objections=rules.objections and with_defaults(plan.parameters)["objections"]["source"] != Source.DEFAULT,
+        gives_feedback=Stage.FEEDBACK in rules.stages and Stage.FEEDBACK not in dates,
+        measures_days=rules.measures_days if _is_stated(plan, "measures_days") else 0,
+        measures_from_meeting=rules.measures_from_meeting,
+        measures_from_letter=plan.is_about_deputies and rules.letter_follows,
+        says_what_is_void=_is_stated(plan, "blank_is") or _is_stated(plan, "void_scope"),
+        reported_to=rule_sentences.reported_to(_addressee(plan), shared.words) * reports_upward
+        + _for_towns(plan, rules),
+        taking_effect=rule_sentences.taking_effect(rules, shared.organiser, approval.body if approval else "")
+        * _is_stated(plan, "approved_by"),
+    )
+
+
+def _dated_row(plan: Plan, stage: Stage, dates: Mapping[str, Days], shared: Round) -> ScheduleRow:
+    row = schedule_row(stage, _period(stage, *dates[stage], year=plan.year), shared)
+    within = rules_of(plan).rectify_within
+    limit = f"{within}完成整改" if within and stage == Stage.RECTIFICATION else ""
+    if stage == Stage.FEEDBACK and (days := rules_of(plan).feedback_days):
+        limit = f"会后{days}日内反馈完毕"
+    return replace(row, period=f"预计{row.period}", work=f"{row.work.removesuffix('。')}，{limit}。") if limit else row
+
+
+def _read_from(plan: Plan) -> SchemeText | None:
+    """Return the scheme that the plan or its model was read from."""
+    if hasattr(plan, "scheme_text"):
+        return plan.scheme_text
+    return _read_from(plan.copied_from) if plan.copied_from else None
+
+
+def _period(stage: str, first: date, last: date, year: int) -> str:
+    """One day is a deadline, except for the meeting."""
+    return span_words(first, last, year) + "前" * (first == last and stage != Stage.MEETING)
+
+
+def _for_towns(plan: Plan, rules: Rules) -> str:
+    """A retold scheme gets no sentence of ours."""
+    if not (is_for_towns(plan) or is_left_to_towns(plan) or plan.state == PlanState.SENT_DOWN) or own_scheme(plan):
+        return ""
+    levels, due = [level_word(level, plan) for level in rules.reporting_level], due_on(plan, Stage.REPORTING)
+    day = span_words(due, due, plan.year) if due else ""
+    return rule_sentences.for_towns(levels, day, staff_office_of(plan.congress))
+
+
+def _addressee(plan: Plan) -> str:
+    """A county has no standing presidium: in a plan that its towns carry out, it is theirs."""
+    rules = rules_of(plan)
+    is_of_towns = rules.report_to == "presidium" and not rules.report_to_name and can_go_down(plan)
+    return "乡镇人大主席团" if is_of_towns else parties.addressee_in_plan(plan)
+
+
+def _has_quorum(plan: Plan, rules: Rules) -> bool:
+    """Our default binds nobody, except where it is the law for a standing committee."""
+    is_committee = parties.voters_of(plan.congress, rules).kind in {Electorate.COMMITTEE, Electorate.PRESIDIUM}
+    return plan.parameters["quorum"]["source"] != Source.DEFAULT or (is_committee and _is_stated(plan, "quorum"))
+
+
+def _is_stated(plan: Plan, rule: str) -> bool:
+    """A plan that was drawn up here lays down all its rules. One that retells the office's scheme adds none of ours."""
+    return own_scheme(plan) is None or with_defaults(plan.parameters)[rule]["source"] != Source.DEFAULT
+
+
+def _of_plan(plan: Plan, rules: Rules, listed: list[Assessment]) -> dict[str, Any]:
+    """The fields of `OfPlan`. A draft without deputies has groups if its congress has."""
+    written = [about.subject.name for about in listed if about.delivery == Delivery.WRITTEN]
+    return {
+        "made_on": _launched_on(plan),
+        "own_title": _own_title(plan),
+        "by_groups": any(about.group_id for about in listed) if listed else plan.congress.groups.exists(),
+        "meets_apart": _meets_apart(plan, rules),
+        "word_minimum": rules.word_minimum,
+        "delivery": rule_sentences.delivery(rules, written, words_of(vocabulary_of(plan))),
+    }
+
+
+def _meets_apart(plan: Plan, rules: Rules) -> bool:
+    """Return whether a rule or the chosen preset has each group meet by itself, and no meeting was a joint one."""
+    if not parties.groups_hold_meetings(plan, rules):
+        return False
+    preset = preset_named(plan.scheme)
+    as_in_preset = preset is not None and preset.parameters["evaluators"] == plan.parameters["evaluators"]
+    is_ruled = rules.held_by == "groups" or (as_in_preset and _read_from(plan) is None)
+    joint = plan.meetings.filter(group=None, practice_of=None, adds_to=None).exclude(state="cancelled")
+    return is_ruled and not joint.exists()
+
+
+def _own_title(plan: Plan) -> str:
+    return plan.title if plan.title != default_title(plan.year) or own_scheme(plan) else ""
+
+
+def cited_title(plan: Plan, shared: Round) -> str:
+    """As the plan itself is headed, in title marks."""
+    return OfPlan(round=shared, made_on=None, own_title=_own_title(plan)).cited_title
+
+
+def _launched_on(plan: Plan) -> date | None:
+    """A plan that was entered after its meeting was not launched on the day of its entry."""
+    if on_paper := stages_on_paper(plan).get(Stage.DEPLOYMENT):
+        return on_paper
+    published = day_of(plan.published_at)
+    met = day_of(plan.meetings.exclude(state="cancelled").aggregate(first=Min("starts_at"))["first"])
+    met = met or due_on(plan, Stage.MEETING)
+    return None if published and met and met < published else published
+
+
+def schedule_row(stage: Stage, period: str, shared: Round) -> ScheduleRow:
+    """What is done in a stage."""
+    filled = {"w": shared.words, "meeting": shared.meeting_name, "channels": shared.channels}
+    filled |= {"asked": "选区选民" if shared.about_deputies else "各方面", "concerned": concerned(shared)}
+    filled |= {"debate": shared.words.debate, "measures": "措施，逐项整改销号" if shared.signs_off else "整改措施"}
+    with in_chinese():
+        words = STAGE_WORDS.get(stage) or (str(stage.label), f"开展{stage.label}。")
+    name, work = (text.format(**filled) for text in words)
+    return ScheduleRow(stage=name, period=period, work=work)
+
+
+def _status(plan: Plan) -> str:
+    """The subtitle: the meeting that approved this text, or a draft label."""
+    if own_scheme(plan):
+        return "据原方案整理，以原方案为准"
+    if approval := approval_of(plan):
+        changed = (
+            (plan.state != PlanState.SENT_DOWN and not approval.draft.endswith(list_fingerprint(plan)))
+            or plan.amendments.exists()
+            or plan.assessments.exclude(_AS_PLANNED).exists()
+        )
+        return f"{day_words(approval.decided_on)}{approval.meeting}通过{'，后经调整' if changed else ''}"
+    return "送审稿" if plan.state == PlanState.DRAFT else ""
+
+
+def issuing_notice(plan: Plan, open_items: tuple[OpenItem, ...] = (), *, attached_apart: bool = False) -> IssuingNotice:
+    """印发通知, with the plan behind it, unless that is the office's own file (`attached_apart`, or its scheme)."""
+    attached = implementation_plan(plan, open_items)
+    approval = approval_of(plan)
+    shared = attached.round
+    voters = f"{shared.organiser}各组成人员" if shared.voters_called == "组成人员" else shared.voters.addressed
+    addressee = f"{voters}，{_readers(attached)}" if shared.voters.hold_office else _readers(attached)
+    return IssuingNotice(
+        round=shared,
+        made_on=attached.made_on,
+        addressee="各乡镇人大、街道工委" if plan.state == PlanState.SENT_DOWN else addressee,
+        approved=approval.meeting if approval else "",
+        plan=attached,
+        attached_apart=attached_apart or own_scheme(plan) is not None,
+    )
+
+
+def _readers(paper: OfPlan) -> str:
+    """Who works by the plan."""
+    by_groups = paper.by_groups and paper.round.by_voters and paper.round.about_deputies
+    return f"{'各代表小组、' if by_groups else ''}各{paper.round.words.party}"
+
+
+def approving_body(plan: Plan) -> str:
+    """The meeting that approves the plan, as papers name it; whoever records the approval adds its number."""
+    organiser = organiser_of(plan.congress)
+    if is_working_committee(plan.congress.name):
+        return f"{organiser}会议"
+    if rules_of(plan).approved_by == "presidium":
+        return organiser if organiser.endswith("主席团") else f"{plan.congress.name}主席团"
+    return f"{organiser}主任会议" if rules_of(plan).approved_by == "chairs" else f"{organiser}会议"
+
+
+def mobilisation_notice(plan: Plan) -> MobilisationNotice:
+    """动员部署通知."""
+    rules = rules_of(plan)
+    dates = schedule_of(plan)
+    collecting = dates.get(Stage.OPINIONS)
+    meeting = dates.get(Stage.MEETING)
+    listed = _listed(plan)
+    of_plan = _of_plan(plan, rules, listed)
+    shared = round_of(plan)
+    return MobilisationNotice(
+        round=shared,
+        **of_plan,
+        addressee=_readers(OfPlan(round=shared, **of_plan)),
+        period=period_words(rules, plan.year, plan.subjects),
+        items=tuple(plan.content_items.values_list("text", flat=True)),
+        reporting=tuple(deputy_row(assessment) for assessment in listed),
+        report_due=due_on(plan, Stage.DRAFTING),
+        report_to=_who_collects(plan, rules),
+        meeting_when=span_words(*meeting, year=plan.year) if meeting else "",
+        collecting=_period(Stage.OPINIONS, *collecting, year=plan.year) if collecting else "",
+    )
+
+
+def deferral(assessment: Assessment) -> Deferral:
+    """延期（缓述）审批表 of a deputy who reports in a later year. Year, decision and dates are left for the pen."""
+    plan = assessment.plan
+    return Deferral(
+        round=round_of(plan),
+        made_on=None,
+        **about(assessment),
+        postponed=True,
+        original=f"{plan.year}年度",
+        until="　　　　年度",
+        reason=assessment.participation_reason,
+        asked_on=None,
+        decided_on=None,
+    )
+
+
+def _who_collects(plan: Plan, rules: Rules) -> str:
+    return parties.GROUP_LEADER if rules.leader_collects else reviewer_words(plan, rules)

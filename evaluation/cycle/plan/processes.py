@@ -1,0 +1,48 @@
+"""What this layer knows of the definitions in `workflows/flows`, which register themselves when Django starts."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from django.utils.functional import Promise
+
+from evaluation.cycle.plan.parameters import Rules
+
+if TYPE_CHECKING:
+    from evaluation.cycle.plan.models import Assessment
+
+
+@dataclass(frozen=True, slots=True)
+class DefinedStep:
+    """A step as its definition states it; the columns of `PlanStep`, where they are explained."""
+
+    name: str
+    stage: str
+    waits_for: dict[str, list[str]]
+    asks: list[str]
+    is_strict: bool
+    is_listed: bool
+    is_optional: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Offer:
+    """The button of an optional step, what follows from pressing it, and where the step is done."""
+
+    label: Promise
+    about: Promise
+    page: str = ""  # a URL name that takes the plan's code
+    each: "Callable[[Assessment], tuple[str, str]] | None" = None  # or a link for each subject with a result
+
+
+@dataclass(frozen=True, slots=True)
+class Definition:
+    steps: Callable[[Rules], list[DefinedStep]]  # those of a plan with these rules, in their order
+    offers: Mapping[str, Offer]  # by the name of the step
+
+
+DEFINITIONS: dict[str, Definition] = {}  # by `Plan.process`
+
+
+def defined_steps(process: str, rules: Rules) -> list[DefinedStep]:
+    return DEFINITIONS[process].steps(rules)

@@ -1,0 +1,161 @@
+"""Reads the rules of a scheme (实施方案) out of its text. Pure: no Django, no clock.
+
+`recognise(clean(text), year)` tries one recogniser for each rule. What the text does not say is missing from the
+answer; what can mean several things keeps all of them, and people are asked. Nothing is guessed.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from itertools import pairwise
+
+from evaluation.cycle.plan.recognition import (
+    afterwards,
+    consequences,
+    grading,
+    items,
+    limits,
+    meeting,
+    people,
+    results,
+    vocabulary,
+)
+from evaluation.cycle.plan.recognition.findings import Fact, Finding, Recogniser, basis_of
+from evaluation.cycle.plan.recognition.own_ballots import own_ballot
+from evaluation.cycle.plan.recognition.own_reviews import review_schedule, reviewed
+from evaluation.cycle.plan.recognition.own_sentences import own_sentences
+from evaluation.cycle.plan.recognition.schedule import StageDays, rectify_within, schedule
+from evaluation.cycle.plan.recognition.text import SchemeText, Sentence, clean, names_scheme
+from evaluation.cycle.plan.recognition.unread import unread
+
+__all__ = ["Fact", "Finding", "Recognised", "Sentence", "StageDays", "basis_of", "clean", "recognise"]
+
+# by the parameter of the plan
+RECOGNISERS: Mapping[str, Recogniser] = {
+    "legal_basis": items.basis,
+    "approved_by": vocabulary.approved_by,
+    "evaluators": vocabulary.evaluators,
+    "reporting_level": people.reporting_level,
+    "period": vocabulary.period,
+    "stages": afterwards.stages,
+    "word_limit": limits.word_limit,
+    "word_minimum": limits.word_minimum,
+    "oral_share": people.oral_share,
+    "written_on_ballot": vocabulary.written_on_ballot,
+    "minutes_limit": limits.minutes_limit,
+    "meeting_name": meeting.meeting_name,
+    "invited": people.invited,
+    "sequence": meeting.sequence,
+    "scale": meeting.scale,
+    "quorum": meeting.quorum,
+    "blank_is": vocabulary.blank_is,
+    "void_scope": vocabulary.void_scope,
+    "own_line": vocabulary.own_line,
+    "grading": grading.grading,
+    "warnings": grading.warnings,
+    "announce": results.announce,
+    "published_later": results.published_later,
+    "after_poor": consequences.after_poor,
+    "poor_grades": consequences.poor_grades,
+    "poor_votes": consequences.poor_votes,
+    "reviewed_by": vocabulary.reviewed_by,
+    "leader_collects": vocabulary.leader_collects,
+    "office_takes_plans": vocabulary.office_takes_plans,
+    "leadership_remarks": vocabulary.leadership_remarks,
+    "channels": afterwards.channels,
+    "use_of_result": afterwards.use_of_result,
+    "report_to": results.report_to,
+    "report_to_name": results.report_to_name,
+    "coverage": people.coverage,
+    "voters_about": people.voters_about,
+    "voters_minimum": people.voters_minimum,
+    "voters_share": people.voters_share,
+    "by_constituency": vocabulary.by_constituency,
+    "own_constituency_only": vocabulary.own_constituency_only,
+    "objections": afterwards.objections,
+    "sign_off": afterwards.sign_off,
+    "objection_days": afterwards.objection_days,
+    "feedback_days": afterwards.feedback_days,
+    "measures_days": afterwards.measures_days,
+    "measures_from_meeting": afterwards.measures_from_meeting,
+    "rectify_within": rectify_within,
+}
+_ANY_YEAR, _MANY_RULES = 2025, 4
+# their recognisers settle for the best sign that they are offered
+_BY_WEAK_SIGNS = {"sequence", "reviewed_by", "meeting_name", "approved_by", "scale"}
+
+
+@dataclass(frozen=True, slots=True)
+class Recognised:
+    """What a text says. `year`: the year that it is for, if it names one."""
+
+    text: SchemeText
+    year: int | None
+    rules: Mapping[str, Fact]
+    items: Fact | None
+    schedule: Mapping[str, StageDays]
+
+    @property
+    def schemes(self) -> tuple[str, ...]:
+        """The titles, if the text holds several schemes: each with content items or several rules of its own."""
+        lines = self.text.text.split("\n")
+        starts = [at for at, line in enumerate(lines) if names_scheme(line)]
+        titles: list[str] = []
+        for start, end in pairwise([*starts, len(lines)]) if len(starts) > 1 else ():
+            part = recognise("\n".join(lines[start:end]), self.year or _ANY_YEAR)
+            is_annex = bool(start) and lines[start - 1].startswith("附") and bool(titles)
+            if part.items or (len(part.rules) >= _MANY_RULES and not is_annex):
+                titles.append(lines[start])
+        return tuple(titles) if len(titles) > 1 else ()
+
+    @property
+    def subjects(self) -> str:
+        """Their kind, if the text is a review's plan that this product wrote; otherwise empty."""
+        return reviewed(self.text)
+
+    @property
+    def unread(self) -> tuple[Sentence, ...]:
+        """The sentences for which no rule was found."""
+        listed = self.items.findings[0].sentences if self.items else ()
+        dated = (sentence for days in self.schedule.values() for sentence in days.sentences)
+        counted = {(days.sentences[0], days.last) for days in self.schedule.values() if days.is_counted}
+        return unread(self.text, self.rules, listed, dated, (sentence for sentence, _last in counted))
+
+
+def recognise(text: str, year: int) -> Recognised:
+    """Everything that the scheme says; `text` as `clean` returns it. Its days are moved to `year`."""
+    scheme = SchemeText(text)
+    listed = tuple(items.content_items(scheme))
+    lines = frozenset(sentence.line for each in listed for sentence in each.sentences)
+    found = _findings(scheme, lines)
+    return Recognised(
+        text=scheme,
+        year=scheme.year,
+        rules={key: Fact(tuple(findings)) for key, findings in found.items() if findings},
+        items=Fact(listed) if listed else None,
+        schedule=review_schedule(scheme, year) if reviewed(scheme) else schedule(SchemeText(text, lines), year),
+    )
+
+
+def _findings(scheme: SchemeText, listed: frozenset[int]) -> dict[str, list[Finding]]:
+    """By parameter. `listed`: the paragraphs that list what deputies report on."""
+    ballot, marking = own_ballot(scheme)
+    grades = tuple(ballot["scale"].value) if "scale" in ballot else ()
+    found, own = own_sentences(SchemeText(scheme.text, withheld=frozenset(marking), grades=grades))
+    found |= {key: [finding] for key, finding in ballot.items()}
+    own |= marking
+    if any(group["weight"] != "0" for finding in found.get("voter_groups", ()) for group in finding.value):
+        found.pop("voters_name", None)  # it is the names of the groups
+    rest = SchemeText(scheme.text, withheld=scheme.headings | own, grades=grades)
+    offered = {
+        "stages": SchemeText(scheme.text, listed, rest.withheld),  # what a deputy reports on is no step of the office
+        "channels": SchemeText(scheme.text, listed, scheme.headings),
+        "sequence": SchemeText(scheme.text, withheld=frozenset(own)),  # an agenda is a list of headings
+    }
+    for key, recogniser in RECOGNISERS.items():
+        if key not in found.keys() & _BY_WEAK_SIGNS:
+            found.setdefault(key, []).extend(recogniser(offered.get(key, rest)))
+    taken = {finding.sentences for finding in found["poor_votes"] if finding.value}
+    found["warnings"] = [finding for finding in found["warnings"] if finding.value or finding.sentences not in taken]
+    if len(found["stages"]) > 1:
+        found["stages"] = [afterwards.all_stages(found["stages"])]
+    return found

@@ -1,0 +1,46 @@
+"""The ways back on a plan's page."""
+
+from django.urls import reverse
+from django.utils.translation import gettext_lazy as _
+
+from evaluation.base.core.undoing.reversals import Reversal, fixed_page, page_by_code, register
+from evaluation.cycle.plan import actions
+from evaluation.cycle.plan.actions.taking_back import delete_plan, restore_plan
+from evaluation.cycle.plan.models import Plan
+
+
+def _page_of_meeting(plan: Plan) -> str:
+    meeting = plan.meetings.filter(adds_to=None).last()
+    return reverse("single_meeting", args=[meeting.code]) if meeting else reverse("plan", args=[plan.code])
+
+
+register(
+    Reversal(
+        actions.unpublish_plan,
+        _("Take back the publication"),
+        _("The plan becomes a draft again, and its to-dos go. Tell anyone who has already received it."),
+        page=page_by_code("plan"),
+    ),
+    Reversal(
+        actions.leave_year,
+        _("Take this meeting out of the year"),
+        _("The meeting keeps its results, and stands alone again. The year asks for its own deputies again."),
+        page=_page_of_meeting,
+    ),
+)
+
+register(
+    Reversal(
+        delete_plan,
+        _("Delete draft plan"),
+        _("The draft is deleted with its rules, its list and its uploads. Only the audit log keeps a note of it."),
+        page=page_by_code("plan"),
+        then=fixed_page("list_plans"),
+    ),
+    Reversal(
+        restore_plan,
+        _("Restore plan"),
+        _("The plan goes on where it was, with everything that was entered. Its to-dos come back."),
+        page=page_by_code("plan"),
+    ),
+)

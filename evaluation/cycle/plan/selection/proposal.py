@@ -1,0 +1,166 @@
+"""Proposes who should report under a plan by applying the coverage rule to earlier years' reports."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from fractions import Fraction
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+
+from evaluation.base.roster.coverage import Candidate, Proposal, Rule, deadline, propose, review
+from evaluation.base.roster.models import Mandate, Membership
+from evaluation.base.roster.queries import coverage_candidates, report_years
+from evaluation.base.roster.seats.holding import not_ended
+from evaluation.base.roster.seats.levels import one_to_report
+from evaluation.base.roster.seats.reported import reported_years
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.queries import has_reported, rules_of, schedule_of
+from evaluation.cycle.plan.selection.reporting_again import reporting_again
+from evaluation.cycle.plan.states import Participation, PlanState, Stage
+
+
+def proposal(plan: Plan, group_id: int | None = None, mandates: Sequence[Mandate] = ()) -> Proposal | None:
+    """The coverage proposal for the plan's year; None when the plan states no coverage or has no term.
+
+    `mandates`: those that are `eligible`, if the caller has read them.
+    """
+    asked = _asked(plan, group_id)
+    if asked is None:
+        return None
+    candidates, rule = asked
+    if rules_of(plan).coverage.share_level:
+        in_share = {seat.pk for seat in mandates or eligible(plan, group_id) if getattr(seat, "in_share", False)}
+        candidates = [replace(each, in_share=each.key in in_share) for each in candidates]
+    return propose(candidates, year=plan.year, rule=rule)
+
+
+def covered(plan: Plan, group_id: int | None = None) -> list[tuple[str, int, int]]:
+    """(group, how many have reported in this term, this year's reports included, of how many)."""
+    asked = _asked(plan, group_id, on=date(plan.year, 12, 31))  # who is on leave changes none of these figures
+    groups = propose(asked[0], year=plan.year + 1, rule=asked[1]).groups if asked else ()
+    return [(group.group, group.reported, group.size) for group in groups]
+
+
+@dataclass(frozen=True, slots=True)
+class LeftOff:
+    """Somebody who must report in the plan's year and is not on its list.
+
+    `last`: by when it was promised; `reported`: the years in which it was done; `leave`: the deferral on record.
+    """
+
+    mandate: Mandate
+    last: int
+    reported: tuple[int, ...]
+    leave: str
+
+
+def left_off(plan: Plan, group_id: int | None = None) -> list[LeftOff]:
+    """Deputies who must report this year under the coverage rule but are missing from the list."""
+    asked = _asked(plan, group_id) if rules_of(plan).coverage.every_years else None
+    if asked is None:
+        return []
+    candidates, rule = asked
+    chosen = set(plan.assessments.values_list("mandate_id", flat=True))
+    missing = {key for caution in review(candidates, chosen, year=plan.year, rule=rule) for key in caution.keys}
+    mandates = Mandate.objects.select_related("deputy", "group").in_bulk(missing)
+    return [
+        LeftOff(mandates[c.key], deadline(c, plan.year, rule) or plan.year, c.reported, c.leave)
+        for c in candidates
+        if c.key in missing
+    ]
+
+
+def _asked(plan: Plan, group_id: int | None, on: date | None = None) -> tuple[list[Candidate], Rule] | None:
+    """The candidates and the coverage rule; None if the plan has no such rule or no term."""
+    rules = rules_of(plan)
+    is_spread = rules.coverage.every_years or (rules.coverage.once_a_term and rules.coverage.share_a_year)
+    if plan.term is None or not is_spread:
+        return None
+    seats = eligible(plan, group_id)
+    candidates = coverage_candidates(plan.term, on=on or heard_on(plan), reported=reported_years(seats), among=seats)
+    rule = Rule(
+        every_years=rules.coverage.every_years,
+        once_a_term=rules.coverage.once_a_term,
+        share=rules.coverage.share_a_year or Fraction(0),
+        at_least=rules.coverage.at_least,
+        term_last_year=report_years(plan.term)[1],
+    )
+    return candidates, rule
+
+
+def proposed_mandates(plan: Plan, group_id: int | None = None, reader: Membership | None = None) -> list[Mandate]:
+    """The proposal's mandates in the order of the roster; where no coverage is stated, who has not reported yet.
+
+    Deputies who report again after a poor result come on top, as far as `reader` may know.
+    """
+    mandates = list(eligible(plan, group_id))
+    found = proposal(plan, group_id, mandates)
+    if found is None:
+        reported = reported_years(mandates)
+        chosen = {mandate.pk for mandate in mandates if not any(year <= plan.year for year in reported[mandate.pk])}
+    else:
+        chosen = set(found.chosen)
+    again = reporting_again(plan, reader)
+    return [mandate for mandate in mandates if mandate.pk in chosen or mandate.deputy_id in again]
+
+
+def still_due(plan: Plan) -> list[Mandate]:
+    """Return who has still to report after the plan's year: for the first time in the term, or again by its rule."""
+    mandates, rule = list(eligible(plan)), rules_of(plan).coverage
+    reported = reported_years(mandates)
+    counts_from = plan.year + 2 - rule.every_years if rule.every_years and not rule.once_a_term else 0
+    return [mandate for mandate in mandates if not any(year >= counts_from for year in reported[mandate.pk])]
+
+
+def deferred_in(congress_id: int, year: int) -> set[int]:
+    """Return the IDs of the deputies whose report of that year was deferred."""
+    listed = Assessment.objects.filter(plan__congress=congress_id, plan__year=year, mandate__isnull=False)
+    deferred = listed.filter(participation=Participation.DEFERRED).exclude(plan__state=PlanState.CANCELLED)
+    return set(deferred.values_list("mandate__deputy", flat=True))
+
+
+def eligible(plan: Plan, group_id: int | None = None) -> QuerySet[Mandate]:
+    """A running mandate for everybody who may report by this plan.
+
+    Where its share is asked of one level, `in_share` says whether the deputy holds any seat at that level.
+    """
+    mandates = Mandate.objects.filter(
+        not_ended(), deputy__congress=plan.congress_id, level__in=rules_of(plan).reporting_level
+    ).select_related("deputy", "group", "term")
+    if plan.term_id:  # while the next term is entered ahead, two terms have mandates that have not ended
+        mandates = mandates.filter(
+            Q(term=plan.term_id) | ~Exists(Mandate.objects.filter(not_ended(), term=plan.term_id))
+        )
+    mandates = one_to_report(mandates, listed=Q(pk__in=plan.assessments.exclude(mandate=None).values("mandate")))
+    if group_id is not None:
+        mandates = mandates.filter(group_id=group_id)
+    if level := rules_of(plan).coverage.share_level:
+        held = Mandate.objects.filter(not_ended(), deputy=OuterRef("deputy"), term=OuterRef("term"), level=level)
+        mandates = mandates.annotate(in_share=Exists(held))
+    return mandates.order_by("group__order", "pk")
+
+
+def replacements(leaving: Assessment) -> QuerySet[Mandate]:
+    """Who may report instead of a deputy: of the same group where there is one, and not in the plan yet."""
+    listed = leaving.plan.assessments.exclude(mandate=None).values("mandate__deputy")
+    return eligible(leaving.plan, leaving.group_id).exclude(deputy__in=listed)
+
+
+def heard_on(plan: Plan) -> date:
+    """The first day on which reports may be heard."""
+    days = schedule_of(plan).get(Stage.MEETING)
+    return days[0] if days else date(plan.year, 12, 31)
+
+
+def heard_in_rounds(mandates: Sequence[Mandate] | QuerySet[Mandate]) -> dict[int, set[int]]:
+    """Mandate → years in which a round of this product heard the deputy; next year is planned before this is sealed."""
+    ended = Q(plan__state__in=(PlanState.SEALED, PlanState.FINISHED))
+    counted = Q(has_reported(), plan__state=PlanState.RUNNING)
+    heard = Assessment.objects.filter(
+        ended | counted, participation=Participation.ACTIVE, mandate__in=mandates
+    ).values_list("mandate_id", "plan__year")
+    years: dict[int, set[int]] = defaultdict(set)
+    for mandate_id, year in heard:
+        years[mandate_id].add(year)
+    return years

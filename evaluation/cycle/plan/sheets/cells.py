@@ -1,0 +1,142 @@
+"""The fields of a sheet. Choices and days are typed as text, so that rows can be pasted and need no mouse."""
+
+from collections.abc import Iterable, Mapping
+from datetime import date
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+from django.utils.translation import gettext_lazy as _
+
+from documents.forms.limits import LongTextField
+from evaluation.base.core.recording import event_day_error
+from evaluation.base.table_reader.cells import squeezed
+from evaluation.base.table_reader.days import in_year, read_date
+from evaluation.cycle.plan.models import Assessment
+
+_LONGEST = 200  # characters of a typed choice or day
+
+
+class KnownCell(forms.Field):
+    """A column that is only read. Each row fills it with `show`."""
+
+    def __init__(self, **options: Any) -> None:
+        super().__init__(required=False, disabled=True, **options)
+
+
+class TextCell(LongTextField):
+    """Grows with its text, so that all of it is in view."""
+
+    widget = forms.Textarea({"rows": 1})
+
+
+class ChoiceCell(forms.CharField):
+    """One of `choices`, typed or picked from a list. The beginning of a label will do, if only one has it.
+
+    `synonyms` gives the value of further words that an office's own table may have.
+    """
+
+    def __init__(
+        self, *, choices: Iterable[tuple[Any, Any]] = (), synonyms: Mapping[str, Any] | None = None, **options: Any
+    ) -> None:
+        super().__init__(max_length=_LONGEST, **options)
+        self.choices, self.synonyms = list(choices), synonyms or {}
+
+    def prepare_value(self, value: Any) -> Any:
+        return next((str(label) for key, label in self.choices if key == value), value)
+
+    def to_python(self, value: Any) -> Any:
+        typed = squeezed(super().to_python(value))
+        if not typed:
+            return ""
+        super().run_validators(typed)
+        meant = self._meant_by(typed)
+        if len(meant) != 1:
+            raise forms.ValidationError(self._fault(value.strip(), meant), code="invalid_choice")
+        return meant[0]
+
+    def has_changed(self, initial: Any, data: Any) -> bool:
+        return super().has_changed(initial or "", data)
+
+    def run_validators(self, value: Any) -> None:
+        """The value is one of the choices, not a text."""
+
+    def _meant_by(self, typed: str) -> list[Any]:
+        if typed in self.synonyms and any(key == self.synonyms[typed] for key, _label in self.choices):
+            return [self.synonyms[typed]]
+        labels = [(key, squeezed(str(label))) for key, label in self.choices]
+        return [key for key, label in labels if typed in (label, key)] or [
+            key for key, label in labels if label.startswith(typed)
+        ]
+
+    def _fault(self, typed: str, _meant: list[Any]) -> str:
+        offered = " / ".join(str(label) for _key, label in self.choices)
+        return _("“%(typed)s” is not clear. Enter one of: %(offered)s.") % {"typed": typed, "offered": offered}
+
+
+class SubjectCell(ChoiceCell):
+    """The assessment of a deputy or other subject, by the whole name. A mark is needed only between namesakes here."""
+
+    def __init__(self, **options: Any) -> None:
+        super().__init__(**{"label": _("Deputy"), **options})
+
+    def offer(self, assessments: Iterable[Assessment]) -> None:
+        self.choices = [(assessment, assessment.subject.name) for assessment in assessments]
+
+    def _meant_by(self, typed: str) -> list[Any]:
+        return [about for about, name in self.choices if squeezed(name) == typed] or [
+            about for about, _name in self.choices if squeezed(about.subject.plain_name) == typed
+        ]
+
+    def _fault(self, typed: str, meant: list[Any]) -> str:
+        if meant:
+            return _("Enter which one is meant: %(offered)s.") % {"offered": " / ".join(map(self.prepare_value, meant))}
+        return _("“%(typed)s” is not among the names offered here. Choose one from the list.") % {"typed": typed}
+
+
+class DayCell(forms.Field):
+    """The day on which something happened, as offices write it. Without a year, the last such day."""
+
+    def __init__(self, **options: Any) -> None:
+        super().__init__(**{"label": _("Day on which it happened"), **options})
+
+    def prepare_value(self, value: Any) -> Any:
+        return value.isoformat() if isinstance(value, date) else value
+
+    def to_python(self, value: Any) -> date | None:
+        if isinstance(value, date) or not squeezed(value or ""):
+            return value if isinstance(value, date) else None
+        day = (read_date(value) or self._without_year(value)) if len(value) <= _LONGEST else None
+        if day is None:
+            raise forms.ValidationError(_("This is not a day. Write it like 2026-11-28."), code="invalid")
+        return day
+
+    def validate(self, value: date | None) -> None:
+        super().validate(value)
+        if fault := self._fault(value):
+            raise forms.ValidationError(fault, code="invalid")
+
+    def _fault(self, day: date | None) -> str:
+        return event_day_error(day)
+
+    def _without_year(self, typed: str) -> date | None:
+        today = timezone.localdate()
+        return max((day for day in _days_around(typed, today) if day <= today), default=None)
+
+
+class DeadlineCell(DayCell):
+    """A day that may still be to come. Without a year, the first such day from `counted_from`, the row's own day."""
+
+    counted_from: date | None = None
+
+    def _fault(self, _day: date | None) -> str:
+        return ""
+
+    def _without_year(self, typed: str) -> date | None:
+        first = self.counted_from or timezone.localdate()
+        return min((day for day in _days_around(typed, first) if day >= first), default=None)
+
+
+def _days_around(month_and_day: str, middle: date) -> list[date]:
+    days = (read_date(in_year(month_and_day, middle.year + step) or "") for step in (-1, 0, 1))
+    return [day for day in days if day]

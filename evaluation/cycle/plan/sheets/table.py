@@ -1,0 +1,116 @@
+"""A sheet as HTML. Text boxes and ticks are written here, since a template for each takes seconds for 400 rows."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from html import escape
+from typing import TYPE_CHECKING, Any
+
+from django import forms
+from django.template.loader import render_to_string
+from django.utils.html import conditional_escape
+from django.utils.safestring import SafeString
+from django.utils.translation import gettext as _
+
+from evaluation.base.table_reader.common_columns import DAY, DEPUTY
+from evaluation.base.table_reader.layouts import NO, NUMBERING, YES
+from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, SubjectCell, TextCell
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from evaluation.cycle.plan.sheets.forms import Sheet, SheetRow
+
+_NUMBER = "__number__"  # sheet.js puts the number of a row that it adds here
+_USUAL_HEADINGS = {"about": DEPUTY, "day": DAY}
+_KNOWN_WORDS = {"numbering": NUMBERING, "yes": sorted(YES), "no": sorted(NO)}
+_KINDS = ((TextCell, "text"), (DayCell, "day"), (SubjectCell, "name"), (ChoiceCell, "choice"))
+
+
+@dataclass(frozen=True, slots=True)
+class _Column:
+    name: str
+    label: str
+    kind: str
+    choices: list[str]
+    is_key: bool
+    placeholder: str
+    words: tuple[str, ...]
+    like: str
+
+
+def table_of(sheet: Sheet) -> SafeString:
+    shown = [name for name, field in sheet.columns.items() if not field.widget.is_hidden]
+    columns = [_column(sheet, name, place) for place, name in enumerate(shown)]
+    new_row = _("Row %s")
+    faulty = set(sheet.faulty_rows)
+    rows = [_row(row, columns, new_row % place, is_faulty=row in faulty) for place, row in enumerate(sheet.rows, 1)]
+    blank = _row(sheet.row_class(sheet, f"new{_NUMBER}"), columns, new_row % _NUMBER) if sheet.blank_rows else ""
+    facts = {"columns": columns, "rows": SafeString("\n".join(rows)), "blank": SafeString(blank)}
+    return SafeString(
+        render_to_string("plan/sheet_table.html", {**facts, **_KNOWN_WORDS, "may_repeat": sheet.row_class.may_repeat})
+    )
+
+
+def _column(sheet: Sheet, name: str, place: int) -> _Column:
+    field = sheet.columns[name]
+    heading = sheet.row_class.headings.get(name, _USUAL_HEADINGS.get(name))
+    return _Column(
+        name,
+        str(field.label),
+        next((kind for field_class, kind in _KINDS if isinstance(field, field_class)), "short"),
+        [str(label) for _key, label in field.choices] if isinstance(field, ChoiceCell) else [],
+        is_key=place == 0 or name in sheet.row_class.identified_by,
+        placeholder=_("As for all") if name in sheet.fields else "",
+        words=heading.words if heading else (),
+        like=heading.like if heading else "",
+    )
+
+
+def _row(row: SheetRow, columns: list[_Column], numbered: str, *, is_faulty: bool = False) -> str:
+    heading = row.known.get(columns[0].name)
+    errors = row.errors if is_faulty else {}
+    hidden = "".join(row[name].as_widget() for name, field in row.fields.items() if field.widget.is_hidden)
+    cells = []
+    for column in columns:
+        label = escape(column.label)
+        if column.name in row.fields:
+            inside = _control(row, column, f"{row.name or numbered} {column.label}", errors.get(column.name))
+        else:
+            inside = conditional_escape(row.known.get(column.name, ""))
+        inside = f"{inside}{hidden if column is columns[0] else ''}"
+        is_heading = heading and column is columns[0]
+        about = f'data-label="{label}"' + f' data-kind="{column.kind}"' * (column.kind in {"text", "day"})
+        cells.append(f'<th scope="row">{inside}</th>' if is_heading else f"<td {about}>{inside}</td>")
+    faults = "".join(f'<p class="errorlist">{escape(str(fault))}</p>' for fault in errors.get("__all__", ()))
+    below = f"{faults}{conditional_escape(row.below)}"
+    further = f'<tr><td colspan="{len(columns)}">{below}</td></tr>' if below else ""
+    marks = " data-new" * (row.item is None) + " data-faulty" * is_faulty
+    return f'<tbody id="{escape(str(row.prefix))}"{marks}><tr>{"".join(cells)}</tr>{further}</tbody>'
+
+
+def _control(row: SheetRow, column: _Column, label: str, errors: Sequence[Any] | None) -> str:
+    cell, field = row[column.name], row.fields[column.name]
+    attributes: dict[str, object] = {"aria-label": label}
+    faults = ""
+    if errors:
+        attributes |= {"id": cell.auto_id, "aria-invalid": "true", "aria-describedby": f"{cell.auto_id}_error"}
+        faults = f'<span class="errorlist" id="{cell.auto_id}_error">{escape(" ".join(errors))}</span>'
+    kind = type(field.widget)
+    if kind not in (forms.TextInput, forms.Textarea, forms.CheckboxInput):
+        return f"{cell.as_widget(attrs=attributes)}{faults}"  # type: ignore[arg-type]
+    if column.choices:
+        attributes |= {"list": f"choices-{column.name}"}
+    if column.placeholder and kind is not forms.CheckboxInput:
+        attributes["placeholder"] = field.widget.attrs.get("placeholder", column.placeholder)
+    attributes = {"name": cell.html_name, **field.widget.attrs, **attributes}
+    if "maxlength" in attributes:
+        attributes["data-longest"] = attributes.pop("maxlength")
+    written = "".join(f' {name}="{escape(str(value))}"' for name, value in attributes.items() if value != "")
+    value = cell.value()
+    if kind is forms.CheckboxInput:
+        return f'<input type="checkbox"{written}{" checked" * bool(value)}>{faults}'
+    text = escape("" if value is None else str(value))
+    if kind is forms.Textarea:
+        return f"<textarea{written}>\n{text}</textarea>{faults}"
+    return f'<input type="text"{written} value="{text}">{faults}'

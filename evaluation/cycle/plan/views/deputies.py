@@ -1,0 +1,151 @@
+"""One deputy in a plan: the page, and the actions that are forms on it."""
+
+from collections.abc import Callable
+from functools import partial
+
+from django import forms
+from django.http import HttpResponse, QueryDict
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_POST, require_safe
+
+from documents.forms.stale_pages import remember
+from evaluation.base.core.forms.fields import ReasonForm
+from evaluation.base.core.transitions import Transition, allowed_among
+from evaluation.base.core.views import answer
+from evaluation.base.roster.requests import MemberRequest
+from evaluation.cycle.plan import actions
+from evaluation.cycle.plan.forms.deputies import DeliveryForm, LeaveForm, RemoveForm, ReplaceForm, ReviewerForm
+from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.presenters.plan import PlanPage
+from evaluation.cycle.plan.queries import acting_reviewers, assessments_opened_by, reviewers
+from evaluation.cycle.plan.selection.proposal import replacements
+from evaluation.cycle.plan.selection.reviewers import Reviewing
+from evaluation.cycle.plan.states import Participation, PlanState
+from evaluation.cycle.plan.steps import steps_of
+from evaluation.cycle.plan.transitions import DEFER, NAME_REVIEWER, REJOIN, REMOVE, REPLACE, SET_DELIVERY, WITHDRAW
+
+FORMS: dict[str, Transition[Assessment]] = {
+    "defer": DEFER,
+    "withdraw": WITHDRAW,
+    "rejoin": REJOIN,
+    "replace": REPLACE,
+    "remove": REMOVE,
+    "reviewer": NAME_REVIEWER,
+    "delivery": SET_DELIVERY,
+}
+
+
+def _assessment(request: MemberRequest, code: str) -> Assessment:
+    people = ("mandate__deputy", "reviewer__user", "replaced_by__mandate__deputy")
+    return get_object_or_404(
+        assessments_opened_by(request.membership).select_related("plan__congress", "group", *people), code=code
+    )
+
+
+def _form(
+    name: str, about: Assessment, data: QueryDict | None = None, reviewing: Reviewing | None = None
+) -> forms.Form:
+    """One of the forms on the page, with ids of its own."""
+    ids = f"{name}_%s"
+    if name == "replace":
+        return ReplaceForm(data, mandates=replacements(about), auto_id=ids)
+    if name == "remove":
+        has_place = about.participation == Participation.ACTIVE
+        return RemoveForm(data, mandates=replacements(about) if has_place else None, auto_id=ids)
+    if name == "reviewer":
+        reviewing = reviewing or Reviewing(about.plan, only=about)
+        people = reviewers(about.plan.congress).filter(pk__in=reviewing.fit_for([about])).select_related("congress")
+        aside = reviewing.standing_aside(about)
+        return ReviewerForm(data, reviewers=people, aside=aside, initial={"reviewer": about.reviewer}, auto_id=ids)
+    if name == "delivery":
+        return DeliveryForm(data, initial={"delivery": about.delivery}, auto_id=ids)
+    return (ReasonForm if name == "rejoin" else LeaveForm)(data, auto_id=ids)
+
+
+def _facts(request: MemberRequest, about: Assessment, **sent: forms.Form) -> dict[str, object]:
+    """The page with a form for everything that the reader may do now, and the one that was sent."""
+    page = PlanPage(about.plan, request.membership)
+    if page.is_draft:
+        about.reviewer = page.reviewing.of(about)
+    possible = allowed_among(request.membership, FORMS.values(), about)
+    reviewing = page.reviewing if page.is_draft else None
+    offered = {name: _form(name, about, reviewing=reviewing) for name, able in FORMS.items() if able in possible}
+    for name in offered.keys() & {"reviewer", "delivery"}:
+        remember(request, offered[name], name, address=reverse("assessment", args=[about.code]))
+    stages = {step.stage for step in steps_of(about.plan)}
+    reviewer = acting_reviewers([about])[0] if about.plan.state == PlanState.RUNNING else about.reviewer
+    return {"assessment": about, "page": page, "stages": stages, "reviewer": reviewer, "forms": {**offered, **sent}}
+
+
+@require_safe
+def assessment(request: MemberRequest, code: str) -> HttpResponse:
+    return render(request, "plan/assessment.html", _facts(request, _assessment(request, code)))
+
+
+def _answer(request: MemberRequest, code: str, name: str, do: Callable[..., Assessment], message: str) -> HttpResponse:
+    """Do an action and go on to the page of the deputy who reports now."""
+    about = _assessment(request, code)
+    FORMS[name].permit(request.membership, about)
+    form = _form(name, about, request.POST)
+    return answer(
+        request,
+        partial(do, assessment=about),
+        form,
+        template="plan/assessment.html",
+        facts=lambda: _facts(request, about, **{name: form}),
+        message=message,
+        then=lambda reporting: redirect("assessment", reporting.code),
+    )
+
+
+@require_POST
+def defer_assessment(request: MemberRequest, code: str) -> HttpResponse:
+    message = _("Deferral recorded. The round continues without this deputy.")
+    return _answer(request, code, "defer", actions.defer_assessment, message)
+
+
+@require_POST
+def withdraw_assessment(request: MemberRequest, code: str) -> HttpResponse:
+    message = _("Deputy withdrawn from the round.")
+    return _answer(request, code, "withdraw", actions.withdraw_assessment, message)
+
+
+@require_POST
+def rejoin_round(request: MemberRequest, code: str) -> HttpResponse:
+    message = _("Deputy reinstated. Both changes are on record.")
+    return _answer(request, code, "rejoin", actions.rejoin_round, message)
+
+
+@require_POST
+def replace_assessment(request: MemberRequest, code: str) -> HttpResponse:
+    message = _("The replacement is on the list. If they have no account, tell them yourself.")
+    return _answer(request, code, "replace", actions.replace_assessment, message)
+
+
+@require_POST
+def remove_assessment(request: MemberRequest, code: str) -> HttpResponse:
+    about = _assessment(request, code)
+    REMOVE.permit(request.membership, about)
+    form = _form("remove", about, request.POST)
+    return answer(
+        request,
+        partial(actions.remove_assessment, assessment=about),
+        form,
+        template="plan/assessment.html",
+        facts=lambda: _facts(request, about, remove=form),
+        message=_("%(name)s is off the list. Documents that were already issued stay as they are.") % {"name": about},
+        then=redirect("plan", about.plan.code),
+    )
+
+
+@require_POST
+def name_reviewer(request: MemberRequest, code: str) -> HttpResponse:
+    message = _("Pending reviews have been handed over to the person you chose.")
+    return _answer(request, code, "reviewer", actions.name_reviewer, message)
+
+
+@require_POST
+def set_delivery(request: MemberRequest, code: str) -> HttpResponse:
+    return _answer(request, code, "delivery", actions.set_delivery, _("Form of report saved."))

@@ -1,0 +1,16 @@
+"""An open item can be raised as a suggestion anew when its first one ends without an answer."""
+
+from evaluation.base.cases.links import log_release, register_release
+from evaluation.base.cases.models import Case
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.queries import DONE
+
+
+@register_release
+def release_items(ended: Case, by: Membership) -> None:
+    waiting = Item.objects.filter(taken_up_as=ended.pk).exclude(state__in=DONE).order_by("pk")
+    for item in waiting.select_for_update(of=("self",), no_key=True):
+        item.taken_up_as = None
+        item.save(update_fields=["taken_up_as"])
+        log_release(item, by, "rectification.release_item", "所提代表建议未继续办理，本项仍须整改。")

@@ -1,0 +1,244 @@
+from datetime import date
+from typing import Any
+
+from django.db import models
+from django.utils import timezone
+from django.utils.functional import cached_property
+from django.utils.text import Truncator
+from django.utils.translation import gettext_lazy as _
+
+from evaluation.base.cases.deadlines import Deadline
+from evaluation.base.cases.models import Case, Step
+from evaluation.base.core.models import Recording
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.meeting.models import Remark
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.plan.models import Assessment, Closing
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.rectification.states import (
+    DONE,
+    MAINTAINED,
+    WITH_THE_DEPUTY,
+    DisputeState,
+    ItemSource,
+    ItemState,
+    Outcome,
+)
+from evaluation.cycle.result.models import VoterRemark
+from evaluation.work.suggestion.models import Suggestion
+
+
+class ListClosing(Closing):
+    """The rectification list of one deputy was closed for the year."""
+
+    after_sealing = models.BooleanField(default=False, db_default=False)  # so the sealed bundle does not have it
+    recording = models.ForeignKey(Recording, models.PROTECT, null=True, blank=True, related_name="+")
+
+
+class Worded(models.Model):
+    """How the wording of a problem stands to the opinion or ballot comment behind it. `following` keeps it so."""
+
+    is_borrowed = models.BooleanField(default=False, db_default=False)  # the office did not type it
+    # the source was withdrawn, or lends words with a mask: an item awaits the office, a decision is out of sight
+    is_stale = models.BooleanField(default=False, db_default=False)
+    source_digest = models.CharField(max_length=16, blank=True, default="", db_default="")  # of its words, last seen
+
+    class Meta:
+        abstract = True
+
+
+class Item(Case, Worded):
+    """A problem that is tracked until it is signed off."""
+
+    assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="items")
+    source = models.CharField(_("source"), max_length=10, choices=ItemSource)
+    # the item's origin: an opinion, a comment at the meeting (`remark`) or on a ballot (`written`)
+    opinion = models.ForeignKey(Opinion, models.PROTECT, null=True, blank=True, related_name="items")
+    remark = models.ForeignKey(Remark, models.PROTECT, null=True, blank=True, related_name="items")
+    written = models.ForeignKey(VoterRemark, models.SET_NULL, null=True, blank=True, related_name="items")
+    point = models.TextField(blank=True, default="", db_default="")  # or these words of a review's letter
+    # the suggestion drafted from it, if the deputy cannot fix it alone
+    taken_up_as = models.ForeignKey(Suggestion, models.PROTECT, null=True, blank=True, related_name="+")
+    came_from = models.OneToOneField("self", models.PROTECT, null=True, blank=True, related_name="went_to")
+    problem = models.TextField(_("problem"))
+    measure = models.TextField(_("measure"), blank=True)
+    responsible = models.CharField(_("responsible person"), max_length=60, blank=True)
+    due_on = models.DateField(_("due"), null=True, blank=True)
+    is_proposal = models.BooleanField(default=False, db_default=False)  # the deputy's, and not approved yet
+    # the office listed it itself, so an approval is only of a deadline. Not known of items approved before 0.6.0
+    is_of_office = models.BooleanField(default=False, db_default=False)
+    # a deadline that awaits approval. It is also `due_on` as long as no other one was approved
+    proposed_due_on = models.DateField(null=True, blank=True)
+    state = models.CharField(max_length=12, choices=ItemState, default=ItemState.OPEN)
+    escalated_at = models.DateTimeField(null=True, blank=True)
+    # signed off, discontinued or carried over after the year was sealed: the bundle lists it as open
+    after_sealing = models.BooleanField(default=False, db_default=False)
+    # 0.5.0 counted it as finished once it had a measure, and the office has not said yet whether it is
+    is_unconfirmed = models.BooleanField(default=False, db_default=False)
+    lock_version = models.PositiveIntegerField(default=0)
+
+    class Meta:
+        ordering = ["pk"]
+        indexes = [
+            models.Index(fields=["state", "due_on"], name="item_due"),
+            models.Index(fields=["assessment"], condition=models.Q(escalated_at__isnull=False), name="item_escalated"),
+            models.Index(fields=["assessment"], condition=models.Q(is_unconfirmed=True), name="item_unconfirmed"),
+        ]
+
+    def __str__(self) -> str:
+        return self.title
+
+    def save(self, *args: Any, **options: Any) -> None:
+        if self._state.adding:
+            self.congress_id, self.title = self.assessment.plan.congress_id, Truncator(self.problem).chars(60)
+        super().save(*args, **options)
+
+    @property
+    def deadline(self) -> Deadline:
+        """The measure names the day; each change of it is a step."""
+        return Deadline(timezone.localdate(self.made_at), self.due_on)
+
+    @property
+    def is_escalated(self) -> bool:
+        """Whether it was escalated and still waits for the deputy."""
+        return self.escalated_at is not None and self.state in WITH_THE_DEPUTY
+
+    @property
+    def approved_due_on(self) -> date | None:
+        return None if self.due_on == self.proposed_due_on else self.due_on
+
+    @property
+    def awaits_approval(self) -> bool:
+        return self.is_open and (self.is_proposal or self.proposed_due_on is not None)
+
+    @cached_property
+    def needs_sign_off(self) -> bool:
+        """Whether its plan has the work confirmed. It costs no query on rows of `with_disputes`."""
+        return rules_of(self.assessment.plan).sign_off
+
+    @property
+    def is_measured(self) -> bool:
+        """Whether it meets a scheme that asks only for a measure. The stage may be over, but the item is open."""
+        return self.state == ItemState.UNDER_WAY and not self.needs_sign_off
+
+    @property
+    def is_open(self) -> bool:
+        """Whether nobody has said yet that it is done or dropped. `queries.OPEN` asks the database the same."""
+        return self.state not in DONE
+
+    @property
+    def is_outstanding(self) -> bool:
+        """Whether it is open, or a voter awaits an answer about it."""
+        return self.is_open or self.awaits_ruling
+
+    @property
+    def has_typed_source(self) -> bool:
+        """Whether `source` is only what somebody chose, and follows from no opinion, point or earlier item."""
+        return not (self.opinion_id or self.remark_id or self.written_id or self.point or self.came_from_id)
+
+    @property
+    def holds_up_list(self) -> bool:
+        """Whether the scheme still asks something of it, or a voter awaits an answer."""
+        return (self.is_open and not self.is_measured) or self.awaits_ruling
+
+    @property
+    def is_owed(self) -> bool:
+        """Whether its deadline still runs: it stops when the work is reported as done."""
+        return self.state in WITH_THE_DEPUTY and not self.is_unconfirmed
+
+    @property
+    def is_late(self) -> bool:
+        return self.is_owed and self.due_on is not None and self.due_on < timezone.localdate()
+
+    @property
+    def state_label(self) -> str:
+        """Return the state in words. Where nobody signs off, work that is done is not called signed off."""
+        is_simply_done = self.state == ItemState.CLOSED and not self.needs_sign_off
+        return str(_("Work done")) if is_simply_done else self.get_state_display()
+
+    @cached_property
+    def awaits_ruling(self) -> bool:
+        """Like `is_disputed`, it costs no query on rows of `queries.with_disputes`."""
+        return self.disputes.filter(state=DisputeState.WAITING).exists()
+
+    @cached_property
+    def is_disputed(self) -> bool:
+        """Signed off, while a voter maintains that it is not resolved."""
+        return self.state == ItemState.CLOSED and self.disputes.filter(state__in=MAINTAINED).exists()
+
+
+class StandingDecisions(models.Manager["Decision"]):
+    def get_queryset(self) -> models.QuerySet["Decision"]:
+        return super().get_queryset().filter(is_stale=False)
+
+
+class Decision(Worded):
+    """A problem that gets no item of its own, in the office's words. It names its origin as an item does."""
+
+    assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="problem_decisions")
+    opinion = models.ForeignKey(Opinion, models.PROTECT, null=True, blank=True, related_name="+")
+    remark = models.ForeignKey(Remark, models.PROTECT, null=True, blank=True, related_name="+")
+    written = models.ForeignKey(VoterRemark, models.SET_NULL, null=True, blank=True, related_name="+")
+    point = models.TextField(blank=True)
+    problem = models.TextField(_("problem"))
+    outcome = models.CharField(max_length=12, choices=Outcome)
+    part_of = models.ForeignKey(Item, models.CASCADE, null=True, blank=True, related_name="parts")
+    reason = models.CharField(max_length=200, blank=True)
+    shares_reason = models.BooleanField(default=False, db_default=False)  # otherwise only the office reads it
+    by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
+    decided_at = models.DateTimeField(auto_now_add=True)
+    folded = models.JSONField(null=True, blank=True)  # the item that it took off the list: `actions.folding`
+
+    objects = StandingDecisions()
+    stored = models.Manager()  # noqa: DJ012 - a manager too: with the stale ones
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return self.problem[:30]
+
+    @property
+    def shared_reason(self) -> str:
+        """Return the reason as the deputy, the voter and the papers get it: empty unless the office passed it on."""
+        return self.reason if self.shares_reason else ""
+
+
+class Dispute(models.Model):
+    """A voter's word that an item is not resolved, and the office's ruling. Only the office reads `note`."""
+
+    item = models.ForeignKey(Item, models.CASCADE, related_name="disputes")
+    opinion = models.ForeignKey(Opinion, models.PROTECT, related_name="+")
+    note = models.CharField(max_length=300, blank=True)
+    state = models.CharField(max_length=12, choices=DisputeState, default=DisputeState.WAITING)
+    reason = models.CharField(max_length=200, blank=True)  # the voter reads it, and the deputy does not
+    passed_on = models.CharField(max_length=300, blank=True)  # what the deputy reads of the note
+    before_sign_off = models.BooleanField(default=False, db_default=False)  # so it is no objection to one
+    answered_on = models.DateField(null=True, blank=True)  # by the voter; only the office reads it
+    ruled_on = models.DateField(null=True, blank=True)
+    reopening = models.ForeignKey(Step, models.SET_NULL, null=True, blank=True, related_name="+")
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"{self.item_id} {self.state}"
+
+
+class Evidence(models.Model):
+    """An uploaded file showing the action taken on an item, stored unchanged."""
+
+    item = models.ForeignKey(Item, models.PROTECT, related_name="evidence")
+    name = models.CharField(max_length=120)
+    file = models.FileField(upload_to="evidence/%Y")
+    sent_at = models.DateTimeField(auto_now_add=True)
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return self.name
+
+    @property
+    def is_photo(self) -> bool:
+        return self.name.lower().endswith((".jpg", ".jpeg", ".png"))

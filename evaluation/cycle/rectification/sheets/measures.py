@@ -1,0 +1,430 @@
+"""A row for each problem that awaits a decision, a measure or approval, and blank rows for further ones."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import date
+from typing import Any, ClassVar, cast
+
+from django import forms
+from django.contrib import messages
+from django.db.models import Count
+from django.template.loader import render_to_string
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.html import format_html
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from documents.forms.fields import DayField, ReasonField
+from documents.forms.merging import proposed
+from documents.rollback import atomic_with_files
+from evaluation.base.core.audit import told_together
+from evaluation.base.core.errors import ChangedMeanwhile
+from evaluation.base.core.forms.doubts import question
+from evaluation.base.core.free_text.personal_details import without_details
+from evaluation.base.core.models import Todo
+from evaluation.base.core.recording import recording
+from evaluation.base.core.transitions import allowed
+from evaluation.base.core.wording import join_words
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.requests import MemberRequest
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.opinion.queries import read_by, wordings_beside
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.queries import assessments, due_on, is_unrated, listed_in, rules_of
+from evaluation.cycle.plan.recording import recorder
+from evaluation.cycle.plan.sheets.cells import DayCell, DeadlineCell, SubjectCell, TextCell
+from evaluation.cycle.plan.sheets.forms import SheetRow
+from evaluation.cycle.plan.states import Participation, PlanState, Source, Stage
+from evaluation.cycle.plan.todos import period_of
+from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.deciding import LONGEST_PROBLEM
+from evaluation.cycle.rectification.days import early_deadline, late_deadline
+from evaluation.cycle.rectification.errors import MaskInWording
+from evaluation.cycle.rectification.forms.steps import source_field
+from evaluation.cycle.rectification.models import Item, ListClosing
+from evaluation.cycle.rectification.problems.account import accounts_of
+from evaluation.cycle.rectification.problems.following import is_wording
+from evaluation.cycle.rectification.problems.raised import Candidate, awaiting_further_letter
+from evaluation.cycle.rectification.queries import FOLLOWED, closing_of
+from evaluation.cycle.rectification.sheets.closing import ClosingSheet
+from evaluation.cycle.rectification.sheets.headings import DEADLINE, MEASURE, PROBLEM, RESPONSIBLE
+from evaluation.cycle.rectification.signers import OFFICE
+from evaluation.cycle.rectification.states import ItemSource, ItemState
+from evaluation.cycle.rectification.todos import DECIDE, LIST
+from evaluation.cycle.rectification.transitions import ADD, PLAN, REOPEN_LIST
+from evaluation.cycle.result.raised.gathering import count_waiting
+from evaluation.cycle.result.work_deadline import limit_ends
+
+
+@dataclass(frozen=True, slots=True)
+class _Problem:
+    about: Assessment
+    raised: Candidate | Item
+    is_left_over: bool = False
+    """Whether it is undecided although the office has listed others: it may have been unticked on purpose."""
+    reopens: bool = False  # it came after the list was closed
+
+    @property
+    def is_proposed(self) -> bool:
+        """Whether it comes ticked. Any other is taken up by a tick or a measure."""
+        return not (self.is_general or self.is_left_over)
+
+    @property
+    def is_general(self) -> bool:
+        """Whether it is a remark in the hall that nobody has called a problem. It may be taken up all the same."""
+        return isinstance(self.raised, Candidate) and not self.raised.is_problem
+
+    @property
+    def opinion_id(self) -> int | None:
+        if isinstance(self.raised, Item):
+            return self.raised.opinion_id
+        return self.raised.origin.pk if isinstance(self.raised.origin, Opinion) else None
+
+
+def _open_lists(plan: Plan, by: Membership) -> list[Assessment]:
+    closed = ListClosing.objects.filter(assessment__plan=plan, reopened_at=None).values("assessment")
+    lists = ADD.open_to(recording(by, on=timezone.localdate())).exclude(pk__in=closed)
+    return listed_in(plan, lists.order_by("order", "pk"))
+
+
+def _is_closed_early(about: Assessment, plan: Plan, by: Membership) -> bool:
+    return plan.state == PlanState.RUNNING and bool(closing_of(about)) and allowed(by, REOPEN_LIST, about)
+
+
+def _problems(plan: Plan, by: Membership, open_lists: list[Assessment]) -> list[_Problem]:
+    """What was raised waits for the deputy's meeting: until then more may come, or an opinion be taken back."""
+    lists = assessments().filter(recorder(by), plan=plan, plan__state__in=FOLLOWED)
+    accounts, takes_more, rows = accounts_of(lists), set(open_lists), []
+    listed = (item for account in accounts.values() for item in account.approved)
+    has_begun = any(item.source not in {ItemSource.LAST_YEAR, ItemSource.SELF} for item in listed)
+    for about in listed_in(plan, lists.select_related("result").order_by("order", "pk")):
+        account = accounts[about.pk]
+        for item in account.items:
+            item.assessment = about
+            if item.state == ItemState.OPEN or item.awaits_approval:
+                rows.append(_Problem(about, item))
+        if about in takes_more and (hasattr(about, "result") or is_unrated(about) or Stage.MEETING in plan.on_paper):
+            general = [each for each in account.unanswered if not (each.is_problem or each.is_point)]
+            rows += [_Problem(about, candidate, has_begun) for candidate in (*account.undecided, *general)]
+        elif about not in takes_more and account.undecided and _is_closed_early(about, plan, by):
+            rows += [_Problem(about, candidate, has_begun, reopens=True) for candidate in account.undecided]
+    return rows
+
+
+class _Row(SheetRow):
+    item: _Problem | None
+    sheet: "MeasuresSheet"
+    identified_by = ("problem",)
+    headings: ClassVar = {column.field: column for column in (PROBLEM, MEASURE, DEADLINE, RESPONSIBLE)}
+    about = SubjectCell()
+    problem = TextCell(label=_("Problem"), longest=LONGEST_PROBLEM)
+    measure = TextCell(label=_("Measure"), required=False)
+    due_on = DeadlineCell(label=_("Complete by"), required=False)
+    responsible = forms.CharField(label=_("Person responsible"), max_length=60, required=False)
+    day = DayCell(label=_("Measures drawn up on"), required=False)
+    reason = ReasonField(label=_("Why not taken up"), required=False, widget=forms.TextInput)
+    shares_reason = forms.BooleanField(label=_("The deputy and the voter read the reason"), required=False)
+    no_problem = forms.BooleanField(label=_("Names no problem"), required=False)
+    listed = forms.BooleanField(label=_("Take up"), required=False)
+    lock_version = forms.IntegerField(widget=forms.HiddenInput, min_value=0, required=False)
+
+    @property
+    def stored(self) -> Item | None:
+        return self.item.raised if self.item and isinstance(self.item.raised, Item) else None
+
+    def prepare(self) -> None:
+        if self.item is None:
+            self.show(reason="", shares_reason="", no_problem="", listed="", lock_version="")
+            return
+        about, raised = self.item.about, self.item.raised
+        page = reverse("list_of_items", args=[about.code])
+        self.show(about=format_html('<a href="{}">{}</a>', page, about.subject.name))
+        self.initial["listed"] = proposed(value=self.item.is_proposed)
+        if isinstance(raised, Item):
+            self._prepare_item(raised)
+        else:
+            self.initial["problem"] = without_details(raised.problem, spare=[about.subject.plain_name])
+            self.show(lock_version="", **({} if raised.is_point else {"no_problem": ""}))
+        if self.item.is_general:
+            self.show(reason="", shares_reason="")
+            self.below = gettext("A general opinion. It is taken up only if you tick it or enter a measure.")
+        elif "problem" in self.fields and not (self.is_filled or is_wording(self.initial["problem"])):
+            self.below = format_html('{}<p class="notice warning">{}</p>', self.below, MaskInWording.now)
+        if wordings := self.sheet.wordings.get(self.item.opinion_id or 0):
+            said = render_to_string("opinion/wordings.html", {"wordings": wordings})
+            self.below = format_html("{}{}", self.below, said)
+
+    def _prepare_item(self, item: Item) -> None:
+        self.initial.update(
+            (name, getattr(item, name)) for name in ("problem", "measure", "responsible", "lock_version")
+        )
+        self.initial["due_on"] = item.proposed_due_on or item.due_on
+        self.show(no_problem="")
+        can_leave = item.state == ItemState.OPEN and not item.came_from_id
+        if not item.is_proposal:
+            self.show(problem=item.problem)
+            if not can_leave:
+                self.show(reason="", shares_reason="")
+        if not item.awaits_approval:
+            self.initial["listed"] = True
+            # a page that was opened before the item was listed sends no tick for it either
+            if not can_leave or (self.is_bound and not self["lock_version"].data):
+                self.show(listed="")
+            return
+        what = gettext("Proposed by the deputy") if item.is_proposal else gettext("The deputy proposes a deadline")
+        ends = self.sheet.own_ends.get(item.assessment_id) or self.sheet.stage_ends
+        self.below = " · ".join(filter(None, [what, late_deadline(item.proposed_due_on, ends)]))
+
+    @property
+    def is_declined(self) -> bool:
+        return bool(self.cleaned_data.get("reason") or self.cleaned_data.get("no_problem"))
+
+    @property
+    def rewords_proposal(self) -> bool:
+        return bool(self.stored) and "problem" in self.changed_data
+
+    @property
+    def is_taken_off(self) -> bool:
+        """Whether the tick of a listed item was removed, and nothing else was entered."""
+        is_listed = self.stored is not None and not self.stored.awaits_approval
+        return is_listed and set(self.changed_data) == {"listed"}
+
+    @property
+    def sets_measure(self) -> bool:
+        """A deadline that the deputy proposed is changed by approving another."""
+        awaits_approval = self.stored and self.stored.awaits_approval
+        changed = {"measure", "responsible", *(() if awaits_approval else ["due_on"])} & set(self.changed_data)
+        is_first = self.stored is None or self.stored.state == ItemState.OPEN
+        return bool(self.cleaned_data.get("measure") and (is_first or changed)) and not self.is_declined
+
+    def clean(self) -> dict[str, Any]:
+        has_own_deadline = bool(self.cleaned_data.get("due_on"))
+        typed, item = super().clean(), self.stored
+        if self.is_taken_off:
+            return typed
+        if self.is_declined:
+            if "measure" in self.changed_data and typed.get("measure"):
+                self.add_error("measure", gettext("A problem that is not taken up has no measure. Empty one of them."))
+        elif self.item and not self.item.is_proposed and not (typed["listed"] or typed.get("measure")):
+            self.add_error("listed", gettext("You changed this row. Tick it, or enter a measure."))
+        elif self.item and self.item.is_proposed and "listed" in self.fields and not typed["listed"]:
+            self.add_error("listed", gettext("You changed this row. Tick it, or say why it is not taken up."))
+        elif typed.get("measure") == "" and (item.state != ItemState.OPEN if item else has_own_deadline):
+            self.add_error("measure", gettext("The rest of this line needs this too."))
+        elif self.sets_measure and typed.get("due_on", "") is None:
+            self._find_deadline()
+        if not typed.get("no_problem") and not is_wording(typed.get("problem", "")):
+            self.add_error("problem", MaskInWording.now)
+        return typed
+
+    @property
+    def assessment(self) -> Assessment | None:
+        return self.item.about if self.item else self.cleaned_data.get("about")
+
+    @property
+    def _limit_ends(self) -> date | None:
+        return self.sheet.own_ends.get(self.assessment.pk) if self.assessment else None
+
+    def doubts(self) -> Iterator[str]:
+        """Yield the sentences to confirm about the deadline. A limit that is over cannot be kept."""
+        due, day, ends = self.cleaned_data.get("due_on"), self.cleaned_data.get("day"), self._limit_ends
+        yield from early_deadline(due, day)
+        if self.assessment and ends and day and day <= ends and (late := late_deadline(due, ends)):
+            yield f"{self.assessment.subject.name} · {late}"
+
+    def _find_deadline(self) -> None:
+        """Give a measure without one the end of the plan's limit, or ask where one is needed."""
+        typed, ends = self.cleaned_data, self._limit_ends
+        if ends and ends >= (typed.get("day") or timezone.localdate()):
+            typed["due_on"] = ends
+        elif ends:
+            words = gettext("By this day the plan's limit was over. Enter the real day, or a deadline.")
+            self.add_error("due_on", words)
+        elif self.sheet.own_ends and self.assessment:
+            words = gettext("The day from which “%s” runs is not recorded yet. Record it first, or enter a deadline.")
+            self.add_error("due_on", words % rules_of(self.sheet.plan).rectify_within)
+        elif (self.stored or self.sheet).needs_sign_off:
+            self.add_error("due_on", gettext("Enter a deadline here, or one for all rows."))
+
+    def save(self, by: Membership) -> None:
+        typed = self.cleaned_data
+        if self.stored and typed["lock_version"] != self.stored.lock_version:
+            raise ChangedMeanwhile
+        if self.stored and self.is_taken_off:
+            actions.unlist_item(item=self.stored, by=by)
+            return
+        if self.item and self.is_declined:
+            actions.decide_problem(
+                assessment=self.item.about,
+                raised=self.item.raised if isinstance(self.item.raised, Item) else self.item.raised.origin,
+                problem=typed.get("problem") or self.item.raised.problem,
+                even_if_listed="problem" not in self.fields,
+                reason=typed["reason"],
+                shares_reason=typed["shares_reason"],
+                is_problem=not typed.get("no_problem"),
+                by=by,
+            )
+            return
+        item = self._approve(self.stored, by) if self.stored else self._add(by)
+        if self.sets_measure and (item == self.stored or not item.measure):
+            actions.plan_item(
+                item=item,
+                measure=typed["measure"],
+                responsible=typed.get("responsible") or item.responsible or item.assessment.subject.name,
+                due_on=typed["due_on"],
+                lock_version=item.lock_version,
+                by=self.recorder(by),
+            )
+
+    def _approve(self, item: Item, by: Membership) -> Item:
+        if not item.awaits_approval:
+            return item
+        typed = self.cleaned_data
+        listed = item.assessment.items.filter(problem=typed.get("problem", ""), is_proposal=False)
+        if self.rewords_proposal and (same := listed.first()):
+            item.measure, item.due_on = typed["measure"], typed["due_on"] or item.due_on
+            item.responsible = item.responsible or item.assessment.subject.name
+            actions.decide_problem(assessment=item.assessment, raised=item, problem=same.problem, part_of=same, by=by)
+            return Item.objects.get(pk=same.pk)
+        return actions.approve_item(
+            item=item, problem=typed.get("problem", ""), due_on=typed["due_on"], lock_version=item.lock_version, by=by
+        )
+
+    def _add(self, by: Membership) -> Item:
+        """The same words twice are one item, which has one measure."""
+        typed, raised = self.cleaned_data, self.item.raised if self.item else None
+        if self.item and self.item.reopens and closing_of(self.item.about):
+            actions.reopen_list(assessment=self.item.about, reason="清单办结后又有问题提出", by=by)
+        listed_on = self.sheet.listed_on.get(self.item.about) if self.item else None
+        item = actions.add_item(
+            assessment=self.item.about if self.item else typed["about"],
+            problem=typed["problem"],
+            raised=raised.origin if isinstance(raised, Candidate) else None,
+            source=self.sheet.cleaned_data["source"] or ItemSource.UNSTATED,
+            by=recording(by, on=listed_on, owner=OFFICE) if listed_on else self.recorder(by, owner=OFFICE),
+        )
+        if item.measure and typed["measure"] not in {"", item.measure}:
+            words = gettext("This problem is listed with the measure “%s”. Word it differently, or add to that one.")
+            raise forms.ValidationError(words % item.measure)
+        return item
+
+
+def _days_of_letters(rows: list[_Row]) -> dict[Assessment, date]:
+    """Return the day of each deputy's letter, if their first problems are all in it and come with measures.
+
+    The day in such a row is that of the deputy's answer, which the notice that asks for it cannot bear.
+    """
+    days = {}
+    for about in {row.item.about for row in rows if row.item and not row.stored and row.sets_measure}:
+        own = [row for row in rows if row.assessment == about and not (row.stored or row.is_declined)]
+        raised = [row.item.raised for row in own if row.item and isinstance(row.item.raised, Candidate)]
+        letters = list(about.result.handovers.all()) if hasattr(about, "result") else []
+        is_in_letter = (
+            len(letters) == 1 and len(raised) == len(own) and not awaiting_further_letter(about.result, raised)
+        )
+        if is_in_letter and not about.items.filter(came_from=None).exists():
+            days[about] = min([letters[0].day, *filter(None, (row.cleaned_data.get("day") for row in own))])
+    return days
+
+
+class MeasuresSheet(ClosingSheet):
+    """Recording and approving are one save. Where nothing is signed off, it ends the stage."""
+
+    row_class = _Row
+    field_order = ("day", "due_on", "source")
+    due_on = DayField(label=_("Complete by"), required=False)
+    source = source_field()
+
+    def __init__(self, request: MemberRequest, plan: Plan) -> None:
+        self.open_lists = _open_lists(plan, request.membership)
+        self.problems = _problems(plan, request.membership, self.open_lists)
+        self.wordings = wordings_beside(problem.opinion_id for problem in self.problems)
+        self.needs_sign_off, self.stage_ends = rules_of(plan).sign_off, due_on(plan, Stage.RECTIFICATION)
+        limited = {*self.open_lists, *(row.about for row in self.problems)} if rules_of(plan).rectify_within else ()
+        self.own_ends = {about.pk: limit_ends(about) for about in limited}
+        self.blank_rows = 2 if self.open_lists else 0
+        super().__init__(request, plan, self.problems)
+
+    def prepare(self) -> None:
+        cast("SubjectCell", self.columns["about"]).offer(self.open_lists)
+        self.fields["day"].label = self.columns["day"].label
+        self.fields["source"].label = _("Source of added rows")
+        if self.own_ends:
+            words = gettext("Left empty, each deputy has the plan's limit: %s.")
+            self.fields["due_on"].help_text = words % rules_of(self.plan).rectify_within
+        elif usual := self._usual_deadline():
+            self.fields["due_on"].initial = proposed(usual)
+        del self.fields["close"]
+        if self.plan.is_about_deputies:
+            del self.columns["responsible"]
+        if not any(isinstance(row.raised, Candidate) and row.raised.is_point for row in self.problems):
+            del self.columns["no_problem"]
+
+    @property
+    def filled_rows(self) -> list[SheetRow]:
+        """A reworded proposal comes last: it may become part of the item of another row."""
+        return sorted(super().filled_rows, key=lambda row: isinstance(row, _Row) and row.rewords_proposal)
+
+    @property
+    def unread(self) -> int:
+        """How many things wait for this reader; some may be problems."""
+        return count_waiting(read_by(self.request.membership).filter(plan=self.plan))
+
+    @property
+    def poor_without_problem(self) -> str:
+        """The names of those who owe a problem for a poor result, and have no row."""
+        with_row = {row.about.pk for row in self.problems if not row.is_general}
+        asked = Todo.objects.filter(kind=LIST.name, period=period_of(self.plan)).values_list("subject_id", flat=True)
+        owing = set(asked) - with_row
+        return join_words(about.subject.name for about in self.open_lists if about.pk in owing)
+
+    @property
+    def left_undecided(self) -> list[Assessment]:
+        """Those who have left the round, and so have no rows, although problems of theirs await a decision."""
+        asked = Todo.objects.filter(kind=DECIDE.name, period=period_of(self.plan)).values("subject_id")
+        left = self.plan.assessments.filter(pk__in=asked, participation=Participation.WITHDRAWN)
+        return list(left.filter(recorder(self.request.membership)).select_related("mandate__deputy"))
+
+    def _usual_deadline(self) -> date | None:
+        """That of most of this year's measures; before any, the stage's last day if it is for the work itself.
+
+        It is with sign-off, and where the office has given the measures days of their own.
+        """
+        today = timezone.localdate()
+        own = Item.objects.filter(assessment__plan=self.plan, came_from=None, proposed_due_on=None, due_on__gte=today)
+        days = own.values("due_on").annotate(times=Count("pk")).order_by("-times", "-due_on")
+        planning = self.plan.parameters.get("measures_days", {})
+        is_for_work = self.needs_sign_off or (planning.get("value") and planning["source"] != Source.DEFAULT)
+        last = self.stage_ends if is_for_work and self.stage_ends and self.stage_ends >= today else None
+        return days.values_list("due_on", flat=True).first() or last
+
+    @atomic_with_files()
+    def save(self, by: Membership, **for_all: Any) -> int:
+        """To-dos and the process follow once: after each row they would take half of the time."""
+        with told_together(ADD.name, PLAN.name):
+            return super().save(by, **for_all)
+
+    def finish(self, by: Membership) -> None:
+        """Name the problems that stay undecided."""
+        super().finish(by)
+        put_off = [
+            row.item.raised.problem
+            for row in self.rows
+            if row.item and not row.item.is_general and "listed" in row.fields and not row["listed"].data
+            if not (row.is_filled and (row.cleaned_data.get("reason") or row.cleaned_data.get("no_problem")))
+            if not (row.item.is_left_over and row.is_filled)
+        ]
+        if put_off:
+            notice = gettext("Still undecided: %s. To leave one out, say why.")
+            messages.warning(self.request, notice % join_words(put_off))
+
+    def key_of(self, item: _Problem) -> object:
+        return item.raised.pk if isinstance(item.raised, Item) else f"{item.about.pk}-{item.raised.key}"
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        rows = [row for row in self.filled_rows if isinstance(row, _Row)]
+        question(self, [doubt for row in rows if row.sets_measure for doubt in row.doubts()])
+        self.listed_on = _days_of_letters(rows)
+        return self.cleaned_data

@@ -1,0 +1,47 @@
+"""Data for the duty report document."""
+
+from documents.facts import DutyReport as DutyReportPaper
+from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.papers.days import day_of
+from evaluation.cycle.plan.papers.facts import about, period_words, round_of
+from evaluation.cycle.plan.parties import voters_of
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.plan.states import PlanState, Stage
+from evaluation.cycle.report.models import DutyReport, ReportOriginal, ReportVersion
+from evaluation.cycle.report.states import ReportState
+
+
+def version_of_record(report: DutyReport) -> ReportVersion | None:
+    """The accepted version; else the last that was submitted, once the work has gone on without its review."""
+    if report.accepted or report.state == ReportState.DRAFTING:
+        return report.accepted
+    plan = report.assessment.plan
+    is_over = plan.state in {PlanState.SEALED, PlanState.FINISHED} or Stage.REVIEW in plan.on_paper
+    return report.versions.filter(submitted=True).last() if is_over or hasattr(report.assessment, "result") else None
+
+
+def original_of_record(assessment: Assessment) -> ReportOriginal | None:
+    """The file in which the version of record arrived. It stands in the place of the generated paper."""
+    kept = DutyReport.objects.filter(assessment=assessment, originals__isnull=False)
+    report = kept.select_related("accepted__original").first()
+    if report is None:
+        return None
+    report.assessment = assessment
+    version = version_of_record(report)
+    return version.original if version else None
+
+
+def duty_report(report: DutyReport, version: ReportVersion | None = None) -> DutyReportPaper:
+    """述职报告 with its cover; this version, else the accepted one, or the working text while it is a draft."""
+    assessment = report.assessment
+    rules = rules_of(assessment.plan)
+    version = version or report.accepted
+    return DutyReportPaper(
+        round=round_of(assessment.plan),
+        made_on=day_of(version.saved_at) if version else None,
+        **about(assessment),
+        period=period_words(rules, assessment.plan.year, assessment.plan.subjects),
+        text=version.text if version else report.text,
+        greeting=voters_of(assessment.plan.congress, rules).greeting,
+        words=version.words_high if version else 0,
+    )

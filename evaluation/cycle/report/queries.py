@@ -1,0 +1,50 @@
+"""Queries about reports."""
+
+from datetime import date
+
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from documents.speaking import in_chinese
+from evaluation.base.roster.models import Mandate, Membership
+from evaluation.base.roster.states import Role
+from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.plan.relations import of, reader
+from evaluation.cycle.report.from_records import VerifiedRecord
+from evaluation.cycle.report.models import DutyReport
+from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.queries import verified
+from evaluation.work.duty.records import repeats
+
+
+def reports() -> QuerySet[DutyReport]:
+    """Reports with the related rows that lists display."""
+    return DutyReport.objects.select_related(
+        "assessment__plan__congress", "assessment__mandate__deputy", "assessment__group"
+    )
+
+
+def visible_to(by: Membership) -> QuerySet[DutyReport]:
+    """Drafts are seen by their deputy and by those who review them; a superior congress sees none."""
+    if by.role == Role.PRESIDIUM:
+        return reports().filter(assessment__plan__congress=by.congress_id, accepted__isnull=False)
+    return reports().filter(of(reader)(by))
+
+
+def deeds_of(assessment: Assessment) -> list[VerifiedRecord]:
+    """The deputy's verified duty records for the plan's reporting period."""
+    mandate, today = assessment.mandate, timezone.localdate()
+    if mandate is None:
+        return []
+    elected = rules_of(assessment.plan).period == "since_elected"
+    first = mandate.started_on or mandate.term.started_on if elected else date(assessment.plan.year, 1, 1)
+    own = Mandate.objects.filter(deputy=mandate.deputy_id, term=mandate.term_id).values_list("pk", flat=True)
+    congress = assessment.plan.congress
+    with in_chinese():  # the report is Chinese, whoever writes it
+        return [
+            VerifiedRecord(
+                fact.kind, str(Kind(fact.kind).label), fact.day, fact.title, fact.quantity, fact.part, fact.opinions
+            )
+            for fact in repeats.once_each(congress, verified(congress, first, today, list(own)))
+        ]

@@ -1,0 +1,203 @@
+"""The one query over opinions, remarks in the hall and comments on ballots. Letters, lists and counts read it."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from hashlib import sha256
+from typing import Any
+
+from django.db.models import F, Q, QuerySet, TextChoices
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from evaluation.cycle.meeting.models import Remark
+from evaluation.cycle.meeting.states import RemarkKind
+from evaluation.cycle.opinion.collation.decisions import nature_of
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.opinion.states import Channel, Nature, OpinionState
+from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.result.models import RemarkState, VoterRemark
+
+Origin = Opinion | Remark | VoterRemark
+Assessments = Sequence[int] | QuerySet[Assessment]
+BALLOT = "ballot"
+SOURCES: dict[str, Any] = {
+    **dict(Channel.choices),
+    RemarkKind.COMMENT: _("Comment in the hall"),
+    RemarkKind.QUESTION: _("Question in the hall"),
+    RemarkKind.LEADERSHIP: RemarkKind.LEADERSHIP.label,
+    BALLOT: _("Comment on a ballot"),
+}
+
+
+class RaisedState(TextChoices):
+    WAITING = "waiting", pgettext_lazy("opinion", "Not read yet")
+    PASSED_ON = "passed_on", pgettext_lazy("opinion", "Released")
+    REFERRED = "referred", pgettext_lazy("opinion", "Referred")
+    SET_ASIDE = "set_aside", _("Set aside")
+
+
+_STATES: dict[str, RaisedState] = {
+    OpinionState.KEPT: RaisedState.PASSED_ON,
+    OpinionState.REFERRED: RaisedState.REFERRED,
+    OpinionState.SET_ASIDE: RaisedState.SET_ASIDE,
+    RemarkState.PASSED_ON: RaisedState.PASSED_ON,
+    RemarkState.WITHHELD: RaisedState.SET_ASIDE,
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Raised:
+    """One thing that was raised. `everything_raised` explains the fields."""
+
+    key: str
+    origin: Origin
+    assessment_id: int
+    source: str
+    nature: Nature
+    state: RaisedState
+    wording: str
+    title: str = ""
+    reason: str = ""
+
+    @property
+    def is_passed_on(self) -> bool:
+        return self.state == RaisedState.PASSED_ON
+
+    @property
+    def is_put_away(self) -> bool:
+        return self.state in {RaisedState.REFERRED, RaisedState.SET_ASIDE}
+
+    @property
+    def is_problem(self) -> bool:
+        return self.nature == Nature.PROBLEM
+
+    @property
+    def is_collected(self) -> bool:
+        """Whether it came in by the collection of opinions, on whatever day, and not in the hall or on a ballot."""
+        return isinstance(self.origin, Opinion)
+
+
+def everything_raised(assessments: Assessments, opinions: Q | None = None) -> dict[int, list[Raised]]:
+    """Return, by the ID of each assessment, each thing that was raised about it, in any state. Three queries.
+
+    Opinions come first, then remarks in the hall, then comments on ballots, these sorted by their text.
+
+    key            stable, and unique in a plan; for the office's forms only
+    origin         its row, which holds the raw words: for the office alone
+    assessment_id  the deputy or other subject
+    source         the `Channel` of an opinion, the `RemarkKind` of a remark in the hall, or `BALLOT`
+    nature         problem or suggestion, praise, or other; undecided only while it is not passed on
+    state          exactly one `RaisedState`; the states add up to all that came in
+    wording        the one wording that was passed on, which any page or paper may show; empty in any other state
+    title          of the group that a passed-on opinion is in; else empty
+    reason         why it was set aside, or to whom it was referred: for the office alone
+
+    The wording is changed by one action: `evaluation.cycle.result.raised.actions.reword_raised`.
+    """
+    gathered: dict[int, list[Raised]] = defaultdict(list)
+    for raised in (*_opinions(assessments, opinions or Q()), *_remarks(assessments), *_comments(assessments)):
+        gathered[raised.assessment_id].append(raised)
+    return gathered
+
+
+def passed_on(assessments: Assessments, opinions: Q | None = None) -> dict[int, list[Raised]]:
+    """Return the part of `everything_raised` that a deputy, a paper or rectification learns of.
+
+    `opinions` leaves the other opinions unread: a city has thousands.
+    """
+    gathered: dict[int, list[Raised]] = defaultdict(list)
+    for about, entries in everything_raised(assessments, opinions).items():
+        gathered[about] = [raised for raised in entries if raised.is_passed_on]
+    return gathered
+
+
+def _opinions(assessments: Assessments, wanted: Q) -> Iterator[Raised]:
+    for opinion in Opinion.objects.filter(wanted, assessment__in=assessments).select_related("topic").order_by("pk"):
+        state = _STATES.get(opinion.state, RaisedState.WAITING)
+        is_passed_on = state == RaisedState.PASSED_ON
+        title = opinion.topic.title if opinion.topic and is_passed_on else ""
+        wording = opinion.text if opinion.shows_wording else title or opinion.text
+        yield Raised(
+            key=f"opinion-{opinion.pk}",
+            origin=opinion,
+            assessment_id=opinion.assessment_id,
+            source=opinion.channel,
+            nature=nature_of(opinion),
+            state=state,
+            wording=wording if is_passed_on else "",
+            title=title,
+            reason="" if opinion.is_waiting else opinion.state_reason,
+        )
+
+
+def spoken() -> QuerySet[Remark]:
+    """Return the remarks in the hall. A leader's closing words are among them only where they name a problem."""
+    counts = Q(is_problem=True) | ~Q(kind=RemarkKind.LEADERSHIP)
+    return Remark.objects.filter(counts, agenda_item__meeting__practice_of=None)
+
+
+def _remarks(assessments: Assessments) -> Iterator[Raised]:
+    remarks = spoken().filter(agenda_item__assessment__in=assessments)
+    for remark in remarks.annotate(about=F("agenda_item__assessment")).order_by("pk"):
+        state = _STATES.get(remark.state, RaisedState.WAITING)
+        yield Raised(
+            key=f"remark-{remark.pk}",
+            origin=remark,
+            assessment_id=remark.about,
+            source=remark.kind,
+            nature=_nature(remark, state),
+            state=state,
+            wording=remark.wording or remark.text if state == RaisedState.PASSED_ON else "",
+            reason=remark.state_reason,
+        )
+
+
+def _nature(row: Remark | VoterRemark, state: RaisedState) -> Nature:
+    if row.is_problem:
+        return Nature.PROBLEM
+    is_unstated = not row.is_praise if isinstance(row, Remark) else row.is_praise is None
+    if is_unstated and state == RaisedState.WAITING:
+        return Nature.UNDECIDED
+    return Nature.PRAISE if row.is_praise else Nature.OTHER
+
+
+def key_stem(comment: VoterRemark) -> str:
+    """Return how the keys of all comments with its raw words begin."""
+    return "ballot-" + sha256(f"{comment.assessment_id}:{comment.own_words}".encode()).hexdigest()[:12]
+
+
+def _comments(assessments: Assessments) -> Iterator[Raised]:
+    """The key comes from the words: a row's ID changes when comments are added, so that it tells nothing."""
+    written = VoterRemark.objects.filter(assessment__in=assessments).order_by("pk")
+    seen: Counter[str] = Counter()
+    entries = []
+    for comment in written:
+        stem = key_stem(comment)
+        seen[stem] += 1
+        state = _STATES.get(comment.state, RaisedState.WAITING)
+        raised = Raised(
+            key=f"{stem}{seen[stem]}",
+            origin=comment,
+            assessment_id=comment.assessment_id,
+            source=BALLOT,
+            nature=_nature(comment, state),
+            state=state,
+            wording=comment.text if state == RaisedState.PASSED_ON else "",
+            reason=comment.state_reason,
+        )
+        entries.append(raised)
+    yield from sorted(entries, key=lambda raised: raised.origin.text)
+
+
+def problems_raised(assessments: Iterable[Assessment]) -> dict[int, list[str]]:
+    """Assessment → the problems that voters named: before the meeting, at it and on the ballot, each once."""
+    numbers = [assessment.pk for assessment in assessments]
+    gathered = passed_on(numbers)
+    problems = ((about, [raised for raised in gathered[about] if raised.is_problem]) for about in numbers)
+    return {about: list(dict.fromkeys(raised.title or raised.wording for raised in named)) for about, named in problems}
+
+
+def count_waiting(assessments: Assessments) -> int:
+    gathered = everything_raised(assessments, ~Q(state__in=_STATES))
+    return sum(raised.state == RaisedState.WAITING for of_one in gathered.values() for raised in of_one)

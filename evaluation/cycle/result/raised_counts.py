@@ -1,0 +1,110 @@
+"""What a count of opinions includes: all that was passed on, was referred, or stands in a letter that was handed over.
+
+What is set aside before any letter gave it leaves the counts: that is how a duplicate or a test entry is taken out.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from dataclasses import replace
+from functools import cache
+from typing import Any
+
+from django.db.models import Exists, Expression, F, Func, OuterRef, Q, QuerySet, Subquery, TextField, Value
+from django.db.models.functions import SHA256, Cast, Coalesce, Concat, Left, NullIf
+
+from evaluation.base.core.tables import number_of
+from evaluation.base.core.texts import bare
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.opinion.queries import ALSO_COUNTED
+from evaluation.cycle.opinion.states import Nature, OpinionState
+from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.result.letters import Told
+from evaluation.cycle.result.models import Handover, RemarkState, VoterRemark
+from evaluation.cycle.result.raised.gathering import Assessments, Raised, RaisedState, everything_raised, spoken
+
+
+def as_told(assessments: Assessments) -> dict[int, list[Raised]]:
+    """Return `everything_raised`, in which what was taken back after a letter keeps that letter's words and nature."""
+    gathered = everything_raised(assessments)
+    if not (partly := [about for about, entries in gathered.items() if not all(one.is_passed_on for one in entries)]):
+        return gathered
+    letters = Handover.objects.filter(result__assessment__in=partly).values_list("result__assessment", "told")
+    for about, stored in letters:
+        told = {entry.key: entry for entry in map(Told._make, stored)}
+        for place, raised in enumerate(gathered[about]):
+            if (said := told.get(raised.key)) and not raised.is_passed_on:
+                gathered[about][place] = replace(
+                    raised, wording=said.wording, title=said.title, nature=Nature(said.nature)
+                )
+    return gathered
+
+
+def is_counted(raised: Raised) -> bool:
+    """Return whether this entry of `as_told` counts."""
+    return raised.is_passed_on or bool(raised.wording) or raised.state == RaisedState.REFERRED
+
+
+def words_taken_back(assessments: Assessments) -> dict[int, set[str]]:
+    """Return, by assessment, the `bare` words that a letter gave and that were referred or set aside since.
+
+    Nobody has proved them. Words that another entry still passes on are not among them.
+    """
+
+    def words(entries: Iterable[Raised]) -> set[str]:
+        return {bare(said) for raised in entries for said in (raised.wording, raised.title) if said}
+
+    taken_back: dict[int, set[str]] = defaultdict(set)
+    for about, entries in as_told(assessments).items():
+        standing = words(raised for raised in entries if raised.is_passed_on)
+        taken_back[about] = words(raised for raised in entries if raised.is_put_away) - standing
+    return taken_back
+
+
+@cache  # slow to build
+def number_counted() -> Expression:
+    """Return, for `annotate` on assessments, how many entries about each are counted. It costs no query."""
+    counts = Q(state__in=(OpinionState.KEPT, OpinionState.REFERRED, RemarkState.PASSED_ON))
+    in_the_hall = "agenda_item__assessment"
+    return (
+        number_of(Opinion.objects.filter(counts | _is_told(_key("opinion"))), "assessment")
+        + number_of(spoken().filter(counts | _is_told(_key("remark"), in_the_hall)), in_the_hall)
+        + number_of(_keyed_comments().filter(counts | _is_told(OuterRef("key"))), "assessment")
+    )
+
+
+@ALSO_COUNTED.append
+def _referred_or_told() -> Q:
+    return Q(state=OpinionState.REFERRED) | _is_told(_key("opinion"))
+
+
+def has_worded_opinion(assessment: Assessment) -> bool:
+    """Return whether `as_told` has the wording of any collected opinion. One query."""
+    return assessment.opinions.filter(Q(state=OpinionState.KEPT) | _is_told(_key("opinion"))).exists()
+
+
+def _text(*parts: Any) -> Concat:
+    return Concat(*(Value(part) if isinstance(part, str) else part for part in parts), output_field=TextField())
+
+
+def _key(table: str) -> Concat:
+    return _text(f"{table}-", OuterRef("pk"))
+
+
+def _is_told(key: Any, about: str = "assessment") -> Q:
+    letters = Handover.objects.filter(result__assessment=OuterRef(about)).alias(keys=Cast("told", TextField()))
+    return Q(Exists(letters.filter(keys__contains=_text('["', key, '"'))))
+
+
+class _Digest(SHA256):
+    def as_postgresql(self, compiler: Any, connection: Any, **context: Any) -> Any:
+        """Django's own needs an extension."""
+        template = "ENCODE(SHA256(CONVERT_TO(%(expressions)s, 'UTF8')), 'hex')"
+        return self.as_sql(compiler, connection, template=template, **context)
+
+
+def _keyed_comments() -> QuerySet[VoterRemark]:
+    """Each with the `key` that the gathering gives it."""
+    comments = VoterRemark.objects.annotate(words=Coalesce(NullIf("original", Value("")), "text"))
+    alike = comments.filter(assessment=OuterRef("assessment"), words=OuterRef("words"), pk__lte=OuterRef("pk"))
+    place = Subquery(alike.order_by().values(place=Func("pk", function="COUNT")))
+    return comments.annotate(key=_text("ballot-", Left(_Digest(_text(F("assessment"), ":", F("words"))), 12), place))

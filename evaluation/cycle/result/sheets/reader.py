@@ -1,0 +1,40 @@
+"""A file of totals or of score sheets, read for the tally page and for `count_votes` alike."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+
+from evaluation.base.table_reader.cells import squeezed
+from evaluation.base.table_reader.findings import Findings
+from evaluation.base.table_reader.sheets import Sheet
+from evaluation.cycle.result.sheets.groups import ask_about_other_sheets, pass_over_other_sheets, without_other_halls
+from evaluation.cycle.result.sheets.questions import Expected
+from evaluation.cycle.result.sheets.score_file import ScoreSheets, has_score_sheet, read_score_sheets
+from evaluation.cycle.result.sheets.totals_file import TotalsList, read_totals
+from evaluation.cycle.result.sheets.totals_merging import with_entries_of_ballot, with_halls_added
+
+
+@dataclass(frozen=True, slots=True)
+class CountFile:
+    """It has `scores` or `totals`. With an error among the findings, neither may be counted."""
+
+    findings: Findings
+    scores: ScoreSheets | None = None
+    totals: list[TotalsList] = field(default_factory=list)
+
+
+def read_count_file(
+    sheets: Sequence[Sheet], expected: Expected, answers: Mapping[str, str], *, fewest_grades: int = 2
+) -> CountFile:
+    """`answers` are those of the preview, or of `--answer`. A ballot says which kind the file must be."""
+    findings = Findings()
+    findings.answers, findings.awaited = dict(answers), set(map(squeezed, expected.subjects))
+    pass_over_other_sheets(sheets, expected, findings)
+    if bool(expected.maxima) if expected.is_ballot else has_score_sheet(sheets):
+        scores = read_score_sheets(sheets, findings, expected)
+        ask_about_other_sheets(expected, findings)
+        return CountFile(findings, scores=scores)
+    lists = read_totals(sheets, findings, fewest_grades=fewest_grades, expected=expected)
+    ask_about_other_sheets(expected, findings)
+    if expected.is_ballot:
+        lists = with_entries_of_ballot(without_other_halls(lists, expected, findings), expected, findings)
+    return CountFile(findings, totals=with_halls_added(lists, expected, findings))

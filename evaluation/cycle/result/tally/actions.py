@@ -1,0 +1,369 @@
+"""Recording a meeting whose vote was counted by hand, and correcting what was recorded."""
+
+from dataclasses import replace
+from datetime import date
+
+from django.db.models import Max, ProtectedError, Q, QuerySet
+from django.utils import timezone
+
+from evaluation.base.core.actions import atomic_action
+from evaluation.base.core.audit import log_event
+from evaluation.base.core.errors import ChangedMeanwhile, NotYourself, ReasonMissing
+from evaluation.base.core.recording import recording
+from evaluation.base.core.texts import clean_text
+from evaluation.base.core.transitions import Facts, Logged, action
+from evaluation.base.core.wording import labelled
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.seats.holding import not_ended
+from evaluation.cycle.meeting.actions import create_meeting
+from evaluation.cycle.meeting.actions.change import beside_the_count, change_meeting
+from evaluation.cycle.meeting.actions.follow import take_back_vote
+from evaluation.cycle.meeting.actions.particulars import hand_on_particulars
+from evaluation.cycle.meeting.beginning import about_to_begin, held_on_another_day
+from evaluation.cycle.meeting.models import (
+    DETAIL_NAMES,
+    AgendaItem,
+    Fault,
+    Meeting,
+    RecordedRow,
+    RecordedTally,
+    details_of,
+)
+from evaluation.cycle.meeting.queries import agenda_of, deputies_without_meeting, group_holding, left_out_of, poll_of
+from evaluation.cycle.meeting.recorded import (
+    AS_RECORDED,
+    HAND_COUNT,
+    NAMES,
+    gives_way,
+    hour_is_known,
+    proposed_title,
+    row_columns,
+    rows_of,
+    sheet_totals,
+    tally_of,
+    title_for,
+)
+from evaluation.cycle.meeting.requirements.own_rules import rules_at
+from evaluation.cycle.meeting.states import MeetingState
+from evaluation.cycle.plan.actions import defer_assessment, set_delivery
+from evaluation.cycle.plan.actions.choose_deputies import report_in_year
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.queries import rules_of, schedule_of
+from evaluation.cycle.plan.relations import oneself
+from evaluation.cycle.plan.states import Delivery, Participation, PlanState, Stage
+from evaluation.cycle.result.actions import make_results
+from evaluation.cycle.result.grading.from_count import WITHDRAWN, notify_deputy
+from evaluation.cycle.result.models import Result, VoterRemark
+from evaluation.cycle.result.queries import IN_PUBLIC
+from evaluation.cycle.result.tally.decisions import decide_with_correction
+from evaluation.cycle.result.tally.errors import (
+    AlreadyRecorded,
+    CannotLeaveOut,
+    NothingCorrected,
+    RatedElsewhere,
+    SheetRefused,
+    VoteWasOpened,
+)
+from evaluation.cycle.result.tally.signed_sheet import RatedDeputy, SignedSheet, mistakes_in
+from evaluation.cycle.result.tally.transitions import CORRECT_TALLY, FILE_SIGNED_TALLY, RECORD_TALLY
+from evaluation.cycle.result.tally.typing_mistakes import fault_of, figures_before
+from voting.models import Poll
+from voting.states import State
+
+_MISTYPED = "录入有误"
+
+
+@atomic_action
+def record_held_meeting(*, plan: Plan, sheet: SignedSheet, by: Membership) -> RecordedTally:
+    """Enter a meeting of which the product knew nothing. Raises what `create_meeting` and `record_tally` raise."""
+    heard = _heard(sheet)
+    group = group_holding(plan, heard)
+    if sheet.title == proposed_title(plan):  # left as it was proposed: each group holds its own meeting
+        sheet = replace(sheet, title=title_for(plan, group, heard))
+    meeting = create_meeting(
+        plan=plan, title=sheet.title, place=sheet.place, starts_at=sheet.starts_at, group=group, by=by
+    )
+    return record_tally(meeting=meeting, sheet=sheet, by=by)
+
+
+@action(RECORD_TALLY)
+def record_tally(*, meeting: Meeting, sheet: SignedSheet, by: Membership, fault: str = "") -> Logged[RecordedTally]:
+    """End the meeting with the totals of its signed sheet, and make the results. A vote that was prepared is dropped.
+
+    `fault`: what was wrong with an entry that was withdrawn, as for `correct_tally`.
+    Raises VoteWasOpened, AlreadyRecorded, SheetRefused, NotYourself, RatedElsewhere, CannotLeaveOut, AlreadyNotified.
+    """
+    check_recordable(meeting)
+    _check(meeting, sheet, by)
+    about_to_begin.send(Meeting, meeting=meeting)
+    poll = poll_of(meeting)
+    if poll is not None and poll.state != State.VOID:
+        take_back_vote(meeting, poll, reason=HAND_COUNT, by=by)
+    former = meeting.tallies.last()  # it was withdrawn
+    again = {"corrects": former, "reason": former.withdrawn_because, "fault": fault_of(fault, former)} if former else {}
+    tally = _enter(
+        meeting, sheet, by, voided_poll=_last_opened(poll) or (former.voided_poll if former else ""), **again
+    )
+    # those of a vote that was certified and then voided
+    VoterRemark.objects.filter(assessment__in=meeting.deputies.values("assessment")).delete()
+    return Logged(
+        tally, {"deputies": len(sheet.deputies), "day": str(sheet.held_on), "poll": poll.code if poll else ""}
+    )
+
+
+@action(CORRECT_TALLY)
+def correct_tally(
+    *, meeting: Meeting, corrects: int, sheet: SignedSheet, reason: str, by: Membership, fault: str = ""
+) -> Logged[RecordedTally]:
+    """Enter the sheet anew; `corrects` is the key of the entry that was shown, which stays on record.
+
+    `fault`: one of `Fault`. Papers keep silent about a slip of the typing, which needs no reason of its own.
+    Scans, and what is no part of the count (`beside_the_count`), are no correction and need no reason.
+    Raises ChangedMeanwhile, NothingCorrected, ReasonMissing, and as `record_tally`.
+    """
+    former = tally_of(meeting)
+    if former is None or former.pk != corrects:
+        raise ChangedMeanwhile
+    before = sheet_of(former)
+    columns = beside_the_count(meeting, sheet.title)
+    beside = {name: getattr(sheet, name) for name in columns if getattr(sheet, name) != getattr(before, name)}
+    texts = {name: getattr(before, name) for name in columns - {"starts_at"}}
+    if replace(sheet, scans=(), held_at=before.held_at, **texts) == before:
+        if not sheet.scans and not beside:
+            raise NothingCorrected
+        change_meeting(meeting=meeting, by=by, **beside)
+        _attach(meeting, sheet, by)
+        return Logged(former, facts=None)
+    reason = clean_text(reason, 200) or (_MISTYPED if fault in {Fault.TYPING, Fault.GIVEN_OUT} else "")
+    if not reason:
+        raise ReasonMissing
+    _check(meeting, sheet, by)
+    decide_with_correction(meeting, sheet, by)
+    changed = _changed(before, sheet)
+    fault = fault_of(fault, former, changed)
+    facts: Facts = {
+        "corrects": former.pk,
+        "fault": str(fault),
+        "reason": reason,
+        # whoever reads the log may read no private result: there `corrects` leads to the old figures
+        "before": figures_before(former, changed) if rules_of(meeting.plan).announce == IN_PUBLIC else "",
+        "day_before": str(timezone.localdate(meeting.starts_at)),
+        "day": str(sheet.held_on),
+    }
+    tally = _enter(meeting, sheet, by, corrects=former, reason=reason, fault=fault, voided_poll=former.voided_poll)
+    return Logged(tally, facts)
+
+
+def _changed(before: SignedSheet, sheet: SignedSheet) -> set[str]:
+    """The codes of the assessments about whose votes the two sheets differ."""
+    old, new = _by_subject(before), _by_subject(sheet)
+    return {code for code in old | new if old.get(code) != new.get(code)}
+
+
+def _by_subject(sheet: SignedSheet) -> dict[str, object]:
+    lines, heads = sheet.totals.scores or sheet.totals.rows, replace(sheet.totals, rows=(), scores=())
+    size = len(lines) // len(sheet.deputies)
+    return {
+        deputy.assessment.code: (heads, lines[at * size : (at + 1) * size]) for at, deputy in enumerate(sheet.deputies)
+    }
+
+
+def check_recordable(meeting: Meeting) -> None:
+    """Raises AlreadyRecorded, VoteWasOpened."""
+    if tally_of(meeting) is not None:
+        raise AlreadyRecorded
+    if not gives_way(poll_of(meeting)):
+        raise VoteWasOpened
+
+
+def may_be_rated(meeting: Meeting, day: date = date.min) -> QuerySet[Assessment]:
+    """Who can have a row on this meeting's sheet: whoever could be on its agenda, and whoever has one already.
+
+    `day`: of the meeting; until it is known, no mandate counts as ended.
+    """
+    recorded = RecordedRow.objects.filter(
+        tally__meeting=meeting.pk, tally__correction=None, tally__withdrawn_because=""
+    ).values("assessment")
+    others = Q(pk__in=recorded) | Q(pk__in=_left_afterwards(meeting, day).values("pk"))
+    others |= Q(pk__in=left_out_of(meeting).values("pk"))
+    return (deputies_without_meeting(meeting, day) | Assessment.objects.filter(others)).filter(plan=meeting.plan_id)
+
+
+def _left_afterwards(meeting: Meeting, day: date) -> QuerySet[Assessment]:
+    """The end of a mandate may have been entered before the sheet of an earlier meeting."""
+    if day == date.min:
+        planned = schedule_of(meeting.plan).get(Stage.MEETING, (day,))[0]
+        day = timezone.localdate(meeting.starts_at) if meeting.pk else planned
+    left = meeting.plan.assessments.filter(
+        not_ended(day, "mandate"), participation=Participation.WITHDRAWN, result=None
+    )
+    left = left.exclude(not_ended(mandate="mandate"))
+    return left.filter(group=meeting.group_id) if meeting.group_id else left
+
+
+def sheet_of(tally: RecordedTally) -> SignedSheet:
+    """The entry that counts, as it would be typed."""
+    meeting, rows = tally.meeting, rows_of(tally)
+    begins = timezone.localtime(meeting.starts_at)
+    return SignedSheet(
+        title=meeting.title,
+        held_on=begins.date(),
+        held_at=begins.time().replace(second=0, microsecond=0) if hour_is_known(meeting) else None,
+        place=meeting.place,
+        **details_of(meeting),
+        deputies=tuple(RatedDeputy(row.assessment, row.assessment.delivery) for row in rows),
+        totals=sheet_totals(tally, rows),
+        unrated=tuple(
+            item.assessment for item in agenda_of(meeting).exclude(assessment__in=tally.rows.values("assessment"))
+        ),
+        electorate=meeting.electorate if rules_of(meeting.plan).voters_share else 0,
+        scrutineers=tuple(filter(None, tally.scrutineers.split(NAMES))),
+        tellers=tuple(filter(None, tally.tellers.split(NAMES))),
+        chief=tally.chief,
+        announced_at_meeting=tally.announced_at_meeting,
+        notified_on=tally.notified_on,
+        times_typed=tally.times_typed,
+    )
+
+
+def _last_opened(poll: Poll | None) -> str:
+    """The code of the last round in which people could vote; "" if there was none."""
+    while poll is not None and not poll.events.filter(action="open_poll").exists():
+        poll = poll.previous
+    return poll.code if poll else ""
+
+
+def _enter(meeting: Meeting, sheet: SignedSheet, by: Membership, **facts: object) -> RecordedTally:
+    texts, former_day = ("title", "place", *DETAIL_NAMES), timezone.localdate(meeting.starts_at)
+    hand_on_particulars(meeting, {name: getattr(sheet, name) for name in (*texts, "starts_at")})
+    for name in texts:
+        setattr(meeting, name, getattr(sheet, name))
+    meeting.starts_at, meeting.state, meeting.poll_code = sheet.starts_at, MeetingState.CLOSED, ""
+    meeting.electorate = sheet.electorate or meeting.electorate
+    meeting.save(update_fields=[*texts, "starts_at", "state", "poll_code", "electorate"])
+    meeting.changes.filter(settled_at=None).update(settled_at=timezone.now())  # nothing is to be printed again
+    _set_agenda(meeting, sheet, by)
+    if former_day != sheet.held_on:
+        held_on_another_day.send(Meeting, meeting=meeting, former=former_day)
+    tally = RecordedTally.objects.create(
+        meeting=meeting,
+        **{name: getattr(sheet.totals, name) for name in ("due", "present", "issued", "returned", "invalid")},
+        tellers=NAMES.join(sheet.tellers),
+        scrutineers=NAMES.join(sheet.scrutineers),
+        chief=sheet.chief,
+        announced_at_meeting=sheet.announced_at_meeting,
+        notified_on=sheet.notified_on,
+        times_typed=sheet.times_typed,
+        recorded_by=by,
+        **facts,
+    )
+    rows = zip(sheet.deputies, row_columns(sheet.totals, rules_at(meeting).ballot), strict=True)
+    RecordedRow.objects.bulk_create(
+        RecordedRow(tally=tally, assessment=deputy.assessment, order=order, **columns)
+        for order, (deputy, columns) in enumerate(rows, start=1)
+    )
+    make_results(meeting=meeting, by=by)
+    _attach(meeting, sheet, by)
+    return tally
+
+
+def _heard(sheet: SignedSheet) -> list[Assessment]:
+    """Everybody who reported at the meeting, with a vote or without."""
+    return [*(deputy.assessment for deputy in sheet.deputies), *sheet.unrated]
+
+
+def _check(meeting: Meeting, sheet: SignedSheet, by: Membership) -> None:
+    rated = _heard(sheet)
+    if Assessment.objects.filter(oneself(by), pk__in=[assessment.pk for assessment in rated]).exists():
+        raise NotYourself
+    fitting = set(may_be_rated(meeting, sheet.held_on).values_list("pk", flat=True))
+    for assessment in rated:
+        if assessment.pk not in fitting:
+            raise RatedElsewhere(name=assessment.subject.name)
+    if mistakes := mistakes_in(sheet, meeting.plan, rules_at(meeting)):
+        sentences = (
+            labelled(mistake.deputy.subject.name, mistake.message) if mistake.deputy else mistake.message
+            for mistake in mistakes
+        )
+        raise SheetRefused(mistakes="\n".join(sentences))
+
+
+def _set_agenda(meeting: Meeting, sheet: SignedSheet, by: Membership) -> None:
+    """The agenda becomes that of the sheet. Those who stay keep their places, by which the run sheet knows them."""
+    deputies = [*sheet.deputies, *(RatedDeputy(assessment, Delivery.WRITTEN) for assessment in sheet.unrated)]
+    for agenda_item in meeting.deputies.exclude(assessment__in=[deputy.assessment for deputy in deputies]):
+        _leave_out(agenda_item)
+    rated = [deputy.assessment for deputy in sheet.deputies]
+    for result in Result.objects.filter(tally__meeting=meeting).exclude(assessment__in=rated):
+        _withdraw(result, by)
+    on_sheet = [deputy.assessment for deputy in deputies]
+    _reinstate(meeting, on_sheet)
+    if meeting.plan.is_single_meeting and not meeting.adds_to_id:  # no later meeting will rate the others
+        active = meeting.plan.assessments.filter(participation=Participation.ACTIVE, result=None)
+        for assessment in active.exclude(pk__in=[about.pk for about in on_sheet]):
+            _defer(assessment, meeting, by)
+    places = AgendaItem.with_left.filter(meeting=meeting)
+    for order, deputy in enumerate(deputies, start=(places.aggregate(last=Max("order"))["last"] or 0) + 1):
+        if not places.filter(assessment=deputy.assessment).update(left_at=None):
+            AgendaItem.objects.create(meeting=meeting, assessment=deputy.assessment, order=order)
+        if not Assessment.objects.filter(pk=deputy.assessment.pk, delivery=deputy.delivery).exists():
+            _set_delivery(deputy, meeting, by)
+
+
+def _defer(assessment: Assessment, meeting: Meeting, by: Membership) -> None:
+    """The list of a sealed plan changes only through the correction of its tally."""
+    if meeting.plan.state == PlanState.RUNNING:
+        defer_assessment(assessment=assessment, reason=AS_RECORDED, by=by)
+    else:
+        row = Assessment.objects.filter(pk=assessment.pk)
+        row.update(participation=Participation.DEFERRED, participation_reason=AS_RECORDED, reports_in=None)
+
+
+def _set_delivery(deputy: RatedDeputy, meeting: Meeting, by: Membership) -> None:
+    if meeting.plan.state == PlanState.RUNNING:
+        set_delivery(assessment=deputy.assessment, delivery=deputy.delivery, reason=AS_RECORDED, by=by)
+    else:
+        Assessment.objects.filter(pk=deputy.assessment.pk).update(delivery=deputy.delivery, delivery_reason=AS_RECORDED)
+
+
+def _reinstate(meeting: Meeting, on_sheet: list[Assessment]) -> None:
+    """Whoever was left out, or was rated before their mandate ended, took part after all. Raises ReportsTwice."""
+    withdrawn = meeting.plan.assessments.filter(
+        Q(participation=Participation.WITHDRAWN) | Q(pk__in=left_out_of(meeting).values("pk")),
+        pk__in=[about.pk for about in on_sheet],
+    )
+    if returning := list(withdrawn):
+        withdrawn.update(participation=Participation.ACTIVE, participation_reason="")
+        report_in_year(meeting.plan, returning)
+
+
+def _leave_out(agenda_item: AgendaItem) -> None:
+    """What is on record of the deputy's turn stays in the minutes."""
+    if agenda_item.remarks.exists() or agenda_item.meeting.steps_done.exists():
+        agenda_item.left_at = timezone.now()
+        agenda_item.save(update_fields=["left_at"])
+    else:
+        agenda_item.delete()
+
+
+def _withdraw(result: Result, by: Membership) -> None:
+    assessment = result.assessment
+    try:
+        result.delete()
+    except ProtectedError:
+        raise CannotLeaveOut(name=assessment.subject.name) from None
+    log_event(by, "result.withdraw_result", assessment)
+    if result.notified_at:
+        notify_deputy(assessment, f"result.withdrawn:{result.tally_id}", WITHDRAWN)
+
+
+def _attach(meeting: Meeting, sheet: SignedSheet, by: Membership) -> None:
+    """Last of all: a refusal leaves no file behind."""
+    if sheet.scans:
+        file_signed_tally(meeting=meeting, by=recording(by, on=sheet.held_on, scans=sheet.scans))
+
+
+@action(FILE_SIGNED_TALLY)
+def file_signed_tally(*, meeting: Meeting, by: Membership) -> Logged[Meeting]:
+    """Keep the scans that `by` carries as a recorder."""
+    return Logged(meeting)

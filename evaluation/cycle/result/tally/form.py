@@ -1,0 +1,336 @@
+"""The form of a signed tally sheet: the meeting, its totals, a row for each deputy, and who signed."""
+
+import re
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from django import forms
+from django.utils.timezone import localdate
+from django.utils.translation import gettext, pgettext_lazy
+from django.utils.translation import gettext_lazy as _
+
+from documents.forms.fields import DayField, NumberField, TimeOfDayField
+from documents.forms.limits import LongTextField, UploadField
+from evaluation.base.core.forms.doubts import question
+from evaluation.base.core.forms.scans import ScansField
+from evaluation.cycle.meeting.forms.meeting import DetailFields
+from evaluation.cycle.meeting.models import Fault, Meeting
+from evaluation.cycle.meeting.requirements.own_rules import rules_at
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.plan.states import Delivery
+from evaluation.cycle.result.queries import IN_PUBLIC, results_of
+from evaluation.cycle.result.tally.cells import Cells, Counted, figure_field, sheet_of_lines
+from evaluation.cycle.result.tally.doubts import new_doubts
+from evaluation.cycle.result.tally.signed_sheet import RatedDeputy, SignedSheet, mistakes_in
+from evaluation.cycle.result.tally.typed_ballots import check_same, read_ballots, sums_of
+from evaluation.cycle.result.tally.upload import ballots_in
+from voting.count.totals import SheetTotals
+from voting.paper.marks import mark_keys
+
+MOST_REGISTERED = 9_999_999
+TOTALS = ("due", "present", "issued", "returned", "invalid")
+BALLOTS = ("ballots", "ballots_again", "score_table")
+LONGEST_BALLOTS = 100_000  # characters
+AT_MEETING, LATER, NOT_YET = "at_meeting", "later", "not_yet"
+NOT_RATED = "not_rated"
+NO_VOTER, CAME, AWAY = "no", "came", "away"
+
+
+def _ballots(label: Any) -> LongTextField:
+    box = forms.Textarea(attrs={"rows": 8, "spellcheck": "false"})
+    return LongTextField(label=label, longest=LONGEST_BALLOTS, required=False, widget=box)
+
+
+def names_in(text: str) -> tuple[str, ...]:
+    """Blanks divide Chinese names too, except the one that widens a name of two characters."""
+    text = re.sub(r"(?<!\w)([一-鿿])\s+([一-鿿])(?!\w)", r"\1\2", text)
+    return tuple(filter(None, map(str.strip, re.split(r"[、，,；;/]|(?<=[一-鿿])\s+(?=[一-鿿])", text))))
+
+
+@dataclass(frozen=True, slots=True)
+class FormRow:
+    """The fields of one deputy, or of one criterion; `delivery` and `voter` stand in the first of those rows."""
+
+    assessment: Assessment
+    delivery: forms.BoundField | None
+    cells: list[tuple[str, forms.BoundField]]  # with the heading of the column
+    voter: forms.BoundField | None
+    key: str
+    criterion: str
+
+    @property
+    def wrong(self) -> list[forms.BoundField]:
+        fields = self.delivery, *(cell for _column, cell in self.cells), self.voter
+        return [field for field in fields if field is not None and field.errors]
+
+
+class TallyUploadForm(forms.Form):
+    table = UploadField(label=_("Spreadsheet"))
+
+
+class TallyForm(DetailFields):
+    """A row left empty is of somebody who was not rated here, unless that deputy is `expected` on the sheet."""
+
+    title = forms.CharField(label=_("Meeting name"), max_length=120)
+    held_on = DayField(label=_("Day of the meeting"))
+    held_at = TimeOfDayField(label=_("Start time"), required=False)
+    place = forms.CharField(label=_("Place"), max_length=120)
+    due = figure_field(_("People expected"))
+    present = figure_field(_("People present"))
+    issued = figure_field(pgettext_lazy("result sheet", "Ballots issued"))
+    returned = figure_field(_("Ballots returned"))
+    invalid = figure_field(_("Wholly invalid ballots"), required=False)
+    scrutineers = forms.CharField(label=_("Scrutineers who signed"), max_length=80)
+    tellers = forms.CharField(label=_("Tellers who signed"), max_length=80, required=False)
+    chief = forms.CharField(label=_("Chief scrutineer"), max_length=30, required=False)
+    notified = forms.ChoiceField(widget=forms.RadioSelect)
+    notified_on = DayField(label=_("If later, on which day"), required=False)
+    scans = ScansField(label=_("Scans or photos of the signed sheet"))
+    ballots = _ballots(_("The ballots, one a line"))
+    ballots_again = _ballots(_("The same ballots again, in any order"))
+
+    def __init__(
+        self,
+        *args: Any,
+        plan: Plan,
+        deputies: Sequence[Assessment],
+        expected: Collection[int] = (),
+        voters: Mapping[int, str] | None = None,
+        before: SignedSheet | None = None,
+        meeting: Meeting | None = None,
+        read: Mapping[str, Any] | None = None,
+        **kwargs: Any,
+    ) -> None:
+        """`voters`: by deputy, CAME or AWAY for those who are known to vote as well.
+
+        `before`: the sheet that is being corrected. What was unlikely in it is not questioned again.
+        `read`: the figures of a spreadsheet whose preview was confirmed.
+        """
+        super().__init__(*args, **kwargs)
+        self.read = read or {}
+        self.initial = {**self.initial, **self.read}
+        self.rules = rules = rules_at(meeting) if meeting else rules_of(plan)
+        self.before, self.keys, self.cells = before, mark_keys(rules.scale, rules.ballot), Cells(rules)
+        self.is_part = bool(meeting and meeting.voter_group)
+        self.group = (meeting and meeting.voter_group) or next((group.name for group in rules.voter_groups), "")
+        # what `clean` has read, even of a sheet that is not finished: all fields, the rows, the sums of typed ballots
+        self.figures: dict[str, Any] = {}
+        self.rated: dict[Assessment, list[Counted]] = {}
+        self.summed: dict[str, Any] = {}
+        self.plan, self.meeting, self.deputies, self.expected = plan, meeting, deputies, expected
+        self.columns = list(self.cells.columns.values())
+        self.recuses = self.rules.own_line == "recused" and not rules.ballot.is_scored
+        self.width = len(self.columns) + 3 + self.recuses
+        if self.rules.voters_share:
+            self.fields["electorate"] = NumberField(
+                label=_("Registered voters in the constituency"), min_value=1, max_value=MOST_REGISTERED
+            )
+        if rules.ballot.is_scored:
+            self.fields["ballots"].disabled = self.fields["ballots_again"].disabled = True
+            self.fields["score_table"] = UploadField(required=False)  # from a program; the page has its preview
+        if self.is_bound and (self.data.get("ballots", "").strip() or self.files.get("score_table")):
+            self.fields["returned"].required = False
+        self._ask_notified()
+        self.ask_who_commented(rules)
+        if before or (meeting and meeting.tallies.exists()):
+            self.fields["fault"] = forms.ChoiceField(
+                label=_("What was wrong with the earlier entry?"),
+                help_text=_("Documents mention a correction unless it was only the typing and nobody was misled."),
+                choices=Fault.choices,
+                widget=forms.RadioSelect,
+                required=False,  # scans alone need no answer; a program that gives none makes a correction
+            )
+        for assessment in deputies:
+            self._add_row(assessment, (voters or {}).get(assessment.pk, NO_VOTER))
+
+    def _ask_notified(self) -> None:
+        field: Any = self.fields["notified"]
+        self.asks_notified = not (self.is_part or self._were_told_singly())  # a part's votes are not told by themselves
+        if not self.asks_notified:
+            field.choices, field.initial, field.widget = [(NOT_YET, "")], NOT_YET, forms.HiddenInput()
+            field.disabled = self.fields["notified_on"].disabled = True
+            return
+        public = self.rules.announce == IN_PUBLIC
+        field.label = _("Were the results announced?") if public else _("Have all deputies been given their results?")
+        choices = {AT_MEETING: _("Announced at the meeting")}
+        if not public:
+            field.help_text = _(
+                "Results were to stay private. Even if they were announced, no one else can read them here."
+            )
+        choices[LATER] = pgettext_lazy("when deputies were told", "Later")
+        if self.initial.get("notified", NOT_YET) == NOT_YET:  # what somebody was told cannot be taken back
+            choices[NOT_YET] = pgettext_lazy("when deputies were told", "Not yet")
+        field.choices, field.initial = list(choices.items()), AT_MEETING if public else NOT_YET
+
+    def _were_told_singly(self) -> bool:
+        """Each result then has its own day, and the sheet has none."""
+        if not (self.before and self.meeting) or self.before.notified_on or self.meeting.adds_to_id:
+            return False
+        return not results_of(self.meeting).filter(notified_at=None).exists()
+
+    def _add_row(self, assessment: Assessment, voter: str) -> None:
+        code, name = assessment.code, assessment.subject.name
+        deliveries = [*Delivery.choices, (NOT_RATED, _("Not rated here"))]
+        self.fields[f"{code}-row"] = forms.ChoiceField(
+            label=name, choices=deliveries, initial=assessment.delivery, required=False
+        )
+        self.fields.update(self.cells.fields(code, name))
+        if self.recuses:
+            choices = {NO_VOTER: _("Not a voter"), CAME: _("Voter, present"), AWAY: _("Voter, absent")}
+            label = f"{name} · {gettext('Also a voter?')}"
+            self.fields[f"{code}-voter"] = forms.ChoiceField(label=label, choices=list(choices.items()), initial=voter)
+
+    def cells_of(self, code: str) -> list[str]:
+        return self.cells.of_subject(code)
+
+    @property
+    def rows(self) -> list[FormRow]:
+        return [
+            FormRow(
+                about,
+                None if at else self[f"{about.code}-row"],
+                list(zip(self.columns, map(self.__getitem__, self.cells.of_line(key)), strict=True)),
+                self[f"{about.code}-voter"] if self.recuses and not at else None,
+                key,
+                self.cells.line_names[at],
+            )
+            for about in self.deputies
+            for at, key in enumerate(self.cells.keys(about.code))
+        ]
+
+    @property
+    def is_meeting_known(self) -> bool:
+        """Whether its details are filled in and right, so that the page can fold them away."""
+        details = [self[name] for name in ("title", "held_on", "place", "held_at")] + self.details
+        # a proposal has to be seen, and so has another day than today: the meeting may have been put off
+        is_stated = localdate(self.meeting.starts_at) == localdate() if self.meeting else self.is_bound
+        return is_stated and all(field.value() for field in details[:3]) and not any(field.errors for field in details)
+
+    def clean(self) -> dict[str, Any]:
+        """Returns the action's argument `sheet`. What does not add up is said in its own cell."""
+        data = self.cleaned_data
+        if any(data.get(name) for name in BALLOTS):
+            self._sum_ballots()
+        if any(name in self.errors for name in BALLOTS):  # empty rows are no second mistake
+            return data
+        self.figures = dict(data)
+        data |= self.cells.abstentions([about.code for about in self.deputies], data)
+        rated = self.rated = {assessment: row for assessment in self.deputies if (row := self._row(assessment))}
+        if data.get("notified") == LATER and not data.get("notified_on") and "notified_on" not in self.errors:
+            self.add_error("notified_on", _("Enter the day on which the deputies were told."))
+        if data.get("notified") == NOT_YET and data.get("notified_on"):
+            self.add_error("notified_on", _("You chose “Not yet”. Clear this day, or choose “Later”."))
+        if self.errors:
+            return data
+        sheet = self._sheet(rated)
+        for mistake in mistakes_in(sheet, self.plan, self.rules):
+            field = f"{mistake.deputy.code}-{mistake.field}" if mistake.deputy else mistake.field
+            self.add_error(field or None, mistake.message)
+        is_changed = not self.before or sheet.totals != self.before.totals or data.get("reason")
+        if is_changed and data.get("fault") == "" and "asks_fault" in self.data:
+            self.add_error("fault", _("Choose what was wrong. It decides whether the documents mention a correction."))
+        if not self.errors:
+            question(self, new_doubts(sheet, self.before, self.plan, self.meeting))
+        return {"sheet": sheet} | ({"fault": data["fault"]} if "fault" in data else {})
+
+    def _sum_ballots(self) -> None:
+        """The sums of typed ballots fill the cells that are empty, and must agree with the others."""
+        data, name = self.cleaned_data, "score_table" if self.cleaned_data.get("score_table") else "ballots"
+        rated = [about for about in self.deputies if self._is_named(about) and not self._is_unrated(about)]
+        lines = len(rated) * len(self.cells.line_names)
+        try:
+            if name == "score_table":
+                ballots = ballots_in(data[name].read(), [about.subject.name for about in rated], self.rules, self.group)
+            else:
+                ballots = read_ballots(data.get(name, ""), lines, self.rules)
+            if data.get(name := "ballots_again"):
+                names = [f"{about.subject.name} {line}".strip() for about in rated for line in self.cells.line_names]
+                check_same(ballots, read_ballots(data[name], lines, self.rules), self.keys, names)
+        except forms.ValidationError as error:
+            self.add_error(name, error)
+            return
+        sums = sums_of(ballots, self.rules)
+        cells = self.cells.typed([about.code for about in rated], sums.rows)
+        self.summed = {"returned": sums.returned, "invalid": sums.invalid, **cells}
+        replaces = self.before is not None and bool(data.get("score_table"))  # the cells hold the former entry
+        for cell, count in self.summed.items():
+            if data.get(cell) not in {None, count} and not replaces:
+                words = _("The typed ballots give %s here. Check the ballots and the sheet with the scrutineers.")
+                self.add_error(cell, words % str(self.fields[cell].prepare_value(count)))
+            elif cell not in self.errors:
+                data[cell] = count
+
+    def _times_typed(self, totals: SheetTotals) -> int:
+        """A correction that leaves the votes alone keeps what was said of them."""
+        if self.summed:
+            return sum(bool(self.cleaned_data.get(name)) for name in BALLOTS)
+        sums = {cell: figure for cell, figure in self.read.items() if cell != "issued"}
+        if totals.scores and sums and all((self.cleaned_data.get(cell) or 0) == (sums[cell] or 0) for cell in sums):
+            return 1
+        before = self.before
+        is_same = before and (before.totals.rows, before.totals.scores) == (totals.rows, totals.scores)
+        is_mistyped = self.cleaned_data.get("fault") in {Fault.TYPING, Fault.GIVEN_OUT}  # nobody counted again
+        return before.times_typed if before and (is_same or is_mistyped) else 0
+
+    def _row(self, assessment: Assessment) -> list[Counted]:
+        """The lines of one subject; none if it has no votes."""
+        data, code = self.cleaned_data, assessment.code
+        if any(cell in self.errors for cell in self.cells_of(code)):
+            return []
+        numbers = [data[cell] for cell in self.cells_of(code)]
+        if data.get(f"{code}-row") == NOT_RATED:
+            if any(numbers):
+                self.add_error(f"{code}-row", _("This row has votes. Clear them, or say how the deputy reported."))
+            return []
+        if all(number is None for number in numbers):
+            if self._is_named(assessment) and not self._is_unrated(assessment):
+                self.add_error(self.cells_of(code)[0], _("Enter this deputy's votes, or choose “Not rated here”."))
+            return []
+        voter = data.get(f"{code}-voter", NO_VOTER)
+        return [
+            self.cells.read(key, data, recused=voter != NO_VOTER, away=voter == AWAY) for key in self.cells.keys(code)
+        ]
+
+    def _is_named(self, assessment: Assessment) -> bool:
+        """Whether the deputy belongs to this meeting even with an empty row: by its agenda, or by a choice."""
+        chosen = self.cleaned_data.get(f"{assessment.code}-row") or assessment.delivery
+        return chosen != NOT_RATED and (assessment.pk in self.expected or chosen != assessment.delivery)
+
+    def _is_unrated(self, assessment: Assessment) -> bool:
+        chosen = self.cleaned_data.get(f"{assessment.code}-row") or assessment.delivery
+        return chosen == Delivery.WRITTEN and not self.rules.written_on_ballot
+
+    def _writes_beside(self, assessment: Assessment, rated: Iterable[Assessment]) -> bool:
+        """Whether an unrated written report belongs to this meeting, which has no agenda, by who else was heard."""
+
+        def place(about: Assessment) -> int | None:
+            if self.rules.meets_by_constituency:
+                return about.mandate.constituency_id if about.mandate else None
+            return about.group_id if self.rules.evaluators == "voters" else None
+
+        return not self.expected and self._is_unrated(assessment) and place(assessment) in map(place, rated)
+
+    def _sheet(self, rated: Mapping[Assessment, list[Counted]]) -> SignedSheet:
+        data = self.cleaned_data
+        at_meeting = data["notified"] == AT_MEETING
+        figures: dict[str, Any] = {name: data[name] or 0 for name in TOTALS}
+        totals = sheet_of_lines(figures, [line for lines in rated.values() for line in lines])
+        others = (deputy for deputy in self.deputies if deputy not in rated)
+        return SignedSheet(
+            **{name: data[name] for name in ("title", "held_on", "held_at", "place", "chief")},
+            **self.cleaned_details,
+            deputies=tuple(
+                RatedDeputy(assessment, data[f"{assessment.code}-row"] or assessment.delivery) for assessment in rated
+            ),
+            totals=totals,
+            times_typed=self._times_typed(totals),
+            unrated=tuple(one for one in others if self._is_named(one) or self._writes_beside(one, rated)),
+            electorate=data.get("electorate", 0),
+            scrutineers=names_in(data["scrutineers"]),
+            tellers=names_in(data["tellers"]),
+            announced_at_meeting=at_meeting,
+            notified_on=data["notified_on"] or (data["held_on"] if at_meeting else None),
+            scans=tuple(data["scans"]),
+        )

@@ -1,0 +1,69 @@
+"""Whether a change to a recorded tally is a slip of the typing, of which no paper speaks, or a correction."""
+
+from collections.abc import Collection
+from datetime import datetime
+
+from django.db.models import Q
+from django.dispatch import Signal
+from django.utils import timezone
+
+from documents.speaking import in_chinese
+from evaluation.cycle.meeting.count.corrections import figures_in
+from evaluation.cycle.meeting.count.standings import standing_of
+from evaluation.cycle.meeting.models import Fault, RecordedTally
+from evaluation.cycle.meeting.papers import standing_votes
+from evaluation.cycle.meeting.recorded import graded
+from evaluation.cycle.meeting.requirements.own_rules import rules_at
+from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.queries import results_of
+
+# With `plan`, `results` and `since`. A receiver answers true if it has given one of them out after that moment.
+ask_if_given_out = Signal()
+
+
+def fault_of(stated: str, former: RecordedTally, changed: Collection[str] | None = None) -> str:
+    """What the office says was wrong with an entry, unless the records show that its figures were given out.
+
+    `changed`: the codes of the assessments whose figures were wrong; None for all.
+    """
+    is_known = stated == Fault.TYPING and (former.given_out or was_given_out(former, changed))
+    return Fault.GIVEN_OUT if is_known else stated and Fault(stated)
+
+
+def was_given_out(entry: RecordedTally, changed: Collection[str] | None = None) -> bool:
+    """Whether these figures were told, answered, published, issued, reported or sealed after they were typed.
+
+    What was told before that came from the signed sheet. What the hall's screen showed only the office knows.
+    """
+    meeting = entry.meeting.adds_to or entry.meeting
+    results, since = results_of(meeting), _typed_at(entry, changed)
+    if changed and rules_at(meeting).is_plain_vote:  # on another ballot one row moves the places of all
+        results = results.filter(assessment__code__in=changed)
+    told = Q(notified_at__gt=since) & ~Q(notified_at=meeting.starts_at)  # that hour is the entry's own statement
+    told |= Q(acknowledged_at__gt=since) | Q(objections__raised_at__gt=since)
+    told |= Q(publication__entered_at__gt=since, publication__day__gte=timezone.localdate(since))
+    if changed != set() and results.filter(told).exists():
+        return True
+    answers = ask_if_given_out.send(Result, plan=meeting.plan, results=results, since=since)
+    return any(answer for _receiver, answer in answers)
+
+
+def _typed_at(entry: RecordedTally, changed: Collection[str] | None) -> datetime:
+    """A wrong row may have stood through changes to other rows."""
+    while entry.corrects and any(figures_in(entry.corrects, code) == figures_in(entry, code) for code in changed or ()):
+        entry = entry.corrects
+    return entry.recorded_at
+
+
+def figures_before(former: RecordedTally, codes: Collection[str] | None = None) -> str:
+    """What a replaced entry said, in Chinese: its head counts, and the votes of these assessments or of all."""
+    rules = rules_at(former.meeting)
+    heads = f"应到{former.due}人，实到{former.present}人，"
+    heads += f"发出{former.issued}张，收回{former.returned}张，无效{former.invalid}张"
+    with in_chinese():
+        votes = [
+            f"{subject.title}：{standing_votes(standing_of(subject.outcome, rules).unplaced())}"
+            for subject in graded(former).subjects
+            if codes is None or subject.ref in codes
+        ]
+    return "；".join([heads, *votes])

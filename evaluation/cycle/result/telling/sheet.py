@@ -1,0 +1,243 @@
+"""A row for each deputy whose result is to be told or acknowledged, or whose letter of a review is to go out."""
+
+from dataclasses import dataclass
+from datetime import date
+from functools import cached_property
+from typing import Any
+
+from django import forms
+from django.db.models import Q
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.html import format_html
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from documents.forms.merging import proposed
+from evaluation.base.core.forms.doubts import question
+from evaluation.base.core.recording import THE_OFFICE, Owner, recording
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.roster.states import Role
+from evaluation.cycle.opinion.queries import read_by
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.queries import acting_reviewers, own_part, rules_of, taking_part
+from evaluation.cycle.plan.recognition.dates import FROM_FEEDBACK
+from evaluation.cycle.plan.relations import interested
+from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, KnownCell, TextCell
+from evaluation.cycle.plan.sheets.forms import Sheet, SheetRow
+from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.plan.steps import has_step
+from evaluation.cycle.result import actions
+from evaluation.cycle.result.letters import letters_to_hand_over, unrated_with_letter
+from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.queries import meeting_of, results
+from evaluation.cycle.result.raised.gathering import RaisedState, everything_raised
+from evaluation.cycle.result.telling.actions import hand_over_letter
+from evaluation.cycle.result.telling.deliveries import BY_PROCESS
+from evaluation.cycle.result.todos import is_final
+from evaluation.cycle.result.transitions import ACKNOWLEDGE, FEED_BACK, HAND_OVER
+
+_AWAITED, _AGREES = "awaited", "agrees"
+_REPLIES = [(_AWAITED, _("No reply yet")), (_AGREES, _("No objection"))]
+
+
+@dataclass(frozen=True, slots=True)
+class _Awaited:
+    result: Result
+    is_untold: bool
+    is_undelivered: bool
+    is_unacknowledged: bool
+    unread: int  # what waits for the office
+    letter: int = 0  # the number of the letter that is to be handed over; 0: none, or it goes with the telling
+
+
+def _awaited(plan: Plan, by: Membership) -> list[_Awaited]:
+    deliveries = BY_PROCESS.get(plan.process)
+    undelivered = deliveries.awaited(plan, by) if deliveries else set()
+    asks_reply = rules_of(plan).objections and has_step(plan, Stage.FEEDBACK)
+    replies = ACKNOWLEDGE.open_to(recording(by, on=timezone.localdate())).filter(assessment__plan=plan)
+    replies = replies.prefetch_related("objections", "handovers") if asks_reply else replies.none()
+    unacknowledged = {result.pk for result in replies if not is_final(result, result.assessment)}
+    letters = letters_to_hand_over(HAND_OVER.open_to(by).filter(assessment__plan=plan).prefetch_related("handovers"))
+    rows = results().filter(assessment__plan=plan).annotate(is_untold=FEED_BACK.flag(by))
+    unsent = Q(assessment__in=[*undelivered, *letters], notified_at__isnull=False)
+    rows = rows.filter(Q(is_untold=True) | Q(pk__in=unacknowledged) | unsent)
+    gathered = everything_raised(read_by(by).filter(plan=plan))
+    unread = {about: sum(raised.state == RaisedState.WAITING for raised in gathered[about]) for about in gathered}
+    return [
+        _Awaited(
+            result,
+            is_untold=result.is_untold,
+            is_undelivered=result.assessment_id in undelivered,
+            is_unacknowledged=result.pk in unacknowledged or (asks_reply and result.is_untold),
+            unread=unread.get(result.assessment_id, 0),
+            letter=letters.get(result.assessment_id, 0),
+        )
+        for result in rows.select_related("assessment__reviewer__user").order_by("assessment__order", "pk")
+    ]
+
+
+def _unrated(plan: Plan, by: Membership, awaited: list[_Awaited]) -> list[Assessment]:
+    """Return who has a letter but no result, as long as the first letters of others are to go out."""
+    is_going_out = any(row.is_untold or row.letter == 1 for row in awaited)
+    if rules_of(plan).written_on_ballot or not (is_going_out and has_step(plan, Stage.FEEDBACK)):
+        return []
+    return unrated_with_letter(taking_part(plan).filter(own_part(by), ~interested(by), result=None))
+
+
+class _UnratedRow(SheetRow):
+    item: Assessment
+
+    def prepare(self) -> None:
+        letter = reverse("paper", args=[self.sheet.plan.code, f"feedback_letter-{self.item.code}"])
+        self.show(**dict.fromkeys(self.fields, ""))
+        self.show(about=format_html('<a href="{}">{}</a>', letter, self.item.subject.name))
+        self.below = gettext(
+            "Written report, not rated. Hand this letter over with the first of its meeting: it takes their day."
+        )
+
+
+class _Row(SheetRow):
+    item: _Awaited
+    sheet: "TellingSheet"
+    about = KnownCell(label=_("Deputy"))
+    text = TextCell(label=_("Written evaluation"), required=False)
+    day = DayCell(label=_("Feedback given on"), required=False)
+    reply = ChoiceCell(label=_("The deputy's reply"), choices=_REPLIES, required=False, initial=proposed(""))
+    told = forms.BooleanField(label=_("Result told"), required=False)
+
+    def prepare(self) -> None:
+        result = self.item.result
+        page = reverse("result", args=[result.assessment.code])
+        self.show(about=format_html('<a href="{}">{}</a>', page, result.assessment.subject.name))
+        self.initial.update(text=result.feedback_text, told=proposed(value=True))
+        if not (self.item.is_untold or self.item.is_undelivered or self.item.letter):
+            self.show(told="")
+        if not self.item.is_unacknowledged:
+            self.show(reply="")
+        if self.item.letter > 1:
+            self.show(text="")
+            key = f"feedback_letter-{result.assessment.code}-{self.item.letter}"
+            letter = reverse("paper", args=[self.sheet.plan.code, key])
+            self.below = format_html('<a href="{}">{}</a>', letter, gettext("Download further letter"))
+        elif self.item.unread:
+            words = gettext("Opinions waiting: %d. What is passed on later goes into a further letter.")
+            sheet = reverse("opinion_sheet", args=[self.sheet.plan.code], query={"then": "telling"})
+            self.below = format_html('<a href="{}">{}</a>', sheet, words % self.item.unread)
+
+    @cached_property
+    def is_filled(self) -> bool:
+        """The reply for all holds for each deputy who was on the page, and knows the result."""
+        was_shown = self.add_prefix("reply") in self.data and not self.item.is_untold
+        return super().is_filled or (was_shown and self.data.get("reply") == _AGREES)
+
+    def save(self, by: Membership) -> None:
+        typed, result = self.cleaned_data, self.item.result
+        is_told = typed.get("told") and not self.sheet.only_prints
+        if is_told and self.item.is_untold:
+            teller = self.recorder(by, owner=self.sheet.teller) if self.sheet.is_recorded else by
+            actions.feed_back(result=result, text=typed["text"], by=teller)
+        elif "text" in typed and typed["text"].split() != result.feedback_text.split():
+            actions.write_letter(result=result, text=typed["text"], by=by)
+        if is_told and self.item.letter:
+            hand_over_letter(result=result, day=typed.get("day"), by=by)
+        if is_told and self.item.is_undelivered:
+            day = typed.get("day") or timezone.localdate()
+            BY_PROCESS[self.sheet.plan.process].record(result.assessment, day, by)
+        if typed.get("reply") == _AGREES and not self.sheet.only_prints and (is_told or not self.item.is_untold):
+            actions.acknowledge_result(result=result, by=self.recorder(by))
+
+
+class TellingSheet(Sheet):
+    """The buttons named `letters` save the written evaluations alone, which the letters print.
+
+    The office records on any day. A group leader tells in person, today.
+    """
+
+    row_class = _Row
+    told_by = forms.ChoiceField(
+        label=_("Who did it"),
+        choices=[("named", _("The person named for each deputy")), ("office", _("The office itself"))],
+        required=False,
+    )
+    reply = forms.ChoiceField(
+        label=_("The deputy's reply"), choices=_REPLIES, initial=proposed(_AWAITED), required=False
+    )
+
+    def __init__(self, request: MemberRequest, plan: Plan) -> None:
+        self.awaited = _awaited(plan, request.membership)
+        self.is_recorded = request.membership.role == Role.ORGANISER
+        self.only_prints = "letters" in request.POST
+        super().__init__(request, plan, self.awaited)
+        unrated = _unrated(plan, request.membership, self.awaited)
+        self.rows += [_UnratedRow(self, f"row{about.pk}", about) for about in unrated]
+
+    def prepare(self) -> None:
+        untold = [row.result.assessment for row in self.awaited if row.is_untold]
+        if not untold:
+            self.columns["told"].label = _("Letter delivered")
+        if not (self.is_recorded and any(acting_reviewers(untold))):
+            del self.fields["told_by"]
+        if not (self.is_recorded and any(row.is_unacknowledged for row in self.awaited)):
+            del self.fields["reply"], self.columns["reply"]
+        if not self.is_recorded:
+            del self.fields["day"], self.columns["day"]
+            return
+        if self.plan.process in BY_PROCESS:
+            self.columns["day"].label, self.columns["told"].label = _("Delivered on"), _("Letter delivered")
+        self.fields["day"].label = self.columns["day"].label
+        self.fields["day"].required = self.data.get("letters") != "undated"
+
+    def key_of(self, item: _Awaited) -> object:
+        return item.result.assessment_id
+
+    @property
+    def only_awaits_replies(self) -> bool:
+        return not any(row.is_untold or row.is_undelivered or row.letter for row in self.awaited)
+
+    @property
+    def teller(self) -> Owner | None:
+        return THE_OFFICE if self.cleaned_data.get("told_by") == "office" else None
+
+    @property
+    def is_filled(self) -> bool:
+        return self.only_prints or super().is_filled
+
+    @property
+    def letters_day(self) -> date | None:
+        return self.cleaned_data.get("day") if self.data.get("letters") == "dated" else None
+
+    @property
+    def other_days(self) -> dict[str, date]:
+        """By a deputy's code, where a row dates its letter otherwise. The unrated take their meeting's first day."""
+        days = {row.item.result.assessment: row.cleaned_data.get("day") for row in self.filled_rows}
+        if self.letters_day is None or set(days.values()) <= {None, self.letters_day}:
+            return {}
+        for about in (row.item for row in self.rows if isinstance(row, _UnratedRow)):
+            meeting = meeting_of(about)
+            beside = [day for other, day in days.items() if meeting_of(other) == meeting] or days.values()
+            days[about] = min(filter(None, beside), default=None)
+        return {about.code: day for about, day in days.items() if day and day != self.letters_day}
+
+    @property
+    def with_deadlines(self) -> list[str]:
+        """The names of those who were just told, if their measures already had a day and the limit runs from now."""
+        if not rules_of(self.plan).rectify_within.startswith(FROM_FEEDBACK):
+            return []
+        first = (row.item for row in self.filled_rows if row.cleaned_data.get("told") and row.item.letter <= 1)
+        told = self.plan.assessments.filter(result__in=[each.result for each in first])
+        return [
+            about.subject.name for about in told.filter(items__due_on__isnull=False, items__came_from=None).distinct()
+        ]
+
+    def clean_day(self) -> Any:
+        """Letters are printed before the talk, so their day may be to come."""
+        return self.cleaned_data["day"] if self.only_prints else super().clean_day()
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        told = [row.item for row in self.filled_rows if row.cleaned_data.get("told") and not self.only_prints]
+        if delivered := [row.result.assessment for row in told if row.is_undelivered]:
+            question(self, BY_PROCESS[self.plan.process].doubts(delivered))
+        return self.cleaned_data

@@ -1,0 +1,15 @@
+from django.urls import path
+
+from evaluation.cycle.single import views, year_views
+
+urlpatterns = [
+    path("hold/", views.hold_meeting, name="hold_meeting"),
+    path("hold/<slug:code>/", views.single_meeting, name="single_meeting"),
+    path("hold/<slug:code>/change/", views.revise_meeting, name="revise_meeting"),
+    path("hold/<slug:code>/pack/", views.meeting_pack, name="meeting_pack"),
+    path("hold/<slug:code>/result.svg", views.result_picture, name="result_picture"),
+    path("hold/<slug:code>/phones/", views.prepare_phones, name="prepare_phones"),
+    path("hold/<slug:code>/cancel/", views.call_off_meeting, name="call_off_meeting"),
+    path("hold/<slug:code>/year/", year_views.join_year, name="join_year"),
+    path("plans/<slug:code>/add/", year_views.add_assessment, name="add_assessment"),
+]

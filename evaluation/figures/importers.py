@@ -1,5 +1,0 @@
-"""The importers of this app, for `importer_of` to find."""
-
-from evaluation.figures.term.importer import ReportsImporter
-
-__all__ = ["ReportsImporter"]

@@ -1,0 +1,22 @@
+from django.utils.translation import gettext_lazy as _
+
+from evaluation.base.core.pages.site_map import (
+    DUTIES,
+    Chapter,
+    OptionalArea,
+    add_guide,
+    add_menu_entry,
+)
+from evaluation.base.roster.states import Role
+from evaluation.outcomes.appraisal.models import Appraisal
+
+OPTIONAL = OptionalArea(
+    "appraisal",
+    _("Annual appraisal"),
+    _("Deputies' yearly grades and honours, and their duty files."),
+    lambda congress: [Appraisal.objects.filter(congress=congress)],
+)
+add_menu_entry(
+    DUTIES, "appraisals", _("Annual appraisal"), {Role.ORGANISER, Role.PRESIDIUM}, order=40, optional=OPTIONAL
+)
+add_guide(Chapter.ALL_YEAR, "appraise-the-year", order=21, paths=["appraisals", "duty-file"])

@@ -1,0 +1,287 @@
+"""Deputies' years, for the duty file and the term's table: report, result, problems, attendance, points, appraisal."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from typing import Any, NamedTuple
+
+from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import Coalesce
+from django.utils import timezone
+from django.utils.formats import date_format
+from django.utils.translation import gettext as _
+
+from evaluation.base.core.wording import join_clauses
+from evaluation.base.roster.models import Mandate, Membership, PriorReport, Term
+from evaluation.base.roster.queries.coverage import report_years
+from evaluation.base.roster.queries.reported import result_is_readable
+from evaluation.base.roster.seats.holding import end_of, start_of
+from evaluation.base.roster.seats.reported import ELSEWHERE, RETURNED, ReportElsewhere
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.states import MeetingState
+from evaluation.cycle.opinion.queries import problems_put_off
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.papers.days import day_of
+from evaluation.cycle.plan.queries import has_reported
+from evaluation.cycle.plan.states import IN_FORCE, Participation, PlanState, Stage
+from evaluation.cycle.plan.steps import with_step
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.problems.courses import first_years, latest_of
+from evaluation.cycle.rectification.queries import visible_to as items_visible_to
+from evaluation.cycle.rectification.queries import with_disputes
+from evaluation.cycle.result.queries import visible_to as results_visible_to
+from evaluation.outcomes.appraisal.models import YearOutcome
+from evaluation.outcomes.appraisal.presenters.file_year import FileYear, outstanding_problem
+from evaluation.outcomes.appraisal.queries import has_left, rows_visible_to
+from evaluation.outcomes.appraisal.states import COMMENDED, AppraisalState
+from evaluation.outcomes.points.ledger.posting import bring_up_to_date
+from evaluation.outcomes.points.models import Entry, YearScore
+from evaluation.outcomes.points.queries import has_points, years_touched
+from evaluation.outcomes.points.wording import number
+
+_FEW_MONTHS = 3  # a term that ends in them has no work of that year
+
+
+class _Seat(NamedTuple):
+    deputy: int
+    term_number: int
+    level: str
+
+
+def years_of(
+    mandates: Sequence[Mandate], reader: Membership, *, left_out: bool = True
+) -> dict[int, dict[int, FileYear]]:
+    """Return mandate ID → year → what this reader may see of it, from the mandate's first year to its last or today's.
+
+    The mandates are of one term, one for each person. The number of queries does not depend on how many they are.
+    `left_out`: also find the years whose plan does not have the deputy, which costs a query.
+    """
+    years = _Years(mandates, reader)
+    if mandates:
+        years.add_points()
+        years.add_assessments(left_out=left_out)
+        years.add_imported()
+    return {mandate.pk: years.by_deputy[mandate.deputy_id] for mandate in mandates}
+
+
+def marginal_years(term: Term) -> set[int]:
+    """Return the years that a term only touches. They are told only where something happened in them."""
+    (first, last), end = report_years(term), term.ended_on or timezone.localdate()
+    is_brief = end.month <= _FEW_MONTHS and (term.ended_on or end.year > last)
+    return {*range(term.started_on.year, first), *([end.year] if is_brief else [])}
+
+
+def scores_of(term: Term) -> QuerySet[Any]:
+    """Return a term's scores with `is_told`: the year `has_points`, not all nought, nor base alone if marginal."""
+    scores = YearScore.objects.filter(mandate__term=term).order_by()
+    earned = Entry.objects.filter(mandate=OuterRef("mandate"), year=OuterRef("year")).exclude(key="start")
+    kept = has_points(term.congress_id, years_touched(term)) & Q(year__in=scores.exclude(points=0).values("year"))
+    told = kept & (~Q(year__in=marginal_years(term)) | Exists(earned))
+    return scores.annotate(is_told=ExpressionWrapper(told, BooleanField()))
+
+
+def service_of(mandate: Mandate) -> str:
+    """Return when a mandate began and ended, where it was not held for the whole term. Why it ended is private."""
+    said = []
+    if start_of(mandate) > mandate.term.started_on:
+        said.append(_("In office from %(day)s") % {"day": date_format(start_of(mandate))})
+    if mandate.ended_on and has_left(mandate):
+        said.append(_("Mandate ended on %(day)s") % {"day": mandate.end_in_words})
+    return join_clauses(said)
+
+
+def _empty_years(mandate: Mandate) -> dict[int, FileYear]:
+    today, end = timezone.localdate(), end_of(mandate)
+    last = min(end or today, today)
+    return {
+        year: FileYear(year, year == today.year, is_over=year < today.year or last == end)
+        for year in range(start_of(mandate).year, last.year + 1)
+    }
+
+
+class _Years:
+    def __init__(self, mandates: Sequence[Mandate], reader: Membership) -> None:
+        self.reader = reader
+        self.mandates = {mandate.deputy_id: mandate for mandate in mandates}
+        self.by_deputy = {mandate.deputy_id: _empty_years(mandate) for mandate in mandates}
+        self.seats: dict[int, _Seat] = {}  # of any term and level
+        seats = Mandate.objects.filter(deputy__in=self.mandates)
+        attendance = (f"duty_years__{name}" for name in ("year", "invited", "came", "excused"))  # spares a query
+        for pk, deputy, term, level, year, invited, came, excused in seats.values_list(
+            "pk", "deputy", "term__number", "level", *attendance
+        ):
+            seat = self.seats[pk] = _Seat(deputy, term, level)
+            if not self._is_of_other_term(seat) and (told := self.by_deputy[deputy].get(year)):
+                told.invited += invited
+                told.came += came
+                told.excused += excused
+        self.levels: dict[tuple[int, int], set[str]] = defaultdict(set)  # by deputy and number of the term
+        for seat in self.seats.values():
+            self.levels[seat.deputy, seat.term_number].add(seat.level)
+            if not self._is_of_other_term(seat) and seat.level != self.mandates[seat.deputy].level:
+                for told in self.by_deputy[seat.deputy].values():
+                    told.has_other_seat = True
+
+    def _year(self, seat: _Seat, year: int) -> FileYear | None:
+        """Return the year in which a report made in this seat is told, if any.
+
+        A deputy who was elected again reports once in the year of the change, and both terms tell of it.
+        """
+        own, told = self.mandates[seat.deputy], self.by_deputy[seat.deputy].get(year)
+        if seat.term_number == own.term.number:
+            return told
+        if told is None or told.reports or not self._has_level_in_both(seat):
+            return None
+        told.other_term = seat.term_number
+        return told
+
+    def _is_of_other_term(self, seat: _Seat) -> bool:
+        return seat.term_number != self.mandates[seat.deputy].term.number
+
+    def _has_level_in_both(self, seat: _Seat) -> bool:
+        """Return whether the deputy sat at one level in this seat's term and in the one that is told."""
+        told = self.levels[seat.deputy, self.mandates[seat.deputy].term.number]
+        return not told.isdisjoint(self.levels[seat.deputy, seat.term_number])
+
+    def _heir(self, seat: _Seat) -> FileYear | None:
+        """Return the year that tells of the open problems of this seat, if it is of an earlier term."""
+        own, years = self.mandates[seat.deputy], self.by_deputy[seat.deputy]
+        if seat.term_number >= own.term.number or not self._has_level_in_both(seat) or not years:
+            return None
+        return years[min(years.keys() - marginal_years(own.term) or years)]
+
+    def add_points(self) -> None:
+        mandates = {mandate.pk: self.by_deputy[deputy] for deputy, mandate in self.mandates.items()}
+        first, *others = self.mandates.values()
+        scores = scores_of(first.term).filter(mandate__in=mandates).values_list("mandate", "year", "points", "is_told")
+        last_year, began = timezone.localdate().year - 1, timezone.now()
+        recent = {year for _mandate, year, _points, _is_told in scores if year >= last_year}
+        counts = [
+            bring_up_to_date(first.deputy.congress, year, None if others else first.pk) for year in sorted(recent)
+        ]
+        is_stale = any(count.at and count.at >= began for count in counts)
+        for mandate, year, points, is_told in scores.all() if is_stale else scores:
+            if is_told and (told := mandates[mandate].get(year)):
+                told.points = number(points)
+        commended = rows_visible_to(self.reader).filter(
+            mandate=OuterRef("mandate"), appraisal=OuterRef("appraisal"), honour__in=COMMENDED,
+            appraisal__state=AppraisalState.FINAL,
+        )  # fmt: skip
+        outcomes = YearOutcome.objects.filter(mandate__in=mandates).annotate(is_commended=Exists(commended))
+        for mandate, year, score, band, code, is_commended in outcomes.values_list(
+            "mandate", "year", "points", "band", "appraisal__code", "is_commended"
+        ):
+            if told := mandates[mandate].get(year):
+                told.is_commended = is_commended
+                told.band, told.appraisal_code, total = band, code or "", "" if score is None else number(score)
+                if code and total not in {"", told.points}:  # the band is not that of the points
+                    words = _("Appraised at %(total)s: %(band)s") if band else _("Appraised at %(total)s")
+                    told.band = words % {"total": total, "band": band}
+
+    def add_assessments(self, *, left_out: bool) -> None:
+        congress_id = next(iter(self.mandates.values())).term.congress_id
+        years = {year for own in self.by_deputy.values() for year in own}
+        plans = Plan.objects.filter(congress=congress_id, year__in=years, state__in=IN_FORCE).only("year", "process")
+        plans = plans if left_out else plans.none()
+        listed = Assessment.objects.filter(
+            Q(mandate__in=self.seats) | Q(mandate=None, plan__in=[plan.pk for plan in plans]), plan__state__in=IN_FORCE
+        )
+        rectifies = ExpressionWrapper(with_step(Stage.RECTIFICATION), BooleanField())
+        reported = ExpressionWrapper(has_reported() | ~Q(plan__state=PlanState.RUNNING), BooleanField())
+        rows = listed.annotate(rectifies=rectifies, reported=reported).order_by("pk").values_list(
+            "pk", "code", "name", "participation", "result", "rectifies", "plan__year", "reported", "mandate",
+            named=True,
+        )  # fmt: skip
+        typed: dict[int, set[str]] = defaultdict(set)  # a name that is not tied to the roster may be a deputy's
+        of_seats = []
+        for row in rows:
+            if row.mandate:
+                of_seats.append((self.seats[row.mandate], row))
+            else:
+                typed[row.plan__year].add(row.name)
+        for year in {plan.year for plan in plans if plan.is_year}:  # only a year's plan leaves anybody out
+            for deputy, own in self.by_deputy.items():
+                if year in own and self.mandates[deputy].deputy.name not in typed[year]:
+                    own[year].reports = False
+        told_in: dict[int, tuple[FileYear, str]] = {}
+        for seat, row in sorted(of_seats, key=lambda pair: self._is_of_other_term(pair[0])):
+            is_heard = row.participation == Participation.ACTIVE and bool(row.reported)
+            if (is_heard or not self._is_of_other_term(seat)) and (told := self._year(seat, row.plan__year)):
+                told_in[row.pk] = told, row.code
+                told.reports = told.reports or is_heard
+                told.rectifies |= row.rectifies
+                if told.participation != Participation.ACTIVE:
+                    told.participation = row.participation
+        heirs = {row.pk: (heir, row.plan__year) for seat, row in of_seats if (heir := self._heir(seat))}
+        if told_in or heirs:
+            self._add_outcomes(told_in, heirs)
+        self._add_put_off(
+            {pk: told for pk, (told, _code) in told_in.items() if told.participation != Participation.ACTIVE}
+        )
+
+    def _add_put_off(self, absent: dict[int, FileYear]) -> None:
+        if absent:
+            for pk in problems_put_off(self.reader).filter(assessment__in=absent).values_list("assessment", flat=True):
+                absent[pk].put_off += 1
+
+    def _add_outcomes(self, told_in: dict[int, tuple[FileYear, str]], heirs: dict[int, tuple[FileYear, int]]) -> None:
+        """Add results and items by assessment ID. Of another term's problems only the open ones are told."""
+        held = Meeting.objects.filter(deputies__assessment=OuterRef("assessment"), adds_to=None)
+        last_held = held.exclude(state=MeetingState.CANCELLED).order_by("-starts_at").values("starts_at")[:1]
+        results = results_visible_to(self.reader).select_related(None).filter(assessment__in=told_in)
+        results = results.annotate(heard_at=Coalesce("tally__meeting__starts_at", Subquery(last_held)))
+        for result in results.select_related("tally").defer("rule_text", "warnings", "feedback_text"):
+            told, code = told_in[result.assessment_id]
+            if told.reports:
+                told.result, told.assessment_code = result, code
+                told.heard_on = day_of(vars(result)["heard_at"])
+        items = items_visible_to(self.reader).select_related(None).filter(assessment__in={*told_in, *heirs})
+        listed = list(with_disputes(items, self.reader).order_by("pk"))
+        of_term = [
+            item for item in listed if item.assessment_id in heirs or not told_in[item.assessment_id][0].other_term
+        ]
+        gone_on = _open_beyond(of_term, self.reader)
+        raised_in = first_years([item for item in listed if item.is_outstanding or item.pk in gone_on])
+        for item in listed:
+            if item.assessment_id in heirs:
+                heir, year = heirs[item.assessment_id]
+                if item.is_outstanding:
+                    heir.inherited.append((raised_in.get(item.code, year), outstanding_problem(item), item.code))
+            elif not (told := told_in[item.assessment_id][0]).other_term:
+                told.items.append(item)
+                told.raised_in = raised_in
+                if item.pk in gone_on:
+                    told.inherited.append((raised_in.get(item.code, told.year), gone_on[item.pk], item.code))
+
+    def add_imported(self) -> None:
+        """Add the reports that came in files: the office's own list, a roster, a lower office's return."""
+        seats = self.seats
+        for mandate, report in self._returned([pk for pk, seat in seats.items() if not self._is_of_other_term(seat)]):
+            if told := self._year(seats[mandate], report.year):
+                told.reports, told.other_term = True, 0
+                told.elsewhere.append(report)
+        priors = PriorReport.objects.filter(mandate__in=seats).annotate(is_readable=result_is_readable(self.reader))
+        for prior in sorted(priors, key=lambda prior: self._is_of_other_term(seats[prior.mandate_id])):
+            if prior.is_readable and prior.has_open_problem and (heir := self._heir(seats[prior.mandate_id])):
+                heir.inherited.append((prior.year, prior.problem, ""))
+            if told := self._year(seats[prior.mandate_id], prior.year):
+                told.reports = True
+                if self._is_of_other_term(seats[prior.mandate_id]):
+                    prior.problem = ""
+                elif told.other_term:
+                    told.other_term, told.result = 0, None
+                if prior.is_listed:
+                    told.imported = prior if prior.is_readable else PriorReport(year=prior.year)
+
+    def _returned(self, seats: list[int]) -> Iterator[tuple[int, ReportElsewhere]]:
+        mandates = Mandate.objects.filter(pk__in=seats)
+        for source in RETURNED:
+            yield from source(mandates, self.reader)
+        for of_one in ELSEWHERE:
+            yield from ((seat.pk, report) for seat in mandates for report in of_one(seat, self.reader))
+
+
+def _open_beyond(items: Sequence[Item], reader: Membership) -> dict[int, str]:
+    """Return, by ID, the words of those that were carried into a later term and are still open there."""
+    followed = {item.came_from_id for item in items}
+    latest = latest_of([item for item in items if item.pk not in followed], reader)
+    return {pk: outstanding_problem(item) for pk, item in latest.items() if item.pk != pk and item.is_outstanding}

@@ -1,0 +1,36 @@
+"""The public duty file (代表法 art. 58): a deputy's work, year by year.
+
+It never includes leave, absence, points, bands, results or problems, which have their own access rules.
+"""
+
+from dataclasses import dataclass, field
+
+from evaluation.base.roster.models import Mandate
+from evaluation.outcomes.points.ledger.work import once_each
+from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.models import Record
+from evaluation.work.duty.queries import facts_of
+from evaluation.work.duty.states import RecordState
+
+SUGGESTED = (Kind.SUGGESTION, Kind.MOTION)
+
+
+@dataclass(slots=True)
+class PublicYear:
+    year: int
+    came: int = 0
+    suggested: int = 0
+    honours: list[str] = field(default_factory=list)
+
+
+def public_years(mandate: Mandate) -> list[PublicYear]:
+    """The latest year first."""
+    found = {known.year: PublicYear(known.year, known.came) for known in mandate.duty_years.all()}
+    counted = Record.objects.filter(mandate=mandate, state=RecordState.VERIFIED, kind__in=(*SUGGESTED, Kind.HONOUR))
+    for fact in once_each(mandate.deputy.congress, facts_of(counted.order_by("day", "pk"))):
+        year = found.setdefault(fact.day.year, PublicYear(fact.day.year))
+        if fact.kind == Kind.HONOUR:
+            year.honours.append(fact.title)
+        else:
+            year.suggested += fact.quantity
+    return sorted(found.values(), key=lambda year: -year.year)

@@ -1,0 +1,44 @@
+"""The ways back on the pages of an appraisal."""
+
+from django.urls import reverse
+from django.utils.translation import gettext_lazy as _
+
+from evaluation.base.core.undoing.reversals import Reversal, fixed_page, page_by_code, register
+from evaluation.outcomes.appraisal import actions
+from evaluation.outcomes.appraisal.models import AppraisalObjection
+
+
+def _row_page(objection: AppraisalObjection) -> str:
+    return reverse("deputy_appraisal", args=[objection.appraisal.code, objection.mandate_id])
+
+
+register(
+    Reversal(
+        actions.delete_appraisal,
+        _("Delete appraisal"),
+        _(
+            "For the wrong year or a trial. Its imported scores, exemptions and objections are deleted; duty records "
+            "and points stay. If deputies were asked to check it, give a reason: they are told."
+        ),
+        page=page_by_code("appraisal"),
+        then=fixed_page("appraisals"),
+    ),
+    Reversal(
+        actions.call_off_check,
+        _("Call off the check"),
+        _("The deputies are told your reason and no longer see their scores. You can ask them again later."),
+        page=page_by_code("appraisal"),
+    ),
+    Reversal(
+        actions.withdraw_objection,
+        _("Withdraw objection"),
+        _("The objection is removed and needs no reply. It can be made again."),
+        page=_row_page,
+    ),
+    Reversal(
+        actions.take_back_reply,
+        _("Take back the reply"),
+        _("The objection waits for a reply again. The deputy is told your reason."),
+        page=_row_page,
+    ),
+)

@@ -1,0 +1,35 @@
+from django.utils.translation import gettext_lazy as _
+
+from evaluation.base.core.pages.site_map import (
+    EVALUATION,
+    Chapter,
+    MenuArea,
+    OptionalArea,
+    add_guide,
+    add_menu_entry,
+)
+from evaluation.base.roster.models import Congress
+from evaluation.base.roster.states import Role
+from evaluation.work.duty.models import Activity, Record
+
+OPTIONAL = OptionalArea(
+    "figures",
+    _("Statistics"),
+    _("Figures and charts on deputies and their work, also of lower-level congresses."),
+    lambda congress: [
+        Activity.objects.filter(congress=congress),
+        Record.objects.filter(congress=congress),
+        Congress.objects.filter(parent=congress, withdrawn_at=None),
+    ],
+)
+add_menu_entry(
+    MenuArea(_("Statistics"), order=65), "figures", _("Statistics"), {Role.ORGANISER, Role.PRESIDIUM}, optional=OPTIONAL
+)
+add_guide(Chapter.ALL_YEAR, "read-the-statistics", order=65, paths=["figures"])
+_RETURNS = ("subordinates", "annual-return", "returns")
+add_menu_entry(
+    EVALUATION, "returns_home", _("Annual returns"), {Role.ORGANISER, Role.PRESIDIUM}, order=95, paths=_RETURNS
+)
+add_guide(Chapter.EVALUATION, "sum-up-the-towns", order=75, paths=_RETURNS)
+add_menu_entry(EVALUATION, "term_table", _("The whole term"), {Role.ORGANISER, Role.PRESIDIUM}, order=90)
+add_guide(Chapter.EVALUATION, "see-the-whole-term", order=72, paths=["term-table"])

@@ -1,0 +1,146 @@
+"""The term's table, on the page and in Excel. On the page a year is one cell; in Excel each measure has a column."""
+
+from collections.abc import Iterator, Sequence
+from decimal import Decimal
+from typing import Any
+
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.html import format_html, format_html_join
+from django.utils.safestring import SafeString
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from documents.speaking import in_chinese
+from evaluation.base.core.tables import Column, Table
+from evaluation.base.core.wording import join_clauses
+from evaluation.outcomes.appraisal.presenters.file_year import FileYear, dated_problem
+from evaluation.outcomes.figures.term.account import DeputyTerm, TermAccount, mark_of, origin_of
+from evaluation.outcomes.figures.term.papers import term_sheet
+
+_SHORT_NAME = 4  # signs; a longer one may have to break on a phone
+_BREAK = SafeString("<br>")
+
+
+class _YearColumn(Column):
+    def __init__(self, heading: str, year: int, **options: Any) -> None:
+        super().__init__(heading, accessor="name_order", **options)
+        self.year = year
+
+    def render(self, record: DeputyTerm) -> object:  # type: ignore[override]  # called by name
+        told = record.years.get(self.year)
+        if told is None:
+            return record.report_in(self.year)
+        lines = [format_html('<a href="{}">{}</a>', *link) for link in self._links(record, told)]
+        if not told.outcome:
+            return SafeString("<br>".join(["—", *lines]))
+        if origin := origin_of(told):
+            lines[0] += format_html(' <small class="soft nowrap">{}</small>', origin)
+        details = [format_html('<small class="nowrap">{}</small>', votes) for votes in told.votes_without_grade]
+        details += [format_html('<span class="state wait">{}</span>', note) for note in record.notes_in(self.year)]
+        lines[1:1] = details
+        return SafeString("<br>".join(lines))
+
+    def _links(self, record: DeputyTerm, told: FileYear) -> Iterator[tuple[str, str]]:
+        """Yield each fact of the year after the address of its ground."""
+        in_duty_file = f"{record.duty_file_address}#year-{self.year}"
+        if outcome := told.outcome and told.outcome + mark_of(told):
+            yield reverse("result", args=[told.assessment_code]) if told.result else in_duty_file, outcome
+        if told.invited:
+            yield in_duty_file, told.attended
+        if told.points:
+            yield f"{record.points_address}?year={self.year}", _("Duty points: %(points)s") % {"points": told.points}
+        if told.appraisal_code and told.band_in_words:
+            yield reverse("deputy_appraisal", args=[told.appraisal_code, record.mandate.pk]), told.band_in_words
+        elif told.band:
+            yield in_duty_file, told.band_in_words
+
+    def value(self, record: DeputyTerm) -> object:
+        return record.report_in(self.year)
+
+
+class _AttendanceColumn(_YearColumn):
+    def value(self, record: DeputyTerm) -> object:
+        told = record.years.get(self.year)
+        return told.attended if told and told.invited else ""
+
+
+class _PointsColumn(_YearColumn):
+    def value(self, record: DeputyTerm) -> object:
+        told = record.years.get(self.year)
+        return Decimal(told.points) if told and told.points else None
+
+
+class _BandColumn(_YearColumn):
+    def value(self, record: DeputyTerm) -> object:
+        told = record.years.get(self.year)
+        return told.with_honour(told.band) if told else ""
+
+
+class TermTable(Table):
+    looks = "cards brief named"
+    has_title_row = True
+    name = Column(gettext_lazy("Name"), order_by="name_order")
+    constituency = Column(gettext_lazy("Constituency"), order_by="constituency")
+    group = Column(gettext_lazy("Group"), order_by="group_order")
+    problems = Column(gettext_lazy("Open problems"), accessor="problems_in_words", order_by="open_count")
+    standing = Column(gettext_lazy("Reports this term"), order_by="times_reported")
+    service = Column(gettext_lazy("Time in office"), visible=False)
+
+    def __init__(self, account: TermAccount, rows: Sequence[DeputyTerm], title: str) -> None:
+        self.account, self.title = account, title
+        years = dict(_year_columns(account))
+        places = "constituency", "group"
+        super().__init__(
+            list(rows),
+            extra_columns=list(years.items()),
+            sequence=("name", *places, *years, "..."),
+            exclude=[place for place in places if not any(getattr(row, place) for row in account.rows)],
+        )
+
+    def notes(self) -> Sequence[str]:
+        with in_chinese():
+            paper = term_sheet(self.account, self.data.data)
+        day = timezone.localdate()
+        return paper.coverage, paper.note, f"{paper.round.issuer}\u3000\u3000{day.year}年{day.month}月{day.day}日"
+
+    def complete(self, rows: Sequence[DeputyTerm]) -> None:
+        self.account.fill(rows)
+
+    def render_name(self, value: str, record: DeputyTerm) -> SafeString:
+        looks = "nowrap" if len(value) <= _SHORT_NAME else ""
+        link = format_html('<a class="{}" href="{}">{}</a>', looks, record.duty_file_address, value)
+        notes = join_clauses(filter(None, [record.seat, record.service]))
+        return format_html('{}<br><small class="soft">{}</small>', link, notes) if notes else link
+
+    def value_name(self, value: str) -> str:
+        return value
+
+    def render_problems(self, record: DeputyTerm) -> str:
+        earlier = reverse("list_items", fragment="earlier") if record.open_count else ""
+        links = [
+            (reverse("item", args=[code]) if code else earlier, dated_problem(words, year))
+            for year, words, code in record.open_problems
+        ]
+        return format_html_join(_BREAK, '<a href="{}">{}</a>', links) or "—"
+
+    def value_problems(self, value: str) -> str:
+        return value
+
+    def render_standing(self, value: str, record: DeputyTerm) -> str:
+        return value if record.reported else format_html('<span class="state wait">{}</span>', value)
+
+    def value_standing(self, value: str) -> str:
+        return value
+
+
+def _year_columns(account: TermAccount) -> Iterator[tuple[str, Column]]:
+    for year in account.years:
+        named = {"year": year}
+        yield f"year_{year}", _YearColumn(_("Year %(year)s") % named, year, order_by=f"order_by_year__{year}")
+        if account.has("attendance", year):
+            yield f"attendance_{year}", _AttendanceColumn(_("Attendance in %(year)s") % named, year, visible=False)
+        if account.has("points", year):
+            yield f"points_{year}", _PointsColumn(_("Points in %(year)s") % named, year, visible=False)
+        if account.has("band", year):
+            yield f"band_{year}", _BandColumn(_("Appraisal in %(year)s") % named, year, visible=False)

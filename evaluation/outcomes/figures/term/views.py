@@ -1,0 +1,130 @@
+"""The page of a term, with its Excel and Word files, and the upload of earlier reports."""
+
+from functools import reduce
+from operator import or_
+
+from django.http import Http404, HttpResponse
+from django.shortcuts import render
+from django.utils import timezone
+from django.utils.translation import get_language, gettext_lazy
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_safe
+
+from documents.forms.answering import posted
+from documents.papers import file_name
+from documents.speaking import in_chinese
+from evaluation.base.core import papers
+from evaluation.base.core.tables import by_name, looked_for, render_list, word_filter
+from evaluation.base.core.views import answer, only_for, only_who_may
+from evaluation.base.core.wording import join_words
+from evaluation.base.roster.models import Term
+from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.roster.seats.terms import term_on, terms_of
+from evaluation.base.roster.states import Role
+from evaluation.base.roster.views.table_imports import receive_table
+from evaluation.cycle.plan.transitions import TIE_NAMES
+from evaluation.outcomes.appraisal.forms.appraisals import TableFileForm
+from evaluation.outcomes.figures.term.account import DeputyTerm, TermAccount
+from evaluation.outcomes.figures.term.importer import ReportsImporter
+from evaluation.outcomes.figures.term.papers import place_of, term_sheet
+from evaluation.outcomes.figures.term.tables import TermTable
+from evaluation.outcomes.figures.term.transitions import IMPORT_REPORTS
+
+_SHOWN = {
+    "": gettext_lazy("All deputies"),
+    "never": gettext_lazy("Not reported this term"),
+    "open": gettext_lazy("With open problems"),
+    "left": gettext_lazy("Left during the term"),
+}
+
+
+class _Selection:
+    """What the address asks for: `?term=5&group=3&level=town&show=never&q=王`."""
+
+    def __init__(self, request: MemberRequest, term: Term) -> None:
+        asked = request.GET
+        self.show = asked["show"] if asked.get("show") in _SHOWN else ""
+        self.typed, self.sort = looked_for(request), asked.get("sort", "")
+        self.account = TermAccount(term, request.membership, group=asked.get("group", ""), level=asked.get("level", ""))
+
+    def rows(self) -> list[DeputyTerm]:
+        rows = self.account.rows
+        if self.typed:
+            named = reduce(or_, (word_filter(lookup, self.typed) for lookup in by_name("deputy__")))
+            matching = set(self.account.mandates.filter(named).values_list("pk", flat=True))
+            rows = [row for row in rows if row.mandate.pk in matching]
+        if self.show == "open" or self.sort.lstrip("-").startswith(("year_", "problems")):
+            self.account.fill(rows)
+        match self.show:
+            case "never":
+                return [row for row in rows if not row.reported]
+            case "open":
+                return [row for row in rows if row.open_count]
+            case "left":
+                return [row for row in rows if row.has_left]
+        return rows
+
+    @property
+    def words(self) -> str:
+        account = self.account
+        level = _("Deputy (%(level)s)") % {"level": account.levels[account.level]} if account.level else ""
+        parts = [account.groups.get(account.group or 0), level, self.show and _SHOWN[self.show], self.typed]
+        return join_words(str(part) for part in parts if part)
+
+    def table(self) -> TermTable:
+        title = _("Duty record of term %(number)s") % {"number": self.account.term.in_words}
+        title = place_of(self.account) + title if get_language().startswith("zh") else title
+        return TermTable(self.account, self.rows(), f"{title}（{self.words}）" if self.words else title)
+
+
+@require_safe
+@only_for(Role.ORGANISER, Role.PRESIDIUM)
+def term_table(request: MemberRequest) -> HttpResponse:
+    """Show a term's table, by default today's. Export with `?format=xlsx`, `?as=word` or `?as=pdf`."""
+    congress_id, asked = request.membership.congress_id, request.GET.get("term")
+    terms = terms_of(congress_id)
+    if not terms:
+        return render(request, "figures/term.html")
+    named = (term for term in terms if str(term.number) == asked)
+    term = next(named, None) if asked else term_on(congress_id, timezone.localdate())
+    if term is None:
+        raise Http404
+    selection = _Selection(request, term)
+    if request.GET.get("as") in {"word", "pdf"}:
+        return _send_paper(request, selection)
+    account = selection.account
+    context = {"terms": terms, "term": term, "selection": selection, "account": account, "shown": _SHOWN}
+    context |= {"untied": account.untied, "may_tie": TIE_NAMES.role_may(request.membership)}
+    return render_list(request, selection.table(), "figures/term.html", context | {"figures": _figures(account)})
+
+
+def _figures(account: TermAccount) -> list[tuple[str, object]]:
+    serving = len(account.serving)
+    return [
+        (_("Serving deputies"), serving),
+        (_("Of them, reported this term"), account.covered),
+        (_("Coverage of the term"), account.share),
+        (_("Of them, not reported"), serving - account.covered),
+    ]
+
+
+def _send_paper(request: MemberRequest, selection: _Selection) -> HttpResponse:
+    with in_chinese():
+        table = selection.table()
+        table.order_by = selection.sort
+        paper = term_sheet(selection.account, list(table.data), selection.words)
+    data = papers.render_for(request.membership.congress, paper)
+    return papers.send_word(data, file_name(paper), pdf=request.GET["as"] == "pdf")
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(IMPORT_REPORTS)
+def import_reports(request: MemberRequest) -> HttpResponse:
+    """Take the office's list of earlier reports to its preview."""
+
+    def receive(*, data: bytes, **_others: object) -> HttpResponse:
+        name = str(getattr(request.FILES.get("table"), "name", ""))
+        return receive_table(request, ReportsImporter(request.membership), name, data)
+
+    form = TableFileForm(posted(request), request.FILES or None)
+    return answer(request, receive, form, template="figures/import_reports.html", then=lambda preview: preview)

@@ -1,0 +1,533 @@
+"""Importing a ledger and opening balances. Ledgers that are only tried are in `views.ledgers`."""
+
+import re
+from collections import defaultdict
+from collections.abc import Callable, Hashable
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from fractions import Fraction
+from functools import cache, lru_cache, partial
+from typing import Any, ClassVar, cast
+
+from django.db.models import Q, QuerySet
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.formats import date_format
+from django.utils.functional import cached_property
+from django.utils.text import format_lazy
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from evaluation.base.core.recording import event_day_error
+from evaluation.base.core.texts import clean_text
+from evaluation.base.core.wording import join_clauses, join_words, labelled
+from evaluation.base.roster.errors import ImportBuiltOn
+from evaluation.base.roster.importing.differences import Row
+from evaluation.base.roster.importing.importer import ISSUED_SINCE, Saved, check_not_built_on, year_of_most
+from evaluation.base.roster.importing.replacing import ISSUED, History, Replacement, ReplacingImporter
+from evaluation.base.roster.models import Congress, Mandate, Membership, TableImport
+from evaluation.base.table_reader.cells import NOTHING
+from evaluation.base.table_reader.layouts import Layout
+from evaluation.base.table_reader.records import Reading, Record
+from evaluation.outcomes.points.actions.ledgers import import_ledger, withdraw_ledger
+from evaluation.outcomes.points.appraised import too_late_for_appraisal
+from evaluation.outcomes.points.counting import ALL_SO_FAR, CENT, WORTHLESS
+from evaluation.outcomes.points.errors import NoTable
+from evaluation.outcomes.points.importing.colleagues import meet_colleagues, without_corrected
+from evaluation.outcomes.points.importing.corrections import LedgerComparison, changed_points, replaced_by, stored_rows
+from evaluation.outcomes.points.importing.doubts import mark_sums, name_identical, without_deleted, without_missed
+from evaluation.outcomes.points.importing.kept_files import BALANCES, balances_layout, kept_ledger_layout
+from evaluation.outcomes.points.importing.listed import ask_about_listed, mark_further
+from evaluation.outcomes.points.importing.near_days import put_on_activity_days
+from evaluation.outcomes.points.importing.own_totals import OwnTotals, ScoredRow, Stored
+from evaluation.outcomes.points.importing.partial_files import pair_redated, pair_renamed, part_reworded
+from evaluation.outcomes.points.importing.periods import period_in
+from evaluation.outcomes.points.importing.shared_rows import (
+    compare_shared,
+    file_of,
+    records_behind,
+    shared_with,
+    sharing_after,
+)
+from evaluation.outcomes.points.importing.within_sums import ask_about_sums, mark_forgotten
+from evaluation.outcomes.points.ledger.entering import LedgerRow, Meaning, meaning_of, records_of
+from evaluation.outcomes.points.models import LedgerImport, Quarter
+from evaluation.outcomes.points.presenters.quarters import title_of
+from evaluation.outcomes.points.queries import rules_of, table_of
+from evaluation.outcomes.points.rules import CO_SIGNER, LEAD, OPENING, TOTALS_ALONE, Line, Table
+from evaluation.outcomes.points.schemes import line_for
+from evaluation.outcomes.points.transitions import IMPORT_LEDGER
+from evaluation.work.duty.attendance.near_days import SCORED_ALIKE
+from evaluation.work.duty.attendance.summed_rows import SHARED_QUESTIONS
+from evaluation.work.duty.forms import READERS_OF_RECORDS
+from evaluation.work.duty.kinds import OPENING_ITEM, Kind
+from evaluation.work.duty.models import Record as DutyRecord
+from evaluation.work.duty.records.mandates import MandatesByName, span_of
+from evaluation.work.duty.records.row_words import PERIOD, months_in, unmarked
+from evaluation.work.duty.states import Origin, Reason, RecordState
+from voting.count.scoring import decimal_text
+
+_ROLE_IN_ITEM = {
+    CO_SIGNER: re.compile(r"(?!.*(?:领衔|牵头|第一|单独|[或、和及/])).*(?:附议|联名)"),
+    LEAD: re.compile(r"(?!.*(?:附议|联名|或)).*领衔"),
+}
+LONGEST_ROLE = 20
+MOST_CHANGED = 20  # rows named
+MOST_IN_A_ROW = 999
+WHOSE_FIGURES, OF_LEDGER, OF_TABLE = "value:figures:分值:", "以台账为准", "以积分表为准"
+REASONS = {
+    "(?<!非)(?<!不[是属])本职": Reason.OWN_JOB,
+    "重复": Reason.TWICE,
+    "(?:无|缺少?|没有)佐证": Reason.NO_EVIDENCE,
+}
+
+
+_number = lru_cache(maxsize=1_000)(Decimal)  # a long ledger has few different quantities
+
+
+class LedgerImporter(ReplacingImporter):
+    """The target is the year whose table the items are matched with."""
+
+    kind = "kept-ledger"
+    button = gettext_lazy("Import ledger")
+    caution = format_lazy(
+        "{} {} {}",
+        gettext_lazy("The same deputy, item and day count only once, and so does a suggestion that is listed already."),
+        gettext_lazy("To move a row to another person, upload the whole ledger."),
+        READERS_OF_RECORDS,
+    )
+    instead_of_undoing = gettext_lazy("Import the corrected spreadsheet, and select “Replace earlier import”.")
+    our_total = gettext_lazy("The same rows, counted here")
+    totals_are = gettext_lazy("Points for the year")
+    shares: ClassVar[tuple[str, ...]] = SHARED_QUESTIONS
+    sure_likeness = 1  # the same deputy, day and item
+
+    def __init__(self, by: Membership, target: str = "") -> None:
+        super().__init__(by, target)
+        IMPORT_LEDGER.permit(by, by.congress)
+        self.year, self.today = int(target[:4]), timezone.localdate()
+        self.rules = rules_of(by.congress, self.year)
+        if self.rules is TOTALS_ALONE and self.kind != BALANCES.kind:
+            raise NoTable(year=self.year)
+        self.rows: list[ScoredRow] = []
+        self._corrected: list[ScoredRow] = []  # as a replacement saves them
+        self._checked: Reading | None = None
+        self._meaning = cache(partial(_find_meaning, self.rules))  # no cycle: a long reading is freed at once
+
+    @property
+    def layout(self) -> Layout:
+        return kept_ledger_layout(self.rules, self.year)
+
+    @property
+    def memory(self) -> str:
+        """What was matched when a ledger was tried is not asked again."""
+        return "ledger"
+
+    @property
+    def back(self) -> str:
+        return reverse("points", query={"year": self.year})
+
+    @cached_property
+    def people(self) -> MandatesByName:
+        return MandatesByName.of(self.by.congress_id)
+
+    def target_of(self, reading: Reading) -> str:
+        year = year_of_most(record.values.get("day") for record in reading.records)
+        return str(year) if year and table_of(self.by.congress, year) else self.target
+
+    def check(self, reading: Reading) -> None:
+        self._checked, self.rows = reading, self._rows_in(reading)
+
+    def save(self, reading: Reading) -> Saved:
+        IMPORT_LEDGER.lock(self.by, self.by.congress)
+        listed = self.rows if reading is self._checked else self._rows_in(reading)
+        rows = self._unknown(listed)
+        if not rows:
+            return Saved(_("Nothing was added: every row had been imported before."))
+        imported = import_ledger(congress=self.by.congress, rows=rows, by=self.by)
+        undo = {"import": imported.pk, "shared": sorted(records_behind(listed))}
+        return Saved(_("Rows taken into the points ledger: %(count)s.") % {"count": len(rows)}, undo)
+
+    def imports(self) -> QuerySet[TableImport]:
+        own = TableImport.objects.filter(congress=self.by.congress_id, kind=self.kind)
+        of_year = LedgerImport.objects.filter(congress=self.by.congress_id, years=[self.year])  # under any target
+        ids = list(of_year.values_list("pk", flat=True))
+        return own.filter(Q(target__startswith=str(self.year)) | Q(undo__import__in=ids))
+
+    def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:
+        """Where the earlier ledger's own scores counted, the corrected one's do, unless the office says otherwise."""
+        comparison = LedgerComparison(self.by.congress_id, self.rules, self._key)
+        years = {self.year, *(int(each.row.day[:4]) for each in self.rows)}
+        records = stored_rows(self.by.congress_id, history, years, balances=self.kind == BALANCES.kind)
+        stored, self._corrected = [comparison.stored(record) for record in records], self.rows
+        checked = {row.key for row in stored if row.source.row.checked}
+        if WHOSE_FIGURES not in reading.findings.answers and any(self._key(each.row) in checked for each in self.rows):
+            self._corrected = [replace(each, row=_as_scored(each)) for each in self.rows]
+        return stored, [comparison.listed(each) for each in self._corrected]
+
+    @staticmethod
+    def _key(row: LedgerRow) -> Hashable:
+        return row.mandate, row.day, row.kind, row.item, row.role, _number(row.quantity)
+
+    def shared_keys(self, done: TableImport, stored: list[Row]) -> set[Hashable]:
+        shared = shared_with([done])
+        return {row.key for row in stored if row.source.pk in shared}
+
+    def check_replacement(self, replacement: Replacement) -> None:
+        self._check_figures(replacement.reading)
+        if replacement.in_part:
+            pair_redated(replacement, self._corrected)
+            pair_renamed(replacement, self._corrected)
+            part_reworded(replacement)
+        compare_shared(replacement)
+        differences = replacement.differences
+        outgoing, incoming = [row.source for row in differences.outgoing], self._incoming(replacement)
+        self._ask_about_listed(replacement)
+        replacement.totals = changed_points(self.by.congress, outgoing, incoming)
+        replacement.notes += self.issued({int(each.row.day[:4]) for each in (*outgoing, *incoming)})
+
+    def _ask_about_listed(self, replacement: Replacement) -> None:
+        """Also about unchanged rows: the list of suggestions may have come since."""
+        chosen, differences = {done.pk for done in replacement.replaced}, replacement.differences
+        keys = {f"record:{row.source.pk}" for row in replacement.stored if row.imported in chosen and not row.stays}
+        again = {each.stored.key: each for each in self._corrected if each.stored and each.stored.key in keys}
+        rows = {each.key: each for each in (*again.values(), *self._incoming(replacement))}
+        without = {*again, *(f"record:{row.source.pk}" for row in differences.outgoing)}
+        ask_about_listed(self.by.congress, self.rules, list(rows.values()), replacement.reading.findings, without)
+
+    def _check_figures(self, reading: Reading) -> None:
+        if any(each.points is not None or each.total is not None for each in self._corrected):
+            compared = OwnTotals(self.by.congress, self.rules, self._corrected, reading.findings, alone=True)
+            reading.totals[:] = compared.totals
+            if compared.differing and reading.findings.answers.get(WHOSE_FIGURES) not in {OF_LEDGER, OF_TABLE}:
+                reading.findings.warn("refused", 0, "", **_whose_figures(compared), doubt=1)
+
+    def _incoming(self, replacement: Replacement) -> list[ScoredRow]:
+        return [row.source for row in replacement.differences.incoming]
+
+    def replace(self, replacement: Replacement) -> Saved:
+        """The records that go are withdrawn, and the next count posts the counter-entries."""
+        IMPORT_LEDGER.lock(self.by, self.by.congress)
+        outgoing = replacement.differences.outgoing
+        replaced, rows = replaced_by(replacement.differences, self._incoming(replacement))
+        sharing, is_shared_otherwise = sharing_after(replacement, self._corrected)
+        if not (outgoing or rows or is_shared_otherwise):
+            return Saved("")
+        years = {int(row.source.row.day[:4]) for row in outgoing}
+        imported = import_ledger(congress=self.by.congress, rows=rows, by=self.by, replaces=replaced, years=years)
+        return Saved("", {"import": imported.pk, **sharing})
+
+    def check_undo(self, done: TableImport) -> None:
+        check_not_built_on(done, *_imported(done).years, now=str(self.instead_of_undoing))
+        for other in self.imports().filter(undone_at=None, undo__has_key="passed").defer("data"):
+            if done.pk in other.undo["passed"].values():  # the row would outlast both ledgers
+                why = _("“%(name)s” has since been imported.") % {"name": file_of(other)["file"]}
+                raise ImportBuiltOn(why=why, now=str(self.instead_of_undoing))
+
+    def doubts_about_undoing(self, done: TableImport) -> list[str]:
+        imported = _imported(done)
+        since = Quarter.objects.filter(
+            congress=done.congress_id, year__in=imported.years, published_at__gte=done.saved_at
+        )
+        counted = records_of(imported).filter(state=RecordState.VERIFIED)
+        doubt = _("%(quarter)s was published with points from this import. The published sheet keeps them.")
+        shared = shared_with(self.imports().filter(undone_at=None, replaced_by=None).defer("data"))
+        later = {shared[pk]: None for pk in counted.values_list("pk", flat=True) if pk in shared} if shared else {}
+        lost = _("%(who)s has some of these rows too, in “%(file)s”. Import that file again after undoing.")
+        return [lost % file_of(other) for other in later] + [
+            doubt % {"quarter": title_of(quarter)}
+            for quarter in since
+            if imported.replaces or counted.filter(day__year=quarter.year, day__lte=quarter.last_day).exists()
+        ]
+
+    def undo(self, done: TableImport) -> None:
+        self.check_undo(done)
+        withdraw_ledger(_imported(done), self.by)
+
+    def _rows_in(self, reading: Reading) -> list[ScoredRow]:
+        rows = [self._scored(reading, record, row) for record in reading.records if (row := self._row(reading, record))]
+        put_on_activity_days(self.by.congress_id, self.rules, rows, reading.findings)
+        mark_forgotten(rows, reading.findings)
+        mark_sums(self.by.congress, rows, reading.findings)
+        unknown = self._unknown(rows)
+        if self.kind != BALANCES.kind and meet_colleagues(self.by, rows, reading.findings):
+            unknown = self._unknown(rows)
+        if repeated := len(rows) - len(unknown):
+            reason = _("Rows that were imported before and are left out: %(count)s.") % {"count": repeated}
+            reading.findings.warn("refused", 0, reason=reason, adding=1)
+        rows = without_corrected(self.by, self.kind, rows, reading.findings)
+        rows = without_deleted(self.by.congress_id, rows, reading.findings)
+        rows = without_missed(self.by.congress_id, self.rules, rows, reading.findings)
+        if self.kind != BALANCES.kind:
+            name_identical(rows, reading.findings)
+        ask_about_sums(self.by.congress, rows, reading.findings)
+        mark_further(rows, reading.findings.answers)
+        ask_about_listed(self.by.congress, self.rules, [each for each in rows if each.is_new], reading.findings)
+        if refused := sum(bool(each.row.refused) for each in rows if each.is_new):
+            reason = _("Rows that are kept as refused claims and count nowhere: %(count)s.") % {"count": refused}
+            reading.findings.warn("refused", 0, reason=reason)
+        for year in sorted({int(each.row.day[:4]) for each in rows}):
+            if reason := too_late_for_appraisal(self.by.congress_id, year):
+                reading.findings.warn("refused", 0, reason=reason, adding=1)
+        if not reading.errors and any(each.points is not None or each.total is not None for each in rows):
+            self._compare(reading, rows)
+        return rows
+
+    def _scored(self, reading: Reading, record: Record, row: LedgerRow) -> ScoredRow:
+        values: dict[str, Any] = record.values
+        is_inferred = not reading.cell(f"cell:{record.row}:quantity")
+        return ScoredRow(
+            record.row, values["name"], row, values["points"], values["total"], is_count_inferred=is_inferred
+        )
+
+    def _compare(self, reading: Reading, rows: list[ScoredRow]) -> None:
+        """Where the table would score rows otherwise, the office says once whose figures count."""
+        chosen = reading.findings.answers.get(WHOSE_FIGURES)
+        for each in rows if chosen == OF_LEDGER else ():
+            each.row = _as_scored(each)
+        compared = OwnTotals(self.by.congress, self.rules, rows, reading.findings)
+        reading.totals[:] = OwnTotals(self.by.congress, self.rules, rows, reading.findings, alone=True).totals
+        pairs = zip(compared.totals, reading.totals, strict=True)
+        if other := [labelled(year.name, year.ours) for year, own in pairs if year.ours != own.ours]:
+            reason = _("With what the system has besides, such as attendance and deductions, the year comes to: %s.")
+            named = join_clauses(other[:MOST_CHANGED]) + "…" * (len(other) > MOST_CHANGED)
+            reading.findings.warn("refused", 0, reason=reason % named, adding=1)
+        if changed := compared.changed:
+            reason = _(
+                "These rows were imported before and keep their points unless you replace that import: %(rows)s."
+            )
+            rows_named = join_words(changed[:MOST_CHANGED]) + "…" * (len(changed) > MOST_CHANGED)
+            reading.findings.warn("refused", 0, reason=reason % {"rows": rows_named}, adding=1)
+        if compared.differing and chosen not in {OF_LEDGER, OF_TABLE}:
+            reading.findings.error("refused", 0, "", **_whose_figures(compared), adding=1)
+
+    def _unknown(self, rows: list[ScoredRow]) -> list[LedgerRow]:
+        """A ledger grows through the year, and is imported again with its old rows. A struck row stays struck."""
+        days = [day for each in rows for day in (each.row.day, each.written_day) if day] or [self.today.isoformat()]
+        earlier = DutyRecord.objects.filter(
+            congress=self.by.congress_id, origin=Origin.LEDGER, day__range=(min(days), max(days))
+        ).exclude(state=RecordState.WITHDRAWN)
+        known: defaultdict[tuple[object, ...], list[Stored]] = defaultdict(list)
+        columns = "pk", "checked_points", "title", "mandate", "day", "kind", "item", "role", "quantity", "amount"
+        titles = {}
+        for pk, checked, title, mandate, day, *what, quantity, amount in (
+            earlier.order_by("pk").values_list(*columns).iterator()
+        ):
+            key = mandate, day.isoformat(), *what, Decimal(quantity) if amount is None else amount
+            known[key].append(Stored(f"record:{pk}", checked))
+            titles[f"record:{pk}"] = title
+        for each in rows:
+            row = each.row
+            # earlier releases took no quantity from a row's words
+            quantities = (Decimal(row.quantity), *([Decimal(1)] if each.is_count_inferred else []))
+            dates = filter(None, (row.day, each.written_day))
+            keys = ((row.mandate, day, row.kind, row.item, row.role, number) for day in dates for number in quantities)
+            each.stored = next((known[key].pop(0) for key in keys if known[key]), None)
+        for each in rows:
+            # earlier releases took no role from the words of an item
+            if each.stored is None and (row := each.row).role in _ROLE_IN_ITEM:
+                alike = known[row.mandate, row.day, row.kind, row.item, "", Decimal(row.quantity)]
+                each.stored = next(
+                    (alike.pop(at) for at, old in enumerate(alike) if titles[old.key] == row.title), None
+                )
+            each.is_new = each.stored is None
+        return [each.row for each in rows if each.is_new]
+
+    def _row(self, reading: Reading, record: Record) -> LedgerRow | None:
+        values: dict[str, Any] = record.values
+        name, day, item, quantity, role = (values[key] for key in ("name", "day", "item", "quantity", "role"))
+        period = period_in(reading.cell(f"cell:{record.row}:day")) if day else ""
+        first = date(day.year, months_in(period, day)[0], 1) if period else day
+        if error := event_day_error(first):
+            _refuse(reading, record, "day", error)
+            return None
+        mandate = self._mandate(reading, record, first, day, "day") if name and day else None
+        if mandate is None or None in (item, quantity, role):
+            return None
+        line, meaning = self._meaning(item, role[:LONGEST_ROLE])
+        written = reading.cell(f"cell:{record.row}:item") or line.title
+        if line.is_signed and not meaning.role and written != line.title:
+            line, meaning = self._meaning(item, _role_in(written))
+        if line.granted:
+            _refuse(reading, record, "item", _("Everybody has these points already. Leave the row out."))
+            return None
+        if not CENT <= quantity <= MOST_IN_A_ROW:
+            _refuse(reading, record, "quantity", _("Enter a quantity between 0.01 and 999."))
+            return None
+        title = str(values["note"] or written)
+        is_told = not period or (re.search(PERIOD, title) and months_in(title, day) == months_in(period, day))
+        title = clean_text((title if is_told else period + title)[:120], 120)
+        if period:
+            last = span_of(mandate, first, min(day, self.today))[1]
+            day = self._days_of_periods(day.year).get((mandate.pk, meaning.kind, quantity, title), last)
+        own = "" if values["own"] is None else str(values["own"])
+        row = LedgerRow(mandate.pk, day.isoformat(), *meaning, decimal_text(Fraction(quantity)), title, own=own)
+        if role not in WORTHLESS and (values["points"] != 0 or line.worth(meaning.role) <= 0):
+            return row
+        said = f"{role} {values['verdict']} {values['note']}"
+        reason = next((reason for words, reason in REASONS.items() if re.search(words, said)), Reason.OTHER)
+        return row._replace(refused=reason.value, why=clean_text(values["verdict"][:300], 300) or "台账中未予计分")
+
+    @cached_property
+    def _days_of_periods(self) -> Callable[[int], dict[tuple[object, ...], date]]:
+        """A row whose period had not ended got the day of its import, and keeps it when it comes again."""
+        records = DutyRecord.objects.filter(congress=self.by.congress_id, origin=Origin.LEDGER)
+        rows = records.exclude(state=RecordState.WITHDRAWN).values_list("mandate", "kind", "quantity", "title", "day")
+        return cache(lambda year: {(*key, unmarked(title)): day for *key, title, day in rows.filter(day__year=year)})
+
+    def _mandate(self, reading: Reading, record: Record, first: date, last: date, field: str) -> Mandate | None:
+        name = str(record.values["name"])
+        serving = self.people.serving(name, first, last)
+        if len(serving) == 1:
+            return serving[0]
+        if serving or name not in self.people.names:
+            reading.refuse_name(record, self.people.names)
+            return None
+        reason = _("%(name)s was not a deputy on %(day)s. Check the date, and the dates on the roster.")
+        _refuse(reading, record, field, reason % {"name": name, "day": date_format(last)})
+        return None
+
+
+class BalancesImporter(LedgerImporter):
+    """The target is a year, or the day of it up to which the balances cover everything."""
+
+    kind = "balances"
+    shares = ()
+    sure_likeness = 0
+    button = gettext_lazy("Import opening balances")
+    our_total = gettext_lazy("After the import")
+
+    @property
+    def caution(self) -> str:  # type: ignore[override]  # it names the year
+        words = _("These are the points for %(year)s. A deputy has one total a year: the one that was imported last.")
+        return words % {"year": self.year}
+
+    @property
+    def layout(self) -> Layout:
+        return balances_layout(self.year)
+
+    @property
+    def memory(self) -> str:
+        return self.kind
+
+    def check(self, reading: Reading) -> None:
+        """Say how to import a list that has the totals of other years only."""
+        super().check(reading)
+        unread = " ".join(use.word for use in reading.findings.columns if use.field is None)
+        years = sorted(set(re.findall(r"20\d\d", unread)) - {str(self.year)})
+        if years and any(error.code == "columns_lacking" for error in reading.errors):
+            reason = _(
+                "This import is for %(year)s, but the list has points for %(years)s only. Cancel, choose the year on "
+                "the page of points, and send the same file once for each year."
+            )
+            reading.findings.error("refused", 0, reason=reason % {"year": self.year, "years": join_words(years)})
+
+    def remembers(self, question: str) -> bool:
+        """A column that is headed by a year means something else when another year is imported."""
+        return not re.match(r"column:.*20\d\d", question)
+
+    @property
+    def _span(self) -> tuple[date, date]:
+        until = date.fromisoformat(self.target) if "-" in self.target else None
+        return date(self.year, 1, 1), until or min(date(self.year, 12, 31), self.today)
+
+    def _rows_in(self, reading: Reading) -> list[ScoredRow]:
+        """A list of several years has blank cells for those who were no deputies in this one."""
+        for record in list(reading.records):
+            name, is_blank = record.values["name"], reading.cell(f"cell:{record.row}:points") in {"", *NOTHING}
+            if name and is_blank and not self.people.serving(str(name), *self._span):
+                reading.skip(record, "no_content")
+        return super()._rows_in(reading)
+
+    def _scored(self, reading: Reading, record: Record, row: LedgerRow) -> ScoredRow:  # noqa: ARG002 - as inherited
+        return ScoredRow(record.row, str(record.values["name"]), row, Decimal(row.quantity))
+
+    def _compare(self, reading: Reading, rows: list[ScoredRow]) -> None:
+        """A balance counts as it is written, so there is nothing to ask. A deputy has only one."""
+        records, first_rows = {record.row: record for record in reading.records}, dict[object, int]()
+        for each in rows:
+            reading.refuse_repeat(records[each.place], each.row.mandate, first_rows)
+        reading.totals[:] = OwnTotals(self.by.congress, self.rules, rows, reading.findings).totals
+
+    @staticmethod
+    def _key(row: LedgerRow) -> Hashable:
+        return row.mandate
+
+    def _check_figures(self, reading: Reading) -> None:
+        """`check` has compared them."""
+
+    def _incoming(self, replacement: Replacement) -> list[ScoredRow]:
+        return [row.source for row in (*replacement.differences.incoming, *replacement.differences.known)]
+
+    def _unknown(self, rows: list[ScoredRow]) -> list[LedgerRow]:
+        """A balance replaces the one before it, even if that brings an earlier figure back."""
+        return [each.row for each in rows]
+
+    def _row(self, reading: Reading, record: Record) -> LedgerRow | None:
+        (first, last), until = self._span, "-" in self.target
+        mandate = self._mandate(reading, record, first, last, "name") if record.values["name"] else None
+        if mandate is None or record.values["points"] is None:
+            return None
+        begins, ends = span_of(mandate, first, last)
+        return LedgerRow(
+            mandate.pk, (ends if until else begins).isoformat(), Kind.OTHER.value, OPENING_ITEM,
+            ALL_SO_FAR if until else "", str(record.values["points"]), OPENING.title,
+        )  # fmt: skip
+
+
+def _role_in(item: str) -> str:
+    return next((role for role, words in _ROLE_IN_ITEM.items() if words.match(item)), "")
+
+
+def _find_meaning(rules: Table, written: str, role: str) -> tuple[Line, Meaning]:
+    line = cast("Line", line_for(rules, written, role))
+    meaning = meaning_of(rules, line, role, written)
+    return (line if meaning.item else rules.counting(meaning.kind, meaning.role) or line), meaning
+
+
+def _as_scored(scored: ScoredRow) -> LedgerRow:
+    """With the ledger's own score, to count in place of the table's."""
+    is_scored = scored.points is not None and not scored.row.refused
+    return scored.row._replace(checked=str(scored.points)) if is_scored else scored.row
+
+
+def _whose_figures(compared: OwnTotals) -> dict[str, str]:
+    reason = _("Rows that the points table scores otherwise than your ledger: %(count)s. Whose figures count?")
+    rows = join_words(compared.first_differing) + "…" * (compared.differing > len(compared.first_differing))
+    reason %= {"count": compared.differing}
+    return {"reason": f"{reason} {rows}", "question": WHOSE_FIGURES, "choices": f"{OF_LEDGER}\n{OF_TABLE}"}
+
+
+def _imported(done: TableImport) -> LedgerImport:
+    return LedgerImport.objects.defer("rows").get(congress=done.congress_id, pk=done.undo["import"])
+
+
+def _refuse(reading: Reading, record: Record, field: str, reason: str) -> None:
+    reading.findings.error("refused", record.row, reading.word(field), reason=reason, field=field)
+
+
+def _quarter_published(done: TableImport, year: int) -> str:
+    published = Quarter.objects.filter(congress=done.congress_id, year=year, published_at__gte=done.saved_at)
+    if done.kind in {"attendance", "attendance-grid"} and published.exists():
+        return _("Points for %(year)s have since been published.") % {"year": year}
+    return ""
+
+
+def _issued(congress_id: int, year: int) -> list[str]:
+    published = Quarter.objects.filter(congress=congress_id, year=year, published_at__isnull=False).order_by("number")
+    notes = [too_late_for_appraisal(congress_id, year)]
+    if quarters := join_words(map(title_of, published)):
+        notes.append(_("What has been published stays as it is: %(quarters)s.") % {"quarters": quarters})
+    return [note for note in notes if note]
+
+
+def _scored_alike(congress: Congress, year: int, kind: str) -> tuple[str, ...]:
+    table = table_of(congress, year)
+    line = table.rules.counting(kind) if table else None
+    return tuple(line.counts) if line else ()
+
+
+ISSUED_SINCE.append(_quarter_published)
+ISSUED.append(_issued)
+SCORED_ALIKE.append(_scored_alike)

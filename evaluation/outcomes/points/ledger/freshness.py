@@ -1,0 +1,23 @@
+"""Whether anything that points rest on has changed since a year was counted."""
+
+from django.db.models import Q
+
+from evaluation.base.core.models import AuditEvent
+from evaluation.work.duty.models import DutyYear
+from evaluation.work.duty.queries import SUMS_OF_YEARS
+
+# The stages of the audit log in which duty records, attendance, reports and mandates are made or taken back.
+STAGES = (
+    "duty.", "suggestion.", "station.", "result.", "library.withdraw", "library.take_back", "roster.undo",
+    "meeting.close", "meeting.withdraw", "meeting.restore", "meeting.resume",
+    "plan.cancel", "plan.restore", "plan.tie", "plan.untie", "plan.join", "plan.leave",
+    "roster.add_deputy", "roster.import_roster", "succession.record_by_election",
+)  # fmt: skip
+SCORED = Q(*(Q(action__startswith=stage) for stage in STAGES), _connector=Q.OR)
+
+
+def sources_of(congress_id: int, year: int) -> str:
+    """Changes with every logged step of those stages, and with the attendance totals: a check-in is not logged."""
+    last = AuditEvent.objects.filter(SCORED, congress=congress_id).order_by("-pk").values_list("pk", flat=True).first()
+    attended = DutyYear.objects.filter(congress=congress_id, year=year).aggregate(**SUMS_OF_YEARS)
+    return ":".join(map(str, (last or 0, *attended.values())))

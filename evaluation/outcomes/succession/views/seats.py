@@ -1,0 +1,162 @@
+"""Pages of the change of term and of by-elections."""
+
+from datetime import date
+from functools import partial
+
+from django.contrib import messages
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from documents.forms.answering import posted
+from evaluation.base.core.lists.long_exports import leave_to_worker
+from evaluation.base.core.papers import send_office_paper
+from evaluation.base.core.tables import rows_as_excel, wants_excel
+from evaluation.base.core.views import answer, check_form, only_who_may
+from evaluation.base.roster.office import congress_itself
+from evaluation.base.roster.queries import latest_term, mandates_visible_to
+from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.roster.seats.terms import term_before, term_on
+from evaluation.outcomes.succession import queries, transitions
+from evaluation.outcomes.succession.actions import seats
+from evaluation.outcomes.succession.forms import ByElectionForm, ChangeTermForm, PeriodForm, TeamsForm
+from evaluation.outcomes.succession.papers import changes_between
+from evaluation.outcomes.succession.presenters.checklist import Checklist
+from evaluation.outcomes.succession.staffing import teams_of
+
+
+def _list_asked(request: MemberRequest) -> str:
+    """The list from which a shared step was opened."""
+    return "by_elections" if request.GET.get("from") == "by_elections" else "term_change"
+
+
+@require_safe
+@only_who_may(transitions.CHANGE_TERM)
+def term_change(request: MemberRequest) -> HttpResponse:
+    """`?format=xlsx` gives the handover list."""
+    page = Checklist(request.membership)
+    if wants_excel(request):
+        title = _("%(congress)s: end-of-term handover list") % {
+            "congress": congress_itself(request.membership.congress)
+        }
+        signed = [_("Handed over by: ________  Received by: ________  Witnessed by: ________  Date: ________")]
+        return leave_to_worker(request, title, sum(page.counts.values())) or rows_as_excel(
+            request, "handover", title, *page.sheet(), signed=signed
+        )
+    tasks = page.of_term() if page.old else []
+    return render(request, "succession/term_change.html", {"page": page, "tasks": tasks, "next": page.next_of(tasks)})
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@only_who_may(transitions.CHANGE_TERM)
+def change_term(request: MemberRequest) -> HttpResponse:
+    by = request.membership
+    last = latest_term(by)
+    running = last if last and not last.ended_on else None
+    return answer(
+        request,
+        partial(seats.change_term, congress=by.congress),
+        ChangeTermForm(posted(request), ending=running, initial={"number": last.number + 1 if last else None}),
+        template="succession/change_term.html",
+        facts={"page": Checklist(by)},
+        message=_("Term started. Now import the new roster."),
+        then=redirect("term_change"),
+        edits=False,
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@only_who_may(transitions.RESTAFF)
+def restaff_stations(request: MemberRequest) -> HttpResponse:
+    by = request.membership
+
+    def saved(days: int) -> HttpResponse:
+        messages.success(request, _("Saved. Reception days and activities rearranged: %(count)s.") % {"count": days})
+        return redirect(_list_asked(request))
+
+    form = TeamsForm(posted(request), teams=teams_of(by.congress_id), by=by)
+    do = partial(seats.restaff_stations, congress=by.congress)
+    return answer(
+        request, do, form, template="succession/restaff.html", facts={"back": _list_asked(request)}, then=saved
+    )
+
+
+@require_safe
+@only_who_may(transitions.BY_ELECT)
+def by_elections(request: MemberRequest) -> HttpResponse:
+    by, page = request.membership, Checklist(request.membership)
+    vacant, held = list(queries.vacancies(by.congress_id)), list(queries.by_elections(by.congress_id))
+    tasks = page.of_people(is_ready=True) if vacant or any(not row.vacancy.term.ended_on for row in held) else []
+    context = {"page": page, "vacant": vacant, "held": held, "tasks": tasks}
+    return render(request, "succession/by_elections.html", context | {"next": None if vacant else page.next_of(tasks)})
+
+
+@require_safe
+@only_who_may(transitions.BY_ELECT)
+def mandates_notice(request: MemberRequest) -> HttpResponse:
+    """The 公告 about all changes of a period, to read. `?paper=notice` or `report` downloads; `-2`: the second one."""
+    by = request.membership
+    form = PeriodForm(request.GET if "last" in request.GET else _proposed_period(request))
+    changes = (
+        changes_between(by.congress, **form.cleaned_data, cases=queries.visible_to(by)) if form.is_valid() else None
+    )
+    period = "{first:%Y%m%d}-{last:%Y%m%d}".format(**form.cleaned_data) if changes else ""
+    parts = dict(zip(("", "-2"), changes.parts, strict=False)) if changes else {}
+    asked = request.GET.get("paper", "")
+    suffix = "-2" * asked.endswith("-2")
+    if asked and suffix in parts:
+        notice = parts[suffix].notice()
+        paper = parts[suffix].report() if asked.startswith("report") and notice.follows_report else notice
+        return send_office_paper(request, by.congress, paper, period + suffix)
+    notices = [(part.notice(), suffix, period + suffix) for suffix, part in parts.items()]
+    context: dict[str, object] = {"form": form, "notices": notices, "names": changes.names if changes else []}
+    context |= _earlier_term(by.congress_id, **form.cleaned_data) if form.is_valid() else {}
+    return render(request, "succession/mandates_notice.html", context, status=422 if form.errors else 200)
+
+
+def _proposed_period(request: MemberRequest) -> dict[str, object]:
+    today = timezone.localdate()
+    first = request.GET.get("first") or queries.recent_changes_since(request.membership.congress, today)
+    return {"first": first, "last": today}
+
+
+def _earlier_term(congress_id: int, first: date, last: date) -> dict[str, object]:
+    """A notice is about one term. If the period begins in an earlier one, the way to that one's notice."""
+    term = term_on(congress_id, last)
+    before = term_before(term) if term else None
+    if before is None or before.ended_on is None or before.ended_on < first:
+        return {}
+    address = reverse("mandates_notice", query={"first": first, "last": before.ended_on})
+    return {"term": term, "earlier": before, "earlier_address": address}
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@only_who_may(transitions.BY_ELECT)
+def record_by_election(request: MemberRequest, number: int) -> HttpResponse:
+    by = request.membership
+    mandate = get_object_or_404(mandates_visible_to(by), pk=number)
+    check_form(request, transitions.BY_ELECT, mandate)
+    return answer(
+        request,
+        partial(seats.record_by_election, mandate=mandate),
+        ByElectionForm(posted(request), by=by),
+        template="succession/record_by_election.html",
+        facts={"mandate": mandate},
+        message=_("By-election recorded. Add the deputy's details on their page, and go through the steps below."),
+        then=redirect("by_elections"),
+    )
+
+
+@require_POST
+@only_who_may(transitions.TAKE_BACK_BY_ELECTION)
+def take_back_by_election(request: MemberRequest, code: str) -> HttpResponse:
+    held = get_object_or_404(queries.by_elections(request.membership.congress_id), code=code)
+    if seats.take_back_by_election(by_election=held, by=request.membership):
+        messages.success(request, _("By-election taken back. The seat is vacant again."))
+    else:
+        stays = _("By-election taken back. %(name)s stays on the roster: correct or end that mandate on their page.")
+        messages.warning(request, stays % {"name": held.successor.deputy.distinct_name})
+    return redirect("by_elections")

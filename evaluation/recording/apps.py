@@ -1,9 +1,0 @@
-from django.apps import AppConfig
-
-
-class RecordingConfig(AppConfig):
-    name = "evaluation.recording"
-    label = "recording"
-
-    def ready(self) -> None:
-        from evaluation.recording import asks, reversals  # noqa: F401, PLC0415 - models wait for all apps

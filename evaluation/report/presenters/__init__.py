@@ -1,5 +1,0 @@
-"""What pages show about reports."""
-
-from evaluation.report.presenters.report import ReportPage
-
-__all__ = ["ReportPage"]

@@ -1,8 +1,0 @@
-from django.utils.translation import gettext_lazy as _
-
-from evaluation.core.pages.site_map import EVALUATION, Chapter, add_guide, add_menu_entry
-from evaluation.review.queries import OVERSEERS
-from evaluation.roster.states import Role
-
-add_menu_entry(EVALUATION, "list_reviews", _("Work reviews"), OVERSEERS | {Role.DEPARTMENT}, order=65)
-add_guide(Chapter.EVALUATION, "review-a-department", order=95, paths=["reviews"])

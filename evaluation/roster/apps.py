@@ -1,9 +1,0 @@
-from django.apps import AppConfig
-
-
-class RosterConfig(AppConfig):
-    name = "evaluation.roster"
-    label = "roster"
-
-    def ready(self) -> None:
-        from evaluation.roster import reversals  # noqa: F401, PLC0415 - it needs the loaded models

@@ -1,0 +1,1 @@
+"""What deputies do all year: activities, suggestions, liaison stations and reading."""

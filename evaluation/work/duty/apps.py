@@ -1,0 +1,14 @@
+from django.apps import AppConfig
+
+
+class DutyConfig(AppConfig):
+    name = "evaluation.work.duty"
+    label = "duty"
+
+    def ready(self) -> None:
+        """Register prompts and to-dos, which need the models to be loaded."""
+        from evaluation.base.roster.seats.changes import on_seat_change  # noqa: PLC0415
+        from evaluation.work.duty import asks, feeds, reversals, todos  # noqa: F401, PLC0415
+        from evaluation.work.duty.attendance.seating import follow_seats  # noqa: PLC0415
+
+        on_seat_change(follow_seats, first=True)

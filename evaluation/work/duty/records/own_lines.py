@@ -1,0 +1,28 @@
+"""What a deputy's entry needs to know of the points table. That module comes later, and registers its answer here."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from evaluation.base.roster.models import Congress
+
+
+@dataclass(frozen=True, slots=True)
+class ClaimableLine:
+    """`item` is the line's code where `kind` alone does not lead to it. `worth` is its rule in words."""
+
+    kind: str
+    item: str
+    title: str
+    worth: str
+
+    @property
+    def choice(self) -> str:
+        return f"{self.kind}:{self.item}" if self.item else self.kind
+
+
+TABLES: list[Callable[[Congress, int], list[ClaimableLine]]] = []  # (congress, year)
+
+
+def claimable_lines(congress: Congress, year: int) -> dict[str, ClaimableLine]:
+    """By `choice`. Empty without a table in force."""
+    return {line.choice: line for ask in TABLES for line in ask(congress, year)}

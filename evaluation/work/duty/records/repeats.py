@@ -1,0 +1,29 @@
+"""A ledger's row can repeat what is on record already.
+
+Which records it repeats depends on the points table too, so `evaluation.outcomes.points` tells.
+"""
+
+from collections.abc import Callable, Iterable, Iterator
+from datetime import date
+
+from evaluation.base.roster.models import Congress
+from evaluation.work.duty.kinds import Kind
+from evaluation.work.duty.models import Record
+from evaluation.work.duty.queries import Fact
+from evaluation.work.duty.records.row_words import FURTHER, is_in_doubt, subjects_in
+from evaluation.work.duty.states import Origin, RecordState
+
+once_each: Callable[[Congress, Iterable[Fact]], Iterator[Fact]]  # set when the site starts
+
+
+def count_later_rows(congress_id: int, raised: Iterable[tuple[int, date]]) -> int:
+    """The ledger's rows without a title that may pass for suggestions raised before: (mandate, day) of each."""
+    first = {(mandate, day.year): day for mandate, day in sorted(raised, reverse=True)}
+    rows = Record.objects.filter(
+        congress=congress_id, origin=Origin.LEDGER, kind=Kind.SUGGESTION, state=RecordState.VERIFIED,
+        day__year__in={year for _mandate, year in first},
+    ).exclude(title__endswith=FURTHER)  # fmt: skip
+    return sum(
+        not subjects_in(title) and is_in_doubt(title, "", day - first.get((mandate, day.year), day))
+        for mandate, day, title in rows.values_list("mandate", "day", "title")
+    )

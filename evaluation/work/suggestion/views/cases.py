@@ -1,0 +1,158 @@
+"""Views for listing, writing, showing and acting on suggestions."""
+
+from functools import partial
+
+from django.contrib import messages
+from django.db.models import Q
+from django.http import FileResponse, Http404, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_safe
+
+from documents.forms.answering import posted
+from documents.forms.seen import decides_on
+from evaluation.base.cases.photos import send_photo
+from evaluation.base.core.forms.recording import offer_recording
+from evaluation.base.core.tables import render_list, wants_excel
+from evaluation.base.core.views import answer, check_form
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.roster.states import Role
+from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.asks import overdue_at_units
+from evaluation.work.suggestion.forms.moves import ConfineForm, KeyForm, NewDayForm, UntilForm
+from evaluation.work.suggestion.forms.writing import SuggestionForm
+from evaluation.work.suggestion.models import Suggestion
+from evaluation.work.suggestion.presenters import SuggestionPage
+from evaluation.work.suggestion.privacy import say_who_reads
+from evaluation.work.suggestion.queries import (
+    READERS,
+    STILL_OPEN,
+    RuleBook,
+    listed,
+    mandates_of,
+    own,
+    returned_papers,
+    visible_to,
+)
+from evaluation.work.suggestion.recording import readers, reply_before_receipt
+from evaluation.work.suggestion.states import Kind
+from evaluation.work.suggestion.tables import SuggestionsTable
+from evaluation.work.suggestion.transitions import ANSWER, EDIT, HAND_OVER, IMPORT, WRITE
+from evaluation.work.suggestion.views.moves import moves_for, offered
+
+TABS = {"over": ~STILL_OPEN, "key": ~Q(supervision=""), "motions": Q(kind=Kind.MOTION), "all": Q()}
+
+
+@require_safe
+def suggestions(request: MemberRequest) -> HttpResponse:
+    """List suggestions by tab. Deputies see their own by default."""
+    by, show = request.membership, request.GET.get("show", "")
+    writes = by.role == Role.DEPUTY
+    if writes and not show and "q" not in request.GET:
+        show = "own"
+    which = own(by) if show == "own" else TABS.get(show, STILL_OPEN)
+    if show == "late":
+        which = Q(pk__in=overdue_at_units(by.congress_id).values("subject_id"))
+    found = listed(visible_to(by).select_related(None).filter(which if "q" not in request.GET else Q()))
+    order = ("-pk",) if "q" in request.GET else ("-term_id", "-pk")  # matches the index used
+    particulars = by.role == Role.ORGANISER and wants_excel(request)
+    table = SuggestionsTable(found.order_by(*order), RuleBook(by.congress_id), particulars=particulars)
+    facts = {
+        "show": show,
+        "writes": writes and mandates_of(by).exists(),
+        "has_own": writes,
+        "as_deputy": None if writes else _seated_as_deputy(request),
+        "has_any": visible_to(by).exists,  # asked only for those who take steps in bulk
+        "hands_over": HAND_OVER.role_may(by),
+    }
+    facts |= {"answers": ANSWER.role_may(by), "reports": by.role in READERS, "records": by.role == Role.ORGANISER}
+    return render_list(request, table, "suggestion/suggestions.html", facts)
+
+
+def _seated_as_deputy(request: MemberRequest) -> Membership | None:
+    """The reader's own role as a deputy, for somebody who works as a group leader or in the presidium."""
+    here = (role for role in request.memberships if role.congress_id == request.membership.congress_id)
+    return next((role for role in here if role.role == Role.DEPUTY and mandates_of(role).exists()), None)
+
+
+@require_http_methods(["GET", "POST"])
+def write_suggestion(request: MemberRequest) -> HttpResponse:
+    by = request.membership
+    if IMPORT.role_may(by):  # the office writes none of its own
+        return redirect("record_paper_suggestion")
+    WRITE.permit_role(by)
+    mandate = get_object_or_404(mandates_of(by).order_by("pk")[:1])
+    return answer(
+        request,
+        partial(actions.write, mandate=mandate),
+        SuggestionForm(posted(request), request.FILES or None, mandate=mandate),
+        template="suggestion/write_suggestion.html",
+        then=lambda new: redirect("suggestion", new.code),
+    )
+
+
+def suggestion_of(by: Membership, code: str) -> Suggestion:
+    return visible_to(by).filter(code=code).first() or get_object_or_404(returned_papers(by), code=code)
+
+
+@require_safe
+def suggestion(request: MemberRequest, code: str) -> HttpResponse:
+    by = request.membership
+    found = suggestion_of(by, code)
+    return render(request, "suggestion/suggestion.html", {"page": SuggestionPage(found, by), **offered(found, by)})
+
+
+@require_safe
+def suggestion_photo(request: MemberRequest, code: str, number: int) -> FileResponse:
+    return send_photo(suggestion_of(request.membership, code), number)
+
+
+@require_http_methods(["GET", "POST"])
+def edit_suggestion(request: MemberRequest, code: str) -> HttpResponse:
+    found = suggestion_of(request.membership, code)
+    check_form(request, EDIT, found)
+    mandate = found.signers.select_related("mandate").get(leads=True).mandate
+    return answer(
+        request,
+        partial(actions.edit, suggestion=found),
+        SuggestionForm(posted(request), request.FILES or None, mandate=mandate, suggestion=found),
+        template="suggestion/write_suggestion.html",
+        facts={"suggestion": found},
+        then=redirect("suggestion", code),
+    )
+
+
+@require_http_methods(["GET", "POST"])
+def move_suggestion(request: MemberRequest, code: str, name: str) -> HttpResponse:
+    """Show the form for an action in `MOVES`, and run the action on POST."""
+    by = request.membership
+    found = suggestion_of(by, code)
+    move = moves_for(found).get(name)
+    if move is None:
+        raise Http404
+    check_form(request, move.transition, found)
+    form = move.form(posted(request), request.FILES or None, suggestion=found, by=by)
+    say_who_reads(form, move.transition.name, found)
+    decides_on(form, found.title, found, *found.steps.order_by("-pk")[:1])
+
+    def onward(_result: object) -> HttpResponse:
+        if move.transition is ANSWER and (warning := reply_before_receipt(found)):
+            messages.warning(request, warning)
+        return redirect("suggestion", code) if _still_seen(by, found) else redirect("suggestions")
+
+    return answer(
+        request,
+        partial(move.do, suggestion=found),
+        offer_recording(form, request, move.transition, found),
+        template="suggestion/move.html",
+        facts={"suggestion": found, "move": move},
+        message=_("“%(what)s” has been recorded.") % {"what": move.button},
+        then=onward,
+        edits=isinstance(form, ConfineForm | KeyForm | UntilForm | NewDayForm),
+    )
+
+
+def _still_seen(by: Membership, found: Suggestion) -> bool:
+    """A unit loses access to a suggestion after returning it."""
+    return readers(by).filter(pk=found.pk).exists()

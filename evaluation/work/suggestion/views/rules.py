@@ -1,0 +1,56 @@
+"""Views for an office's handling rules. Everyone can read them; the organiser sets them."""
+
+from functools import partial
+
+from django.contrib import messages
+from django.http import HttpResponse
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from documents.forms.answering import posted
+from evaluation.base.core.views import answer
+from evaluation.base.roster.requests import MemberRequest
+from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.forms.rules import RulesForm
+from evaluation.work.suggestion.queries import RuleBook
+from evaluation.work.suggestion.rules import PERIODS, WAITING_DAYS
+from evaluation.work.suggestion.schemes import presets
+from evaluation.work.suggestion.transitions import SET_RULES
+from evaluation.work.suggestion.wording import PERIOD_WORDS
+
+
+@require_http_methods(["GET", "POST"])
+def handling_rules(request: MemberRequest) -> HttpResponse:
+    """Show the current rules and their sources. POST adopts a preset."""
+    by = request.membership
+    if request.method == "POST":
+        SET_RULES.permit(by, by.congress)
+        if chosen := presets().get(request.POST.get("preset", "")):
+            actions.set_rules(congress=by.congress, by=by, rules=chosen)
+            messages.success(request, _("These rules apply to suggestions assigned from today."))
+        return redirect("handling_rules")
+    book = RuleBook(by.congress_id)
+    rules = book.on()
+    lines = [(PERIOD_WORDS[name], getattr(rules, name), rules.basis.get(name, "")) for name in PERIODS]
+    if rules.again_months is None:
+        place = PERIODS.index("again_months")
+        lines[place] = (lines[place][0], rules.reply_months, _("No rule of its own: the time to reply applies."))
+    facts = {"rules": rules, "lines": lines, "versions": book.versions, "sets": SET_RULES.role_may(by)}
+    return render(
+        request, "suggestion/rules.html", facts | {"presets": presets().values(), "waiting_days": WAITING_DAYS}
+    )
+
+
+@require_http_methods(["GET", "POST"])
+def change_rules(request: MemberRequest) -> HttpResponse:
+    by = request.membership
+    SET_RULES.permit_role(by)
+    return answer(
+        request,
+        partial(actions.set_rules, congress=by.congress),
+        RulesForm(posted(request), rules=RuleBook(by.congress_id).on()),
+        template="suggestion/change_rules.html",
+        message=_("The rules have been saved."),
+        then=redirect("handling_rules"),
+    )

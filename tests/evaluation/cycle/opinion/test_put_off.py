@@ -1,0 +1,132 @@
+"""Criticism that waits for a deferred deputy's report can be referred after its year is sealed."""
+
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from documents.bundle.verify import verify
+from documents.errors import Refusal
+from evaluation.base.core.codes import private_code_digest
+from evaluation.base.roster.models import Mandate
+from evaluation.cycle.archive.actions import correct_bundle
+from evaluation.cycle.archive.errors import NothingToCorrect
+from evaluation.cycle.archive.models import Bundle
+from evaluation.cycle.archive.unfinished import unfinished
+from evaluation.cycle.opinion import actions
+from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.opinion.queries import problems_put_off, summary
+from evaluation.cycle.plan.models import Assessment, Plan
+from tests.evaluation.cycle.archive.comparing.test_kept_copies import count, sealed
+from tests.evaluation.cycle.opinion.screen import Screen
+from tests.evaluation.cycle.single.typed import day, hold
+from tests.factories import make_assessment, make_plan
+
+pytestmark = pytest.mark.pages
+CODE, BODY = "ABCDEFGHJKMN", "镇城建办"
+
+
+def criticise_deferred(plan, people):
+    about = make_assessment(plan, people.deputy_mandate)
+    Assessment.objects.filter(pk=about.pk).update(participation="deferred")
+    return about.opinions.create(
+        channel="visit",
+        heard_on=timezone.localdate(),
+        text="路灯坏了",
+        is_problem=True,
+        shows_wording=True,
+        topic=about.topics.create(title="照明问题"),
+        collector=people.insider,
+        code_digest=private_code_digest(CODE),
+    )
+
+
+def resign(people):
+    Mandate.objects.filter(deputy=people.deputy_mandate.deputy).update(ended_on=timezone.localdate() - timedelta(1))
+
+
+@pytest.fixture
+def opinion(people):
+    criticism = criticise_deferred(make_plan(people.town), people)
+    Plan.objects.update(state="sealed")
+    return criticism
+
+
+@pytest.fixture
+def clerk(people, signed_in):
+    return signed_in(people.insider)
+
+
+@pytest.mark.slow
+def test_it_is_reached_from_the_count_referred_and_taken_back(opinion, people, clerk, client):
+    resign(people)
+    about, number, before = opinion.assessment, opinion.pk, Opinion.objects.values().get()
+    listing, page = reverse("list_opinions"), reverse("moderate_opinions", args=[about.code])
+    screen = Screen(clerk, about)
+    assert not screen.at(f"//button[@value='set_aside:{number}']")
+    screen.press(f"refer:{number}", typed={f"note-{number}": BODY})
+    assert BODY in client.post(reverse("look_up"), {"code": CODE}).text
+    assert BODY in clerk.get(page).text
+    assert BODY in clerk.get(f"{listing}?show=all").text
+    assert not problems_put_off(people.insider).exists()
+    assert summary(about) == [("照明问题", 1)]
+    assert "已撤回转交" in screen.press(f"put_back:{number}").answer.text
+    assert Opinion.objects.values().get() == before
+    assert f"{listing}?show=put_off" in clerk.get("/rectification/overview/").text
+    assert page in clerk.get(f"{listing}?show=put_off").text
+
+
+@pytest.mark.slow
+def test_no_later_year_is_promised_for_a_deputy_who_has_left(people, clerk):
+    about = criticise_deferred(make_plan(people.town), people).assessment
+    resign(people)
+    assert "本人述职的年度" not in clerk.get(reverse("moderate_opinions", args=[about.code])).text
+    assert any("尚未处理的意见1条" in line for line in unfinished(about.plan).going_on)
+
+
+def test_its_release_is_neither_taken_back_nor_set_aside(opinion, people):
+    with pytest.raises(Refusal):
+        actions.put_back_opinion(opinion=opinion, by=people.insider)
+    with pytest.raises(Refusal):
+        actions.set_aside_opinion(opinion=opinion, reason="重复", by=people.insider)
+
+
+def test_it_is_either_referred_or_carried_over(opinion, people):
+    later = make_assessment(make_plan(people.town, year=opinion.assessment.plan.year + 1), people.deputy_mandate)
+    actions.refer_opinion(opinion=opinion, body=BODY, by=people.insider)
+    assert not actions.carry_over_opinions(assessments=[later], by=people.insider)
+    actions.put_back_opinion(opinion=opinion, by=people.insider)
+    assert actions.carry_over_opinions(assessments=[later], by=people.insider)
+    with pytest.raises(Refusal):
+        actions.refer_opinion(opinion=opinion, body=BODY, by=people.insider)
+
+
+@pytest.mark.slow
+def test_the_referral_changes_nothing_that_was_sealed(people, clerk):
+    meeting = hold(clerk, reporting="石晚晴", day=day(0))
+    count(clerk, meeting)
+    criticism = criticise_deferred(meeting.plan, people)
+    sealed(people.insider)
+    actions.refer_opinion(opinion=criticism, body=BODY, by=people.insider)
+    bundle = Bundle.objects.get()
+    assert verify(Path(bundle.file.path)) == []
+    with pytest.raises(NothingToCorrect):
+        correct_bundle(bundle=bundle, reason="意见已转交", by=people.insider)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_sealed", [False, True])
+def test_the_voter_reads_why_it_waits(people, client, is_sealed):
+    def said():
+        page = client.post(reverse("look_up"), {"code": CODE}).text
+        return [words in page for words in ("下次述职时", "已不再担任代表", "年度工作已经结束")]
+
+    criticise_deferred(make_plan(people.town), people)
+    Plan.objects.update(state="sealed" if is_sealed else "running")
+    assert said() == [True, False, False]
+    resign(people)
+    assert said() == [False, True, False]
+    actions.refer_opinion(opinion=Opinion.objects.get(), body=BODY, by=people.insider)
+    assert said() == [False, False, is_sealed]

@@ -1,0 +1,141 @@
+"""Rectification at a glance: a number is the number behind it."""
+
+import re
+from datetime import timedelta
+from html import unescape
+from io import BytesIO
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
+from django.utils import timezone
+from PIL import Image
+
+from documents.statements.problems import ProblemCounts
+from evaluation.cycle.rectification.actions import add_item, confirm_resolved
+from evaluation.cycle.rectification.models import Item
+from evaluation.cycle.rectification.overview import Standing, chart_of
+from evaluation.outcomes.figures.statistics import all_parts
+from tests.bench.budgets import PAGE_QUERIES
+from tests.evaluation.cycle.rectification.five import (
+    CLINIC,
+    CODES,
+    LAMPS,
+    ROAD,
+    WATER,
+    handed_in,
+    listed,
+    planned,
+    raise_five,
+    solved,
+)
+from tests.factories import make_assessment
+from tests.people import sign_in
+
+pytestmark = [pytest.mark.pages, pytest.mark.slow]
+OVERVIEW = "/rectification/overview/"
+
+
+@pytest.fixture
+def mixed(assessment, people):
+    """One each: disputed, solved, due, overdue, undecided."""
+    five, by = raise_five(assessment), people.insider
+    for text in (ROAD, LAMPS):
+        solved(five[text], by)
+    confirm_resolved(code=CODES[ROAD], resolved=False, by=by)
+    planned(listed(five[CLINIC], by), by, days=3)
+    late = planned(listed(five[WATER], by), by)
+    Item.objects.filter(pk=late.pk).update(due_on=timezone.localdate() - timedelta(days=1))
+
+
+@pytest.mark.parametrize("way", ["year", "group"])
+def test_each_number_leads_to_that_many_items(mixed, people, way):
+    office = sign_in(people.insider)
+    page = office.get(OVERVIEW, {"by": way})
+    links = re.findall(r'<a href="(/rectification/\?show=[^"]+)">(\d+)</a>', page.text)
+    assert [int(number) for _address, number in links] == [2, 1, 1, 1]
+    for address, number in links:
+        assert len(office.get(unescape(address)).context["table"].rows) == int(number)
+    assert page.context["drawn"]["rows"][0][1] == [1, 1, 1, 1, 1]
+    assert office.get(OVERVIEW, {"by": way, "format": "xlsx"})["Content-Type"].endswith("sheet")
+
+
+def test_a_superior_sees_figures_and_no_words(mixed, assessment, people):
+    above = sign_in(people.superior)
+    page = above.get(OVERVIEW, {"by": "congress"})
+    row = next(row for row in page.context["table"].data if row.label == people.town.name)
+    assert (row.counts.raised, row.counts.disputed, row.overdue, "?show=" in page.text) == (5, 1, 1, False)
+    row = next(row for row in above.get(reverse("subordinates")).context["table"].data if row.code)
+    assert (row.items_open, row.items_overdue, row.items_disputed) == (2, 1, 1)
+    (part,) = [part for part in all_parts(people.town, assessment.plan.year) if "问题" in str(part.title)]
+    assert ("5项" in part.title, sum(line.count for line in part.lines)) == (True, 5)
+    assert "有异议" in sign_in(people.insider).get(reverse("year_of", args=[assessment.plan.code])).text
+
+
+def test_queries_do_not_grow_with_rows(mixed, assessment, people):
+    office = sign_in(people.insider)
+    pages = [OVERVIEW, f"{OVERVIEW}?by=group", "/rectification/?show=all", reverse("sign_off_items")]
+    pages += [reverse("year_of", args=[assessment.plan.code]), reverse("list_of_items", args=[assessment.code])]
+
+    def queries(address):
+        office.get(address)
+        with CaptureQueriesContext(connection) as made:
+            assert office.get(address).status_code == 200
+        return len(made)
+
+    handed_in(add_item(assessment=assessment, problem="走访偏少", by=people.insider), people.insider)
+    few = list(map(queries, pages))
+    for about in (assessment, make_assessment(assessment.plan, people.other_mandate)):
+        for number in range(2):
+            raised = about.opinions.create(
+                channel="visit", heard_on=timezone.localdate(), text=f"问题{number}", is_problem=True, state="kept"
+            )
+            handed_in(listed(raised, people.insider), people.insider)
+    assert list(map(queries, pages)) == few
+    others = [reverse("item", args=[item.code]) for item in assessment.items.all()]
+    others += [reverse(name, args=[assessment.plan.code]) for name in ("year_charts", "export_results")]
+    counted = dict(zip(pages, few, strict=True)) | {address: queries(address) for address in others}
+    assert {address: count for address, count in counted.items() if count > PAGE_QUERIES} == {}
+
+
+def photo(name):
+    data = BytesIO()
+    Image.new("RGB", (8, 8)).save(data, "JPEG")
+    return SimpleUploadedFile(name, data.getvalue())
+
+
+def test_several_items_are_signed_off_at_once_beside_their_photographs(assessment, people):
+    first, second, third = (
+        planned(add_item(assessment=assessment, problem=words, by=people.insider), people.insider) for words in "甲乙丙"
+    )
+    typed = {"progress-text": "已修好", "progress-evidence": [photo("前.jpg"), photo("后.jpg")]}
+    assert sign_in(people.deputy).post(reverse("hand_in_item", args=[first.code]), typed).status_code == 302
+    for item in (second, third):
+        handed_in(item, people.insider)
+    leader, address = sign_in(people.colleague), reverse("sign_off_items")
+    assert "批量销号（3）" in leader.get(reverse("list_items")).text
+    pictures = re.findall(r'<img src="(/rectification/[^"]+)"', leader.get(address).text)
+    assert [leader.get(picture)["Content-Type"] for picture in pictures] == ["image/jpeg"] * 2
+    for who in (people.deputy, people.other_leader, people.stranger):
+        sign_in(who).post(address, {"item": [first.code]})
+    assert not Item.objects.filter(state="closed").exists()
+    leader.post(address, {"item": [first.code], "shown": [first.code, second.code]})
+    assert list(Item.objects.filter(state="closed")) == [first]
+    leader.post(address, {"all": "yes", "shown": [second.code]})
+    assert list(Item.objects.filter(state="handed_in")) == [third], "it came in after the page was shown"
+
+
+@pytest.mark.parametrize(
+    ("counts", "ending"),
+    [
+        (ProblemCounts(still_open=6, undecided=12), "群众有异议0项；另有12项未定处理意见"),
+        (ProblemCounts(still_open=6, solved=12), "群众有异议0项"),
+        (ProblemCounts(still_open=6, solved=11, carried=1), "群众有异议0项；转入下一年1项"),
+        (ProblemCounts(still_open=6, ended=2, not_taken_up=10), "群众有异议0项；终止整改2项；未列入整改10项"),
+    ],
+)
+def test_the_title_of_the_chart_does_not_pass_undecided_problems_off_as_finished(counts, ending):
+    title = chart_of([Standing("第一代表小组", counts)], "小组")["title"]
+    assert title == f"共提出问题18项，未办结6项，逾期0项，{ending}"

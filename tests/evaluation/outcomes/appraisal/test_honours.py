@@ -1,0 +1,212 @@
+"""Honours go by quota, and no default scores a report that was never made."""
+
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from evaluation.base.roster.models import Mandate, PriorReport, Term
+from evaluation.cycle.plan.models import Plan
+from evaluation.outcomes.appraisal.actions import decide_cases, reopen_appraisal, set_exemption, take_ratings
+from evaluation.outcomes.appraisal.errors import Undecided
+from evaluation.outcomes.appraisal.forms.scheme import SchemeForm
+from evaluation.outcomes.appraisal.models import Appraisal
+from evaluation.outcomes.appraisal.papers.results import appraisal_sheet
+from evaluation.outcomes.appraisal.presenters.appraisal import AppraisalPage
+from evaluation.outcomes.appraisal.queries import awaiting_decision, deputy_appraisals
+from evaluation.outcomes.appraisal.rules import RECORDS, Source, best_of
+from evaluation.outcomes.appraisal.schemes import AS_BEFORE, presets
+from evaluation.outcomes.appraisal.working_out import work_out
+from evaluation.outcomes.points.schemes import presets as tables
+from evaluation.outcomes.succession.actions.seats import change_term
+from tests.evaluation.outcomes.appraisal.test_fixing import begin, change, finalise, row_of
+from tests.evaluation.outcomes.appraisal.test_result_papers import paper
+from tests.evaluation.outcomes.points.office import adopt, as_shown
+from tests.factories import make_assessment, make_plan, make_result
+from tests.people import sign_in
+from tests.tables import workbook
+
+
+@pytest.fixture
+def office(people):
+    adopt(people, replace(tables()["shigu"], base=Decimal(70)))
+    return people
+
+
+@pytest.fixture
+def missed(office):
+    """The leader reported, and the deputy was on the list and did not."""
+    plan = make_plan(office.town, year=2025)
+    heard = make_assessment(plan, office.leader_mandate)
+    make_result(heard, ("优秀", 28), ("称职", 0), ("不称职", 0), notified_at=timezone.now())
+    make_assessment(plan, office.deputy_mandate)
+    return begin(office, "halves")
+
+
+def mandates(rows):
+    return {row.mandate_id for row in rows}
+
+
+def rate(office, appraisal, *scores):
+    ranked = list(deputy_appraisals(appraisal))
+    rows = [(row.mandate.deputy.name, score) for row, score in zip(ranked, scores, strict=True)]
+    take_ratings(appraisal=appraisal, data=workbook(("姓名", "主席团评分"), *rows), by=office.insider)
+    return [row.mandate_id for row in ranked]
+
+
+def with_quota(office, **quota):
+    sources = (Source(RECORDS, "履职积分", 50), Source("presidium", "主席团评分", 50))
+    return change(office, begin(office, "halves"), sources=sources, **quota)
+
+
+@pytest.mark.parametrize(
+    ("places", "certain", "tied"), [(1, {0}, set()), (2, {0}, {1, 2}), (3, {0, 1, 2}, set()), (9, {0, 1, 2, 3}, set())]
+)
+def test_only_a_tie_across_the_line_is_left_open(places, certain, tied):
+    assert best_of(dict(enumerate(map(Decimal, (90, 88, 88, 70)))), places) == (certain, tied)
+
+
+def test_a_share_is_rounded_and_is_at_least_one():
+    assert [presets()["top_tenth"].places(count) for count in (3, 34, 35, 40)] == [1, 3, 4, 4]
+
+
+def test_the_office_decides_a_tie_and_the_bulletin_names_whom_it_chose(office):
+    appraisal = with_quota(office, quota=50, quota_unit="percent")
+    first, second, third, _last = rate(office, appraisal, 99, 95, 95, 92)
+    with pytest.raises(Undecided):
+        finalise(office, appraisal)
+    choices = {f"tie-{second}": "passed", f"tie-{third}": "chosen"}
+    sign_in(office.insider).post(reverse("decide_appraisal_cases", args=[appraisal.code]), choices)
+    finalise(office, appraisal)
+    assert mandates(deputy_appraisals(appraisal, "best")) == {first, third}
+    bulletin = paper(office, appraisal, "appraisal_bulletin")
+    assert "对考核得分居前的2名代表予以通报表扬" in bulletin
+    assert Mandate.objects.get(pk=second).deputy.name not in bulletin
+    files = [sign_in(office.insider).get(reverse("duty_file", args=[each])).text for each in (second, third)]
+    assert ["年度履职考核通报表扬" in text for text in files] == [False, True]
+    assert sign_in(office.insider).get(reverse("term_table")).text.count("通报表扬") == 2
+
+
+def test_the_second_decimal_decides_the_last_place_and_is_shown(office):
+    appraisal = with_quota(office, quota=2, ranks=True)
+    first, second, third, _last = rate(office, appraisal, 99.1, 93, 92.9, 90)
+    rows = {row.mandate_id: (row.total, row.rank) for row in deputy_appraisals(appraisal)}
+    assert [rows[each] for each in (first, second, third)] == [(Decimal("84.6"), 1), (81.5, 2), (Decimal("81.45"), 3)]
+    assert mandates(deputy_appraisals(appraisal, "best")) == {first, second}
+    assert not awaiting_decision(appraisal)
+
+
+def test_only_equal_totals_are_left_to_the_office_and_its_choice_stands(office):
+    appraisal = with_quota(office, quota=2)
+    first, second, third, _last = rate(office, appraisal, 93, 92.9, 92.9, 90)
+    assert mandates(awaiting_decision(appraisal)) == {second, third}
+    decide_cases(appraisal=appraisal, unreported={}, tie={second: "passed", third: "chosen"}, by=office.insider)
+    assert mandates(deputy_appraisals(appraisal, "best")) == {first, third}
+    rate(office, appraisal, 99, 93, 92.9, 90)
+    assert mandates(deputy_appraisals(appraisal, "best")) == {first, third}
+
+
+def test_a_choice_lapses_when_others_tie(office):
+    appraisal = with_quota(office, quota=2)
+    _first, second, third, last = rate(office, appraisal, 99, 95, 95, 92)
+    decide_cases(appraisal=appraisal, unreported={}, tie={second: "chosen", third: "passed"}, by=office.insider)
+    rate(office, appraisal, 99, 95, 95, 95)
+    assert mandates(awaiting_decision(appraisal)) == {second, third, last}
+
+
+def test_points_alone_can_rank_and_whoever_left_takes_no_place(office):
+    appraisal = with_quota(office, quota=1)
+    first, second, *others = rate(office, appraisal, 99, 95, 93, 92)
+    Mandate.objects.filter(pk=first).update(ended_on=date(2026, 1, 5))
+    work_out(appraisal)
+    assert mandates(deputy_appraisals(appraisal, "best")) == {second}
+    assert mandates(awaiting_decision(change(office, appraisal, quota_by="points"))) == {second, *others}
+
+
+def test_the_preset_of_points_alone_needs_no_other_setting(office):
+    appraisal = begin(office, "top_tenth")
+    assert appraisal.decisions["line"] == {"among": sorted(mandates(deputy_appraisals(appraisal))), "places": 1}
+    assert (
+        "按总分取前1名"
+        in sign_in(office.insider).get(reverse("appraisal", args=[appraisal.code]), {"show": "best"}).text
+    )
+
+
+def test_a_share_above_a_hundred_is_refused():
+    scheme = presets()["top_tenth"]
+    assert list(SchemeForm(as_shown(SchemeForm(scheme=scheme), quota="101"), scheme=scheme).errors) == ["quota"]
+
+
+@pytest.mark.parametrize(("choice", "total", "said"), [("zero", 35, "该项不得分"), ("left_out", 70, "按其余项目")])
+def test_a_missed_report_has_no_score_until_the_office_decides(office, missed, choice, total, said):
+    not_due = row_of(office, missed, office.other_mandate)
+    assert (not_due.total, not_due.averaged, row_of(office, missed).total) == (70, False, None)
+    with pytest.raises(Undecided):
+        finalise(office, missed)
+    decide_cases(appraisal=missed, unreported={office.deputy_mandate.pk: choice}, tie={}, by=office.insider)
+    finalise(office, missed)
+    assert row_of(office, missed).total == total
+    assert said in paper(office, missed, "appraisal_bulletin")
+
+
+def test_whoever_never_reported_is_due_in_the_last_year_also_after_the_election(office):
+    Term.objects.update(started_on=date(2021, 12, 20))
+    Plan.objects.filter(pk=make_plan(office.town, year=2025).pk).update(term=office.term)
+    PriorReport.objects.create(mandate=office.leader_mandate, year=2023)
+    change_term(congress=office.town, number=16, started_on=date(2026, 11, 26), by=office.insider)
+    due = mandates(awaiting_decision(begin(office, "halves", year=2026)))
+    assert (office.deputy_mandate.pk in due, office.leader_mandate.pk in due) == (True, False)
+
+
+def test_a_stored_appraisal_keeps_its_average_and_the_next_does_not_inherit_it(office, missed):
+    released = {key: value for key, value in missed.data.items() if not key.startswith(("quota", "asks_if_due"))}
+    Appraisal.objects.update(data=released | {"without_turn": "average"})
+    stored = Appraisal.objects.get()
+    finalise(office, stored)
+    assert (row_of(office, stored).total, row_of(office, stored).averaged) == (85, True)
+    following = begin(office, AS_BEFORE, year=2026).scheme
+    assert (following.without_turn, following.asks_if_due) == ("others", True)
+
+
+def test_confirming_again_names_whose_result_or_honour_differs_from_the_confirmed_one(office):
+    appraisal = with_quota(office, quota=1)
+    rate(office, appraisal, 90, 80, 70, 60)
+    first, second, *others = (row.mandate.deputy.name for row in deputy_appraisals(appraisal))
+    appraisal = reopen_appraisal(appraisal=finalise(office, appraisal), reason="漏记", by=office.insider)
+    assert not [caution for caution in AppraisalPage(appraisal).cautions if "→" in caution]
+    set_exemption(row=deputy_appraisals(appraisal)[0], is_exempt=True, reason="已辞职", by=office.insider)
+    [changed] = [caution for caution in AppraisalPage(appraisal).cautions if "→" in caution]
+    assert [name in changed for name in (first, second, *others)] == [True, True, False, False]
+    assert changed.count("先进推荐") == 2
+
+
+@pytest.mark.parametrize(("day", "is_marked"), [(date(2025, 7, 15), True), (date(2099, 1, 1), False)])
+def test_the_results_mark_a_deputy_who_has_left(office, day, is_marked):
+    Mandate.objects.filter(pk=office.deputy_mandate.pk).update(ended_on=day)
+    remarks = {row.name: row.remark for row in appraisal_sheet(begin(office, "halves")).rows}
+    assert [name for name, remark in remarks.items() if "日代表资格终止" in remark] == ["唐小溪"] * is_marked
+
+
+@pytest.mark.parametrize(("leaver", "is_said"), [(0, True), (3, False)])
+def test_the_bulletin_says_that_it_passes_over_a_leaver_among_the_best(office, leaver, is_said):
+    appraisal = with_quota(office, quota=2)
+    seats = rate(office, appraisal, 99, 95, 92, 90)
+    Mandate.objects.filter(pk=seats[leaver]).update(ended_on=date(2026, 1, 5))
+    work_out(appraisal)
+    finalise(office, appraisal)
+    said = paper(office, appraisal, "appraisal_bulletin")
+    assert ("居前的2名代表" in said, "不含届中离任的代表" in said) == (True, is_said)
+
+
+def test_a_departure_entered_after_the_confirmation_takes_no_honour_away(office):
+    appraisal = with_quota(office, quota=2)
+    first, *_others = rate(office, appraisal, 99, 95, 92, 90)
+    finalise(office, appraisal)
+    before = paper(office, appraisal, "appraisal_bulletin")
+    Mandate.objects.filter(pk=first).update(ended_on=date(2026, 1, 5))
+    assert paper(office, appraisal, "appraisal_bulletin") == before
+    page = sign_in(office.insider).get(reverse("appraisal", args=[appraisal.code])).text
+    assert f"{Mandate.objects.get(pk=first).deputy.name}在考核结果确定前已离任" in page

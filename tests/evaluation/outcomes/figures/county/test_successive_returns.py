@@ -1,0 +1,110 @@
+"""Two returns of one office give no private result away by their difference, unless the office was told first."""
+
+import io
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+from openpyxl import load_workbook
+
+from evaluation.base.roster.models import Deputy, Mandate
+from evaluation.cycle.result.models import GradeCount
+from evaluation.outcomes.figures.models import OfficeReturn
+from tests.factories import make_assessment, make_plan, make_result
+from tests.people import make_deputy, sign_in
+
+pytestmark = pytest.mark.slow
+WARNING = "相减"
+
+
+class Town:
+    def __init__(self, people):
+        self.people, self.browser = people, sign_in(people.insider)
+        self.plan = make_plan(people.town, year=timezone.localdate().year)
+
+    def hears(self, *best, grade="优秀"):
+        for votes in best:
+            seat = make_deputy(self.people.town, self.people.term, f"代表{votes}", level="district")
+            make_result(make_assessment(self.plan, seat), ("优秀", votes), ("称职", 28 - votes), grade=grade)
+
+    def page(self, names="no"):
+        return self.browser.get(reverse("own_return"), {"names": names})
+
+    def downloads(self, names="no", **more):
+        """The rows of the unnamed results."""
+        file = self.browser.get(reverse("own_return"), {"names": names, "format": "xlsx", **more})
+        rows = load_workbook(io.BytesIO(file.content)).active.iter_rows(values_only=True)
+        rows = [[cell for cell in row if cell is not None] for row in rows]
+        start = rows.index(["四、不具名的测评结果（票）"])
+        return [row[1:] for row in rows[start:] if row[:1] in (["区级"], ["不分层级"])]
+
+    def releases(self):
+        self.browser.post(reverse("own_return"), {"seen": self.page().context["seen"]})
+        return [
+            (total.deputies, dict(total.votes).get("优秀")) for total in OfficeReturn.objects.last().contents.unnamed
+        ]
+
+
+@pytest.fixture
+def town(people):
+    return Town(people)
+
+
+def test_those_who_came_after_a_download_are_withheld_until_they_are_three(town):
+    town.hears(20, 21, 22)
+    (first,) = town.downloads()
+    town.hears(2)
+    assert town.downloads() == [[*first[:-1], "优秀：3人"], [1, "不予公开"]]
+    town.hears(3)
+    assert town.releases() == [(3, 63), (2, None)]
+    assert WARNING not in town.page().text
+    town.hears(4)
+    assert town.releases() == [(6, 72)]
+    town.hears(5)
+    assert town.releases() == [(6, 72), (1, None)]
+
+
+def test_results_that_went_by_name_hide_nobody_in_a_later_total(town):
+    town.hears(20, 21)
+    town.downloads(names="yes")
+    town.hears(2)
+    assert town.downloads() == [[3, "不予公开"]]
+
+
+def test_the_one_grade_among_three_newcomers_stays_out(town):
+    town.hears(20, 21, 22)
+    town.downloads()
+    town.hears(2, grade="称职")
+    town.hears(3, 4, grade="")
+    ((deputies, best, *_others, grades),) = town.downloads()
+    assert (deputies, best, grades) == (6, 72, "优秀：3人")
+
+
+def test_a_total_that_has_lost_one_deputy_is_withheld_unless_the_earlier_one_was_not_sent(town):
+    town.hears(20, 21, 22, 23)
+    town.downloads()
+    Mandate.objects.filter(deputy__name="代表20").update(level="town")
+    assert town.downloads() == [[4, "不予公开"]]
+    assert "afresh=yes" in town.page().text
+    (total,) = town.downloads(afresh="yes")
+    assert total[:2] == [3, 66]
+    assert town.downloads() == [total]
+
+
+def test_a_correction_of_one_leaves_only_after_a_warning(town):
+    town.hears(20, 21, 22, 23)
+    town.downloads()
+    GradeCount.objects.filter(count=20).update(count=19)
+    page = town.page()
+    assert WARNING in page.text
+    assert "warned=yes" in page.text
+    assert WARNING in town.browser.get(reverse("own_return"), {"format": "xlsx"}).text
+    town.downloads(warned="yes")
+    assert WARNING not in town.page().text
+
+
+def test_a_corrected_name_is_no_newcomer(town):
+    town.hears(20, 21, 22, 23)
+    first = town.downloads()
+    Deputy.objects.filter(name="代表20").update(name="闻书远")
+    assert town.downloads() == first

@@ -1,0 +1,215 @@
+"""Whom the clerk has confirmed in a town's plain list stays at the roster's level, whatever completes the list."""
+
+from dataclasses import replace
+
+import pytest
+from django.urls import reverse
+
+from evaluation.base.roster.models import Deputy
+from evaluation.outcomes.figures.returns.actions import store_return
+from evaluation.outcomes.figures.returns.adding import added, parts_of
+from evaluation.outcomes.figures.returns.completing import at_levels
+from evaluation.outcomes.figures.returns.contents import Contents, LevelFigures, NamedResult
+from evaluation.outcomes.figures.returns.queries import current_returns
+from tests.evaluation.outcomes.figures.county.test_confirmed_levels import confirms_two
+from tests.evaluation.outcomes.figures.county.test_nothing_low import papers
+from tests.evaluation.outcomes.figures.county.test_one_coverage import County
+from tests.evaluation.outcomes.figures.returns.test_way_in import drop, save
+
+pytestmark = pytest.mark.slow
+
+
+def names(county, count, level="town", seats=None):
+    office = county.people.town.name
+    named = tuple(NamedResult(office, f"代表{at + 3}", level, grade="优秀") for at in range(count))
+    return Contents(office, county.year, levels=(LevelFigures(level, seats, count),), named=named)
+
+
+@pytest.fixture
+def county(people):
+    county = County(people)
+    confirms_two(county, names(county, 5))
+    return county
+
+
+def counted(county):
+    (row,) = (row for row in county.account.lower if row.received)
+    return {each.level: (each.deputies, each.reported) for each in row.levels}, row.received.deputies.exclude(
+        mandate=None
+    ).count()
+
+
+def telephone(county):
+    return f"{reverse('return_typed')}?year={county.year}&office={county.people.town.code}"
+
+
+def calls(county, **typed):
+    shown = {field.name: field.value() for field in county.browser.get(telephone(county)).context["form"]}
+    filled = {name: value for name, value in shown.items() if value is not None}
+    assert county.browser.post(telephone(county), filled | typed).status_code == 302
+
+
+def sends(county, contents):
+    shown = drop(county.browser, later=contents)
+    if answers := {each.key: "两份合并" for each in shown.context["page"].questions}:
+        save(county.browser, shown, **answers)
+    if (again := county.browser.get(reverse("returns_preview"))).status_code == 200:
+        save(county.browser, again)
+
+
+@pytest.mark.parametrize("more", [{}, {"district_reported": 2}, {"town_reported": 3, "town_reported_in_term": 9}])
+def test_a_call_adds_the_seats(county, more):
+    calls(county, town_deputies=20, **more)
+    assert counted(county) == ({"district": (None, 2), "town": (20, 3)}, 2)
+
+
+def test_a_file_adds_the_totals(county):
+    levels = LevelFigures("district", 4, 2), LevelFigures("town", 20, 3)
+    sends(county, replace(names(county, 0), levels=levels))
+    assert counted(county) == ({"district": (4, 2), "town": (20, 3)}, 2)
+
+
+def test_a_longer_list_follows_the_call(county):
+    calls(county, town_deputies=20, town_reported_in_term=9)
+    sends(county, names(county, 6))
+    assert counted(county) == ({"district": (None, 2), "town": (20, 4)}, 2)
+
+
+def test_the_list_comes_again_with_the_seats(county):
+    store_return(sender=county.people.town, contents=names(county, 5, seats=20), by=county.people.superior)
+    assert counted(county) == ({"district": (None, 2), "town": (20, 3)}, 2)
+
+
+def test_the_same_list_is_known_again(county):
+    (row,) = drop(county.browser, again=names(county, 5)).context["page"].rows
+    assert row.is_stored
+
+
+def test_the_returns_page_has_the_levels_of_the_sum(county):
+    (stored,) = current_returns(county.people.district, county.year)
+    assert "区级" in county.browser.get(reverse("office_return", args=[stored.code])).text
+
+
+@pytest.mark.parametrize("seats", [None, 4])
+def test_a_list_of_each_level_may_hold_the_same_names(unconfirmed, seats):
+    county = unconfirmed
+    confirms_two(county, names(county, 2, "district", seats))
+    sends(county, names(county, 5))
+    assert counted(county) == ({"district": (seats, 2), "town": (None, 5)}, 2)
+
+
+@pytest.fixture
+def unconfirmed(people):
+    county = County(people)
+    Deputy.objects.filter(name__in=["代表3", "代表4"]).update(township="青禾镇")
+    return county
+
+
+def confirms(county, address):
+    """Who is not proposed is none of ours."""
+    proposed = {
+        field.name: field.value() or field.field.choices[-1][0]
+        for field in county.browser.get(address).context["form"].open
+    }
+    return county.browser.post(address, proposed).url
+
+
+@pytest.mark.parametrize("level", ["town", ""])
+def test_a_call_begins_with_the_names_that_wait(unconfirmed, people, level):
+    county = unconfirmed
+    store_return(sender=people.town, contents=names(county, 5, level), by=people.superior)
+    assert confirms(county, county.browser.get(telephone(county)).url) == telephone(county)
+    calls(county, district_reported=2)
+    assert counted(county) == ({"district": (None, 2), level: (None, 3)}, 2)
+
+
+def test_a_second_file_begins_with_them_too(unconfirmed, people):
+    county = unconfirmed
+    store_return(sender=people.town, contents=names(county, 5), by=people.superior)
+    address, _status = drop(county.browser, later=replace(names(county, 0), levels=(), meetings=2)).redirect_chain[-1]
+    assert address.startswith(reverse("returned_deputies"))
+    assert confirms(county, address) == reverse("returns_preview")
+
+
+@pytest.mark.parametrize(("own", "towns"), [(2, 3), (3, 3), (2, 4), (2, 8), (None, None), (None, 3)])
+def test_a_list_after_the_totals_leaves_them_as_stated(unconfirmed, people, own, towns):
+    county = unconfirmed
+    county.gets(people.town, LevelFigures("district", 4, own), LevelFigures("town", 20, towns, reported_in_term=9))
+    sends(county, names(county, 5))
+    figures = {"district": (4, own or 2), "town": (20, towns or 3)}
+    assert (counted(county), county.account.unconfirmed()) == ((figures, 0), ["代表3（青禾镇）", "代表4（青禾镇）"])
+    confirms(county, f"{reverse('returned_deputies')}?year={county.year}")
+    assert counted(county) == (figures, 2)
+    sends(county, names(county, 6))
+    assert counted(county) == (figures | {"town": (20, max(towns or 0, 4))}, 2)
+
+
+def test_a_longer_list_follows_totals_without_seats(unconfirmed, people):
+    unconfirmed.gets(people.town, LevelFigures("district", reported=2), LevelFigures("town", reported=3))
+    for count in (5, 6):
+        sends(unconfirmed, names(unconfirmed, count))
+    assert counted(unconfirmed) == ({"district": (None, 2), "town": (None, 4)}, 0)
+
+
+@pytest.mark.parametrize("level", ["town", ""])
+def test_one_total_for_the_whole_list_counts_nobody_twice(unconfirmed, people, level):
+    county, total = unconfirmed, LevelFigures(level, reported=5)
+    county.gets(people.town, total)
+    sends(county, names(county, 5))
+    confirms(county, f"{reverse('returned_deputies')}?year={county.year}")
+    sends(county, replace(names(county, 0), levels=(total,), voters=31))
+    assert counted(county) == ({"district": (None, 2), "town": (None, 3)}, 2)
+    assert county.account.returns[0].voters == 31
+
+
+@pytest.mark.parametrize(("level", "said"), [("town", "合并后述职人数为9"), ("", "一份分层级")])
+def test_one_total_beside_a_shorter_list_is_explained(unconfirmed, people, level, said):
+    unconfirmed.gets(people.town, LevelFigures(level, reported=7))
+    (question,) = drop(unconfirmed.browser, later=names(unconfirmed, 5)).context["page"].questions
+    assert said in question.label
+
+
+def test_a_town_that_heard_none_of_ours_is_believed(unconfirmed, people):
+    unconfirmed.gets(people.town, LevelFigures("district", 4, 0), LevelFigures("town", 20, 5))
+    sends(unconfirmed, names(unconfirmed, 5))
+    assert counted(unconfirmed) == ({"district": (4, 0), "town": (20, 5)}, 0)
+
+
+def test_a_list_and_totals_are_uploaded_once(unconfirmed):
+    county = unconfirmed
+    totals = replace(names(county, 0), levels=(LevelFigures("district", 4, 2), LevelFigures("town", 20, 3)))
+    shown = drop(county.browser, names=names(county, 5), totals=totals)
+    (question,) = shown.context["choices"]
+    shown = save(county.browser, shown, **{question.key: question.answer})
+    assert shown.context["page"].questions == []
+    shown = save(county.browser, shown)
+    confirms(county, shown.redirect_chain[-1][0])
+    assert counted(county) == ({"district": (4, 2), "town": (20, 3)}, 2)
+
+
+def test_papers_say_so_while_levels_are_in_doubt(unconfirmed, people):
+    def said():
+        return ["青禾镇的名单尚待与代表名册核对" in words for words in papers(unconfirmed)[1:]]
+
+    store_return(sender=people.town, contents=names(unconfirmed, 5), by=people.superior)
+    assert said() == [True, True]
+    confirms(unconfirmed, f"{reverse('returned_deputies')}?year={unconfirmed.year}")
+    assert said() == [False, False]
+
+
+def test_corrected_totals_are_told_what_replacing_loses(county):
+    calls(county, meetings=1)
+    levels = LevelFigures("district", 4, 2), LevelFigures("town", 20, 4)
+    (question,) = (
+        drop(county.browser, later=replace(names(county, 0), levels=levels, meetings=1)).context["page"].questions
+    )
+    assert ["5人的测评结果" in question.label, "是更正数字的，选“两份合并”" in question.label] == [True, True]
+
+
+def test_a_sum_of_meetings_still_knows_them():
+    def meeting(*people):
+        named = tuple(NamedResult("青禾镇", name, "town") for name in people)
+        return Contents("青禾镇", 2026, meetings=1, levels=(LevelFigures("town", reported=2),), named=named)
+
+    whole = at_levels(added(meeting("甲", "乙"), meeting("丙", "丁")), {3: "county"})
+    assert [[row.level for row in part.named] for part in parts_of(whole)] == [["town", "town"], ["town", "county"]]

@@ -1,0 +1,325 @@
+"""A corrected ledger or grid replaces the earlier one, and one activity under two days counts once."""
+
+from dataclasses import replace
+from datetime import date
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
+
+from evaluation.base.roster.models import TableImport
+from evaluation.base.table_reader.namesakes import Namesake
+from evaluation.base.table_reader.records import read_records
+from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
+from evaluation.outcomes.points.actions import enter_points, ledgers, publish_quarter
+from evaluation.outcomes.points.ledger import entering
+from evaluation.outcomes.points.ledger.sealing import broken_seal, seal
+from evaluation.outcomes.points.models import Entry
+from evaluation.outcomes.points.presenters.deputy import DeputyPage
+from evaluation.work.duty.actions import record_sentence, strike_record
+from evaluation.work.duty.actions.taking_back import delete_record
+from evaluation.work.duty.attendance.grid import grid_layout
+from evaluation.work.duty.attendance.near_days import SAME
+from evaluation.work.duty.models import Activity, Attendance, DutyYear, Record
+from tests.evaluation.outcomes.points.office import adopt, enter, points
+from tests.evaluation.outcomes.points.test_quarters import show
+from tests.people import sign_in
+from tests.replacing import Preview, undo
+from tests.tables import csv_of
+from workflows.jobs.run import run_due
+
+pytestmark = pytest.mark.slow
+HEAD, ME = ("姓名", "日期", "项目", "核定分"), "唐小溪"
+FIRST = [
+    (ME, "5月1日", "进站接待", 5),
+    (ME, "5月8日", "走访选民", 3),
+    (ME, "6月1日", "慰问", 5),
+    (ME, "7月1日", "捐款", 5),
+]
+CORRECTED = [(ME, "5月1日", "进站接待", 3), (ME, "5月9日", "走访选民", 3), FIRST[3]]
+SESSION = [(ME, "1月22日", "参加人代会", 35)]
+
+
+@pytest.fixture
+def clerk(people):
+    adopt(people, "shigu")
+    return sign_in(people.insider)
+
+
+def ledger(clerk, rows, name="台账.csv"):
+    return Preview(clerk, reverse("import_ledger", query={"year": 2025}), [HEAD, *rows], name=name)
+
+
+def grid(clerk, *rows):
+    return Preview(clerk, reverse("import_attendance_grid"), rows, year=2025)
+
+
+def test_a_lowered_score_a_corrected_day_and_a_deleted_row_lower_the_total_by_counter_entries(people, clerk):
+    first = ledger(clerk, FIRST).add()
+    enter(people, "station_duty", day=date(2025, 8, 1))
+    assert points(people) == 18 + 5
+    seal(people.town)
+    posted = list(Entry.objects.values_list("pk", "points"))
+    preview = ledger(clerk, CORRECTED, "台账（改）.csv").answer("以台账为准")
+    assert preview.changes == [("删除", ME), ("修改", ME), ("修改", ME)]
+    assert preview.page.changes.totals == [(ME, "23", "16")]
+    assert [(total.theirs, total.ours) for total in preview.page.reading.totals] == [("11", "11")]
+    second = preview.replace()
+    assert (points(people), broken_seal(people.town)) == (16, None)
+    assert list(Entry.objects.values_list("pk", "points"))[: len(posted)] == posted
+    assert (undo(clerk, first), undo(clerk, second), points(people)) == (409, 302, 23)
+    assert (undo(clerk, first), points(people)) == (302, 5)
+
+
+def test_the_choice_of_the_ledger_s_own_scores_holds_for_its_correction(people, clerk):
+    ledger(clerk, CORRECTED).answer("以台账为准").add()
+    ledger(clerk, [(ME, "5月1日", "进站接待", 4), *CORRECTED[1:]]).replace()
+    assert (points(people), Record.objects.count()) == (12, 3)
+
+
+def test_what_was_entered_or_struck_by_hand_stays(people, clerk):
+    ledger(clerk, FIRST).add()
+    strike_record(record=Record.objects.get(day=date(2025, 5, 1)), by=people.insider, reason="no_evidence")
+    by_hand = enter_points(mandate=people.deputy_mandate, line="station_duty", day=date(2025, 9, 1), by=people.insider)
+    preview = ledger(clerk, FIRST[:2])
+    assert preview.changes == [("删除", ME), ("删除", ME), ("保持不变", ME)]
+    preview.replace()
+    assert (points(people), Record.objects.get(pk=by_hand.pk).state) == (3 + 5, "verified")
+
+
+def test_only_the_import_that_shares_rows_is_proposed_and_another_can_be_ticked(people, clerk):
+    may = ledger(clerk, FIRST[:2], "5月.csv").add()
+    other_month = ledger(clerk, FIRST[2:], "6月.csv")
+    assert other_month.page.changes is None
+    june = other_month.add()
+    preview = ledger(clerk, FIRST[:1], "5月改.csv")
+    assert (preview.page.changes.offered, preview.page.changes.totals) == (
+        [(may, True), (june, False)],
+        [(ME, "18", "15")],
+    )
+    preview.post(replaces=["", may.pk, june.pk], replace=preview.page.replacement.digest)
+    assert points(people) == 18, "what other ticks do is seen first"
+    preview.replace()
+    assert points(people) == 5
+
+
+def test_a_replacement_is_not_undone_under_a_later_import_that_brought_its_rows_back(people, clerk):
+    ledger(clerk, FIRST).add()
+    shorter = ledger(clerk, FIRST[:1]).replace()
+    again = ledger(clerk, FIRST).add()
+    assert [undo(clerk, done) for done in (shorter, again, shorter)] == [409, 302, 302]
+    assert points(people) == 18
+
+
+def test_a_preview_that_a_later_decision_outdated_saves_nothing(people, clerk):
+    ledger(clerk, FIRST).add()
+    stale = ledger(clerk, FIRST[:1])
+    strike_record(record=Record.objects.get(day=date(2025, 6, 1)), by=people.insider, reason="no_evidence")
+    assert (stale.replace().saved_at, points(people)) == (None, 13)
+
+
+def test_a_published_quarter_is_named_and_keeps_its_points(people, clerk):
+    ledger(clerk, FIRST).add()
+    quarter = publish_quarter(quarter=show(people, 2), by=people.insider)
+    preview = ledger(clerk, FIRST[:1])
+    assert ["已公布" in note for note in preview.page.replacement.notes] == [True]
+    preview.replace()
+    assert (quarter.lines.get(mandate=people.deputy_mandate).points, points(people)) == (13, 5)
+
+
+def test_a_long_replacement_takes_effect_all_at_once(people, clerk, monkeypatch):
+    ledger(clerk, FIRST).add()
+    for module in (entering, ledgers):
+        monkeypatch.setattr(module, "AT_ONCE", 2)
+    ledger(clerk, CORRECTED).answer("以台账为准").replace()
+    assert points(people) == 18
+    run_due()
+    assert points(people) == 11
+
+
+@pytest.mark.parametrize(("sent", "expected"), [({}, 18 + 3), ({"replace": "yes"}, 5 + 3)])
+def test_a_program_adds_unless_it_says_replace(people, clerk, sent, expected):
+    ledger(clerk, FIRST).add()
+    file = SimpleUploadedFile("台账.csv", csv_of(HEAD, FIRST[0], CORRECTED[1]))
+    clerk.post(reverse("import_ledger", query={"year": 2025}), {"table": file, **sent})
+    assert points(people) == expected
+
+
+def test_a_quantity_is_rounded_half_up(clerk):
+    rows = [("姓名", "日期", "项目", "数量"), (ME, "5月1日", "进站接待", "1.1250")]
+    Preview(clerk, reverse("import_ledger", query={"year": 2025}), rows).add()
+    assert str(Record.objects.get().amount) == "1.13"
+
+
+@pytest.mark.parametrize(("answer", "expected"), [("同一次活动", 35), ("另一次活动", 70)])
+@pytest.mark.parametrize("ledger_first", [False, True])
+def test_a_session_under_its_first_and_its_last_day_is_a_question(people, clerk, ledger_first, answer, expected):
+    files = [lambda: grid(clerk, ("姓名", "1月20日人代会"), (ME, "√")), lambda: ledger(clerk, SESSION)]
+    first, second = files[::-1] if ledger_first else files
+    first().add()
+    preview = second()
+    assert not preview.post(confirm=preview.page.digest).page.can_add
+    done = preview.answer(answer).add()
+    assert points(people) == expected
+    ledger(clerk, SESSION).answer(answer).add()
+    assert points(people) == expected
+    assert (undo(clerk, done), points(people)) == (302, 35)
+
+
+def test_replacing_a_ledger_mends_a_session_that_scores_twice(people, clerk):
+    grid(clerk, ("姓名", "1月20日人代会"), (ME, "√")).add()
+    file = SimpleUploadedFile("台账.csv", csv_of(HEAD, *SESSION))
+    clerk.post(reverse("import_ledger", query={"year": 2025}), {"table": file})
+    preview = ledger(clerk, SESSION).answer("同一次活动")
+    assert preview.page.changes.totals == [(ME, "70", "35")]
+    preview.replace()
+    assert points(people) == 35
+
+
+def test_a_row_on_the_day_of_another_attendance_is_no_question(clerk):
+    grid(clerk, ("姓名", "5月12日视察", "5月14日视察"), (ME, "√", "√")).add()
+    assert not ledger(clerk, [(ME, "5月14日", "参加视察或者执法检查", 4)]).page.value_questions
+
+
+def test_a_corrected_grid_moves_one_activity_removes_another_and_keeps_a_later_entry(people, clerk):
+    first = grid(clerk, ("姓名", "1月20日人代会", "5月12日视察"), (ME, "√", "√"), ("苏映荷", "√", "√")).add()
+    del first.undo["ledger"]  # as 0.4.0 stored it
+    first.save()
+    record_sentence(activity=Activity.objects.get(kind="session"), by=people.insider, line="苏映荷请假")
+    preview = grid(clerk, ("姓名", "1月21日至22日人代会"), (ME, "√"), ("苏映荷", "√")).answer("同一次活动")
+    assert ("保持不变", "苏映荷") in preview.changes
+    assert preview.page.changes.totals == [(ME, "2", "1"), ("苏映荷", "1", "0")]
+    done = preview.replace()
+    assert list(Activity.objects.values_list("begins_at__day", "half_days", "state", "came")) == [(21, 4, "held", 1)]
+    assert (Attendance.objects.filter(answer="excused").count(), points(people)) == (1, 35)
+    assert DutyYear.objects.get(mandate=people.deputy_mandate).half_days == 4
+    assert (undo(clerk, done), points(people)) == (302, 39)
+    assert list(Activity.objects.values_list("begins_at__day", "came")) == [(20, 1), (12, 2)]
+    assert TableImport.objects.get(pk=first.pk).replaced_by is None
+
+
+@pytest.mark.parametrize("kind", ["ledger", "grid"])
+def test_the_year_of_a_file_decides_what_it_replaces_whichever_year_s_page_took_it(clerk, kind):
+    if kind == "ledger":
+        ledger(clerk, FIRST).add()
+        preview = Preview(clerk, reverse("import_ledger"), [("2025年积分台账",), HEAD, *FIRST[1:]])
+    else:
+        grid(clerk, ("姓名", "5月18日调研"), (ME, "出席")).add()
+        rows = [("2025年考勤表",), ("姓名", "5月18日调研"), (ME, "缺席")]
+        preview = Preview(clerk, reverse("import_attendance_grid"), rows, year=2026)
+    assert (len(preview.changes), preview.replace().target) == (1, "2025")
+
+
+def test_a_ledger_that_was_filed_under_the_next_year_is_still_offered(clerk):
+    TableImport.objects.filter(pk=ledger(clerk, FIRST).add().pk).update(target="2026")
+    assert ledger(clerk, FIRST[1:]).changes == [("删除", ME)]
+
+
+def test_adding_waits_for_the_question_that_holds_up_replacing(clerk):
+    ledger(clerk, CORRECTED).answer("以积分表为准").add()
+    preview = ledger(clerk, [*CORRECTED[:2], SESSION[0]])
+    assert preview.page.value_questions
+    assert 'name="confirm"' not in clerk.get(preview.url).text
+    assert preview.answer("以积分表为准").page.can_add
+
+
+def test_the_last_file_s_answer_is_proposed_but_not_taken_unseen(clerk):
+    rows = ("姓名", "5月18日调研"), (ME, "出席"), ("苏映荷", "")
+    grid(clerk, *rows).answer("未邀请").add()
+    preview = grid(clerk, *rows)
+    assert not preview.page.reading.is_settled
+    assert '<option value="未邀请" selected>' in clerk.get(preview.url).text
+
+
+def test_leave_that_was_entered_by_hand_is_listed_against_the_grid_s_absence(people, clerk):
+    rows = ("姓名", "5月18日调研"), (ME, "缺席"), ("苏映荷", "出席")
+    grid(clerk, *rows).add()
+    Attendance.objects.filter(mandate=people.deputy_mandate).update(answer="excused")
+    preview = grid(clerk, *rows)
+    assert preview.changes == [("保持不变", ME)]
+    preview.replace()
+    assert Attendance.objects.get(mandate=people.deputy_mandate).answer == "excused"
+
+
+def test_a_deputy_s_lines_show_the_corrected_day_and_no_leave_that_was_corrected(people, clerk):
+    grid(clerk, ("姓名", "5月18日调研", "8月6日视察"), (ME, "出席", "请假")).add()
+    points(people)
+    grid(clerk, ("姓名", "5月19日调研", "8月6日视察"), (ME, "出席", "出席")).answer(SAME).replace()
+    points(people)
+    page = DeputyPage(people.deputy_mandate, 2025, people.insider)
+    lines = [line for _title, _sum, own in page.headings for line in own]
+    days = [row["day"] for line in lines for row in line.rows if row["day"].month > 1]
+    assert sorted(days) == [date(2025, 5, 19), date(2025, 8, 6)]
+
+
+def test_a_group_on_its_first_row_alone_tells_namesakes_apart():
+    wangs = [Namesake(f"王伟（{group}）", {"group": [group]}) for group in ("青山街道", "人民街道")]
+    layout = replace(grid_layout(2025), namesakes={"王伟": wangs})
+
+    def names(*groups):
+        rows = zip(groups, (ME, "王伟", "吴兰", "刘红", "王伟"), "√√√√√", strict=True)
+        reading = read_records(csv_of(("代表小组", "姓名", "5月18日调研"), *rows), layout)
+        return [record.values["name"] for record in reading.records][1::3]
+
+    assert names("青山街道", "", "", "人民街道", "") == [wang.printed for wang in wangs]
+    assert names("青山街道", "", "青山街道", "人民街道", "") == [None, None]
+
+
+def test_one_row_with_another_quantity_is_offered_as_a_correction(people, clerk):
+    address, head = reverse("import_ledger", query={"year": 2025}), (*HEAD[:3], "数量")
+    Preview(clerk, address, [head, *((*row[:3], 2) for row in FIRST)]).add()
+    Preview(clerk, address, [head, (*FIRST[1][:3], 1)], name="更正.csv").hurry()
+    assert sorted(Record.objects.filter(state="verified").values_list("quantity", flat=True)) == [1, 2, 2, 2]
+
+
+def test_one_groups_grid_leaves_the_other_group_and_what_was_corrected_by_hand(people, clerk):
+    head, names = ("姓名", "1月20日人代会", "5月12日视察"), (ME, "苏映荷", "温向阳", "阿依古丽·买买提")
+    grid(clerk, head, *((name, "出席", "缺席") for name in names)).add()
+    Attendance.objects.filter(mandate=people.deputy_mandate).update(presence="present")
+    grid(clerk, head, (ME, "出席", "缺席"), (names[1], "出席", "出席")).hurry()
+    assert sorted(Attendance.objects.values_list("presence", flat=True)) == ["absent"] * 2 + ["present"] * 6
+
+
+@pytest.mark.parametrize("way", ["add", "replace"])
+@pytest.mark.parametrize(("answer", "total"), [("不再导入", 15), ("重新导入", 18)])
+def test_a_row_that_somebody_deleted_returns_only_if_the_office_says_so(people, clerk, way, answer, total):
+    ledger(clerk, FIRST[:3]).add()
+    delete_record(record=Record.objects.get(day=date(2025, 5, 8)), by=people.insider)
+    getattr(ledger(clerk, FIRST).answer(answer), way)()
+    assert points(people) == total
+
+
+@pytest.mark.parametrize(("answer", "days"), [("更正5月8日的记录", [1, 9]), ("另一条记录", [1, 8, 9])])
+def test_a_few_rows_are_asked_whether_they_correct_a_day(clerk, answer, days):
+    ledger(clerk, FIRST).add()
+    done = ledger(clerk, CORRECTED[1:], "更正.csv").post(in_part="yes").answer(answer).replace()
+    assert sorted(record.day.day for record in Record.objects.filter(state="verified", day__month=5)) == days
+    assert done.file_name == ("更正.csv" if answer == "另一条记录" else "台账.csv + 更正.csv")
+
+
+def test_a_part_of_a_grid_renames_no_activity(clerk):
+    grid(clerk, ("姓名", "5月12日视察河道"), (ME, "缺席"), ("苏映荷", "出席")).add()
+    grid(clerk, ("姓名", "5月12日视察"), (ME, "出席")).answer("视察河道").post(in_part="yes").replace()
+    assert Activity.objects.values_list("title", "came").get() == ("视察河道", 2)
+
+
+@pytest.mark.parametrize("earlier", [FIRST, FIRST[1:2]])
+def test_one_row_with_a_later_day_is_neither_added_nor_moved_unasked(people, clerk, earlier):
+    ledger(clerk, earlier).add()
+    before, preview = (
+        list(Record.objects.values_list("day", "state")),
+        ledger(clerk, [(ME, "8月5日", "走访选民", 3)], "一行.csv"),
+    )
+    preview.hurry()
+    assert list(Record.objects.values_list("day", "state")) == before
+    preview.post().answer("更正5月8日的记录").hurry()
+    assert (points(people), Record.objects.filter(day__month=8).count()) == (sum(row[3] for row in earlier), 1)
+
+
+def test_a_row_that_repeats_an_activity_is_no_other_work_in_the_duty_file(people, clerk):
+    grid(clerk, ("姓名", "1月22日人代会"), (ME, "√")).add()
+    ledger(clerk, [*SESSION, FIRST[0]]).add()
+    assert points(people) == 35 + 5
+    (work,) = (words for year in DutyFile(people.deputy_mandate, people.insider).years for words in year.work)
+    assert "站" in work
+    assert work.endswith("（1次）")

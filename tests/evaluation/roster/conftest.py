@@ -1,1 +1,0 @@
-from tests.evaluation.table_reader.conftest import _open_tables_here  # noqa: F401 - a fixture

@@ -11,6 +11,7 @@ from evaluation.base.core.tables import Column, Table, TemplateColumn
 class CallsTable(Table):
     """Whom to call and what to say; printed as a whole. A number stays text, so that no zero is lost."""
 
+    list_key = "notices.calls"
     title = _("Call list")
     per_page = 1000
     whom = Column(_("Name"))

@@ -104,6 +104,7 @@ class StageColumn(Column):
 class YearTable(Table):
     """The year at a glance: each deputy × each stage."""
 
+    list_key = "overview.year"
     search = subject_search()
     per_page = 30
     looks = "cards brief named"
@@ -187,6 +188,7 @@ class PartColumn(NumberColumn):
 class SubordinatesTable(Table):
     """What the congresses below have come to; a congress without a plan is a line with empty cells."""
 
+    list_key = "overview.subordinates"
     title = _("Lower-level congresses")
     congress = Column(_("Congress"), accessor="name", order_by="name")
     plan = Column(

@@ -14,6 +14,7 @@ if TYPE_CHECKING:
 
 
 class EventsTable(Table):
+    list_key = "log.events"
     title = _("Audit log")
     search = ("user__name__contains",)
     looks = "cards brief"

@@ -7,6 +7,7 @@ from evaluation.base.core.tables import Column, Table
 
 
 class RecordingsTable(Table):
+    list_key = "recording.recordings"
     title = _("Recorded entries")
     search = ("owner_name__contains", "about__contains")
     looks = "cards brief"

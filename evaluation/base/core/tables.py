@@ -3,6 +3,7 @@
 Each stage declares its lists in `tables.py`, with the columns of django-tables2:
 
     class ReportsTable(Table):
+        list_key = "report.reports"                                         # stored with the chosen columns
         title = _("Duty reports")                                           # names the Excel file
         search = by_name("deputy__")                                        # what `?q=` looks through
         name = Column(_("Name"), accessor="deputy__distinct_name", order_by="deputy__pinyin",
@@ -132,6 +133,7 @@ class TemplateColumn(django_tables2.TemplateColumn):
 
 
 class Table(django_tables2.Table):
+    list_key: ClassVar[str]  # an office's chosen columns are stored under it, so it never changes
     title: str | Promise = ""
     search: Sequence[str] = ()  # lookups; one of them must match
     reads: Sequence[str] = ()  # where the rows are wide: the only columns that cells and links need
@@ -277,7 +279,7 @@ def _offer(table: Table) -> Offer:
     with translation.override(table.excel_language or translation.get_language()):
         headings = {name: str(column.header) for name, column in exportable(table).items()}
     usual = [name for name in headings if name not in table.optional]
-    return Offer(f"{type(table).__module__}.{type(table).__name__}", str(table.title), headings, usual)
+    return Offer(table.list_key, str(table.title), headings, usual)
 
 
 def rows_as_excel(

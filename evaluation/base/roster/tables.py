@@ -56,6 +56,7 @@ class ListedTable(RosterTable):
 
 
 class StandingMembersTable(ListedTable):
+    list_key = "roster.standing_members"
     title = _("Expected attendees")
     name = Column(_("Name"), order_by="pinyin")
     post = Column(_("Post"), accessor="title")
@@ -65,6 +66,7 @@ class StandingMembersTable(ListedTable):
 
 
 class VoterRepsTable(ListedTable):
+    list_key = "roster.voter_reps"
     title = _("Voter representatives")
     name = Column(_("Name"), order_by="pinyin")
     sex = Column("性别", visible=False)
@@ -80,6 +82,7 @@ class VoterRepsTable(ListedTable):
 
 
 class DeputiesTable(RosterTable):
+    list_key = "roster.deputies"
     title = _("Deputies")
     search = by_name("deputy__")
     counted_ahead = 100_000  # the page says how many there are
@@ -147,6 +150,7 @@ class DeputiesTable(RosterTable):
 class UsersTable(Table):
     """For the office's review of accounts, too. `names` tells namesakes apart."""
 
+    list_key = "roster.users"
     title = _("People and roles")
     sorts_by_index = False
     search = "name__contains", "username__istartswith"
@@ -181,6 +185,7 @@ class UsersTable(Table):
 class PersonalLinksTable(Table):
     """Holders of valid cards. Never shows a card's secret, which would give access to the account."""
 
+    list_key = "roster.personal_links"
     title = _("Sign-in cards")
     search = "user__name__contains", "user__username__istartswith"
     name = Column(_("Name"), order_by="user__username")
@@ -197,6 +202,7 @@ class PersonalLinksTable(Table):
 
 
 class TermsTable(Table):
+    list_key = "roster.terms"
     title = _("Terms")
     number = Column(_("Term"))
     started_on = Column(_("Start date"))
@@ -205,6 +211,7 @@ class TermsTable(Table):
 
 
 class CongressesTable(Table):
+    list_key = "roster.congresses"
     title = _("Congresses")
     name = Column(_("Congress"), order_by="name")
     code = Column(_("Code"), order_by="code")
@@ -215,6 +222,7 @@ class CongressesTable(Table):
 class DepartmentsTable(Table):
     """Departments with the people who answer for them."""
 
+    list_key = "roster.departments"
     title = _("Handling units")
     search = ("name__contains",)
     name = Column(_("Handling unit"), order_by="name")

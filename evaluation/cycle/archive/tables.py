@@ -23,6 +23,7 @@ CHINESE = {"a": {"lang": "zh-Hans"}}  # papers have Chinese names in either lang
 class ArchivesTable(Table):
     """A line for every sealed bundle, corrections too, and for a year that has none."""
 
+    list_key = "archive.archives"
     title = _("Archive")
     year = Column(_("Year"), linkify=("archive", [A("code")]))
     plan = Column(_("Plan"), accessor="title")
@@ -37,6 +38,7 @@ class ArchivesTable(Table):
 class TemplatesTable(Table):
     """The papers that are made from a file of the office's own."""
 
+    list_key = "archive.templates"
     title = _("Document templates")
     paper = Column(_("Document"), linkify=("template", [A("kind")]), attrs=CHINESE)
     file_name = Column(_("File"), accessor="own__file_name")
@@ -47,6 +49,7 @@ class TemplatesTable(Table):
 class LetterNumbersTable(Table):
     """The register of document numbers: every one that is taken, and for what."""
 
+    list_key = "archive.letter_numbers"
     looks = "cards brief"
     title = _("Letter register")
     number = Column(_("Document number"), accessor="pk", order_by=("code", "year", "number"), attrs=CHINESE)
@@ -88,6 +91,7 @@ def letter_with(number: LetterNumber) -> Letter | None:
 class DeputiesTable(Table):
     """Links to the papers of each deputy."""
 
+    list_key = "archive.deputies"
     looks = "cards brief"
     search = subject_search()
     reads = "code", "plan", "group__name", *subject_columns()
@@ -101,6 +105,7 @@ class DeputiesTable(Table):
 class RetentionTable(Table):
     """How long each class of material is kept, on what basis, and what became of it."""
 
+    list_key = "archive.retention"
     looks = "cards brief named"
     title = _("Retention")
     material = Column(_("Material"), accessor="retention__title", linkify=("archive", [A("plan__code")]), attrs=CHINESE)

@@ -18,6 +18,7 @@ from evaluation.cycle.meeting.states import MeetingState
 
 
 class MeetingsTable(Table):
+    list_key = "meeting.meetings"
     looks = "cards brief"
     title = _("Meetings")
     search = ("title__icontains",)
@@ -55,6 +56,7 @@ class MeetingsTable(Table):
 class PeopleTable(Table):
     """On the page: who votes and why. In the file: who came when."""
 
+    list_key = "meeting.people"
     looks = "cards brief"
     number = Column(_("Number"), visible=False)
     name = Column(_("Name"), accessor="person__name")

@@ -30,6 +30,7 @@ def _page_of_subject(record: Opinion) -> str | None:
 class OpinionsTable(Table):
     """Nobody is named but the deputy."""
 
+    list_key = "opinion.opinions"
     looks = "cards brief"
     reads = (
         "channel",
@@ -79,6 +80,7 @@ def _with_wordings(words: str, wordings: Sequence[Sequence[str]]) -> str:
 class SummaryTable(Table):
     """What was said of one deputy (征求意见汇总表); rows are (words, times), and perhaps the wordings under a title."""
 
+    list_key = "opinion.summary"
     words = Column(_("Opinion text"), accessor="0")
     times = NumberColumn(_("How often"), accessor="1")
 
@@ -92,6 +94,7 @@ class SummaryTable(Table):
 class MyOpinionsTable(Table):
     """What a deputy reads of it; rows are (year, words, times), and perhaps the wordings under a title."""
 
+    list_key = "opinion.my_opinions"
     title = _("What people said")
     words = Column(_("Opinion text"), accessor="1")
     year = Column(_("Year"), accessor="0")

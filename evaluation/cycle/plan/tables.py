@@ -8,6 +8,7 @@ from evaluation.cycle.plan.states import PlanState
 
 
 class PlansTable(Table):
+    list_key = "plan.plans"
     title = _("Plans")
     reads = "code", "title", "year", "state", "published_at", "congress__name"
     plan = Column(_("Plan"), accessor="title", linkify=("plan", [A("code")]))

@@ -167,6 +167,7 @@ class ItemsColumn(NumberColumn):
 
 
 class StandingsTable(Table):
+    list_key = "rectification.standings"
     title = gettext_lazy("Rectification at a glance")
     looks = "cards brief named"
     label = Column(gettext_lazy("Scope"))

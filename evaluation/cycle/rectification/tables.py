@@ -11,6 +11,7 @@ from evaluation.cycle.rectification.states import ItemSource
 
 
 class ItemsTable(Table):
+    list_key = "rectification.items"
     title = _("Rectification")
     looks = "cards brief"
     reads = (

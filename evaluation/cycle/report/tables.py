@@ -13,6 +13,7 @@ from evaluation.cycle.report.states import ReportState
 
 
 class ReportsTable(Table):
+    list_key = "report.reports"
     title = _("Duty reports")
     looks = "cards brief"
     reads = (

@@ -33,6 +33,7 @@ if TYPE_CHECKING:
 
 
 class ResultsTable(Table):
+    list_key = "result.results"
     title = _("Results")
     sorts_by_index = False
     reads = (
@@ -107,6 +108,7 @@ def figures_of(result: Result) -> list[list[Value]]:
 class ResultSheetTable(Table):
     """The results of one meeting in the order of the agenda. The Excel file has the ballots in each line, too."""
 
+    list_key = "result.result_sheet"
     title = _("Evaluation vote results")
     number = NumberColumn(_("No."), visible=False)
     name = Column(_("Deputy"), linkify=("result", [A("code")]))

@@ -63,6 +63,7 @@ class _ScaledColumn(NumberColumn):
 
 
 class DeputyAppraisalsTable(Table):
+    list_key = "appraisal.deputy_appraisals"
     has_title_row = True
     search = by_name("mandate__deputy__")
     looks = "cards brief named"
@@ -152,6 +153,7 @@ class DeputyAppraisalsTable(Table):
 class AllowancesTable(Table):
     """The allowance list for signing, based on each deputy's half-days of attendance in a year."""
 
+    list_key = "appraisal.allowances"
     has_title_row = True
     search = by_name("mandate__deputy__")
     looks = "cards brief named"

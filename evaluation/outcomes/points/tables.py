@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 class ScoresTable(Table):
     """Points alongside attendance, in roster order by default."""
 
+    list_key = "points.scores"
     title = _("Points")
     search = by_name("mandate__deputy__")
     looks = "cards brief"
@@ -76,6 +77,7 @@ class ScoresTable(Table):
 class SheetTable(Table):
     """A quarter's published points."""
 
+    list_key = "points.sheet"
     title = _("Published points")
     search = by_name("mandate__deputy__")
     looks = "cards brief named"

@@ -31,6 +31,7 @@ def _link(name: str, congress: str, key: object, words: object) -> SafeString:
 
 
 class DeputiesTable(Table):
+    list_key = "public.deputies"
     title = _("Deputies")
     looks = "cards brief"
     search = (*by_name("deputy__"), "constituency__name__contains", "group__name__contains")
@@ -48,6 +49,7 @@ class DeputiesTable(Table):
 
 
 class SuggestionsTable(Table):
+    list_key = "public.suggestions"
     title = _("Suggestions")
     search = ("approval__title__contains", "first_signer__contains", "lead__contains")
     name = Column(_("Title"), accessor="approval__title", order_by="approval__title")
@@ -65,6 +67,7 @@ class SuggestionsTable(Table):
 
 
 class PromisesTable(Table):
+    list_key = "public.promises"
     title = _("Promises made")
     search = ("case__suggestion__approval__title__contains",)
     text = Column(_("Promised action"))
@@ -101,6 +104,7 @@ class PromisesTable(Table):
 class ResultsTable(Table):
     """Grades as announced at the meeting or published afterwards, in agenda order."""
 
+    list_key = "public.results"
     title = _("Duty report results")
     search = subject_search("assessment__")
     name = Column(_("Name"), accessor="assessment__subject__plain_name")

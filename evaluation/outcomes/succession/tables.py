@@ -9,6 +9,7 @@ from evaluation.outcomes.succession.states import ENDING, ExitState
 
 
 class ExitCasesTable(Table):
+    list_key = "succession.exit_cases"
     title = _("Talks and resignations")
     search = by_name("mandate__deputy__")
     name = Column(

@@ -24,6 +24,7 @@ from evaluation.work.duty.wording import MARKS, state_of
 
 
 class ActivitiesTable(Table):
+    list_key = "duty.activities"
     title = _("Activities")
     search = ("title__contains", "place__contains")
     looks = "cards brief"
@@ -42,6 +43,7 @@ class ActivitiesTable(Table):
 class WorkPlanTable(Table):
     """A whole year on one page, for printing."""
 
+    list_key = "duty.work_plan"
     title = _("Deputy work plan")
     looks = "cards brief"
     per_page = 1000
@@ -59,6 +61,7 @@ class WorkPlanTable(Table):
 class PeopleTable(Table):
     """Everybody on the list of an activity."""
 
+    list_key = "duty.people"
     title = _("Who attended")
     search = by_name("mandate__deputy__")
     looks = "cards brief"
@@ -81,6 +84,7 @@ class PeopleTable(Table):
 class RecordingPeopleTable(PeopleTable):
     """The same list for the office, with links to record for each deputy but oneself."""
 
+    list_key = "duty.recording_people"
     record_for = Column(_("Record for somebody"), accessor="pk", exclude_from_export=True)
 
     def __init__(self, activity: Activity, by: Membership) -> None:
@@ -102,6 +106,7 @@ class RecordingPeopleTable(PeopleTable):
 class TickTable(Table):
     """The attendance checklist, with the fields of `form`."""
 
+    list_key = "duty.tick"
     title = _("Who attended")
     search = by_name("mandate__deputy__")
     per_page = 100
@@ -130,6 +135,7 @@ def _named(record: Attendance, what: str) -> dict[str, str]:
 class RecordsTable(Table):
     """Duty records entered by or for deputies."""
 
+    list_key = "duty.records"
     title = _("Duty entries")
     search = (*by_name("mandate__deputy__"), "title__contains")
     looks = "cards brief"
@@ -144,6 +150,7 @@ class RecordsTable(Table):
 class ParticipationTable(Table):
     """Rows of `queries.people_in`."""
 
+    list_key = "duty.participation"
     title = _("Participation")
     search = by_name("mandate__deputy__")
     looks = "cards brief"

@@ -9,6 +9,7 @@ from evaluation.work.library.models import TextWords
 
 
 class TextsTable(Table):
+    list_key = "library.texts"
     looks = "cards brief"
     title = _("Library")
     search = ("search_text",)
@@ -22,6 +23,7 @@ class TextsTable(Table):
 
 
 class ReadersTable(Table):
+    list_key = "library.readers"
     title = _("Who has read it")
     search = by_name("deputy__")
     per_page = 100

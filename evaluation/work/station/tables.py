@@ -26,6 +26,7 @@ LONGEST_NUMBER = 9  # this many digits or more is treated as a phone number
 class StationsTable(Table):
     """Expects a queryset from `with_sums`."""
 
+    list_key = "station.stations"
     looks = "cards brief"
     title = _("Liaison stations")
     search = ("name__contains", "address__contains")
@@ -38,6 +39,7 @@ class StationsTable(Table):
 
 
 class ConcernsTable(Table):
+    list_key = "station.concerns"
     title = _("Voter opinions")
     looks = "cards brief named"
     search = ("search_text",)
@@ -83,6 +85,7 @@ class ConcernsTable(Table):
 class StarsTable(Table):
     """Star ratings, computed only for the stations on the current page."""
 
+    list_key = "station.stars"
     title = _("Station star ratings")
     name = Column(_("Station name"))
     stars = Column(_("Stars"), accessor="pk")

@@ -29,6 +29,7 @@ from evaluation.work.suggestion.wording import DELIVERED, MARKS
 class SuggestionsTable(Table):
     """Expects a queryset from `listed`. Deadlines are computed from the office's rules."""
 
+    list_key = "suggestion.suggestions"
     title = _("Suggestions")
     search = ("search_text",)
     looks = "cards brief named"
@@ -81,6 +82,7 @@ class SuggestionsTable(Table):
 class PromisesTable(Table):
     """Promises with their unit, due date and standing. Expects a queryset from `with_standing`."""
 
+    list_key = "suggestion.promises"
     title = _("Promises")
     search = ("text__contains", "case__title__contains", "lead__contains")
     text = Column(_("Promised action"), linkify=("suggestion", [A("case__code")]))

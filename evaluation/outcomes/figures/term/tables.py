@@ -78,6 +78,7 @@ class _BandColumn(_YearColumn):
 
 
 class TermTable(Table):
+    list_key = "figures.term"
     looks = "cards brief named"
     has_title_row = True
     name = Column(gettext_lazy("Name"), order_by="name_order")

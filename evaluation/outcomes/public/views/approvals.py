@@ -32,6 +32,7 @@ TABS = {
 
 
 class ApprovalsTable(Table):
+    list_key = "public.approvals"
     title = gettext_lazy("Approve suggestions for the public pages")
     search = ("title__contains",)
     name = Column(gettext_lazy("Title"), accessor="title", linkify=("approve_suggestion", [A("code")]))

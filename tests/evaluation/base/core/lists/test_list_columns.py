@@ -17,7 +17,7 @@ from tests.people import sign_in
 from workflows.jobs.runners.lists import make_list
 from workflows.jobs.work import Work
 
-SUGGESTIONS = "evaluation.work.suggestion.tables.SuggestionsTable"
+SUGGESTIONS = "suggestion.suggestions"
 
 
 def cells(content):

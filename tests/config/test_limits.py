@@ -19,8 +19,8 @@ from documents.sandbox import limits as sandbox
 from documents.sandbox.tables import grid
 from documents.templates import upload as templates
 from evaluation.base.core.forms.scans import MOST_SCANS
+from evaluation.base.core.free_text import submissions
 from evaluation.base.table_reader.sheets import MOST_LINES
-from evaluation.cycle.opinion import rules as opinions
 from evaluation.cycle.rectification import evidence
 from evaluation.cycle.report.actions.batches import MOST_FILES
 from evaluation.outcomes.public.forms import ArticleForm
@@ -59,7 +59,7 @@ def test_the_manual_states_the_limits_of_the_code(page):
         [limits.PASTED_TABLE],
         [ArticleForm.base_fields["text"].longest],
         [SuggestionForm.base_fields["proposal"].longest],
-        [opinions.LONGEST],
+        [submissions.LONGEST],
         [limits.LONG_TEXT],
         [settings.DATA_UPLOAD_MAX_NUMBER_FILES, limits.MAX_REQUEST / MB],
         [settings.DATA_UPLOAD_MAX_MEMORY_SIZE / MB],

@@ -18,12 +18,12 @@ import pytest
 from django.db import NotSupportedError
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
-from tests.upgrade.signatures import PACKAGES
 
 from config import command, places
 from config.options.databases import database
 from config.version import VERSION
 from tests.once import ROOT
+from tests.upgrade.offered import PACKAGES
 
 PIP = (sys.executable, "-m", "pip", "--isolated", "--quiet", "--disable-pip-version-check")
 OFFLINE = ("--no-deps", "--no-index")

@@ -4,7 +4,6 @@ import ast
 import json
 import sqlite3
 from contextlib import closing, nullcontext
-from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
@@ -31,7 +30,7 @@ def test_the_converter_imports_nothing_that_changes():
 
 def test_it_ends_at_the_migrations_of_the_second_release():
     released = json.loads((RELEASES / "bc00de12/migrations.json").read_text())
-    assert {(Path(file).parts[-3], Path(file).stem) for file in released} == schema.FORMAT_TWO
+    assert {tuple(name.split(".")) for name in released} == schema.FORMAT_TWO
 
 
 @pytest.mark.parametrize(

@@ -31,9 +31,9 @@ from tests.factories import make_assessment, make_plan, make_result
 from tests.people import sign_in
 from tests.walker.position import assert_restart_changes_nothing
 from tests.workflows import play
-from workflows.advancing import waiting
 from workflows.jobs.runners.expiry import escalate_overdue
 from workflows.overview.year import Year
+from workflows.position import waiting
 from workflows.processes import running_cycle
 
 pytestmark = pytest.mark.slow

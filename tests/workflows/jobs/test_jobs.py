@@ -14,9 +14,10 @@ from django.utils import timezone
 
 from documents.errors import Refusal
 from evaluation.base.core import jobs
+from evaluation.base.core.jobs import NotSent
 from evaluation.base.core.models import Job
 from workflows.jobs import claim, registry, sweeper, tasks
-from workflows.jobs.registry import NotSent, Style, runner
+from workflows.jobs.registry import Style, runner
 from workflows.jobs.run import UNKNOWN, run, run_due
 from workflows.jobs.work import Work
 

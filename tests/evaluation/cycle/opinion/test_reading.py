@@ -12,7 +12,7 @@ from evaluation.cycle.opinion.queries import summary, waiting, wordings_beside
 from evaluation.cycle.opinion.states import Nature
 from evaluation.cycle.rectification.actions import add_item
 from evaluation.cycle.result.papers.results import feedback_letter
-from evaluation.cycle.result.queries import praise_given
+from evaluation.cycle.result.raised.gathering import passed_on
 from tests.evaluation.cycle.opinion.collation.test_collation import LAMPS, arrive
 from tests.evaluation.cycle.opinion.screen import Screen
 from tests.factories import make_assessment, make_plan, make_result
@@ -122,7 +122,7 @@ def test_the_letter_gives_only_the_title_of_praise_that_was_released_earlier(abo
     placing = actions.Placing([praise.pk], Nature.PRAISE, "肯定其工作")
     actions.arrange_opinions(assessment=about, placings=[placing], by=people.insider)
     actions.release_opinions(assessment=about, opinions=[praise], by=people.insider, with_wordings=with_wordings)
-    assert praise_given(about) == (printed,)
+    assert [raised.wording for raised in passed_on([about.pk])[about.pk] if raised.nature == "praise"] == [printed]
 
 
 def test_a_deputys_page_leads_to_the_next(about, other, clerk):

@@ -8,9 +8,10 @@ import time_machine
 from django.test import Client
 from django.urls import reverse
 
+from evaluation.base.cases.deadlines import months_after
 from evaluation.base.roster.models import Membership
 from evaluation.work.suggestion import actions
-from evaluation.work.suggestion.deadlines import due_on, longest, months_after, return_due
+from evaluation.work.suggestion.deadlines import due_on, longest, return_due
 from evaluation.work.suggestion.forms.rules import RulesForm
 from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.queries import RuleBook, rules_of

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable
 
+from documents.decoding import decode
 from documents.sandbox import FileError, kinds, opendocument
 from documents.sandbox.content import Content
 from documents.sandbox.package import Package
@@ -11,7 +12,6 @@ from documents.sandbox.web_page import read_web_archive, read_web_page
 from documents.sandbox.word_file import read_word_file
 from documents.sandbox.word_xml import read_word_xml
 from documents.wordcount.markup import PAGE, markup_kind
-from documents.wordcount.plaintext import decode
 
 MARKUP_READERS: dict[str, Callable[[bytes], Content]] = {
     "rtf": read_rtf,

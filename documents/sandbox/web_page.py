@@ -2,16 +2,15 @@
 
 import email
 import re
-from contextlib import suppress
 from dataclasses import dataclass
 from html.parser import HTMLParser
 from typing import Final
 
+from documents.decoding import decode
 from documents.sandbox import FileError
 from documents.sandbox.content import Collector, Content
 from documents.sandbox.numbering import BULLET
 from documents.sandbox.numerals import numeral
-from documents.wordcount.plaintext import decode
 
 BLOCKS: Final = frozenset((
     "p", "div", "li", "ul", "ol", "dl", "dt", "dd", "table", "caption", "tr", "td", "th", "h1", "h2", "h3", "h4", "h5",
@@ -29,17 +28,18 @@ LIST_STYLES: Final = {"a": "lowerLetter", "A": "upperLetter", "i": "lowerRoman",
 HIDDEN: Final = re.compile(r"display\s*:\s*none|mso-hide\s*:\s*all", re.IGNORECASE)
 EDGE: Final = re.compile(r"mso-element\s*:\s*(header|footer)\b", re.IGNORECASE)
 COMMENT: Final = re.compile(r"mso-element\s*:\s*comment|mso-special-character\s*:\s*comment", re.IGNORECASE)
-CHARSET: Final = re.compile(rb"""charset\s*=\s*["']?([\w-]{1,30})""", re.IGNORECASE)
-OTHER_ENCODINGS: Final = ("big5", "windows-1252", "iso-8859-1", "shift_jis", "euc-kr")
 WRAPPED_CHINESE: Final = re.compile(r"(?<=[\u3001-\u9fff\uff00-\uffef])\r?\n(?=[\u3001-\u9fff\uff00-\uffef])")
 UNCOUNTED: Final = "uncounted"
 
 
-def read_web_page(data: bytes, charset: str = "") -> Content:
+def read_web_page(data: bytes) -> Content:
     """Raises FileError."""
+    page = decode(data)  # pages often declare the wrong one of UTF-8 and GB2312
+    if page is None:
+        raise FileError("reading.damaged")
     reader = _Reader()
     # Word's marks around list numbers and pictures; older versions of Python raise on unknown ones
-    reader.feed(re.sub(r"<!\[[^<>]{0,200}\]>", "", _decoded(data, charset)).replace("<![", "&lt;!["))
+    reader.feed(re.sub(r"<!\[[^<>]{0,200}\]>", "", page).replace("<![", "&lt;!["))
     reader.close()
     reader.end_block()
     return reader.out.content()
@@ -49,23 +49,8 @@ def read_web_archive(data: bytes) -> Content:
     """The first page of the archive; the others are its headers and frames. Raises FileError."""
     for part in email.message_from_bytes(data.lstrip(b"\xef\xbb\xbf \t\r\n")).walk():
         if part.get_content_type() == "text/html" and isinstance(page := part.get_payload(decode=True), bytes):
-            return read_web_page(page, part.get_content_charset(""))
+            return read_web_page(page)
     raise FileError("reading.not_a_document")
-
-
-def _decoded(data: bytes, charset: str) -> str:
-    """Pages often name the wrong one of UTF-8 and GB2312, so those two are told apart by the bytes."""
-    named = CHARSET.search(data[:4096])
-    charset = charset or (named[1].decode().lower() if named else "")
-    with suppress(UnicodeDecodeError):
-        if b"\0" not in data:
-            return data.decode("utf-8-sig")
-    if charset in OTHER_ENCODINGS:
-        return data.decode(charset, "replace")
-    text = decode(data)
-    if text is None:
-        raise FileError("reading.damaged")
-    return text
 
 
 @dataclass(slots=True)

@@ -7,6 +7,7 @@ import zipfile
 from collections.abc import Callable
 from xml.etree.ElementTree import Element, SubElement, tostring
 
+from documents.decoding import decode
 from documents.sandbox import FileError
 from documents.sandbox.content import Content
 from documents.sandbox.package import Package
@@ -14,7 +15,6 @@ from documents.sandbox.styles import Styles
 from documents.sandbox.text import TextExtractor
 from documents.sandbox.word_file import read_word_file
 from documents.sandbox.xml import parse
-from documents.wordcount.plaintext import decode
 
 TRACKED = {"Word.Insertion": "w.ins", "Word.Deletion": "w.del"}
 APART = {"w.footnote": "footnotes", "w.endnote": "endnotes", "w.hdr": "headers", "w.ftr": "headers"}

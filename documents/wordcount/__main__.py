@@ -11,9 +11,9 @@ import sys
 import tempfile
 from pathlib import Path
 
+from documents.decoding import decode
 from documents.wordcount.counter import count
 from documents.wordcount.markup import markup_kind
-from documents.wordcount.plaintext import decode
 
 FILE_SIGNATURES = (b"PK\x03\x04", b"PK\x05\x06", b"\xd0\xcf\x11\xe0", b"{\\rtf", b"%PDF")
 

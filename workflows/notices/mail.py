@@ -10,6 +10,7 @@ from django.template.loader import render_to_string
 from django.utils.translation import gettext, override
 
 from documents.characters import one_line, printable
+from documents.decoding import decode
 from evaluation.base.core.jobs import NotSent
 from evaluation.base.core.models import Notice
 from evaluation.base.core.references import texts_of
@@ -86,14 +87,6 @@ def _not_sent(error: Exception) -> NotSent:
         code, reply = error.smtp_code, error.smtp_error
     else:
         return NotSent(f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT} {getattr(error, 'reason', error)}")
-    return NotSent(f"{code} {_decoded(reply)}", for_good=code >= PERMANENT)
-
-
-def _decoded(reply: bytes | str) -> str:
-    """NetEase and QQ reply in GBK."""
-    if isinstance(reply, str):
-        return reply
-    try:
-        return reply.decode()
-    except UnicodeDecodeError:
-        return reply.decode("gb18030", errors="replace")
+    if isinstance(reply, bytes):  # NetEase and QQ reply in GBK
+        reply = decode(reply) or reply.decode(errors="replace")
+    return NotSent(f"{code} {reply}", for_good=code >= PERMANENT)

@@ -4,9 +4,9 @@ import email
 import re
 from html.parser import HTMLParser
 
+from documents.decoding import decode
 from documents.sandbox.tables.flow import Cell, Flow
 from documents.sandbox.tables.grid import MOST_COLUMNS
-from documents.wordcount.plaintext import decode
 
 _AS_HTML = {"row": "tr", "cell": "td", "th": "td", "w:tbl": "table", "w:tr": "tr", "w:tc": "td", "w:p": "p"}
 _LINES = frozenset(["br", "p", "div", "li", "h1", "h2", "h3", "h4", "h5", "h6", "caption", "section", "dd", "dt"])

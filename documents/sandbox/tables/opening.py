@@ -7,6 +7,7 @@ import zipfile
 import zlib
 from xml.parsers.expat import ExpatError
 
+from documents.decoding import decode
 from documents.sandbox import FileError
 from documents.sandbox.tables.delimited import read_delimited
 from documents.sandbox.tables.flow import Flow
@@ -14,7 +15,6 @@ from documents.sandbox.tables.grid import LARGEST_UNPACKED, MOST_ROWS, Book, too
 from documents.sandbox.tables.ods import OdsReader
 from documents.sandbox.tables.word import WordReader
 from documents.sandbox.tables.xlsx import read_xlsx
-from documents.wordcount.plaintext import decode
 
 ZIP = b"PK"
 OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"  # .xls, .doc, and any file with a password
@@ -95,7 +95,7 @@ def _read_package(data: bytes, book: Book) -> str | None:
 def _read_text(data: bytes, book: Book) -> None:
     is_one_file = _ONE_FILE_PAGE.match(data) is not None
     text = "" if is_one_file else decode(data)
-    if text is None or "\x00" in text or text.startswith("%PDF"):
+    if text is None or text.startswith("%PDF"):
         raise FileError("not_a_table")
     if not is_one_file and not text.lstrip("\ufeff \t\r\n").startswith("<"):
         read_delimited(text.lstrip("\ufeff"), book)

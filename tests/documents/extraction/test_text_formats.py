@@ -113,7 +113,8 @@ WITH_TABLES = {
     "exported docx": zipped(exported(zipped(PARTS))),
 }
 FILES = WITH_TABLES | {
-    name: "\r\n".join(LINES).encode(name) for name in ("gb18030", "utf-16", "utf-16-le", "utf-16-be")
+    "gb18030": "\r\n".join(LINES).encode("gb18030"),
+    **{name: ("\ufeff" + "\r\n".join(LINES)).encode(name) for name in ("utf-8", "utf-16-le", "utf-16-be")},
 }
 
 

@@ -12,7 +12,7 @@ from threading import BoundedSemaphore
 from typing import Final
 
 from documents import isolation
-from documents.sandbox import limits
+from documents.sandbox import kinds, limits
 from documents.sandbox.picture import FORMATS, LONGEST_SIDE, QUALITY
 
 __all__ = [
@@ -26,7 +26,6 @@ SANDBOX: Final = (sys.executable, "-m", "documents.sandbox.picture")
 TIMEOUT: Final = 40  # seconds; the process itself limits its processor time
 AT_ONCE: Final = 2  # in one web process: voters send photos without signing in
 WAIT_SECONDS: Final = 15
-_TIFF: Final = (b"II*\0", b"MM\0*")
 _METADATA: Final = (b"Exif", b"eXIf", b"EXIF", b"xmpmeta", b"ns.adobe.com/xap", b"XML:com.adobe", b"Raw profile")
 _turns: Final = BoundedSemaphore(AT_ONCE)
 
@@ -56,8 +55,8 @@ def remove_position(data: bytes) -> tuple[str, bytes] | None:
 
     Raises UnreadablePhotograph.
     """
-    is_photo = data.startswith((b"\xff\xd8\xff", b"\x89PNG")) or data[4:8] == b"ftyp" or data[8:12] == b"WEBP"
-    if not data.startswith(_TIFF) and not (is_photo and any(mark in data for mark in _METADATA)):
+    kind = kinds.kind_of(data)
+    if kind != "TIFF" and not (kind in kinds.PHOTOS and any(mark in data for mark in _METADATA)):
         return None
     answer, picture = _run("remove_position", data)
     return (answer["ending"], picture) if picture else None

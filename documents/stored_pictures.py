@@ -9,12 +9,13 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.errors import Refusal
 from documents.photographs import UnreadablePhotograph, remove_position
+from documents.sandbox.kinds import kind_of
 
-_JPEG, _PNG = b"\xff\xd8\xff", b"\x89PNG\r\n\x1a\n"
 # no JPEG's pixels hold these bytes, so the segments of pictures inside a picture are matched too
 _TAG_SEGMENT: Final = re.compile(rb"\xff\xe1(..)(?=Exif|http://ns\.adobe\.com)", re.DOTALL)
 _PLACE: Final = re.compile(rb"\x88\x25\0[\0-\x12]|\x25\x88[\0-\x12]\0|ns\.adobe\.com")  # the GPS tag, or XMP
 _TAG_CHUNKS: Final = (b"eXIf", b"iTXt", b"tEXt", b"zTXt")
+_SIGNATURE_LENGTH: Final = 8
 _CHUNK_FRAME: Final = 12  # length, kind and checksum
 
 
@@ -27,14 +28,15 @@ class PictureWithheld(Refusal):
 
 def as_handed_out(name: str, data: bytes) -> tuple[str, bytes]:
     """Name and content for a reader. Only a picture that may have a position changes. Raises PictureWithheld."""
-    if data.startswith(_JPEG) and not any(_PLACE.search(data, *segment) for segment in _tag_segments(data)):
+    kind = kind_of(data)
+    if kind == "JPEG" and not any(_PLACE.search(data, *segment) for segment in _tag_segments(data)):
         return name, data
     try:
         copy = remove_position(data)
     except UnreadablePhotograph as error:
-        if data.startswith(_JPEG):
+        if kind == "JPEG":
             return name, _jpeg_without_tags(data)
-        if data.startswith(_PNG):
+        if kind == "PNG":
             return name, _png_without_tags(data)
         raise PictureWithheld(name=name) from error
     return (f"{PurePath(name).stem}.{copy[0]}", copy[1]) if copy else (name, data)
@@ -54,7 +56,7 @@ def _jpeg_without_tags(jpeg: bytes) -> bytes:
 
 
 def _png_without_tags(png: bytes) -> bytes:
-    kept, start = [_PNG], len(_PNG)
+    kept, start = [png[:_SIGNATURE_LENGTH]], _SIGNATURE_LENGTH
     while start + _CHUNK_FRAME <= len(png):
         length, kind = struct.unpack_from(">I4s", png, start)
         if kind not in _TAG_CHUNKS:

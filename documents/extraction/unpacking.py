@@ -8,7 +8,7 @@ from typing import Final
 from documents import isolation
 from documents.extraction.errors import REFUSALS, OtherArchive, TooDemanding
 from documents.extraction.reader import SANDBOX_TIMEOUT
-from documents.sandbox.kinds import ARCHIVES, is_package, other_kind
+from documents.sandbox.kinds import ARCHIVES, kind_of
 from documents.sandbox.unpacking import OWN_PARTS
 
 SANDBOX: Final = (sys.executable, "-m", "documents.sandbox.unpacking")
@@ -19,10 +19,11 @@ def unpack(data: bytes, name: str = "") -> list[tuple[str, bytes]] | None:
 
     A document that has the `name` of one starts no process: three hundred may come at once.
     """
-    if name.lower().endswith((".rar", ".7z")) and (kind := other_kind(data)) in ARCHIVES:
+    kind = kind_of(data)
+    if name.lower().endswith((".rar", ".7z")) and kind in ARCHIVES:
         raise OtherArchive(kind=kind)
     is_named_as_document = name.lower().endswith((".docx", ".doc", ".wps", ".odt", ".ofd", ".xlsx", ".ods"))
-    if not is_package(data) or (is_named_as_document and any(part.encode() in data for part in OWN_PARTS)):
+    if kind != "ZIP" or (is_named_as_document and any(part.encode() in data for part in OWN_PARTS)):
         return None
     try:
         status, output = isolation.run((*isolation.isolated(), *SANDBOX), stdin=data, seconds=SANDBOX_TIMEOUT)

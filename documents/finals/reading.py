@@ -20,7 +20,6 @@ from documents.sandbox.limits import MAX_FILE, MEGABYTE
 from documents.sandbox.package import Package
 from documents.sandbox.word_file import read_word_file
 from documents.wordcount import count
-from documents.wordcount.markup import markup_kind
 
 MAX_FILES: Final = 30
 MAX_TOTAL: Final = 50 * MEGABYTE
@@ -42,8 +41,15 @@ SCAN_TYPES: Final = {
 }
 _BROKEN_NAME: Final = re.compile(r"(?<=\w)·[ \t\n]+(?=\w)")
 _PAGE_NUMBER: Final = re.compile(r"[-—–－]{0,3}第?\d{0,3}页?(?:[,，/]?共?\d{1,3}页?)?[-—–－]{0,3}")
-_ENDINGS: Final = {"PDF": "pdf", "JPEG": "jpg", "PNG": "png", "TIFF": "tif", "BMP": "bmp"}
-_HEIF_BRANDS: Final = (b"ftypheic", b"ftypheix", b"ftypmif1")
+_ENDINGS: Final = {
+    "PDF": "pdf",
+    "JPEG": "jpg",
+    "PNG": "png",
+    "TIFF": "tif",
+    "BMP": "bmp",
+    "WEBP": "webp",
+    "HEIC": "heic",
+}
 
 
 class UnfitUpload(Refusal):
@@ -74,12 +80,12 @@ class Upload:
 def read_upload(files: Sequence[tuple[str, bytes]]) -> Upload:
     """One Word file, or PDFs and pictures, each with its name. Raises UnfitUpload, FileRefused, ConversionFailed."""
     _check_sizes(files)
-    endings = [_scan_ending(data) for _name, data in files]
+    endings = [_ENDINGS.get(kinds.kind_of(data), "") for _name, data in files]
     if all(endings):
         return Upload(tuple(_scan(ending, *file) for ending, file in zip(endings, files, strict=True)))
     name, data = files[endings.index("")]
     is_text = PurePath(name).suffix.lower() in (".txt", ".doc") and not kinds.other_kind(data)
-    if not (kinds.is_package(data) or kinds.is_compound(data) or markup_kind(data) or is_text):
+    if not (kinds.kind_of(data) in {"ZIP", "OLE"} or kinds.markup_kind(data) or is_text):
         raise UnfitUpload(why=_("“%(name)s” is not a Word file, a PDF or a picture."), name=name)
     if len(files) > 1:
         raise UnfitUpload(why=_("“%(name)s” cannot be uploaded together with other files."), name=name)
@@ -130,12 +136,6 @@ def _check_sizes(files: Sequence[tuple[str, bytes]]) -> None:
 def limits() -> str:
     sizes = {"files": MAX_FILES, "each": MAX_FILE // MEGABYTE, "total": MAX_TOTAL // MEGABYTE}
     return _("At most %(files)s files, %(each)s MB each and %(total)s MB in all.") % sizes
-
-
-def _scan_ending(data: bytes) -> str:
-    if data[:4] == b"RIFF" and data[8:12] == b"WEBP":
-        return "webp"
-    return "heic" if data[4:12] in _HEIF_BRANDS else _ENDINGS.get(kinds.other_kind(data), "")
 
 
 def _lines(text: ExtractedText) -> tuple[str, ...]:

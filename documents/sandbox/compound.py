@@ -10,7 +10,6 @@ import olefile
 
 from documents.sandbox import FileError
 
-SIGNATURE: Final[bytes] = olefile.MAGIC
 FLAGS: Final = struct.Struct("<10xH")  # at the start of Word's main stream, [MS-DOC] 2.5.2
 ENCRYPTED_WORD: Final = 0x0100
 
@@ -33,6 +32,27 @@ class Compound:
     def top_level(self) -> set[str]:
         """Without the streams of embedded objects, such as a Word text inside a workbook."""
         return {path[0] for path in self._file.listdir(storages=True)}
+
+
+def compound_kind(data: bytes) -> str:
+    """`doc` or `wps` (the old Works format), for a file that begins as a compound file."""
+    compound = Compound(data)
+    names = compound.top_level
+    if "EncryptedPackage" in names:
+        raise FileError("reading.encrypted")
+    if compound.streams & {"Macros", "_VBA_PROJECT", "_VBA_PROJECT_CUR", "VBA"}:
+        raise FileError("reading.macros")
+    if "WordDocument" in names:
+        if compound.word_is_encrypted():
+            raise FileError("reading.encrypted")
+        return "doc"
+    if names & {"Workbook", "Book"}:
+        raise FileError("reading.wrong_kind", kind="Excel")
+    if "PowerPoint Document" in names:
+        raise FileError("reading.wrong_kind", kind="PowerPoint")
+    if names & {"MatOST", "MN0", "CONTENTS"}:
+        return "wps"
+    raise FileError("reading.not_a_document")
 
 
 @contextmanager

@@ -93,3 +93,24 @@ def unicode_name(entry: zipfile.ZipInfo) -> str | None:
         if kind == _UNICODE_PATH and field.startswith(opening):
             return field.removeprefix(opening).decode(errors="replace") or None
     return None
+
+
+def package_kind(package: Package) -> str:
+    """`docx` or `odt`. Raises FileError for other zip files."""
+    names = package.names
+    if "[Content_Types].xml" in names:
+        for folder, kind in (("xl/", "Excel"), ("ppt/", "PowerPoint")):
+            if any(name.startswith(folder) for name in names):
+                raise FileError("reading.wrong_kind", kind=kind)
+        return "docx"
+    if "OFD.xml" in names:
+        raise FileError("reading.fixed_pages", kind="OFD")
+    mimetype = package.part("mimetype") or b""
+    if mimetype.strip() in (
+        b"application/vnd.oasis.opendocument.text",
+        b"application/vnd.oasis.opendocument.text-template",
+    ):
+        return "odt"
+    if mimetype.startswith(b"application/vnd.oasis.opendocument"):
+        raise FileError("reading.wrong_kind", kind="OpenDocument")
+    raise FileError("reading.not_a_document")

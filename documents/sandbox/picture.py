@@ -14,7 +14,7 @@ from typing import Final
 
 from PIL import ExifTags, Image, ImageSequence
 
-from documents.sandbox import FileError, limits
+from documents.sandbox import FileError, kinds, limits
 
 LONGEST_SIDE: Final = 1600
 LONGEST_SIDE_OF_PAGE: Final = 3508  # A4 at 300 dots an inch
@@ -54,7 +54,7 @@ def remove_position(data: bytes) -> Answer:
 
 
 def _opened(data: bytes, formats: tuple[str, ...]) -> Image.Image:
-    if data[4:8] == b"ftyp":
+    if kinds.kind_of(data) in kinds.HEIF:
         with suppress(ImportError):  # some processors have no build of the library
             import pillow_heif  # noqa: PLC0415
 

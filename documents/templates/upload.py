@@ -8,9 +8,8 @@ import zlib
 from django.utils.translation import gettext as _
 from lxml import etree
 
-from documents.sandbox.compound import SIGNATURE
 from documents.sandbox.fields import FETCHING
-from documents.sandbox.kinds import other_kind
+from documents.sandbox.kinds import kind_of, other_kind
 from documents.sandbox.limits import MEGABYTE
 from documents.templates.comments import without_comments
 from documents.templates.errors import NotATemplate
@@ -56,7 +55,7 @@ def _other_kind(data: bytes) -> str:
     """A sentence that says what the file is, if its first bytes show that it is not a .docx; else ""."""
     if not data:
         return _("The file is empty. Copying or uploading was probably interrupted.")
-    if data.startswith(SIGNATURE):
+    if kind_of(data) == "OLE":
         if _ENCRYPTED in data:
             return _("The file is password protected. Remove the password in Word first.")
         return _("The file is in the old Word format (.doc).")

@@ -12,10 +12,8 @@ import tempfile
 from pathlib import Path
 
 from documents.decoding import decode
+from documents.sandbox.kinds import kind_of, markup_kind
 from documents.wordcount.counter import count
-from documents.wordcount.markup import markup_kind
-
-FILE_SIGNATURES = (b"PK\x03\x04", b"PK\x05\x06", b"\xd0\xcf\x11\xe0", b"{\\rtf", b"%PDF")
 
 
 def main() -> None:
@@ -26,7 +24,7 @@ def main() -> None:
         data = sys.stdin.buffer.read() if name == "-" else Path(name).read_bytes()
     except OSError as error:
         parser.exit(1, f"{error}\n")
-    text = None if data.startswith(FILE_SIGNATURES) or markup_kind(data) else decode(data)
+    text = None if kind_of(data) or markup_kind(data) else decode(data)
     if text is not None:
         sys.stdout.write(json.dumps(count(text)._asdict()) + "\n")
         return

@@ -9,6 +9,7 @@ from xml.parsers.expat import ExpatError
 
 from documents.decoding import decode
 from documents.sandbox import FileError
+from documents.sandbox.kinds import kind_of
 from documents.sandbox.tables.delimited import read_delimited
 from documents.sandbox.tables.flow import Flow
 from documents.sandbox.tables.grid import LARGEST_UNPACKED, MOST_ROWS, Book, too_large
@@ -16,8 +17,6 @@ from documents.sandbox.tables.ods import OdsReader
 from documents.sandbox.tables.word import WordReader
 from documents.sandbox.tables.xlsx import read_xlsx
 
-ZIP = b"PK"
-OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"  # .xls, .doc, and any file with a password
 _ONE_FILE_PAGE = re.compile(rb"(?im)\A[^<]{0,2000}?^content-type:\s*multipart/related")
 # what the standard library and olefile raise for a damaged file
 _DAMAGED = (
@@ -38,12 +37,15 @@ def open_table(data: bytes, most_rows: int = MOST_ROWS) -> dict[str, object]:
 
 
 def _read(data: bytes, book: Book) -> str | None:
-    if data.startswith(OLE):
+    kind = kind_of(data)
+    if kind == "OLE":
         return _read_compound(data, book)
-    if data.startswith(ZIP):
+    if kind == "ZIP":
         return _read_package(data, book)
-    if data.startswith(b"{\\rtf"):
+    if kind == "RTF":
         return "rtf"
+    if kind:
+        raise FileError("not_a_table")
     _read_text(data, book)
     return None
 
@@ -95,7 +97,7 @@ def _read_package(data: bytes, book: Book) -> str | None:
 def _read_text(data: bytes, book: Book) -> None:
     is_one_file = _ONE_FILE_PAGE.match(data) is not None
     text = "" if is_one_file else decode(data)
-    if text is None or text.startswith("%PDF"):
+    if text is None:
         raise FileError("not_a_table")
     if not is_one_file and not text.lstrip("\ufeff \t\r\n").startswith("<"):
         read_delimited(text.lstrip("\ufeff"), book)

@@ -11,6 +11,7 @@ from django.utils.translation import gettext
 from documents import stored_pictures
 from documents.forms.limits import UploadField, check_upload
 from documents.photographs import LARGEST_FILE, shrink
+from documents.sandbox.kinds import PHOTOS, kind_of
 from evaluation.base.core.forms.fields import SeveralFiles
 from evaluation.base.core.forms.photos import cleaned_photo
 
@@ -20,13 +21,8 @@ if TYPE_CHECKING:
 
 LARGEST = 10 * 1024 * 1024
 MOST_FILES = 6
-PICTURES = (b"\xff\xd8\xff", b"\x89PNG\r\n\x1a\n")
-HEADS = (
-    *PICTURES,
-    b"%PDF-",
-    b"PK\x03\x04",  # .docx, .xlsx
-    b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1",  # .doc, .xls
-)
+PICTURES = {"JPEG": "image/jpeg", "PNG": "image/png"}
+ACCEPTED_KINDS = (*PICTURES, "PDF", "ZIP", "OLE")  # the last two are Word and Excel files
 
 
 class EvidenceField(UploadField):
@@ -43,8 +39,7 @@ class EvidenceField(UploadField):
             return file
         head = file.read(12)
         file.seek(0)
-        is_photo = head.startswith(PICTURES) or head[4:8] == b"ftyp" or head[8:] == b"WEBP"
-        return cleaned_photo(file) if is_photo else file
+        return cleaned_photo(file) if kind_of(head) in PHOTOS else file
 
 
 class SeveralEvidenceField(EvidenceField):
@@ -64,7 +59,7 @@ def is_acceptable(file: File[bytes]) -> bool:
     file.seek(0)
     head = file.read(8)
     file.seek(0)
-    return bool(head.startswith(HEADS))
+    return kind_of(head) in ACCEPTED_KINDS
 
 
 def without_position(name: str, data: bytes) -> tuple[str, bytes]:
@@ -72,7 +67,7 @@ def without_position(name: str, data: bytes) -> tuple[str, bytes]:
 
     Raises UnreadablePhotograph.
     """
-    return (f"{PurePath(name).stem[:110]}.jpg", shrink(data).jpeg) if data.startswith(PICTURES) else (name, data)
+    return (f"{PurePath(name).stem[:110]}.jpg", shrink(data).jpeg) if kind_of(data) in PICTURES else (name, data)
 
 
 def as_handed_out(name: str, file: FieldFile) -> tuple[str, bytes]:

@@ -52,7 +52,7 @@ def test_no_document_at_all(data: bytes) -> None:
 
 @pytest.mark.slow
 def test_the_confined_process_refuses_as_this_one_does() -> None:
-    for data in (b"%PDF", compound("Workbook"), docx("<w:altChunk/>"), docx(paragraph("x"))[:-30]):
+    for data in (b"%PDF-", compound("Workbook"), docx("<w:altChunk/>"), docx(paragraph("x"))[:-30]):
         through, direct = refused(data), judged(data)
         assert type(through) is type(direct)
         assert str(through) == str(direct)

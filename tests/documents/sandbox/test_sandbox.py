@@ -41,7 +41,7 @@ def test_it_prints_what_it_read(monkeypatch: pytest.MonkeyPatch, capsys: pytest.
 
 
 def test_it_prints_a_fault(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
-    assert printed(b"%PDF", monkeypatch, capsys) == {"error": "reading.wrong_kind", "facts": {"kind": "PDF"}}
+    assert printed(b"%PDF-", monkeypatch, capsys) == {"error": "reading.wrong_kind", "facts": {"kind": "PDF"}}
 
 
 @pytest.mark.parametrize("error", [MemoryError, RecursionError])

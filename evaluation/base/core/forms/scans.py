@@ -11,6 +11,7 @@ from django.utils.functional import lazy
 from django.utils.translation import gettext_lazy as _
 
 from documents.photographs import LARGEST_FILE, UnreadablePhotograph, shrink
+from documents.sandbox.kinds import PHOTOS, kind_of
 from evaluation.base.core.forms.fields import FilesField, SeveralFiles
 from evaluation.base.core.forms.photos import ACCEPTED, refusal_of
 
@@ -20,7 +21,7 @@ if TYPE_CHECKING:
 MOST_SCANS = 30
 MEGABYTES = LARGEST_FILE // 2**20
 # kept as they are, and only ever sent as downloads
-DOCUMENTS = {b"%PDF-": (".pdf",), b"PK\x03\x04": (".docx", ".wps", ".ofd"), b"\xd0\xcf\x11\xe0": (".doc", ".wps")}
+DOCUMENTS = {"PDF": (".pdf",), "ZIP": (".docx", ".wps", ".ofd"), "OLE": (".doc", ".wps")}
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,7 +31,7 @@ class ScannedFile:
 
 
 def is_picture_or_pdf(data: bytes) -> bool:
-    return data.startswith((b"%PDF-", b"\xff\xd8\xff", b"\x89PNG")) or data[4:8] == b"ftyp" or data[8:12] == b"WEBP"
+    return kind_of(data) in {"PDF", *PHOTOS}
 
 
 def is_document(name: str, data: bytes) -> bool:
@@ -40,7 +41,7 @@ def is_document(name: str, data: bytes) -> bool:
 
 def _ending_of(name: str, data: bytes) -> str:
     given = PurePath(name).suffix.lower()
-    endings = next((endings for head, endings in DOCUMENTS.items() if data.startswith(head)), ())
+    endings = DOCUMENTS.get(kind_of(data), ())
     return endings[0] if len(endings) == 1 else given if given in endings else ""
 
 

@@ -13,6 +13,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.forms.answering import answer_form
 from documents.forms.stale_pages import remember
+from documents.sandbox.kinds import kind_of
 from evaluation.base.core.forms.fields import ReasonForm
 from evaluation.base.core.recording import recording
 from evaluation.base.core.tables import looked_for, render_list
@@ -236,8 +237,8 @@ def evidence(request: MemberRequest, code: str, number: int) -> FileResponse:
     """A file of evidence as a download; with `?inline` a photograph is shown."""
     found = get_object_or_404(page_of(request, code).item.evidence, pk=number)
     name, data = as_handed_out(found.name, found.file)
-    if "inline" in request.GET and data.startswith(PICTURES):
-        return FileResponse(BytesIO(data), content_type="image/jpeg" if data.startswith(PICTURES[0]) else "image/png")
+    if "inline" in request.GET and (content_type := PICTURES.get(kind_of(data))):
+        return FileResponse(BytesIO(data), content_type=content_type)
     return FileResponse(BytesIO(data), as_attachment=True, filename=name)
 
 

@@ -1,4 +1,7 @@
-"""Reads Rich Text (RTF 1.9.1) by the rules of `word_file`. Automatic numbers stand in the file as text."""
+"""Reads Rich Text (RTF 1.9.1) by the rules of `word_file`. Automatic numbers stand in the file as text.
+
+striprtf does not fit: it puts hidden and deleted text into the report.
+"""
 
 import re
 from dataclasses import dataclass, replace

@@ -1,4 +1,7 @@
-"""Extracts the paragraphs of one part of a .docx: the body, the notes, a header."""
+"""Extracts the paragraphs of one part of a .docx: the body, the notes, a header.
+
+python-docx does not fit: Word's 字数, on which limits rest, includes text boxes, notes and automatic numbers.
+"""
 
 import re
 from collections.abc import Callable, Iterator

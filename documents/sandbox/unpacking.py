@@ -42,6 +42,7 @@ def _encoding_of(names: list[bytes]) -> str:
     """One for the whole zip. Chinese Windows writes GB18030, macOS and phones UTF-8, and none of them says so.
 
     Some short names are valid as both. In UTF-8 they are then Greek, Cyrillic or the like, and never Chinese.
+    `documents.decoding` does not fit: names are too short for it, and it misreads some in GBK.
     """
     as_utf8, as_chinese = (_decoded(b"\n".join(names), encoding) for encoding in ("utf-8", "gb18030"))
     if as_utf8 is not None and (as_chinese is None or _CHINESE.search(as_utf8)):

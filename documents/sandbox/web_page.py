@@ -1,4 +1,7 @@
-"""Reads the visible text of a web page, also of one packed in a single file (.mht). Nothing is fetched."""
+"""Reads the visible text of a web page, also of one packed in a single file (.mht). Nothing is fetched.
+
+Python's parsers read the page; this module adds hidden text, list numbers and the rows of tables.
+"""
 
 import email
 import re

@@ -1,4 +1,7 @@
-"""Counts a text as Word does, with a few compiled patterns."""
+"""Counts a text as Word does, with a few compiled patterns.
+
+Limits on reports rest on Word's own 字数, so the count follows Word's rules and not those of a library.
+"""
 
 import re
 from typing import NamedTuple

@@ -1,7 +1,7 @@
 """The tables of a .doc (Word 97 to 2003, and WPS), by Microsoft's specification [MS-DOC].
 
-Many laptops have no LibreOffice, and it runs the cells of some tables together. Files that are not plain, such as those
-with a table in a table, are still left to it.
+The converters do not fit: msdoc2docx runs some paragraphs together, and LibreOffice the cells of some tables.
+Files that are not plain, such as those with a table in a table, are still converted.
 """
 
 import io

@@ -1,4 +1,7 @@
-"""Text with commas, tabs or semicolons between its cells."""
+"""Text with commas, tabs or semicolons between its cells.
+
+CleverCSV does not fit: it cuts a single column of sentences at their Chinese commas, and is slow to load.
+"""
 
 import csv
 import re

@@ -1,4 +1,7 @@
-"""Web pages, and the XML of Excel and Word 2003. Many an “.xls” is one, and so is a table pasted from Word."""
+"""Web pages, and the XML of Excel and Word 2003. Many an “.xls” is one, and so is a table pasted from Word.
+
+Python's parsers read the page; this module adds merged cells, and hidden and struck rows.
+"""
 
 import email
 import re

@@ -1,4 +1,7 @@
-"""Spreadsheets of LibreOffice."""
+"""Spreadsheets of LibreOffice.
+
+calamine does not fit: it reports neither hidden nor struck rows.
+"""
 
 from datetime import date, datetime
 

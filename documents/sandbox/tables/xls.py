@@ -1,4 +1,7 @@
-"""Workbooks of Excel 97–2003 and WPS (.xls, .et). calamine reads the values; the records tell what it does not."""
+"""Workbooks of Excel 97–2003 and WPS (.xls, .et). calamine reads the values; the records tell what it does not.
+
+xlrd does not fit: it refuses an exported workbook that miscounts its texts, which calamine reads.
+"""
 
 import io
 import struct

@@ -1,4 +1,7 @@
-"""Workbooks of Excel and WPS since 2007. calamine would allocate the whole rectangle up to the farthest cell."""
+"""Workbooks of Excel and WPS since 2007.
+
+calamine does not fit: it reports neither hidden nor struck rows. openpyxl is slower, and fails on some workbooks.
+"""
 
 import posixpath
 import re

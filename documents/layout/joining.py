@@ -38,7 +38,7 @@ def join_papers(papers: Sequence[tuple[bytes, int]], *, title: str, issuer: str)
             _MAIN: f"{opening}<w:body>{body}</w:body></w:document>",
         }
     )
-    return zipping.join(zipping.pack(name, text.encode()) for name, text in parts.items())
+    return zipping.pack((name, text.encode()) for name, text in parts.items())
 
 
 def _on_its_own(page: str) -> str:

@@ -1,7 +1,5 @@
 """Builds the Word file of a template from its wording (see markup.py)."""
 
-import io
-import zipfile
 from dataclasses import replace
 from functools import lru_cache
 from itertools import accumulate
@@ -35,7 +33,7 @@ def build_word_file(text: str) -> bytes:
     last = section(page, first=1 if has_cover else 0)
     document = f'{_XML}<w:document xmlns:w="{W_NS}" xmlns:r="{_R_NS}"><w:body>{body}{last}</w:body></w:document>'
     parts = {**_FIXED, "word/document.xml": document}
-    return zipping.join(zipping.pack(name, content.encode()) for name, content in parts.items())
+    return zipping.pack((name, content.encode()) for name, content in parts.items())
 
 
 # an invisible paragraph behind a table: Word joins adjacent tables, and requires a paragraph at the end
@@ -285,19 +283,16 @@ _FIXED = {
 
 
 @lru_cache(maxsize=64)
-def styled_parts(house: HouseStyle) -> dict[bytes, zipping.Part]:
+def styled_parts(house: HouseStyle) -> dict[str, bytes]:
     """The parts of a standard template that a house style replaces, by their names."""
     texts = {"word/styles.xml": styles_xml(house), "word/fontTable.xml": font_table_xml(house)}
-    return {name.encode(): zipping.pack(name, text.encode()) for name, text in texts.items()}
+    return {name: text.encode() for name, text in texts.items()}
 
 
 def restyled(word: bytes, house: HouseStyle) -> bytes:
     """A file of `build_word_file` in a house style."""
-    styled = styled_parts(house)
-    with zipfile.ZipFile(io.BytesIO(word)) as package:
-        return zipping.join(
-            styled.get(name.encode()) or zipping.pack(name, package.read(name)) for name in package.namelist()
-        )
+    parts = zipping.unpack(word) | styled_parts(house)
+    return zipping.pack(parts.items())
 
 
 def parts_for_joining() -> dict[str, str]:

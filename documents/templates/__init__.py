@@ -46,18 +46,18 @@ __all__ = [
 _WITH_TEXT = re.compile(r"word/(document|header|footer|footnotes|endnotes)\d*\.xml")
 _PART_NAMES = {"document": "body", "header": "header", "footer": "footer", "footnotes": "notes", "endnotes": "notes"}
 NUMBER = "发文字号"
-_FAST = 1  # zlib level of the parts that are written for every paper
 
 
 @dataclass(frozen=True, slots=True)
 class Template:
-    """`parts`: constant parts compressed, the others as (name, nodes). `used`: the names of all placeholders.
+    """A compiled template.
 
+    `parts`: each name with its constant content or its nodes. `used`: the names of all placeholders.
     `is_standard`: what it gives is valid as it is. An office's template is repaired after every filling.
     """
 
     kind: str
-    parts: tuple[zipping.Part | tuple[str, NodeList], ...]
+    parts: tuple[tuple[str, bytes | NodeList], ...]
     used: frozenset[str] = frozenset()
     is_standard: bool = False
     page: Page | None = None  # of a standard template
@@ -70,7 +70,7 @@ class Template:
         if not isinstance(paper, PAPERS[self.kind]):
             message = f"template of {self.kind} filled with {type(paper).__name__}"
             raise TypeError(message)
-        written = {part[0]: _render(part[1], paper) for part in self.parts if not isinstance(part, zipping.Part)}
+        written = {name: _render(content, paper) for name, content in self.parts if not isinstance(content, bytes)}
         if not self.is_standard:
             written = {name: xml and repaired(xml, number) for number, (name, xml) in enumerate(written.items())}
         is_framed = paper.letter.number and NUMBER not in self.used
@@ -85,11 +85,9 @@ class Template:
         if CORE in written:
             issuer = "" if isinstance(paper, ByDeputy) else paper.round.issuer
             written[CORE] = core_properties(title_in(written[MAIN]) or KINDS[self.kind].name, issuer)
-        return zipping.join(
-            styled.get(part.name, part)
-            if isinstance(part, zipping.Part)
-            else zipping.pack(part[0], written[part[0]].encode(), _FAST)
-            for part in self.parts
+        return zipping.pack(
+            (name, styled.get(name, content) if isinstance(content, bytes) else written[name].encode())
+            for name, content in self.parts
         )
 
 
@@ -146,7 +144,7 @@ def accept_template(kind: str, data: bytes) -> Template:
 def _compile(kind: str, data: bytes) -> tuple[Template, list[TemplateError]]:
     contents = read_parts(data)
     styles = style_ids(parse_xml(contents["word/styles.xml"]) if "word/styles.xml" in contents else None)
-    parts: list[zipping.Part | tuple[str, NodeList]] = []
+    parts: list[tuple[str, bytes | NodeList]] = []
     errors: list[TemplateError] = []
     used: set[str] = set()
     for name, content in contents.items():
@@ -155,7 +153,7 @@ def _compile(kind: str, data: bytes) -> tuple[Template, list[TemplateError]]:
             continue
         match = _WITH_TEXT.fullmatch(name)
         if not match or (name != MAIN and b"{" not in content and "｛".encode() not in content):
-            parts.append(zipping.pack(name, content))
+            parts.append((name, content))
             continue
         compiler = Compiler(PAPERS[kind], _PART_NAMES[match[1]], styles)
         parts.append((name, compiler.compile(content)))

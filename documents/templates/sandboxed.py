@@ -63,7 +63,7 @@ def _answer(kind: str, data: bytes, *, is_new: bool) -> dict[str, Any]:
         return {"why": str(refusal.why), "facts": refusal.facts}
     except InvalidTemplate as refusal:
         return {"errors": to_data(refusal.errors)}
-    cleaned = zipping.join(zipping.pack(name, part, 0) for name, part in parts.items())
+    cleaned = zipping.pack(parts.items(), compress=False)
     return {"template": to_data(template), "lines": lines_of_draft(cleaned)}
 
 

@@ -4,7 +4,6 @@ from base64 import b64decode, b64encode
 from dataclasses import fields, is_dataclass
 from typing import Any
 
-from documents import zipping
 from documents.layout.page import Page
 from documents.templates import Template, nodes, variables
 from documents.templates.errors import ErrorKind, Location, TemplateError
@@ -12,7 +11,7 @@ from documents.templates.errors import ErrorKind, Location, TemplateError
 _CLASSES: dict[str, Any] = {
     each.__name__: each
     for each in (
-        Template, TemplateError, Location, Page, zipping.Part,
+        Template, TemplateError, Location, Page,
         variables.Attribute, variables.Counter, variables.Itself,
         *(node for node in vars(nodes).values() if isinstance(node, type) and is_dataclass(node)),
     )

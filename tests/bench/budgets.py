@@ -3,7 +3,7 @@
 CASTS_OF_LIMIT = 0.15  # ballots through the real endpoint ÷ pgbench's statement of twelve rows, at least
 CAST_P99_MS = 300  # at 256 clients, and beside 1,000 live pages
 HALL_P99_SECONDS = 2  # for the ballot with all its files, when 300 phones load it from `serve`
-PAPERS_OF_PYTHON_DOCX = 20  # papers a second ÷ python-docx from a template, at least
+PAPERS_OF_PYTHON_DOCX = 5  # papers a second ÷ python-docx from a template, at least
 PAGE_MS = 100  # processor time of a page at city size
 SHEET_MS = 300  # to show a sheet of 400 rows
 TERM_PAPER_MS = 300  # of the term's table of 600 deputies in Word

@@ -46,4 +46,4 @@ def with_part(data: bytes, name: str, change: object, *, new: bytes | None = Non
     with zipfile.ZipFile(io.BytesIO(data)) as archive:
         parts = {each: archive.read(each) for each in archive.namelist()}
     parts[name] = change(parts[name]) if callable(change) else new or b""
-    return zipping.join(zipping.pack(each, content) for each, content in parts.items())
+    return zipping.pack(parts.items())

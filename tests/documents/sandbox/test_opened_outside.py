@@ -98,8 +98,9 @@ def test_a_template_is_compiled_and_refused_outside_this_process(no_zip_here):
 
 def test_a_zip_is_unpacked_outside_this_process(no_zip_here):
     files = [("一组/柳承安.docx", default_file("agenda")), ("空.txt", b""), ("石晚晴.txt", b"a\nb")]
+    packed = zipping.pack(files)
     no_zip_here()
-    assert unpack(zipping.join(zipping.pack(name, data, 0) for name, data in files), "报告.zip") == files
+    assert unpack(packed, "报告.zip") == files
     assert unpack(default_file("agenda"), "报告.zip") is None
 
 

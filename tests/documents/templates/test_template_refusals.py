@@ -96,7 +96,7 @@ def test_tracked_changes_are_refused() -> None:
         b"",
         b"not a zip",
         b"\xd0\xcf\x11\xe0" + b"\0" * 600,  # .doc, or an encrypted .docx
-        zipping.join([zipping.pack("word/other.xml", b"<a/>")]),
+        zipping.pack([("word/other.xml", b"<a/>")]),
         b"\0" * 10_000_001,
     ],
 )

@@ -11,6 +11,7 @@ from evaluation.cycle.archive.actions.filing import file_paper
 from evaluation.cycle.archive.actions.supplements import file_supplement
 from evaluation.cycle.archive.bundles.index import SENT_UP
 from evaluation.cycle.archive.filing.finals import file_of, stem_of
+from evaluation.cycle.archive.filing.register import content_of
 from evaluation.cycle.archive.letters.issuing import Record, fixed_record, make_draft
 from evaluation.cycle.archive.letters.outgoing import final_file, find_paper
 from evaluation.cycle.archive.models import FinalVersion
@@ -48,7 +49,8 @@ def _dated_report(plan: Plan, entry: Entry, facts: CountyReport) -> Record:
     if filed := plan.papers.filter(kind=entry.kind, file_name=draft.name, is_obsolete=False).last():
         as_filed = replace(facts, made_on=localdate(filed.made_at))
         earlier = make_draft(plan.congress, replace(entry, facts=ready_made(as_filed)))
-        draft = earlier if earlier.is_in(filed) else draft
+        if earlier.is_in(filed):
+            return Record(earlier.name, content_of(filed))
     return Record(draft.name, draft.data)
 
 

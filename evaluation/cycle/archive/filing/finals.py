@@ -18,8 +18,6 @@ from evaluation.cycle.plan.from_above import plan_sent_down
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.registry import Entry
 
-AS_THEY_ARE = 0  # zlib level: scans are compressed already
-
 
 def versions_of(congress: Congress, plan: Plan | None, key: str) -> QuerySet[FinalVersion]:
     """Every version of one paper, withdrawn ones too, the earliest first."""
@@ -78,7 +76,7 @@ def file_of(final: FinalVersion) -> tuple[str, bytes]:
     files = [handed_out(paper) for paper in final.files.all()]
     if len(files) == 1:
         return files[0]
-    return f"{stem_of(final)}.zip", zipping.join(zipping.pack(name, data, AS_THEY_ARE) for name, data in files)
+    return f"{stem_of(final)}.zip", zipping.pack(files, compress=False)
 
 
 def lines_of_facts(entry: Entry) -> list[str]:

@@ -22,7 +22,6 @@ FOR_THE_HALL = (
     "ballot",
     "tally_sheet",
 )
-AS_THEY_ARE = 0  # zlib level: Word files and PDFs are compressed already
 
 Progress = Callable[[int, int], object]  # (done, of)
 
@@ -56,13 +55,13 @@ def kit_of(meeting: Meeting, progress: Progress) -> tuple[bytes, list[Draft]]:
         drafts += made
         stem, _dot, ending = f"{number:02d}-{name}".rpartition(".")
         if uploaded:
-            parts.append(zipping.pack(f"定稿/{safe_name(stem, ending=ending)}", data, AS_THEY_ARE))
+            parts.append((f"定稿/{safe_name(stem, ending=ending)}", data))
         else:
             files.append((stem, data))
         progress(number, of)
-    parts += [zipping.pack(f"Word/{safe_name(stem, ending='docx')}", data, AS_THEY_ARE) for stem, data in files]
+    parts += [(f"Word/{safe_name(stem, ending='docx')}", data) for stem, data in files]
     if printed:
         pdfs = to_pdf([data for _stem, data in files], on_progress=lambda done: progress(len(wanted) + done, of))
         for (stem, _word), data in zip(files, pdfs, strict=True):
-            parts.append(zipping.pack(f"PDF/{safe_name(stem, ending='pdf')}", data, AS_THEY_ARE))
-    return zipping.join(parts), drafts
+            parts.append((f"PDF/{safe_name(stem, ending='pdf')}", data))
+    return zipping.pack(parts, compress=False), drafts

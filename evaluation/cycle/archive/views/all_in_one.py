@@ -98,6 +98,5 @@ def _is_handed_over(entry: Entry) -> bool:
 
 def _zipped(records: list[Record]) -> bytes:
     """Numbered, so that namesakes do not overwrite each other."""
-    return zipping.join(
-        zipping.pack(f"{number:02d} {record.name}", record.data, 0) for number, record in enumerate(records, 1)
-    )
+    files = [(f"{number:02d} {record.name}", record.data) for number, record in enumerate(records, 1)]
+    return zipping.pack(files, compress=False)

@@ -19,8 +19,6 @@ from evaluation.base.roster.seats.levels import one_each
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile as Page
 from evaluation.outcomes.appraisal.presenters.duty_file import FileYear, Summary
 
-AS_THEY_ARE = 0  # zlib level: Word files are compressed already
-
 
 def duty_file(page: Page) -> DutyFile:
     """Build the 履职档案 from the data that this user sees on the page."""
@@ -83,6 +81,6 @@ def all_files(
     for number, mandate in enumerate(people, 1):
         paper = duty_file(Page(mandate, by))
         name = safe_name(f"{number:03d}-{mandate.distinct_name}", ending="docx")
-        parts.append(zipping.pack(name, papers.render_for(mandate.deputy.congress, paper), AS_THEY_ARE))
+        parts.append((name, papers.render_for(mandate.deputy.congress, paper)))
         progress(number, len(people))
-    return zipping.join(parts)
+    return zipping.pack(parts, compress=False)

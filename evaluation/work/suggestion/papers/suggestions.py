@@ -33,7 +33,6 @@ from evaluation.work.suggestion.models import Signer, Suggestion
 from evaluation.work.suggestion.queries import RuleBook, open_promise, signers_of
 from evaluation.work.suggestion.states import WITH_THE_DEPARTMENT, Kind, State
 
-AS_THEY_ARE = 0  # zlib level: Word files are compressed already
 NOT_ENTERED = ("（正文未录入，原件存人大机关。）",)
 
 
@@ -156,12 +155,10 @@ def hand_over_files(congress: Congress, suggestions: Iterable[Suggestion]) -> by
         papers: dict[str, Paper] = {"00-交办清单": hand_over_list(congress, its)}
         papers |= {f"{one.number:03d}-{one.title}": suggestion_sheet(one) for one in its}
         parts += [
-            zipping.pack(
-                f"{folder}/{safe_name(name, ending='docx')}", core_papers.render_for(congress, paper), AS_THEY_ARE
-            )
+            (f"{folder}/{safe_name(name, ending='docx')}", core_papers.render_for(congress, paper))
             for name, paper in papers.items()
         ]
-    return zipping.join(parts)
+    return zipping.pack(parts, compress=False)
 
 
 def _about(one: Suggestion, year: int | None = None) -> dict[str, Any]:

@@ -9,6 +9,7 @@ import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
+from documents import zipping
 from documents.bundle import read_index
 from documents.finals import lines_of_draft
 from evaluation.base.core.models import Todo
@@ -127,6 +128,14 @@ def test_a_row_that_is_dropped_after_sealing_leaves_no_paper_in_the_correction(c
     first = Bundle.objects.get()
     after = files_of(actions.correct_bundle(bundle=first, reason="未到会", by=people.insider))
     assert (len(named(files_of(first), "石晚晴")), len(named(after, "石晚晴"))) == (1, 0)
+
+
+def test_papers_that_another_release_packed_differently_are_not_filed_again(meeting, people, monkeypatch):
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr(zipping, "ZIP_DEFLATED", zipfile.ZIP_STORED)
+        filed = actions.file_papers(plan=Plan.objects.get(), by=people.insider, pdf=False)
+    assert filed
+    assert actions.file_papers(plan=Plan.objects.get(), by=people.insider, pdf=False) == []
 
 
 def test_a_correction_that_would_not_differ_is_refused(meeting, people):

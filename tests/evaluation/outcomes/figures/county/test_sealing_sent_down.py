@@ -10,6 +10,7 @@ import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
+from documents import zipping
 from documents.bundle.verify import verify
 from documents.finals import lines_of_draft
 from documents.layout.plain_text import text_as_word
@@ -364,6 +365,14 @@ def test_a_scheme_without_a_recorded_day_is_listed_by_the_day_under_it(county, e
     SchemeText.objects.create(plan=county.plan, text=f"实施方案\n区人大常委会\n{ending}", is_of_record=True)
     seal(county)
     assert [row.date[4:] for row in index_rows(county.plan) if row.remark == "上传原件"] == [day]
+
+
+def test_a_report_that_another_release_packed_differently_is_nothing_to_correct(county, people, monkeypatch):
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr(zipping, "ZIP_DEFLATED", zipfile.ZIP_STORED)
+        bundle = seal(county)
+    with time_machine.travel(timezone.now() + timedelta(1)), pytest.raises(NothingToCorrect):
+        correct_bundle(bundle=bundle, reason="补报", by=people.superior)
 
 
 def test_a_missing_return_that_grows_later_is_nothing_to_correct(county, people):

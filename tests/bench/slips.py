@@ -72,7 +72,7 @@ def rate(make: object, count: int) -> float:
 
 
 def main() -> int:
-    ours(8)  # the glyphs and the codes of a poll are made once
+    ours(8)  # the glyphs of a poll are made once
     ratios = []
     for _ in range(ROUNDS):
         mine, rival = rate(ours, OURS), rate(theirs, THEIRS)

@@ -7,21 +7,22 @@ from dataclasses import dataclass
 from itertools import islice
 from typing import TYPE_CHECKING
 
+import segno
+
 from voting.codes import ALPHABET, grouped
 from voting.slips.font import glyphs_for
 from voting.slips.pdf import A4, MM, document
-from voting.slips.qr import codes_for
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
     from voting.slips.font import Glyphs
-    from voting.slips.qr import QrCodes
 
 ACROSS, DOWN = 2, 4
 WIDE, HIGH = A4[0] / ACROSS, A4[1] / DOWN
 MARGIN = 6 * MM
 QR_SIZE = 33 * MM  # without the quiet zone
+QR_MASK = 3  # every mask is readable, and looking for the best of the eight would take most of the time
 TEXT_LEFT = MARGIN + QR_SIZE + 5 * MM  # of the text beside the QR code
 TEXT_BOTTOM = 21 * MM  # below is the line for people who type
 _WORDS = re.compile(r"[\x21-\x7e]+|\s|.")
@@ -52,25 +53,35 @@ def stream(wording: Wording, secrets: Iterable[str]) -> Iterator[bytes]:
 
 
 def _pages(glyphs: Glyphs, wording: Wording, secrets: Iterator[str]) -> Iterator[str]:
-    codes = codes_for(wording.scan)
     while page := list(islice(secrets, ACROSS * DOWN)):
-        slips = (_slip(glyphs, codes, index, secret) for index, secret in enumerate(page))
+        slips = (_slip(glyphs, wording.scan, index, secret) for index, secret in enumerate(page))
         yield _cut_marks() + "".join(slips)
 
 
-def _slip(glyphs: Glyphs, codes: QrCodes, index: int, secret: str) -> str:
+def _slip(glyphs: Glyphs, address: str, index: int, secret: str) -> str:
     x, y = index % ACROSS * WIDE, A4[1] - (index // ACROSS + 1) * HIGH
-    code = _qr_image(codes, secret, MARGIN, HIGH - 19 * MM - QR_SIZE)
+    code = _qr_image(address + secret, MARGIN, HIGH - 19 * MM - QR_SIZE)
     typed = _bold(glyphs, grouped(secret), MARGIN, 10 * MM, 17)
     return f"q 1 0 0 1 {x:.2f} {y:.2f} cm /S Do {code} {typed} Q\n"
 
 
-def _qr_image(codes: QrCodes, secret: str, x: float, y: float) -> str:
+def _qr_image(text: str, x: float, y: float) -> str:
     """One inline image of one bit a module: small, and without gaps between modules."""
+    in_utf8 = text.encode()  # segno would write a Chinese host name in Shift JIS
+    modules = segno.make_qr(in_utf8, error="m", mask=QR_MASK, boost_error=False).matrix
+    side = len(modules)
+    picture = b"".join(map(_image_row, modules))
     return (
         f"q {QR_SIZE:.2f} 0 0 {QR_SIZE:.2f} {x:.2f} {y:.2f} cm\n"
-        f"BI /W {codes.side} /H {codes.side} /BPC 1 /CS /G /D [1 0] /F /AHx ID {codes.picture(secret).hex()}> EI Q"
+        f"BI /W {side} /H {side} /BPC 1 /CS /G /D [1 0] /F /AHx ID {picture.hex()}> EI Q"
     )
+
+
+def _image_row(modules: Iterable[int]) -> bytes:
+    """Return a set bit for each dark module. A row of a PDF image is filled up to whole bytes."""
+    bits = "".join(map(str, modules))
+    bits += "0" * (-len(bits) % 8)
+    return int(bits, 2).to_bytes(len(bits) // 8, "big")
 
 
 def _shared(glyphs: Glyphs, wording: Wording) -> str:

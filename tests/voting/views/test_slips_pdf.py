@@ -20,8 +20,7 @@ from voting.codes import grouped, new_secret
 from voting.models import Credential, Poll
 from voting.presenters.slips import address_errors, slip_wording
 from voting.slips.font import SOURCE, glyphs_for
-from voting.slips.qr import MASK, codes_for
-from voting.slips.sheet import TEXT_BOTTOM, TEXT_LEFT, Wording, _text_beside_qr, stream
+from voting.slips.sheet import QR_MASK, TEXT_BOTTOM, TEXT_LEFT, Wording, _text_beside_qr, stream
 from voting.specs import VoteRules
 from voting.views.slips import _stream_or_void
 
@@ -80,17 +79,13 @@ def test_text_does_not_overlap_the_letters(wording: Wording, language: str, kind
     assert min(float(y) for y in beside) >= TEXT_BOTTOM
 
 
-def test_a_code_is_the_one_that_the_library_draws() -> None:
-    codes = codes_for(PREFIX)
-    for _ in range(30):
-        secret = new_secret()
-        drawn = segno.make_qr(PREFIX + secret, error="m", mask=MASK, boost_error=False).matrix
-        wide = codes.side + codes.pad
-        bits = int.from_bytes(codes.picture(secret), "big")
-        ours = f"{bits:0{codes.side * wide}b}"
-        assert [ours[row * wide : row * wide + codes.side] for row in range(codes.side)] == [
-            "".join("01"[bit] for bit in row) for row in drawn
-        ]
+@pytest.mark.parametrize("address", [PREFIX, "https://人大.example.cn/v/ABCDEFGHJK/#"])
+def test_each_slip_shows_the_qr_code_of_its_secret(wording: Wording, address: str) -> None:
+    secrets = [new_secret() for _ in range(8)]
+    page = read(stream(replace(wording, scan=address), secrets)).pages[0]
+    for secret, image in zip(secrets, page.images, strict=True):
+        drawn = segno.make_qr((address + secret).encode(), error="m", mask=QR_MASK, boost_error=False).matrix
+        assert image.image.convert("L").tobytes() == bytes(0 if is_dark else 255 for row in drawn for is_dark in row)
 
 
 def test_the_secret_stands_in_the_fragment(hall: Callable[..., Hall]) -> None:

@@ -1,13 +1,12 @@
 """Calendar files as telephones subscribe to them (iCalendar, RFC 5545). Facts in, bytes out."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
 from documents.characters import printable
 
 MEDIA_TYPE = "text/calendar; charset=utf-8"
-LONGEST = 75  # bytes of a line; a longer one goes on in the next
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,46 +26,32 @@ class Event:
 
 def to_ics(name: str, events: Iterable[Event], changed_at: datetime) -> bytes:
     """The calendar `name`. `changed_at` is when it was written."""
-    lines = ["BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//duty reports//activities//ZH", f"X-WR-CALNAME:{_text(name)}"]
+    import icalendar  # noqa: PLC0415 - slow to import, and only the feeds need it
+    from icalendar.prop import vInline, vText  # noqa: PLC0415 - the same
+
+    def as_text(typed: str) -> vInline:
+        r"""Escape the text between backslashes: icalendar would take the `\N` of a typed path for a line break."""
+        pieces = [vText(piece).to_ical().decode() for piece in printable(typed).split("\\")]
+        return vInline("\\\\".join(pieces))
+
+    calendar = icalendar.Calendar()
+    calendar.add("version", "2.0")
+    calendar.add("prodid", "-//duty reports//activities//ZH")
+    calendar["x-wr-calname"] = as_text(name)
     for event in events:
-        lines += _lines(event, changed_at)
-    lines.append("END:VCALENDAR")
-    return b"".join(folded + b"\r\n" for line in lines for folded in _fold(line.encode()))
-
-
-def _lines(event: Event, changed_at: datetime) -> Iterator[str]:
-    yield "BEGIN:VEVENT"
-    yield f"UID:{event.key}"
-    yield f"SEQUENCE:{event.version}"
-    yield f"DTSTAMP:{_time(changed_at)}"
-    yield f"DTSTART:{_time(event.begins_at)}"
-    yield f"DTEND:{_time(event.ends_at)}"
-    yield f"SUMMARY:{_text(event.title)}"
-    for name, text in (("LOCATION", event.place), ("DESCRIPTION", event.notes)):
-        if text:
-            yield f"{name}:{_text(text)}"
-    if event.address:
-        yield f"URL:{event.address}"
-    yield f"STATUS:{'CANCELLED' if event.cancelled else 'CONFIRMED'}"
-    yield "END:VEVENT"
-
-
-def _time(moment: datetime) -> str:
-    return f"{moment.astimezone(UTC):%Y%m%dT%H%M%SZ}"
-
-
-def _text(text: str) -> str:
-    for sign in ("\\", ";", ","):
-        text = text.replace(sign, f"\\{sign}")
-    return "\\n".join(printable(text).splitlines())
-
-
-def _fold(line: bytes) -> Iterator[bytes]:
-    """Pieces of at most 75 bytes; no character is cut in two."""
-    while len(line) > LONGEST:
-        end = LONGEST
-        while line[end] & 0xC0 == 0x80:  # noqa: PLR2004 - inside a character of UTF-8
-            end -= 1
-        yield line[:end]
-        line = b" " + line[end:]
-    yield line
+        entry = icalendar.Event()
+        entry.add("uid", event.key)
+        entry.add("sequence", event.version)
+        entry.add("dtstamp", changed_at.astimezone(UTC))
+        entry.add("dtstart", event.begins_at.astimezone(UTC))
+        entry.add("dtend", event.ends_at.astimezone(UTC))
+        entry["summary"] = as_text(event.title)
+        if event.place:
+            entry["location"] = as_text(event.place)
+        if event.notes:
+            entry["description"] = as_text(event.notes)
+        if event.address:
+            entry.add("url", event.address)
+        entry.add("status", "CANCELLED" if event.cancelled else "CONFIRMED")
+        calendar.add_component(entry)
+    return bytes(calendar.to_ical())

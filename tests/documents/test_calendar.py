@@ -1,6 +1,7 @@
 """Calendar files stay inside what RFC 5545 allows."""
 
 from datetime import UTC, datetime
+from zoneinfo import ZoneInfo
 
 import pytest
 from hypothesis import given
@@ -28,3 +29,14 @@ def test_a_note_of_two_lines_stays_one_value() -> None:
     text = to_ics("履职活动", [event], NINE).decode()
     assert "DESCRIPTION:带上证件\\n穿正装\r\n" in text
     assert "STATUS:CANCELLED\r\n" in text
+
+
+def test_a_typed_path_keeps_its_backslashes() -> None:
+    event = Event("a@b", 0, "培训", NINE, NINE, notes=r"材料在 D:\NPC\new")
+    assert r"DESCRIPTION:材料在 D:\\NPC\\new" in to_ics("履职活动", [event], NINE).decode()
+
+
+def test_times_are_in_utc_so_that_the_file_needs_no_time_zone() -> None:
+    in_shanghai = NINE.astimezone(ZoneInfo("Asia/Shanghai"))
+    lines = to_ics("履职活动", [Event("a@b", 0, "培训", in_shanghai, in_shanghai)], in_shanghai).decode().splitlines()
+    assert {"UID:a@b", "DTSTAMP:20260327T010000Z", "DTSTART:20260327T010000Z", "DTEND:20260327T010000Z"} <= set(lines)

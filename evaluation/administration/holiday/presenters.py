@@ -37,7 +37,7 @@ class YearOfHolidays:
     def _names(self, days: Iterable[date]) -> str:
         statutory, in_chinese = statutory_days(self.arrangement.year), (get_language() or "").startswith("zh")
         holidays = dict.fromkeys(statutory[day] for day in days)
-        return join_words(holiday.chinese if in_chinese else holiday.value for holiday in holidays)
+        return join_words(holiday.chinese if in_chinese else holiday.english for holiday in holidays)
 
 
 def _day(day: date) -> str:

@@ -1,18 +1,18 @@
 """Working days in mainland China, and reminder times. Never reads the clock.
 
-A year's days off and worked weekends (调休) are announced by the State Council. They come from, in this order:
-what an administrator entered, the library chinesecalendar (2004 to 2026), the library holidays (later notices).
+A year's days off and worked weekends (调休) are announced by the State Council. They are those that an
+administrator entered, or else those of the notices that the library holidays has.
 In any other year only weekends and the statutory days are days off; pages use `is_known` to warn about this.
 """
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
+from enum import Enum
 from functools import cache, lru_cache
 from itertools import product
 from zoneinfo import ZoneInfo
 
-import chinese_calendar
 import holidays
 
 SHANGHAI = ZoneInfo("Asia/Shanghai")
@@ -21,7 +21,23 @@ SATURDAY = 5
 DECEMBER = 12
 ONE_DAY = timedelta(days=1)
 FIRST_ENTERED_YEAR = 2027
-SETTLED_YEARS = range(2004, FIRST_ENTERED_YEAR)
+
+
+class Holiday(Enum):
+    """A public holiday. Its Chinese name is part of the name that the library gives its days."""
+
+    NEW_YEAR = "New Year's Day", "元旦"
+    SPRING_FESTIVAL = "Spring Festival", "春节"
+    TOMB_SWEEPING = "Tomb-sweeping Day", "清明"
+    LABOUR_DAY = "Labour Day", "劳动节"
+    DRAGON_BOAT = "Dragon Boat Festival", "端午"
+    NATIONAL_DAY = "National Day", "国庆节"
+    MID_AUTUMN = "Mid-autumn Festival", "中秋"
+    VICTORY_2015 = "Anti-Fascist 70th Day", "中国人民抗日战争暨世界反法西斯战争胜利70周年纪念日"
+
+    def __init__(self, english: str, chinese: str) -> None:
+        self.english = english
+        self.chinese = chinese
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,13 +64,13 @@ def _entries() -> Entries:
 
 
 @cache
-def statutory_days(year: int) -> Mapping[date, chinese_calendar.Holiday]:
+def statutory_days(year: int) -> Mapping[date, Holiday]:
     """The days that the law itself names (全国年节及纪念日放假办法), without any that is given in lieu or bridged."""
     named = holidays.country_holidays("CN", years=year, observed=False, language="zh_CN")
     return {
         day: holiday
         for day, name in sorted(named.items())
-        for holiday in chinese_calendar.Holiday
+        for holiday in Holiday
         if holiday.chinese in name.replace("农历除夕", "春节")
     }
 
@@ -63,11 +79,11 @@ def statutory_days(year: int) -> Mapping[date, chinese_calendar.Holiday]:
 def _shipped(year: int) -> Arrangement | None:
     """The library has worked weekends only from a notice. Without one, its days in lieu are guesses."""
     named = holidays.country_holidays("CN", years=year)
-    worked = frozenset(day for day in named.weekend_workdays if day.year == year)
+    worked = frozenset(day for day in named.weekend_workdays if day.year == year)  # it lists some of other years
     days_off = set(named)
     for holiday, step in product(list(days_off), (-ONE_DAY, ONE_DAY)):  # it leaves out the weekends that adjoin them
         day = holiday + step
-        while day.weekday() >= SATURDAY and day not in worked:
+        while day.weekday() >= SATURDAY and day not in named.weekend_workdays:
             days_off.add(day)
             day += step
     return Arrangement(year, frozenset(days_off), worked) if worked else None
@@ -78,13 +94,13 @@ def _arrangement(year: int, entries: Entries) -> Arrangement | None:
 
 
 def arrangement_of(year: int) -> Arrangement | None:
-    """The entered or shipped days of a year from FIRST_ENTERED_YEAR on."""
+    """The entered or shipped days of a year."""
     return _arrangement(year, _entries())
 
 
 def is_known(year: int) -> bool:
     """Whether the announced days off and worked weekends of this year are known."""
-    return year in SETTLED_YEARS or bool(_shipped(year) or arrangement_of(year))
+    return bool(_shipped(year) or arrangement_of(year))
 
 
 def missing_year(today: date) -> int | None:
@@ -95,18 +111,16 @@ def missing_year(today: date) -> int | None:
 
 def _is_worked(day: date, entries: Entries) -> bool | None:
     """What the law or a notice says of this day; None for an ordinary weekday or weekend."""
-    is_settled = day.year in SETTLED_YEARS
-    if not is_settled and day in statutory_days(day.year):
+    if day in statutory_days(day.year):
         return False
     for year in (day.year + 1, day.year) if day.month == DECEMBER else (day.year,):
-        days = None if year in SETTLED_YEARS else _arrangement(year, entries)
+        days = _arrangement(year, entries)
         if days and (day in days.worked or day in days.days_off):
             return day in days.worked
-    is_off, name = chinese_calendar.get_holiday_detail(day) if is_settled else (False, None)
-    return not is_off if name else None
+    return None
 
 
-@lru_cache(maxsize=4096)  # the library looks through all its holidays for every day
+@lru_cache(maxsize=4096)  # lists ask about the same days again and again
 def _works(day: date, entries: Entries) -> bool:
     is_worked = _is_worked(day, entries)
     return day.weekday() < SATURDAY if is_worked is None else is_worked
@@ -173,16 +187,17 @@ def latest(due: Iterable[datetime], now: datetime) -> datetime | None:
     return max((moment for moment in due if moment <= now), default=None)
 
 
-def holiday_on(day: date) -> "chinese_calendar.Holiday | None":
-    """The public holiday on this day, if any. `value` is its English name, `chinese` its Chinese name."""
+def holiday_on(day: date) -> Holiday | None:
+    """The public holiday on this day, if any."""
     if not is_day_off(day):
         return None
-    if day.year in SETTLED_YEARS and (name := chinese_calendar.get_holiday_detail(day)[1]):
-        return chinese_calendar.Holiday(name)
-    for step in (-ONE_DAY, ONE_DAY):  # a bridge day is named after the statutory day that it joins
+    if holiday := statutory_days(day.year).get(day):
+        return holiday
+    # A bridge day is named after the statutory days that it joins; of two holidays, after the one listed first.
+    joined = set()
+    for step in (-ONE_DAY, ONE_DAY):
         near = day
         while not is_working_day(near):
-            if holiday := statutory_days(near.year).get(near):
-                return holiday
+            joined.add(statutory_days(near.year).get(near))
             near += step
-    return None
+    return next((holiday for holiday in Holiday if holiday in joined), None)

@@ -84,7 +84,7 @@ def _days_words(first: date, last: date) -> str:
     words = ngettext("%(count)s working day", "%(count)s working days", count) % {"count": count}
     found = (holiday_on(first + number * ONE_DAY) for number in range((last - first).days + 1))
     chinese = (get_language() or "").startswith("zh")
-    holidays = dict.fromkeys((day.chinese if chinese else day.value) for day in found if day)
+    holidays = dict.fromkeys((day.chinese if chinese else day.english) for day in found if day)
     return words + _(", including %(holidays)s") % {"holidays": join_words(holidays)} if holidays else words
 
 

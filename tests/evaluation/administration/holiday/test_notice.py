@@ -1,4 +1,4 @@
-"""Reading notices. Those of past years are held against chinesecalendar."""
+"""Reading notices. Those of past years are held against the shipped calendar."""
 
 from contextlib import nullcontext
 from datetime import date, timedelta

@@ -1,12 +1,13 @@
 from datetime import date, datetime
 
-import chinese_calendar
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from evaluation.base.core.calendar import (
     SHANGHAI,
+    Holiday,
+    holiday_on,
     is_day_off,
     is_known,
     is_working_day,
@@ -28,6 +29,7 @@ DAYS = st.dates(date(2004, 2, 1), date(2040, 11, 30))
         (date(2019, 10, 1), False),
         (date(2019, 10, 12), True),  # a Saturday worked for the National Day
         (date(2019, 10, 13), False),
+        (date(2011, 12, 31), True),  # a Saturday worked for the New Year that it adjoins
         (date(2026, 10, 1), False),
         (date(2027, 1, 1), False),
         (date(2027, 1, 31), True),  # a Sunday, by the notice that the library holidays cites
@@ -51,9 +53,23 @@ def test_from_2025_there_are_thirteen_statutory_days_with_new_years_eve_and_2_ma
     assert {date(2029, 2, 12), date(2029, 5, 2), date(2029, 9, 22)} <= set(statutory_days(2029))
 
 
-def test_settled_years_are_those_of_chinesecalendar() -> None:
-    days = [date.fromordinal(day) for day in range(date(2024, 1, 1).toordinal(), date(2027, 1, 1).toordinal())]
-    assert [day for day in days if is_working_day(day) != chinese_calendar.is_workday(day)] == []
+@pytest.mark.parametrize(("year", "count"), [(2024, 251), (2025, 248), (2026, 248)])
+def test_a_year_has_the_working_days_of_its_notice(year: int, count: int) -> None:
+    assert working_days_between(date(year - 1, 12, 31), date(year, 12, 31)) == count
+
+
+@pytest.mark.parametrize(
+    ("day", "holiday"),
+    [
+        (date(2025, 1, 28), Holiday.SPRING_FESTIVAL),  # its eve
+        (date(2025, 10, 6), Holiday.MID_AUTUMN),
+        (date(2025, 10, 8), Holiday.NATIONAL_DAY),  # a bridge day that joins both
+        (date(2022, 12, 31), Holiday.NEW_YEAR),
+        (date(2025, 10, 12), None),  # an ordinary Sunday
+    ],
+)
+def test_a_day_off_is_named_after_its_holiday(day: date, holiday: Holiday | None) -> None:
+    assert holiday_on(day) is holiday
 
 
 def test_working_days_are_counted_across_a_holiday() -> None:

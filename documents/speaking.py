@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from django.conf import settings
 from django.utils import translation
 
-from documents.templates.nodes import chinese_number
+from documents.numerals import chinese_number
 from documents.vocabulary import PRIVATE_USE, variant_for
 
 

@@ -6,7 +6,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from documents.forms.limits import LongTextField
-from documents.templates.nodes import chinese_number
+from documents.numerals import chinese_number
 
 LONGEST_REASON: Final = 200
 # What a Chinese input method types for these signs. `int` and `Decimal` read its full-width digits themselves.

@@ -2,6 +2,8 @@
 
 from typing import Final
 
+from documents.numerals import chinese_number
+
 LARGEST: Final = 9_999
 DIGITS: Final = "〇一二三四五六七八九"
 COUNTING: Final = ("chineseCounting", "chineseCountingThousand", "japaneseCounting", "taiwaneseCounting",
@@ -40,10 +42,9 @@ def numeral(number: int, style: str) -> str:
 
 def _spelled(number: int, style: str) -> str:
     if style in COUNTING:
-        words = _chinese(number, "零" + DIGITS[1:], "十百千")
-        return words[1:] if words.startswith("一十") else words
+        return chinese_number(number)
     if style in ("chineseLegalSimplified", "ideographLegalTraditional"):
-        return _chinese(number, "零壹贰叁肆伍陆柒捌玖", "拾佰仟")
+        return chinese_number(number, financial=True)
     letters = ""
     if style.endswith("Letter"):
         rounds, place = divmod(number - 1, 26)
@@ -53,13 +54,3 @@ def _spelled(number: int, style: str) -> str:
             times, number = divmod(number, value)
             letters += sign * times
     return letters.lower() if style.startswith("lower") else letters
-
-
-def _chinese(number: int, digits: str, units: str) -> str:
-    words = ""
-    for digit, unit in zip(f"{number:04d}", (*reversed(units), ""), strict=True):
-        if digit != "0":
-            words += digits[int(digit)] + unit
-        elif words and not words.endswith(digits[0]):
-            words += digits[0]
-    return words.rstrip(digits[0])

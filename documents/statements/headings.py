@@ -3,6 +3,8 @@
 import re
 from typing import Literal, NamedTuple
 
+from documents.numerals import read_numeral
+
 Topic = Literal["account", "problems", "demands"]
 
 _NUMERAL = "[一二三四五六七八九十]{1,2}"
@@ -29,7 +31,6 @@ _TOPICS: dict[Topic, str] = {
 }
 _NOUN = f"(?:{'|'.join(_TOPICS.values())})"
 _HEADING = re.compile(rf"({_NUMBER}[【\[]?((?:{_FILLER}*{_NOUN}){{1,3}})(?:[】\]][：:]?|[：:。]|$))\s*(.*)")
-_DIGITS = "一二三四五六七八九"
 _LONGEST = 30
 
 
@@ -66,11 +67,6 @@ def lowered(text: str) -> str:
 def _lowered(line: str, moving: tuple[re.Pattern[str], ...]) -> str:
     for level in moving:
         if match := level.match(line.strip()):
-            number = f"{_in_digits(match[1])}." if level is _LEVELS[1] else f"（{match[1]}）"
+            number = f"{read_numeral(match[1]) or match[1]}." if level is _LEVELS[1] else f"（{match[1]}）"
             return number + line.strip()[match.end() :]
     return line
-
-
-def _in_digits(numeral: str) -> int:
-    tens, ten, ones = numeral.rpartition("十")
-    return (_DIGITS.find(tens) + 1) * 10 * bool(ten) + (_DIGITS.find(ones) + 1) * bool(ones)

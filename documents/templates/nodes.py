@@ -20,7 +20,6 @@ from documents.statements.count import day_words
 _SPECIAL = re.compile(r"[&<>\n\r\t]")
 _SOFT_BREAK = re.compile(r"(?<![\x00-\x1f])\v(?![\x00-\x1f])")  # as pasted from Word; among other controls it is none
 LINE_BREAK = '</w:t><w:br/><w:t xml:space="preserve">'
-_CHINESE_DIGITS = "零一二三四五六七八九"
 
 
 class Frame(NamedTuple):
@@ -58,13 +57,6 @@ def render_text(nodes: NodeList, context: Context) -> str:
     out: list[str] = []
     render_nodes(nodes, out, context)
     return html.unescape("".join(out).replace(LINE_BREAK, "\n"))
-
-
-def chinese_number(number: int) -> str:
-    """1 to 99 as in headings: 一, 十, 十一, 二十."""
-    tens, ones = divmod(number, 10)
-    head = "" if not tens else "十" if tens == 1 else _CHINESE_DIGITS[tens] + "十"
-    return head + (_CHINESE_DIGITS[ones] if ones or not tens else "")
 
 
 def format_value(value: object) -> str:

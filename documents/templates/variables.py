@@ -8,8 +8,9 @@ from typing import Any
 
 from documents.facts import Slot, slots_of
 from documents.facts.base import is_row
+from documents.numerals import chinese_number
 from documents.templates.former import FORMER
-from documents.templates.nodes import Context, Frame, Getter, chinese_number
+from documents.templates.nodes import Context, Frame, Getter
 
 COUNTERS = {
     "序号": "position in the list, from 1",

@@ -7,7 +7,6 @@ from hypothesis import strategies as st
 from documents.facts import lines_of
 from documents.layout.signature import CHAR, signature_indents
 from documents.layout.titles import LINE, shape_title, width
-from documents.templates.nodes import chinese_number
 
 
 @pytest.mark.parametrize(
@@ -92,7 +91,3 @@ def test_without_a_seal_a_short_name_moves_left() -> None:
 def test_a_very_long_name_stays_inside_the_margin() -> None:
     for sealed in (True, False):
         assert min(signature_indents("名" * 27, "2026年11月26日", sealed=sealed)) >= 0
-
-
-def test_chinese_numbers() -> None:
-    assert [chinese_number(n) for n in (1, 10, 11, 20, 25)] == ["一", "十", "十一", "二十", "二十五"]

@@ -5,11 +5,12 @@ import unicodedata
 from datetime import date, datetime, timedelta
 from functools import lru_cache
 
+from documents.numerals import read_numeral
+
 HAN = "\u3007\u3400-\u4dbf\u4e00-\u9fff\uf900-\ufaff\U00020000-\U0003ffff"
 _BLANKS = re.compile(r"[\s\u00a0\u3000\u200b-\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff]+")
 _AS_TEXT = re.compile(r"^=\"([^\"]*)\"$|^'(?=\d)")  # ="0139…" and '0139… keep their nought in a .csv
 _DOTS = re.compile(r"\s*[·•‧∙・･⋅．]\s*")
-_NUMERALS = "一二三四五六七八九"
 _BETWEEN_HAN = re.compile(rf"(?<=[{HAN}）])\s+(?=[{HAN}（])")
 # letters, the dot of minority names, and a mark that tells namesakes apart in brackets
 _NAME = re.compile(r"^[^\W\d_](?:[^\W\d_]|[·\- '.])*(（[^\W_]+）)?$")
@@ -158,7 +159,7 @@ def _month_in_digits(text: str) -> str:
 def in_digits(text: str) -> str:
     """二〇二五年三月五日 → 2025年3月5日."""
     year, sign, month = text.replace("元月", "1月").partition("年")
-    month = re.sub("[一二三四五六七八九十]+", lambda word: str(number_of(word[0])), month)
+    month = re.sub("[一二三四五六七八九十]+", lambda word: str(read_numeral(word[0]) or word[0]), month)
     return f"{year.translate(_DIGITS)}{sign}{month}"
 
 
@@ -234,17 +235,9 @@ def role_in(text: str) -> str:
     return GROUP_ROLES[named[1]] if named else ""
 
 
-def number_of(text: str) -> int:
-    """十八 and 18 → 18."""
-    if text.isdecimal():
-        return int(text)
-    tens, ten, ones = text.rpartition("十")
-    return (10 * (_NUMERALS.find(tens) + 1 if tens else 1) if ten else 0) + (_NUMERALS.find(ones) + 1 if ones else 0)
-
-
 def term_in_title(title: str) -> int | None:
     """The one term that a title names (第十八届); None if it names none or several."""
-    named = {number_of(word) for word in _TERM_IN_TITLE.findall(title)}
+    named = {read_numeral(word) for word in _TERM_IN_TITLE.findall(title)}
     return named.pop() if len(named) == 1 else None
 
 

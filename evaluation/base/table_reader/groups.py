@@ -3,7 +3,8 @@
 import re
 from collections.abc import Iterable, Sequence
 
-from evaluation.base.table_reader.cells import number_of, squeezed
+from documents.numerals import read_numeral
+from evaluation.base.table_reader.cells import squeezed
 
 _DIGITS = "一二三四五六七八九"
 _NUMBERED = re.compile(r"第?([一二三四五六七八九十]{1,3}|\d{1,2})(?:(?:人大)?代表)?(?:小?组)?")
@@ -49,4 +50,4 @@ def as_known(names: Sequence[str], known: Iterable[str]) -> dict[str, str]:
 
 def _number(name: str) -> int | None:
     match = _NUMBERED.fullmatch(squeezed(name))
-    return number_of(match[1]) if match else None
+    return read_numeral(match[1]) if match else None

@@ -6,7 +6,8 @@ from dataclasses import KW_ONLY, dataclass, field
 from decimal import Decimal, InvalidOperation
 from typing import TYPE_CHECKING
 
-from evaluation.base.table_reader.cells import number_of, squeezed, text_of
+from documents.numerals import read_numeral
+from evaluation.base.table_reader.cells import squeezed, text_of
 from evaluation.base.table_reader.headers import Like, plain_word
 from evaluation.base.table_reader.namesakes import Namesakes
 from evaluation.base.table_reader.sheets import Cells
@@ -149,8 +150,9 @@ def read_number(value: object, units: str = "") -> Decimal | None:
     if re.search(r"\d \d", text_of(value)) or may_be_thousands(value):  # two figures in one cell, or two readings
         return None
     text = f"{value:.10g}" if isinstance(value, float) else squeezed(value).rstrip(units).replace("−", "-")
-    if re.fullmatch(r"[零〇一二两三四五六七八九]|[二三四五六七八九]?十[一二三四五六七八九]?", text):
-        return Decimal(number_of(text.replace("两", "二")))
+    is_numeral = re.fullmatch(r"[零〇一二两三四五六七八九]|[二三四五六七八九]?十[一二三四五六七八九]?", text)
+    if is_numeral and (number := read_numeral(text)) is not None:
+        return Decimal(number)
     text = re.sub(r"^(-?\d+),(\d{1,2})$", r"\1.\2", text)
     try:
         return Decimal(text) if re.fullmatch(r"[+-]?[0-9.]{1,15}(?:[Ee][+-]?[0-9]{1,2})?", text) else None

@@ -4,7 +4,8 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from evaluation.base.table_reader.cells import NOTHING, number_of, squeezed, text_of
+from documents.numerals import read_numeral
+from evaluation.base.table_reader.cells import NOTHING, squeezed, text_of
 from evaluation.base.table_reader.findings import Findings
 from evaluation.base.table_reader.rows import FURTHER_NAME, SHEET
 
@@ -84,8 +85,9 @@ def _singled_out(text: str, people: Sequence[Namesake]) -> set[str]:
 
 def _is_same(text: str, trait: str) -> bool:
     """第1组 is 第一代表小组, 石桥镇代表团 is 石桥镇, and 县医院 is in 县医院院长."""
-    numbers = [_NUMBERED.fullmatch(squeezed(each)) for each in (text, trait)]
-    if numbers[0] or numbers[1]:
-        return bool(numbers[0] and numbers[1] and number_of(numbers[0][1]) == number_of(numbers[1][1]))
+    matches = [_NUMBERED.fullmatch(squeezed(each)) for each in (text, trait)]
+    numbers = [read_numeral(match[1]) if match else None for match in matches]
+    if numbers != [None, None]:
+        return numbers[0] == numbers[1]
     first, second = (re.sub(r"(?:人大)?(?:代表)?(?:小组|团)$", "", squeezed(each)) for each in (text, trait))
     return min(len(first), len(second)) > 1 and (first in second or second in first)

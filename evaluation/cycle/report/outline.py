@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from documents.facts.report import is_closing
-from documents.sandbox.numerals import numeral
+from documents.numerals import chinese_number
 from evaluation.cycle.report.questions import question_under, without_questions
 
 _NOT_WORDS = re.compile(r"[^\w]+|[的和与及或其中对在是了为等所把被以地得各本该上下会]")
@@ -70,7 +70,7 @@ def without_headings(text: str, items: Sequence[str]) -> str:
 def numbered(item: str, items: Sequence[str]) -> str:
     """The item as a heading of the first level: “三、…”. It is shortened unless another would read the same."""
     is_distinct = sum(_shortened(other) == _shortened(item) for other in items) == 1
-    return f"{numeral(items.index(item) + 1, 'chineseCounting')}、{_shortened(item) if is_distinct else item}"
+    return f"{chinese_number(items.index(item) + 1)}、{_shortened(item) if is_distinct else item}"
 
 
 def end_of_heading(text: str, item: str) -> int | None:

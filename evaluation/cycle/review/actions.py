@@ -9,7 +9,7 @@ from django.db.models import Max
 from django.utils import timezone
 from django.utils.translation import gettext
 
-from documents.templates.nodes import chinese_number
+from documents.numerals import chinese_number
 from documents.vocabulary import reword
 from evaluation.base.core.actions import atomic_action
 from evaluation.base.core.recording import THE_OFFICE, check_event_day, recording

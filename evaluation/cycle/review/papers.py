@@ -3,9 +3,9 @@
 from datetime import date
 
 from documents.facts import InvestigationReport, RatingRounds, RoundsRow
+from documents.numerals import chinese_number
 from documents.speaking import in_chinese
 from documents.statements.count import day_words
-from documents.templates.nodes import chinese_number
 from documents.vocabulary import reword
 from evaluation.cycle.meeting.count.standing_words import spoken_lines
 from evaluation.cycle.plan.models import Plan

@@ -15,8 +15,8 @@ from documents.facts.exits import (
     ResignationLetter,
     TalkMinutes,
 )
+from documents.numerals import chinese_number
 from documents.speaking import in_chinese
-from documents.templates.nodes import chinese_number
 from evaluation.base.roster.models import Congress, Mandate
 from evaluation.base.roster.office import congress_itself, facts_of_office, organiser_of
 from evaluation.base.roster.seats.holding import seated

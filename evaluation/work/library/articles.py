@@ -7,17 +7,16 @@
 """
 
 import re
-import unicodedata
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 
+from documents.numerals import read_numeral
 from documents.wordcount.classes import invisible
 from evaluation.work.library.titles import LABEL, find_title
 
 NUMERAL = "[零〇一二三四五六七八九十百千0-9０-９]{1,8}"
-UNITS = {"十": 10, "百": 100, "千": 1000}
 ARTICLE = re.compile(rf"(第\s?({NUMERAL})\s?条(?:之{NUMERAL})?)([\s:：]*)(.*)", re.DOTALL)
 REFERENCE = re.compile("规定的|第.{1,4}[款项]|[的、至和，]|所[称列]|修改为")
 LEVELS = ("编", "分编", "章", "节")
@@ -118,13 +117,9 @@ def _number_of(line: str, previous: int) -> tuple[str, int, str] | None:
 
 
 def _value(numeral: str) -> int:
-    total = digits = 0
-    for sign in numeral:
-        if sign in UNITS:
-            total, digits = total + (digits or 1) * UNITS[sign], 0
-        else:
-            digits = digits * 10 + int(unicodedata.numeric(sign))
-    return total + digits
+    """Return an article's number, or 0 if it is unreadable. 第一百五条 is the 105th, and 第百条 the 100th."""
+    in_full = re.sub("(?<=[百千])(?=[一二三四五六七八九]$)", "零", numeral)
+    return read_numeral(re.sub("^(?=[百千])", "一", in_full), loosely=True) or 0
 
 
 def _articles(lines: Sequence[str]) -> tuple[list[str], list[Article]]:

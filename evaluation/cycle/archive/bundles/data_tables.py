@@ -7,8 +7,8 @@ from django.db.models import Q
 from django.utils.timezone import localdate
 
 from documents.bundle import table
+from documents.numerals import chinese_number
 from documents.speaking import in_chinese, speaking_of
-from documents.templates.nodes import chinese_number
 from documents.vocabulary import reword, word_for
 from evaluation.cycle.meeting.models import Attendee, Meeting, RecordedTally, stayed_away
 from evaluation.cycle.meeting.papers import standing_votes

@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from documents.bundle.retention import RETAINED
 from documents.forms.fields import NumberField
 from documents.forms.limits import LongTextField
+from documents.numerals import read_numeral
 from evaluation.base.core.wording import join_words
 from evaluation.cycle.plan.kinds import BASES, OPERATORS, POOR_WHEN, Kind, Parameter
 from evaluation.cycle.plan.parameters import PARAMETERS
@@ -26,7 +27,7 @@ def _in_figures(text: str) -> str:
     """A share as rules of procedure word it: 半数, 三分之二."""
     part = re.fullmatch(r"([二三四五六七八九十])分之([一二三四五六七八九])", text)
     if part:
-        return "/".join(str("零一二三四五六七八九十".index(digit)) for digit in (part[2], part[1]))
+        return f"{read_numeral(part[2])}/{read_numeral(part[1])}"
     return "1/2" if text in ("半数", "一半") else text
 
 

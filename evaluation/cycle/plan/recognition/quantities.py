@@ -5,10 +5,9 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from fractions import Fraction
 
+from documents.numerals import read_numeral
 from voting.count.rules import Operator
 
-_DIGITS = {sign: value for value, sign in enumerate("零一二三四五六七八九")} | {"〇": 0, "两": 2}
-_UNITS = {"十": 10, "百": 100, "千": 1000, "万": 10000}
 NUMBER = r"(?:\d+|[零〇一二两三四五六七八九十百千]+)"
 _SHARE = re.compile(
     rf"(?P<half>半数|一半|二分之一|1/2)|(?P<percent>\d+(?:\.\d+)?)%|百分之(?P<hundredth>{NUMBER})"
@@ -33,21 +32,10 @@ class Bound:
 
 
 def number(text: str) -> int:
-    """2500, 二千五百, 三十, 1.5万, 一千五."""
-    if text.isdecimal():
-        return int(text)
-    if text[0].isdecimal():
-        return int(Fraction(text[:-1]) * _UNITS[text[-1]])
-    if re.search(r"[百千][一二三四五六七八九]$", text):
-        text += {"百": "十", "千": "百"}[text[-2]]
-    total = digit = 0
-    for sign in text:
-        if sign in _UNITS:
-            total += (digit or 1) * _UNITS[sign]
-            digit = 0
-        else:
-            digit = _DIGITS[sign]
-    return total + digit
+    """Read 2500, 二千五百, 1.5万 or 一千五; return 0 for what is no number. Of a range such as 两三, the end counts."""
+    end_of_range = re.sub("[一二两三四五六七八九]+(?=[一二两三四五六七八九])", "", text)
+    in_full = re.sub("^(?=[百千])", "一", end_of_range)  # 百分之百, 千字
+    return read_numeral(in_full, loosely=True) or 0
 
 
 def share(text: str) -> Fraction | None:

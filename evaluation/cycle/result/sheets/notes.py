@@ -7,7 +7,8 @@ from itertools import pairwise
 
 from django.utils.translation import gettext as _
 
-from evaluation.base.table_reader.cells import NOTHING, number_of, squeezed
+from documents.numerals import read_numeral
+from evaluation.base.table_reader.cells import NOTHING, squeezed
 from evaluation.base.table_reader.findings import Findings
 from evaluation.base.table_reader.layouts import read_yes
 from evaluation.base.table_reader.lists import Lists, SheetList
@@ -143,7 +144,8 @@ def _label_first(text: str) -> str:
 def _figures(note: Note) -> Iterator[tuple[str, int]]:
     for stated in _STATED.finditer(_label_first(note.text)):
         kind = next(kind for kind in _LABELS if stated[kind])
-        yield ("valid" if kind == "returned" and "有效" in stated[0] else kind), number_of(stated["number"])
+        if (number := read_numeral(stated["number"])) is not None:
+            yield ("valid" if kind == "returned" and "有效" in stated[0] else kind), number
 
 
 def _unlabelled(note: Note, findings: Findings) -> Iterator[int]:

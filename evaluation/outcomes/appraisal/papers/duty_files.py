@@ -8,8 +8,8 @@ from django.utils import timezone
 from documents import zipping
 from documents.bundle import safe_name
 from documents.facts import DutyFile, FileYearRow
+from documents.numerals import chinese_number
 from documents.speaking import in_chinese
-from documents.templates.nodes import chinese_number
 from evaluation.base.core import papers
 from evaluation.base.core.lists.name_order import name_key
 from evaluation.base.roster.models import Membership

@@ -8,10 +8,10 @@ from django.utils import timezone
 
 from documents.facts import Paper
 from documents.facts.appraisal import AppraisalBulletin, AppraisalSheet, AppraisedRow
+from documents.numerals import chinese_number
 from documents.speaking import in_chinese
 from documents.statements.appraisal import BY_SERVICE, NOT_ALL_COUNTED, not_held, scaled, without_result
 from documents.statements.count import day_words
-from documents.templates.nodes import chinese_number
 from evaluation.base.core.lists.name_order import as_listed
 from evaluation.base.roster.office import facts_of_office
 from evaluation.base.roster.seats.terms import terms_in

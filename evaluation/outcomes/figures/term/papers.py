@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from django.utils import timezone
 
 from documents.facts import TermRow, TermSheet
-from documents.templates.nodes import chinese_number
+from documents.numerals import chinese_number
 from evaluation.base.roster.office import congress_itself, facts_of_office
 from evaluation.outcomes.figures.term.account import DeputyTerm, TermAccount
 

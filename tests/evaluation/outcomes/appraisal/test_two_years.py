@@ -6,7 +6,7 @@ import pytest
 import time_machine
 from django.db.models import Sum
 
-from documents.templates.nodes import chinese_number
+from documents.numerals import chinese_number
 from evaluation.outcomes.appraisal.models import DeputyAppraisal, YearOutcome
 from evaluation.outcomes.figures.statistics import all_parts
 from evaluation.outcomes.points.models import Entry, YearScore

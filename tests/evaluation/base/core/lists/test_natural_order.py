@@ -5,7 +5,7 @@ from random import Random
 import pytest
 from django.urls import reverse
 
-from documents.templates.nodes import chinese_number
+from documents.numerals import chinese_number
 from evaluation.base.core.lists.natural_order import Natural, natural_key, numbered_in_order
 from evaluation.base.roster.models import Constituency
 from evaluation.base.roster.saving.parts import groups_by_name

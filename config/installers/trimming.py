@@ -38,6 +38,7 @@ _OF_THE_PACKAGES: Final = (
     "django/contrib/admin/locale",
     "django/contrib/admindocs",
     "django/contrib/gis",
+    "icalendar/tests",
     "lxml/includes",
     "olefile/olefile2.py",  # for Python 2
     "adodbapi",

@@ -3,6 +3,8 @@
 `default_file(kind)` is the Word file to download; `find_errors(kind, data)` checks an edited one;
 `compile_template(kind, data)` compiles it once, and `Template.fill(paper)` fills it many times. `kind` is a key of
 `documents.facts.PAPERS`. Pages open an office's file with `sandboxed.open_template`, in a separate process.
+
+No library fills them, because the templates that offices have stored use this syntax of placeholders.
 """
 
 import re

@@ -1,4 +1,7 @@
-"""Subsets the bundled font to the characters that a batch of slips needs."""
+"""Subsets the bundled font to the characters that a batch of slips needs.
+
+fontTools makes the subset; this module adds the widths and codes that the streamed PDF needs.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Writes a PDF as a stream (ISO 32000-1): one embedded font, and one drawing that all pages share."""
+"""Writes a PDF as a stream (ISO 32000-1): one embedded font, and one drawing that all pages share.
+
+It is written here so that each page is sent as it is made, and memory stays flat for thousands of slips.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,8 @@
 
 Guessing a slip is impossible anyway (80 random bits). An unused slip is accepted even from a blocked address
 (`voting.views.booth`): a whole hall may share one. Each server process counts for itself.
+
+No library does this, because only refusals may count and no voter's address may be stored.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Days, as offices write them. What could mean two days is not read."""
+"""Days, as offices write them. What could mean two days is not read.
+
+No library reads them, because general parsers guess where a day is ambiguous.
+"""
 
 import calendar
 import re

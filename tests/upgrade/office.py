@@ -23,7 +23,7 @@ from evaluation.base.core.models import Job
 from evaluation.base.roster.models import Congress, Membership, User
 from evaluation.base.roster.states import Role
 from evaluation.outcomes.points.ledger import sealing as points
-from tests.upgrade import work
+from tests.upgrade import unchanged, work
 from tests.upgrade.pages import open_pages
 from tests.upgrade.rows import losses, read_tables
 from tests.walker.position import assert_restart_changes_nothing
@@ -42,7 +42,11 @@ def upgrade(folder):
         migrate()
         assert _files().items() >= files.items(), "migrating has changed or removed a file"
         assert Job.objects.filter(state=Job.State.WAITING), "no stored job waits"
+        if "unchanged" in known:
+            unchanged.check_after_migrating(known["unchanged"])
         do_jobs()
+        if "unchanged" in known:
+            unchanged.check_after_jobs(known["unchanged"])
         look_around()
         getattr(work, folder)(known, Clock(traveller, Random(1)), SCRATCH)  # noqa: S311 - no secret
         do_jobs()

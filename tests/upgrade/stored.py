@@ -17,6 +17,7 @@ FOLDERS = {
     "0.3.0": ("meetings", "sealed_year", "vote_left_open"),
     "0.4.0": ("running_year", "corrected_year", "vote_left_open"),
     "0.5.0": ("running_measures", "sealed_measures", "county_returns", "vote_left_open"),
+    "0.6.0": ("county_ledgers", "published_year", "vote_left_open"),
 }
 BACKED_UP = "vote_left_open"
 PACKED = ".tar.xz"

@@ -20,6 +20,7 @@ SEALED = {
     "0.3.0": "sealed_year",
     "0.4.0": "corrected_year",
     "0.5.0": "sealed_measures",
+    "0.6.0": "published_year",
 }
 
 

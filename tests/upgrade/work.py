@@ -237,13 +237,24 @@ def _check_what_was_raised(known):
 def county_returns(known, clock, out):
     """Each return reads as it was stored, the sum names its towns, and a stored file is read again."""
     county = _world("yunlan", clock, out)
+    _check_returns(county, known)
+    assert ReturnedDeputy.objects.get().mandate.deputy.congress == county.congress
+
+    clerk, year = sign_in(county.organiser), {"year": county.plan.year}
+    sent = OfficeReturn.objects.filter(replaced_at=None, way="file").latest("pk")
+    upload = SimpleUploadedFile(sent.file.name, bytes(sent.file.data))
+    withdraw_return(office_return=sent, by=county.organiser)
+    preview = clerk.post(reverse("returns_in", query=year), {"returns": [upload]}, follow=True)
+    assert sent.sender.name[:3] in preview.text
+
+
+def _check_returns(county, known):
     counting = OfficeReturn.objects.filter(replaced_at=None)
     assert {row.sender.name for row in counting} == known["returns"].keys()
     for row in counting:
         stored = known["returns"][row.sender.name]
         assert (row.contents.voters, row.contents.problems_solved) == (stored["voters"], stored["problems_solved"])
         assert [named.name for named in row.contents.named] == [named["name"] for named in stored["named"]]
-    assert ReturnedDeputy.objects.get().mandate.deputy.congress == county.congress
 
     clerk, year = sign_in(county.organiser), {"year": county.plan.year}
     summary = load_workbook(BytesIO(clerk.get(reverse("returns_summary", query=year)).content))
@@ -251,11 +262,24 @@ def county_returns(known, clock, out):
     assert all(name[:3] in cells for name in known["returns"]), cells
     assert clerk.get(reverse("county_report", query=year)).content.startswith(b"PK")
 
-    sent = counting.filter(way="file").latest("pk")
-    upload = SimpleUploadedFile(sent.file.name, bytes(sent.file.data))
-    withdraw_return(office_return=sent, by=county.organiser)
-    preview = clerk.post(reverse("returns_in", query=year), {"returns": [upload]}, follow=True)
-    assert sent.sender.name[:3] in preview.text
+
+def county_ledgers(known, clock, out):
+    """The returns read as they were stored. The town's opinions still wait, and the office passes one on."""
+    _check_returns(_world("yunlan", clock, out), known)
+    assert sorted(waiting().values_list("pk", flat=True)) == sorted(known["waiting"])
+
+    opinion, town = waiting().earliest("pk"), _world("qinghe", clock, out)
+    settlement = Settlement(RaisedState.PASSED_ON, "problem", "村口的路灯又坏了")
+    settle(assessment=opinion.assessment, origin=opinion, settlement=settlement, by=town.organiser)
+    assert released().filter(pk=opinion.pk).exists()
+
+
+def published_year(known, clock, out):
+    """The bundle verifies, the results are still published, and the signed plan is still the final version."""
+    plan = _world("qinghe", clock, out).plan
+    assert not (errors := verify_bundle(Path(plan.bundles.get().file.path))), errors
+    assert plan.publications.get().results.count() == len(known["unchanged"]["public_results"])
+    assert plan.final_versions.get().files.get().uploaded
 
 
 def _check_correction(known):
@@ -310,7 +334,8 @@ def _world(office_code, clock, out, **which):
     plan = Plan.objects.get(congress__code=office_code, **which)
     congress, members = plan.congress, Membership.objects.filter(congress=plan.congress)
     office = Office("county" if congress.level == "county" else "town", office_code, congress.name, congress.level)
-    world = World(office, clock, Random(1), out, congress, members.get(role=Role.ORGANISER))  # noqa: S311 - no secret
+    organiser = members.filter(role=Role.ORGANISER).earliest("pk")
+    world = World(office, clock, Random(1), out, congress, organiser)  # noqa: S311 - no secret
     world.plan = plan
     world._deputies.update({member.deputy_id: member for member in members.filter(role=Role.DEPUTY)})
     return world

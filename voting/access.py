@@ -1,4 +1,4 @@
-"""What the vote asks about user accounts. `evaluation.cycle.meeting` knows them; `hooks` are set at start-up."""
+"""The rights of a user on the staff pages of a vote, as the meeting states them."""
 
 from __future__ import annotations
 
@@ -6,12 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from django.http import HttpRequest
-
     from documents.errors import Refusal
-    from voting.models import Poll
     from voting.specs import Actor
 
 
@@ -39,23 +34,3 @@ class StaffAccess:
     print_refusal: Refusal | None = None
     void_refusal: Refusal | None = None
     voting_by: str = ""
-
-
-@dataclass(slots=True)
-class Hooks:
-    """`staff_access` returns None for a user who is not on the meeting's staff. `is_rated` tells whether the person
-    with this reference is rated in the vote. `paper_ballot` returns the Word file of the paper ballot; None if no
-    meeting holds this round any longer. `final_ballot` returns the name and bytes of a ballot that the office uploaded.
-    `count_voided` is told that two officers have voided a certified count; it returns the page to show next, or "".
-    `awaits_run_off` tells whether a tie is open in a meeting that goes on; whoever says so deletes the PINs at its end.
-    """
-
-    staff_access: Callable[[HttpRequest, Poll], StaffAccess | None] = lambda _request, _poll: None
-    is_rated: Callable[[Poll, str], bool] = lambda _poll, _ref: False
-    paper_ballot: Callable[[Poll], bytes | None] = lambda _poll: None
-    final_ballot: Callable[[Poll], tuple[str, bytes] | None] = lambda _poll: None
-    count_voided: Callable[[HttpRequest, Poll], str] = lambda _request, _poll: ""
-    awaits_run_off: Callable[[Poll], bool] = lambda _poll: False
-
-
-hooks = Hooks()

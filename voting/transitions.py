@@ -13,7 +13,6 @@ from django.contrib.auth.hashers import check_password
 from django.db import transaction
 from django.db.models import F
 
-from voting.access import hooks
 from voting.errors import (
     ConflictOfInterest,
     PinLocked,
@@ -24,6 +23,7 @@ from voting.errors import (
     WrongRole,
     WrongState,
 )
+from voting.hooks import IS_RATED
 from voting.models import Officer, Poll, PollEvent
 from voting.states import CHART, Role, Rule, State
 
@@ -95,7 +95,7 @@ def check_role(poll: Poll, by: Actor, rule: Rule) -> None:
 
 def check_not_rated(poll: Poll, ref: str) -> None:
     """Raises ConflictOfInterest for a person who is rated in this vote."""
-    if ref and hooks.is_rated(poll, ref):
+    if ref and IS_RATED.answer(poll, ref):
         raise ConflictOfInterest
 
 

@@ -29,7 +29,7 @@ from workflows.processes import cycle_of
 Rounds = dict[int, int | None]  # assessment → its group
 
 
-def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
+def on_event(by: Membership, action: str, targets: Sequence[Model], **_kwargs: object) -> None:
     """Called after each event, with all that it is about."""
     for target in targets:
         model = target._meta.model  # noqa: SLF001 - `request.user` is a lazy object of another type
@@ -53,7 +53,7 @@ def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
             _follow_year(plan, by, targets[0])
 
 
-def follow_regained_seats(change: SeatChange) -> None:
+def follow_regained_seats(change: SeatChange, **_kwargs: object) -> None:
     """Seat listener. Whoever was evaluated before losing the seat stayed in the plan, and is now asked again."""
     stayed = Assessment.objects.filter(mandate__in=change.regained, participation=Participation.ACTIVE)
     for plan in Plan.objects.filter(pk__in=stayed.values("plan"), state=PlanState.RUNNING).select_related("congress"):

@@ -9,9 +9,9 @@ from collections.abc import Callable
 from django.db.models import Q, QuerySet
 
 from evaluation.cycle.archive.models import Bundle, UpwardReport
-from evaluation.cycle.meeting.hooks.earlier_stages import READY
 from evaluation.cycle.meeting.models import AgendaItem
 from evaluation.cycle.meeting.queries import rated_in
+from evaluation.cycle.meeting.receivers.earlier_stages import READY
 from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.opinion.queries import not_closed
 from evaluation.cycle.plan.models import Assessment

@@ -4,10 +4,12 @@ from collections.abc import Callable
 from functools import cache, partial
 from typing import Any
 
-from evaluation.cycle.archive.unfinished import ALSO_FIRST, Awaited
+from evaluation.cycle.archive.hooks import CHECKS_BEFORE_SEALING
+from evaluation.cycle.archive.unfinished import Awaited
+from evaluation.cycle.plan.hooks import DEFINITIONS
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.parameters import Rules
-from evaluation.cycle.plan.processes import DEFINITIONS, DefinedStep, Definition
+from evaluation.cycle.plan.processes import DefinedStep, Definition
 from evaluation.cycle.plan.states import Stage
 from workflows.graph import nodes_before, nodes_in_order
 from workflows.nodes import Launch, Step
@@ -43,9 +45,9 @@ def unrecorded(plan: Plan) -> list[Step]:
     return [step for step in lacking if step.is_in(Scope(plan))]
 
 
-ALSO_FIRST.append(
-    lambda plan: [Awaited(str(step.task_title), step.page, {plan.title: plan.code}) for step in unrecorded(plan)]
-)
+@CHECKS_BEFORE_SEALING.register
+def _awaited_steps(plan: Plan) -> list[Awaited]:
+    return [Awaited(str(step.task_title), step.page, {plan.title: plan.code}) for step in unrecorded(plan)]
 
 
 def _defined_steps(definition: Any, rules: Rules) -> list[DefinedStep]:

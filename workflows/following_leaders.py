@@ -25,7 +25,7 @@ OF_THE_ROSTER = frozenset({
 })  # fmt: skip
 
 
-def on_roster_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
+def on_roster_event(by: Membership, action: str, targets: Sequence[Model], **_kwargs: object) -> None:
     """Audit listener. Work goes to the office when a leader's role ends or lapses, and back when it returns."""
     is_of_leader = action in OF_A_ROLE and any(getattr(role, "role", "") == Role.GROUP_LEADER for role in targets)
     if is_of_leader or action in OF_THE_ROSTER:

@@ -8,14 +8,16 @@ from django.http import HttpRequest, HttpResponse
 
 from tests.voting.hall import PIN
 from tests.voting.installation import Vote, Web
-from voting.access import StaffAccess, hooks
+from voting.access import StaffAccess
+from voting.hooks import STAFF_ACCESS
 
 HEADERS = {"Content-Type": "application/x-www-form-urlencoded"}
 
 
 def staffed(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[[HttpRequest], HttpResponse]:
     """Middleware: whoever asks is on the staff."""
-    hooks.staff_access = lambda _request, _poll: StaffAccess(may_operate=True)
+    STAFF_ACCESS.clear()
+    STAFF_ACCESS.default = lambda _request, _poll: StaffAccess(may_operate=True)
     return get_response
 
 

@@ -11,7 +11,7 @@ from django.template import Context, Template
 from django.utils import timezone, translation
 
 from config.catalogues import ROOT
-from evaluation.base.core.undoing.reversals import REVERSALS
+from evaluation.base.core.hooks import REVERSALS
 from evaluation.base.core.undoing.way_back import IRREVERSIBLE, Correction, Undo
 from tests.evaluation.test_random_walks import cast  # noqa: F401 - a fixture
 from tests.walker.undoing import Undoer

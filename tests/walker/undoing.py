@@ -16,7 +16,7 @@ from django.urls import reverse
 from lxml import etree
 
 from evaluation.base.core import todos
-from evaluation.base.core.undoing.reversals import REVERSALS
+from evaluation.base.core.hooks import REVERSALS
 from evaluation.base.core.undoing.way_back import Undo
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role

@@ -13,9 +13,9 @@ from evaluation.cycle.archive.unfinished import unfinished
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.actions import record_paper_stages
 from evaluation.cycle.plan.errors import WrongPaperStages
+from evaluation.cycle.plan.hooks import DEFINITIONS
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers import scheme
-from evaluation.cycle.plan.processes import DEFINITIONS
 from evaluation.cycle.plan.states import PlanState, Stage
 from tests.workflows import play
 from workflows import flows

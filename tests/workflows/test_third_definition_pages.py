@@ -12,8 +12,8 @@ from evaluation.cycle.archive.catalogue import entries
 from evaluation.cycle.archive.models import Bundle
 from evaluation.cycle.plan.actions import choose_deputies, record_approval
 from evaluation.cycle.plan.errors import NotItsTurn
+from evaluation.cycle.plan.hooks import DEFINITIONS
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.plan.processes import DEFINITIONS
 from evaluation.cycle.plan.schemes import shipped as schemes
 from evaluation.cycle.plan.states import PlanState, Stage
 from evaluation.cycle.rectification.actions import add_item

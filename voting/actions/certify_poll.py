@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 
 from voting import book
-from voting.access import hooks
 from voting.box.signatures import is_signed, sign
 from voting.count.counting import total_of
 from voting.discrepancies import describe
 from voting.errors import CountChanged, ResultAltered, Unreconciled
+from voting.hooks import AWAITS_RUN_OFF
 from voting.keys import store as keys
 from voting.models.ballot import Ballot, SignedBook
 from voting.queries.results import (
@@ -69,7 +69,7 @@ def _lock_count(poll: Poll) -> None:
 def announce_result(*, poll: Poll, by: Actor) -> None:
     """Publish the result and the ballot book. Raises ResultAltered."""
     check_result(poll)
-    if not hooks.awaits_run_off(poll):
+    if not AWAITS_RUN_OFF.answer(poll):
         delete_pins(poll)
     log_event(poll, by, "announce_result")
 
@@ -81,7 +81,7 @@ def keep_result_private(*, poll: Poll, by: Actor) -> None:
     Raises ResultAltered.
     """
     check_result(poll)
-    if not hooks.awaits_run_off(poll):
+    if not AWAITS_RUN_OFF.answer(poll):
         delete_pins(poll)
     log_event(poll, by, "keep_result_private")
 

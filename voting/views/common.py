@@ -6,12 +6,13 @@ from typing import TYPE_CHECKING
 
 from django.http import Http404
 
-from voting.access import StaffAccess, hooks
+from voting.hooks import STAFF_ACCESS
 from voting.models import Poll
 
 if TYPE_CHECKING:
     from django.http import HttpRequest
 
+    from voting.access import StaffAccess
     from voting.specs import Actor
 
 _MAX_DIGITS = 9
@@ -36,7 +37,7 @@ def get_poll_for_organiser(request: HttpRequest, code: str) -> tuple[Poll, Staff
 def get_access(request: HttpRequest, code: str) -> tuple[Poll, StaffAccess]:
     """Raises Http404 for users who are not on the meeting's staff."""
     poll = Poll.objects.filter(code=code).first()
-    access = hooks.staff_access(request, poll) if poll else None
+    access = STAFF_ACCESS.answer(request, poll) if poll else None
     if poll is None or access is None:
         raise Http404
     return poll, access

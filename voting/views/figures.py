@@ -16,13 +16,13 @@ from django.views.decorators.http import require_http_methods, require_safe
 from documents.downloads import download
 from documents.forms.answering import answer_form, posted
 from documents.tables import MEDIA_TYPE, Sheet, to_xlsx
-from voting.access import hooks
 from voting.actions.enrol_officer import choose_first_pins, identify_officer
 from voting.actions.void_poll import void_poll as void
 from voting.box.contents import make_zero_report
 from voting.count.counting import UNACCOUNTED, ChannelFigures, total_of
 from voting.discrepancies import describe
 from voting.forms import BookForm, VoidForm
+from voting.hooks import COUNT_VOIDED
 from voting.queries import results
 from voting.queries.figures import early_discrepancies, new_pins, printings, spares_used, turnout
 from voting.states import SIGNED, Channel, State
@@ -147,7 +147,7 @@ def void_poll(request: HttpRequest, code: str) -> HttpResponse:
         )
         by = identify_officer(poll=poll, officer_id=first, pin=first_pin)
         void(poll=poll, by=by, second=form.second_person, reason=reason)
-        return hooks.count_voided(request, poll) if is_signed else ""
+        return COUNT_VOIDED.answer(request, poll) if is_signed else ""
 
     return answer_form(
         request,

@@ -19,7 +19,6 @@ from documents.downloads import WORD, download
 from documents.finals import media_type
 from documents.forms.answering import answer_form, posted
 from documents.preview import preview_of
-from voting.access import hooks
 from voting.actions.begin_trial import begin_trial as begin
 from voting.actions.begin_trial import end_trial as end
 from voting.actions.end_casting import destroy_surplus as destroy
@@ -31,6 +30,7 @@ from voting.actions.print_slips import print_more_slips as make_more
 from voting.actions.print_slips import print_slips as make
 from voting.actions.print_slips import void_batch as void
 from voting.forms import PrintForm, SurplusForm
+from voting.hooks import FINAL_BALLOT, PAPER_BALLOT
 from voting.line_words import count_headings, line_titles
 from voting.presenters.slips import address_errors, entitled_groups, qr, slip_wording
 from voting.queries.figures import new_pins, printings, turnout
@@ -136,10 +136,10 @@ def _print(poll: Poll, by: Actor, typed: dict[str, Any]) -> PrintedSlips:
 
 def _ballot_file(poll: Poll) -> HttpResponse:
     """The ballot that the office uploaded, or else the drafted one. Raises Http404 if no meeting holds this round."""
-    if final := hooks.final_ballot(poll):
+    if final := FINAL_BALLOT.answer(poll):
         name, data = final
         return download(data, name, media_type(name))
-    if word := hooks.paper_ballot(poll):
+    if word := PAPER_BALLOT.answer(poll):
         return download(word, "民主测评票.docx", WORD)
     raise Http404
 
@@ -151,9 +151,9 @@ def paper_ballot(request: HttpRequest, code: str) -> HttpResponse:
     poll, access = get_poll_for_staff(request, code)
     if request.GET.get("as") == "word":
         return _ballot_file(poll)
-    if final := hooks.final_ballot(poll):  # an upload is handed out as it is, and never opened here
+    if final := FINAL_BALLOT.answer(poll):  # an upload is handed out as it is, and never opened here
         return render(request, "voting/paper_ballot.html", {"poll": poll, "access": access, "final": final[0]})
-    word = hooks.paper_ballot(poll)
+    word = PAPER_BALLOT.answer(poll)
     blocks = preview_of(word) if word else []
     return render(request, "voting/paper_ballot.html", {"poll": poll, "access": access, "blocks": blocks})
 

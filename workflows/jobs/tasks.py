@@ -40,7 +40,7 @@ def sweep() -> None:
     sweeper.sweep(wake_workers)
 
 
-def wake_workers(jobs: Sequence[Job]) -> None:
+def wake_workers(jobs: Sequence[Job], **_kwargs: object) -> None:
     """Queue jobs without waiting for the broker, which may be down or silent."""
     _woken.put(jobs)
     _messenger()

@@ -1,5 +1,7 @@
 from django.apps import AppConfig
 
+from evaluation.base.core.signals import event_logged
+
 
 class AccountConfig(AppConfig):
     name = "evaluation.administration.account"
@@ -10,8 +12,7 @@ class AccountConfig(AppConfig):
         from django.contrib.auth.signals import user_logged_in  # noqa: PLC0415
 
         from evaluation.administration.account import limits, second_factor, signing_in  # noqa: PLC0415
-        from evaluation.base.core import audit  # noqa: PLC0415
 
         user_logged_in.connect(signing_in.begun, dispatch_uid="account")
-        audit.on_event(second_factor.on_event)
-        audit.on_event(limits.unlock_on_reset)
+        event_logged.connect(second_factor.on_event)
+        event_logged.connect(limits.unlock_on_reset)

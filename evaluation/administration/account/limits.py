@@ -15,7 +15,7 @@ from django.db.models import Model, QuerySet, Sum
 from django.http import HttpRequest
 
 from evaluation.administration.account import devices
-from evaluation.base.roster.models import Membership, User
+from evaluation.base.roster.models import User
 
 # multiples of the usual failure limit that lock out all unknown devices
 OF_AN_ACCOUNT = 4  # guessed at from many addresses
@@ -54,7 +54,7 @@ def unlock(user: User) -> None:
     AccessAttempt.objects.filter(username=user.username).delete()
 
 
-def unlock_on_reset(_by: Membership, action: str, targets: Sequence[Model]) -> None:
+def unlock_on_reset(action: str, targets: Sequence[Model], **_kwargs: object) -> None:
     """Audit listener: a new password is of no use while the account is locked."""
     if action == "roster.reset_password":
         for user in targets:

@@ -84,7 +84,7 @@ def stop(user: User) -> None:
     StaticDevice.objects.filter(user=user).delete()
 
 
-def on_event(_by: Membership, action: str, targets: Sequence[Model]) -> None:
+def on_event(action: str, targets: Sequence[Model], **_kwargs: object) -> None:
     """Remove the second factor on a password reset, since the phone may be lost too."""
     if action == "roster.reset_password":
         for user in targets:

@@ -1,6 +1,8 @@
 from django.apps import AppConfig
 from django.db.models.signals import post_migrate
 
+from evaluation.base.core.hooks import ENTERED_HOLIDAYS
+
 
 class HolidayConfig(AppConfig):
     name = "evaluation.administration.holiday"
@@ -8,7 +10,6 @@ class HolidayConfig(AppConfig):
 
     def ready(self) -> None:
         from evaluation.administration.holiday import actions, entered  # noqa: PLC0415
-        from evaluation.base.core import calendar  # noqa: PLC0415 - models wait for all apps
 
-        calendar.take_entries_from(entered.current)
+        ENTERED_HOLIDAYS.register(entered.current)
         post_migrate.connect(actions.follow_upgrade, sender=self)

@@ -6,11 +6,12 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from evaluation.administration.recording.transitions import ANSWER
-from evaluation.base.core.pages.asks import Ask, asks
+from evaluation.base.core.hooks import PROMPTS
+from evaluation.base.core.pages.asks import Ask
 from evaluation.base.roster.models import Membership
 
 
-@asks
+@PROMPTS.register
 def disputes(who: Membership) -> Iterator[Ask]:
     if not ANSWER.role_may(who):
         return

@@ -11,7 +11,8 @@ from django.views.decorators.http import require_http_methods
 
 from documents.forms.answering import posted
 from evaluation.base.core.forms.fields import ReasonForm
-from evaluation.base.core.undoing.reversals import REVERSALS, Reversal
+from evaluation.base.core.hooks import REVERSALS
+from evaluation.base.core.undoing.reversals import Reversal
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.requests import MemberRequest
 

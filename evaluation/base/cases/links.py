@@ -1,34 +1,23 @@
 """The one rule for cases that wait for another: when that one ends without an answer, each goes on by itself.
 
 A merged suggestion waits for the one it joined, and a concern or a rectification item for the suggestion made of it.
-Each kind registers how it is released, so that `cases` depends on none of them.
+Each kind receives `ended_unanswered`, so that `cases` depends on none of them.
 """
 
-from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from evaluation.base.cases.models import Case, Step
+from evaluation.base.cases.signals import ended_unanswered
 from evaluation.base.core.audit import log_event
 from evaluation.base.core.recording import happened_at, in_person
 
 if TYPE_CHECKING:
     from evaluation.base.roster.models import Membership
 
-Release = Callable[[Case, "Membership"], None]
-_releases: list[Release] = []
-
-
-def register_release(release: Release) -> Release:
-    """Register `release(ended, by)`, which frees the cases of one kind that wait for `ended`."""
-    if release not in _releases:
-        _releases.append(release)
-    return release
-
 
 def release_waiting(ended: Case, by: "Membership") -> None:
     """Call in the action that ends a case without an answer."""
-    for release in _releases:
-        release(ended, by)
+    ended_unanswered.send(Case, ended=ended, by=by)
 
 
 def log_release(case: Case, by: "Membership", action: str, words: str = "") -> None:

@@ -1,40 +1,34 @@
 """The audit log: who did what, written in the action's transaction.
 
-Other layers can register listeners. `workflows` uses one to advance the yearly process, so views, commands and the
-rehearsal all drive it the same way.
+Each event is also sent as `event_logged`. `workflows` receives it to advance the yearly process, so views, commands
+and the rehearsal all drive it the same way.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import TYPE_CHECKING
 
 from evaluation.base.core.models import AuditEvent
 from evaluation.base.core.recording import logged_with
+from evaluation.base.core.signals import event_logged
 
 if TYPE_CHECKING:
+    from collections.abc import Callable, Hashable, Iterator, Sequence
+
     from django.db.models import Model
 
     from evaluation.base.roster.models import Membership
 
-Listener = Callable[["Membership", str, "Sequence[Model]"], None]
-_listeners: list[Listener] = []
 _Held = dict[str, list[tuple["Membership", "Model"]]]  # action → who did it to what
 _held: ContextVar[_Held | None] = ContextVar("held_events", default=None)
 _left: ContextVar[dict[Hashable, Callable[[], object]] | None] = ContextVar("left_to_the_end", default=None)
 
 
-def on_event(listener: Listener) -> None:
-    """Register `listener(by, action, targets)`: it is called after each event, inside the transaction."""
-    if listener not in _listeners:
-        _listeners.append(listener)
-
-
 @contextmanager
 def told_together(*actions: str) -> Iterator[None]:
-    """Tell the listeners of these actions once, at the end, with all their targets. Each is logged at once as ever.
+    """Tell the receivers of these actions once, at the end, with all their targets. Each is logged at once as ever.
 
     For a block in one transaction that is undone as a whole if any part fails, and that reads no to-dos.
     """
@@ -51,7 +45,7 @@ def told_together(*actions: str) -> Iterator[None]:
 
 @contextmanager
 def in_one_go() -> Iterator[None]:
-    """Mark a block of many actions in one transaction: what listeners leave to its end is done once."""
+    """Mark a block of many actions in one transaction: what receivers leave to its end is done once."""
     left: dict[Hashable, Callable[[], object]] = {}
     token = _left.set(left)
     try:
@@ -95,5 +89,4 @@ def log_events(by: Membership, action: str, targets: Sequence[Model], **facts: s
 
 
 def _tell(by: Membership, action: str, targets: Sequence[Model]) -> None:
-    for listener in _listeners:
-        listener(by, action, targets)
+    event_logged.send(AuditEvent, by=by, action=action, targets=targets)

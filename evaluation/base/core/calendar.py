@@ -5,7 +5,7 @@ administrator entered, or else those of the notices that the library holidays ha
 In any other year only weekends and the statutory days are days off; pages use `is_known` to warn about this.
 """
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from enum import Enum
@@ -14,6 +14,8 @@ from itertools import product
 from zoneinfo import ZoneInfo
 
 import holidays
+
+from evaluation.base.core.hooks import ENTERED_HOLIDAYS
 
 SHANGHAI = ZoneInfo("Asia/Shanghai")
 MORNING = time(9)  # when reminders are due
@@ -51,16 +53,10 @@ class Arrangement:
 
 
 Entries = tuple[Arrangement, ...]  # oldest first; a later one replaces an earlier one of its year
-_sources: list[Callable[[], Entries]] = [tuple]
-
-
-def take_entries_from(source: Callable[[], Entries]) -> None:
-    """Register where entered years come from. It is called for every question, so it must answer from memory."""
-    _sources[0] = source
 
 
 def _entries() -> Entries:
-    return _sources[0]()
+    return ENTERED_HOLIDAYS.answer()
 
 
 @cache

@@ -1,10 +1,10 @@
 """Background jobs: an action creates a job in its transaction, and a worker runs it after the commit.
 
-`workflows` registers the listener that wakes the worker. If that fails (say, the broker is down), the sweeper picks
+`workflows` receives `jobs_enqueued` and wakes the worker. If that fails (say, the broker is down), the sweeper picks
 the job up a few seconds later.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping
 from datetime import datetime, timedelta
 from functools import partial
 from threading import local
@@ -15,10 +15,10 @@ from django.utils import timezone
 from django.utils.translation import gettext_noop
 
 from evaluation.base.core.models import Job
+from evaluation.base.core.signals import jobs_enqueued
 
 LONGEST_REASON = 300
 TRIED_AGAIN = gettext_noop("This attempt met a system error. The job will be tried again automatically.")
-_listeners: list[Callable[[Sequence[Job]], None]] = []
 
 
 class NotSent(Exception):  # noqa: N818 - an answer, not an error of the program
@@ -30,12 +30,6 @@ class NotSent(Exception):  # noqa: N818 - an answer, not an error of the program
     def __init__(self, reason: str = "", *, for_good: bool = False, wait: timedelta | None = None) -> None:
         self.reason, self.for_good, self.wait = " ".join(str(reason).split())[:LONGEST_REASON], for_good, wait
         super().__init__(self.reason)
-
-
-def on_enqueue(listener: Callable[[Sequence[Job]], None]) -> None:
-    """Register `listener(jobs)`: it is called once for all jobs of a commit that are due."""
-    if listener not in _listeners:
-        _listeners.append(listener)
 
 
 def enqueue(
@@ -81,5 +75,5 @@ def _wake(commit: _Commit) -> None:
     """The first hook sends all jobs."""
     waiting = list(commit)
     commit.clear()
-    for listener in _listeners if waiting else ():
-        listener(waiting)
+    if waiting:
+        jobs_enqueued.send(Job, jobs=waiting)

@@ -12,18 +12,13 @@ from documents.downloads import download
 from documents.facts import KINDS, Paper, kind_of
 from documents.finals import media_type
 from documents.papers import file_name, render
+from evaluation.base.core.hooks import FINAL_FILE, ISSUED_FILE, RENDER_FOR_OFFICE
 
 if TYPE_CHECKING:
     from evaluation.base.roster.models import Congress
 
 # makes one paper of a congress from its reference, such as a year or a code; None if there is no such paper
 Source = Callable[["Congress", str], Paper | None]
-office_papers: dict[str, Source] = {}  # by kind; an app adds its own in its `catalogue.py`
-# set by the archive: the name and bytes of a paper's final version, by its key, those of an issued letter,
-# and a paper in the office's own wording
-final_file: Callable[["Congress", str], tuple[str, bytes] | None] = lambda _congress, _key: None  # noqa: E731
-issued_file: Callable[["Congress", str], tuple[str, bytes] | None] = lambda _congress, _key: None  # noqa: E731
-render_for: Callable[["Congress", Paper], bytes] = lambda _congress, paper: render(paper)  # noqa: E731
 
 
 def of_year(make: Callable[["Congress", int], Paper]) -> Source:
@@ -48,11 +43,11 @@ def send_paper(request: HttpRequest, paper: Paper, prefix: str = "") -> HttpResp
 def send_office_paper(
     request: HttpRequest, congress: "Congress", paper: Paper, reference: object, prefix: str = "", *, key: str = ""
 ) -> HttpResponse:
-    """The same for one of `office_papers`: its final version, or as it was issued. `key`: that of a letter."""
+    """The same for one of `OFFICE_PAPERS`: its final version, or as it was issued. `key`: that of a letter."""
     key, pdf = key or f"{kind_of(paper)}-{reference}", request.GET.get("as") == "pdf"
-    if final := final_file(congress, key):
+    if final := FINAL_FILE.answer(congress, key):
         name, data = final
         return download(data, name, media_type(name))
-    if KINDS[kind_of(paper)].letter and (issued := issued_file(congress, key)):
+    if KINDS[kind_of(paper)].letter and (issued := ISSUED_FILE.answer(congress, key)):
         return send_word(issued[1], issued[0], pdf=pdf)
-    return send_word(render_for(congress, paper), prefix + file_name(paper), pdf=pdf)
+    return send_word(RENDER_FOR_OFFICE.answer(congress, paper), prefix + file_name(paper), pdf=pdf)

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from django.db.models import Model, QuerySet
 
+from evaluation.base.core.hooks import PRIVATE_TITLES
 from evaluation.base.core.models import Notice
 from evaluation.base.core.wording import format_message
 
@@ -30,22 +31,19 @@ class PrivateTitles:
     neutral_name: Callable[[Any], str]
 
 
-_private: dict[str, PrivateTitles] = {}
-
-
 def register(titles: PrivateTitles) -> None:
-    _private[titles.model._meta.label_lower] = titles  # noqa: SLF001 - Django documents it
+    PRIVATE_TITLES[titles.model._meta.label_lower] = titles  # noqa: SLF001 - Django documents it
 
 
 def refer(name: str, row: Model) -> dict[str, str]:
     """The facts that stand for the row's title under this name."""
     label = row._meta.label_lower  # noqa: SLF001 - Django documents it
-    return {name: _private[label].neutral_name(row), name + SUFFIX: f"{label}:{row.pk}"}
+    return {name: PRIVATE_TITLES[label].neutral_name(row), name + SUFFIX: f"{label}:{row.pk}"}
 
 
 def refer_to_subject(name: str, label: str, pk: int) -> dict[str, str]:
     """`refer` for the subject of a to-do. Empty if its kind has no private titles."""
-    row = _private[label].model._default_manager.filter(pk=pk).first() if label in _private else None  # noqa: SLF001 - Django documents it
+    row = PRIVATE_TITLES[label].model._default_manager.filter(pk=pk).first() if label in PRIVATE_TITLES else None  # noqa: SLF001 - Django documents it
     return refer(name, row) if row else {}
 
 
@@ -59,7 +57,7 @@ def texts_of(notices: Sequence[Notice], readers: Iterable["Membership"]) -> list
         f"{label}:{pk}": title
         for reader in (readers if wanted else ())
         for label, ids in wanted.items()
-        for pk, title in _private[label].visible_to(reader).filter(pk__in=ids).values_list("pk", "title")
+        for pk, title in PRIVATE_TITLES[label].visible_to(reader).filter(pk__in=ids).values_list("pk", "title")
     }
     texts = []
     for notice in notices:

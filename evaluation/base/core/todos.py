@@ -19,6 +19,7 @@ from django.db.models.functions import JSONArray
 from django.utils import timezone
 from django.utils.functional import Promise
 
+from evaluation.base.core.hooks import TODO_SUBJECTS
 from evaluation.base.core.models import Todo
 
 Rule = Callable[[Sequence[Any]], Iterable[Todo]]
@@ -100,12 +101,9 @@ class Subject:
     reminders: Reminders | Callable[[str], Reminders] | None = None
 
 
-_subjects: dict[str, Subject] = {}
-
-
 def derive(model: type[Model], subject: Subject) -> None:
     """Register a model whose rows have to-dos."""
-    _subjects[model._meta.label_lower] = subject  # noqa: SLF001 - Django documents it
+    TODO_SUBJECTS[model._meta.label_lower] = subject  # noqa: SLF001 - Django documents it
 
 
 def title_of(kind: str, *, of_office: bool = False) -> str:
@@ -116,17 +114,17 @@ def title_of(kind: str, *, of_office: bool = False) -> str:
 
 
 def has_todos(model: type[Model]) -> bool:
-    return model._meta.label_lower in _subjects  # noqa: SLF001 - Django documents it
+    return model._meta.label_lower in TODO_SUBJECTS  # noqa: SLF001 - Django documents it
 
 
 def with_reminders() -> QuerySet[Todo]:
     """The to-dos that have a deadline to remind people of."""
-    names = [name for name, subject in _subjects.items() if subject.reminders]
+    names = [name for name, subject in TODO_SUBJECTS.items() if subject.reminders]
     return Todo.objects.filter(subject_type__in=names, due_on__isnull=False)
 
 
 def reminders_of(subject_type: str, period: str) -> Reminders | None:
-    days = _subjects[subject_type].reminders
+    days = TODO_SUBJECTS[subject_type].reminders
     return days(period) if callable(days) else days
 
 
@@ -137,20 +135,20 @@ def labels_of(todos: Sequence[Todo]) -> list[tuple[str, str]]:
         ids[todo.subject_type].append(todo.subject_id)
     if not ids:
         return []
-    first, *others = (_label_query(name).filter(pk__in=ids[name]) for name in _subjects if name in ids)
-    labels = {(name, pk): _subjects[name].label(*values) for name, pk, values in first.union(*others, all=True)}
+    first, *others = (_label_query(name).filter(pk__in=ids[name]) for name in TODO_SUBJECTS if name in ids)
+    labels = {(name, pk): TODO_SUBJECTS[name].label(*values) for name, pk, values in first.union(*others, all=True)}
     return [labels[todo.subject_type, todo.subject_id] for todo in todos]
 
 
 @cache  # the query, never its answer: it is slow to build
 def _label_query(name: str) -> QuerySet[Any, tuple[str, int, Any]]:
-    subject = _subjects[name]
+    subject = TODO_SUBJECTS[name]
     return subject.rows().order_by().values_list(Value(name), "pk", JSONArray(*subject.shown))
 
 
 def wanted(model: type[Model], ids: Iterable[int]) -> list[Todo]:
     """The to-dos that these subjects should have now; not saved."""
-    subject = _subjects[model._meta.label_lower]  # noqa: SLF001 - Django documents it
+    subject = TODO_SUBJECTS[model._meta.label_lower]  # noqa: SLF001 - Django documents it
     return list(subject.rule(list(subject.read(subject.rows()).filter(pk__in=list(ids)))))
 
 
@@ -161,7 +159,7 @@ def refresh(model: type[Model], ids: Iterable[int]) -> bool:
     """
     name, subject_ids = model._meta.label_lower, list(ids)  # noqa: SLF001 - Django documents it
     # a query of its own: after waiting for a lock, rows joined to the locked one would be those of before
-    if _subjects[name].lock and connection.features.has_select_for_update:
+    if TODO_SUBJECTS[name].lock and connection.features.has_select_for_update:
         rows = model._base_manager.select_for_update(no_key=True).filter(pk__in=subject_ids)  # noqa: SLF001
         list(rows.order_by("pk").values_list("pk"))
     stored = Todo.objects.filter(subject_type=name, subject_id__in=subject_ids).order_by()

@@ -28,6 +28,7 @@ from evaluation.base.core.undoing import way_back
 
 if TYPE_CHECKING:
     from documents.errors import Refusal
+    from documents.registry import Registry
     from evaluation.base.roster.models import Membership
 
 M = TypeVar("M", bound=Model)
@@ -80,6 +81,7 @@ class Transition(Generic[M]):
     within    the allowed source states (empty: any); other states raise `not_now`
     to        the target state; None leaves it unchanged, and so it is for the states in `keeps`
     needs     further preconditions
+    hooked    preconditions that higher apps add, about rows that this app cannot import
     locks     related rows to lock as well, from the plan down; other actions that lock them will wait
     recorded  who may enter it for its owner, or later with its real day (`recording.py`); None: nobody
     back      how a mistake is put right (`way_back.py`); a test requires it of every transition of the product
@@ -95,6 +97,7 @@ class Transition(Generic[M]):
     to: str | None = None
     keeps: Collection[str] = ()
     needs: Sequence[Condition] = ()
+    hooked: Registry[Condition] | None = None
     locks: Sequence[str] = ()
     recorded: recording.Recordable | None = None
     back: way_back.WayBack | None = None
@@ -106,10 +109,6 @@ class Transition(Generic[M]):
             way_back.IRREVERSIBLE[self.name] = self.back
         if self.back is way_back.NO_CHANGE:
             way_back.UNCHANGING.add(self.name)
-
-    def also_needs(self, condition: Condition) -> None:
-        """For a later module, when Django starts: a precondition on rows that this one cannot import."""
-        object.__setattr__(self, "needs", [*self.needs, condition])
 
     def people(self, by: Membership) -> list[Condition]:
         """The permission checks, regardless of state."""
@@ -129,11 +128,15 @@ class Transition(Generic[M]):
             return self.recorded.by(by)
         return self.who(by) if entry.is_running else NOBODY  # called by an action that is being recorded
 
+    def preconditions(self) -> list[Condition]:
+        """Return `needs`, followed by the conditions that higher apps have added."""
+        return [*self.needs, *self.hooked.values()] if self.hooked else list(self.needs)
+
     def conditions(self, by: Membership) -> list[Condition]:
         """All conditions in the order they are checked: permission, `needs`, state."""
         return [
             *self.people(by),
-            *self.needs,
+            *self.preconditions(),
             *([Condition(Q(state__in=self.within), self.not_now)] if self.within else []),
         ]
 

@@ -19,6 +19,7 @@ from evaluation.base.roster.errors import (
     TermNotClosed,
     TermNotLast,
 )
+from evaluation.base.roster.hooks import NEEDED_TO_RESUME_MANDATE
 from evaluation.base.roster.models import (
     Congress,
     Department,
@@ -60,7 +61,12 @@ class OfEnded(Transition[Mandate]):
     """For a mandate that ended early, as long as its term lasts."""
 
     def conditions(self, by: Membership) -> list[Condition]:
-        return [*self.people(by), Condition(in_open_term(), TermClosed), Condition(~running(), NotEnded), *self.needs]
+        return [
+            *self.people(by),
+            Condition(in_open_term(), TermClosed),
+            Condition(~running(), NotEnded),
+            *self.preconditions(),
+        ]
 
 
 def mandates() -> Any:
@@ -144,6 +150,7 @@ RESUME_MANDATE = OfEnded(
     "roster.resume_mandate",
     rows=mandates,
     who=staff(*OFFICE_ROLES, congress="deputy__congress"),
+    hooked=NEEDED_TO_RESUME_MANDATE,
     back=Correction(END_MANDATE.name),
 )
 EDIT_LISTED_PERSON = of_list("roster.edit_listed_person", back=REPEAT)

@@ -4,6 +4,13 @@ from django.apps import AppConfig
 from django.db.models.signals import post_migrate, pre_delete
 from django.utils.module_loading import autodiscover_modules
 
+from evaluation.base.core.hooks import FINAL_FILE, ISSUED_FILE, RENDER_FOR_OFFICE
+from evaluation.base.core.signals import event_logged
+from evaluation.cycle.meeting.hooks import TO_PRINT_AGAIN
+from evaluation.cycle.meeting.signals import about_to_begin, held_on_another_day
+from evaluation.cycle.result.hooks import GIVEN_OUT
+from voting.hooks import FINAL_BALLOT, PAPER_BALLOT
+
 
 class ArchiveConfig(AppConfig):
     name = "evaluation.cycle.archive"
@@ -11,26 +18,23 @@ class ArchiveConfig(AppConfig):
 
     def ready(self) -> None:
         """Each app registers its papers in its `catalogue.py`. Settled rectification asks for its supplement."""
-        from evaluation.base.core import papers  # noqa: PLC0415
-        from evaluation.base.core.audit import on_event  # noqa: PLC0415
         from evaluation.cycle.archive.actions.copies import compare_before_meeting, note_another_day  # noqa: PLC0415
         from evaluation.cycle.archive.actions.supplements import ask_for_supplement  # noqa: PLC0415 - needs the models
         from evaluation.cycle.archive.comparing.outdated import to_print_again  # noqa: PLC0415
-        from evaluation.cycle.archive.hooks.changes import keep_place, note_change, note_deleted_item  # noqa: PLC0415
-        from evaluation.cycle.archive.hooks.given_out import has_left_office  # noqa: PLC0415
-        from evaluation.cycle.archive.hooks.paper_ballot import final_ballot, paper_ballot  # noqa: PLC0415
-        from evaluation.cycle.archive.hooks.stale_drafts import ask_for_comparison  # noqa: PLC0415
-        from evaluation.cycle.archive.hooks.upgrading import after_upgrade  # noqa: PLC0415
         from evaluation.cycle.archive.letters.outgoing import final_file, issued_file  # noqa: PLC0415
+        from evaluation.cycle.archive.receivers.changes import keep_place, note_change, note_deleted_item  # noqa: PLC0415
+        from evaluation.cycle.archive.receivers.given_out import has_left_office  # noqa: PLC0415
+        from evaluation.cycle.archive.receivers.paper_ballot import final_ballot, paper_ballot  # noqa: PLC0415
+        from evaluation.cycle.archive.receivers.stale_drafts import ask_for_comparison  # noqa: PLC0415
+        from evaluation.cycle.archive.receivers.upgrading import after_upgrade  # noqa: PLC0415
         from evaluation.cycle.archive.style.templating import render_own  # noqa: PLC0415
-        from evaluation.cycle.meeting.beginning import about_to_begin, held_on_another_day  # noqa: PLC0415
-        from evaluation.cycle.meeting.presenters import changes  # noqa: PLC0415
-        from evaluation.cycle.result.tally.typing_mistakes import ask_if_given_out  # noqa: PLC0415
-        from voting.access import hooks  # noqa: PLC0415
 
-        hooks.paper_ballot, hooks.final_ballot = paper_ballot, final_ballot
-        papers.final_file, papers.issued_file, papers.render_for = final_file, issued_file, render_own
-        changes.to_print_again = to_print_again
+        PAPER_BALLOT.register(paper_ballot)
+        FINAL_BALLOT.register(final_ballot)
+        FINAL_FILE.register(final_file)
+        ISSUED_FILE.register(issued_file)
+        RENDER_FOR_OFFICE.register(render_own)
+        TO_PRINT_AGAIN.register(to_print_again)
         autodiscover_modules("catalogue")
         import_module("evaluation.cycle.archive.todos")
         import_module("evaluation.cycle.archive.reversals")
@@ -38,8 +42,8 @@ class ArchiveConfig(AppConfig):
         pre_delete.connect(note_deleted_item, sender="rectification.Item")
         about_to_begin.connect(compare_before_meeting)
         held_on_another_day.connect(note_another_day)
-        ask_if_given_out.connect(has_left_office)
-        on_event(note_change)
+        GIVEN_OUT.register(has_left_office)
+        event_logged.connect(note_change)
         post_migrate.connect(after_upgrade, sender=self)
-        on_event(ask_for_supplement)
-        on_event(ask_for_comparison)
+        event_logged.connect(ask_for_supplement)
+        event_logged.connect(ask_for_comparison)

@@ -12,8 +12,10 @@ from evaluation.base.roster.queries import deputies_behind
 from evaluation.base.roster.states import Role
 from evaluation.cycle.archive.errors import OwnCase
 from evaluation.cycle.archive.filing.use import ABOUT_A_RESULT
+from evaluation.cycle.archive.hooks import (
+    HAS_RETURNED_RESULT,
+)
 from evaluation.cycle.archive.models import KeptCopy
-from evaluation.cycle.archive.papers import stated_year
 from evaluation.cycle.archive.transitions import MAKE_KIT
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.models import Assessment, Plan
@@ -50,12 +52,12 @@ def _sums_own_result(by: Membership, entry: Entry | KeptCopy) -> bool:
     if entry.kind != "county_report":
         return False
     own = own_untold(by).filter(assessment__plan__congress=by.congress_id)
-    return own.exists() or stated_year.has_result_of(by, int(entry.key.split("-")[1]))
+    return own.exists() or HAS_RETURNED_RESULT.answer(by, int(entry.key.split("-")[1]))
 
 
 def holds_own_returned(by: Membership, plan: Plan) -> bool:
     """The bundle of a plan that was sent down holds the towns' results by name, and so may a supplement."""
-    return plan.state == PlanState.SENT_DOWN and stated_year.has_result_of(by, plan.year)
+    return plan.state == PlanState.SENT_DOWN and HAS_RETURNED_RESULT.answer(by, plan.year)
 
 
 def _has_no_vote(about: Assessment | None) -> bool:

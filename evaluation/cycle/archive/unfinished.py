@@ -1,7 +1,6 @@
 """What a year still waits for, before it is sealed: read from the rows of the deputies, like everybody's to-dos."""
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from datetime import date
 from operator import attrgetter
@@ -18,6 +17,7 @@ from evaluation.base.core.todos import title_of, todos_in, wanted
 from evaluation.base.core.wording import join_words, labelled
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.archive.filing.use import had_feedback
+from evaluation.cycle.archive.hooks import CHECKS_BEFORE_SEALING
 from evaluation.cycle.archive.queries import off_the_ballot, open_further_ratings, without_result
 from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.opinion.catalogue import forums
@@ -61,9 +61,6 @@ class Awaited(NamedTuple):
     codes: dict[str, str]
 
 
-ALSO_FIRST: list[Callable[[Plan], Iterable[Awaited]]] = []  # later modules add theirs when Django starts
-
-
 @dataclass(frozen=True, slots=True)
 class Unfinished:
     """One line for each thing that is still to be done, with the people and the last day.
@@ -88,7 +85,7 @@ def unfinished(plan: Plan, *, stored: bool = False, reader: Membership | None = 
     reader  learns of no dispute about an item of their own
     """
     left = _of_plan(plan, reader, stored=stored)
-    for what, page, codes in (awaited for source in ALSO_FIRST for awaited in source(plan)):
+    for what, page, codes in (awaited for source in CHECKS_BEFORE_SEALING.values() for awaited in source(plan)):
         left.first.append(line := _line(what, dict.fromkeys(codes)))
         left.pages[line] = _links(page, codes)
     for further in open_further_ratings(plan):  # they are sealed with it

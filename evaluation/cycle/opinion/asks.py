@@ -7,14 +7,15 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from evaluation.base.core.pages.asks import Ask, asks
+from evaluation.base.core.hooks import PROMPTS
+from evaluation.base.core.pages.asks import Ask
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.queries import ARCHIVED, waiting_for
 from evaluation.cycle.plan.states import Participation
 
 
-@asks
+@PROMPTS.register
 def about_waiting_opinions(who: Membership) -> Iterator[Ask]:
     if who.role not in {Role.ORGANISER, Role.GROUP_LEADER}:
         return

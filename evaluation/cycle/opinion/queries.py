@@ -1,7 +1,7 @@
 """Queries about opinions."""
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from datetime import date, timedelta
 from typing import Any, NamedTuple
 
@@ -14,6 +14,7 @@ from evaluation.base.core.transitions import NOBODY
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.states import Role
+from evaluation.cycle.opinion.hooks import ALSO_COUNTED
 from evaluation.cycle.opinion.models import CollectionClosing, Opinion, OpinionPoster, OpinionTopic, OwnTopic
 from evaluation.cycle.opinion.rules import MOST_NAMED
 from evaluation.cycle.opinion.states import TO_BE_READ, OpinionState
@@ -36,8 +37,6 @@ _PUT_OFF = Q(
     state__in=(OpinionState.KEPT, *TO_BE_READ),
 )
 TO_CARRY = _PUT_OFF & ~REFERRED_AFTER_SEALING
-ALSO_COUNTED: list[Callable[[], Q]] = []
-"""Letters come later, and register here: which opinions count although they are not released."""
 
 
 def opinions() -> QuerySet[Opinion]:
@@ -318,7 +317,9 @@ def other_posters(poster: OpinionPoster) -> list[OpinionPoster]:
 
 def with_heard(assessments: QuerySet[Assessment]) -> QuerySet[Assessment]:
     """Each with `heard`: how many opinions count for the deputy, and `unread`: how many wait."""
-    counted = Opinion.objects.filter(Q(Q(state=OpinionState.KEPT), *(also() for also in ALSO_COUNTED), _connector=Q.OR))
+    counted = Opinion.objects.filter(
+        Q(Q(state=OpinionState.KEPT), *(also() for also in ALSO_COUNTED.values()), _connector=Q.OR)
+    )
     return assessments.annotate(heard=number_of(counted, "assessment"), unread=number_of(waiting(), "assessment"))
 
 

@@ -13,6 +13,7 @@ from evaluation.base.roster.models import Congress
 from evaluation.base.roster.relations import staff
 from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.errors import NotCollected, NotStanding
+from evaluation.cycle.opinion.hooks import NEEDED_TO_REOPEN_COLLECTION
 from evaluation.cycle.opinion.models import Opinion, OpinionPoster
 from evaluation.cycle.opinion.queries import (
     ARCHIVED,
@@ -128,7 +129,10 @@ CLOSE = reviewing(
     back=Correction("opinion.reopen_collection"),
 )
 REOPEN = reviewing(
-    "opinion.reopen_collection", needs=[*in_open_year(""), *COLLECTED], back=Correction("opinion.close_collection")
+    "opinion.reopen_collection",
+    needs=[*in_open_year(""), *COLLECTED],
+    hooked=NEEDED_TO_REOPEN_COLLECTION,
+    back=Correction("opinion.close_collection"),
 )
 of_congress = partial(Transition, rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
 ADD_WORDS = of_congress("opinion.add_topic_words", back=Correction("opinion.remove_topic_words"))

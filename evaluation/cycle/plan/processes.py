@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from django.utils.functional import Promise
 
+from evaluation.cycle.plan.hooks import DEFINITIONS
 from evaluation.cycle.plan.parameters import Rules
 
 if TYPE_CHECKING:
@@ -39,9 +40,6 @@ class Offer:
 class Definition:
     steps: Callable[[Rules], list[DefinedStep]]  # those of a plan with these rules, in their order
     offers: Mapping[str, Offer]  # by the name of the step
-
-
-DEFINITIONS: dict[str, Definition] = {}  # by `Plan.process`
 
 
 def defined_steps(process: str, rules: Rules) -> list[DefinedStep]:

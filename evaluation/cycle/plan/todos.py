@@ -2,16 +2,20 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Sequence
+from dataclasses import dataclass
 from datetime import date
+from operator import attrgetter
 
 from django.db.models import QuerySet, prefetch_related_objects
 
+from documents.registry import dotted_path
 from evaluation.base.core import todos
 from evaluation.base.core.models import Todo
 from evaluation.base.core.todos import Kind, Reminders, Subject, Who
 from evaluation.base.roster.accounts.lapsing import lapsed_among
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
+from evaluation.cycle.plan.hooks import TODO_RULES
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import rules_of, schedule_of
 from evaluation.cycle.plan.states import Participation, PlanState, Stage
@@ -19,11 +23,17 @@ from evaluation.cycle.plan.steps import held_stages, is_held, is_optional, steps
 from evaluation.cycle.plan.subjects import subject_name
 
 StageRule = Callable[[Sequence[Assessment]], Iterable[Todo]]
-_stages: list[StageRule] = []
-_lasting: list[StageRule] = []
 _waived: dict[str, set[str]] = defaultdict(set)  # kind → the stages that settle it when done on paper
-_joins: list[str] = []
-_left_out: list[str] = []
+
+
+@dataclass(frozen=True, slots=True)
+class TodoRule:
+    """A stage's rule, with the arguments that `about_deputies` was given for it."""
+
+    derive: StageRule
+    joins: Sequence[str]
+    without: Sequence[str]
+    lasting: bool
 
 
 def about_deputies(*joins: str, without: Sequence[str] = (), lasting: bool = False) -> Callable[[StageRule], StageRule]:
@@ -31,11 +41,9 @@ def about_deputies(*joins: str, without: Sequence[str] = (), lasting: bool = Fal
 
     A `lasting` rule also gets the deputies of sealed and finished years, and those who left the round.
     """
-    _joins.extend(joins)
-    _left_out.extend(without)
 
     def register(rule: StageRule) -> StageRule:
-        (_lasting if lasting else _stages).append(rule)
+        TODO_RULES[dotted_path(rule)] = TodoRule(rule, joins, without, lasting)
         return rule
 
     return register
@@ -53,7 +61,9 @@ def _rows() -> QuerySet[Assessment]:
 
 def _read(rows: QuerySet[Assessment]) -> QuerySet[Assessment]:
     asked = rows.exclude(plan__state__in=[PlanState.DRAFT, PlanState.CANCELLED])
-    return asked.select_related("plan", "mandate__term", *_joins).defer(*_left_out)
+    joins = [join for rule in TODO_RULES.values() for join in rule.joins]
+    left_out = [field for rule in TODO_RULES.values() for field in rule.without]
+    return asked.select_related("plan", "mandate__term", *joins).defer(*left_out)
 
 
 def _rule(asked: Sequence[Assessment]) -> Iterable[Todo]:
@@ -84,14 +94,11 @@ def _of_all_stages(asked: Sequence[Assessment]) -> Iterable[Todo]:
         asking = stages[about.plan_id].get(todo.kind)
         return any(not is_held(about, stage, held) for stage in asking) if asking else lasting
 
-    given = ((_stages, running, False), (_lasting, asked, True))
-    return [
-        todo
-        for rules, rows, lasting in given
-        for rule in (rules if rows else ())
-        for todo in rule(rows)
-        if is_due(todo, lasting=lasting)
-    ]
+    todos: list[Todo] = []
+    for rule in sorted(TODO_RULES.values(), key=attrgetter("lasting")):
+        if rows := asked if rule.lasting else running:
+            todos += [todo for todo in rule.derive(rows) if is_due(todo, lasting=rule.lasting)]
+    return todos
 
 
 def _stages_by_kind(plan: Plan) -> dict[str, set[str]]:
@@ -154,7 +161,7 @@ def _ask(kind: Kind, who: Who, about: Assessment, due_on: date | None, expires_o
     )
 
 
-def on_account_event(by: Membership, action: str, _targets: object) -> None:
+def on_account_event(by: Membership, action: str, **_kwargs: object) -> None:
     """Audit listener. The to-dos of a unit go to its first account, and back to the office after its last."""
     if action in {"roster.add_departments", "roster.end_role", "roster.erase_user"}:
         of_units = Assessment.objects.filter(plan__congress=by.congress_id, department__isnull=False)

@@ -29,6 +29,7 @@ from evaluation.cycle.plan.errors import (
     OnlyForAYear,
     OtherSubjects,
 )
+from evaluation.cycle.plan.hooks import NEEDED_TO_REJOIN
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import assessments, plans
 from evaluation.cycle.plan.relations import interested, leader, of, office, oneself, own, reviewer, writer
@@ -181,6 +182,7 @@ REJOIN = WhileSeated(
         Condition(Q(plan__state=RUNNING), NotUnderWay),
         Condition(Q(participation__in=[Participation.DEFERRED, Participation.WITHDRAWN]), CannotRejoin),
     ],
+    hooked=NEEDED_TO_REJOIN,
     back=Correction("plan.defer_assessment"),
 )
 HAND_OVER = Transition(

@@ -4,10 +4,11 @@ from collections.abc import Iterator
 
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.queries import left_from_last_year, left_open_before, unresolved
-from evaluation.cycle.report.open_points import day_in_words, register_open_points
+from evaluation.cycle.report.hooks import OPEN_POINTS
+from evaluation.cycle.report.open_points import day_in_words
 
 
-@register_open_points
+@OPEN_POINTS.register
 def problems(assessment: Assessment) -> Iterator[str]:
     """Those carried over already, and those that this year's list will take over."""
     here = left_from_last_year(assessment) & unresolved(assessment)

@@ -250,7 +250,7 @@ def outlasting_the_stage(plan: Plan) -> tuple[str, ...]:
     return () if rules_of(plan).sign_off else _AFTER_THE_MEASURES
 
 
-def on_mandate_event(_by: object, action: str, _targets: object) -> None:
+def on_mandate_event(action: str, **_kwargs: object) -> None:
     """Audit listener. A mandate whose last day passes is found by the sweep."""
     if action in {
         "roster.add_deputy",

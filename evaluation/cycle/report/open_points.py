@@ -1,38 +1,26 @@
-"""Open points from earlier years, listed at the top of a report drafted from duty records.
+"""Open points from earlier years, listed at the top of a report drafted from duty records."""
 
-This module cannot import later ones, so they register their own sources.
-"""
-
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterator
 from datetime import date
 
 from documents.statements.count import day_words
 from evaluation.base.cases.models import Promise
 from evaluation.base.cases.states import Outcome
 from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.report.hooks import OPEN_POINTS
 from evaluation.work.duty.queries import start_of
 from evaluation.work.suggestion.states import State
 
-Source = Callable[[Assessment], Iterable[str]]
-_sources: list[Source] = []
-
-
-def register_open_points(source: Source) -> Source:
-    """Register a function that yields a deputy's open points from earlier years, one Chinese line each."""
-    if source not in _sources:
-        _sources.append(source)
-    return source
-
 
 def left_open(assessment: Assessment) -> list[str]:
-    return [line for source in _sources for line in source(assessment)]
+    return [line for source in OPEN_POINTS.values() for line in source(assessment)]
 
 
 def day_in_words(day: date | None) -> str:
     return f"，{day_words(day)}前完成" if day else ""
 
 
-@register_open_points
+@OPEN_POINTS.register
 def promises(assessment: Assessment) -> Iterator[str]:
     """What departments promised in earlier years in answer to the deputy's suggestions."""
     earlier = Promise.objects.filter(

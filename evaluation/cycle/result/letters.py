@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from django.db.models import Count
 
@@ -16,14 +16,10 @@ from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.steps import has_step
 from evaluation.cycle.result.grading.from_count import corrections_for
 from evaluation.cycle.result.grading.poor_results import is_poor_result
+from evaluation.cycle.result.hooks import FACTS_TO_KEEP, OWES_PLAN
 from evaluation.cycle.result.models import Handover, Result
 from evaluation.cycle.result.queries import awaits_first_letter
 from evaluation.cycle.result.raised.gathering import Raised, passed_on
-
-OWES_PLAN: list[Callable[[Assessment, date | None, bool], bool]] = []
-"""Rectification comes later, and registers here: (subject, day, whether the result is poor) → a plan is owed."""
-FACTS_TO_KEEP: list[Callable[[Result, int], dict[str, Any]]] = []
-"""So do the papers: (result, number of the letter) → what `Handover.facts` stores."""
 
 
 class Told(NamedTuple):
@@ -125,7 +121,7 @@ def asks_for_plan(result: Result, letter: Letter, day: date | None) -> bool:
     if about.plan.is_review:
         return True
     is_poor = letter.number == 1 and is_poor_result(result, rules_of(about.plan))
-    return any(owes_plan(about, day, is_poor) for owes_plan in OWES_PLAN)
+    return any(owes_plan(about, day, is_poor) for owes_plan in OWES_PLAN.values())
 
 
 def record_handover(result: Result, day: date, gave: Callable[[Told], bool] = lambda _told: True) -> bool:
@@ -140,7 +136,7 @@ def record_handover(result: Result, day: date, gave: Callable[[Told], bool] = la
     told = list(filter(gave, letter.told))
     handover = Handover.objects.create(result=result, day=day, told=told, asks_for_plan=is_asked)
     stored = Result.objects.get(pk=result.pk)  # without handovers that were prefetched
-    for facts_to_keep in FACTS_TO_KEEP:
+    for facts_to_keep in FACTS_TO_KEEP.values():
         handover.facts |= facts_to_keep(stored, letter.number)
     handover.save(update_fields=["facts"])
     return True

@@ -14,8 +14,8 @@ from django.db.models.functions import SHA256, Cast, Coalesce, Concat, Left, Nul
 
 from evaluation.base.core.tables import number_of
 from evaluation.base.core.texts import bare
+from evaluation.cycle.opinion.hooks import ALSO_COUNTED
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.opinion.queries import ALSO_COUNTED
 from evaluation.cycle.opinion.states import Nature, OpinionState
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.result.letters import Told
@@ -72,7 +72,7 @@ def number_counted() -> Expression:
     )
 
 
-@ALSO_COUNTED.append
+@ALSO_COUNTED.register
 def _referred_or_told() -> Q:
     return Q(state=OpinionState.REFERRED) | _is_told(_key("opinion"))
 

@@ -7,7 +7,8 @@ from django.db.models import Q
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import Process
-from evaluation.cycle.result.telling.deliveries import BY_PROCESS, Deliveries
+from evaluation.cycle.result.hooks import DELIVERIES
+from evaluation.cycle.result.telling.deliveries import Deliveries
 from evaluation.cycle.review.actions import record_step
 from evaluation.cycle.review.doubts import doubts_about_delivery
 from evaluation.cycle.review.states import Step
@@ -23,4 +24,4 @@ def _record(assessment: Assessment, day: date, by: Membership) -> None:
     record_step(assessment=assessment, step=Step.LETTER, day=day, by=by)
 
 
-BY_PROCESS[Process.REVIEW] = Deliveries(_awaited, doubts_about_delivery, _record)
+DELIVERIES[Process.REVIEW] = Deliveries(_awaited, doubts_about_delivery, _record)

@@ -8,7 +8,7 @@ from django.http import HttpRequest, HttpResponse
 
 from documents.speaking import speak_of, speaking_of
 from documents.vocabulary import DEPUTY, MIXED
-from evaluation.base.roster.accounts.lapsing import READ_WITH_ROLES
+from evaluation.base.roster.hooks import READ_WITH_ROLES
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.opinion.models import OpinionPoster

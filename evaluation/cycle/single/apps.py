@@ -1,5 +1,7 @@
 from django.apps import AppConfig
 
+from voting.hooks import COUNT_VOIDED
+
 
 class SingleConfig(AppConfig):
     name = "evaluation.cycle.single"
@@ -7,6 +9,5 @@ class SingleConfig(AppConfig):
 
     def ready(self) -> None:
         from evaluation.cycle.single import counts, reversals  # noqa: F401, PLC0415 - they need the loaded models
-        from voting.access import hooks  # noqa: PLC0415
 
-        hooks.count_voided = counts.count_voided
+        COUNT_VOIDED.register(counts.count_voided)

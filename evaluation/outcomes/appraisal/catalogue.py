@@ -4,7 +4,7 @@ import re
 from functools import partial
 
 from documents.facts import Paper
-from evaluation.base.core.papers import office_papers
+from evaluation.base.core.hooks import OFFICE_PAPERS
 from evaluation.base.roster.models import Congress, Mandate
 from evaluation.base.roster.queries import system_membership
 from evaluation.outcomes.appraisal.papers.duty_files import duty_file
@@ -23,5 +23,5 @@ def _of_appraisal(kind: str, congress: Congress, code: str) -> Paper | None:
     return MAKERS[kind](appraisal) if appraisal else None
 
 
-office_papers["duty_file"] = _duty_file
-office_papers.update({kind: partial(_of_appraisal, kind) for kind in MAKERS})
+OFFICE_PAPERS["duty_file"] = _duty_file
+OFFICE_PAPERS.update({kind: partial(_of_appraisal, kind) for kind in MAKERS})

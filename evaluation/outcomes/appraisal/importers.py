@@ -11,8 +11,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from evaluation.base.roster.errors import ImportBuiltOn
+from evaluation.base.roster.hooks import ISSUED_SINCE_IMPORT
 from evaluation.base.roster.importing.differences import Row
-from evaluation.base.roster.importing.importer import ISSUED_SINCE, Saved
+from evaluation.base.roster.importing.importer import Saved
 from evaluation.base.roster.importing.replacing import History, Replacement, ReplacingImporter
 from evaluation.base.roster.models import Membership, TableImport
 from evaluation.base.roster.queries.names import names_by_mandate
@@ -181,4 +182,4 @@ def _finalised(done: TableImport, year: int) -> str:
     return ""
 
 
-ISSUED_SINCE.append(_finalised)
+ISSUED_SINCE_IMPORT.register(_finalised)

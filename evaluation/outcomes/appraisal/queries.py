@@ -16,7 +16,8 @@ from evaluation.base.roster.states import Role
 from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, FileKit, YearOutcome
 from evaluation.outcomes.appraisal.states import COMMENDED, AppraisalState, Honour, Unreported
 from evaluation.outcomes.points import queries as points
-from evaluation.outcomes.points.appraised import APPRAISALS, Appraised
+from evaluation.outcomes.points.appraised import Appraised
+from evaluation.outcomes.points.hooks import APPRAISAL_OF_YEAR
 from evaluation.outcomes.points.ledger.posting import counts_quickly
 from evaluation.outcomes.points.models import Entry
 from evaluation.outcomes.points.wording import number
@@ -134,4 +135,4 @@ def appraised_year(congress_id: int, year: int) -> Appraised | None:
     return Appraised(is_final, frozenset(row[1] for row in rows if row[2])) if rows else None
 
 
-APPRAISALS.append(appraised_year)
+APPRAISAL_OF_YEAR.register(appraised_year)

@@ -69,7 +69,7 @@ def _open_ones(congress: Congress) -> QuerySet[Appraisal]:
     return Appraisal.objects.select_for_update(no_key=True).filter(congress=congress, state=AppraisalState.OPEN)
 
 
-def follow_corrected_days(by: Membership, action: str, _targets: object) -> None:
+def follow_corrected_days(by: Membership, action: str, **_kwargs: object) -> None:
     """Audit listener: who is appraised, and who served long enough, depends on the days of the mandates."""
     is_correction = action in {
         "roster.correct_first_day",
@@ -81,7 +81,7 @@ def follow_corrected_days(by: Membership, action: str, _targets: object) -> None
         work_out_open(by.congress)
 
 
-def release_rows(change: SeatChange) -> None:
+def release_rows(change: SeatChange, **_kwargs: object) -> None:
     """The rows of an open appraisal are only calculated, and do not hold a mandate that is about to be deleted."""
     DeputyAppraisal.objects.filter(mandate__in=change.leaving, appraisal__state=AppraisalState.OPEN).delete()
 

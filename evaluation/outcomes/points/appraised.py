@@ -1,9 +1,10 @@
-"""What the points need to know of a year's appraisal. That module comes later, and registers its answer here."""
+"""What the points need to know of a year's appraisal."""
 
-from collections.abc import Callable
 from dataclasses import dataclass
 
 from django.utils.translation import gettext as _
+
+from evaluation.outcomes.points.hooks import APPRAISAL_OF_YEAR
 
 
 @dataclass(frozen=True, slots=True)
@@ -14,12 +15,9 @@ class Appraised:
     exempt: frozenset[int]
 
 
-APPRAISALS: list[Callable[[int, int], Appraised | None]] = []  # (congress ID, year)
-
-
 def appraised(congress_id: int, year: int) -> Appraised | None:
     """None until the year's appraisal has begun."""
-    return next(filter(None, (ask(congress_id, year) for ask in APPRAISALS)), None)
+    return APPRAISAL_OF_YEAR.answer(congress_id, year)
 
 
 def too_late_for_appraisal(congress_id: int, year: int) -> str:

@@ -1,5 +1,5 @@
 from documents.facts import Paper
-from evaluation.base.core.papers import office_papers
+from evaluation.base.core.hooks import OFFICE_PAPERS
 from evaluation.base.roster.models import Congress
 from evaluation.outcomes.points.models import Quarter
 from evaluation.outcomes.points.papers import points_sheet
@@ -11,4 +11,4 @@ def _published_sheet(congress: Congress, code: str) -> Paper | None:
     return points_sheet(quarter) if quarter else None
 
 
-office_papers["points_sheet"] = _published_sheet
+OFFICE_PAPERS["points_sheet"] = _published_sheet

@@ -23,9 +23,10 @@ from evaluation.base.core.recording import event_day_error
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.wording import join_clauses, join_words, labelled
 from evaluation.base.roster.errors import ImportBuiltOn
+from evaluation.base.roster.hooks import ISSUED_ABOUT_YEAR, ISSUED_SINCE_IMPORT
 from evaluation.base.roster.importing.differences import Row
-from evaluation.base.roster.importing.importer import ISSUED_SINCE, Saved, check_not_built_on, year_of_most
-from evaluation.base.roster.importing.replacing import ISSUED, History, Replacement, ReplacingImporter
+from evaluation.base.roster.importing.importer import Saved, check_not_built_on, year_of_most
+from evaluation.base.roster.importing.replacing import History, Replacement, ReplacingImporter
 from evaluation.base.roster.models import Congress, Mandate, Membership, TableImport
 from evaluation.base.table_reader.cells import NOTHING
 from evaluation.base.table_reader.layouts import Layout
@@ -58,9 +59,9 @@ from evaluation.outcomes.points.queries import rules_of, table_of
 from evaluation.outcomes.points.rules import CO_SIGNER, LEAD, OPENING, TOTALS_ALONE, Line, Table
 from evaluation.outcomes.points.schemes import line_for
 from evaluation.outcomes.points.transitions import IMPORT_LEDGER
-from evaluation.work.duty.attendance.near_days import SCORED_ALIKE
 from evaluation.work.duty.attendance.summed_rows import SHARED_QUESTIONS
 from evaluation.work.duty.forms import READERS_OF_RECORDS
+from evaluation.work.duty.hooks import SCORED_ALIKE
 from evaluation.work.duty.kinds import OPENING_ITEM, Kind
 from evaluation.work.duty.models import Record as DutyRecord
 from evaluation.work.duty.records.mandates import MandatesByName, span_of
@@ -528,6 +529,6 @@ def _scored_alike(congress: Congress, year: int, kind: str) -> tuple[str, ...]:
     return tuple(line.counts) if line else ()
 
 
-ISSUED_SINCE.append(_quarter_published)
-ISSUED.append(_issued)
-SCORED_ALIKE.append(_scored_alike)
+ISSUED_SINCE_IMPORT.register(_quarter_published)
+ISSUED_ABOUT_YEAR.register(_issued)
+SCORED_ALIKE.register(_scored_alike)

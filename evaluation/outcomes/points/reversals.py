@@ -2,13 +2,13 @@
 
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.base.core.audit import on_event
+from evaluation.base.core.signals import event_logged
 from evaluation.base.core.undoing.reversals import Reversal, fixed_page, page_by_code, register
 from evaluation.outcomes.points.actions import taking_back
 from evaluation.outcomes.points.presenters.quarters import title_of
 
-on_event(taking_back.count_without_deleted)
-on_event(taking_back.count_without_withdrawn)
+event_logged.connect(taking_back.count_without_deleted)
+event_logged.connect(taking_back.count_without_withdrawn)
 register(
     Reversal(
         taking_back.take_back_adoption,

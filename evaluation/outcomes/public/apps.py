@@ -1,5 +1,7 @@
 from django.apps import AppConfig
 
+from evaluation.cycle.result.hooks import GIVEN_OUT
+
 
 class PublicConfig(AppConfig):
     name = "evaluation.outcomes.public"
@@ -7,8 +9,7 @@ class PublicConfig(AppConfig):
 
     def ready(self) -> None:
         """Register prompts, which need the models to be loaded."""
-        from evaluation.cycle.result.tally.typing_mistakes import ask_if_given_out  # noqa: PLC0415
         from evaluation.outcomes.public import asks, reversals  # noqa: F401, PLC0415
         from evaluation.outcomes.public.queries import shows_results  # noqa: PLC0415
 
-        ask_if_given_out.connect(shows_results)
+        GIVEN_OUT.register(shows_results)

@@ -6,7 +6,8 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from evaluation.base.core.pages.asks import Ask, asks
+from evaluation.base.core.hooks import PROMPTS
+from evaluation.base.core.pages.asks import Ask
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.outcomes.public.models import Site
@@ -14,7 +15,7 @@ from evaluation.outcomes.public.queries import awaiting_approval
 from evaluation.outcomes.public.states import Part
 
 
-@asks
+@PROMPTS.register
 def to_approve(who: Membership) -> Iterator[Ask]:
     if who.role != Role.ORGANISER:
         return

@@ -122,7 +122,7 @@ def results_of(congress: Congress) -> QuerySet[Result]:
     return found.prefetch_related("grades").order_by("-assessment__plan__year", "assessment__order", "pk")
 
 
-def shows_results(*, plan: Plan, results: QuerySet[Result], **_signal: object) -> bool:
+def shows_results(plan: Plan, results: QuerySet[Result], _since: object) -> bool:
     """Whether the public pages show one of these."""
     site = Site.objects.filter(congress=plan.congress_id).first()
     return bool(site and site.shows(Part.RESULTS)) and results_of(plan.congress).filter(pk__in=results).exists()

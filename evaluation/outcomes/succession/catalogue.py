@@ -5,7 +5,7 @@ from datetime import date
 from functools import partial
 
 from documents.facts import Paper, kind_of
-from evaluation.base.core.papers import office_papers
+from evaluation.base.core.hooks import OFFICE_PAPERS
 from evaluation.base.roster.models import Congress
 from evaluation.outcomes.succession.models import ExitCase
 from evaluation.outcomes.succession.papers import changes_between, papers_of
@@ -27,4 +27,4 @@ def _notice(kind: str, congress: Congress, reference: str) -> Paper | None:
     return next((paper for paper in asked if kind_of(paper) == kind), None)
 
 
-office_papers.update({kind: partial(_notice, kind) for kind in ("acceptance_notice", "termination_notice")})
+OFFICE_PAPERS.update({kind: partial(_notice, kind) for kind in ("acceptance_notice", "termination_notice")})

@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator, Sequence
 
-from django.db.models import Exists, Model, OuterRef
+from django.db.models import Exists, OuterRef
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core import todos
-from evaluation.base.core.audit import on_event
 from evaluation.base.core.models import Todo
+from evaluation.base.core.signals import event_logged
 from evaluation.base.core.todos import Kind, Subject, Who
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
@@ -60,7 +60,7 @@ def case_todos(cases: Sequence[ExitCase]) -> Iterator[Todo]:
             yield GO_ON.ask(Who(Role.ORGANISER, member_id=case.opened_by_id), case, congress_id=case.congress_id)
 
 
-def follow(by: Membership, action: str, _targets: Sequence[Model]) -> None:
+def follow(by: Membership, action: str, **_kwargs: object) -> None:
     if action in ELSEWHERE:
         for model, states in ((Appraisal, [AppraisalState.FINAL]), (ExitCase, UNDER_WAY)):
             rows = model.objects.filter(congress=by.congress_id, state__in=states)
@@ -77,4 +77,4 @@ todos.derive(
     ExitCase,
     Subject(ExitCase.objects.select_related("mandate").all, case_todos, shown=("code", "mandate__deputy__name")),
 )
-on_event(follow)
+event_logged.connect(follow)

@@ -10,10 +10,11 @@ from evaluation.base.core.recording import Recordable
 from evaluation.base.core.transitions import Condition, Facts, Relation, Transition
 from evaluation.base.core.undoing.way_back import REDO, REPEAT, Correction, Undo
 from evaluation.base.roster.errors import TermClosed
+from evaluation.base.roster.hooks import NEEDED_TO_RESUME_MANDATE
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.relations import staff
 from evaluation.base.roster.states import Role
-from evaluation.base.roster.transitions import RESUME_MANDATE, mandates
+from evaluation.base.roster.transitions import mandates
 from evaluation.outcomes.succession import errors
 from evaluation.outcomes.succession.models import ByElection, ExitCase, ExitStep
 from evaluation.outcomes.succession.queries import FILLED, VACATED, cases, of_others, steps_visible_to
@@ -129,5 +130,7 @@ TAKE_BACK_BY_ELECTION = Transition(
     back=Correction(BY_ELECT.name),
 )
 
-RESUME_MANDATE.also_needs(Condition(~FILLED, errors.SeatFilled))
-RESUME_MANDATE.also_needs(Condition(~Q(Exists(CASES_OF_MANDATE.filter(state__in=ENDING))), errors.ResignationStands))
+NEEDED_TO_RESUME_MANDATE["seat_not_filled"] = Condition(~FILLED, errors.SeatFilled)
+NEEDED_TO_RESUME_MANDATE["no_resignation"] = Condition(
+    ~Q(Exists(CASES_OF_MANDATE.filter(state__in=ENDING))), errors.ResignationStands
+)

@@ -1,5 +1,7 @@
 from django.apps import AppConfig
 
+from evaluation.base.roster.signals import seats_changed
+
 
 class DutyConfig(AppConfig):
     name = "evaluation.work.duty"
@@ -7,8 +9,7 @@ class DutyConfig(AppConfig):
 
     def ready(self) -> None:
         """Register prompts and to-dos, which need the models to be loaded."""
-        from evaluation.base.roster.seats.changes import on_seat_change  # noqa: PLC0415
         from evaluation.work.duty import asks, feeds, reversals, todos  # noqa: F401, PLC0415
         from evaluation.work.duty.attendance.seating import follow_seats  # noqa: PLC0415
 
-        on_seat_change(follow_seats, first=True)
+        seats_changed.connect(follow_seats)

@@ -8,7 +8,8 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from evaluation.base.core.pages.asks import Ask, Reply, asks
+from evaluation.base.core.hooks import PROMPTS
+from evaluation.base.core.pages.asks import Ask, Reply
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.work.duty.kinds import Kind
@@ -18,7 +19,7 @@ from evaluation.work.duty.states import ActivityState, Answer
 from evaluation.work.duty.transitions import DECIDE_LEAVE, RECORD_ATTENDANCE, RESOLVE_OBJECTION
 
 
-@asks
+@PROMPTS.register
 def about_activities(who: Membership) -> Iterator[Ask]:
     """Prompt deputies to reply to invitations, and organisers to decide leave and record attendance."""
     if who.role == Role.DEPUTY:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from django.db.models import Model
 
-from evaluation.base.core.audit import on_event
+from evaluation.base.core.signals import event_logged
 from evaluation.base.roster.accounts.lapsing import in_force
 from evaluation.base.roster.models import Mandate, Membership, PersonalLink
 from evaluation.base.roster.queries import valid_links
@@ -24,7 +24,7 @@ def has_feed(member: Membership) -> bool:
     return not by_card_only or valid_links().filter(pk__in=cards).exists()
 
 
-def end_with_card(_by: Membership, action: str, targets: Sequence[Model]) -> None:
+def end_with_card(action: str, targets: Sequence[Model], **_kwargs: object) -> None:
     """Whoever had a card that is revoked or replaced could read the address."""
     if action not in {REVOKE_LINK.name, MAKE_LINK.name}:
         return
@@ -36,4 +36,4 @@ def end_with_card(_by: Membership, action: str, targets: Sequence[Model]) -> Non
             ).delete()
 
 
-on_event(end_with_card)
+event_logged.connect(end_with_card)

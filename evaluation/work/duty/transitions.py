@@ -30,6 +30,7 @@ from evaluation.work.duty.errors import (
     RecordNotNow,
     SecondPerson,
 )
+from evaluation.work.duty.hooks import NEEDED_TO_DELETE_ACTIVITY
 from evaluation.work.duty.models import Activity, Attendance, Decision, Month, Record, WorkPlan
 from evaluation.work.duty.relations import (
     adder,
@@ -192,6 +193,7 @@ OBJECT = of_record(
 DELETE_ACTIVITY = of_held(
     "duty.delete_activity",
     within={PLANNED, CANCELLED},
+    hooked=NEEDED_TO_DELETE_ACTIVITY,
     back=Correction("duty.plan_activity"),
 )
 RESTORE_ACTIVITY = of_held(

@@ -13,7 +13,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from evaluation.base.core.calendar import working_days_from
-from evaluation.base.core.pages.asks import Ask, asks
+from evaluation.base.core.hooks import PROMPTS
+from evaluation.base.core.pages.asks import Ask
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.work.duty.states import ActivityState
@@ -26,7 +27,7 @@ from evaluation.work.station.states import State
 LOOK_AHEAD = 14  # days
 
 
-@asks
+@PROMPTS.register
 def at_stations(who: Membership) -> Iterator[Ask]:
     book = RuleBook(who.congress_id)
     if who.role == Role.KEEPER:

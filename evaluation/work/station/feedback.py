@@ -2,7 +2,8 @@
 
 from collections.abc import Iterable, Iterator
 
-from evaluation.base.cases.feedback import VoterFeedback, register_feedback
+from evaluation.base.cases.feedback import VoterFeedback
+from evaluation.base.cases.hooks import VOTER_FEEDBACK
 from evaluation.base.cases.models import Case, Step
 from evaluation.base.core.free_text.personal_details import without_numbers
 
@@ -15,7 +16,7 @@ def used_reissued_code(answer: Step, steps: Iterable[Step]) -> bool:
     return answer.recording_id is None and any(step.pk < answer.pk for step in reissues)
 
 
-@register_feedback
+@VOTER_FEEDBACK.register
 def voters_at_stations(case: Case) -> Iterator[VoterFeedback]:
     """Yield each voter's latest feedback, without numbers: those who call back read them at the concern."""
     steps = list(Step.objects.filter(case__concern__taken_up_as=case.pk).order_by("pk"))

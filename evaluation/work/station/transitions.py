@@ -16,8 +16,8 @@ from evaluation.base.core.undoing.way_back import REDO, REPEAT, Correction, Undo
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.relations import staff
 from evaluation.base.roster.states import Role
+from evaluation.work.duty.hooks import NEEDED_TO_DELETE_ACTIVITY
 from evaluation.work.duty.states import ActivityState
-from evaluation.work.duty.transitions import DELETE_ACTIVITY
 from evaluation.work.station import recording
 from evaluation.work.station.concerns.earlier_steps import DERIVABLE
 from evaluation.work.station.concerns.sums import INDIRECT, sum_up
@@ -145,4 +145,4 @@ DELETE = Transition(
     "station.delete_station", rows=stations, who=office, back=Correction("station.add_station"),
     needs=[Condition(~Q(Exists(Concern.objects.filter(station=OuterRef("pk")))), StationInUse)],
 )  # fmt: skip
-DELETE_ACTIVITY.also_needs(Condition(Q(reception__announced_on=None), AlreadyAnnounced))
+NEEDED_TO_DELETE_ACTIVITY["not_announced"] = Condition(Q(reception__announced_on=None), AlreadyAnnounced)

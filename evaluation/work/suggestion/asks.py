@@ -7,8 +7,9 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext_lazy, ngettext
 
+from evaluation.base.core.hooks import PROMPTS
 from evaluation.base.core.models import Todo
-from evaluation.base.core.pages.asks import Ask, asks
+from evaluation.base.core.pages.asks import Ask
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.work.suggestion.todos import ANSWER, DELIVER_PROMISE, OPINION, RECEIVE
@@ -26,7 +27,7 @@ def overdue_at_units(congress_id: int) -> QuerySet[Todo]:
     return late.filter(kind__in=TITLES).order_by()
 
 
-@asks
+@PROMPTS.register
 def about_late_units(who: Membership) -> Iterator[Ask]:
     if who.role != Role.ORGANISER:
         return

@@ -1,7 +1,8 @@
 from functools import partial
 
 from documents.facts import Paper
-from evaluation.base.core.papers import of_year, office_papers
+from evaluation.base.core.hooks import OFFICE_PAPERS
+from evaluation.base.core.papers import of_year
 from evaluation.base.roster.models import Congress
 from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.papers.suggestions import PAPERS, hand_over_list_of
@@ -15,8 +16,8 @@ def _about_suggestion(name: str, congress: Congress, code: str) -> Paper | None:
     return PAPERS[name](suggestion) if suggestion else None
 
 
-office_papers["handling_report"] = of_year(handling_report)
-office_papers["hand_over_list"] = hand_over_list_of
-office_papers.update(
+OFFICE_PAPERS["handling_report"] = of_year(handling_report)
+OFFICE_PAPERS["hand_over_list"] = hand_over_list_of
+OFFICE_PAPERS.update(
     {f"suggestion_{name}": partial(_about_suggestion, name) for name in ("sheet", "reply", "feedback")}
 )

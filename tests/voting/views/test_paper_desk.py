@@ -12,9 +12,10 @@ from openpyxl import load_workbook
 from tests.people import People
 from tests.replay import replayed
 from tests.voting.hall import ORGANISER, PIN, Hall
-from voting.access import StaffAccess, hooks
+from voting.access import StaffAccess
 from voting.actions.end_casting import end_casting
 from voting.actions.set_hall_address import set_hall_address
+from voting.hooks import STAFF_ACCESS
 from voting.models import PaperEntry, Poll
 from voting.models.paper import RESOLVED
 from voting.paper.entries import differences, open_entries
@@ -33,7 +34,7 @@ def _staff_access(monkeypatch: pytest.MonkeyPatch) -> None:
     def staff_access(request: HttpRequest, _poll: Poll) -> StaffAccess | None:
         return staff if request.user.is_authenticated else None
 
-    monkeypatch.setattr(hooks, "staff_access", staff_access)
+    monkeypatch.setitem(STAFF_ACCESS, next(iter(STAFF_ACCESS)), staff_access)
 
 
 @pytest.fixture
@@ -220,7 +221,7 @@ def test_who_certifies_sees_what_was_counted_and_nobody_before(
     hall: Callable[..., Hall], people: People, signed_in: Callable[..., Client], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     reader = StaffAccess(organiser=ORGANISER, may_operate=True, may_read_book=True)
-    monkeypatch.setattr(hooks, "staff_access", lambda _request, _poll: reader)
+    monkeypatch.setitem(STAFF_ACCESS, next(iter(STAFF_ACCESS)), lambda _request, _poll: reader)
     made, client, title = hall().print().hand_out(20).open(), signed_in(people.insider), "待两名监票人核对确认"
     for slip in made.slips[:6]:
         made.cast(slip, "01-")
@@ -233,7 +234,7 @@ def test_who_certifies_sees_what_was_counted_and_nobody_before(
     assert title in page.content.decode()
     lines = [[count for _heading, count in counts] for _title, counts in page.context["to_confirm"]]
     assert lines == [[6, 0, 0, 0, 0], [0, 6, 0, 0, 0], [0, 0, 0, 6, 0]]
-    monkeypatch.setattr(hooks, "staff_access", lambda _request, _poll: StaffAccess(may_operate=True))
+    monkeypatch.setitem(STAFF_ACCESS, next(iter(STAFF_ACCESS)), lambda _request, _poll: StaffAccess(may_operate=True))
     assert title not in client.get(address).content.decode(), "whoever may not read the book"
 
 

@@ -10,6 +10,7 @@ import pytest
 import time_machine
 from django.db import transaction
 from django.db.models.functions import Now
+from django.dispatch import Signal
 from django.utils import timezone
 
 from documents.errors import Refusal
@@ -284,7 +285,9 @@ def test_a_sweep_finds_an_urgent_job_behind_any_backlog(monkeypatch: pytest.Monk
 @pytest.mark.django_db(transaction=True)
 def test_workers_are_woken_once_a_commit_and_not_for_what_was_rolled_back(monkeypatch: pytest.MonkeyPatch) -> None:
     heard: list[list[str]] = []
-    monkeypatch.setattr(jobs, "_listeners", [lambda found: heard.append([job.key for job in found])])
+    enqueued = Signal()
+    enqueued.connect(lambda jobs, **_kwargs: heard.append([job.key for job in jobs]), weak=False)
+    monkeypatch.setattr(jobs, "jobs_enqueued", enqueued)
     with suppress(ZeroDivisionError), transaction.atomic():
         send("test.any", "undone")
         raise ZeroDivisionError

@@ -6,8 +6,8 @@ from evaluation.cycle.archive.actions import file_papers, seal_bundle, store_kit
 from evaluation.cycle.archive.actions.copies import keep_printed
 from evaluation.cycle.archive.actions.supplements import RECTIFICATION_JOB, file_rectification, supplement_rectification
 from evaluation.cycle.archive.comparing.outdated import COMPARE_JOB
-from evaluation.cycle.archive.hooks.stale_drafts import compare_papers
 from evaluation.cycle.archive.letters.kit import kit_of
+from evaluation.cycle.archive.receivers.stale_drafts import compare_papers
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.models import Assessment, Plan
 from workflows.jobs.registry import Ending, Style, runner

@@ -5,9 +5,10 @@ Use them for what goes to thousands of people, such as invitations, where to-dos
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
+
+from evaluation.base.core.hooks import PROMPTS
 
 if TYPE_CHECKING:
     from datetime import date
@@ -35,16 +36,5 @@ class Ask:
     is_first: bool = False  # it comes before all dated work
 
 
-Question = Callable[["Membership"], Iterable[Ask]]
-_questions: list[Question] = []
-
-
-def asks(question: Question) -> Question:
-    """Register a function that returns a membership's prompts. It runs on every home page request."""
-    if question not in _questions:
-        _questions.append(question)
-    return question
-
-
 def asked_of(who: Membership) -> list[Ask]:
-    return [ask for question in _questions for ask in question(who)]
+    return [ask for question in PROMPTS.values() for ask in question(who)]

@@ -5,8 +5,8 @@ from typing import Any
 from django import template
 from django.db.models import Model
 
+from evaluation.base.core.hooks import REVERSALS
 from evaluation.base.core.transitions import allowed_among
-from evaluation.base.core.undoing.reversals import REVERSALS
 from evaluation.base.core.undoing.way_back import IRREVERSIBLE
 
 register = template.Library()

@@ -13,6 +13,7 @@ from django.urls import reverse
 
 from documents.forms.fields import LONGEST_REASON
 from evaluation.base.core.errors import ReasonMissing
+from evaluation.base.core.hooks import REVERSALS
 from evaluation.base.core.texts import clean_text
 
 if TYPE_CHECKING:
@@ -54,9 +55,6 @@ class Reversal:
 
     def url(self, row: Model) -> str:
         return reverse("take_back", args=[self.transition.name, row.pk])
-
-
-REVERSALS: dict[str, Reversal] = {}  # by the transition's name
 
 
 def register(*reversals: Reversal) -> None:

@@ -13,6 +13,7 @@ from django.utils import timezone
 
 from evaluation.base.core.audit import log_event
 from evaluation.base.core.models import AuditEvent
+from evaluation.base.roster.hooks import READ_WITH_ROLES
 from evaluation.base.roster.models import Deputy, Mandate, Membership, Term
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.states import GroupRole, Role
@@ -45,9 +46,6 @@ def lapsed_among(roles: Iterable[Membership | None]) -> set[int]:
     """The keys of those that have lapsed without being ended; no query unless one of them rests on a seat."""
     keys = {role.pk for role in roles if role and role.role in WITH_A_SEAT and role.ended_at is None}
     return set(Membership.objects.filter(lapsed(), pk__in=keys).values_list("pk", flat=True)) if keys else set()
-
-
-READ_WITH_ROLES: dict[str, Exists] = {}  # what later modules need on every page, without a query of their own
 
 
 def roles_in_force(user_id: int) -> list[Membership]:

@@ -2,7 +2,7 @@
 
 from abc import ABC, abstractmethod
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
@@ -17,6 +17,7 @@ from django.utils.translation import gettext_lazy
 
 from documents.names import marked
 from evaluation.base.roster.errors import ImportBuiltOn, UnreadableTable
+from evaluation.base.roster.hooks import IMPORTERS, ISSUED_SINCE_IMPORT
 from evaluation.base.roster.models import Deputy, KnownAnswer, Membership, TableImport
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.table_reader.layouts import Layout
@@ -25,10 +26,6 @@ from evaluation.base.table_reader.records import Reading, read_records
 from evaluation.base.table_reader.sheets import UnreadableFile
 
 _MOST = 0.75  # of a file's days, for it to be about their year
-_IMPORTERS: dict[str, type["Importer"]] = {}
-# Later modules say here whether something that they issued rests on an import: (import, the year that it is about).
-# Each answers with a sentence that names it, or with nothing.
-ISSUED_SINCE: list[Callable[[TableImport, int], str]] = []
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +52,7 @@ class Importer(ABC):
 
     def __init_subclass__(cls) -> None:
         if hasattr(cls, "kind"):
-            _IMPORTERS[cls.kind] = cls
+            IMPORTERS[cls.kind] = cls
 
     def __init__(self, by: Membership, target: str = "") -> None:
         self.by, self.target = by, target
@@ -164,17 +161,17 @@ def year_of_most(days: Iterable[object]) -> int | None:
 
 def importer_of(table: TableImport, by: Membership) -> Importer:
     autodiscover_modules("importers")
-    return _IMPORTERS[table.kind](by, table.target)
+    return IMPORTERS[table.kind](by, table.target)
 
 
 def importer_recognising(data: bytes, by: Membership) -> Importer | None:
     autodiscover_modules("importers")
-    return next((importer(by) for importer in _IMPORTERS.values() if importer.recognises(data)), None)
+    return next((importer(by) for importer in IMPORTERS.values() if importer.recognises(data)), None)
 
 
 def check_not_built_on(done: TableImport, *years: int, now: str = "") -> None:
     """Raise ImportBuiltOn, naming what was issued since the import. `now`: what to do, if not the usual."""
     for year in years:
-        for issued in ISSUED_SINCE:
+        for issued in ISSUED_SINCE_IMPORT.values():
             if why := issued(done, year):
                 raise ImportBuiltOn(why=why, now=now or str(ImportBuiltOn.now))

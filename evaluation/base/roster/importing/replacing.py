@@ -2,7 +2,7 @@
 
 from abc import abstractmethod
 from collections import Counter
-from collections.abc import Callable, Collection, Hashable, Sequence
+from collections.abc import Collection, Hashable, Sequence
 from copy import copy
 from dataclasses import dataclass, field, replace
 from itertools import chain
@@ -13,6 +13,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy
 
 from evaluation.base.roster.errors import PreviewChanged
+from evaluation.base.roster.hooks import ISSUED_ABOUT_YEAR
 from evaluation.base.roster.importing.differences import ChangedTotal, Differences, Row, compare, compare_part
 from evaluation.base.roster.importing.importer import Importer, Saved, check_not_built_on
 from evaluation.base.roster.models import TableImport
@@ -22,8 +23,6 @@ from evaluation.base.table_reader.records import Reading
 
 FEW_ROWS = 5  # a file with no more is as likely to correct rows as to add them
 CHANGED_BY_HAND = gettext_lazy("Entered or changed in the system")
-# Later modules name here what they have issued about a year, which no import changes: (congress ID, year) → sentences.
-ISSUED: list[Callable[[int, int], list[str]]] = []
 
 # Imports in the order of their saving, each with the ID of the one that has its rows now: itself, or what replaced it.
 History = Sequence[tuple[TableImport, int]]
@@ -120,7 +119,12 @@ class ReplacingImporter(Importer):
             self.recount(done.removed["facts"])
 
     def issued(self, years: Collection[int]) -> list[str]:
-        return [note for year in sorted(years) for ask in ISSUED for note in ask(self.by.congress_id, year)]
+        return [
+            note
+            for year in sorted(years)
+            for ask in ISSUED_ABOUT_YEAR.values()
+            for note in ask(self.by.congress_id, year)
+        ]
 
     def replacement(
         self, reading: Reading, chosen: Collection[int] | None = None, file_name: str = "", *, in_part: bool = False

@@ -1,6 +1,6 @@
 """Whatever moves the first or last day of a mandate tells the later modules, which put right what follows from it."""
 
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import date
@@ -8,6 +8,7 @@ from datetime import date
 from django.utils import timezone
 
 from evaluation.base.roster.seats.holding import NO_TENURE, Seat, Tenure, seats_of
+from evaluation.base.roster.signals import seats_changed, seats_settled
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,15 +51,6 @@ class SeatChange:
         return [pk for pk, move in self.moves.items() if move.gains(today) and move.before.first <= today]
 
 
-_listeners: list[Callable[[SeatChange], None]] = []
-
-
-def on_seat_change(listener: Callable[[SeatChange], None], *, first: bool = False) -> None:
-    """Register a listener; it is called inside the transaction. `first`: others read the rows that it changes."""
-    if listener not in _listeners:
-        _listeners.insert(0 if first else len(_listeners), listener)
-
-
 @contextmanager
 def changing_seats(congress_id: int, *, leaving: Collection[int] = (), checking: bool = False) -> Iterator[None]:
     """Around a change of days. `leaving`: mandates that will be deleted afterwards, so nothing should stay on them.
@@ -74,8 +66,8 @@ def changing_seats(congress_id: int, *, leaving: Collection[int] = (), checking:
     moves = {pk: move for pk, move in every.items() if checking or move.before != move.after}
     if moves:
         change = SeatChange(congress_id, moves, seats, {after[pk].deputy_id for pk in moves})
-        for listener in _listeners:
-            listener(change)
+        seats_changed.send(SeatChange, change=change)
+        seats_settled.send(SeatChange, change=change)
 
 
 def release_seats(congress_id: int, mandates: Collection[int]) -> None:

@@ -6,12 +6,11 @@ from dataclasses import dataclass
 
 from django.db.models import QuerySet
 
-from evaluation.base.roster.models import Mandate, Membership, PriorReport
+from evaluation.base.roster.hooks import REPORTED_YEARS
+from evaluation.base.roster.models import Mandate, PriorReport
 from evaluation.base.roster.seats.levels import sharing_work
 
 Mandates = Sequence[Mandate] | QuerySet[Mandate]
-# a later stage adds its own when the site starts: it gives the years by mandate
-SOURCES: list[Callable[[Mandates], dict[int, set[int]]]] = []
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,14 +23,9 @@ class ReportElsewhere:
     votes: tuple[tuple[str, int], ...]
 
 
-# the same for those, as far as a reader may see them: each with the ID of its mandate
-RETURNED: list[Callable[[Mandates, Membership], Iterable[tuple[int, ReportElsewhere]]]] = []
-ELSEWHERE: list[Callable[[Mandate, Membership], Iterable[ReportElsewhere]]] = []  # as released: asked seat by seat
-
-
 def reported_years(mandates: Mandates) -> dict[int, set[int]]:
     """Mandate → years; the set is empty for a mandate with none. A report counts for all of a person's seats."""
-    return _of_any_seat(mandates, [*SOURCES, _on_the_roster])
+    return _of_any_seat(mandates, [*REPORTED_YEARS.values(), _on_the_roster])
 
 
 def _on_the_roster(mandates: Mandates) -> dict[int, set[int]]:

@@ -12,10 +12,12 @@ from evaluation.cycle.archive.actions.supplements import file_supplement
 from evaluation.cycle.archive.bundles.index import SENT_UP
 from evaluation.cycle.archive.filing.finals import file_of, stem_of
 from evaluation.cycle.archive.filing.register import content_of
+from evaluation.cycle.archive.hooks import (
+    SUMMARY_OF_RETURNS,
+)
 from evaluation.cycle.archive.letters.issuing import Record, fixed_record, make_draft
 from evaluation.cycle.archive.letters.outgoing import final_file, find_paper
 from evaluation.cycle.archive.models import FinalVersion
-from evaluation.cycle.archive.papers import stated_year
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.registry import Entry, ready_made
 
@@ -66,7 +68,7 @@ def file_sum(plan: Plan, by: Membership) -> None:
     name, data, uploaded = record or _dated_report(plan, entry, facts)
     filed = [file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, uploaded=uploaded, by=by).pk]
     if facts.figures.received:
-        name, data = stated_year.summary_file(plan.congress, plan.year)
+        name, data = SUMMARY_OF_RETURNS.answer(plan.congress, plan.year)
         filed.append(file_paper(plan=plan, kind=entry.kind, file_name=name, data=data, by=by).pk)
     outdone = Q(written_on=None)  # what was downloaded for the city has its day
     outdone &= ~Q(uploaded=False, file_name__endswith=".pdf")  # it counts as long as its Word file does

@@ -66,18 +66,18 @@ def file_supplement(
     return Logged(supplement, {"supplements": bundle.sha256, "sha256": supplement.sha256})
 
 
-def ask_for_supplement(_by: Membership, event: str, targets: Sequence[Model]) -> None:
+def ask_for_supplement(action: str, targets: Sequence[Model], **_kwargs: object) -> None:
     """Listens to the log: once the last open item of a deputy of a sealed year is settled, a job files the papers.
 
     A talk or a report's original that is entered after sealing makes a supplement at once.
     """
-    for talk in targets if event == RECORD_TALK.name else ():
+    for talk in targets if action == RECORD_TALK.name else ():
         if isinstance(talk, Talk):
             _supplement_talk(talk)
-    for report in targets if event == ADD_ORIGINAL.name else ():
+    for report in targets if action == ADD_ORIGINAL.name else ():
         if isinstance(report, DutyReport):
             _supplement_original(report.assessment)
-    if event not in SETTLING:
+    if action not in SETTLING:
         return
     for item in {item.assessment_id: item for item in targets if isinstance(item, Item)}.values():
         about = item.assessment

@@ -7,7 +7,7 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from documents.facts import KINDS, Paper
-from evaluation.base.core.papers import office_papers
+from evaluation.base.core.hooks import OFFICE_PAPERS
 from evaluation.base.roster.models import Congress
 from evaluation.cycle.archive.bundles.index import archive_index
 from evaluation.cycle.archive.catalogue import find
@@ -49,7 +49,7 @@ def issued_file(congress: Congress, key: str) -> tuple[str, bytes] | None:
 
 def _of_office(congress: Congress, key: str) -> Entry | None:
     kind, _dash, reference = key.partition("-")
-    paper = office_papers[kind](congress, reference) if kind in office_papers else None
+    paper = OFFICE_PAPERS[kind](congress, reference) if kind in OFFICE_PAPERS else None
     return Entry(key, kind, paper.about or f"{paper.round.year}年", ready_made(paper)) if paper else None
 
 

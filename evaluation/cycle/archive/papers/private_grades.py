@@ -4,9 +4,8 @@ from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from django.db.models import Q
-
 from documents.facts import PresidiumReport
+from evaluation.cycle.archive.hooks import GRADES_LEAVING
 from evaluation.cycle.archive.papers.names_upward import named_by_choice
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.registry import Entry
@@ -20,12 +19,8 @@ class CountedGrades:
     note_sent: Callable[[], None]
 
 
-# set by `evaluation.outcomes.figures` when the site starts. It takes the plan, and which of its results go by name
-leaving: Callable[[Plan, Q], CountedGrades]
-
-
 def note_given_out(plan: Plan, entry: Entry) -> None:
     """Remember which private grades this paper counts, if any, so that no later one of the year gives them away."""
     report = entry.facts() if entry.kind == "presidium_report" else None
     if isinstance(report, PresidiumReport) and report.unnamed and report.grade_summary:
-        leaving(plan, public_results() | named_by_choice(plan, report.addressee)).note_sent()  # noqa: F821
+        GRADES_LEAVING.answer(plan, public_results() | named_by_choice(plan, report.addressee)).note_sent()

@@ -18,8 +18,11 @@ from documents.statements.upward import PoorResult, Published
 from documents.vocabulary import word_for
 from evaluation.base.roster.models import Mandate
 from evaluation.base.roster.seats.holding import TERM_ENDED, not_ended
+from evaluation.cycle.archive.hooks import (
+    GRADES_LEAVING,
+    STATED_YEAR,
+)
 from evaluation.cycle.archive.models import Bundle, UpwardReport
-from evaluation.cycle.archive.papers import private_grades, stated_year
 from evaluation.cycle.archive.papers.addressee import addressee_of
 from evaluation.cycle.archive.papers.joined import joined_meetings, joined_plans
 from evaluation.cycle.archive.papers.names_upward import named_by_choice
@@ -133,7 +136,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         objections=_objections(results),
         talks=Talk.objects.filter(result__in=results, held=True).values("result").distinct().count(),
         on_paper=on_paper,
-        stated=stated_year.of_plan(plan),
+        stated=STATED_YEAR.answer(plan),
         rated_again=_rated_again(plan, _further_results(plan)) if plan.is_review else "",
         joined=joined_meetings(plan),
         next_steps=_reporting_again(plan, results, sent.reported_on if sent else None),
@@ -194,7 +197,7 @@ def _without_private_results(report: PresidiumReport, plan: Plan, chosen: Q) -> 
     published = set(published_results(plan).values_list(subject_name("assessment__"), flat=True))
     public = year_results(plan, results.filter(named))
     names = {row.name for row in public["results"]}
-    counted = private_grades.leaving(plan, named)
+    counted = GRADES_LEAVING.answer(plan, named)
     # one grade for all would give away that of a deputy who is named for an open item
     is_telling = len(counted.private) == 1 and bool(report.still_open)
     grades = Counter(row.grade for row in public["results"]) + counted.private

@@ -22,9 +22,11 @@ from evaluation.cycle.archive.comparing.uploads import checks_of, doubtful_final
 from evaluation.cycle.archive.filing.finals import current_final
 from evaluation.cycle.archive.forms.archive import CorrectionForm, DestructionForm, SealForm
 from evaluation.cycle.archive.forms.upward import AddresseeForm, UpwardEntryForm, may_be_another_paper
+from evaluation.cycle.archive.hooks import (
+    HAS_STALE_FIGURES,
+)
 from evaluation.cycle.archive.letters.issuing import letter_of, stale_record
 from evaluation.cycle.archive.models import UpwardReport
-from evaluation.cycle.archive.papers import stated_year
 from evaluation.cycle.archive.papers.addressee import addressee_of
 from evaluation.cycle.archive.papers.joined import meetings_apart, unsealed_meetings
 from evaluation.cycle.archive.queries import bundles_visible_to
@@ -105,7 +107,7 @@ def report_upward(request: MemberRequest, code: str) -> HttpResponse:
             "word_them": WORD.title,
             "unread": count_waiting(read_by(request.membership).filter(plan=plan)),
             "apart": meetings_apart(plan),
-            "has_stale_figures": stated_year.is_stale(plan),
+            "has_stale_figures": HAS_STALE_FIGURES.answer(plan),
             "addressee": proposed["addressee"],
             "is_issued": "document_number" in proposed,
         },

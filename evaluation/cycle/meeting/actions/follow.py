@@ -1,6 +1,6 @@
 """Agendas, lists and ballots follow the roster and the plan, so that an ended mandate is entered once.
 
-Nobody calls these for their own sake: `meeting.hooks.events` does after an action, and the sweeper as days pass.
+Nobody calls these for their own sake: `meeting.receivers.events` does after an action, and the sweeper as days pass.
 """
 
 from dataclasses import replace

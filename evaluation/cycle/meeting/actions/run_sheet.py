@@ -11,12 +11,12 @@ from evaluation.base.core.wording import join_clauses
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.meeting import steps
 from evaluation.cycle.meeting.actions.clock import stop_clock
-from evaluation.cycle.meeting.beginning import about_to_begin
 from evaluation.cycle.meeting.errors import CannotUndo, StepOutOfTurn, StepUnknown, StepUnmet, VoteUnfinished
 from evaluation.cycle.meeting.models import Meeting, StepDone
 from evaluation.cycle.meeting.queries import agenda_of, attendance_of, open_step, poll_of, speaking_item, steps_for
 from evaluation.cycle.meeting.run_sheet.checks import unmet
 from evaluation.cycle.meeting.run_sheet.run_offs import is_led_within
+from evaluation.cycle.meeting.signals import about_to_begin
 from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.meeting.steps import Step
 from evaluation.cycle.meeting.transitions import CLOSE, DO_STEP, TURN_WALL, UNDO_STEP

@@ -1,6 +1,5 @@
 """What changed about a meeting, which papers carry it, and who should hear of it."""
 
-from collections.abc import Callable
 from dataclasses import dataclass
 
 from django.utils import timezone
@@ -9,6 +8,7 @@ from django.utils.translation import gettext as _
 from documents.facts import KINDS
 from evaluation.base.core.wording import join_words
 from evaluation.cycle.meeting.attendees.departures import Misprint, misprint_of, unseated_members
+from evaluation.cycle.meeting.hooks import TO_PRINT_AGAIN
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.presenters.people import people_words
 from evaluation.cycle.meeting.queries import attendance_of, poll_of, slips_printed
@@ -20,8 +20,6 @@ from voting.models import Poll
 from voting.queries.figures import printings
 from voting.states import BEFORE_OPENING
 
-# set by the archive: the kinds of a meeting's papers that were handed over and would now have another text
-to_print_again: Callable[[Meeting], list[str]] = lambda _meeting: []  # noqa: E731
 WHEN_AND_WHERE = frozenset({Changed.DAY, Changed.TIME, Changed.PLACE})
 ON_INVITATION_CARDS = frozenset({*WHEN_AND_WHERE, *NAMES, Changed.TITLE, Changed.ADDRESS})
 
@@ -76,7 +74,9 @@ def changes_of(meeting: Meeting) -> Changes | None:
         return None
     kinds = {difference.what for difference in differences}
     advice = [*_about_slips(meeting, kinds), *_whom_to_tell(meeting, differences)]
-    return Changes(differences, to_print_again(meeting), advice, _outside(meeting) if Changed.DAY in kinds else "")
+    return Changes(
+        differences, TO_PRINT_AGAIN.answer(meeting), advice, _outside(meeting) if Changed.DAY in kinds else ""
+    )
 
 
 def _about_slips(meeting: Meeting, kinds: set[Changed]) -> list[str]:

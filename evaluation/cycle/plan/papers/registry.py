@@ -5,17 +5,17 @@ A source is a function that yields the papers that can be made now. Lists show s
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Generic, NamedTuple, TypeVar, cast
+from operator import attrgetter
+from typing import Generic, NamedTuple, TypeVar, cast
 
 from documents.bundle import Folder
 from documents.facts import KINDS, Paper
 from documents.papers import file_name
+from documents.registry import Registry, dotted_path
 from documents.vocabulary import DEPUTY, NAME_OF_PAPER, reword
+from evaluation.cycle.plan import hooks
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.steps import steps_of
-
-if TYPE_CHECKING:
-    from evaluation.cycle.meeting.models import Meeting
 
 Row = TypeVar("Row")
 Yielded = TypeVar("Yielded")
@@ -68,11 +68,20 @@ class Offer(NamedTuple):
     suffix: str = ""
 
 
+@dataclass(frozen=True, slots=True)
+class PaperSource(Generic[Row, Yielded]):
+    """A function that yields the papers about one row, with its place in the list and the stage that it needs."""
+
+    papers: Callable[[Row], Iterable[Yielded]]
+    order: int
+    stage: str
+
+
 class Sources(Generic[Row, Yielded]):
     """The registered sources of the papers about one kind of row."""
 
-    def __init__(self) -> None:
-        self._sources: list[tuple[int, Callable[[Row], Iterable[Yielded]], str]] = []
+    def __init__(self, registry: Registry[PaperSource[Row, Yielded]]) -> None:
+        self._registry = registry
 
     def register(
         self, *, order: int, stage: str = ""
@@ -80,26 +89,25 @@ class Sources(Generic[Row, Yielded]):
         """`stage`: the source is asked only about plans that have a step of it."""
 
         def add(source: Callable[[Row], Iterable[Yielded]]) -> Callable[[Row], Iterable[Yielded]]:
-            self._sources.append((order, source, stage))
-            self._sources.sort(key=lambda pair: (pair[0], pair[1].__module__))
+            self._registry[dotted_path(source)] = PaperSource(source, order, stage)
             return source
 
         return add
 
     def papers(self, row: Row) -> Iterator[Yielded]:
         plan = row if isinstance(row, Plan) else cast("Assessment", row).plan
-        by_stage = any(stage for _order, _source, stage in self._sources)
-        stages = {step.stage for step in steps_of(plan)} if by_stage else set()
-        for _order, source, stage in self._sources:
-            if not stage or stage in stages:
-                yield from source(row)
+        sources = sorted(self._registry.values(), key=attrgetter("order"))
+        stages = {step.stage for step in steps_of(plan)} if any(source.stage for source in sources) else set()
+        for source in sources:
+            if not source.stage or source.stage in stages:
+                yield from source.papers(row)
 
 
-plan_papers: Sources[Plan, Entry] = Sources()
-deputy_papers: Sources[Assessment, Offer] = Sources()  # asked only about those who take part
-deferred_papers: Sources[Assessment, Offer] = Sources()
-departed_papers: Sources[Assessment, Offer] = Sources()  # of whoever left the list, for whatever reason
-meeting_papers: "Sources[Meeting, Offer]" = Sources()
+plan_papers = Sources(hooks.PLAN_PAPERS)
+deputy_papers = Sources(hooks.DEPUTY_PAPERS)  # asked only about those who take part
+deferred_papers = Sources(hooks.DEFERRED_PAPERS)
+departed_papers = Sources(hooks.DEPARTED_PAPERS)  # of whoever left the list, for whatever reason
+meeting_papers = Sources(hooks.MEETING_PAPERS)
 
 
 def ready_made(paper: Paper) -> Callable[[], Paper]:

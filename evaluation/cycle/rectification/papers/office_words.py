@@ -6,10 +6,10 @@ from evaluation.cycle.rectification.models import Decision, Item
 from evaluation.cycle.rectification.problems.following import is_wording
 from evaluation.cycle.rectification.problems.raised import keys_of, raised_about, with_topic
 from evaluation.cycle.rectification.states import Outcome
-from evaluation.cycle.result.papers.office_wording import register_wordings
+from evaluation.cycle.result.hooks import OFFICE_WORDINGS
 
 
-@register_wordings
+@OFFICE_WORDINGS.register
 def wordings_of(assessment: Assessment) -> dict[str, str]:
     """A part of an item that has no words of its own takes the item's."""
     listed = {item.pk: item for item in with_topic(assessment.items.filter(is_proposal=False))}

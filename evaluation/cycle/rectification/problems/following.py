@@ -100,7 +100,7 @@ def taken_from(origin: Origin | None, wording: str, *, by_office: bool = True) -
     return {"source_digest": digest_of(words), "is_borrowed": not by_office or bare(wording) in offered}
 
 
-def on_source_event(_by: object, action: str, targets: Sequence[Model]) -> None:
+def on_source_event(action: str, targets: Sequence[Model], **_kwargs: object) -> None:
     """Audit listener."""
     if action.startswith("opinion.") or action in {SORT_REMARKS.name, CHANGE_REMARK.name}:
         about = {row.pk for row in targets if isinstance(row, Assessment)}

@@ -14,7 +14,8 @@ from typing import Any
 from django.db.models import F, Q, QuerySet
 from django.utils import timezone
 
-from evaluation.base.cases.feedback import VoterFeedback, register_feedback
+from evaluation.base.cases.feedback import VoterFeedback
+from evaluation.base.cases.hooks import VOTER_FEEDBACK
 from evaluation.base.cases.models import Case, Step
 from evaluation.base.core.texts import bare
 from evaluation.cycle.meeting.models import Remark
@@ -28,7 +29,8 @@ from evaluation.cycle.rectification.problems.points import Point, points_in
 from evaluation.cycle.rectification.queries import DONE, FOLLOWED, items
 from evaluation.cycle.rectification.states import ItemSource
 from evaluation.cycle.rectification.transitions import PLAN
-from evaluation.cycle.result.letters import OWES_PLAN, Told
+from evaluation.cycle.result.hooks import OWES_PLAN
+from evaluation.cycle.result.letters import Told
 from evaluation.cycle.result.models import Result, VoterRemark
 from evaluation.cycle.result.raised.gathering import Raised, key_stem, passed_on
 
@@ -169,7 +171,7 @@ def candidates(assessment: Assessment, items: Iterable[Item] = ()) -> Iterator[C
     yield from unanswered(raised_about([assessment.pk])[assessment.pk], [*items, *decisions])
 
 
-@OWES_PLAN.append
+@OWES_PLAN.register
 def _owes_plan(assessment: Assessment, day: date | None, is_poor: bool) -> bool:  # noqa: FBT001 - the hook's form
     """Return whether on this day, or now, a problem was without its measure. A poor result asks for at least one."""
     listed = list(with_topic(assessment.items.all()))
@@ -215,7 +217,7 @@ def answering_voters(made: QuerySet[Item]) -> QuerySet[Opinion]:
     return opinions_behind(made).filter(resolved__isnull=False)
 
 
-@register_feedback
+@VOTER_FEEDBACK.register
 def voters_behind(case: Case) -> Iterator[VoterFeedback]:
     """Feedback from the voters behind this item or suggestion. A “no” only once the office has answered it.
 

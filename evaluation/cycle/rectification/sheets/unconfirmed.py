@@ -8,8 +8,9 @@ from django.urls import reverse
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.base.core.pages.asks import Ask, asks
-from evaluation.base.roster.accounts.lapsing import READ_WITH_ROLES
+from evaluation.base.core.hooks import PROMPTS
+from evaluation.base.core.pages.asks import Ask
+from evaluation.base.roster.hooks import READ_WITH_ROLES
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.plan.sheets.cells import KnownCell
@@ -28,7 +29,7 @@ def unconfirmed_items(by: Membership) -> QuerySet[Item]:
     return CONFIRM.open_to(by).order_by("-assessment__plan__year", "assessment__plan", "assessment__order", "pk")
 
 
-@asks
+@PROMPTS.register
 def _ask_to_confirm(who: Membership) -> Iterator[Ask]:
     if CONFIRM.role_may(who) and getattr(who, "has_unconfirmed_items", True) and unconfirmed_items(who).exists():
         yield Ask(gettext("Say which earlier measures are done"), reverse("unconfirmed_sheet"))

@@ -1,10 +1,9 @@
 """What pages show about one report."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from itertools import pairwise
 from typing import Any
 
-from django.db.models import QuerySet
 from django.utils.formats import date_format
 from django.utils.functional import cached_property
 from django.utils.timezone import localtime
@@ -27,6 +26,7 @@ from evaluation.cycle.plan.states import Participation, PlanState, Stage
 from evaluation.cycle.plan.todos import last_day
 from evaluation.cycle.report.actions.writing import length_refusal, questions_left
 from evaluation.cycle.report.errors import OverLimit, QuestionsLeft, UnderMinimum
+from evaluation.cycle.report.hooks import OWN_RESULTS
 from evaluation.cycle.report.models import DutyReport, ReportOriginal, ReportReview, ReportVersion
 from evaluation.cycle.report.outline import ContentLine, missing_headings, spoken_about
 from evaluation.cycle.report.presenters.passages import Paragraph, RemarkToAnswer, paragraphs, remarks_to_answer
@@ -35,9 +35,6 @@ from evaluation.cycle.report.questions import QUESTION, without_questions
 from evaluation.cycle.report.start import without_answered
 from evaluation.cycle.report.states import ReportState
 from evaluation.cycle.report.transitions import ACCEPT, ADD_ORIGINAL, EXTEND, RETURN, SAVE, SUBMIT, TAKE_BACK, WITHDRAW
-
-# set by the results, a later stage: those about this reader that they may read
-own_results: Callable[[Membership], QuerySet[Any]] | None = None
 
 
 class ReportPage:
@@ -105,7 +102,7 @@ class ReportPage:
 
     @property
     def has_own_result(self) -> bool:
-        return bool(self.own and own_results and own_results(self.reader).filter(assessment=self.assessment).exists())
+        return bool(self.own and OWN_RESULTS.answer(self.reader).filter(assessment=self.assessment).exists())
 
     @property
     def next_step(self) -> str:

@@ -74,7 +74,8 @@ from evaluation.cycle.result.grading.from_count import (
 )
 from evaluation.cycle.result.grading.joint import own_figures
 from evaluation.cycle.result.grading.poor_results import is_poor_result, missed_pass_mark
-from evaluation.cycle.result.letters import FACTS_TO_KEEP, Letter, Told, asks_for_plan, letters_of
+from evaluation.cycle.result.hooks import FACTS_TO_KEEP
+from evaluation.cycle.result.letters import Letter, Told, asks_for_plan, letters_of
 from evaluation.cycle.result.models import Objection, Result
 from evaluation.cycle.result.papers.handed_over import facts_to_keep, with_kept_facts
 from evaluation.cycle.result.papers.office_wording import in_office_words
@@ -444,7 +445,7 @@ def _with_limit(letter: FeedbackLetter, rules: Rules) -> FeedbackLetter:
     return replace(letter, has_own_end=True, finish_within=within, is_due_by_its_day=True)
 
 
-@FACTS_TO_KEEP.append
+@FACTS_TO_KEEP.register
 def _facts_to_keep(result: Result, number: int) -> dict[str, Any]:
     return facts_to_keep(feedback_letter(result, number=number), len(corrections_for(result)))
 

@@ -19,7 +19,6 @@ from evaluation.cycle.meeting.actions import create_meeting
 from evaluation.cycle.meeting.actions.change import beside_the_count, change_meeting
 from evaluation.cycle.meeting.actions.follow import take_back_vote
 from evaluation.cycle.meeting.actions.particulars import hand_on_particulars
-from evaluation.cycle.meeting.beginning import about_to_begin, held_on_another_day
 from evaluation.cycle.meeting.models import (
     DETAIL_NAMES,
     AgendaItem,
@@ -44,6 +43,7 @@ from evaluation.cycle.meeting.recorded import (
     title_for,
 )
 from evaluation.cycle.meeting.requirements.own_rules import rules_at
+from evaluation.cycle.meeting.signals import about_to_begin, held_on_another_day
 from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.plan.actions import defer_assessment, set_delivery
 from evaluation.cycle.plan.actions.choose_deputies import report_in_year

@@ -4,7 +4,6 @@ from collections.abc import Collection
 from datetime import datetime
 
 from django.db.models import Q
-from django.dispatch import Signal
 from django.utils import timezone
 
 from documents.speaking import in_chinese
@@ -14,11 +13,8 @@ from evaluation.cycle.meeting.models import Fault, RecordedTally
 from evaluation.cycle.meeting.papers import standing_votes
 from evaluation.cycle.meeting.recorded import graded
 from evaluation.cycle.meeting.requirements.own_rules import rules_at
-from evaluation.cycle.result.models import Result
+from evaluation.cycle.result.hooks import GIVEN_OUT
 from evaluation.cycle.result.queries import results_of
-
-# With `plan`, `results` and `since`. A receiver answers true if it has given one of them out after that moment.
-ask_if_given_out = Signal()
 
 
 def fault_of(stated: str, former: RecordedTally, changed: Collection[str] | None = None) -> str:
@@ -44,8 +40,7 @@ def was_given_out(entry: RecordedTally, changed: Collection[str] | None = None) 
     told |= Q(publication__entered_at__gt=since, publication__day__gte=timezone.localdate(since))
     if changed != set() and results.filter(told).exists():
         return True
-    answers = ask_if_given_out.send(Result, plan=meeting.plan, results=results, since=since)
-    return any(answer for _receiver, answer in answers)
+    return any(is_given_out(meeting.plan, results, since) for is_given_out in GIVEN_OUT.values())
 
 
 def _typed_at(entry: RecordedTally, changed: Collection[str] | None) -> datetime:

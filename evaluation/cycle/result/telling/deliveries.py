@@ -15,6 +15,3 @@ class Deliveries:
     awaited: Callable[[Plan, Membership], set[int]]
     doubts: Callable[[Sequence[Assessment]], Iterable[str]]
     record: Callable[[Assessment, date, Membership], object]
-
-
-BY_PROCESS: dict[str, Deliveries] = {}

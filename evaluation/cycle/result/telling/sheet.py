@@ -29,12 +29,12 @@ from evaluation.cycle.plan.sheets.forms import Sheet, SheetRow
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.steps import has_step
 from evaluation.cycle.result import actions
+from evaluation.cycle.result.hooks import DELIVERIES
 from evaluation.cycle.result.letters import letters_to_hand_over, unrated_with_letter
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import meeting_of, results
 from evaluation.cycle.result.raised.gathering import RaisedState, everything_raised
 from evaluation.cycle.result.telling.actions import hand_over_letter
-from evaluation.cycle.result.telling.deliveries import BY_PROCESS
 from evaluation.cycle.result.todos import is_final
 from evaluation.cycle.result.transitions import ACKNOWLEDGE, FEED_BACK, HAND_OVER
 
@@ -53,7 +53,7 @@ class _Awaited:
 
 
 def _awaited(plan: Plan, by: Membership) -> list[_Awaited]:
-    deliveries = BY_PROCESS.get(plan.process)
+    deliveries = DELIVERIES.get(plan.process)
     undelivered = deliveries.awaited(plan, by) if deliveries else set()
     asks_reply = rules_of(plan).objections and has_step(plan, Stage.FEEDBACK)
     replies = ACKNOWLEDGE.open_to(recording(by, on=timezone.localdate())).filter(assessment__plan=plan)
@@ -144,7 +144,7 @@ class _Row(SheetRow):
             hand_over_letter(result=result, day=typed.get("day"), by=by)
         if is_told and self.item.is_undelivered:
             day = typed.get("day") or timezone.localdate()
-            BY_PROCESS[self.sheet.plan.process].record(result.assessment, day, by)
+            DELIVERIES[self.sheet.plan.process].record(result.assessment, day, by)
         if typed.get("reply") == _AGREES and not self.sheet.only_prints and (is_told or not self.item.is_untold):
             actions.acknowledge_result(result=result, by=self.recorder(by))
 
@@ -184,7 +184,7 @@ class TellingSheet(Sheet):
         if not self.is_recorded:
             del self.fields["day"], self.columns["day"]
             return
-        if self.plan.process in BY_PROCESS:
+        if self.plan.process in DELIVERIES:
             self.columns["day"].label, self.columns["told"].label = _("Delivered on"), _("Letter delivered")
         self.fields["day"].label = self.columns["day"].label
         self.fields["day"].required = self.data.get("letters") != "undated"
@@ -239,5 +239,5 @@ class TellingSheet(Sheet):
         super().clean()
         told = [row.item for row in self.filled_rows if row.cleaned_data.get("told") and not self.only_prints]
         if delivered := [row.result.assessment for row in told if row.is_undelivered]:
-            question(self, BY_PROCESS[self.plan.process].doubts(delivered))
+            question(self, DELIVERIES[self.plan.process].doubts(delivered))
         return self.cleaned_data

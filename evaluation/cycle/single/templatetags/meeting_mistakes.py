@@ -4,8 +4,8 @@ from typing import Any
 
 from django import template
 
+from evaluation.base.core.hooks import REVERSALS
 from evaluation.base.core.transitions import allowed_among
-from evaluation.base.core.undoing.reversals import REVERSALS
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.queries import poll_of
 from evaluation.cycle.meeting.states import MeetingState

@@ -10,7 +10,7 @@ from documents.bundle import safe_name
 from documents.facts import DutyFile, FileYearRow
 from documents.numerals import chinese_number
 from documents.speaking import in_chinese
-from evaluation.base.core import papers
+from evaluation.base.core.hooks import RENDER_FOR_OFFICE
 from evaluation.base.core.lists.name_order import name_key
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.office import facts_of_office
@@ -81,6 +81,6 @@ def all_files(
     for number, mandate in enumerate(people, 1):
         paper = duty_file(Page(mandate, by))
         name = safe_name(f"{number:03d}-{mandate.distinct_name}", ending="docx")
-        parts.append((name, papers.render_for(mandate.deputy.congress, paper)))
+        parts.append((name, RENDER_FOR_OFFICE.answer(mandate.deputy.congress, paper)))
         progress(number, len(people))
     return zipping.pack(parts, compress=False)

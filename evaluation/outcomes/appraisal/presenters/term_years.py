@@ -11,11 +11,12 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from evaluation.base.core.wording import join_clauses
+from evaluation.base.roster.hooks import REPORTS_ELSEWHERE
 from evaluation.base.roster.models import Mandate, Membership, PriorReport, Term
 from evaluation.base.roster.queries.coverage import report_years
 from evaluation.base.roster.queries.reported import result_is_readable
 from evaluation.base.roster.seats.holding import end_of, start_of
-from evaluation.base.roster.seats.reported import ELSEWHERE, RETURNED, ReportElsewhere
+from evaluation.base.roster.seats.reported import ReportElsewhere
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.opinion.queries import problems_put_off
@@ -274,10 +275,8 @@ class _Years:
 
     def _returned(self, seats: list[int]) -> Iterator[tuple[int, ReportElsewhere]]:
         mandates = Mandate.objects.filter(pk__in=seats)
-        for source in RETURNED:
+        for source in REPORTS_ELSEWHERE.values():
             yield from source(mandates, self.reader)
-        for of_one in ELSEWHERE:
-            yield from ((seat.pk, report) for seat in mandates for report in of_one(seat, self.reader))
 
 
 def _open_beyond(items: Sequence[Item], reader: Membership) -> dict[int, str]:

@@ -21,6 +21,7 @@ from documents.speaking import in_chinese
 from documents.tables import MEDIA_TYPE
 from evaluation.base.core import papers
 from evaluation.base.core.errors import ChangedMeanwhile
+from evaluation.base.core.hooks import FINAL_FILE, RENDER_FOR_OFFICE
 from evaluation.base.core.tables import wants_excel
 from evaluation.base.core.views import answer, only_for, only_who_may
 from evaluation.base.roster.lower_offices import level_below
@@ -168,8 +169,8 @@ def county_report(request: MemberRequest) -> HttpResponse:
     if request.GET.get("to") == "higher":
         name = file_name(report)
         report, reference = for_higher_congress(report, congress), f"{year}-higher"
-        if not papers.final_file(congress, f"county_report-{reference}"):  # sealing files a final version
-            data = papers.render_for(congress, report)
+        if not FINAL_FILE.answer(congress, f"county_report-{reference}"):  # sealing files a final version
+            data = RENDER_FOR_OFFICE.answer(congress, report)
             _keep_sent(request.membership, account, name, data)
             return papers.send_word(data, SENT_UP + name)
     return papers.send_office_paper(request, congress, report, reference)

@@ -9,9 +9,9 @@ from django.utils import timezone
 
 from documents.statements.headings import POINT_NUMBER
 from evaluation.base.core.transitions import Logged, action
+from evaluation.base.roster.hooks import REPORTED_YEARS
 from evaluation.base.roster.models import Congress, Mandate, Membership, PriorReport
 from evaluation.base.roster.seats.holding import end_of, start_of
-from evaluation.base.roster.seats.reported import SOURCES
 from evaluation.base.table_reader.records import Reading, Record
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.states import IN_FORCE, Participation
@@ -97,7 +97,12 @@ def _held_years(congress: Congress) -> set[tuple[int, int]]:
         mandate__in=mandates, participation=Participation.ACTIVE, plan__state__in=IN_FORCE
     )
     deputies = dict(mandates.values_list("pk", "deputy"))
-    heard = {(deputies[pk], year) for source in SOURCES for pk, years in source(mandates).items() for year in years}
+    heard = {
+        (deputies[pk], year)
+        for source in REPORTED_YEARS.values()
+        for pk, years in source(mandates).items()
+        for year in years
+    }
     return heard | set(planned.values_list("mandate__deputy", "plan__year"))
 
 

@@ -14,6 +14,7 @@ from documents.forms.answering import posted
 from documents.papers import file_name
 from documents.speaking import in_chinese
 from evaluation.base.core import papers
+from evaluation.base.core.hooks import RENDER_FOR_OFFICE
 from evaluation.base.core.tables import by_name, looked_for, render_list, word_filter
 from evaluation.base.core.views import answer, only_for, only_who_may
 from evaluation.base.core.wording import join_words
@@ -113,7 +114,7 @@ def _send_paper(request: MemberRequest, selection: _Selection) -> HttpResponse:
         table = selection.table()
         table.order_by = selection.sort
         paper = term_sheet(selection.account, list(table.data), selection.words)
-    data = papers.render_for(request.membership.congress, paper)
+    data = RENDER_FOR_OFFICE.answer(request.membership.congress, paper)
     return papers.send_word(data, file_name(paper), pdf=request.GET["as"] == "pdf")
 
 

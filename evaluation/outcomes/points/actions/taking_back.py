@@ -77,15 +77,15 @@ def _tell_deputies(quarter: Quarter, once: str, reason: str) -> None:
     )  # fmt: skip
 
 
-def count_without_withdrawn(by: Membership, name: str, targets: Sequence[Model]) -> None:
+def count_without_withdrawn(by: Membership, action: str, targets: Sequence[Model], **_kwargs: object) -> None:
     """Listens to the audit log: the points of a report whose result was withdrawn go at once."""
-    reported = [about for about in targets if isinstance(about, Assessment)] if name == WITHDRAW_RESULT else []
+    reported = [about for about in targets if isinstance(about, Assessment)] if action == WITHDRAW_RESULT else []
     if reported and YearScore.objects.filter(mandate__in=[about.mandate_id or 0 for about in reported]).exists():
         count_again(by.congress, [reported[0].plan.year], f"withdrawn:{uuid4().hex[:12]}")
 
 
-def count_without_deleted(by: Membership, name: str, targets: Sequence[Model]) -> None:
+def count_without_deleted(by: Membership, action: str, targets: Sequence[Model], **_kwargs: object) -> None:
     """Listens to the audit log: the points of a deleted duty record go at once."""
-    for record in targets if name == DELETE_RECORD.name else ():
+    for record in targets if action == DELETE_RECORD.name else ():
         if isinstance(record, Record) and YearScore.objects.filter(mandate=record.mandate_id).exists():
             count_again(by.congress, [record.day.year], f"deleted:{record.pk}")

@@ -142,7 +142,7 @@ def bring_up_to_date(congress: Congress, year: int, mandate: int | None = None) 
     return Counted(timezone.now())
 
 
-def follow_seats(change: SeatChange) -> None:
+def follow_seats(change: SeatChange, **_kwargs: object) -> None:
     """Count again at once where a mandate's days moved in a year that was counted for it."""
     if leaving := change.leaving:
         _forget(Congress.objects.get(pk=change.congress_id), leaving)

@@ -98,7 +98,7 @@ def take_back_by_election(*, by_election: ByElection, by: Membership) -> Logged[
     return Logged(is_gone, former, by_election.vacancy)
 
 
-def follow_first_days(change: SeatChange) -> None:
+def follow_first_days(change: SeatChange, **_kwargs: object) -> None:
     """A by-election is dated by its successor's first day. Raises DayTooEarly."""
     moved = [pk for pk, move in change.moves.items() if pk in change.seats and move.before.first != move.after.first]
     for held in ByElection.objects.filter(successor__in=moved).select_related("vacancy", "successor"):

@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from datetime import date, timedelta
 from typing import NamedTuple
@@ -14,6 +14,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.base.roster.models import Congress, KnownAnswer
 from evaluation.base.table_reader.findings import Findings
+from evaluation.work.duty.hooks import SCORED_ALIKE
 from evaluation.work.duty.kinds import Kind
 from evaluation.work.duty.models import Activity, Attendance, Record
 from evaluation.work.duty.records.adding import month_of
@@ -21,8 +22,6 @@ from evaluation.work.duty.states import THERE, Origin, RecordState
 
 SAME, OTHER = "同一次活动", "另一次活动"
 DAYS_APART, DAYS_APART_OF_SESSIONS = 3, 7  # within which the office is asked. Our choice
-# The points say here which kinds of work their table scores as one item with a kind: (congress, year, kind).
-SCORED_ALIKE: list[Callable[[Congress, int, str], Collection[str]]] = []
 
 
 def span_of_activity(activity: Activity) -> tuple[date, date]:
@@ -59,7 +58,7 @@ def ledger_of(congress: Congress) -> QuerySet[Record]:
 
 
 def kinds_alike(congress: Congress, year: int, kind: str) -> set[str]:
-    return {kind, *(alike for ask in SCORED_ALIKE for alike in ask(congress, year, kind))}
+    return {kind, *(alike for ask in SCORED_ALIKE.values() for alike in ask(congress, year, kind))}
 
 
 def attended_that_day(kinds: Collection[str]) -> QuerySet[Attendance]:

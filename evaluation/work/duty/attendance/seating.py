@@ -65,7 +65,7 @@ def _is_blank(row: Attendance) -> bool:
     return row.presence == Presence.UNKNOWN and row.answer == Answer.OPEN
 
 
-def follow_seats(change: SeatChange) -> None:
+def follow_seats(change: SeatChange, **_kwargs: object) -> None:
     """Put the lists of activities, the yearly totals and the records right.
 
     Who gains an activity's day is listed with no presence, which counts nowhere until the office records it. Somebody

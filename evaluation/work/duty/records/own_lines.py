@@ -1,9 +1,9 @@
 """What a deputy's entry needs to know of the points table. That module comes later, and registers its answer here."""
 
-from collections.abc import Callable
 from dataclasses import dataclass
 
 from evaluation.base.roster.models import Congress
+from evaluation.work.duty.hooks import CLAIMABLE_LINES
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,9 +20,6 @@ class ClaimableLine:
         return f"{self.kind}:{self.item}" if self.item else self.kind
 
 
-TABLES: list[Callable[[Congress, int], list[ClaimableLine]]] = []  # (congress, year)
-
-
 def claimable_lines(congress: Congress, year: int) -> dict[str, ClaimableLine]:
     """By `choice`. Empty without a table in force."""
-    return {line.choice: line for ask in TABLES for line in ask(congress, year)}
+    return {line.choice: line for ask in CLAIMABLE_LINES.values() for line in ask(congress, year)}

@@ -1,19 +1,12 @@
-"""A ledger's row can repeat what is on record already.
+"""A ledger's row can repeat what is on record already."""
 
-Which records it repeats depends on the points table too, so `evaluation.outcomes.points` tells.
-"""
-
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable
 from datetime import date
 
-from evaluation.base.roster.models import Congress
 from evaluation.work.duty.kinds import Kind
 from evaluation.work.duty.models import Record
-from evaluation.work.duty.queries import Fact
 from evaluation.work.duty.records.row_words import FURTHER, is_in_doubt, subjects_in
 from evaluation.work.duty.states import Origin, RecordState
-
-once_each: Callable[[Congress, Iterable[Fact]], Iterator[Fact]]  # set when the site starts
 
 
 def count_later_rows(congress_id: int, raised: Iterable[tuple[int, date]]) -> int:

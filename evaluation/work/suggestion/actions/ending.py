@@ -1,8 +1,11 @@
 """What goes with a suggestion that ends without an answer, and the release of those merged into it."""
 
-from evaluation.base.cases.links import log_release, register_release, release_waiting
+from django.dispatch import receiver
+
+from evaluation.base.cases.links import log_release, release_waiting
 from evaluation.base.cases.models import Case
 from evaluation.base.cases.promises import end_open_promise
+from evaluation.base.cases.signals import ended_unanswered
 from evaluation.base.cases.states import Outcome
 from evaluation.base.core.recording import happened_on
 from evaluation.base.roster.models import Membership
@@ -18,8 +21,8 @@ def end_unanswered(suggestion: Suggestion, by: Membership) -> None:
     release_waiting(suggestion, by)
 
 
-@register_release
-def release_merged(ended: Case, by: Membership) -> None:
+@receiver(ended_unanswered)
+def release_merged(ended: Case, by: Membership, **_kwargs: object) -> None:
     """Each awaits its own assignment again."""
     merged = Suggestion.objects.filter(merged_into=ended.pk, state=State.MERGED).order_by("pk")
     for suggestion in merged.select_for_update(of=("self",), no_key=True):

@@ -24,7 +24,7 @@ from documents.facts import (
     SuggestionSheet,
 )
 from documents.names import distinct_names
-from evaluation.base.core import papers as core_papers
+from evaluation.base.core.hooks import RENDER_FOR_OFFICE
 from evaluation.base.core.lists.natural_order import Natural
 from evaluation.base.roster.models import Congress
 from evaluation.base.roster.office import facts_of_office, staff_office_of
@@ -155,7 +155,7 @@ def hand_over_files(congress: Congress, suggestions: Iterable[Suggestion]) -> by
         papers: dict[str, Paper] = {"00-交办清单": hand_over_list(congress, its)}
         papers |= {f"{one.number:03d}-{one.title}": suggestion_sheet(one) for one in its}
         parts += [
-            (f"{folder}/{safe_name(name, ending='docx')}", core_papers.render_for(congress, paper))
+            (f"{folder}/{safe_name(name, ending='docx')}", RENDER_FOR_OFFICE.answer(congress, paper))
             for name, paper in papers.items()
         ]
     return zipping.pack(parts, compress=False)

@@ -22,16 +22,16 @@ from evaluation.cycle.archive.catalogue import meeting_name, of_meeting
 from evaluation.cycle.archive.comparing.outdated import outdated_among
 from evaluation.cycle.archive.filing.register import content_of
 from evaluation.cycle.archive.filing.use import BEFORE_A_MEETING
-from evaluation.cycle.archive.hooks.paper_ballot import paper_ballot
 from evaluation.cycle.archive.letters.issuing import make_draft
+from evaluation.cycle.archive.receivers.paper_ballot import paper_ballot
 from evaluation.cycle.meeting import actions
 from evaluation.cycle.meeting.actions.follow import follow_seats
 from evaluation.cycle.meeting.errors import OtherConstituency, ReportsInWriting, StepUnmet, VotingBegun
-from evaluation.cycle.meeting.hooks.events import after_upgrade
 from evaluation.cycle.meeting.presenters.changes import changes_of
 from evaluation.cycle.meeting.presenters.script import sentence
 from evaluation.cycle.meeting.proceedings.spelling import correction_note, deputy_note
 from evaluation.cycle.meeting.queries import agenda_of, open_step
+from evaluation.cycle.meeting.receivers.events import after_upgrade
 from evaluation.cycle.plan.actions import defer_assessment, replace_assessment
 from evaluation.cycle.result.actions import announce_results, make_results
 from tests.tables import workbook

@@ -11,7 +11,7 @@ from evaluation.cycle.archive import actions
 from evaluation.cycle.archive.bundles.contents import bundle_entries
 from evaluation.cycle.archive.bundles.index import index_rows
 from evaluation.cycle.archive.catalogue import find
-from evaluation.cycle.archive.hooks.upgrading import follow_release
+from evaluation.cycle.archive.receivers.upgrading import follow_release
 from evaluation.cycle.plan.actions import add_step, record_paper_stages
 from evaluation.cycle.plan.errors import StepNotOffered
 from evaluation.cycle.plan.models import Plan

@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from evaluation.base.core.models import AuditEvent
 from evaluation.cycle.archive.comparing.outdated import comparisons
-from evaluation.cycle.archive.hooks.stale_drafts import compare_papers
+from evaluation.cycle.archive.receivers.stale_drafts import compare_papers
 from evaluation.cycle.meeting import actions
 from evaluation.cycle.meeting.errors import PartOfTheCount
 from evaluation.cycle.meeting.models import DETAIL_NAMES, Meeting, details_of

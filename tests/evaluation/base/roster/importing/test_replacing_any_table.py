@@ -14,7 +14,7 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils.module_loading import autodiscover_modules
 
-from evaluation.base.roster.importing.importer import _IMPORTERS
+from evaluation.base.roster.hooks import IMPORTERS
 from evaluation.base.roster.importing.replacing import ReplacingImporter
 from evaluation.base.roster.models import PriorReport
 from evaluation.cycle.opinion.models import Opinion
@@ -128,12 +128,12 @@ def tried():
 
 def replacing_kinds():
     autodiscover_modules("importers")
-    return sorted(kind for kind, importer in _IMPORTERS.items() if issubclass(importer, ReplacingImporter))
+    return sorted(kind for kind, importer in IMPORTERS.items() if issubclass(importer, ReplacingImporter))
 
 
 def test_every_importer_replaces_or_has_a_reason():
     reverse("import_ledger")  # the views declare importers too
-    assert _IMPORTERS.keys() - set(replacing_kinds()) == NOT_REPLACING.keys()
+    assert IMPORTERS.keys() - set(replacing_kinds()) == NOT_REPLACING.keys()
 
 
 @pytest.mark.parametrize("seed", range(int(os.environ.get("REPLACE_RUNS", "1"))))

@@ -8,8 +8,8 @@ from evaluation.base.core.recording import recording
 from evaluation.cycle.archive import actions
 from evaluation.cycle.archive.bundles.index import archive_index
 from evaluation.cycle.archive.filing.register import content_of
-from evaluation.cycle.archive.hooks.upgrading import follow_release
 from evaluation.cycle.archive.models import KeptCopy, Supplement, UpwardReport
+from evaluation.cycle.archive.receivers.upgrading import follow_release
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.rectification import actions as rectification
 from evaluation.cycle.rectification.signers import OFFICE

@@ -17,8 +17,8 @@ from evaluation.cycle.archive.bundles.data_tables import attendance_table
 from evaluation.cycle.archive.bundles.index import index_rows
 from evaluation.cycle.archive.bundles.of_record import papers
 from evaluation.cycle.archive.filing.register import content_of
-from evaluation.cycle.archive.hooks.upgrading import follow_release
 from evaluation.cycle.archive.models import FinalVersion, KeptCopy, Kit, Paper
+from evaluation.cycle.archive.receivers.upgrading import follow_release
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.actions import add_step
 from evaluation.cycle.plan.models import Plan

@@ -22,8 +22,8 @@ from evaluation.cycle.archive.comparing.outdated import outdated_among
 from evaluation.cycle.archive.filing.finals import lines_of as compared_lines
 from evaluation.cycle.archive.filing.finals import lines_of_facts
 from evaluation.cycle.archive.filing.register import handed_out
-from evaluation.cycle.archive.hooks.upgrading import follow_release
 from evaluation.cycle.archive.papers.year import presidium_report
+from evaluation.cycle.archive.receivers.upgrading import follow_release
 from evaluation.cycle.archive.unfinished import still_heard
 from evaluation.cycle.opinion.queries import summary
 from evaluation.cycle.plan.actions import copy_plan

@@ -40,7 +40,7 @@ ROUND = frozenset(
 )
 
 
-def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
+def on_event(by: Membership, action: str, targets: Sequence[Model], **_kwargs: object) -> None:
     for target in targets:
         if isinstance(target, NameCorrection):
             follow_correction(target)
@@ -60,7 +60,7 @@ def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
         follow_seats(by.congress_id)
 
 
-def on_seat_change(change: SeatChange) -> None:
+def on_seat_change(change: SeatChange, **_kwargs: object) -> None:
     """A term lasts longer than was said: who left a plan or a meeting's list only because it had ended comes back."""
     regained = change.regained
     left = Assessment.objects.filter(mandate__in=regained, participation=Participation.WITHDRAWN)
@@ -70,7 +70,7 @@ def on_seat_change(change: SeatChange) -> None:
         seat_restored(mandate)
 
 
-def on_amendment(_by: Membership, action: str, targets: Sequence[Model]) -> None:
+def on_amendment(action: str, targets: Sequence[Model], **_kwargs: object) -> None:
     """A vote that is prepared and not printed gets the new ballot."""
     if action != "plan.amend_plan" or not isinstance(plan := targets[0], Plan):
         return

@@ -26,9 +26,9 @@ ITEM_MENDED = frozenset({"rectification.delete_item", "rectification.correct_ite
 OF_EVERY_PLAN = (Congress, Mandate, NameCorrection, RosterImport)  # names and seats
 
 
-def ask_for_comparison(by: Membership, event: str, targets: Sequence[Model]) -> None:
+def ask_for_comparison(by: Membership, action: str, targets: Sequence[Model], **_kwargs: object) -> None:
     """Listens to the log. An action waits for no paper, and costs one query where nothing is kept."""
-    if event.startswith("archive.") and event != TYPE_SECTIONS.name:
+    if action.startswith("archive.") and action != TYPE_SECTIONS.name:
         return
     deputies = {about.pk: about for about in map(_assessment_of, targets) if about}
     numbers = {about.plan_id for about in deputies.values()}
@@ -41,7 +41,7 @@ def ask_for_comparison(by: Membership, event: str, targets: Sequence[Model]) -> 
     only = next(iter(deputies)) if len(deputies) == len(targets) == 1 else 0
     for number, congress in plans.filter(kept).values_list("pk", "congress"):
         _enqueue(number, congress, only)
-    for about in deputies.values() if event in ITEM_MENDED else ():
+    for about in deputies.values() if action in ITEM_MENDED else ():
         _supplement(about)
 
 

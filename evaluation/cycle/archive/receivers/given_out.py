@@ -1,7 +1,6 @@
 """Whether results have left the office on paper, for `typing_mistakes`. A print may lie on the clerk's desk."""
 
 from datetime import datetime
-from typing import Any
 
 from django.db.models import Q, QuerySet
 
@@ -11,7 +10,7 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.result.models import Result
 
 
-def has_left_office(*, plan: Plan, results: QuerySet[Result], since: datetime, **_signal: Any) -> bool:
+def has_left_office(plan: Plan, results: QuerySet[Result], since: datetime) -> bool:
     """Sealed, reported upward, issued with a number, or signed as a final version."""
     plans = {plan.pk, holder_of(plan).pk, plan.part_of_id or plan.pk}
     about = Q(assessment=None) | Q(assessment__in=results.values("assessment"))

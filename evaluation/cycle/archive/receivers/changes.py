@@ -6,7 +6,6 @@ from django.db.models import Model, Q
 
 from documents.facts import KINDS
 from evaluation.base.core import todos
-from evaluation.base.roster.models import Membership
 from evaluation.cycle.archive.actions.copies import compare_copies
 from evaluation.cycle.archive.comparing.editions import edition
 from evaluation.cycle.archive.comparing.outdated import digest_of, present_lines, watched
@@ -23,18 +22,18 @@ from evaluation.cycle.rectification.transitions import DELETE as DELETE_ITEM
 from evaluation.cycle.result.models import Objection, Result
 
 
-def note_change(_by: Membership, event: str, targets: Sequence[Model]) -> None:
+def note_change(action: str, targets: Sequence[Model], **_kwargs: object) -> None:
     """Listens to the log."""
-    for about in targets if event == DELETE_ITEM.name else ():
+    for about in targets if action == DELETE_ITEM.name else ():
         if isinstance(about, Assessment) and has_changed(about.plan):  # a finished year's report counted it, too
             compare_copies(watched(with_finished=True).filter(plan=about.plan, assessment=None, is_sent=True))
-    for target in targets if event in OF_FIGURES | OF_WORDS else ():
+    for target in targets if action in OF_FIGURES | OF_WORDS else ():
         row = target.result if isinstance(target, Objection) else target
         if isinstance(row, Meeting | Result):
             plan = row.plan if isinstance(row, Meeting) else row.assessment.plan
-            _mark(holder_of(plan), event)
-            if plan.part_of and event in OF_FIGURES:
-                _mark(plan.part_of, event)
+            _mark(holder_of(plan), action)
+            if plan.part_of and action in OF_FIGURES:
+                _mark(plan.part_of, action)
 
 
 def note_deleted_item(instance: Item, **_signal: object) -> None:

@@ -1,4 +1,4 @@
-"""What a meeting forbids in the stages before it. They cannot import it, so it adds to their transitions."""
+"""What a meeting forbids in the stages before it. They cannot import it, so it answers their hooks."""
 
 from django.db.models import Exists, OuterRef, Q
 from django.db.models.functions import Coalesce
@@ -8,10 +8,10 @@ from evaluation.base.roster.seats.holding import TERM_ENDED
 from evaluation.cycle.meeting.attendees.departures import meetings_to_come
 from evaluation.cycle.meeting.models import AgendaItem
 from evaluation.cycle.meeting.states import MeetingState
-from evaluation.cycle.opinion import transitions as opinion
 from evaluation.cycle.opinion.errors import CollectionPast
-from evaluation.cycle.plan import transitions as plan
+from evaluation.cycle.opinion.hooks import NEEDED_TO_REOPEN_COLLECTION
 from evaluation.cycle.plan.errors import RoundVoted
+from evaluation.cycle.plan.hooks import NEEDED_TO_REJOIN
 from evaluation.cycle.plan.on_paper import on_paper
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.steps import waits_for
@@ -44,6 +44,7 @@ def _round_voted() -> Q:
 
 
 def add_conditions() -> None:
-    opinion.REOPEN.also_needs(Condition(~has_met() | waits_for(Stage.OPINIONS, Stage.MEETING), CollectionPast))
+    may_collect = ~has_met() | waits_for(Stage.OPINIONS, Stage.MEETING)
+    NEEDED_TO_REOPEN_COLLECTION["not_met"] = Condition(may_collect, CollectionPast)
     left_with_term = Q(participation_reason__in=TERM_ENDED)  # that end was taken back: the deputy never left
-    plan.REJOIN.also_needs(Condition(left_with_term | _keeps_place() | ~_round_voted(), RoundVoted))
+    NEEDED_TO_REJOIN["round_not_voted"] = Condition(left_with_term | _keeps_place() | ~_round_voted(), RoundVoted)

@@ -1,0 +1,38 @@
+"""What the roster and its imports ask of higher apps."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from documents.registry import Registry
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable
+
+    from django.db.models import Exists
+
+    from evaluation.base.core.transitions import Condition
+    from evaluation.base.roster.importing.importer import Importer
+    from evaluation.base.roster.models import Membership, TableImport
+    from evaluation.base.roster.seats.reported import Mandates, ReportElsewhere
+
+# By the name of the annotation: what a higher app needs on every page, read in one query with the user's roles.
+READ_WITH_ROLES: Registry[Exists] = Registry()
+
+# By kind: the importers. A subclass of `Importer` adds itself.
+IMPORTERS: Registry[type[Importer]] = Registry()
+
+# A sentence that names what was issued on the basis of this import, which is about this year; empty if nothing was.
+ISSUED_SINCE_IMPORT: Registry[Callable[[TableImport, int], str]] = Registry()
+
+# Sentences that name what was issued about a year, which no import changes. The arguments are congress ID and year.
+ISSUED_ABOUT_YEAR: Registry[Callable[[int, int], list[str]]] = Registry()
+
+# The years in which these mandates reported, by mandate ID.
+REPORTED_YEARS: Registry[Callable[[Mandates], dict[int, set[int]]]] = Registry()
+
+# The reports that lower offices heard, as far as this reader may see them, each with the ID of its mandate.
+REPORTS_ELSEWHERE: Registry[Callable[[Mandates, Membership], Iterable[tuple[int, ReportElsewhere]]]] = Registry()
+
+# Further preconditions of `RESUME_MANDATE`.
+NEEDED_TO_RESUME_MANDATE: Registry[Condition] = Registry()

@@ -1,0 +1,33 @@
+"""What results ask of their papers and of higher apps."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from documents.registry import Registry
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+    from datetime import date, datetime
+    from typing import Any
+
+    from django.db.models import QuerySet
+
+    from evaluation.cycle.plan.models import Assessment, Plan
+    from evaluation.cycle.result.models import Result
+    from evaluation.cycle.result.telling.deliveries import Deliveries
+
+# Whether a subject owes a plan of rectification. The arguments are the subject, a day, and whether the result is poor.
+OWES_PLAN: Registry[Callable[[Assessment, date | None, bool], bool]] = Registry()
+
+# What `Handover.facts` stores. The arguments are the result and the number of its letter.
+FACTS_TO_KEEP: Registry[Callable[[Result, int], dict[str, Any]]] = Registry()
+
+# The office's wording of what was raised about a subject, by the words that were raised.
+OFFICE_WORDINGS: Registry[Callable[[Assessment], Mapping[str, str]]] = Registry()
+
+# Whether one of these results of a plan was given out after this moment.
+GIVEN_OUT: Registry[Callable[[Plan, QuerySet[Result], datetime], bool]] = Registry()
+
+# By `Plan.process`: how a process delivers its results, if it does so formally.
+DELIVERIES: Registry[Deliveries] = Registry()

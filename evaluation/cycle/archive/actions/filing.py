@@ -1,6 +1,5 @@
 """Making and keeping papers."""
 
-import hashlib
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date
 from functools import partial
@@ -23,7 +22,7 @@ from evaluation.cycle.archive.catalogue import entries, entries_at
 from evaluation.cycle.archive.comparing.editions import edition
 from evaluation.cycle.archive.comparing.outdated import outdated_prints, watched
 from evaluation.cycle.archive.filing.finals import current_finals, superseded_prints
-from evaluation.cycle.archive.filing.register import content_of, filed_papers, lock_plan
+from evaluation.cycle.archive.filing.register import content_of, filed_papers, holds, lock_plan
 from evaluation.cycle.archive.filing.use import (
     BEFORE_A_MEETING,
     is_form,
@@ -58,13 +57,14 @@ def file_paper(
     written_on: date | None = None,
     uploaded: bool = False,
 ) -> Logged[Paper]:
-    """Keep a paper that was made; the same bytes of the same kind once.
+    """Keep a paper that was made; the same file of the same kind is kept once.
 
     A sealed bundle stays as it is; what is kept after it waits for a supplement or a correction.
     """
     facts = {"assessment": assessment, "kind": kind, "meeting_code": meeting_code}
-    digest, last = hashlib.sha256(data).hexdigest(), {paper.file_name: paper for paper in filed_papers(plan, **facts)}
-    same = (paper for paper in papers_in(list(last.values())) if paper.sha256 == digest and not paper.final_id)
+    last = {paper.file_name: paper for paper in filed_papers(plan, **facts)}
+    candidates = (paper for paper in papers_in(list(last.values())) if not paper.final_id)
+    same = (paper for paper in candidates if holds(paper, data, file_name=file_name, uploaded=uploaded))
     if known := next(same, None):
         return Logged(known, facts=None)
     paper = store_paper(

@@ -5,9 +5,12 @@ papers, gets them back from `filed_papers`; pages only count them.
 """
 
 import gzip
+import hashlib
 from collections import Counter
 from collections.abc import Collection
+from contextlib import suppress
 from functools import partial
+from zipfile import BadZipFile
 
 from django.core import serializers
 from django.core.files.base import ContentFile
@@ -15,6 +18,7 @@ from django.db import transaction
 from django.db.models import Count, Exists, OuterRef, Q, Value
 from django.db.models.functions import Replace
 
+from documents import zipping
 from documents.stored_pictures import as_handed_out
 from evaluation.cycle.archive.models import Paper, PrunedPapers
 from evaluation.cycle.plan.models import Plan
@@ -55,6 +59,24 @@ def pending_papers(plan: Plan) -> list[Paper]:
 def content_of(paper: Paper) -> bytes:
     with paper.file.open("rb") as file:
         return bytes(file.read())
+
+
+def holds(paper: Paper, data: bytes, *, file_name: str, uploaded: bool = False) -> bool:
+    """Return whether the paper is this file. Zips that the product packed are compared by their parts.
+
+    Another release, or another version of zlib, may pack the same parts into other bytes.
+    """
+    if str(paper.sha256) == hashlib.sha256(data).hexdigest():
+        return True
+    if _is_packed_here(paper.file_name, uploaded=paper.uploaded) and _is_packed_here(file_name, uploaded=uploaded):
+        with suppress(BadZipFile, FileNotFoundError):  # a damaged or lost file is not this one
+            return zipping.unpack(content_of(paper)) == zipping.unpack(data)
+    return False
+
+
+def _is_packed_here(file_name: str, *, uploaded: bool) -> bool:
+    """Return whether this is a Word file that the product wrote, or its zip of several uploaded pages."""
+    return file_name.endswith(".zip") or (file_name.endswith(".docx") and not uploaded)
 
 
 def handed_out(paper: Paper) -> tuple[str, bytes]:

@@ -1,13 +1,11 @@
 """Official letters: their frame, their numbers, and the file that was issued."""
 
-import hashlib
 from dataclasses import replace
 from pathlib import PurePath
 from typing import NamedTuple
 
 from django.db.models import Max
 
-from documents import zipping
 from documents.facts import (
     KINDS,
     CoverLetter,
@@ -26,7 +24,7 @@ from documents.statements.result import as_told_by
 from evaluation.base.roster.models import Congress
 from evaluation.base.roster.office import signature_of, staff_office_of
 from evaluation.cycle.archive.filing.finals import current_final, file_of
-from evaluation.cycle.archive.filing.register import content_of, handed_out
+from evaluation.cycle.archive.filing.register import handed_out, holds
 from evaluation.cycle.archive.filing.use import BEFORE_A_MEETING, holder_of, state_of_meeting
 from evaluation.cycle.archive.models import Letter, LetterNumber, UpwardReport
 from evaluation.cycle.archive.models import Paper as FiledPaper
@@ -90,10 +88,8 @@ class Draft(NamedTuple):
         return self.entry.file_name(self.facts)
 
     def is_in(self, paper: FiledPaper) -> bool:
-        """Return whether the filed paper is this draft. Another release may have packed the same parts differently."""
-        if str(paper.sha256) == hashlib.sha256(self.data).hexdigest():
-            return True
-        return not paper.uploaded and zipping.unpack(content_of(paper)) == zipping.unpack(self.data)
+        """Return whether the filed paper is this draft."""
+        return holds(paper, self.data, file_name=self.name)
 
 
 def make_draft(congress: Congress, entry: Entry) -> Draft:

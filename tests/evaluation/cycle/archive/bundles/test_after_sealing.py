@@ -130,6 +130,21 @@ def test_a_row_that_is_dropped_after_sealing_leaves_no_paper_in_the_correction(c
     assert (len(named(files_of(first), "石晚晴")), len(named(after, "石晚晴"))) == (1, 0)
 
 
+@pytest.mark.parametrize(("name", "uploaded"), [("报告.docx", False), ("定稿.zip", True)])
+def test_a_file_with_the_same_parts_is_filed_once(meeting, people, name, uploaded):
+    def filed(content, *, compress):
+        data = zipping.pack([("第1页", content)], compress=compress)
+        facts = {"kind": "county_report", "file_name": name, "uploaded": uploaded}
+        return actions.file_paper(plan=Plan.objects.get(), data=data, by=people.insider, **facts)
+
+    first = filed(b"one", compress=False)
+    assert filed(b"one", compress=True) == first
+    second = filed(b"two", compress=True)
+    assert second != first
+    second.file.storage.delete(second.file.name)
+    assert filed(b"three", compress=True) not in {first, second}
+
+
 def test_papers_that_another_release_packed_differently_are_not_filed_again(meeting, people, monkeypatch):
     with monkeypatch.context() as earlier_release:
         earlier_release.setattr(zipping, "ZIP_DEFLATED", zipfile.ZIP_STORED)

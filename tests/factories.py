@@ -10,8 +10,10 @@ from django.utils import timezone
 from evaluation.base.cases.models import Case
 from evaluation.base.roster.actions import Contact, add_departments
 from evaluation.base.roster.models import Congress, Department, DeputyGroup, Mandate, Membership, Term
+from evaluation.cycle.opinion.actions import Placing, arrange_opinions, release_opinions, reword_opinion
+from evaluation.cycle.opinion.marking import Marker
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.opinion.states import OpinionState
+from evaluation.cycle.opinion.states import Nature, OpinionState
 from evaluation.cycle.plan.actions import publish_plan, record_approval
 from evaluation.cycle.plan.ballots.known_rules import KNOWN
 from evaluation.cycle.plan.models import Assessment, ContentItem, Plan, ScheduleEntry
@@ -144,3 +146,18 @@ def add_suggestion(case: Case, term: Term, **facts: Any) -> Suggestion:
     suggestion = Suggestion(case_ptr=case, term=term, **of_case, **facts)
     suggestion.save_base(raw=True, force_insert=True)  # the case's own row is left alone
     return suggestion
+
+
+def release_opinion(opinion: Opinion, by: Membership) -> Opinion:
+    """Release one waiting opinion as the office does: in the wording that is proposed, unless it has one."""
+    if not opinion.is_checked:
+        reword_opinion(opinion=opinion, text=Marker(opinion.assessment)(opinion.text).wording, by=by)
+    assert release_opinions(assessment=opinion.assessment, opinions=[opinion], with_wordings=True, by=by)
+    opinion.refresh_from_db()
+    return opinion
+
+
+def group_opinions(title: str, opinions: Sequence[Opinion], by: Membership) -> None:
+    """Put opinions about one deputy under one title, without saying what kind they are."""
+    placing = Placing([opinion.pk for opinion in opinions], Nature.UNDECIDED, title)
+    arrange_opinions(assessment=opinions[0].assessment, placings=[placing], by=by)

@@ -73,7 +73,7 @@ AFTERWARDS = {
 # open rectification outlives a year that is sealed or finished; tests/workflows/test_outliving.py has its limits
 OUTLIVES = {
     "add_item", "plan_item", "suggest_item", "report_progress", "hand_in_item", "return_item", "sign_off_item",
-    "end_item", "escalate_item", "close_list", "confirm_resolved", "record_ledger", "talks",
+    "end_item", "escalate_item", "close_list", "confirm_resolved", "talks",
     "decide_problem", "take_back_decision", "approve_item", "take_back_approval", "unlist_item",
     "finish_item", "confirm_item", "unconfirmed_sheet",
     "accept_dispute", "sign_off_items", "rule_on_disputes", "uphold_item", "take_back_ruling",
@@ -147,7 +147,7 @@ def given(people: People) -> dict[str, Any]:
         "on_paper": {"drafting": day}, "delivery": "written", "was": "卢采风", "now": "卢采枫",
         "content_items": ["x"], "schedule": {}, "body": "x", "decided_on": day, "mine": "x", "chosen": "x",
         "names": [("县水利局", "")], "quote": "x", "files": [("x.docx", b"x")],
-        "batch": ReportBatch.objects.create(plan=plan, by=people.insider), "hand_in": False, "opened": True, "page": 1,
+        "batch": ReportBatch.objects.create(plan=plan, by=people.insider), "opened": True, "page": 1,
         "place": "x", "words": {}, "paper": None, "passed_on": [], "problems": [], "placings": [],
         "is_done": True, "officer": 1, "texts": {},
     }  # fmt: skip
@@ -163,7 +163,6 @@ def told(stage: str, name: str, action: Callable[..., object], known: dict[str, 
         "agree_scrutineers": {"people": [AgreedOfficer(known["attendee"], Role.CHIEF, "271828", no_relative=True)]},
         "invite_attendees": {"people": [Invitee("来宾")]},
         "type_in_sheet": {"rows": [SheetRow("卢采风")]},
-        "take_batch": {"chosen": {}},
         "remove_remark": {"remark": 0} if stage == "report" else {},
         "add_topic_words": {"words": "渔港"},
         "arrange_opinions": {"placings": [Placing([known["opinion"].pk], Nature.PROBLEM, "路灯")]},

@@ -28,6 +28,7 @@ from evaluation.cycle.result.models import Talk
 from evaluation.cycle.result.tally.actions import record_held_meeting
 from evaluation.outcomes.public.queries import results_of
 from tests.evaluation.cycle.archive.kept import run_comparisons
+from tests.evaluation.cycle.rectification.test_sheets import fill, sheet
 from tests.evaluation.cycle.result.sheets import signed_sheet, typed
 from tests.evaluation.cycle.result.test_follow_up import asked, told
 from tests.factories import make_assessment, make_plan, make_result
@@ -116,14 +117,13 @@ def test_an_unlikely_tally_is_saved_once_each_doubt_is_confirmed(people, clerk):
 
 def test_a_ledger_is_questioned_and_its_words_and_days_are_corrected_in_place(people, clerk):
     about = make_assessment(make_plan(people.town), people.deputy_mandate)
-    row = {
-        "problem": "答复偏漫", "measure": "三日内答付", "responsible": "唐小溪", "due_on": "2026-12-04",
-        "outcome": "已答复", "reported_on": "2026-12-18", "signed_off_on": "2026-12-21",
-    }  # fmt: skip
-    ledger = {f"new0-{name}": value for name, value in row.items()} | {"planned_on": "2026-12-05", "recorded_for": 0}
-    page = clerk.post(reverse("record_ledger", args=[about.code]), ledger)
-    assert (page.status_code, *(doubt in page.text for doubt in doubts(page).values())) == (422, True)
-    clerk.post(reverse("record_ledger", args=[about.code]), ledger | {"confirmed": list(doubts(page))})
+    tab = sheet(clerk, "measures", about.plan).enter("day", "2026-12-05").enter("due_on", "2026-12-04")
+    tab.enter("new0-about", "唐小溪").enter("new0-problem", "答复偏漫").enter("new0-measure", "三日内答付")
+    asked = tab.press()
+    assert (asked.status, *(doubt in asked.text for doubt in doubts(asked.response).values())) == (422, True)
+    asked.enter("confirmed", *doubts(asked.response)).press()
+    tab = sheet(clerk, "progress", about.plan).enter("day", "2026-12-18").enter("signed_off_on", "2026-12-21")
+    fill(tab.enter("verdict", "signed_off").enter("close"), "答复偏漫", text="已答复").press()
     item = Item.objects.get()
     address, (planned, handed_in, _signed) = reverse("correct_item", args=[item.code]), item.steps.all()
     assert address in clerk.get(reverse("item", args=[item.code])).text

@@ -41,6 +41,7 @@ from evaluation.cycle.single.actions import hold_meeting
 from evaluation.cycle.single.counts import withdraw_tally
 from evaluation.cycle.single.outline import Outline
 from evaluation.outcomes.figures.statistics import all_parts
+from tests.factories import release_opinion
 from tests.golden.reading_back import lines_of
 from tests.people import join, make_deputy, make_user
 from tests.true_papers.play import FOR_THE_HALL
@@ -179,7 +180,7 @@ class Afterwards:
             self.hear(about, "forum", subject.praise, is_problem=False)
             self.hear(about, "visit", subject.problem, is_problem=True)
             for opinion in about.opinions.filter(state="unread"):
-                opinions.keep_opinion(opinion=opinion, by=self.clerk)
+                release_opinion(opinion, self.clerk)
             if not self.plan.is_review:
                 opinions.close_collection(assessment=about, by=self.as_reviewer(about, day))
         if self.plan.is_review:

@@ -20,7 +20,6 @@ from evaluation.base.core.wording import join_sentences
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.base.table_reader.sheets import LARGEST_FILE
-from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import collectable, collecting
 from evaluation.cycle.opinion.recording import collectors
 from evaluation.cycle.opinion.rules import LONGEST_TITLE, MOST_NAMED
@@ -138,22 +137,6 @@ class PostForm(forms.Form):
         if len(about) == 1:
             field.initial = about[0]
             field.widget = forms.HiddenInput()
-
-
-class TopicForm(forms.Form):
-    title = forms.CharField(label=_("Summarise as"), max_length=200)
-    opinions = forms.ModelMultipleChoiceField(
-        Opinion.objects.none(),
-        label=_("Opinions collected"),
-        error_messages={"required": _("Tick similar opinions and summarise them in one sentence.")},
-    )
-
-    def __init__(self, *args: object, assessment: Assessment, **kwargs: object) -> None:
-        super().__init__(*args, **kwargs)  # type: ignore[arg-type]  # Django's own signature
-        self.fields["opinions"].queryset = assessment.opinions.all()  # type: ignore[attr-defined]
-
-    def clean_opinions(self) -> list[Opinion]:
-        return list(self.cleaned_data["opinions"])
 
 
 class OwnTopicForm(forms.Form):

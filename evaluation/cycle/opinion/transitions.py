@@ -71,7 +71,6 @@ ADD = about(
     recorded=FOR_COLLECTOR,
     back=Correction("opinion.set_aside_opinion"),
 )
-KEEP = moderating("opinion.keep_opinion", to=OpinionState.KEPT, back=Correction("opinion.put_back_opinion"))
 SET_ASIDE = answering(
     "opinion.set_aside_opinion", to=OpinionState.SET_ASIDE, back=Correction("opinion.put_back_opinion")
 )
@@ -85,7 +84,7 @@ PUT_BACK = _referring(
     "opinion.put_back_opinion",
     needs=[Condition(need.holds | put_off_in_archive() & REFERRED_AFTER_SEALING, need.refusal) for need in _ANSWERABLE],
     to=OpinionState.UNREAD,
-    back=Correction("opinion.keep_opinion"),
+    back=Correction("opinion.release_opinions"),
 )
 RESTORE = moderating("opinion.restore_opinion", to=OpinionState.UNREAD, back=Correction("opinion.reword_opinion"))
 REWORD = moderating("opinion.reword_opinion", back=Correction("opinion.restore_opinion"))
@@ -96,7 +95,6 @@ CORRECT = moderating(
 )
 RELEASE = reviewing("opinion.release_opinions", back=WAITS_AGAIN)
 ARRANGE = reviewing("opinion.arrange_opinions", back=REPEAT)
-GATHER = reviewing("opinion.gather_topic", back=Correction("opinion.arrange_opinions"))
 POST_UP = reviewing("opinion.make_poster", back=Correction("opinion.close_poster"))
 IMPORT = of_running_plan(
     "opinion.import_opinions",

@@ -23,7 +23,6 @@ urlpatterns = [
     path("rectification/about/<slug:code>/add/", views.add_item, name="add_item"),
     path("rectification/about/<slug:code>/close/", views.close_list, name="close_list"),
     path("rectification/about/<slug:code>/reopen/", views.reopen_list, name="reopen_list"),
-    path("rectification/about/<slug:code>/ledger/", views.record_ledger, name="record_ledger"),
     path("rectification/<slug:code>/", views.item, name="item"),
     path("rectification/<slug:code>/plan/", views.plan_item, name="plan_item"),
     path("rectification/<slug:code>/suggest/", views.suggest_item, name="suggest_item"),

@@ -1,12 +1,10 @@
 """Forms of a report."""
 
-from collections import Counter
 from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
 from django import forms
-from django.db.models import QuerySet
 from django.http import QueryDict
 from django.utils.formats import date_format
 from django.utils.text import Truncator
@@ -17,11 +15,10 @@ from documents.forms.fields import DayField, ReasonField
 from documents.forms.limits import MAX_REQUEST, WHOLE_TEXT, LongTextField, UploadField
 from evaluation.base.core.forms.doubts import FIELD, question
 from evaluation.base.core.forms.fields import FilesField, SeveralFiles
-from evaluation.base.core.forms.recording import add_recording_fields, recording_data
+from evaluation.base.core.forms.recording import recording_data
 from evaluation.cycle.plan.models import ContentItem
 from evaluation.cycle.report.compare import Passage
 from evaluation.cycle.report.models import DutyReport
-from evaluation.cycle.report.owners import BatchPage, FileLine
 
 READERS_OF_COMMENTS = _("Read by the deputy, and by others who can open this report.")
 
@@ -119,22 +116,6 @@ class HandInForm(forms.Form):
         self.fields["covered"].choices = [(item.order, item.text) for item in items]  # type: ignore[attr-defined]
 
 
-class ReportsField(forms.ModelMultipleChoiceField):  # type: ignore[type-arg]  # generic in the stubs only
-    def label_from_instance(self, obj: DutyReport) -> str:
-        return _label(obj)
-
-
-class PaperReportsForm(forms.Form):
-    """Whose reports arrived on paper."""
-
-    def __init__(self, data: QueryDict | None = None, *, waiting: QuerySet[DutyReport]) -> None:
-        super().__init__(data)
-        self.fields["reports"] = ReportsField(
-            waiting, widget=forms.CheckboxSelectMultiple, label=_("Who submitted on paper")
-        )
-        add_recording_fields(self, day=gettext("Submitted on"), scans=False)
-
-
 class RemarkForm(forms.Form):
     """A remark about one passage: a paragraph from the list, or words selected in the text."""
 
@@ -207,51 +188,3 @@ class BatchForm(forms.Form):
         widget=SeveralFiles(attrs={"accept": ".docx,.doc,.odt,.wps,.rtf,.txt,.pdf,.ofd,.jpg,.jpeg,.png,.zip"}),
         largest=MAX_REQUEST,  # a zip; each report in it has its own limit
     )
-
-
-SKIP = "skip"
-
-
-class OwnersForm(forms.Form):
-    """Assigns each uploaded file to a deputy."""
-
-    def __init__(self, data: QueryDict | None = None, *, page: BatchPage) -> None:
-        super().__init__(data)
-        self.page = page
-        everybody = [(str(pk), _label(report)) for pk, report in page.writable.items()]
-        for line in page.lines:
-            likely = [(str(one.pk), _label(one)) for one in line.likely if one.pk in page.writable]
-            choices: list[Any] = [(SKIP, _("Do not import this file"))]
-            if line.is_sure:
-                choices += everybody
-            else:
-                choices = [("", _("Choose an option")), *choices]
-                choices += [(_("Possible matches"), likely), (_("All deputies"), everybody)] if likely else everybody
-            self.fields[self.name_of(line)] = forms.ChoiceField(
-                label=line.file.name,
-                choices=choices,
-                initial=SKIP if line.closed else likely[0][0] if line.is_sure else "",
-            )
-        add_recording_fields(self, day=gettext("Submitted on"), scans=False, required=False)
-
-    @staticmethod
-    def name_of(line: FileLine) -> str:
-        return f"file-{line.file.pk}"
-
-    def rows(self) -> list[tuple[FileLine, forms.BoundField]]:
-        return [(line, self[self.name_of(line)]) for line in self.page.lines]
-
-    def clean(self) -> dict[str, Any]:
-        """`chosen` maps each file to import to its report."""
-        given = [(line, self.cleaned_data.get(self.name_of(line), SKIP)) for line in self.page.lines]
-        often = Counter(pk for _line, pk in given if pk != SKIP)
-        for line, pk in given:
-            if often[pk] > 1:
-                self.add_error(self.name_of(line), _("You have chosen two files for this deputy. Keep only one."))
-        chosen = {line.file: self.page.writable[int(pk)] for line, pk in given if pk != SKIP}
-        return {"chosen": chosen, **recording_data(self)}
-
-
-def _label(report: DutyReport) -> str:
-    name, group = report.assessment.subject.name, report.assessment.group
-    return f"{name} · {group}" if group else name

@@ -1,7 +1,7 @@
 """What people do with results."""
 
 import re
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable
 from datetime import date, datetime, time, timedelta
 
 from django.utils import timezone
@@ -90,15 +90,14 @@ def sort_remarks(
     passed_on: Collection[int],
     problems: Collection[int],
     by: Membership,
-    wordings: Mapping[int, str] | None = None,
 ) -> Logged[Result]:
-    """Say which remarks the deputy is told, in which words, and which of them name a problem to be solved.
+    """Say which remarks the deputy is told, and which of them name a problem to be solved.
 
-    Without a wording, what is marked in a remark is masked. Raises TextTooLong.
+    What is marked in a remark is masked, unless the office has worded it already.
     """
     rows, marker = list(result.assessment.voter_remarks.all()), marker_of(result.assessment)
     for row in rows:
-        reword(row, (wordings or {}).get(row.pk, "").strip() or proposed_wording(row, marker))
+        reword(row, proposed_wording(row, marker))
         row.state = RemarkState.PASSED_ON if row.pk in passed_on else RemarkState.WITHHELD
         row.is_problem = row.pk in problems and row.pk in passed_on
     VoterRemark.objects.bulk_update(rows, ["state", "is_problem", "text", "original"])

@@ -7,12 +7,10 @@ from evaluation.cycle.result.views import decisions, hall_count, joint_file, one
 
 urlpatterns = [
     path("opinions/of/<slug:code>/", opinion_sheet, name="opinion_sheet"),
-    path("opinions/of/<slug:code>/correct/", opinion_sheet, name="correct_opinions"),
     path("results/", results.list_results, name="list_results"),
     path("results/<slug:code>/", one_result.result, name="result"),
     path("results/<slug:code>/feedback/", one_result.feed_back, name="feed_back"),
     path("results/<slug:code>/letter/", one_result.write_letter, name="write_letter"),
-    path("results/<slug:code>/remarks/", one_result.sort_remarks, name="sort_remarks"),
     path("results/<slug:code>/acknowledge/", one_result.acknowledge_result, name="acknowledge_result"),
     path("results/<slug:code>/object/", one_result.raise_objection, name="raise_objection"),
     path("results/<slug:code>/reply/", one_result.record_reply, name="record_reply"),

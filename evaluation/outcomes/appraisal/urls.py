@@ -11,7 +11,6 @@ urlpatterns = [
     path("appraisals/files/", views.duty_files, name="duty_files"),
     path("appraisals/files/make/", views.make_duty_files, name="make_duty_files"),
     path("appraisals/files/progress/", views.duty_files_progress, name="duty_files_progress"),
-    path("appraisals/term/", views.term_change, name="former_term_change"),
     path("appraisals/term/end-accounts/", views.end_old_accounts, name="end_old_accounts"),
     path("appraisals/earlier/", views.take_earlier_years, name="take_earlier_years"),
     path("appraisals/<slug:code>/", views.appraisal, name="appraisal"),

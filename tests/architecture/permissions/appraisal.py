@@ -15,7 +15,6 @@ allowances          GET    200     404    404    404    404   404     404    200
 make_duty_files     POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
 duty_files_progress GET    set     404    404    404    404   404     404    404    404   | set    404   set    | in
 duty_files          GET    404     404    404    404    404   404     404    404    404   | 404    404   404    | in
-former_term_change  GET    set     404    404    404    404   404     404    404    404   | set    404   set    | in
 end_old_accounts    POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
 take_earlier_years  POST   422     404    404    404    404   404     404    404    404   | 422    404   422    | in
 appraisal           GET    200     404    404    404    404   404     404    200    404   | 404    404   404    | in

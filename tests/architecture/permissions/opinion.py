@@ -21,8 +21,6 @@ collate_opinions   GET    200     200    404    404    404   404     404    404 
 collate_opinions   POST   set     set    404    404    404   404     404    404    404   | 404    404   404    | in
 opinion_sheet      GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
 opinion_sheet      POST   422     422    404    404    404   404     404    404    404   | 404    404   404    | in
-correct_opinions   GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
-correct_opinions   POST   422     422    404    404    404   404     404    404    404   | 404    404   404    | in
 make_plan_poster   POST   set     set    404    404    404   404     404    404    404   | 404    404   404    | in
 show_reports       POST   set     403    404    404    404   404     404    404    404   | 404    404   404    | in
 collate_plan_opinions GET 200     set    404    404    404   404     404    404    404   | 404    404   404    | in
@@ -30,13 +28,10 @@ collate_plan_opinions POST set    set    404    404    404   404     404    404 
 opinion_topics     GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
 opinion_topics     POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
 remove_topic_words POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
-gather_topic       POST   422     422    404    404    404   404     404    404    404   | 404    404   404    | in
 make_poster        POST   set     set    404    404    404   404     404    404    404   | 404    404   404    | in
 close_collection   POST   set     set    404    404    404   404     404    404    404   | 404    404   404    | in
 close_collections  POST   set     set    set    403    403   set     403    403    403   | set    403   set    | in
 reopen_collection  POST   409     409    404    404    404   404     404    404    404   | 404    404   404    | in
-keep_opinion       POST   set     404    404    404    404   403     404    404    404   | 404    404   404    | in
-set_aside_opinion  POST   set     404    404    404    404   403     404    404    404   | 404    404   404    | in
 poster             GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
 poster_picture     GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
 post_opinion       GET    200
@@ -48,16 +43,15 @@ report_for_voters  GET    404
 def arguments(people: People) -> dict[str, dict[str, Any]]:
     plan = make_plan(people.town, channels=["visit", "forum", "web"])
     assessment = make_assessment(plan, people.deputy_mandate)
-    opinion = add_opinion(
+    add_opinion(
         assessment=assessment, channel="visit", heard_on=date(2026, 11, 8), text="路灯坏了", by=people.collector
     )
     poster = make_poster(plan=plan, assessment=assessment, by=people.insider)
-    code, number = {"code": assessment.code}, {"number": opinion.pk}
+    code = {"code": assessment.code}
     about: dict[str, dict[str, Any]] = dict.fromkeys(
         (
             "moderate_opinions",
             "collate_opinions",
-            "gather_topic",
             "make_poster",
             "close_collection",
             "reopen_collection",
@@ -65,14 +59,9 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         code,
     )
     return about | {
-        **{
-            name: {"code": plan.code}
-            for name in ("opinion_sheet", "correct_opinions", "collate_plan_opinions", "make_plan_poster")
-        },
+        **{name: {"code": plan.code} for name in ("opinion_sheet", "collate_plan_opinions", "make_plan_poster")},
         "show_reports": {"code": poster.code},
         "report_for_voters": {"code": poster.code, "number": assessment.pk},
-        "keep_opinion": number,
-        "set_aside_opinion": number,
         "poster": {"code": poster.code},
         "poster_picture": {"code": poster.code, "kind": "svg"},
         "post_opinion": {"code": poster.code},
@@ -89,5 +78,4 @@ def posted(people: People) -> dict[str, dict[str, Any]]:
         },
         "opinion_topics": {"title": "渔港管理问题", "words": "渔港 码头"},
         "reopen_collection": {"reason": "误点"},
-        "set_aside_opinion": {"reason": "与履职无关"},
     }

@@ -34,8 +34,6 @@ sign_off_item      POST   set     set    404    403    404   404     404    403 
 reopen_item        POST   409     409    404    403    404   404     404    403    404   | 404    404   404    | in
 end_item           POST   409     403    404    403    404   404     404    403    404   | 404    404   404    | in
 resume_item        POST   409     409    404    403    404   404     404    403    404   | 404    404   404    | in
-record_ledger      GET    set     403    404    403    404   404     404    403    404   | 404    404   404    | in
-record_ledger      POST   set     403    404    403    404   404     404    403    404   | 404    404   404    | in
 measures_sheet     GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 measures_sheet     POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 progress_sheet     GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
@@ -71,7 +69,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     names = {line.split()[0] for line in TABLE.splitlines() if line and not line.startswith("#")}
     found: dict[str, dict[str, Any]] = {name: {"code": item.code} for name in names}
     found["measures_sheet"] = found["progress_sheet"] = found["add_rectification"] = {"code": assessment.plan.code}
-    for name in ("list_of_items", "add_item", "close_list", "reopen_list", "record_ledger"):
+    for name in ("list_of_items", "add_item", "close_list", "reopen_list"):
         found[name] = {"code": assessment.code}
     for name in (
         "list_items",
@@ -106,7 +104,6 @@ def posted(people: People) -> dict[str, dict[str, Any]]:
         "sign_off_item": words,
         "reopen_item": words,
         "resume_item": words,
-        "record_ledger": {"new0-problem": "调研不深", "listed_on": localdate().isoformat()},
         "add_rectification": {"last_day": "2027-03-31"},
         "reopen_list": {"reason": "误点"},
         "look_up": {"code": "AAAA"},

@@ -22,13 +22,9 @@ upload_reports     POST   422     403    403    403    403   404     404    403 
 report_sheet       GET    200     200    200    403    403   404     404    403    403   | 404    404   403    | in
 report_sheet       POST   422     422    422    403    403   404     404    403    403   | 404    404   403    | in
 blank_reports      GET    200     200    404    403    403   404     404    403    403   | 404    404   403    | in
-record_paper_reports GET  set     403    403    403    403   404     404    403    403   | 404    404   403    | in
-record_paper_reports POST 422     403    403    403    403   404     404    403    403   | 404    404   403    | in
 record_paper_report GET   409     403    404    403    404   404     404    404    404   | 404    404   404    | in
 record_paper_report POST  422     403    404    403    404   404     404    404    404   | 404    404   404    | in
 take_back_submission POST 409     403    404    403    404   404     404    404    404   | 404    404   404    | in
-report_batch       GET    set     403    403    403    403   404     404    403    403   | 404    404   403    | in
-report_batch       POST   set     403    403    403    403   404     404    403    403   | 404    404   403    | in
 batch_progress     GET    200     403    403    403    403   404     404    403    403   | 404    404   403    | in
 report             GET    200     200    404    200    404   404     404    404    404   | 404    404   404    | in
 report_original    GET    200     200    404    200    404   404     404    404    404   | 404    404   404    | in
@@ -65,8 +61,8 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     batch = store_files(plan=assessment.plan, files=[("唐小溪.txt", b"")], by=people.insider)
     read_files(batch=batch, progress=lambda *_: None)
     plan = {"code": assessment.plan.code}
-    found |= dict.fromkeys(("upload_reports", "record_paper_reports", "report_sheet", "blank_reports"), plan)
-    found |= dict.fromkeys(("report_batch", "batch_progress"), plan | {"number": batch.pk})
+    found |= dict.fromkeys(("upload_reports", "report_sheet", "blank_reports"), plan)
+    found["batch_progress"] = plan | {"number": batch.pk}
     found["report_original"] = code | {"number": original.pk}
     return found | {"compare_versions": {**code, "old": 1, "new": 1}}
 

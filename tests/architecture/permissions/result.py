@@ -17,7 +17,6 @@ feed_back          POST   409     409     404    403    404    404    404    403
 telling_sheet      GET    200     200     200    404    404    404    404    404    404    | 404    404    404    | in
 telling_sheet      POST   422     422     422    404    404    404    404    404    404    | 404    404    404    | in
 write_letter       POST   set     set     404    403    404    404    404    403    404    | 404    404    404    | in
-sort_remarks       POST   set     403     404    403    404    404    404    403    404    | 404    404    404    | in
 acknowledge_result POST   403     403     404    set    404    404    404    403    404    | 404    404    404    | in
 raise_objection    POST   403     403     404    set    404    404    404    403    404    | 404    404    404    | in
 record_reply       GET    200     403     404    403    404    404    404    403    404    | 404    404    404    | in
@@ -78,7 +77,6 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         (
             "result",
             "feed_back",
-            "sort_remarks",
             "write_letter",
             "acknowledge_result",
             "raise_objection",

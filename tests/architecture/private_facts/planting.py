@@ -16,7 +16,7 @@ from evaluation.base.roster.models.deputy import TERM_DETAILS
 from evaluation.base.roster.saving import mark_namesakes
 from evaluation.base.roster.states import Level, Role
 from evaluation.cycle.archive.actions import ask_for_kit, file_supplement, upload_final
-from evaluation.cycle.opinion.actions import add_opinion, keep_opinion, refer_opinion, reword_opinion, set_aside_opinion
+from evaluation.cycle.opinion.actions import add_opinion, refer_opinion, reword_opinion, set_aside_opinion
 from evaluation.cycle.plan.actions import create_plan
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import rules_of
@@ -34,7 +34,14 @@ from evaluation.outcomes.succession.actions import exits
 from evaluation.work.station import actions as stations
 from evaluation.work.suggestion import actions as suggestions
 from tests.evaluation.cycle.result.sheets import signed_sheet
-from tests.factories import make_assessment, make_department, make_plan, make_station, make_suggestion
+from tests.factories import (
+    make_assessment,
+    make_department,
+    make_plan,
+    make_station,
+    make_suggestion,
+    release_opinion,
+)
 from tests.people import PASSWORD, join, make_deputy, make_user
 from voting.count.totals import SheetTotals, TotalsRow
 from workflows.jobs.run import run_due
@@ -189,7 +196,7 @@ class MarkedYear:
         assert self.subject.reviewer == self.leader  # who reviews, and must find none of these words
         set_aside_opinion(opinion=aside, reason="与履职无关", by=self.office)
         refer_opinion(opinion=referred, body="镇纪委", by=self.office)
-        keep_opinion(opinion=reword_opinion(opinion=reworded, text="希望多走访", by=self.office), by=self.office)
+        release_opinion(reword_opinion(opinion=reworded, text="希望多走访", by=self.office), self.office)
 
     def _results(self):
         """Every ballot carries one of two comments; only `subject` is told one of them."""

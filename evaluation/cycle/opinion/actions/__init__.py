@@ -7,8 +7,6 @@ from evaluation.cycle.opinion.actions.import_opinions import OpinionRow, import_
 from evaluation.cycle.opinion.actions.look_up import look_up
 from evaluation.cycle.opinion.actions.make_poster import close_poster, make_poster, show_reports
 from evaluation.cycle.opinion.actions.moderate_opinion import (
-    gather_topic,
-    keep_opinion,
     put_back_opinion,
     refer_opinion,
     release_opinions,
@@ -30,9 +28,7 @@ __all__ = [
     "close_collection",
     "close_poster",
     "correct_opinion",
-    "gather_topic",
     "import_opinions",
-    "keep_opinion",
     "look_up",
     "make_poster",
     "post_opinion",

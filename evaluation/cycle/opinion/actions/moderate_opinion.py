@@ -9,20 +9,12 @@ from evaluation.base.roster.models import Membership
 from evaluation.cycle.opinion import checks
 from evaluation.cycle.opinion.errors import BodyMissing
 from evaluation.cycle.opinion.marking import Marker
-from evaluation.cycle.opinion.models import Opinion, OpinionTopic
+from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import handler, waiting
 from evaluation.cycle.opinion.rules import LONGEST_CELL
 from evaluation.cycle.opinion.states import OpinionState
-from evaluation.cycle.opinion.transitions import GATHER, KEEP, PUT_BACK, REFER, RELEASE, RESTORE, REWORD, SET_ASIDE
+from evaluation.cycle.opinion.transitions import PUT_BACK, REFER, RELEASE, RESTORE, REWORD, SET_ASIDE
 from evaluation.cycle.plan.models import Assessment
-
-
-@action(KEEP)
-def keep_opinion(*, opinion: Opinion, by: Membership) -> Logged[Opinion]:
-    """Release one opinion. What is marked in it is masked, unless the office has worded it already."""
-    if not opinion.is_checked:
-        _word(opinion, Marker(opinion.assessment)(opinion.text).wording)
-    return Logged(_because(opinion, "", shows_wording=True))
 
 
 @action(RELEASE)
@@ -103,18 +95,3 @@ def _because(opinion: Opinion, reason: str, *, shows_wording: bool = False) -> O
     opinion.state_reason, opinion.shows_wording = clean_text(reason, 200), shows_wording
     opinion.save(update_fields=["state_reason", "shows_wording"])
     return opinion
-
-
-@action(GATHER)
-def gather_topic(
-    *,
-    assessment: Assessment,
-    title: str,
-    opinions: Sequence[Opinion],
-    by: Membership,
-) -> Logged[OpinionTopic]:
-    """Say once what several opinions have in common: one line of the summary table."""
-    topic = OpinionTopic.objects.create(assessment=assessment, title=title.strip(), order=assessment.topics.count() + 1)
-    own = [opinion.pk for opinion in opinions if opinion.assessment_id == assessment.pk]
-    Opinion.objects.filter(handler(by), pk__in=own).update(topic=topic)
-    return Logged(topic, {"opinions": len(own)}, topic)

@@ -29,7 +29,7 @@ from evaluation.base.roster.states import Role
 from evaluation.base.roster.views.table_imports import receive_table
 from evaluation.cycle.opinion import actions
 from evaluation.cycle.opinion.closing import close_all
-from evaluation.cycle.opinion.forms import ListForm, OpinionForm, TopicForm
+from evaluation.cycle.opinion.forms import ListForm, OpinionForm
 from evaluation.cycle.opinion.importers import OpinionsImporter
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.presenters import OpinionsPage
@@ -48,7 +48,7 @@ from evaluation.cycle.opinion.queries import (
     within_reach,
 )
 from evaluation.cycle.opinion.tables import MyOpinionsTable, OpinionsTable, SummaryTable
-from evaluation.cycle.opinion.transitions import ADD, CLOSE, IMPORT, SET_ASIDE
+from evaluation.cycle.opinion.transitions import ADD, CLOSE, IMPORT
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.subjects import name_contains, subject_name
 
@@ -179,56 +179,6 @@ def my_opinions(request: MemberRequest) -> HttpResponse:
     by_year = summaries_with_wordings(list(own.select_related("plan").order_by("-plan__year"))).items()
     rows = [(assessment.plan.year, *line) for assessment, lines in by_year for line in lines]
     return render_list(request, MyOpinionsTable(rows), "opinion/my_opinions.html", {"has_reported": bool(by_year)})
-
-
-def _opinion(request: MemberRequest, number: int) -> Opinion:
-    return get_object_or_404(visible_to(request.membership), pk=number)
-
-
-@require_POST
-def keep_opinion(request: MemberRequest, number: int) -> HttpResponse:
-    opinion = actions.keep_opinion(opinion=_opinion(request, number), by=request.membership)
-    messages.success(request, _("Opinions released: %(count)s.") % {"count": 1})
-    return redirect("moderate_opinions", opinion.assessment.code)
-
-
-@require_POST
-def set_aside_opinion(request: MemberRequest, number: int) -> HttpResponse:
-    opinion = _opinion(request, number)
-    SET_ASIDE.permit(request.membership, opinion)
-    assessment = reviewed_assessment(request, opinion.assessment.code)
-    return answer(
-        request,
-        partial(actions.set_aside_opinion, opinion=opinion),
-        ReasonForm(request.POST, auto_id=f"%s-{number}"),
-        template=partial(_moderation_page, request, assessment),
-        name="topic",
-        message=_("Opinion set aside. It stays on record."),
-        then=redirect("moderate_opinions", assessment.code),
-    )
-
-
-@require_POST
-def gather_topic(request: MemberRequest, code: str) -> HttpResponse:
-    assessment = reviewed_assessment(request, code)
-    sets_aside = request.POST.get("then") == "set_aside"
-
-    @transaction.atomic  # all that were ticked, or none
-    def set_aside(*, title: str, opinions: list[Opinion], by: Membership) -> None:
-        for opinion in opinions:
-            actions.set_aside_opinion(opinion=opinion, reason=title, by=by)
-
-    return answer(
-        request,
-        set_aside if sets_aside else partial(actions.gather_topic, assessment=assessment),
-        TopicForm(request.POST, assessment=assessment, auto_id="%s-loose"),
-        template=partial(_moderation_page, request, assessment),
-        name="topic",
-        message=_("Opinion set aside. It stays on record.")
-        if sets_aside
-        else _("Opinions merged into one summary entry."),
-        then=redirect("moderate_opinions", code),
-    )
 
 
 @require_POST

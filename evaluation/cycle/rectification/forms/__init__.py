@@ -1,1 +1,1 @@
-"""The forms of an item and of a paper ledger."""
+"""The forms of an item and of its steps."""

@@ -9,9 +9,8 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django.views.decorators.http import require_POST, require_safe
 
-from documents.forms.answering import answer_form
 from documents.forms.stale_pages import remember
 from documents.sandbox.kinds import kind_of
 from evaluation.base.core.forms.fields import ReasonForm
@@ -27,7 +26,6 @@ from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification import actions
 from evaluation.cycle.rectification.evidence import PICTURES, as_handed_out
 from evaluation.cycle.rectification.forms.item import ItemForm
-from evaluation.cycle.rectification.forms.ledger import LedgerForm
 from evaluation.cycle.rectification.forms.steps import ClosingDayForm
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.overview import READERS
@@ -163,25 +161,6 @@ def add_item(request: MemberRequest, code: str) -> HttpResponse:
         template="rectification/list_of.html",
         facts=partial(_list_context, request, assessment),
         message=_("Decisions saved.") if any(row.is_filled for row in form.rows) else _("Problem added to the list."),
-        then=redirect("list_of_items", code),
-    )
-
-
-@require_http_methods(["GET", "HEAD", "POST"])
-def record_ledger(request: MemberRequest, code: str) -> HttpResponse:
-    """Take the POST of a page that the sheets have replaced."""
-    assessment = assessment_of(request.membership, code)
-    CLOSE_LIST.permit(recording(request.membership, on=timezone.localdate()), assessment)
-    if request.method != "POST":
-        return redirect("measures_sheet", assessment.plan.code)
-    form = LedgerForm(request, assessment)
-    return answer_form(
-        request,
-        lambda **_typed: form.save(request.membership),
-        form,
-        template="rectification/ledger.html",
-        facts={"assessment": assessment},
-        message=_("Ledger entered."),
         then=redirect("list_of_items", code),
     )
 

@@ -1,6 +1,6 @@
 """Actions on reports."""
 
-from evaluation.cycle.report.actions.batches import read_files, store_files, take_batch
+from evaluation.cycle.report.actions.batches import read_files, store_files
 from evaluation.cycle.report.actions.opening import extend_report, open_report, open_reports
 from evaluation.cycle.report.actions.originals import add_original, remove_original
 from evaluation.cycle.report.actions.reviewing import (
@@ -45,7 +45,6 @@ __all__ = [
     "take_back_extension",
     "take_back_review",
     "take_back_submission",
-    "take_batch",
     "upload_draft",
     "withdraw_report",
 ]

@@ -1,10 +1,8 @@
-"""Bulk upload: store the files, extract their text in the background, then save each as a deputy's report."""
+"""Bulk upload: store the files, and extract their text in the background for the sheet of reports."""
 
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Sequence
 from datetime import timedelta
 
-from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import get_language
 
@@ -13,17 +11,13 @@ from documents.errors import Refusal
 from documents.extraction import unpack
 from documents.forms.limits import MAX_REQUEST, UploadsTooLarge
 from evaluation.base.core import jobs
-from evaluation.base.core.actions import atomic_action
-from evaluation.base.core.audit import log_event
 from evaluation.base.core.forms.scans import is_document
-from evaluation.base.core.recording import in_person
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.report.actions.writing import read_report, replace_text, submit_report, text_of
+from evaluation.cycle.report.actions.writing import read_report, text_of
 from evaluation.cycle.report.errors import TooManyFiles
-from evaluation.cycle.report.models import DutyReport, ReportBatch, ReportFile
-from evaluation.cycle.report.outline import spoken_about
+from evaluation.cycle.report.models import ReportBatch, ReportFile
 from evaluation.cycle.report.transitions import TAKE_FILES
 
 READ_FILES = "report.read_files"
@@ -31,11 +25,11 @@ RETENTION = timedelta(days=2)
 MOST_FILES = 300
 
 
-def store_files(*, plan: Plan, files: Sequence[tuple[str, bytes]], by: Membership, adds: bool = False) -> ReportBatch:
+def store_files(*, plan: Plan, files: Sequence[tuple[str, bytes]], by: Membership) -> ReportBatch:
     """Store the files, unpacking zips, and queue text extraction. Raises TooManyFiles, UploadsTooLarge.
 
     Zips are opened before the transaction begins, so that nobody waits for them.
-    `adds`: the files that this user sent before stay, unless one of these has the same name.
+    The files that this user sent before stay, unless one of these has the same name.
     """
     TAKE_FILES.check(by, plan)
     rows: list[ReportFile] = []
@@ -45,21 +39,18 @@ def store_files(*, plan: Plan, files: Sequence[tuple[str, bytes]], by: Membershi
             raise UploadsTooLarge(limit=MAX_REQUEST >> 20)
     if len(rows) > MOST_FILES:
         raise TooManyFiles(count=len(rows), limit=MOST_FILES)
-    return store_unpacked(plan=plan, unpacked=rows, by=by, adds=adds)
+    return store_unpacked(plan=plan, unpacked=rows, by=by)
 
 
 @action(TAKE_FILES)
-def store_unpacked(
-    *, plan: Plan, unpacked: Sequence[ReportFile], by: Membership, adds: bool = False
-) -> Logged[ReportBatch]:
+def store_unpacked(*, plan: Plan, unpacked: Sequence[ReportFile], by: Membership) -> Logged[ReportBatch]:
     """Deletes this user's previous batch for the plan and all expired batches. Raises TooManyFiles."""
     ReportBatch.objects.filter(made_at__lt=timezone.now() - RETENTION).delete()
     batch = ReportBatch.objects.create(plan=plan, by=by)
     earlier = ReportBatch.objects.filter(plan=plan, by=by).exclude(pk=batch.pk)
-    if adds:
-        staying = ReportFile.objects.filter(batch__in=earlier).exclude(name__in=[row.name for row in unpacked])
-        if (total := staying.update(batch=batch) + len(unpacked)) > MOST_FILES:
-            raise TooManyFiles(count=total, limit=MOST_FILES)
+    staying = ReportFile.objects.filter(batch__in=earlier).exclude(name__in=[row.name for row in unpacked])
+    if (total := staying.update(batch=batch) + len(unpacked)) > MOST_FILES:
+        raise TooManyFiles(count=total, limit=MOST_FILES)
     earlier.delete()
     for row in unpacked:
         row.batch = batch
@@ -94,48 +85,3 @@ def read_files(*, batch: ReportBatch, progress: Callable[[int, int], None]) -> N
             file.read_at = timezone.now()
             file.save(update_fields=["text", "refusal", "read_at"])
         progress(done, len(files))
-
-
-@dataclass(frozen=True, slots=True)
-class TakenFile:
-    """The outcome for one file. `refusal`: why saving or submitting it failed."""
-
-    file: ReportFile
-    report: DutyReport
-    saved: bool = False
-    handed_in: bool = False
-    refusal: Refusal | None = None
-
-
-@atomic_action
-def take_batch(
-    *, batch: ReportBatch, chosen: Mapping[ReportFile, DutyReport], hand_in: bool, by: Membership
-) -> list[TakenFile]:
-    """Save each file as its deputy's report and optionally submit it. Earlier text is kept as a version.
-
-    A refused file does not stop the others. If `by` carries an entry, each submission is recorded with its day.
-    """
-    TAKE_FILES.check(in_person(by), batch.plan)
-    items = [item.text for item in batch.plan.content_items.all()]
-    taken = [_take(file, report, items if hand_in else None, by) for file, report in chosen.items()]
-    log_event(by, "report.take_batch", batch.plan, saved=sum(one.saved for one in taken))
-    batch.delete()
-    return taken
-
-
-def _take(file: ReportFile, report: DutyReport, items: Sequence[str] | None, by: Membership) -> TakenFile:
-    saved = False
-    try:
-        with transaction.atomic():
-            report = replace_text(
-                report=report, text=file.text, lock_version=report.lock_version, by=in_person(by),
-                file_name=file.name, data=file.content(),
-            )  # fmt: skip
-        saved = True
-        if items is not None:
-            covered = [order for order, found in enumerate(spoken_about(file.text, items), 1) if found]
-            with transaction.atomic():
-                submit_report(report=report, covered=covered, by=by)
-    except Refusal as refusal:
-        return TakenFile(file, report, saved=saved, refusal=refusal)
-    return TakenFile(file, report, saved=True, handed_in=items is not None)

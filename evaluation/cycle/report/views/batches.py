@@ -1,15 +1,9 @@
-"""Bulk upload views: the files for the sheet, and the older page that saves them without a review."""
+"""The upload of many files for the sheet, and the progress of reading them."""
 
-from functools import partial
-
-from django.contrib import messages
 from django.core.files.uploadedfile import UploadedFile
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
-from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
-from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.forms.answering import posted
@@ -20,10 +14,8 @@ from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import plans_opened_by
 from evaluation.cycle.report import actions
-from evaluation.cycle.report.actions.batches import TakenFile
-from evaluation.cycle.report.forms import BatchForm, OwnersForm
+from evaluation.cycle.report.forms import BatchForm
 from evaluation.cycle.report.models import ReportBatch
-from evaluation.cycle.report.owners import BatchPage
 from evaluation.cycle.report.transitions import TAKE_FILES
 
 
@@ -40,7 +32,7 @@ def upload_reports(request: MemberRequest, code: str) -> HttpResponse:
 
     def keep(*, documents: list[UploadedFile], by: Membership) -> ReportBatch:
         given = [(file.name or "", file.read()) for file in documents]
-        return actions.store_files(plan=plan, files=given, by=by, adds=True)
+        return actions.store_files(plan=plan, files=given, by=by)
 
     return answer(
         request,
@@ -52,31 +44,6 @@ def upload_reports(request: MemberRequest, code: str) -> HttpResponse:
     )
 
 
-@never_cache
-@require_http_methods(["GET", "POST"])
-def report_batch(request: MemberRequest, code: str, number: int) -> HttpResponse:
-    """Take the POST of a page that the sheet has replaced: each file's deputy, and whether to submit."""
-    plan = _plan_of(request, code)
-    batch = ReportBatch.objects.filter(plan=plan, by=request.membership, pk=number).first()
-    if batch is None:  # e.g. after the browser's Back button
-        messages.info(request, _("These files have already been imported or replaced. They were not imported again."))
-        return redirect("report_sheet", code)
-    if request.method != "POST":
-        return redirect("report_sheet", code)
-    page = BatchPage(batch)
-    if not page.is_read:
-        return render(request, "report/batch_progress.html", {"plan": plan, "page": page})
-    return answer(
-        request,
-        partial(actions.take_batch, batch=batch, hand_in=request.POST.get("then") == "hand_in"),
-        OwnersForm(posted(request), page=page),
-        template="report/report_batch.html",
-        facts={"plan": plan, "page": page},
-        then=partial(_show_summary, request),
-        edits=False,
-    )
-
-
 @require_safe
 def batch_progress(request: MemberRequest, code: str, number: int) -> HttpResponse:
     """The progress fragment polled while files are read."""
@@ -85,17 +52,3 @@ def batch_progress(request: MemberRequest, code: str, number: int) -> HttpRespon
     if "HX-Request" in request.headers and job and job.state == Job.State.DONE:
         return HttpResponse(headers={"HX-Redirect": reverse("report_sheet", args=[code])})
     return render(request, "report/batch_job.html", {"batch": batch, "job": job})
-
-
-def _show_summary(request: MemberRequest, taken: list[TakenFile]) -> HttpResponse:
-    saved, handed_in = sum(one.saved for one in taken), sum(one.handed_in for one in taken)
-    message = ngettext("%(count)s report saved.", "%(count)s reports saved.", saved) % {"count": saved}
-    if handed_in:
-        addition = ngettext("%(count)s has been submitted.", "%(count)s have been submitted.", handed_in)
-        message = f"{message} {addition % {'count': handed_in}}"
-    messages.success(request, message)
-    for one in taken:
-        if one.refusal is not None:
-            deputy = one.report.assessment.subject.name
-            messages.warning(request, _("%(name)s: %(reason)s") % {"name": deputy, "reason": one.refusal})
-    return redirect("list_reports")

@@ -1,9 +1,9 @@
-"""Recording reports that arrived on paper: one with its scans, or many at once."""
+"""Recording one report that arrived on paper, with its scans."""
 
 from django import forms
 from django.contrib import messages
 from django.http import HttpResponse
-from django.shortcuts import get_object_or_404, redirect
+from django.shortcuts import redirect
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
@@ -12,14 +12,12 @@ from documents.forms.answering import posted
 from documents.rollback import atomic_with_files
 from evaluation.base.core.forms.recording import DAY, offer_recording
 from evaluation.base.core.recording import THE_OFFICE, happened_on, recording
-from evaluation.base.core.views import answer, check_form
+from evaluation.base.core.views import answer
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.plan.queries import plans_opened_by
 from evaluation.cycle.report import actions
-from evaluation.cycle.report.forms import PaperReportsForm
 from evaluation.cycle.report.models import DutyReport
-from evaluation.cycle.report.transitions import SUBMIT, TAKE_FILES
+from evaluation.cycle.report.transitions import SUBMIT
 from evaluation.cycle.report.views.reading import page_of
 
 
@@ -47,31 +45,6 @@ def record_paper_report(request: MemberRequest, code: str) -> HttpResponse:
         facts={"page": page},
         message=_("Paper reports recorded: %(count)s") % {"count": 1},
         then=redirect("report", code),
-    )
-
-
-@require_http_methods(["GET", "POST"])
-def record_paper_reports(request: MemberRequest, code: str) -> HttpResponse:
-    """Take the POST of a page that the sheet has replaced."""
-    plan = get_object_or_404(plans_opened_by(request.membership), code=code)
-    check_form(request, TAKE_FILES, plan)
-    if request.method != "POST":
-        return redirect("report_sheet", code)
-    waiting = SUBMIT.open_to(recording(request.membership, on=timezone.localdate())).filter(assessment__plan=plan)
-
-    @atomic_with_files()
-    def record_all(reports: list[DutyReport], by: Membership) -> None:
-        for report in reports:
-            _record(request, report, by)
-        messages.success(request, _("Paper reports recorded: %(count)s") % {"count": len(reports)})
-
-    return answer(
-        request,
-        record_all,
-        PaperReportsForm(posted(request), waiting=waiting.order_by("assessment__order", "pk")),
-        template="report/record_paper_reports.html",
-        facts={"plan": plan, "any_waiting": waiting.exists()},
-        then=redirect("list_reports"),
     )
 
 

@@ -29,7 +29,6 @@ from evaluation.cycle.result.follow_up.presenters import FollowUp, follow_up_of
 from evaluation.cycle.result.grading.poor_results import is_poor_result, missed_pass_mark
 from evaluation.cycle.result.letters import letters_of
 from evaluation.cycle.result.models import TO_BE_READ, Handover, Objection, RemarkState, Result, VoterRemark
-from evaluation.cycle.result.presenters.remarks import RemarkRow, remark_rows
 from evaluation.cycle.result.presenters.result import Row, base_of, chart_of, rule_of, totals_of
 from evaluation.cycle.result.presenters.standings import named_standings
 from evaluation.cycle.result.presenters.tally import TallyNote, note_for
@@ -160,12 +159,6 @@ class ResultPage:
     def unread(self) -> int:
         return sum(remark.state in TO_BE_READ for remark in self.remarks)
 
-    @property
-    def ticks(self) -> tuple[set[int], set[int]]:
-        """The remarks that are passed on, and those that name a problem."""
-        passed_on = {remark.pk for remark in self.remarks if remark.state == RemarkState.PASSED_ON}
-        return passed_on, {remark.pk for remark in self.remarks if remark.is_problem}
-
     @cached_property
     def decides_problems(self) -> bool:
         """Where no rectification stage leads to them."""
@@ -173,25 +166,6 @@ class ResultPage:
         if has_step(about.plan, Stage.RECTIFICATION) or not allowed(self.member, REWORD_RAISED, about):
             return False
         return about.plan.is_review or bool(problems_raised([about])[about.pk])
-
-    @cached_property
-    def remark_rows(self) -> list[RemarkRow]:
-        return remark_rows(self.result.assessment, self.remarks) if self.sorts_remarks else []
-
-    def is_reworded(self, wordings: dict[int, str]) -> bool:
-        return any(wordings.get(row.remark.pk, row.wording).split() != row.wording.split() for row in self.remark_rows)
-
-    def show_wordings(self, wordings: dict[int, str]) -> None:
-        """Show what was typed in a form that came back."""
-        for row in self.remark_rows:
-            row.wording = wordings.get(row.remark.pk, row.wording)
-
-    def show_ticks(self, passed_on: set[int], problems: set[int]) -> None:
-        """Show the remarks as they were ticked in a form that came back. Nothing is saved."""
-        for remark in self.remarks if self.sorts_remarks else ():
-            unticked = RemarkState.WITHHELD if remark.state == RemarkState.PASSED_ON else remark.state
-            remark.state = RemarkState.PASSED_ON if remark.pk in passed_on else unticked
-            remark.is_problem = remark.pk in problems
 
     @cached_property
     def may_record_reply(self) -> bool:

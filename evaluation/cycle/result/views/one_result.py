@@ -35,7 +35,7 @@ from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.presenters.one_result import ResultPage
 from evaluation.cycle.result.queries import meeting_of, visible_to
 from evaluation.cycle.result.tables import figures_of
-from evaluation.cycle.result.transitions import ACKNOWLEDGE, ANSWER, FEED_BACK, OBJECT, SORT_REMARKS, WRITE_LETTER
+from evaluation.cycle.result.transitions import ACKNOWLEDGE, ANSWER, FEED_BACK, OBJECT, WRITE_LETTER
 
 PAGE = "result/result.html"
 
@@ -89,31 +89,12 @@ def result(request: MemberRequest, code: str) -> HttpResponse:
     return render(request, PAGE, _context(request, page))
 
 
-def _ticks(request: MemberRequest) -> tuple[set[int], set[int]]:
-    passed_on, problems = (
-        {int(pk) for pk in request.POST.getlist(name) if pk.isdecimal()} for name in ("passed_on", "problems")
-    )
-    return passed_on, problems
-
-
-def _wordings(request: MemberRequest) -> dict[int, str]:
-    typed = (
-        (name.removeprefix("wording-"), request.POST[name]) for name in request.POST if name.startswith("wording-")
-    )
-    return {int(pk): str(text).replace("\r\n", "\n").strip() for pk, text in typed if pk.isdecimal()}
-
-
-def _save_the_rest(request: MemberRequest, page: ResultPage, pressed: Transition[Result]) -> None:
-    """Every button saves the letter's text, and the ticks of a page that an earlier release showed."""
-    by, text = in_person(request.membership), request.POST.get("text", "").replace("\r\n", "\n").strip()
-    passed_on, problems = _ticks(request)
-    wordings = _wordings(request)
-    is_changed = "ticks" in request.POST and ((passed_on, problems) != page.ticks or page.is_reworded(wordings))
-    if pressed is SORT_REMARKS or is_changed:
-        actions.sort_remarks(result=page.result, passed_on=passed_on, problems=problems, wordings=wordings, by=by)
+def _save_letter(request: MemberRequest, page: ResultPage) -> None:
+    """Save the letter's text if it was changed."""
+    text = request.POST.get("text", "").replace("\r\n", "\n").strip()
     written = page.result.feedback_text.replace("\r\n", "\n")
-    if pressed in (SORT_REMARKS, ANSWER) and text and text != written and page.may_write_letter:
-        actions.write_letter(result=page.result, text=text, by=by)
+    if text and text != written and page.may_write_letter:
+        actions.write_letter(result=page.result, text=text, by=in_person(request.membership))
 
 
 def _afterwards(request: MemberRequest, code: str) -> HttpResponse:
@@ -139,7 +120,8 @@ def _press(
 
     @transaction.atomic
     def run(**given: object) -> None:
-        _save_the_rest(request, page, transition)
+        if transition is ANSWER:
+            _save_letter(request, page)
         do(result=page.result, **given)
 
     return answer(
@@ -152,12 +134,6 @@ def _press(
         message=message,
         then=lambda _done: _afterwards(request, code),
     )
-
-
-@require_POST
-def sort_remarks(request: MemberRequest, code: str) -> HttpResponse:
-    message = _("Saved. Ticked comments will be shared with the deputy.")
-    return _press(request, code, SORT_REMARKS, lambda **_given: None, "form", message)
 
 
 @require_POST

@@ -6,7 +6,6 @@ from django.contrib import messages
 from django.db.models import Sum
 from django.http import FileResponse, Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
@@ -229,13 +228,6 @@ def duty_files(request: MemberRequest) -> FileResponse:
     kit = get_object_or_404(FileKit, congress=request.membership.congress_id)
     term = f"第{term_in_words(kit.term_number)}届" if kit.term_number else ""
     return FileResponse(kit.file.open("rb"), as_attachment=True, filename=f"{term}代表履职档案.zip")
-
-
-@require_safe
-@only_who_may(END_ACCOUNTS)
-def term_change(request: MemberRequest) -> HttpResponse:
-    """The list's address in earlier releases. Among `former_urls` it would be taken for an appraisal's code."""
-    return redirect(reverse("term_change", query=request.GET))
 
 
 @require_POST

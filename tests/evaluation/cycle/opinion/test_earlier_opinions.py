@@ -7,13 +7,14 @@ import pytest
 from django.apps import apps
 from django.utils import timezone
 
+from evaluation.base.core.audit import log_event
 from evaluation.cycle.archive.models import Paper
-from evaluation.cycle.opinion.actions import close_collection, gather_topic, keep_opinion
+from evaluation.cycle.opinion.actions import close_collection
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.review.models import RecordedStep
-from tests.factories import make_assessment, make_plan
+from tests.factories import group_opinions, make_assessment, make_plan
 from tests.people import People
 
 
@@ -41,8 +42,8 @@ def states_after_migrating() -> dict[str, str]:
 
 @pytest.mark.slow
 def test_what_the_office_chose_stays_released_and_the_rest_waits(about: Assessment, people: People) -> None:
-    keep_opinion(opinion=stored(about, "采用", state="quarantined"), by=people.insider)
-    gather_topic(assessment=about, title="路灯", opinions=[stored(about, "归并")], by=people.insider)
+    log_event(people.insider, "opinion.keep_opinion", stored(about, "采用"))
+    group_opinions("路灯", [stored(about, "归并")], people.insider)
     Item.objects.create(assessment=about, problem="路灯", source="opinion", opinion=stored(about, "整改"))
     for text, state in (("未看", "kept"), ("广告", "quarantined"), ("无关", "set_aside")):
         stored(about, text, state=state)

@@ -17,7 +17,7 @@ from evaluation.cycle.opinion.papers import forum_records, visit_records
 from evaluation.cycle.opinion.queries import counted_opinions, summary
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.result.papers.raised import opinion_summary
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, release_opinion
 from tests.people import People
 
 SignIn = Callable[[Membership], Client]
@@ -56,7 +56,7 @@ def test_deputy_and_papers_get_nothing_and_then_the_released_wording(about, peop
     assert not any("没管路灯" in text for text in passed_on())
     assert actions.release_opinions(assessment=about, opinions=opinions, by=people.insider) == []
     for opinion in opinions:
-        actions.keep_opinion(opinion=opinion, by=people.insider)
+        release_opinion(opinion, people.insider)
     assert all("唐小溪没管路灯" in text and "王桂兰" not in text and "1391234" not in text for text in passed_on())
     assert {opinion.own_words.rstrip("。") for opinion in counted_opinions(about)} == {SAID}
 
@@ -72,7 +72,7 @@ def test_the_name_of_a_voter_delegate_is_marked(about: Assessment, people: Peopl
     people.voter_rep.name, people.voter_rep.group_id = "卞采莲", about.group_id
     people.voter_rep.save()
     opinion = heard(about, people.collector, "这事卞采莲也知道")
-    assert actions.keep_opinion(opinion=opinion, by=people.insider).text == "这事×××也知道"
+    assert release_opinion(opinion, people.insider).text == "这事×××也知道"
 
 
 def test_a_subject_who_is_an_organiser_too_finds_nothing_about_themselves(about, people, signed_in: SignIn) -> None:
@@ -103,7 +103,7 @@ def test_a_reworded_opinion_is_not_imported_again_and_a_long_one_holds_up_no_lis
     made = actions.import_opinions(plan=about.plan, rows=rows, by=people.insider)
     assert [len(opinion.text) for opinion in made] == [len(SAID), len(SAID), 6000]
     for opinion in made:
-        actions.keep_opinion(opinion=opinion, by=people.insider)
+        release_opinion(opinion, people.insider)
     assert actions.import_opinions(plan=about.plan, rows=rows, by=people.insider) == []
 
 
@@ -128,6 +128,6 @@ def test_a_long_text_on_the_form_is_neither_cut_off_nor_lost(about: Assessment, 
 def test_the_place_does_not_give_back_an_address_that_was_masked(about, people, channel, text, place, printed) -> None:
     by = people.insider
     opinion = actions.add_opinion(assessment=about, channel=channel, heard_on=DAY, text=text, place=place, by=by)
-    actions.keep_opinion(opinion=opinion, by=by)
+    release_opinion(opinion, by)
     [record] = [*visit_records(about), *forum_records(about.plan)]
     assert record.place == printed

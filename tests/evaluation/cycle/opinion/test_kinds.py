@@ -14,7 +14,7 @@ from evaluation.cycle.opinion.forms import OpinionForm
 from evaluation.cycle.opinion.sheets.columns import OPINIONS, rows_of
 from evaluation.cycle.rectification.problems.account import account_of
 from evaluation.cycle.result.papers.results import feedback_letter
-from tests.factories import make_assessment, make_plan, make_result
+from tests.factories import make_assessment, make_plan, make_result, release_opinion
 from tests.golden.reading_back import lines_of
 from tests.tabs import Tab
 
@@ -46,7 +46,7 @@ def test_a_general_opinion_is_in_the_letter_and_the_figures_add_up(about, people
             assessment=about, channel="visit", heard_on=date(2026, 11, 8), text=text, nature=nature, by=people.insider
         )
         if text != "未经审核":
-            actions.keep_opinion(opinion=opinion, by=people.insider)
+            release_opinion(opinion, people.insider)
     letter, report = papers(about)
     assert ("今年雨水多" in letter.partition("其他意见")[2], "未经审核" in letter) == (True, False)
     assert "意见3条，其中肯定性意见1条、问题和建议1条、其他意见1条。" in report

@@ -13,9 +13,7 @@ from evaluation.cycle.opinion.actions import (
     add_opinion,
     close_collection,
     close_poster,
-    gather_topic,
     import_opinions,
-    keep_opinion,
     look_up,
     make_poster,
     post_opinion,
@@ -36,7 +34,7 @@ from evaluation.cycle.opinion.rules import FLOOD
 from evaluation.cycle.opinion.states import OpinionState
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.actions import confirm_resolved
-from tests.factories import make_assessment, make_plan, released
+from tests.factories import group_opinions, make_assessment, make_plan, release_opinion, released
 from tests.people import People
 
 DAY = date(2026, 11, 8)
@@ -129,7 +127,7 @@ def test_spam_is_held_and_not_dropped(
     posted = post_opinion(poster=poster, assessment=assessment, text="加微信看 http://x", by=system)
     assert posted.opinion.state == OpinionState.QUARANTINED
     assert summary(assessment) == []
-    keep_opinion(opinion=posted.opinion, by=people.insider)
+    release_opinion(posted.opinion, people.insider)
     assert summary(assessment) == [("加微信看 http://x", 1)]
 
 
@@ -184,7 +182,7 @@ def test_a_wrong_or_late_code_finds_nothing(poster: OpinionPoster, assessment: A
 def test_similar_opinions_become_one_line(assessment: Assessment, people: People) -> None:
     alike = [heard(assessment, people.collector), heard(assessment, people.collector, "路灯坏了一直没人修")]
     heard(assessment, people.collector, "希望多到村里来")
-    gather_topic(assessment=assessment, title="路灯长期无人维修", opinions=alike, by=people.insider)
+    group_opinions("路灯长期无人维修", alike, people.insider)
     assert summary(assessment) == [("路灯长期无人维修", 2), ("希望多到村里来", 1)]
 
 

@@ -17,6 +17,7 @@ from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import summary
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.actions import add_item, hand_in_item, plan_item, return_item
+from tests.evaluation.cycle.opinion.screen import Screen
 from tests.factories import make_assessment, make_plan, released
 from tests.people import People
 
@@ -221,19 +222,20 @@ def test_moderating(assessment: Assessment, people: People, signed_in: SignIn) -
     alike = [heard(assessment, people.collector, text) for text in ("路灯坏了没人修", "路灯坏了一直没人修")]
     poster = make_poster(plan=assessment.plan, assessment=assessment, by=people.insider)
     held = post_opinion(
-        poster=poster, assessment=assessment, text="看 http://x", by=system_membership(people.town)
+        poster=poster, assessment=assessment, text="看 http://x", nature="other", by=system_membership(people.town)
     ).opinion
     browser = signed_in(people.insider)
     page = browser.get(reverse("moderate_opinions", args=[assessment.code])).content.decode()
     assert "待审核意见1条" in page, "said before the collection is closed over it"
-    browser.post(reverse("gather_topic", args=[assessment.code]), {"title": "路灯", "opinions": [o.pk for o in alike]})
-    browser.post(reverse("set_aside_opinion", args=[held.pk]), {"reason": "广告"})
-    assert browser.post(reverse("set_aside_opinion", args=[held.pk]), {"reason": ""}).status_code == 422
+    screen = Screen(browser, assessment)
+    screen.press("save", typed={f"title-{screen.key_of(alike[0])}": "路灯"})
+    screen.press(f"set_aside:{held.pk}")
+    assert Opinion.objects.get(pk=held.pk).state == "set_aside"
     told = signed_in(people.deputy).get(reverse("my_opinions")).content.decode()
     assert "路灯" in told
     assert "柳湾" not in told
     assert "http://x" not in told
-    browser.post(reverse("keep_opinion", args=[held.pk]))
+    screen.press(f"put_back:{held.pk}").press("release_all", typed={f"stands-{held.pk}": "on"})
     held.refresh_from_db()
     assert held.state == "kept"
     assert "待审核意见1条" not in browser.get(reverse("moderate_opinions", args=[assessment.code])).content.decode()
@@ -253,9 +255,8 @@ def test_what_only_a_reader_finds_alike_is_gathered_and_what_was_let_through_by_
     texts = ("办理之后没有回访", "希望多问问群众满不满意", "加微信贷款")
     heard_ones = [heard(assessment, people.collector, text) for text in texts]
     browser = signed_in(people.insider)
-    gather = reverse("gather_topic", args=[assessment.code])
-    browser.post(gather, {"title": "加强回访", "opinions": [opinion.pk for opinion in heard_ones[:2]]})
-    browser.post(gather, {"title": "广告", "opinions": [heard_ones[2].pk], "then": "set_aside"})
+    screen = Screen(browser, assessment).press("new", *heard_ones[:2], typed={"note": "加强回访"})
+    screen.press("set_aside", heard_ones[2], typed={"note": "广告"})
     aside = Opinion.objects.get(pk=heard_ones[2].pk)
     assert (aside.state, aside.state_reason, aside.topic) == ("set_aside", "广告", None)
     told = signed_in(people.deputy).get(reverse("my_opinions")).content.decode()
@@ -273,15 +274,8 @@ def test_a_leader_does_not_moderate_the_own_opinions(people: People, signed_in: 
 
 
 @pytest.mark.slow
-def test_refused_moderation_says_why_and_keeps_the_reason(
-    assessment: Assessment, people: People, signed_in: SignIn
-) -> None:
-    opinion, browser = heard(assessment, people.collector, "路灯坏了"), signed_in(people.colleague)
-    gather = reverse("gather_topic", args=[assessment.code])
-    unticked = browser.post(gather, {"title": "照明不足"})
-    assert unticked.status_code == 422
-    assert "data-errors" in unticked.text
-    assert browser.post(gather, {"opinions": [opinion.pk]}).status_code == 422
+def test_a_refused_reopening_keeps_the_reason(assessment: Assessment, people: People, signed_in: SignIn) -> None:
+    browser = signed_in(people.colleague)
     still_open = browser.post(reverse("reopen_collection", args=[assessment.code]), {"reason": "误点"})
     assert still_open.status_code == 409
     assert 'value="误点"' in still_open.text

@@ -15,7 +15,7 @@ from evaluation.cycle.opinion import actions
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Assessment, Plan
 from tests.evaluation.cycle.opinion.screen import Screen
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, release_opinion
 from tests.people import People
 
 pytestmark = pytest.mark.pages
@@ -41,7 +41,7 @@ def test_sealing_names_an_unread_opinion_and_a_poster_that_takes_more(about: Ass
     assert ("意见" in unread, "海报" in poster) == (True, True)
     assert about.subject.name in unread
     assert about.subject.name in poster
-    actions.keep_opinion(opinion=opinion, by=people.insider)
+    release_opinion(opinion, people.insider)
     actions.close_collection(assessment=about, by=people.insider)
     assert unfinished(about.plan) == before
 
@@ -51,7 +51,7 @@ def test_one_that_waits_in_a_sealed_year_is_still_asked_for_and_answered(
     about: Assessment, people: People, signed_in: SignedIn, client: Client
 ) -> None:
     posted, counted = post(about, people), post(about, people).opinion
-    actions.keep_opinion(opinion=counted, by=people.insider)
+    release_opinion(counted, people.insider)
     Plan.objects.update(state="sealed")
     screen = Screen(signed_in(people.insider), about)
     assert screen.address in [ask.url for ask in asked_of(people.insider)]
@@ -64,7 +64,7 @@ def test_one_that_waits_in_a_sealed_year_is_still_asked_for_and_answered(
     with pytest.raises(Refusal):
         actions.set_aside_opinion(opinion=counted, reason="重复", by=people.insider)
     with pytest.raises(Refusal):
-        actions.keep_opinion(opinion=posted.opinion, by=people.insider)
+        actions.release_opinions(assessment=about, opinions=[posted.opinion], by=people.insider)
 
 
 @pytest.mark.parametrize("channels", [["web"], ["web", "telephone"]])

@@ -16,6 +16,7 @@ from evaluation.cycle.rectification.queries import left_open_before, open_items,
 from evaluation.cycle.result.actions import feed_back
 from evaluation.cycle.result.papers.results import feedback_letter
 from evaluation.cycle.result.presenters.one_result import ResultPage
+from tests.evaluation.cycle.rectification.test_sheets import sheet
 from tests.evaluation.cycle.single.typed import answers, confirming
 from tests.factories import make_assessment, make_plan, make_result
 
@@ -92,14 +93,13 @@ def test_a_measure_is_followed_with_or_without_sign_off(people, sign_off):
 
 
 @pytest.mark.slow
-def test_without_sign_off_the_ledger_takes_a_measure_without_a_deadline(people, signed_in):
+def test_without_sign_off_the_sheet_takes_a_measure_without_a_deadline(people, signed_in):
     about = make_assessment(make_plan(people.town, sign_off=False), people.deputy_mandate)
-    clerk, address = signed_in(people.insider), reverse("record_ledger", args=[about.code])
-    page = clerk.post(address, {"new0-measure": "每月走访"}).text
-    assert ("signed_off_on" in page, '<label for="">' in page) == (False, False)
-    day = timezone.localdate()
-    line = {"new0-problem": "走访偏少", "new0-measure": "每月走访", "new0-responsible": "本人"}
-    assert clerk.post(address, {**line, "planned_on": day, "closed_on": day}).status_code == 302
-    assert (about.items.get().due_on, about.listclosings.count()) == (None, 1)
+    clerk = signed_in(people.insider)
+    tab = sheet(clerk, "measures", about.plan).enter("new0-about", "唐小溪").enter("new0-problem", "走访偏少")
+    assert tab.enter("new0-measure", "每月走访").press().status == 302
+    assert about.items.get().due_on is None
+    assert clerk.post(reverse("close_list", args=[about.code])).status_code == 302
+    assert about.listclosings.count() == 1
     assert "整改中" in clerk.get(reverse("list_of_items", args=[about.code])).text
     assert clerk.get(reverse("item", args=[about.items.get().code])).status_code == 200

@@ -270,16 +270,6 @@ def test_the_letter_prints_a_ballot_comment_once(people):
     assert "".join(lines_of(render(feedback_letter(Result.objects.get())))).count("多到村里走走") == 1
 
 
-def test_a_line_of_a_paper_ledger_answers_what_was_raised(assessment, five, people):
-    typed = {
-        "new0-problem": "通村公路积水",
-        "new0-raised": f"opinion-{five[ROAD].pk}",
-        "listed_on": timezone.localdate(),
-    }
-    sign_in(people.insider).post(reverse("record_ledger", args=[assessment.code]), typed)
-    assert account_of(assessment).counts == ProblemCounts(still_open=1, undecided=4)
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize(("state", "brought"), [("running", True), ("sealed", False)])
 def test_an_upgrade_brings_earlier_answers_and_deadlines_before_the_office(five, people, state, brought):

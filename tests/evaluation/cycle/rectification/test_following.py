@@ -23,9 +23,11 @@ from evaluation.cycle.result.actions import sort_remarks
 from evaluation.cycle.result.models import Result, VoterRemark
 from evaluation.cycle.result.papers.results import feedback_letter
 from tests.evaluation.cycle.rectification.five import CODES, LAMPS, ROAD, WATER, listed, raise_five, solved
+from tests.evaluation.cycle.result.raised.town import row_of
 from tests.factories import make_result
 from tests.golden.reading_back import lines_of
 from tests.people import sign_in
+from tests.tabs import Tab
 
 pytestmark = [pytest.mark.pages, pytest.mark.slow]
 SIGNED = "我是孙建平13700002009，他从不接电话"
@@ -123,14 +125,14 @@ def test_the_draft_of_a_suggestion_follows_too(five, people):
 def test_a_ballot_comment_is_masked_worded_and_withheld_again(assessment, five, people):
     by, result = people.insider, Result.objects.get()
     written = assessment.voter_remarks.create(text=SIGNED, state="quarantined")
-    office, save = sign_in(by), reverse("sort_remarks", args=[assessment.code])
-    page = office.get(reverse("opinion_sheet", args=[assessment.plan.code])).text
-    assert ">他从不接电话</textarea>" in page
+    tab = Tab(sign_in(by), reverse("opinion_sheet", args=[assessment.plan.code]), "page_token")
+    assert ">他从不接电话</textarea>" in tab.response.text
     sort_remarks(result=result, passed_on=[written.pk], problems=[], by=by)
     assert "他从不接电话" in outside(assessment, people)
     assert "我是" not in outside(assessment, people)
-    typed = {"ticks": "sent", "passed_on": written.pk, "problems": written.pk}
-    office.post(save, typed | {f"wording-{written.pk}": "打13700002009总没人接"})
+    tab, row = tab.reopened(), row_of(written)
+    tab.enter(f"{row}-text", "打13700002009总没人接").enter(f"{row}-nature", "问题")
+    assert tab.press().enter(f"{row}-looked", "on").press().status == 302
     written.refresh_from_db()
     assert (written.text, written.original) == ("打×××总没人接", SIGNED)
     assert [words for words in ("孙建平", "13700002009") if words in outside(assessment, people)] == []

@@ -16,11 +16,8 @@ from evaluation.cycle.rectification.catalogue import rectification
 from evaluation.cycle.rectification.models import Item, ListClosing
 from evaluation.cycle.rectification.papers.items import rectify_ledger, rectify_notice, rectify_plan, rectify_report
 from evaluation.cycle.rectification.signers import OFFICE, signers_of
+from tests.evaluation.cycle.rectification.test_sheets import fill, sheet
 
-ROW = {
-    "problem": "答复偏慢", "measure": "三日内答复", "responsible": "唐小溪", "due_on": "2026-12-20",
-    "outcome": "已答复", "reported_on": "2026-12-18", "signed_off_on": "2026-12-21",
-}  # fmt: skip
 MEASURE = {"measure-measure": "每月进站", "measure-responsible": "唐小溪", "measure-due_on": "2026-12-20"}
 
 
@@ -30,34 +27,51 @@ def clerk(assessment, people, signed_in):
         yield signed_in(people.insider)
 
 
-def row(prefix, **changed):
-    return {f"{prefix}-{name}": value for name, value in (ROW | changed).items()}
+def measures(clerk, plan):
+    """Return the sheet of measures, filled in for the listed problem as a paper ledger of December has it."""
+    tab = sheet(clerk, "measures", plan).enter("day", "2026-12-05").enter("due_on", "2026-12-20")
+    return fill(tab, "走访选民偏少", measure="三日内答复")
+
+
+def sign_offs(clerk, plan):
+    """Return the sheet of progress, on which every measure is reported as done and signed off."""
+    tab = sheet(clerk, "progress", plan).enter("day", "2026-12-18").enter("verdict", "signed_off")
+    for item in Item.objects.all():
+        fill(tab, item.problem, text="已答复")
+    return tab.enter("signed_off_on", "2026-12-21")
 
 
 @pytest.mark.slow
-def test_a_finished_paper_ledger_is_entered_on_one_page_after_the_year(assessment, item, people, clerk):
+def test_a_finished_paper_ledger_is_entered_on_the_sheets_after_the_year(assessment, item, clerk):
     Plan.objects.update(state="finished")
-    address = reverse("record_ledger", args=[assessment.code])
-    assert "走访选民偏少" in clerk.get(address, follow=True).text
-    assert clerk.get(address).url == reverse("measures_sheet", args=[assessment.plan.code])
-    typed = {**row("new0"), **row(f"item{item.pk}", lock_version=0), "planned_on": "2026-12-05", "recorded_for": 0}
-    for wrong in (
-        {"new0-reported_on": ""},
-        {"planned_on": ""},
-        {"closed_on": "2026-12-20"},
-        {"closed_on": "2027-03-11"},
-    ):
-        refused = clerk.post(address, typed | wrong)
-        assert (refused.status_code, "三日内答复" in refused.text, Item.objects.count()) == (422, True, 1), wrong
-    scan = SimpleUploadedFile("台账.pdf", b"%PDF-1.4")
-    assert clerk.post(address, typed | {"closed_on": "2026-12-21", "recorded_scans": scan}).status_code == 302
+    tab = measures(clerk, assessment.plan).enter("new0-about", "唐小溪").enter("new0-problem", "答复偏慢")
+    tab.enter("new0-measure", "三日内答复")
+    for day in ("", "2027-03-11"):
+        refused = tab.copy().enter("day", day).press()
+        assert (refused.status, "三日内答复" in refused.text, Item.objects.count()) == (422, True, 1), day
+    assert tab.press().status == 302
+    tab = sign_offs(clerk, assessment.plan)
+    for name, day in (("day", ""), ("signed_off_on", "2026-12-17"), ("signed_off_on", "2027-03-11")):
+        refused = tab.copy().enter(name, day).press()
+        assert (refused.status, "已答复" in refused.text) == (422, True), (name, day)
+    assert tab.press().status == 302
     assert set(Item.objects.values_list("state", "after_sealing")) == {("closed", True)}
-    assert (Scan.objects.count(), ListClosing.objects.get().recording.owner) == (1, "苏映荷")
     ledger = rectify_ledger(assessment.plan)
-    assert [(line.source, line.signer) for line in ledger.items] == [("评议意见", "苏映荷"), ("", "苏映荷")]
+    assert [line.source for line in ledger.items] == ["评议意见", ""]
     assert (rectify_plan(assessment).made_on, ledger.made_on) == (date(2026, 12, 5), date(2026, 12, 21))
     page = clerk.get(reverse("item", args=[item.code])).text
-    assert all(words in page for words in ("代录", "2026年12月18日", "台账.pdf"))
+    assert all(words in page for words in ("代录", "2026年12月18日"))
+
+
+@pytest.mark.slow
+def test_a_sign_off_on_paper_names_the_leader_and_keeps_its_scan(assessment, item, clerk):
+    measures(clerk, assessment.plan).press()
+    sign_offs(clerk, assessment.plan).enter("verdict", "done").press()
+    scan = SimpleUploadedFile("台账.pdf", b"%PDF-1.4")
+    signed = {"recorded_on": "2026-12-21", "recorded_for": 0, "recorded_scans": scan}
+    assert clerk.post(reverse("sign_off_item", args=[item.code]), signed).status_code == 302
+    assert (Scan.objects.count(), rectify_ledger(assessment.plan).items[0].signer) == (1, "苏映荷")
+    assert "台账.pdf" in clerk.get(reverse("item", args=[item.code])).text
 
 
 @pytest.mark.slow
@@ -110,8 +124,8 @@ def test_a_discontinued_item_is_neither_rectified_nor_open(assessment, item, cle
 
 @pytest.mark.slow
 def test_the_ledger_is_no_older_than_its_newest_problem(assessment, item, people, clerk):
-    typed = {**row(f"item{item.pk}", lock_version=0), "planned_on": "2026-12-05", "recorded_for": 0}
-    assert clerk.post(reverse("record_ledger", args=[assessment.code]), typed).status_code == 302
+    assert measures(clerk, assessment.plan).press().status == 302
+    assert sign_offs(clerk, assessment.plan).enter("close").press().status == 302
     assert rectify_ledger(assessment.plan).made_on == date(2026, 12, 21)
     add_item(assessment=assessment, problem="未联系选民", by=people.insider)
     assert rectify_ledger(assessment.plan).made_on == date(2027, 3, 10)

@@ -10,14 +10,14 @@ from django.urls import reverse
 from evaluation.base.core.codes import private_code_digest
 from evaluation.base.core.models import Notice
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.opinion.actions import add_opinion, gather_topic
+from evaluation.cycle.opinion.actions import add_opinion
 from evaluation.cycle.opinion.errors import YearOver
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.rectification.actions import add_item, carry_over_items, confirm_resolved
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.problems.raised import candidates
-from tests.factories import make_assessment, make_plan, make_result, released
+from tests.factories import group_opinions, make_assessment, make_plan, make_result, released
 from tests.people import People
 
 pytestmark = pytest.mark.slow
@@ -55,7 +55,7 @@ def test_an_item_in_other_words_is_found_from_every_opinion_that_was_gathered_la
     assert signed_in(people.insider).post(reverse("add_item", args=[assessment.code]), form).status_code == 302
     item = Item.objects.get()
     assert (item.opinion, item.source) == (first, "opinion")
-    gather_topic(assessment=assessment, opinions=[first, second], title="照明", by=people.insider)
+    group_opinions("照明", [first, second], people.insider)
     assert [found.key for found in candidates(assessment, Item.objects.all())] == []
 
 
@@ -63,7 +63,7 @@ def test_an_item_in_other_words_is_found_from_every_opinion_that_was_gathered_la
 def item(assessment: Assessment, people: People) -> Item:
     """Made of the first of two gathered opinions; `CODE` is that of the second."""
     first, second = heard(assessment, "路灯不亮", people), heard(assessment, "村口太黑", people)
-    gather_topic(assessment=assessment, opinions=[first, second], title="照明", by=people.insider)
+    group_opinions("照明", [first, second], people.insider)
     Opinion.objects.filter(pk=second.pk).update(code_digest=private_code_digest(CODE))
     return add_item(assessment=assessment, problem="照明", raised=first, by=people.insider)
 

@@ -1,9 +1,8 @@
-"""Twelve Word files in one go: read in the background, matched, asked where in doubt, saved and handed in."""
+"""Many Word files in one go: read in the background, matched, and shown on the sheet with each doubt."""
 
 import io
 import zipfile
 from collections.abc import Callable
-from typing import Any
 
 import docx
 import pytest
@@ -14,13 +13,13 @@ from django.urls import reverse
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.report.actions import open_reports, save_draft, submit_report
-from evaluation.cycle.report.forms import OwnersForm
 from evaluation.cycle.report.matching import Doubt
 from evaluation.cycle.report.models import DutyReport, ReportBatch
-from evaluation.cycle.report.owners import DOUBTS, BatchPage
+from evaluation.cycle.report.owners import DOUBTS
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 from tests.replay import replayed
+from tests.tabs import Tab
 from workflows.jobs.run import run_due
 
 pytestmark = pytest.mark.slow
@@ -45,86 +44,75 @@ def word(*paragraphs: str) -> bytes:
     return file.getvalue()
 
 
-def sent(browser: Client, plan: Plan, **files: bytes) -> str:
-    """Send the files and let them be read; the address of the table. `唐小溪_docx` is sent as 唐小溪.docx."""
+def sent(browser: Client, plan: Plan, **files: bytes) -> None:
+    """Send the files and let them be read. `唐小溪_docx` is sent as 唐小溪.docx."""
     documents = [SimpleUploadedFile(".".join(name.rsplit("_", 1)), data) for name, data in files.items()]
     browser.post(reverse("upload_reports", args=[plan.code]), {"documents": documents})
     run_due()
-    return reverse("report_batch", args=[plan.code, ReportBatch.objects.get().pk])
+
+
+def sheet(browser: Client, plan: Plan) -> Tab:
+    return Tab(browser, reverse("report_sheet", args=[plan.code]), "page_token")
+
+
+def received(name: str) -> str:
+    """Return the name of the cell that says what this deputy handed in."""
+    return f"row{DutyReport.objects.get(assessment__mandate__deputy__name=name).pk}-received"
 
 
 def text_of(name: str) -> str:
     return DutyReport.objects.get(assessment__mandate__deputy__name=name).text
 
 
-def chosen(batch: ReportBatch, **names: str) -> dict[str, Any]:
-    """What the person chooses in the table: file name without ending → deputy."""
-    fields = {}
-    for file in batch.files.all():
-        who = names[file.name.split(".")[0]]
-        report = DutyReport.objects.filter(assessment__mandate__deputy__name=who).first()
-        fields[f"file-{file.pk}"] = str(report.pk) if report else who
-    return fields
-
-
-def test_clear_files_are_saved_and_handed_in_at_once(plan: Plan, people: People, signed_in: SignIn) -> None:
+def test_files_are_matched_by_their_name_or_their_text(plan: Plan, people: People, signed_in: SignIn) -> None:
     browser = signed_in(people.insider)
-    address = sent(browser, plan, 唐小溪_docx=word("走访选民。"), 报告_docx=word("述职报告", "苏映荷", "参加视察。"))
-    assert browser.get(address).url == reverse("report_sheet", args=[plan.code])
-    assert "全部文件都已对应到代表" in browser.post(address).text
-    given = chosen(ReportBatch.objects.get(), 唐小溪="唐小溪", 报告="苏映荷")
-    assert {
-        field.name: field.initial for field in OwnersForm(page=BatchPage(ReportBatch.objects.get()))
-    }.items() >= given.items()
-    told = browser.post(address, given | {"then": "hand_in"}, follow=True).content.decode()
-    assert "已保存2份报告" in told
-    assert "其中2份已提交" in told
-    assert set(DutyReport.objects.exclude(draft="").values_list("state", flat=True)) == {"submitted"}
+    sent(browser, plan, 唐小溪_docx=word("走访选民。"), 报告_docx=word("述职报告", "苏映荷", "参加视察。"))
+    tab = sheet(browser, plan)
+    assert (tab[received("唐小溪")], tab[received("苏映荷")]) == (["唐小溪.docx"], ["报告.docx"])
+    assert tab.press().status == 302
+    assert (text_of("唐小溪"), "参加视察。" in text_of("苏映荷")) == ("走访选民。", True)
+    assert DutyReport.objects.filter(state__in=["submitted", "accepted"]).count() == 2
     assert not ReportBatch.objects.exists()
 
 
 def test_doubtful_and_refused_files_say_why(plan: Plan, people: People, signed_in: SignIn) -> None:
     browser = signed_in(people.insider)
-    address = sent(
-        browser, plan, 无名_docx=word("走访选民。"), 照片_docx=b"\x89PNG\r\n\x1a\n" + b"\0" * 99, 空_docx=b""
-    )
-    page = browser.post(address).content.decode()
-    for words in ("没有找到代表姓名", "照片或PDF", "文件是空的", "有1个文件拿不准"):
-        assert words in page
-    file = ReportBatch.objects.get().files.get(name="无名.docx")
-    assert browser.post(address, {f"file-{file.pk}": ""}).status_code == 422
-    assert browser.post(address, {f"file-{file.pk}": "skip"}).status_code == 302
-    assert not DutyReport.objects.exclude(draft="").exists()
+    sent(browser, plan, 无名_docx=word("走访选民。"), 照片_docx=b"\x89PNG\r\n\x1a\n" + b"\0" * 99, 空_docx=b"")
+    tab = sheet(browser, plan)
+    for words in ("没有找到代表姓名", "照片或PDF", "文件是空的"):
+        assert words in tab.text
+    tab.press()
+    assert set(DutyReport.objects.values_list("state", flat=True)) == {"drafting"}
 
 
-def test_two_files_for_one_deputy_are_refused(plan: Plan, people: People, signed_in: SignIn) -> None:
+def test_neither_of_two_files_for_one_deputy_is_proposed(plan: Plan, people: People, signed_in: SignIn) -> None:
     browser = signed_in(people.insider)
-    address = sent(browser, plan, 唐小溪一_docx=word("一稿"), 唐小溪_docx=word("二稿"))
-    given = chosen(ReportBatch.objects.get(), 唐小溪一="唐小溪", 唐小溪="唐小溪")
-    assert "请只保留一个" in browser.post(address, given).content.decode()
+    sent(browser, plan, 唐小溪述职报告_docx=word("一稿"), 唐小溪_docx=word("二稿"))
+    tab = sheet(browser, plan)
+    assert (str(DOUBTS[Doubt.TWO_FILES]) in tab.text, tab[received("唐小溪")]) == (True, [""])
+    tab.press()
     assert text_of("唐小溪") == ""
 
 
-def test_one_over_the_limit_is_saved_and_does_not_stop_the_others(
+def test_one_over_the_limit_is_marked_and_does_not_stop_the_others(
     plan: Plan, people: People, signed_in: SignIn
 ) -> None:
     browser = signed_in(people.insider)
-    address = sent(browser, plan, 唐小溪_docx=word("字" * 31), 苏映荷_docx=word("参加视察。"))
-    given = chosen(ReportBatch.objects.get(), 唐小溪="唐小溪", 苏映荷="苏映荷") | {"then": "hand_in"}
-    told = browser.post(address, given, follow=True).content.decode()
-    assert "其中1份已提交" in told
-    assert "唐小溪：" in told
-    assert text_of("唐小溪") == "字" * 31
+    sent(browser, plan, 唐小溪_docx=word("字" * 31), 苏映荷_docx=word("参加视察。"))
+    tab = sheet(browser, plan)
+    assert "超出1字" in tab.text
+    assert tab.enter("decision", "later").press().status == 302
+    assert (text_of("唐小溪"), text_of("苏映荷")) == ("字" * 31, "参加视察。")
 
 
 def test_a_report_that_was_handed_in_is_not_replaced(plan: Plan, people: People, signed_in: SignIn) -> None:
     report = DutyReport.objects.get(assessment__mandate=people.deputy_mandate)
     submit_report(report=save_draft(report=report, text="原稿", lock_version=0, by=people.deputy), by=people.deputy)
     browser = signed_in(people.insider)
-    address = sent(browser, plan, 唐小溪_docx=word("新稿"))
-    assert "唐小溪的报告不能再改" in browser.post(address).content.decode()
-    file = ReportBatch.objects.get().files.get()
-    assert browser.post(address, {f"file-{file.pk}": str(report.pk)}).status_code == 422
+    sent(browser, plan, 唐小溪_docx=word("新稿"))
+    tab = sheet(browser, plan)
+    assert "唐小溪的报告不能再改" in tab.text
+    browser.post(tab.address, dict(tab.entries()) | {received("唐小溪"): "唐小溪.docx"})
     assert text_of("唐小溪") == "原稿"
 
 
@@ -148,13 +136,15 @@ def test_a_zip_is_read_file_by_file(
 
 
 def test_nobody_else_sees_the_files(plan: Plan, people: People, signed_in: SignIn) -> None:
-    address = sent(signed_in(people.insider), plan, 唐小溪_docx=word("走访选民。"))
+    sent(signed_in(people.insider), plan, 唐小溪_docx=word("走访选民。"))
+    assert "唐小溪.docx" not in signed_in(people.colleague).get(reverse("report_sheet", args=[plan.code])).text
+    address = reverse("batch_progress", args=[plan.code, ReportBatch.objects.get().pk])
     assert signed_in(people.colleague).get(address).status_code == 403
     assert signed_in(people.stranger).get(address).status_code == 404
 
 
-def test_a_file_for_an_accepted_report_is_not_called_unmatched_and_keeps_its_doubt(plan, people, signed_in):
-    DutyReport.objects.update(state="accepted")
+def test_a_file_for_an_accepted_report_keeps_its_doubt(plan, people, signed_in):
+    DutyReport.objects.filter(assessment__mandate=people.deputy_mandate).update(state="accepted")
     browser = signed_in(people.insider)
-    page = browser.post(sent(browser, plan, 唐小溪_docx=word("走访选民。", "述职人：苏映荷"))).text
-    assert ("拿不准" in page, "不能再改" in page, str(DOUBTS[Doubt.CONTRADICTION]) in page) == (False, True, True)
+    sent(browser, plan, 唐小溪_docx=word("走访选民。", "述职人：苏映荷"))
+    assert str(DOUBTS[Doubt.CONTRADICTION]) in sheet(browser, plan).text

@@ -19,6 +19,7 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.report.actions import accept_report, extend_report, open_report, save_draft, submit_report
 from evaluation.cycle.report.errors import OverLimit, UnderMinimum
 from evaluation.cycle.report.papers import duty_report
+from tests.evaluation.cycle.report.test_batches import sheet
 from tests.factories import make_assessment, make_plan
 from tests.people import join
 
@@ -122,10 +123,8 @@ def test_a_review_is_recorded_for_the_leader_but_not_before_the_submission(repor
 @pytest.mark.slow
 def test_many_paper_reports_are_recorded_at_once(report, people, signed_in):
     plan = report.assessment.plan
-    other = open_report(assessment=make_assessment(plan, people.other_mandate), by=people.insider)
-    page = reverse("record_paper_reports", args=[plan.code])
-    assert signed_in(people.insider).get(page).url == reverse("report_sheet", args=[plan.code])
-    signed_in(people.insider).post(page, {"reports": [report.pk, other.pk], "recorded_on": ago(3)})
+    open_report(assessment=make_assessment(plan, people.other_mandate), by=people.insider)
+    sheet(signed_in(people.insider), plan).enter("received", "paper").enter("day", str(ago(3))).press()
     assert {(entry.owner, entry.happened_on) for entry in Recording.objects.all()} == {
         ("唐小溪", ago(3)),
         ("阿依古丽·买买提", ago(3)),

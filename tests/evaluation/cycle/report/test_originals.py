@@ -18,7 +18,7 @@ from evaluation.cycle.report import actions
 from evaluation.cycle.report.errors import HasOriginal, NoAddedOriginal
 from evaluation.cycle.report.models import ReportOriginal
 from tests.evaluation.cycle.archive.signed import files_in
-from tests.evaluation.cycle.report.test_batches import word
+from tests.evaluation.cycle.report.test_batches import sent, sheet, word
 from tests.factories import make_assessment, make_plan, make_result
 
 pytestmark = pytest.mark.slow
@@ -51,16 +51,17 @@ def seal(report, people):
     return {name: data for name, data in files.items() if "述职报告" in name}, files["归档目录.csv"].decode()
 
 
-@pytest.mark.parametrize("road", ["editor", "batch"])
+@pytest.mark.parametrize("road", ["editor", "sheet"])
 def test_the_file_is_what_readers_download_and_the_archive_files(report, people, signed_in, road):
     plan, code = report.assessment.plan, report.assessment.code
     if road == "editor":
         upload(report, people.deputy)
+        accept(report, people)
     else:
-        batch = actions.store_files(plan=plan, files=[("我的报告.docx", FIRST)], by=people.insider)
-        actions.read_files(batch=batch, progress=lambda *_: None)
-        actions.take_batch(batch=batch, chosen={batch.files.get(): report}, hand_in=False, by=people.insider)
-    accept(report, people)
+        clerk = signed_in(people.insider)
+        sent(clerk, plan, 我的报告_docx=FIRST)
+        sheet(clerk, plan).enter(f"row{report.pk}-received", "我的报告.docx").press()
+        actions.accept_report(report=report, by=people.colleague)
     address, deputy = reverse("report_original", args=[code, ReportOriginal.objects.get().pk]), signed_in(people.deputy)
     assert address in deputy.get(reverse("report", args=[code])).text
     assert deputy.get(address).getvalue() == FIRST

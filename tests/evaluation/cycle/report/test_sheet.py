@@ -17,11 +17,10 @@ from evaluation.cycle.report import actions
 from evaluation.cycle.report.models import DutyReport, ReportBatch, ReportOriginal, ReportReview
 from tests.documents.compoundfiles import compound
 from tests.documents.wordfiles import zipped
-from tests.evaluation.cycle.report.test_batches import sent, word
+from tests.evaluation.cycle.report.test_batches import sent, sheet, word
 from tests.factories import make_assessment, make_plan
 from tests.golden.reading_back import lines_of
 from tests.people import make_deputy
-from tests.tabs import Tab
 
 pytestmark = pytest.mark.slow
 SHORT, LONG, PDF = word("走访选民。"), word("字" * 35), b"%PDF-1.4 signed"
@@ -40,10 +39,6 @@ def plan(people):
 @pytest.fixture
 def clerk(people, signed_in):
     return signed_in(people.insider)
-
-
-def sheet(browser, plan):
-    return Tab(browser, reverse("report_sheet", args=[plan.code]), "page_token")
 
 
 def report(place):

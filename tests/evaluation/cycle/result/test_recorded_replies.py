@@ -15,7 +15,7 @@ from evaluation.cycle.archive.actions import file_papers
 from evaluation.cycle.archive.models import Paper
 from evaluation.cycle.result.actions import acknowledge_result, answer_objection, feed_back, raise_objection
 from evaluation.cycle.result.errors import LateObjection, WrongState
-from evaluation.cycle.result.models import Result, VoterRemark
+from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.papers.results import feedback_letter, objection_answer
 from evaluation.cycle.result.queries import last_day_to_object, objection_due
 from evaluation.cycle.result.todos import is_final
@@ -117,17 +117,13 @@ def test_a_scanned_objection_needs_no_text_and_is_read_by_few(result, people, si
 
 @pytest.mark.slow
 def test_no_button_of_the_office_loses_what_was_typed(result, people, signed_in):
-    remark = VoterRemark.objects.create(assessment=result.assessment, text="多走访", state="withheld")
     clerk = signed_in(people.insider)
-    page = clerk.post(url("sort_remarks", result), {"ticks": "sent", "text": "履职扎实"})
-    assert ("履职扎实" in page.text, Result.objects.get().state) == (True, "graded")
     raise_objection(result=told(result, people, 1), text="票数有误", by=people.deputy)
     page = clerk.post(url("write_letter", result), {"text": "履职扎实", "answer": "已复核"})
     assert ("已复核" in page.text, Result.objects.get().state) == (True, "disputed")
-    both = {"text": "履职很扎实", "answer": "已复核", "ticks": "sent", "passed_on": remark.pk}
+    both = {"text": "履职很扎实", "answer": "已复核"}
     clerk.post(url("answer_objection", result), both)
     assert Result.objects.values_list("state", "feedback_text").get() == ("answered", "履职很扎实")
-    assert VoterRemark.objects.get().state == "passed_on"
 
 
 @pytest.mark.slow

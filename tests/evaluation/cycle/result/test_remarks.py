@@ -17,7 +17,9 @@ from evaluation.cycle.result.models import Result, VoterRemark
 from evaluation.cycle.result.papers.results import feedback_letter
 from evaluation.cycle.result.raised.gathering import problems_raised
 from tests.evaluation.cycle.meeting.hall import Hall
+from tests.evaluation.cycle.result.raised.town import row_of
 from tests.golden.reading_back import lines_of
+from tests.tabs import Tab
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]
 
@@ -65,10 +67,12 @@ def test_a_remark_that_names_somebody_waits_for_the_office(
     page = reverse("result", args=[result.assessment.code])
     assert somebody not in signed_in(here.people.deputy).get(page).content.decode()
     office = signed_in(here.people.insider)
-    assert f"<mark>{somebody}</mark>" in office.get(reverse("opinion_sheet", args=[here.plan.code])).text
-    walk = VoterRemark.objects.get(text="多到村里走走")
-    ticked = {"passed_on": [walk.pk], "problems": [walk.pk]}
-    assert office.post(reverse("sort_remarks", args=[result.assessment.code]), ticked).status_code == 302
+    tab = Tab(office, reverse("opinion_sheet", args=[here.plan.code]), "page_token")
+    assert f"<mark>{somebody}</mark>" in tab.response.text
+    walk, naming = (row_of(VoterRemark.objects.get(text__contains=words)) for words in ("多到村里走走", "路灯问题"))
+    tab.enter(f"{walk}-nature", "问题").enter(f"{walk}-outcome", "通过")
+    tab.enter(f"{naming}-outcome", "不转告").enter(f"{naming}-reason", "涉及他人")
+    assert tab.press().status == 302
     assert problems_raised([result.assessment]) == {result.assessment_id: ["多到村里走走"]}
     assert ("多到村里走走" in letter(result), somebody in letter(result), "未予转告" in letter(result)) == (
         True, False, False,

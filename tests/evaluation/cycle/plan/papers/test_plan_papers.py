@@ -6,7 +6,7 @@ import time_machine
 from documents.papers import render
 from documents.statements.result import votes_words
 from evaluation.cycle.archive.catalogue import entries
-from evaluation.cycle.opinion.actions import OpinionRow, add_opinion, gather_topic, import_opinions
+from evaluation.cycle.opinion.actions import OpinionRow, add_opinion, import_opinions
 from evaluation.cycle.opinion.papers import forum_records, opinion_form, visit_records
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.papers.days import span_words
@@ -17,7 +17,7 @@ from evaluation.cycle.rectification.papers.items import open_items_before, recti
 from evaluation.cycle.report.actions import open_report, save_draft
 from evaluation.cycle.report.papers import duty_report
 from evaluation.cycle.result.papers.raised import opinion_summary
-from tests.factories import make_assessment, make_plan, released
+from tests.factories import group_opinions, make_assessment, make_plan, released
 from tests.golden.reading_back import lines_of
 from tests.people import People
 
@@ -118,7 +118,7 @@ def test_the_papers_about_one_deputy_render(people: People) -> None:
         )
         for channel in ("visit", "forum")
     ]
-    gather_topic(assessment=assessment, title="路灯", opinions=heard, by=people.insider)
+    group_opinions("路灯", heard, people.insider)
     summary = opinion_summary(assessment)
     assert [(line.title, line.count, line.channels, line.problem) for line in summary.topics] == [
         ("路灯", 2, "走访1、座谈会1", True)

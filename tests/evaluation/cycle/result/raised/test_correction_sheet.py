@@ -16,7 +16,7 @@ from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import summary
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.result.papers.raised import opinion_summary
-from tests.factories import make_assessment, make_plan
+from tests.factories import group_opinions, make_assessment, make_plan, release_opinion
 from tests.tabs import Tab
 
 pytestmark = [pytest.mark.pages, pytest.mark.slow]
@@ -32,7 +32,7 @@ def entered(about, text, by, day=8):
     opinion = actions.add_opinion(
         assessment=about, channel="visit", heard_on=date(2026, 11, day), text=text, nature="problem", by=by
     )
-    return actions.keep_opinion(opinion=opinion, by=by)
+    return release_opinion(opinion, by)
 
 
 @pytest.fixture
@@ -71,7 +71,7 @@ def test_a_name_in_corrected_words_is_settled_first(two, people, opens):
 
 def test_what_rectification_is_based_on_stays(two, people, opens):
     cited, grouped, free = (entered(two[0], text, people.insider) for text in ("路灯不亮", "路灯坏了", "常停水"))
-    actions.gather_topic(assessment=two[0], title="照明", opinions=[cited, grouped], by=people.insider)
+    group_opinions("照明", [cited, grouped], people.insider)
     Item.objects.create(assessment=two[0], problem="照明", source="opinion", opinion=cited)
     moved = opens()
     for opinion in (cited, free):

@@ -8,6 +8,7 @@ from evaluation.cycle.opinion.errors import NotStanding
 from evaluation.cycle.opinion.queries import summary
 from evaluation.cycle.result.raised.actions import reword_raised
 from tests.evaluation.cycle.result.raised.three_ways import opinion, raised, three_ways
+from tests.factories import group_opinions
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]
 
@@ -38,6 +39,6 @@ def test_a_new_wording_holds_for_all_that_says_the_same(hall):
 def test_a_group_stands_under_its_new_wording_alone(hall):
     here = hall("county", stages=["opinions"])
     about, both = here.assessments[0], [opinion(here, "我家水浑"), opinion(here, "常停水")]
-    actions.gather_topic(assessment=about, title="关于生活用水的意见", opinions=both, by=here.by)
+    group_opinions("关于生活用水的意见", both, here.by)
     reword_raised(assessment=about, origin=both[0], text="供水不稳，水质浑浊", by=here.by)
     assert [entry.wording for entry in raised(here)] == ["供水不稳，水质浑浊"] * 2

@@ -53,3 +53,9 @@ class Town:
 
     def letter(self, about=None, number=1):
         return "\n".join(lines_of(render(self.facts(about, number))))
+
+
+def row_of(comment):
+    """Return the prefix of a ballot comment's cells on the sheet."""
+    listed = everything_raised([comment.assessment_id])[comment.assessment_id]
+    return next(f"row{raised.key}" for raised in listed if raised.origin == comment)

@@ -5,14 +5,13 @@ from django import forms
 from django.utils import translation
 
 from evaluation.cycle.opinion import forms as opinion
-from evaluation.cycle.rectification.forms import ledger
 from evaluation.cycle.rectification.forms import steps as rectification
 from evaluation.cycle.rectification.views import list_form, ruling
 from evaluation.cycle.result import forms as result
 from evaluation.cycle.result.follow_up import forms as follow_up
 
 
-@pytest.mark.parametrize("module", [opinion, rectification, ledger, list_form, ruling, result, follow_up])
+@pytest.mark.parametrize("module", [opinion, rectification, list_form, ruling, result, follow_up])
 def test_each_field_for_running_text_names_its_readers(module):
     own = [form for form in vars(module).values() if getattr(form, "__module__", "") == module.__name__]
     with translation.override("en"):

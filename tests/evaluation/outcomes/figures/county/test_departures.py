@@ -9,10 +9,7 @@ from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.result.models import Result
 from evaluation.outcomes.figures.county.tables import offices_table, offices_under_share
 from evaluation.outcomes.figures.returns.contents import LevelFigures
-from tests.evaluation.outcomes.figures.county.test_nothing_low import papers
-from tests.evaluation.outcomes.figures.county.test_one_coverage import County
-from tests.evaluation.outcomes.figures.county.test_towns_deputies import newcomer
-from tests.evaluation.outcomes.figures.county.test_what_leaves import votes
+from tests.evaluation.outcomes.figures.county.office import County, newcomer, papers, votes
 from tests.factories import make_assessment, make_plan, make_result
 
 pytestmark = pytest.mark.slow

@@ -4,7 +4,6 @@ import io
 
 import pytest
 from django.urls import reverse
-from django.utils import timezone
 from openpyxl import load_workbook
 
 from evaluation.base.roster.models import Congress, Term
@@ -21,11 +20,6 @@ from tests.people import make_deputy, sign_in
 
 pytestmark = pytest.mark.slow
 VOTES = (("优秀", 17), ("称职", 7))
-
-
-@pytest.fixture
-def year():
-    return timezone.localdate().year
 
 
 @pytest.fixture

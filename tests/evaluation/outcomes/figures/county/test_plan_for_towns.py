@@ -1,4 +1,4 @@
-"""A county's plan that its towns carry out."""
+"""A county sends a plan down, and its towns carry it out."""
 
 import re
 from datetime import date

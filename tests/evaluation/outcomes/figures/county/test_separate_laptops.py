@@ -1,4 +1,4 @@
-"""A plan goes down and the returns come up between data folders that share nothing. One site gives the same sum."""
+"""A plan and its returns travel between separate data folders, and give the same sum as on one site."""
 
 import json
 import shutil

@@ -7,9 +7,7 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.states import PlanState
 from evaluation.outcomes.figures.county.tables import offices_table
 from evaluation.outcomes.figures.returns.contents import LevelFigures, UnnamedTotal
-from tests.evaluation.outcomes.figures.county.test_nothing_low import papers
-from tests.evaluation.outcomes.figures.county.test_one_coverage import County
-from tests.evaluation.outcomes.figures.county.test_what_leaves import votes
+from tests.evaluation.outcomes.figures.county.office import County, papers, votes
 from tests.factories import make_plan
 
 pytestmark = pytest.mark.slow

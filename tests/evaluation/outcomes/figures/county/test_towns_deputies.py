@@ -11,10 +11,8 @@ from evaluation.outcomes.figures.county.tables import offices_table, offices_und
 from evaluation.outcomes.figures.returns.contents import LevelFigures
 from evaluation.outcomes.succession.actions.seats import record_by_election
 from tests.evaluation.cycle.single.typed import words_in
-from tests.evaluation.outcomes.figures.county.test_nothing_low import papers
-from tests.evaluation.outcomes.figures.county.test_one_coverage import County
+from tests.evaluation.outcomes.figures.county.office import County, newcomer, papers
 from tests.factories import make_plan
-from tests.people import make_deputy
 
 pytestmark = pytest.mark.slow
 HOMES = {"青禾镇": (0, 3, 4, 5), "白石镇": (1, 6, 7, 8, 9, 10), "区直": (2, 11)}
@@ -90,13 +88,6 @@ def test_the_rosters_row_has_no_more_reports_than_deputies(county, people):
     county.gets(people.town, LevelFigures("district", 4, 1), names=(3,))
     county.gets(people.neighbour, LevelFigures("district", 6, 1), names=(6,))
     assert cells(county)["未计入各单位的区人大代表"] == [2, None, None, None, None]
-
-
-def newcomer(county, people, township):
-    seat = make_deputy(people.district, county.seats[0].term, "代表12", level="district")
-    Mandate.objects.filter(pk=seat.pk).update(started_on=timezone.localdate())
-    Deputy.objects.filter(pk=seat.deputy_id).update(township=township)
-    county.seats.append(seat)
 
 
 @pytest.mark.parametrize("leaver", [0, 3])

@@ -17,9 +17,9 @@ from evaluation.outcomes.figures.returns.contents import (
     NamedResult,
     UnnamedTotal,
 )
-from tests.evaluation.outcomes.figures.county.test_one_coverage import County
-from tests.evaluation.outcomes.figures.returns.test_after_confirming import calls, confirms, counted, names, sends
-from tests.evaluation.outcomes.figures.returns.test_way_in import save
+from tests.evaluation.outcomes.figures.county.office import County
+from tests.evaluation.outcomes.figures.returns.lists import calls, confirms, counted, names, sends
+from tests.evaluation.outcomes.figures.returns.uploads import save
 from tests.tables import workbook
 
 pytestmark = pytest.mark.slow

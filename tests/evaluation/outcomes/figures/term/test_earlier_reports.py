@@ -1,4 +1,4 @@
-"""The office's own list of earlier reports: how it is read, saved, replaced and undone."""
+"""The office's own list of earlier reports is read, saved, replaced and undone."""
 
 from dataclasses import replace
 from datetime import date
@@ -14,9 +14,12 @@ from evaluation.base.roster.actions import import_roster
 from evaluation.base.roster.comparing import preview_of
 from evaluation.base.roster.importing.read_for import read_for
 from evaluation.base.roster.models import Deputy, PriorReport
+from evaluation.base.roster.states import Level
 from evaluation.base.roster.wording import reason_of
 from evaluation.base.table_reader.records import read_records
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.presenters.choosing import Choosing
+from evaluation.cycle.plan.selection.proposal import proposal
 from evaluation.cycle.plan.states import PlanState
 from evaluation.outcomes.appraisal.actions import outcomes_in
 from evaluation.outcomes.appraisal.presenters.file_year import Summary
@@ -25,15 +28,10 @@ from evaluation.outcomes.appraisal.sheets.columns import EARLIER_RESULTS
 from evaluation.outcomes.figures.importers import ReportsImporter
 from evaluation.outcomes.figures.term.columns import REPORTS
 from tests.evaluation.base.roster.importing.test_table_imports import confirm, undo, upload
+from tests.evaluation.outcomes.figures.term.office import AGAIN, HEAD, LIST, VOTES, send
 from tests.factories import make_assessment, make_plan, make_result
+from tests.people import make_deputy
 from workflows.rehearsal.earlier_reports import bring_in_earlier_reports
-
-HEAD = "年度,姓名,述职日期,参评人数,满意,基本满意,不满意,评议结果,存在问题,整改情况\n"
-LIST = HEAD + "2025,唐小溪,2025-10-15,30,12,10,8,基本满意,联系选民不够经常,未完成\n2025,苏映荷,,,,,,满意,,"
-
-
-def send(browser, text):
-    return confirm(browser, upload(browser, reverse("import_reports"), "table", text))
 
 
 @pytest.mark.parametrize(
@@ -215,35 +213,6 @@ def test_the_demonstration_brings_in_earlier_years(people):
     assert set(PriorReport.objects.filter(is_listed=True).values_list("year", flat=True)) == {2022, 2023, 2024}
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(("words", "choice"), [("不够经常", None), ("不多", 0), ("不多", 1)])
-def test_the_office_says_whether_other_words_are_a_finished_problem(people, signed_in, words, choice):
-    office, reports = signed_in(people.insider), people.deputy_mandate.prior_reports
-    send(office, LIST)
-    reports.update(is_settled=True, is_dropped=True)
-    preview = upload(office, reverse("import_reports"), "table", LIST.replace("不够经常", words).replace("-15", "-16"))
-    questions = office.get(preview).context["page"].value_questions
-    assert len(questions) == (choice is not None)
-    office.post(preview, {question.key: question.choices[choice][0] for question in questions})
-    office.post(preview, {"replace": office.get(preview).context["page"].replacement.digest})
-    assert (reports.get().problem, reports.get().has_open_problem) == (f"联系选民{words}", choice == 1)
-    undo(office)
-    assert (reports.get().problem, reports.get().has_dropped_problem) == ("联系选民不够经常", True)
-
-
-def test_an_answer_about_one_wording_is_not_proposed_for_another(people, signed_in):
-    send(signed_in(people.insider), LIST)
-    people.deputy_mandate.prior_reports.update(is_settled=True)
-    files = (LIST.replace("不够经常", "很少" * 40 + end).encode() for end in "甲乙")
-    assert len({ReportsImporter(people.insider).read(file).warnings[0].facts["question"] for file in files}) == 2
-
-
-@pytest.mark.parametrize(("words", "is_told"), [("1.走访少；2.路不平", True), ("1.5公里的路不平", False)])
-def test_the_preview_says_that_several_problems_in_a_cell_are_one_item(people, words, is_told):
-    reading = ReportsImporter(people.insider).read(LIST.replace("联系选民不够经常", words).encode())
-    assert ["按一项" in reason_of(warning) for warning in reading.warnings] == [True] * is_told
-
-
 @pytest.mark.parametrize("state", ["第2项已完成，第1项未完成", "部分完成", "第2项已完成"])
 def test_the_lists_words_on_what_is_done_stand_with_an_open_problem(people, signed_in, state):
     office = signed_in(people.insider)
@@ -254,3 +223,71 @@ def test_the_lists_words_on_what_is_done_stand_with_an_open_problem(people, sign
     expected = f"联系选民不够经常（原表整改情况：{state}）"
     assert expected in office.get(reverse("term_table")).text
     assert expected in TermChange(people.insider).sheet()[1][0]
+
+
+@pytest.mark.parametrize("word", ["选民意见", "意见建议", "选民意见建议"])
+def test_opinions_beside_their_state_are_the_problem(word):
+    def problem(heading, cells):
+        (record,) = read_records(f"姓名,年度,结果,{heading}\n柳承安,2024,满意,{cells}".encode(), REPORTS).records
+        return record.values["problem"]
+
+    assert problem(f"{word},整改情况", "路灯不亮,正在整改") == "路灯不亮"
+    assert problem(f"{word},存在问题,整改情况", "很热心,走访少,正在整改") == "走访少"
+    assert problem(word, "很热心") == ""
+
+
+def test_a_month_without_a_day_and_a_deputy_who_has_left_are_spoken_of(people):
+    rows = "2025,唐小溪,2025年9月,,,,,满意,,\n2025,苏映荷,2025年9月,,,,,满意,,\n2025,钱有福,,,,,,满意,,"
+    reading = ReportsImporter(people.insider).read((HEAD + rows).encode())
+    (month,), (absent,) = map(reason_of, reading.warnings), reading.errors
+    assert "2025年9月" in month
+    assert absent.facts["choices"].startswith("已离任，补入名册，任职至2025年\n")
+
+
+@pytest.mark.parametrize(
+    ("cells", "rules", "again"),
+    [
+        ("30,10,12,4,4,", {}, False),
+        ("30,10,11,5,4,", {}, False),
+        ("30,10,10,6,4,", {}, True),
+        ("30,,,,4,", {}, False),
+        (",,,,,基本称职", {}, True),
+        ("30,10,10,6,4,称职", {}, False),
+        ("30,10,10,6,4,", {"after_poor": ["talk"]}, False),
+    ],
+)
+def test_an_imported_result_that_is_poor_brings_a_new_report(people, signed_in, cells, rules, again):
+    send(signed_in(people.insider), f"{VOTES}2025,唐小溪,{cells}")
+    plan = make_plan(people.town, **AGAIN | rules)
+    assert (people.deputy_mandate.pk in Choosing(plan, people.insider).chosen) == again
+
+
+def test_nobody_learns_their_own_imported_result_from_the_list(people, signed_in):
+    send(signed_in(people.insider), f"{VOTES}2025,苏映荷,,,,,,不称职")
+    plan = make_plan(people.town, **AGAIN)
+    choosers = [Choosing(plan, reader) for reader in (people.insider, people.colleague)]
+    assert [(bool(page.again), people.leader_mandate.pk in page.chosen) for page in choosers] == [
+        (True, True), (False, False),
+    ]  # fmt: skip
+
+
+@pytest.mark.parametrize(("share", "at_least", "proposed"), [("1/3", False, 3), ("1/3", True, 4), ("", False, 2)])
+def test_the_years_share_is_proposed_although_the_deadline_needs_fewer(people, share, at_least, proposed):
+    people.term.started_on = date(2026, 1, 12)
+    people.term.save()
+    for name in "甲乙丙丁戊己庚辛壬癸"[people.term.mandates.count() :]:
+        make_deputy(people.town, people.term, f"柳{name}")
+    people.term.mandates.update(group=None, level=Level.TOWN)
+    coverage = {"every_years": 5, "once_a_term": True, "share_a_year": share, "at_least": at_least}
+    plan = make_plan(people.town, coverage=coverage)
+    plan.term = people.term
+    assert (proposal(plan).size, len(proposal(plan).chosen)) == (10, proposed)
+
+
+def test_a_problem_that_was_imported_as_done_is_listed_under_all_and_not_denied(people, signed_in):
+    office = signed_in(people.insider)
+    send(office, "年度,姓名,结果,存在问题,整改情况\n2025,唐小溪,满意,走访少,已整改")
+    assert "走访少" not in office.get(reverse("list_items")).text
+    card = office.get(reverse("list_items"), {"show": "all"}).text.partition("走访少")[2].partition("</li>")[0]
+    assert ("state ok" in card, "<button" in card) == (True, False)
+    assert "系统未统计此项" in office.get(reverse("own_return"), {"year": 2025}).text

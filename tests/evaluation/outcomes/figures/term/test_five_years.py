@@ -1,4 +1,4 @@
-"""Five years, two of them imported, then a change of term. Page, Excel, Word and duty file equal an account by hand."""
+"""The papers of a term of five years, two of them imported, equal an account made by hand."""
 
 from datetime import date
 from io import BytesIO
@@ -18,7 +18,7 @@ from evaluation.cycle.rectification.actions import add_item
 from evaluation.outcomes.appraisal.models import YearOutcome
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
 from evaluation.outcomes.succession.actions.seats import change_term
-from tests.evaluation.outcomes.figures.term.test_earlier_reports import send
+from tests.evaluation.outcomes.figures.term.office import send
 from tests.factories import make_assessment, make_plan, make_result
 from tests.golden.reading_back import lines_of
 from tests.people import make_deputy

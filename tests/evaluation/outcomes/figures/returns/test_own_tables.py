@@ -1,15 +1,16 @@
-"""What an office's own table leaves open is put before the clerk."""
+"""The clerk is asked what an office's own table leaves open: its day, its levels and who has reported."""
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from evaluation.outcomes.figures.models import OfficeReturn
-from evaluation.outcomes.figures.returns.actions import store_return
+from evaluation.outcomes.figures.returns.actions import set_returns_due, store_return
 from evaluation.outcomes.figures.returns.contents import LevelFigures
 from evaluation.outcomes.figures.returns.forms import TypedForm
-from tests.evaluation.outcomes.figures.returns.test_days_and_calls import days_ago, save, xlsx
+from tests.evaluation.outcomes.figures.returns.own_sheet import days_ago, preview, save
 from tests.people import sign_in
+from tests.table_habits import xlsx
 
 pytestmark = pytest.mark.slow
 ANSWERS = {"层级": "区级", "梁文、谢芬": "是几名代表，分开计", "开了几次": "评议会场次"}
@@ -26,6 +27,64 @@ def answer(browser, shown, answers):
     if (again := browser.get(reverse("returns_preview"))).status_code == 200:
         save(browser, again)
     return OfficeReturn.objects.get().contents
+
+
+def test_headings_that_name_a_level_are_read(people):
+    county = sign_in(people.superior)
+    save(county, preview(county))
+    contents = OfficeReturn.objects.get().contents
+    assert (contents.meetings, contents.levels) == (3, (LevelFigures("district", 6, 2), LevelFigures("town", 48, 16)))
+
+
+def test_the_sheets_own_day_is_proposed_and_a_correction_makes_nobody_late(people):
+    county, filled = sign_in(people.superior), days_ago(5)
+    set_returns_due(congress=people.district, year=days_ago(0).year, due_on=days_ago(3), by=people.superior)
+    shown = preview(county, "填报单位：青禾镇人大", "", f"填报日期：{filled.year}年{filled.month}月{filled.day}日")
+    assert f'value="{filled}"' in shown.text
+    ((_row, field),) = shown.context["rows"]
+    assert (save(county, shown, **{field.name: days_ago(-2)}).status_code, OfficeReturn.objects.count()) == (422, 0)
+    save(county, shown, **{field.name: days_ago(4)})
+    save(county, preview(county, meetings=4))
+    assert [stored.received_on for stored in OfficeReturn.objects.all()] == [days_ago(4), days_ago(0)]
+    assert "迟报" not in county.get(reverse("subordinates"), {"year": days_ago(0).year}).text
+
+
+@pytest.mark.parametrize("is_dated", [True, False])
+def test_the_preview_says_where_the_proposed_day_is_from_and_what_it_decides(people, is_dated):
+    labels = ["填报单位：青禾镇人大", "", f"填报日期：{days_ago(5)}"] * is_dated
+    shown = preview(sign_in(people.superior), *labels).text
+    assert ("按对方表中的填报日期预填。是否迟报以收到日期为准" in shown) == is_dated
+    assert ("表中没有日期" in shown) != is_dated
+
+
+def test_the_telephone_form_opens_with_the_towns_figures_and_keeps_its_rows(people, sent):
+    county, address = sign_in(people.superior), reverse("return_typed")
+    assert "office=qinghe" in county.get(address).text
+    form = county.get(address, {"office": "qinghe"}).context["form"]
+    shown = {field.name: field.value() for field in form if field.value() is not None}
+    assert shown["voters"] == 60
+    assert county.post(f"{address}?office=qinghe", shown | {"voters": 63}).status_code == 302
+    now = OfficeReturn.objects.last().contents
+    assert (now.voters, now.meetings, now.levels) == (63, 2, sent.levels)
+    assert (now.named, now.unnamed) == (sent.named, sent.unnamed)
+
+
+@pytest.mark.parametrize("labels", ["填报日期：1.15", "{year}年1月15日", "1月15日"])
+def test_the_day_is_read_without_its_year_and_beside_the_office(people, labels):
+    county, year = sign_in(people.superior), days_ago(0).year
+    shown = preview(county, "填报单位：青禾镇人大", "", labels.format(year=year))
+    save(county, shown, **{shown.context["rows"][0][1].name: days_ago(0)})
+    assert str(OfficeReturn.objects.get().filled_on) == f"{year}-01-15"
+
+
+@pytest.mark.parametrize("is_typed", [False, True])
+def test_a_file_without_a_day_is_late_only_if_the_clerk_gives_one(people, is_typed):
+    county, year = sign_in(people.superior), days_ago(0).year
+    set_returns_due(congress=people.district, year=year, due_on=days_ago(3), by=people.superior)
+    shown = preview(county)
+    ((_row, field),) = shown.context["rows"]
+    save(county, shown, **{field.name: days_ago(0) if is_typed else field.value() or ""})
+    assert ("迟报" in county.get(reverse("subordinates"), {"year": year}).text) == is_typed
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""An office fills in a whole blank for each meeting. They add up if the clerk says so, and none counts twice."""
+"""Returns for single meetings add up if the clerk says so, and none counts twice."""
 
 from dataclasses import replace
 from datetime import date
@@ -16,11 +16,10 @@ from evaluation.outcomes.figures.returns.contents import Contents, LevelFigures,
 from evaluation.outcomes.figures.returns.models import ReturnFile
 from evaluation.outcomes.figures.returns.queries import current_returns
 from evaluation.outcomes.figures.returns.workbook import filled_workbook
-from tests.evaluation.outcomes.figures.returns.test_in_parts import KEEP, REPLACE, choices_of, named, votes
-from tests.evaluation.outcomes.figures.returns.test_way_in import drop, save, year  # noqa: F401
+from tests.evaluation.outcomes.figures.returns.parts import KEEP, REPLACE, choices_of, named, votes
+from tests.evaluation.outcomes.figures.returns.uploads import drop, save
 from tests.people import join, make_user, sign_in
 
-# ruff: noqa: F811 - imported fixtures
 ADD = "另一次评议会，两份相加"
 TOWN = "青禾镇人大"
 

@@ -1,9 +1,9 @@
-"""The preview's tables and questions, reasons in the sum, names by telephone, and files kept with a return."""
+"""A return comes in as a file or by telephone, and is checked and shown before it is stored."""
 
 import io
 import zipfile
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import timedelta
 
 import openpyxl
 import pytest
@@ -11,22 +11,22 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.base.roster.models import Term
+from evaluation.base.roster.seats.reported import reported_years
 from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.states import PlanState
 from evaluation.outcomes.figures.county.stated import state_figures
-from evaluation.outcomes.figures.models import OfficeReturn, ReturnedDeputy, ReturnFile
+from evaluation.outcomes.figures.models import OfficeReturn, ReturnFile
 from evaluation.outcomes.figures.returns.actions import store_return, withdraw_return
-from evaluation.outcomes.figures.returns.contents import Contents, LevelFigures, NamedResult
+from evaluation.outcomes.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal
+from evaluation.outcomes.figures.returns.queries import current_returns
 from evaluation.outcomes.figures.returns.workbook import filled_workbook
-from tests.evaluation.outcomes.figures.returns.test_way_in import drop, meetings, naming, save, seat, year  # noqa: F401
+from tests.evaluation.outcomes.figures.returns.uploads import confirmed, drop, naming, save
 from tests.factories import make_plan
-from tests.people import join, make_deputy, make_user, sign_in
+from tests.people import join, make_user, sign_in
 from tests.table_habits import word_file, xlsx
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-# ruff: noqa: F811 - imported fixtures
 REASON = "=1名代表<b>辞职</b>"
 
 
@@ -36,6 +36,10 @@ def upload(client, name, data):
 
 def too_many(year, deputies=8):
     return Contents("青禾镇", year, 2, levels=(LevelFigures("town", deputies, 9),))
+
+
+def meetings(people, year):
+    return {each.sender: each.contents.meetings for each in current_returns(people.district, year)}
 
 
 def test_the_preview_shows_each_figure_and_marks_the_unknown(people, year):
@@ -156,19 +160,6 @@ def test_a_summary_is_kept_with_the_offices_returns_until_the_last_is_withdrawn(
         assert ReturnFile.objects.count() == left
 
 
-def test_a_misheard_name_can_be_confirmed_as_any_deputy_of_its_level(people, year):
-    term = Term.objects.create(congress=people.district, number=9, started_on=date(year - 1, 1, 1))
-    meant = make_deputy(people.district, term, "郑庚峰", level="district")
-    named = NamedResult("青禾镇", "郑更丰", "district"), NamedResult("青禾镇", "闻书远", "city")
-    store_return(sender=people.town, contents=Contents("青禾镇", year, named=named), by=people.superior)
-    client = sign_in(people.superior)
-    form = client.get(reverse("returned_deputies")).context["form"]
-    (field,) = form.open
-    assert (field.value(), form.unknown) == ("", ["闻书远（青禾镇）"])
-    client.post(reverse("returned_deputies"), {field.name: meant.pk})
-    assert ReturnedDeputy.objects.get().mandate == meant
-
-
 def test_the_preview_queries_a_grade_that_the_rule_sent_down_does_not_give(people, year):
     step = {"grade": "满意", "counts": ["满意", "基本满意"], "op": ">=", "share": "4/5"}
     grading = {"base": "present", "steps": [step], "otherwise": "基本满意"}
@@ -202,3 +193,91 @@ def test_the_names_field_says_that_those_it_does_not_show_stay(people, year, gra
     store_return(sender=people.town, contents=Contents("青禾镇", year, named=named), by=people.superior)
     page = sign_in(people.superior).get(reverse("return_typed"), {"office": "qinghe"})
     assert page.text.count("不必重填") == bool(grade)
+
+
+def test_good_files_go_in_and_the_bad_stay_in_the_preview(people, year):
+    client = sign_in(people.superior)
+    preview = drop(client, 青禾=Contents("青禾镇", year, 2), 白石=Contents("白石镇", year - 1, 3))
+    assert not OfficeReturn.objects.exists()
+    assert "白石.xlsx" in preview.context["page"].errors[0][0]
+    after = save(client, preview)
+    assert meetings(people, year) == {people.town: 2}
+    assert [file.name for file in after.context["page"].files] == ["白石.xlsx"]
+    client.post(reverse("returns_preview"), {"discard": after.context["shown"]})
+    assert [(file.name, file.waits_for) for file in ReturnFile.objects.all()] == [("青禾.xlsx", None)]
+
+
+def test_a_correction_replaces_the_earlier_return_and_the_same_file_changes_nothing(people, year):
+    client = sign_in(people.superior)
+    for count in (2, 3, 3):
+        save(client, drop(client, 青禾=Contents("青禾镇", year, count)))
+    assert (meetings(people, year), OfficeReturn.objects.count()) == ({people.town: 3}, 2)
+    original = client.get(reverse("office_return", args=[OfficeReturn.objects.last().code]), {"as": "file"})
+    assert original.content == filled_workbook(Contents("青禾镇", year, 3))
+
+
+def test_the_preview_asks_whose_return_it_is_and_which_of_two_counts(people, year):
+    client = sign_in(people.superior)
+    preview = drop(
+        client, 原=Contents("青禾镇", year, 2), 改=Contents("青禾镇", year, 3), 错=Contents("白右镇", year, 4)
+    )
+    whose, which = preview.context["page"].questions
+    assert whose.choices[0][0] == people.neighbour.name
+    save(client, preview, **{whose.key: people.neighbour.name, which.key: which.choices[1][0]})
+    assert meetings(people, year) == {people.town: 3, people.neighbour: 4}
+    assert not ReturnFile.objects.exclude(waits_for=None).exists()
+
+
+def test_a_preview_that_was_left_open_saves_no_later_files(people, year):
+    client = sign_in(people.superior)
+    earlier = drop(client, 青禾=Contents("青禾镇", year, 2))
+    drop(client, 白石=Contents("白石镇", year, 3))
+    save(client, earlier)
+    assert not OfficeReturn.objects.exists()
+
+
+def test_totals_by_telephone_are_typed_and_what_is_empty_stays_unknown(people, year):
+    client, today = sign_in(people.superior), timezone.localdate()
+    typed = {"sender": "baishi", "received_on": today, "voters": 20, "town_reported": 3, "votes_0": 61, "votes_1": 2}
+    assert client.post(reverse("return_typed"), typed).status_code == 422
+    assert client.post(reverse("return_typed"), {"sender": "baishi", "received_on": today}).status_code == 422
+    assert client.post(reverse("return_typed"), typed | {"votes_0": 50}).status_code == 302
+    name, votes = people.neighbour.name, (("满意", 50), ("基本满意", 2), ("不满意", 0))
+    assert current_returns(people.district, year).get().contents == Contents(
+        name,
+        year,
+        voters=20,
+        levels=(LevelFigures("town", reported=3),),
+        unnamed=(UnnamedTotal(name, "town", 3, votes),),
+    )
+    assert client.get(reverse("return_typed"), {"office": "baishi"}).context["form"]["votes_0"].value() == 50
+
+
+def test_typed_totals_replace_a_file_only_when_that_is_confirmed(people, year):
+    client = sign_in(people.superior)
+    save(client, drop(client, 青禾=Contents("青禾镇", year, 2)))
+    typed = {"sender": "qinghe", "received_on": timezone.localdate(), "meetings": 5}
+    asked = client.post(reverse("return_typed"), typed)
+    assert meetings(people, year) == {people.town: 2}
+    client.post(reverse("return_typed"), typed | {"confirmed": asked.context["form"].fields["confirmed"].choices[0][0]})
+    assert meetings(people, year) == {people.town: 5}
+
+
+def test_a_file_with_the_readers_own_result_is_not_handed_to_them(people, seat, year):
+    client = sign_in(people.superior)
+    save(client, drop(client, 青禾=naming(people.town, year, "石晚晴")))
+    address = reverse("office_return", args=[OfficeReturn.objects.get().code]) + "?as=file"
+    herself = join(make_user("shiwanqing", "石晚晴"), people.district, Role.ORGANISER)
+    assert (client.get(address).status_code, sign_in(herself).get(address).status_code) == (200, 404)
+
+
+def test_a_replaced_return_takes_its_results_along_and_confirmations_that_hold_stay(people, seat, year):
+    confirmed(people, seat, year)
+    store = {"sender": people.town, "by": people.superior}
+    moved = store_return(contents=naming(people.town, year, "霍知远", "石晚晴"), **store)
+    assert list(moved.deputies.values_list("position", "mandate")) == [(1, seat.pk)]
+    for names in (["霍知远"], ["石晚晴", "石晚晴"]):
+        later = store_return(contents=naming(people.town, year, *names), **store)
+        assert reported_years([seat])[seat.pk] == set()
+        withdraw_return(office_return=later, by=people.superior)
+        assert reported_years([seat])[seat.pk] == {year}

@@ -1,4 +1,4 @@
-"""A clerk from whom a row of a return is kept neither changes that return nor uncovers the row."""
+"""A returned result is kept from those who may not read it, and they cannot change its return."""
 
 import pytest
 from django.urls import reverse
@@ -8,8 +8,9 @@ from evaluation.cycle.archive.errors import OwnCase
 from evaluation.outcomes.figures.models import OfficeReturn, ReturnedDeputy
 from evaluation.outcomes.figures.returns.actions import confirm_deputies, store_return, withdraw_return
 from evaluation.outcomes.figures.returns.contents import LevelFigures
-from tests.evaluation.outcomes.figures.county.test_one_coverage import County
-from tests.evaluation.outcomes.figures.returns.test_days_and_calls import VOTES, preview, save
+from tests.evaluation.outcomes.figures.county.office import County
+from tests.evaluation.outcomes.figures.returns.own_sheet import VOTES, preview, save
+from tests.evaluation.outcomes.figures.returns.uploads import confirmed, evaluation
 from tests.people import join, make_user, sign_in
 
 pytestmark = pytest.mark.slow
@@ -49,3 +50,26 @@ def test_she_says_who_the_others_are_but_gives_her_row_to_nobody(people, stored,
     assert dict(ReturnedDeputy.objects.values_list("position", "mandate")) == seats
     confirm_deputies(congress=people.district, answers={(stored.pk, 0): seats[0], (stored.pk, 1): None}, by=rated)
     assert ReturnedDeputy.objects.get(position=1).mandate is None
+
+
+def test_a_clerk_does_not_take_over_the_return_with_her_own_result(people, sent):
+    herself = sign_in(join(make_user("shiwanqing", "石晚晴"), people.district, Role.ORGANISER))
+    assert herself.get(reverse("return_typed"), {"office": "qinghe"}).status_code == 403
+
+
+@pytest.mark.django_db
+def test_a_returned_result_has_the_readers_of_a_private_one(people, seat, year):
+    address, district = reverse("office_return", args=[confirmed(people, seat, year).code]), people.district
+    herself = make_user("shiwanqing", "石晚晴")
+    readers = {
+        people.superior: True,
+        join(make_user("zhuren", "祝仁"), district, Role.PRESIDIUM): True,
+        join(make_user("quguanli", "关理"), district, Role.ADMINISTRATOR): False,
+        join(herself, district, Role.ORGANISER): False,
+        join(herself, district, Role.DEPUTY, seat): False,
+        people.insider: False,
+    }
+    for reader, reads in readers.items():
+        summary = evaluation(seat, reader)
+        assert ("817" in summary.words, summary.state == "优秀") == (reads, reads), reader.role
+        assert (">817<" in sign_in(reader).get(address).text) == reads, reader.role

@@ -1,21 +1,23 @@
-"""What the office did not say (points, a year, a grade, a day) is not printed as if it had."""
+"""Points and grades of earlier years are those that the office's tables give, and no others."""
 
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
+import pytest
 from django.urls import reverse
 
-from evaluation.base.roster.models import Mandate, TableImport
+from evaluation.base.roster.actions.table_imports import remember
+from evaluation.base.roster.models import KnownAnswer, Mandate, TableImport
 from evaluation.outcomes.appraisal.actions import begin_appraisal, finalise_appraisal
 from evaluation.outcomes.appraisal.forms.scheme import SchemeForm
-from evaluation.outcomes.appraisal.presenters.file_year import FileYear
+from evaluation.outcomes.points.importers import BalancesImporter
 from evaluation.outcomes.points.ledger.posting import count_year
 from evaluation.outcomes.points.models import YearScore
 from evaluation.outcomes.points.queries import table_of
 from evaluation.outcomes.points.schemes import presets
 from tests.evaluation.base.roster.importing.test_table_imports import undo, upload
-from tests.evaluation.outcomes.figures.term.test_fit_to_sign import excel, printed
+from tests.evaluation.outcomes.figures.term.office import excel, printed
 from tests.evaluation.outcomes.points.office import adopt, as_shown, confirm, enter
 from tests.factories import make_assessment, make_plan, make_result
 from tests.golden.reading_back import lines_of
@@ -92,6 +94,31 @@ def test_the_search_finds_honours_while_the_appraisal_is_switched_off(people, si
     assert f'href="{reverse("appraisals")}"' in signed_in(people.insider).get(reverse("find"), {"q": "表彰"}).text
 
 
-def test_a_deputy_who_is_not_appraised_gets_no_word_twice():
-    years = [FileYear(2025, is_now=False, band=band) for band in ("优秀", "不参加考核")]
-    assert [year.band_in_words for year in years] == ["考核优秀", "不参加考核"]
+def test_totals_of_other_years_say_how_to_import_them(people, signed_in):
+    office = signed_in(people.insider)
+    preview = upload(office, reverse("import_balances"), "table", "姓名,2024年,2025年,合计\n唐小溪,60,70,130")
+    assert "只有2024、2025年的" in office.get(preview).text
+
+
+@pytest.mark.parametrize("heading", ["2024年,2025年", "2024年度积分,2025年度积分", "2024,2025"])
+def test_points_come_from_the_column_of_the_chosen_year_whatever_is_remembered(people, heading):
+    earlier, chosen = heading.split(",")
+    answers = {f"column:{earlier}": "points", f"column:{chosen}": "", "column:合计": "points"}
+    remember(people.town.pk, "balances", answers)
+    reading = BalancesImporter(people.insider, "2025").read(f"姓名,{heading},合计\n唐小溪,90,95,185".encode())
+    assert (reading.errors, reading.records[0].values["points"]) == ([], 95)
+
+
+def test_another_years_column_is_taken_only_for_the_file_of_which_that_was_said(people, signed_in):
+    office = signed_in(people.insider)
+    preview = upload(office, reverse("import_balances"), "table", "姓名,2025年结转\n唐小溪,9")
+    office.post(preview, {"column:2025年结转": "points"})
+    assert office.get(preview).context["page"].can_add
+    assert not KnownAnswer.objects.exists()
+
+
+def test_a_blank_total_is_passed_over_only_for_somebody_who_was_no_deputy_that_year(people):
+    Mandate.objects.filter(pk=people.leader_mandate.pk).update(ended_on=date(2024, 6, 30))
+    table = "姓名,积分\n唐小溪,90\n苏映荷,\n莫远山,/\n温向阳,"
+    reading = BalancesImporter(people.insider, "2025").read(table.encode())
+    assert [(error.row, error.code) for error in reading.errors] == [(5, "value_missing")]

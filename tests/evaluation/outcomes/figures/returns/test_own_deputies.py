@@ -1,28 +1,29 @@
-"""Whom the clerk has confirmed in a town's plain list stays at the roster's level, whatever completes the list."""
+"""A name that is confirmed as the congress's own deputy counts at the roster's level, whatever is sent later."""
 
 from dataclasses import replace
+from datetime import date
 
 import pytest
 from django.urls import reverse
 
-from evaluation.base.roster.models import Deputy
+from evaluation.base.roster.models import Deputy, Term
+from evaluation.base.roster.seats.reported import reported_years
+from evaluation.base.roster.states import Level
+from evaluation.cycle.plan.selection.proposal import proposed_mandates
+from evaluation.outcomes.figures.models import ReturnedDeputy
 from evaluation.outcomes.figures.returns.actions import store_return
 from evaluation.outcomes.figures.returns.adding import added, parts_of
 from evaluation.outcomes.figures.returns.completing import at_levels
 from evaluation.outcomes.figures.returns.contents import Contents, LevelFigures, NamedResult
+from evaluation.outcomes.figures.returns.own_deputies import matches_in
 from evaluation.outcomes.figures.returns.queries import current_returns
-from tests.evaluation.outcomes.figures.county.test_confirmed_levels import confirms_two
-from tests.evaluation.outcomes.figures.county.test_nothing_low import papers
-from tests.evaluation.outcomes.figures.county.test_one_coverage import County
-from tests.evaluation.outcomes.figures.returns.test_way_in import drop, save
+from tests.evaluation.outcomes.figures.county.office import County, confirms_two, papers
+from tests.evaluation.outcomes.figures.returns.lists import calls, confirms, counted, names, sends, telephone
+from tests.evaluation.outcomes.figures.returns.uploads import drop, evaluation, naming, save
+from tests.factories import make_plan
+from tests.people import make_deputy, sign_in
 
 pytestmark = pytest.mark.slow
-
-
-def names(county, count, level="town", seats=None):
-    office = county.people.town.name
-    named = tuple(NamedResult(office, f"代表{at + 3}", level, grade="优秀") for at in range(count))
-    return Contents(office, county.year, levels=(LevelFigures(level, seats, count),), named=named)
 
 
 @pytest.fixture
@@ -32,29 +33,11 @@ def county(people):
     return county
 
 
-def counted(county):
-    (row,) = (row for row in county.account.lower if row.received)
-    return {each.level: (each.deputies, each.reported) for each in row.levels}, row.received.deputies.exclude(
-        mandate=None
-    ).count()
-
-
-def telephone(county):
-    return f"{reverse('return_typed')}?year={county.year}&office={county.people.town.code}"
-
-
-def calls(county, **typed):
-    shown = {field.name: field.value() for field in county.browser.get(telephone(county)).context["form"]}
-    filled = {name: value for name, value in shown.items() if value is not None}
-    assert county.browser.post(telephone(county), filled | typed).status_code == 302
-
-
-def sends(county, contents):
-    shown = drop(county.browser, later=contents)
-    if answers := {each.key: "两份合并" for each in shown.context["page"].questions}:
-        save(county.browser, shown, **answers)
-    if (again := county.browser.get(reverse("returns_preview"))).status_code == 200:
-        save(county.browser, again)
+@pytest.fixture
+def unconfirmed(people):
+    county = County(people)
+    Deputy.objects.filter(name__in=["代表3", "代表4"]).update(township="青禾镇")
+    return county
 
 
 @pytest.mark.parametrize("more", [{}, {"district_reported": 2}, {"town_reported": 3, "town_reported_in_term": 9}])
@@ -96,22 +79,6 @@ def test_a_list_of_each_level_may_hold_the_same_names(unconfirmed, seats):
     confirms_two(county, names(county, 2, "district", seats))
     sends(county, names(county, 5))
     assert counted(county) == ({"district": (seats, 2), "town": (None, 5)}, 2)
-
-
-@pytest.fixture
-def unconfirmed(people):
-    county = County(people)
-    Deputy.objects.filter(name__in=["代表3", "代表4"]).update(township="青禾镇")
-    return county
-
-
-def confirms(county, address):
-    """Who is not proposed is none of ours."""
-    proposed = {
-        field.name: field.value() or field.field.choices[-1][0]
-        for field in county.browser.get(address).context["form"].open
-    }
-    return county.browser.post(address, proposed).url
 
 
 @pytest.mark.parametrize("level", ["town", ""])
@@ -213,3 +180,49 @@ def test_a_sum_of_meetings_still_knows_them():
 
     whole = at_levels(added(meeting("甲", "乙"), meeting("丙", "丁")), {3: "county"})
     assert [[row.level for row in part.named] for part in parts_of(whole)] == [["town", "town"], ["town", "county"]]
+
+
+@pytest.mark.django_db
+def test_a_misheard_name_can_be_confirmed_as_any_deputy_of_its_level(people, year):
+    term = Term.objects.create(congress=people.district, number=9, started_on=date(year - 1, 1, 1))
+    meant = make_deputy(people.district, term, "郑庚峰", level="district")
+    named = NamedResult("青禾镇", "郑更丰", "district"), NamedResult("青禾镇", "闻书远", "city")
+    store_return(sender=people.town, contents=Contents("青禾镇", year, named=named), by=people.superior)
+    client = sign_in(people.superior)
+    form = client.get(reverse("returned_deputies")).context["form"]
+    (field,) = form.open
+    assert (field.value(), form.unknown) == ("", ["闻书远（青禾镇）"])
+    client.post(reverse("returned_deputies"), {field.name: meant.pk})
+    assert ReturnedDeputy.objects.get().mandate == meant
+
+
+@pytest.mark.django_db
+def test_a_report_counts_for_coverage_and_the_duty_file_once_it_is_confirmed(people, seat, year):
+    client = sign_in(people.superior)
+    plan = make_plan(people.district, year=year + 1, reporting_level=["district"])
+    plan.term = seat.term
+    page = save(client, drop(client, 青禾=naming(people.town, year, "石晚晴")))
+    (field,) = page.context["form"].open
+    assert field.value() == str(seat.pk)
+    assert (reported_years([seat])[seat.pk], proposed_mandates(plan)) == (set(), [seat])
+    client.post(reverse("returned_deputies"), {field.name: field.value()})
+    assert (reported_years([seat])[seat.pk], proposed_mandates(plan)) == ({year}, [])
+    assert people.town.name in evaluation(seat, people.superior).words
+    assert "817" in client.get(reverse("duty_file", args=[seat.pk])).text
+
+
+@pytest.mark.django_db
+def test_a_name_alone_proposes_nobody(people, seat, year):
+    def proposed(contents):
+        store_return(sender=people.town, contents=contents, by=people.superior)
+        return [match.proposed for match in matches_in(people.district, year)]
+
+    named = naming(people.town, year, "石晚晴")
+    assert proposed(named) == [seat]
+    assert proposed(naming(people.town, year, "石晚晴", level="")) == [None]
+    assert proposed(naming(people.town, year, "石晚晴", level="town")) == []
+    assert proposed(replace(named, named=(replace(named.named[0], name="石婉晴"),))) == [None]
+    namesake = make_deputy(people.district, seat.term, "石晚晴", level=Level.DISTRICT)
+    assert proposed(named) == [None]
+    Deputy.objects.filter(pk=namesake.deputy_id).update(township="青禾镇")
+    assert proposed(named) == [namesake]

@@ -20,8 +20,7 @@ from evaluation.outcomes.figures.county.tables import (
 )
 from evaluation.outcomes.figures.returns.contents import LevelFigures, NamedResult
 from tests.evaluation.cycle.single.typed import words_in
-from tests.evaluation.outcomes.figures.county.test_one_coverage import County
-from tests.evaluation.outcomes.figures.county.test_what_leaves import votes
+from tests.evaluation.outcomes.figures.county.office import County, votes
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import make_deputy, sign_in
 

@@ -9,7 +9,7 @@ from evaluation.outcomes.figures.returns.contents import Contents, LevelFigures,
 from evaluation.outcomes.figures.returns.reading.files import Dropped, findings_of
 from evaluation.outcomes.figures.returns.reading.offices import Offices
 from evaluation.outcomes.figures.returns.workbook import filled_workbook, workbook_parts
-from tests.evaluation.outcomes.figures.returns.test_reading import (
+from tests.evaluation.outcomes.figures.returns.sheets import (
     BAISHI,
     FULL,
     HEADER,

@@ -1,4 +1,4 @@
-"""An office sends a list of names and its totals apart. Neither takes the other's place unseen."""
+"""A list of names and totals that an office sends apart complete each other."""
 
 from dataclasses import replace
 from datetime import date
@@ -10,21 +10,11 @@ from evaluation.base.roster.states import Role
 from evaluation.outcomes.figures.models import OfficeReturn
 from evaluation.outcomes.figures.returns.actions import confirm_deputies, store_return
 from evaluation.outcomes.figures.returns.completing import completed, giving_way, lacking, without_rows
-from evaluation.outcomes.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal
+from evaluation.outcomes.figures.returns.contents import Contents, LevelFigures, UnnamedTotal
 from evaluation.outcomes.figures.returns.queries import current_returns
-from tests.evaluation.outcomes.figures.returns.test_way_in import drop, save, seat, year  # noqa: F401
+from tests.evaluation.outcomes.figures.returns.parts import JOIN, KEEP, REPLACE, choices_of, named, votes
+from tests.evaluation.outcomes.figures.returns.uploads import drop, save
 from tests.people import join, make_user, sign_in
-
-# ruff: noqa: F811 - imported fixtures
-JOIN, KEEP, REPLACE = "两份合并", "保留原来的", "以这一份替换"
-
-
-def votes(good):
-    return ("满意", good), ("基本满意", 1), ("不满意", 0)
-
-
-def named(name, level="district", counts=()):
-    return NamedResult("青禾镇人大", name, level, votes=counts)
 
 
 def total(good, level="district"):
@@ -126,11 +116,6 @@ def test_the_ways_of_reporting_are_not_kept_for_another_number_and_levels_are_no
 def listed(people, year, seat):
     stored = store_return(sender=people.town, contents=replace(LIST, year=year), by=people.superior)
     confirm_deputies(congress=people.district, answers={(stored.pk, 0): seat.pk}, by=people.superior)
-
-
-def choices_of(preview):
-    (question,) = preview.context["page"].questions
-    return question.key, [answer for answer, _label in question.choices]
 
 
 @pytest.mark.slow

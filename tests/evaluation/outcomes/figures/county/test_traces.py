@@ -1,4 +1,4 @@
-"""Two returns of one office give no private result away by their difference, unless the office was told first."""
+"""Two papers that leave one office give no private result away by their difference."""
 
 import io
 
@@ -9,7 +9,11 @@ from openpyxl import load_workbook
 
 from evaluation.base.roster.models import Deputy, Mandate
 from evaluation.cycle.result.models import GradeCount
+from evaluation.outcomes.figures.county.account import account_of
 from evaluation.outcomes.figures.models import OfficeReturn
+from evaluation.outcomes.figures.returns.contents import UnnamedTotal
+from tests.evaluation.cycle.single.typed import words_in
+from tests.evaluation.outcomes.figures.county.office import hears, sends, summary_rows
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import make_deputy, sign_in
 
@@ -108,3 +112,42 @@ def test_a_corrected_name_is_no_newcomer(town):
     first = town.downloads()
     Deputy.objects.filter(name="代表20").update(name="闻书远")
     assert town.downloads() == first
+
+
+def test_a_late_deputy_is_not_found_between_two_summaries(people, year):
+    county = sign_in(people.superior)
+    sends(people, people.town, year, unnamed=(UnnamedTotal("青禾镇", "town", 3, (("优秀", 60), ("称职", 24))),))
+    summary_rows(county)
+    sends(people, people.town, year, unnamed=(UnnamedTotal("青禾镇", "town", 4, (("优秀", 61), ("称职", 51))),))
+    assert not [row for row in summary_rows(county) if 61 in row]
+    assert "有4名代表的测评结果暂不计入" in county.get(reverse("subordinates")).text
+    assert "afresh=yes" in county.get(reverse("subordinates"), {"afresh": "yes"}).text
+    assert [row for row in summary_rows(county, afresh="yes") if 61 in row]
+
+
+@pytest.mark.parametrize("as_draft", [{}, {"as": "draft"}])
+def test_a_return_adds_nobody_to_the_grades_of_an_earlier_report(people, year, as_draft):
+    plan, town = make_plan(people.town, year=year, report_to="higher"), sign_in(people.insider)
+    hears(plan, people.term, "town", 20, 21, 22)
+    assert "“优秀”的3" in words_in(town.get(reverse("paper", args=[plan.code, "upward"]), as_draft))
+    hears(plan, people.term, "town", 2, grade="不称职")
+    shown, withheld = account_of(people.town, year).as_return().unnamed
+    assert (shown.deputies, dict(shown.grades).get("不称职"), withheld.deputies) == (3, None, 1)
+
+
+def test_a_report_adds_nobody_to_the_grades_of_an_earlier_return(people, year):
+    plan, town = make_plan(people.town, year=year, report_to="higher"), sign_in(people.insider)
+    hears(plan, people.term, "town", 20, 21, 22)
+    town.get(reverse("own_return"), {"format": "xlsx"})
+    hears(plan, people.term, "town", 2, grade="不称职")
+    report = words_in(town.get(reverse("paper", args=[plan.code, "upward"])))
+    assert ("“优秀”的3" in report, "“不称职”的" in report) == (True, False)
+    assert "（另有1人的结果不予公开，未计入）" in report
+
+
+def test_a_report_on_one_plan_is_not_subtracted_from_the_return_on_two(people, year):
+    plan, town = make_plan(people.town, year=year, report_to="higher"), sign_in(people.insider)
+    hears(plan, people.term, "town", 20, 21, 22)
+    hears(make_plan(people.town, year=year), people.term, "town", 2, grade="不称职")
+    town.get(reverse("own_return"), {"format": "xlsx"})
+    assert "“优秀”的" not in words_in(town.get(reverse("paper", args=[plan.code, "upward"])))

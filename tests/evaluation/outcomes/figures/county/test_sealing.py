@@ -37,8 +37,7 @@ from evaluation.cycle.plan.models import Plan, SchemeText
 from evaluation.cycle.plan.states import PlanState
 from evaluation.outcomes.figures.returns.contents import LevelFigures, UnnamedTotal
 from tests.evaluation.cycle.single.typed import words_in
-from tests.evaluation.outcomes.figures.county.test_one_coverage import County
-from tests.evaluation.outcomes.figures.county.test_what_leaves import votes
+from tests.evaluation.outcomes.figures.county.office import County, votes
 from tests.factories import make_plan
 from tests.people import join, make_user, sign_in
 from tests.tabs import Tab

@@ -34,7 +34,7 @@ from tests.evaluation.cycle.result.raised.town import MET, OTHER, TANG, Town
 from tests.evaluation.cycle.result.sheets import days_ago
 from tests.golden.reading_back import lines_of
 from tests.tabs import Tab
-from tests.workflows.test_nothing_raised_is_hidden import hits
+from tests.workflows.test_problems_across_pages import hits
 from workflows.overview.inbox import lines
 from workflows.overview.year import Year
 

@@ -32,7 +32,7 @@ from evaluation.outcomes.appraisal.presenters.term_change import TermChange
 from evaluation.outcomes.appraisal.presenters.term_years import years_of
 from evaluation.outcomes.figures.county.own_year import own_year
 from tests.evaluation.cycle.rectification.test_rectification_actions import handed_in, planned
-from tests.evaluation.cycle.rectification.test_true_words import text_of
+from tests.evaluation.cycle.rectification.test_wording_in_papers import text_of
 from tests.factories import make_assessment, make_plan
 from tests.people import People, sign_in
 from workflows.deployment import deploy_some

@@ -7,7 +7,7 @@ from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.queries import rules_of
 from tests.evaluation.cycle.rectification.five import FIVE, LAMPS, raise_five
 from tests.people import sign_in
-from tests.workflows.test_open_until_done import after_the_meeting, year_of
+from tests.workflows.test_open_measures import after_the_meeting, year_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 OFFER = "增加整改阶段"

@@ -6,7 +6,7 @@ from django.urls import reverse
 from evaluation.cycle.rectification.models import Item
 from tests.e2e.counting import Effort
 from tests.evaluation.cycle.rectification.five import CODES, EXIT, LAMPS, ROAD, raise_five
-from tests.workflows.test_open_until_done import after_the_meeting, measure, year_of
+from tests.workflows.test_open_measures import after_the_meeting, measure, year_of
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

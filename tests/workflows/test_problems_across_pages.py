@@ -18,7 +18,7 @@ from tests.evaluation.cycle.rectification.five import EXIT, ROAD, raise_five
 from tests.evaluation.cycle.rectification.test_sheets import fill, sheet
 from tests.evaluation.cycle.result.raised.town import TANG, Town
 from tests.people import sign_in
-from tests.workflows.test_open_until_done import after_the_meeting, measure, report_of, year_of
+from tests.workflows.test_open_measures import after_the_meeting, measure, report_of, year_of
 
 pytestmark = pytest.mark.slow
 

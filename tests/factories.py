@@ -152,7 +152,7 @@ def release_opinion(opinion: Opinion, by: Membership) -> Opinion:
     """Release one waiting opinion as the office does: in the wording that is proposed, unless it has one."""
     if not opinion.is_checked:
         reword_opinion(opinion=opinion, text=Marker(opinion.assessment)(opinion.text).wording, by=by)
-    assert release_opinions(assessment=opinion.assessment, opinions=[opinion], with_wordings=True, by=by)
+    assert release_opinions(assessment=opinion.assessment, opinions=[opinion], by=by)
     opinion.refresh_from_db()
     return opinion
 

@@ -14,7 +14,7 @@ class Preview:
 
     def __init__(self, client, address, rows, field="table", name="表.csv", **sent):
         self.client = client
-        self.url = client.post(address, {field: SimpleUploadedFile(name, csv_of(*rows)), "preview": "yes", **sent}).url
+        self.url = client.post(address, {field: SimpleUploadedFile(name, csv_of(*rows)), **sent}).url
         self.page = client.get(self.url).context["page"]
 
     def post(self, **sent):
@@ -56,3 +56,10 @@ class Preview:
 
 def undo(client, done):
     return client.post(reverse("undo_table_import", args=[done.pk])).status_code
+
+
+def import_file(client, address, file, button="confirm"):
+    """Upload a file, press this button of its preview, and return the answer to that."""
+    preview = client.post(address, {"file": file}).url
+    page = client.get(preview).context["page"]
+    return client.post(preview, {button: page.replacement.digest if button == "replace" else page.digest})

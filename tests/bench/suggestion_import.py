@@ -37,7 +37,7 @@ def seconds_for(clerk, names, count):
         for n in range(1, count + 1)
     ]
     table = SimpleUploadedFile("建议.xlsx", workbook(("编号", "标题", "提出代表", "承办单位"), *rows))
-    session = {"series": f"{count}件的会议", "raised_on": localdate(), "handed_over_on": localdate(), "preview": "yes"}
+    session = {"series": f"{count}件的会议", "raised_on": localdate(), "handed_over_on": localdate()}
     started = time.monotonic()
     preview = clerk.post(reverse("import_suggestions"), {"file": table, **session}, follow=True)
     previewed = time.monotonic()

@@ -160,7 +160,7 @@ def import_ledger(folder: Path, button: str) -> int:
     file, page = SimpleUploadedFile("台账.xlsx", (folder / f"{button}.xlsx").read_bytes()), reverse("import_ledger")
     clerk.get(page)
     began = sum(os.times()[:4])
-    address = clerk.post(f"{page}?year=2025", {"table": file, "preview": "yes"}).url
+    address = clerk.post(f"{page}?year=2025", {"table": file}).url
     clerk.post(address, {button: re.findall(rf'name="{button}" value="(\w+)"', clerk.get(address).text)[0]})
     run_due()
     taken, own = sum(os.times()[:4]) - began, resource.getrusage(resource.RUSAGE_SELF).ru_maxrss

@@ -28,11 +28,12 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.on_paper import possible_on_paper
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.result.actions import feed_back
+from evaluation.cycle.result.importers import READ
 from evaluation.cycle.result.queries import results_of
 from evaluation.cycle.review.actions import record_steps, start_review
 from evaluation.cycle.review.ratings import ratings_of
 from evaluation.cycle.review.states import Step as ReviewStep
-from tests.evaluation.cycle.single.typed import answers, confirming
+from tests.evaluation.cycle.single.typed import answers, confirming, figures_read
 from tests.golden.reading_back import lines_of
 from tests.people import join, make_deputy, make_user, sign_in
 from tests.true_papers import record as facts
@@ -225,16 +226,19 @@ class Office:
     def _tally(self, meeting: Meeting, box: Box) -> None:
         record = self.record
         is_typed = box.way == "paper"
+        query = {READ: 1} if is_typed and self.case.ballot == "score" else None  # where a table's preview leads
         if self.case.mishap == "corrected" and box is record.boxes[-1]:
             swapped = dict(zip(box.rows, reversed(box.rows.values()), strict=True))
             wrong = self._sheet(meeting, replace(box, rows=swapped), is_typed=is_typed)
-            confirming(self.clerk, reverse("record_tally", args=[meeting.code]), wrong)
-            address = reverse("correct_tally", args=[meeting.code])
+            confirming(self.clerk, reverse("record_tally", args=[meeting.code], query=query), wrong)
+            address = reverse("correct_tally", args=[meeting.code], query=query)
             right = self._sheet(meeting, box, is_typed=is_typed) | {"reason": facts.REASON}
             confirming(self.clerk, address, right | {"corrects": meeting.tallies.get().pk})
         else:
             confirming(
-                self.clerk, reverse("record_tally", args=[meeting.code]), self._sheet(meeting, box, is_typed=is_typed)
+                self.clerk,
+                reverse("record_tally", args=[meeting.code], query=query),
+                self._sheet(meeting, box, is_typed=is_typed),
             )
 
     def _sheet(self, meeting: Meeting, box: Box, *, is_typed: bool) -> dict[str, object]:
@@ -249,6 +253,8 @@ class Office:
         }  # fmt: skip
         if record.absent and self.case.business == "single":
             sheet[f"{codes[record.absent]}-row"] = "not_rated"
+        if is_typed and self.case.ballot == "score":
+            return sheet | figures_read(self.clerk, meeting, _table_of_scores(record, box))
         if is_typed:
             return sheet | _typed(record, box)
         for name, row in box.rows.items():
@@ -311,15 +317,18 @@ def _files_in(archive: ZipFile) -> Iterator[tuple[str, tuple[str, ...]]]:
 
 
 def _typed(record: Record, box: Box) -> dict[str, object]:
-    """The ballots one by one: keys typed twice, or a table of scores in which an impossible one spoils a ballot."""
-    if record.case.ballot != "score":
-        keys = str.maketrans("012-x", "12309")
-        typed = "\n".join(marks.translate(keys) for marks in record.ballots(box))
-        return {"ballots": typed, "ballots_again": typed}
+    """Return the ballots one by one, as keys that are typed twice."""
+    keys = str.maketrans("012-x", "12309")
+    typed = "\n".join(marks.translate(keys) for marks in record.ballots(box))
+    return {"ballots": typed, "ballots_again": typed}
+
+
+def _table_of_scores(record: Record, box: Box) -> SimpleUploadedFile:
+    """Return the ballots as a table, in which an impossible score spoils a ballot."""
     rows = [
         ",".join(map(str, (number + 1, name, *(line[number] if number < len(line) else 999 for line in row.values()))))
         for number in range(box.heads.returned)
         for name, row in box.rows.items()
     ]
     table = "\n".join([",".join(("票号", "对象", *record.criteria)), *rows])
-    return {"score_table": SimpleUploadedFile("评分.csv", table.encode())}
+    return SimpleUploadedFile("评分.csv", table.encode())

@@ -54,4 +54,4 @@ def collate(about: "Assessment", by: "Membership") -> None:
         for group in Collation(about).groups
     ]
     actions.arrange_opinions(assessment=about, placings=placings, by=by)
-    actions.release_opinions(assessment=about, opinions=list(about.opinions.all()), by=by, with_wordings=True)
+    actions.release_opinions(assessment=about, opinions=list(about.opinions.all()), by=by)

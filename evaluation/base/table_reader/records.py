@@ -60,7 +60,7 @@ class Reading:
 
     @property
     def is_settled(self) -> bool:
-        """No error and no open `doubt`, which is a question that holds up a preview, but not a program."""
+        """Return whether there is no error and no open `doubt`, which is a question that holds up the preview."""
         return not any(each.severity is Severity.ERROR or "doubt" in each.facts for each in self.findings.all)
 
     def digest(self, further: Iterable[object]) -> str:

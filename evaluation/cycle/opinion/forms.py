@@ -23,7 +23,7 @@ from evaluation.base.table_reader.sheets import LARGEST_FILE
 from evaluation.cycle.opinion.queries import collectable, collecting
 from evaluation.cycle.opinion.recording import collectors
 from evaluation.cycle.opinion.rules import LONGEST_TITLE, MOST_NAMED
-from evaluation.cycle.opinion.states import DECIDED, Channel, Nature
+from evaluation.cycle.opinion.states import DECIDED, Channel
 from evaluation.cycle.opinion.topics.proposing import split_words
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.queries import rules_of
@@ -36,15 +36,9 @@ NO_LONGER = _(
 )
 
 
-class _NatureSelect(forms.RadioSelect):
-    def value_from_datadict(self, data: Any, files: Any, name: str) -> Any:
-        """A page that was opened under an earlier release sends a ticked `is_problem`."""
-        return Nature.PROBLEM.value if data.get("is_problem") else super().value_from_datadict(data, files, name)
-
-
 def _nature_field() -> forms.ChoiceField:
     choices = [(nature.value, nature.label) for nature in DECIDED]
-    return forms.ChoiceField(label=_("Kind of opinion"), choices=choices, required=False, widget=_NatureSelect)
+    return forms.ChoiceField(label=_("Kind of opinion"), choices=choices, required=False, widget=forms.RadioSelect)
 
 
 class OpinionForm(forms.Form):

@@ -1,6 +1,5 @@
 """Manual edits to a deputy's details and mandate."""
 
-import logging
 from collections.abc import Mapping
 from datetime import date
 
@@ -35,8 +34,6 @@ from evaluation.base.roster.transitions import (
     MOVE_MANDATE,
     RESUME_MANDATE,
 )
-
-logger = logging.getLogger(__name__)
 
 
 @action(ADD_DEPUTY)
@@ -93,9 +90,9 @@ def edit_deputy(*, deputy: Deputy, lock_version: int, facts: Mapping[str, str], 
 
     Raises ChangedMeanwhile when somebody else was faster (nothing is overwritten).
     """
-    if unknown := sorted(facts.keys() - set(EDITABLE)):  # no error: released callers may pass more
-        logger.warning("edit_deputy did not save %s: not among a deputy's declared details", ", ".join(unknown))
-    changed = {name: value for name, value in facts.items() if name in EDITABLE and getattr(deputy, name) != value}
+    if unknown := sorted(facts.keys() - set(EDITABLE)):
+        raise ValueError(f"not among a deputy's declared details: {', '.join(unknown)}")
+    changed = {name: value for name, value in facts.items() if getattr(deputy, name) != value}
     if "name" in changed:
         changed |= {"pinyin": pinyin_of(changed["name"]), "initials": initials_of(changed["name"])}
         changed["strokes"] = stroke_key(changed["name"])

@@ -73,9 +73,7 @@ def replacement_of(importer: Importer, table: TableImport, reading: Reading) -> 
         return None
     answer = table.answers.get(REPLACES)
     chosen = None if answer is None else [int(pk) for pk in answer.split(",") if pk]
-    if table.answers.get(IN_PART):  # an importer of an earlier release need not know the argument
-        return importer.replacement(reading, chosen, table.file_name, in_part=True)
-    return importer.replacement(reading, chosen, table.file_name)
+    return importer.replacement(reading, chosen, table.file_name, in_part=bool(table.answers.get(IN_PART)))
 
 
 @transaction.atomic

@@ -25,7 +25,6 @@ class OfficeForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
             "seal_name",
             "short_name",
             "higher_body",
-            "letter_code",
             "copied_to",
             "fonds_number",
         )
@@ -38,7 +37,6 @@ class OfficeForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
             "seal_name": _("Appears above the date on letters, for example “青禾镇人民代表大会主席团”."),
             "short_name": _("For example, “青禾镇人大主席团”."),
             "higher_body": _("The addressee of reports to the higher level, for example “云岭县人大常委会”."),
-            "letter_code": _("The characters before the year, for example “青人发” in “青人发〔2026〕3号”."),
             "copied_to": _("Separate recipients with “、”."),
             "fonds_number": _("Issued by the archives bureau. Reference codes in the archive index start with it."),
         }
@@ -46,8 +44,6 @@ class OfficeForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         """A city's name does not tell its level, so a wrong choice can be put right."""
         super().__init__(*args, **kwargs)
-        if "letter_code" not in self.data:  # it is set with the house style; releases took it here
-            del self.fields["letter_code"]
         if self.instance.level in OF_A_CITY and re.search("市(?:人大|人民代表大会|$)", self.instance.name):
             self.fields["level"] = forms.ChoiceField(
                 label=_("Level"),

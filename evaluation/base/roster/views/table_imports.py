@@ -26,38 +26,19 @@ from evaluation.base.roster.models import TableImport
 from evaluation.base.roster.presenters.table_import import ImportPage
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.transitions import UNDO_TABLE_IMPORT
-from evaluation.base.roster.wording import reason_with_cell
 from evaluation.base.table_reader.records import Reading
 
-MOST_WARNINGS = 5
 IMPORT_ID = re.compile(r"[0-9]{1,18}")
 
 
-def receive_table(request: MemberRequest, importer: Importer, file_name: str, data: bytes) -> HttpResponse:
-    """Answer an upload with its preview. Raises UnreadableTable.
-
-    The pages send `preview`. A program that does not has a table without errors saved at once: added, or with
-    `replace` in place of all earlier imports.
-    """
+def receive_table(importer: Importer, file_name: str, data: bytes) -> HttpResponse:
+    """Answer an upload with its preview. Raises UnreadableTable."""
     reading = importer.read(data, checked=False)
     if (target := importer.target_of(reading)) != importer.target:
         importer = type(importer)(importer.by, target)
-        reading = importer.read(data, checked=False)
-    if "preview" not in request.POST:
-        importer.check(reading)
+        importer.read(data, checked=False)  # its own reading may refuse the file
     table = actions.keep_upload(importer, file_name, data)
-    if "preview" in request.POST:
-        return redirect("table_import", table.pk)
-    replacement = None
-    if "replace" in request.POST:
-        actions.keep_answers(importer, table, _all_earlier(importer), ())
-        replacement = actions.replacement_of(importer, table, reading)
-    checked = replacement.reading if replacement else reading
-    if checked.errors or (replacement and not replacement.is_ready):
-        return _preview(request, importer, table, _read(importer, table) if replacement else reading, status=422)
-    for finding in checked.warnings[:MOST_WARNINGS]:
-        messages.warning(request, reason_with_cell(finding, reading.findings))
-    return _save(request, importer, table, reading, replacement)
+    return redirect("table_import", table.pk)
 
 
 @never_cache

@@ -53,7 +53,6 @@ class AfterwardsForm(DetailFields):
         self.fields["place"] = deepcopy(MeetingForm.base_fields["place"])
         if not (meeting.poll_code or meeting.adds_to_id):
             self.fields["title"], self.initial["title"] = deepcopy(MeetingForm.base_fields["title"]), meeting.title
-            self.fields["title"].required = "title" in self.data or not self.is_bound  # a program need not send it
         self.fields["hour"].required = is_known
         self.order_fields([*DETAIL_NAMES, "hour", "place"])
         self.ask_who_commented(rules_of(meeting))

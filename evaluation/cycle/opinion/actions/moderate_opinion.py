@@ -18,21 +18,19 @@ from evaluation.cycle.plan.models import Assessment
 
 
 @action(RELEASE)
-def release_opinions(
-    *, assessment: Assessment, opinions: Sequence[Opinion], by: Membership, with_wordings: bool = False
-) -> Logged[list[Opinion]]:
+def release_opinions(*, assessment: Assessment, opinions: Sequence[Opinion], by: Membership) -> Logged[list[Opinion]]:
     """Release those of them that wait, and return them. One with marks that nobody has looked at goes on waiting.
 
-    `with_wordings`: `by` has read each of them, so the deputy reads them under a group's title too.
+    `by` has read each of them, so the deputy reads them under a group's title too.
     """
     marker, chosen = Marker(assessment), {opinion.pk for opinion in opinions}
     unread = waiting().filter(handler(by), assessment=assessment).only("text", "is_checked")
     clear = [row for row in unread if row.pk in chosen and not marker.holds(row)]
     Opinion.objects.filter(pk__in=[row.pk for row in clear]).update(
-        state=OpinionState.KEPT, state_reason="", shows_wording=with_wordings
+        state=OpinionState.KEPT, state_reason="", shows_wording=True
     )
     for row in clear:
-        row.state, row.state_reason, row.shows_wording = OpinionState.KEPT, "", with_wordings
+        row.state, row.state_reason, row.shows_wording = OpinionState.KEPT, "", True
     return Logged(clear, {"opinions": len(clear)} if clear else None)
 
 

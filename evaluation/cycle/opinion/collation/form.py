@@ -48,8 +48,7 @@ class CollationForm:
         self.step, _colon, self.about = data.get("do", "save").partition(":")
         self.ticked = list(dict.fromkeys(numbers_in(",".join(data.getlist("ticked")))))
         self.singles = numbers_in(",".join(data.getlist("singles")))
-        # a page that was opened under an earlier release sends none, and promised that a group shows only its title
-        self.read = set(self.text("read").split(",")) if "read" in data else None
+        self.read = set(self.text("read").split(","))
         self.groups = {key: self._group(key) for key in data.getlist("group")}
 
     def _group(self, key: str) -> SentGroup:

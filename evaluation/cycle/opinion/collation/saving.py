@@ -149,9 +149,7 @@ class Collating:
         released = []
         for part in self.collation.parts:
             if opinions := [entry.opinion for entry in waiting if entry.opinion.pk in part.entries]:
-                released += actions.release_opinions(
-                    assessment=part.assessment, opinions=opinions, by=self.by, with_wordings=self.form.read is not None
-                )
+                released += actions.release_opinions(assessment=part.assessment, opinions=opinions, by=self.by)
         told = _("Opinions released: %(count)s.") % {"count": len(released)}
         if len(waiting) < len(asked):
             told = _("%(told)s The others wait until you have said what they are.") % {"told": told}
@@ -161,10 +159,10 @@ class Collating:
 
     def _was_shown(self, entry: Entry) -> bool:
         """Whether the words that would be released were on the screen, or were typed there."""
-        opinion, read = entry.opinion, self.form.read
-        if read is None or self.form.wording(opinion.pk) is not None:
+        opinion = entry.opinion
+        if self.form.wording(opinion.pk) is not None:
             return True
-        return proof_of_reading(opinion.pk, opinion.text) in read
+        return proof_of_reading(opinion.pk, opinion.text) in self.form.read
 
     def _put_back(self) -> str:
         decided = [entry.opinion for entry in self.chosen if not entry.opinion.is_waiting]

@@ -130,7 +130,7 @@ def import_opinions(request: MemberRequest) -> HttpResponse:
     form = ListForm(posted(request), request.FILES or None)
     return answer(
         request,
-        partial(_import_file, request, plan=plan),
+        partial(_import_file, plan=plan),
         form,
         template="opinion/import_opinions.html",
         facts={"plan": plan, "plans": plans},
@@ -138,10 +138,10 @@ def import_opinions(request: MemberRequest) -> HttpResponse:
     )
 
 
-def _import_file(request: MemberRequest, *, plan: Plan | None, file: UploadedFile, by: Membership) -> HttpResponse:
+def _import_file(*, plan: Plan | None, file: UploadedFile, by: Membership) -> HttpResponse:
     if plan is None:
         raise ValidationError(_("No plan is currently collecting opinions."))
-    return receive_table(request, OpinionsImporter(by, plan.code), file.name or "", file.read())
+    return receive_table(OpinionsImporter(by, plan.code), file.name or "", file.read())
 
 
 def reviewed_assessment(request: MemberRequest, code: str) -> Assessment:

@@ -87,10 +87,6 @@ class RulesForm(VersionForm):
         self.tries = tries  # nothing is saved in any case
         if data is not None and "grading" in self.keys:
             data = self._with_rows(data.copy())
-        for key in ("feedback_days", "rectify_within"):  # a program written against 0.5.0 sends neither
-            if data is not None and key in self.keys and key not in data:
-                data, kept = data.copy(), parameters[key]
-                data.update({key: str(kept["value"]), f"{key}__basis": kept.get("basis", "")})
         super().__init__(data, **kwargs)
         for key in self.keys:
             self.fields.update(self._fields(key))

@@ -108,7 +108,7 @@ def _settle_opinion(opinion: Opinion, settlement: Settlement, by: Membership) ->
     elif settlement.state == SET_ASIDE:
         actions.set_aside_opinion(opinion=opinion, reason=reason, by=by)
     elif settlement.state == PASSED_ON:
-        actions.release_opinions(assessment=about, opinions=[opinion], by=by, with_wordings=True)
+        actions.release_opinions(assessment=about, opinions=[opinion], by=by)
     elif not opinion.is_waiting:
         actions.put_back_opinion(opinion=opinion, by=by)
 

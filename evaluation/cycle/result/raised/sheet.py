@@ -186,7 +186,7 @@ class OpinionSheet(Sheet):
 
     def finish(self, by: Membership) -> None:
         for about, opinions in self.decided.items():
-            release_opinions(assessment=about, opinions=opinions, by=by, with_wordings=True)
+            release_opinions(assessment=about, opinions=opinions, by=by)
         for about, comments in self.comments.items():
             add_comments(result=about.result, comments=comments, by=by)
         if self.cleaned_data.get("closes"):

@@ -15,8 +15,6 @@ class AnnouncementForm(forms.Form):
 
     def __init__(self, data: QueryDict | None = None, *, meeting: Meeting) -> None:
         super().__init__(data)
-        if data is not None and "announced_on" not in data:  # a program that does not know the field means today
-            return
         is_late = timezone.localdate(meeting.starts_at) < timezone.localdate()
         if is_late and (tally := tally_of(meeting)) and tally.notified_on is None:
             self.fields["announced_on"] = DayField(

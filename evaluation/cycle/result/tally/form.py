@@ -25,13 +25,12 @@ from evaluation.cycle.result.tally.cells import Cells, Counted, figure_field, sh
 from evaluation.cycle.result.tally.doubts import new_doubts
 from evaluation.cycle.result.tally.signed_sheet import RatedDeputy, SignedSheet, mistakes_in
 from evaluation.cycle.result.tally.typed_ballots import check_same, read_ballots, sums_of
-from evaluation.cycle.result.tally.upload import ballots_in
 from voting.count.totals import SheetTotals
 from voting.paper.marks import mark_keys
 
 MOST_REGISTERED = 9_999_999
 TOTALS = ("due", "present", "issued", "returned", "invalid")
-BALLOTS = ("ballots", "ballots_again", "score_table")
+BALLOTS = ("ballots", "ballots_again")
 LONGEST_BALLOTS = 100_000  # characters
 AT_MEETING, LATER, NOT_YET = "at_meeting", "later", "not_yet"
 NOT_RATED = "not_rated"
@@ -114,7 +113,6 @@ class TallyForm(DetailFields):
         self.rules = rules = rules_at(meeting) if meeting else rules_of(plan)
         self.before, self.keys, self.cells = before, mark_keys(rules.scale, rules.ballot), Cells(rules)
         self.is_part = bool(meeting and meeting.voter_group)
-        self.group = (meeting and meeting.voter_group) or next((group.name for group in rules.voter_groups), "")
         # what `clean` has read, even of a sheet that is not finished: all fields, the rows, the sums of typed ballots
         self.figures: dict[str, Any] = {}
         self.rated: dict[Assessment, list[Counted]] = {}
@@ -129,8 +127,7 @@ class TallyForm(DetailFields):
             )
         if rules.ballot.is_scored:
             self.fields["ballots"].disabled = self.fields["ballots_again"].disabled = True
-            self.fields["score_table"] = UploadField(required=False)  # from a program; the page has its preview
-        if self.is_bound and (self.data.get("ballots", "").strip() or self.files.get("score_table")):
+        if self.is_bound and self.data.get("ballots", "").strip():
             self.fields["returned"].required = False
         self._ask_notified()
         self.ask_who_commented(rules)
@@ -140,7 +137,7 @@ class TallyForm(DetailFields):
                 help_text=_("Documents mention a correction unless it was only the typing and nobody was misled."),
                 choices=Fault.choices,
                 widget=forms.RadioSelect,
-                required=False,  # scans alone need no answer; a program that gives none makes a correction
+                required=False,  # scans alone need no answer
             )
         for assessment in deputies:
             self._add_row(assessment, (voters or {}).get(assessment.pk, NO_VOTER))
@@ -229,7 +226,7 @@ class TallyForm(DetailFields):
             field = f"{mistake.deputy.code}-{mistake.field}" if mistake.deputy else mistake.field
             self.add_error(field or None, mistake.message)
         is_changed = not self.before or sheet.totals != self.before.totals or data.get("reason")
-        if is_changed and data.get("fault") == "" and "asks_fault" in self.data:
+        if is_changed and data.get("fault") == "":
             self.add_error("fault", _("Choose what was wrong. It decides whether the documents mention a correction."))
         if not self.errors:
             question(self, new_doubts(sheet, self.before, self.plan, self.meeting))
@@ -237,14 +234,11 @@ class TallyForm(DetailFields):
 
     def _sum_ballots(self) -> None:
         """The sums of typed ballots fill the cells that are empty, and must agree with the others."""
-        data, name = self.cleaned_data, "score_table" if self.cleaned_data.get("score_table") else "ballots"
+        data, name = self.cleaned_data, "ballots"
         rated = [about for about in self.deputies if self._is_named(about) and not self._is_unrated(about)]
         lines = len(rated) * len(self.cells.line_names)
         try:
-            if name == "score_table":
-                ballots = ballots_in(data[name].read(), [about.subject.name for about in rated], self.rules, self.group)
-            else:
-                ballots = read_ballots(data.get(name, ""), lines, self.rules)
+            ballots = read_ballots(data.get(name, ""), lines, self.rules)
             if data.get(name := "ballots_again"):
                 names = [f"{about.subject.name} {line}".strip() for about in rated for line in self.cells.line_names]
                 check_same(ballots, read_ballots(data[name], lines, self.rules), self.keys, names)
@@ -254,9 +248,8 @@ class TallyForm(DetailFields):
         sums = sums_of(ballots, self.rules)
         cells = self.cells.typed([about.code for about in rated], sums.rows)
         self.summed = {"returned": sums.returned, "invalid": sums.invalid, **cells}
-        replaces = self.before is not None and bool(data.get("score_table"))  # the cells hold the former entry
         for cell, count in self.summed.items():
-            if data.get(cell) not in {None, count} and not replaces:
+            if data.get(cell) not in {None, count}:
                 words = _("The typed ballots give %s here. Check the ballots and the sheet with the scrutineers.")
                 self.add_error(cell, words % str(self.fields[cell].prepare_value(count)))
             elif cell not in self.errors:

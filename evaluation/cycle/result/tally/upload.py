@@ -5,17 +5,13 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
 
-from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
-from evaluation.base.core.wording import labelled
 from evaluation.base.roster.errors import UnreadableTable
-from evaluation.base.roster.wording import reason_on_sheet
 from evaluation.base.table_reader.cells import squeezed
 from evaluation.base.table_reader.findings import Findings
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.records import Comparison, Reading, Record
-from evaluation.base.table_reader.rows import SHEET
 from evaluation.base.table_reader.sheets import UnreadableFile, open_file
 from evaluation.cycle.plan.ballots.words import number_text
 from evaluation.cycle.plan.parameters import Rules
@@ -32,8 +28,6 @@ from evaluation.cycle.result.tally.typed_ballots import sums_of
 from voting.count.marks import SPOILT_SCORE, score_marks
 from voting.count.outcomes import ScoreCount
 from voting.count.scoring import decimal_text
-
-MOST_NAMED = 20
 
 
 @dataclass(frozen=True, slots=True)
@@ -180,21 +174,3 @@ def _sums_of_halls(record: Record) -> list[Comparison]:
         return []
     theirs, ours = ("、".join(str(figures[field]) for field in stated) for figures in (stated, record.values))
     return [Comparison(str(record.values["name"]), theirs, ours, _("The votes in the columns count."))]
-
-
-def ballots_in(data: bytes, names: Sequence[str], rules: Rules, group: str) -> list[str]:
-    """The marks of each ballot for these subjects, where no preview can ask. Raises ValidationError."""
-    try:
-        reading = read_tally(data, {str(at): name for at, name in enumerate(names)}, rules, group, {})
-    except UnreadableTable as error:
-        raise ValidationError(str(error)) from None
-    faults = [*reading.errors, *(warning for warning in reading.warnings if "missing" in warning.facts)]
-    if faults:
-        reasons = [(fault.row % SHEET, fault.column, reason_on_sheet(fault, reading.findings)) for fault in faults]
-        raise ValidationError(
-            [
-                labelled(" ".join(filter(None, (_("Row %s") % row, column))), text) if row else text
-                for row, column, text in reasons
-            ][:MOST_NAMED]
-        )
-    return reading.ballots

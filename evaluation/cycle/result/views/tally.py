@@ -193,7 +193,7 @@ def upload_tally(request: MemberRequest, code: str) -> HttpResponse:
     importer, form = TallyImporter(request.membership, code), TallyUploadForm(request.POST, request.FILES)
 
     def receive(*, table: UploadedFile, by: Membership) -> HttpResponse:  # noqa: ARG001 - the importer has it
-        return receive_table(request, importer, table.name or "", table.read())
+        return receive_table(importer, table.name or "", table.read())
 
     context = {"meeting": importer.meeting, "importer": importer}
     return answer(request, receive, form, template=UPLOAD_PAGE, facts=context, name="upload", then=lambda page: page)

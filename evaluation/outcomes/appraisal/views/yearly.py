@@ -199,7 +199,7 @@ def take_earlier_years(request: MemberRequest) -> HttpResponse:
 
 
 def _receive(request: MemberRequest, importer: Importer, *, data: bytes, **_others: object) -> HttpResponse:
-    return receive_table(request, importer, next(iter(request.FILES.dict().values())).name or "", data)  # type: ignore[union-attr]
+    return receive_table(importer, next(iter(request.FILES.dict().values())).name or "", data)  # type: ignore[union-attr]
 
 
 @require_POST

@@ -125,7 +125,7 @@ def import_reports(request: MemberRequest) -> HttpResponse:
 
     def receive(*, data: bytes, **_others: object) -> HttpResponse:
         name = str(getattr(request.FILES.get("table"), "name", ""))
-        return receive_table(request, ReportsImporter(request.membership), name, data)
+        return receive_table(ReportsImporter(request.membership), name, data)
 
     form = TableFileForm(posted(request), request.FILES or None)
     return answer(request, receive, form, template="figures/import_reports.html", then=lambda preview: preview)

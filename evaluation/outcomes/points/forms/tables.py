@@ -71,13 +71,9 @@ def _copy_of(data: Any) -> MultiValueDict[str, Any]:
 
 
 class RulesForm(forms.Form):
-    """Edits a whole points table on one page, preserving untouched values.
-
-    A program that does not send `whole` knows only a line's wording, points, limits and source: the rest is kept.
-    """
+    """Edits a whole points table on one page, preserving untouched values."""
 
     lock_version = forms.IntegerField(widget=forms.HiddenInput)
-    whole = forms.BooleanField(widget=forms.HiddenInput, required=False, initial=True)
     name = forms.CharField(label=_("Name of the table"), max_length=60, required=False)
     source = forms.CharField(label=_("Rule source"), max_length=200, required=False)
     base = points_field(_("Base points"), required=False, min_value=0)
@@ -174,21 +170,19 @@ class RulesForm(forms.Form):
         if adds:
             heading = typed["new_category"] or typed["new_heading"] or self.rules.headings[-1].title
             table = with_line(table, heading, self._new(typed))
-        table = self._with_frame(table, typed) if typed["whole"] else table
+        table = self._with_frame(table, typed)
         self._check(table)
         return {} if self.errors else {"rules": table, "lock_version": typed["lock_version"]}
 
     def _values(self, line: Line, typed: dict[str, Any]) -> dict[str, Any]:
-        names = (
-            [*line_fields(line), *rare_line_fields()] if typed["whole"] else ["title", "points", "cap", "once", "basis"]
-        )
+        names = [*line_fields(line), *rare_line_fields()]
         values = {name: typed[f"{line.code}-{name}"] for name in names}
         values |= {name: blank for name, blank in (BLANK | {"unit": line.unit}).items() if not values.get(name, True)}
         roles = {role: typed[f"{line.code}-role-{place}"] for place, role in enumerate(line.by_role)}
         values["by_role"] = {role: worth for role, worth in roles.items() if worth is not None}
         values["by_role"] |= typed[f"{line.code}-roles"]
         kinds = typed[f"{line.code}-kinds"]
-        if typed["whole"] and {*kinds} != KINDS & {*line.counts}:
+        if {*kinds} != KINDS & {*line.counts}:
             values["kinds"] = tuple(kinds) or ("none",)
         return values
 

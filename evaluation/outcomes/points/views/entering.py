@@ -63,7 +63,7 @@ def import_ledger(request: MemberRequest, *, balances: bool = False) -> HttpResp
                 raise ValidationError({"table": reason % {"titled": titled, "year": year}})
             target = today if titled == today.year else titled
         try:
-            return receive_table(request, importer(by, str(target)), file_name, data)
+            return receive_table(importer(by, str(target)), file_name, data)
         except UnreadableTable as refusal:
             raise ValidationError({"table": str(refusal)}) from refusal
 

@@ -95,11 +95,11 @@ class GroupLedgerTrial(Importer):
         return render(request, "points/groups.html", context, status=422 if form.errors else 200)
 
 
-def _received(request: MemberRequest, trial: Importer, form: LedgerForm) -> HttpResponse | None:
+def _received(trial: Importer, form: LedgerForm) -> HttpResponse | None:
     """None if no ledger was sent, or if the form now says what is wrong with it."""
     try:
         if form.is_valid():
-            return receive_table(request, trial, form.cleaned_data["file_name"], form.cleaned_data["data"])
+            return receive_table(trial, form.cleaned_data["file_name"], form.cleaned_data["data"])
     except UnreadableTable as refusal:
         form.add_error("table", str(refusal))
     return None
@@ -110,7 +110,7 @@ def _received(request: MemberRequest, trial: Importer, form: LedgerForm) -> Http
 def try_points(request: MemberRequest, code: str) -> HttpResponse:
     """Last year under the new table: from the duty records, or from a ledger kept in Excel."""
     trial, form = LedgerTrial(request.membership, code), LedgerForm(posted(request), request.FILES or None)
-    return _received(request, trial, form) or trial.page(
+    return _received(trial, form) or trial.page(
         request, form, *compare_year(trial.table.congress, trial.year, trial.table.rules, trial.old)
     )
 
@@ -121,4 +121,4 @@ def points_of_groups(request: MemberRequest) -> HttpResponse:
     """Score an uploaded ledger of deputy groups or villages against a preset."""
     trial = GroupLedgerTrial(request.membership, request.GET.get("by", ""))
     form = LedgerForm(posted(request), request.FILES or None)
-    return _received(request, trial, form) or trial.page(request, form, [])
+    return _received(trial, form) or trial.page(request, form, [])

@@ -124,7 +124,7 @@ def import_attendance(request: MemberRequest, code: str) -> HttpResponse:
     importer = AttendanceImporter(request.membership, code)
 
     def receive(*, table: UploadedFile, **_others: Any) -> HttpResponse:
-        return receive_table(request, importer, table.name or "", table.read())
+        return receive_table(importer, table.name or "", table.read())
 
     facts = partial(_sign_in_facts, activity, request.membership)
     return answer(request, receive, form, template=ATTENDANCE, facts=facts, name="table", then=lambda page: page)
@@ -137,7 +137,7 @@ def import_attendance_grid(request: MemberRequest) -> HttpResponse:
     form = GridForm(posted(request), request.FILES or None, initial={"year": year_asked(request)})
 
     def receive(*, table: UploadedFile, year: int, **_others: Any) -> HttpResponse:
-        return receive_table(request, GridImporter(by, str(year)), table.name or "", table.read())
+        return receive_table(GridImporter(by, str(year)), table.name or "", table.read())
 
     earlier = TableImport.objects.filter(congress=by.congress_id, kind=GridImporter.kind).exclude(saved_at=None)
     context = {"imports": earlier.defer("data").select_related("by__user")[:MOST_SHOWN]}

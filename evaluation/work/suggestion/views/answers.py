@@ -111,7 +111,7 @@ def answer_by_table(request: MemberRequest) -> HttpResponse:
     try:
         check_upload(sent, LARGEST_FILE)
         importer = (PaperRepliesImporter if on_paper else RepliesImporter)(request.membership)
-        return receive_table(request, importer, sent.name or "", sent.read())
+        return receive_table(importer, sent.name or "", sent.read())
     except ValidationError as error:
         messages.error(request, error.messages[0])
         return redirect("answer_several")

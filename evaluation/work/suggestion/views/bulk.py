@@ -134,8 +134,8 @@ def receive_several(request: MemberRequest) -> HttpResponse:
         return (BulkRow(suggestion.pk, suggestion, vars(suggestion)["lead"]) for suggestion in suggestions)
 
     shared = SharedForm(request, day=_("Acknowledged on") if entry_of(by) else "")
-    # the signed list is seldom of today; a program that sends no such field still means today
-    if DAY in shared.fields and (DAY in request.POST or not shared.is_bound):
+    # the signed list is seldom of today
+    if DAY in shared.fields:
         shared.fields[DAY].initial, shared.no_day = None, _("Enter the day on which it was acknowledged.")
     step = RowForm, actions.receive, "suggestion/receive_several.html"
     return _answer(request, shared, _chosen(request, "chosen"), rows, step)

@@ -37,7 +37,7 @@ def import_suggestions(request: MemberRequest) -> HttpResponse:
             raise ValidationError({"series": _("Enter the session: the suggestions on record do not tell it.")})
         keep_intake(by, files=[(text.name, text.read()) for text in texts], **session)
         if not texts:
-            return receive_table(request, importer, file.name, data)
+            return receive_table(importer, file.name, data)
         importer.read(data)  # what is no table is refused before the long wait
         keep_upload(importer, file.name, data)
         return redirect("reading_suggestions")

@@ -43,12 +43,10 @@ def test_a_declaration_is_complete(name):
     assert len(name) <= KnownColumn._meta.get_field("field").max_length
 
 
-def test_a_fact_that_is_no_detail_is_not_dropped_silently(people, caplog):
+def test_a_fact_that_is_no_detail_is_not_dropped_silently(people):
     facts = {"party": "群众", "hobby": "书法"}
-    deputy = edit_deputy(deputy=people.deputy_mandate.deputy, lock_version=0, facts=facts, by=people.insider)
-    assert deputy.party == "群众"
-    assert "did not save hobby" in caplog.text
-    assert "书法" not in caplog.text
+    with pytest.raises(ValueError, match=r"details: hobby$"):
+        edit_deputy(deputy=people.deputy_mandate.deputy, lock_version=0, facts=facts, by=people.insider)
 
 
 @pytest.mark.pages

@@ -18,7 +18,6 @@ OFFICE = {
     "phone": "0571-0000 0000",
     "staff_office": "青禾镇人大办公室",
     "seal_name": "青禾镇人民代表大会主席团",
-    "letter_code": "青人发",
 }
 
 

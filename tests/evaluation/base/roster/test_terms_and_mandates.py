@@ -119,10 +119,10 @@ def test_a_new_name_is_found_by_its_pinyin(people: People) -> None:
     deputy = edit_deputy(
         deputy=people.deputy_mandate.deputy,
         lock_version=0,
-        facts={"name": "唐小西", "congress": "9"},
+        facts={"name": "唐小西"},
         by=people.insider,
     )
-    assert (deputy.initials, deputy.congress) == ("txx", people.town)
+    assert deputy.initials == "txx"
 
 
 def test_a_namesake_is_added_only_when_somebody_says_so(people: People) -> None:

@@ -33,7 +33,7 @@ from tests.evaluation.cycle.ballots.counted import (
     standings,
 )
 from tests.evaluation.cycle.review.reviews import announced, running_review
-from tests.evaluation.cycle.single.typed import confirming, day, pack, paper
+from tests.evaluation.cycle.single.typed import confirming, day, figures_read, pack, paper
 from tests.golden.reading_back import lines_of
 from voting.count.kinds import BallotSpec, Criterion
 from voting.count.outcomes import ScoreCount
@@ -104,9 +104,10 @@ def table_of(*ballots, heading="票号,对象,政治素质,业务能力,工作�
 def test_f_reads_a_table_voids_full_and_equal_marks_and_drops_five_at_each_end(clerk):
     meeting = hold_with(clerk, "trimmed_scores", 3, voters=50)
     assert "最高的5个总分" in pack(clerk, meeting)
-    assert "样例甲西" in refused(clerk, meeting, 1, score_table=table_of((1, 2)))["score_table"]
+    preview = clerk.post(reverse("upload_tally", args=[meeting.code]), {"table": table_of((1, 2))}, follow=True)
+    assert "样例甲西" in preview.text
     ballots = [(100, 100, 100), (80, 80, 80), (101, 70, 60), *[(100, 70, 60)] * 5, *[(10, 70, 60)] * 5]
-    placed = record(clerk, meeting, 50, score_table=table_of(*ballots, *[(90, 70, 60)] * 37))
+    placed = record(clerk, meeting, 50, **figures_read(clerk, meeting, table_of(*ballots, *[(90, 70, 60)] * 37)))
     assert [(each.score, each.scored, each.rank) for each in placed] == [
         ("90.00", 47, 1),
         ("70.00", 48, 2),

@@ -97,7 +97,7 @@ def test_a_correction_that_shows_a_low_turnout_brings_its_decision(clerk):
     meeting = with_quorum(hold_with(clerk, "", 1), "scheme")
     record(clerk, meeting, 14, (14,))
     address = reverse("correct_tally", args=[meeting.code])
-    typed = totals(meeting, 14, (14,), due=30, corrects=meeting.tallies.get().pk, reason="应到录错")
+    typed = totals(meeting, 14, (14,), due=30, corrects=meeting.tallies.get().pk, reason="应到录错", fault="sheet")
     assert "监票人决定继续计票的理由" in clerk.post(address, typed).text
     assert clerk.post(address, typed | {"decision": "暴雪封路"}).status_code == 302
     assert "认可本次到会人数" in paper(clerk, meeting, "result_sheet")

@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from evaluation.cycle.meeting.recorded import tally_of
 from tests.evaluation.cycle.ballots.counted import add_vote, codes, hold_with, names, record, refused, standings, totals
-from tests.evaluation.cycle.single.typed import confirming
+from tests.evaluation.cycle.single.typed import confirming, figures_read
 from tests.table_habits import opened_here, xlsx
 
 pytestmark = pytest.mark.slow
@@ -33,7 +33,7 @@ def file_of(*sheets):
 
 
 def preview(clerk, meeting, *sheets):
-    typed = {"table": file_of(*sheets), "preview": "1"}
+    typed = {"table": file_of(*sheets)}
     return clerk.post(reverse("upload_tally", args=[meeting.code]), typed, follow=True)
 
 
@@ -66,7 +66,7 @@ def named(**sheets):
         for sheet, name in zip(book.worksheets(), sheets, strict=True):
             sheet.name = name
 
-    return {"table": SimpleUploadedFile("计票.xlsx", xlsx(*sheets.values(), finish=finish)), "preview": "1"}
+    return {"table": SimpleUploadedFile("计票.xlsx", xlsx(*sheets.values(), finish=finish))}
 
 
 def test_a_hall_reads_its_own_sheet_and_asks_about_another_hall_s(clerk):
@@ -98,9 +98,9 @@ def test_a_hall_reads_its_own_totals(clerk):
         assert filled(clerk, page).context["form"][f"{codes(first)[0]}-0"].value() == 5
 
 
-def test_a_table_that_is_sent_with_the_form_is_read_the_same_way(clerk, scored):
-    assert "副本" in refused(clerk, scored, 12, score_table=file_of(hall(90, 70), hall(90, 70)))["score_table"]
-    placed = record(clerk, scored, 12, score_table=file_of(hall(90, 70), hall(60, 70)))
+def test_two_halls_are_added_up_unless_one_is_a_copy_of_the_other(clerk, scored):
+    assert "副本" in preview(clerk, scored, hall(90, 70), hall(90, 70)).text
+    placed = record(clerk, scored, 12, **figures_read(clerk, scored, file_of(hall(90, 70), hall(60, 70))))
     assert [each.score for each in placed] == ["75.00", "70.00"]
 
 
@@ -146,7 +146,7 @@ def test_a_table_of_totals_fills_the_form_in_the_ballot_s_order(clerk):
 
 
 def test_what_is_no_table_is_refused_with_a_reason(clerk, scored):
-    typed = {"table": SimpleUploadedFile("计票.pdf", b"%PDF-1.7"), "preview": "1"}
+    typed = {"table": SimpleUploadedFile("计票.pdf", b"%PDF-1.7")}
     page = clerk.post(reverse("upload_tally", args=[scored.code]), typed, follow=True)
     assert (page.status_code, "无法读取" in page.text) == (422, True)
 

@@ -189,11 +189,11 @@ def test_a_list_from_excel_that_comes_too_late_names_its_rows(
 ) -> None:
     browser, address = signed_in(people.collector), reverse("import_opinions")
     file = sheet(["李青山", "走访", DAY, "多来"], ["唐小溪", "走访", DAY, "晚了"])
-    answer = browser.post(address, {"file": file})
-    assert answer.status_code == 422
+    answer = browser.post(address, {"file": file}, follow=True)
+    assert not answer.context["page"].can_add
     assert '<th scope="row">4</th>' in answer.content.decode()
     close_collection(assessment=open_one, by=people.insider)
-    answer = browser.post(address, {"file": sheet(["李青山", "走访", DAY, "多来"])})
+    answer = browser.post(address, {"file": sheet(["李青山", "走访", DAY, "多来"])}, follow=True)
     assert '<th scope="row">3</th>' in answer.content.decode()
     assert not Opinion.objects.exists()
 

@@ -20,6 +20,7 @@ from evaluation.cycle.rectification.actions import add_item, hand_in_item, plan_
 from tests.evaluation.cycle.opinion.screen import Screen
 from tests.factories import make_assessment, make_plan, released
 from tests.people import People
+from tests.replacing import import_file
 
 pytestmark = pytest.mark.pages
 SignIn = Callable[[Membership], Client]
@@ -45,7 +46,7 @@ def test_a_collector_writes_one_after_another(assessment: Assessment, people: Pe
         "place": "柳湾村",
         "text": "路灯坏了",
         "tags": "民生，道路",
-        "is_problem": "on",
+        "nature": "problem",
     }
     answer = browser.post(reverse("add_opinion"), form, follow=True)
     page = answer.content.decode()
@@ -90,7 +91,7 @@ def test_a_list_from_excel(assessment: Assessment, people: People, signed_in: Si
         ["唐 小溪", "走访", date(2026, 11, 8), "路灯坏了", "柳湾村"],
         ["唐小溪", "座谈会", "2026年11月9日", "多来", ""],
     )
-    assert browser.post(reverse("import_opinions"), {"file": sheet(*rows)}).status_code == 302
+    assert import_file(browser, reverse("import_opinions"), sheet(*rows)).status_code == 302
     assert list(Opinion.objects.values_list("channel", "heard_on", "text")) == [
         ("visit", date(2026, 11, 8), "路灯坏了"),
         ("forum", date(2026, 11, 9), "多来"),
@@ -99,8 +100,8 @@ def test_a_list_from_excel(assessment: Assessment, people: People, signed_in: Si
 
 def test_a_faulty_list_shows_row_and_column(assessment: Assessment, people: People, signed_in: SignIn) -> None:
     rows = (["唐小溪", "走访", "下周", "路灯坏了"], ["无此人", "走访", "2026-11-08", "x"])
-    answer = signed_in(people.collector).post(reverse("import_opinions"), {"file": sheet(*rows)})
-    assert answer.status_code == 422
+    answer = signed_in(people.collector).post(reverse("import_opinions"), {"file": sheet(*rows)}, follow=True)
+    assert not answer.context["page"].can_add
     page = answer.content.decode()
     assert '<th scope="row">3</th>' in page
     assert '<th scope="row">4</th>' in page
@@ -122,24 +123,23 @@ def test_a_list_says_channels_and_problems_as_the_pages_do(
     kept = io.BytesIO()
     book.save(kept)
     browser = signed_in(people.collector)
-    refused = browser.post(reverse("import_opinions"), {"file": SimpleUploadedFile("意见.xlsx", kept.getvalue())})
+    address = reverse("import_opinions")
+    refused = browser.post(address, {"file": SimpleUploadedFile("意见.xlsx", kept.getvalue())}, follow=True)
     page = refused.content.decode()
     assert ">征求方式</td>" in page, "the column that holds the error"
     assert "征求意见。征求意见的方式" in page, "no gap between Chinese sentences"
     assessment.plan.parameters["channels"]["value"].append("station")
     assessment.plan.save()
-    assert (
-        browser.post(reverse("import_opinions"), {"file": SimpleUploadedFile("意见.xlsx", kept.getvalue())}).status_code
-        == 302
-    )
+    assert import_file(browser, address, SimpleUploadedFile("意见.xlsx", kept.getvalue())).status_code == 302
     assert list(Opinion.objects.values_list("channel", "is_problem")) == [("station", True)]
 
 
 @pytest.mark.slow
 def test_something_else_is_not_a_list(assessment: Assessment, people: People, signed_in: SignIn) -> None:
-    for data in (b"\x89PNG\r\n\x1a\n", b"a,b\n1,2\n"):
-        file = SimpleUploadedFile("意见.xlsx", data)
-        assert signed_in(people.collector).post(reverse("import_opinions"), {"file": file}).status_code == 422
+    browser, address = signed_in(people.collector), reverse("import_opinions")
+    assert browser.post(address, {"file": SimpleUploadedFile("意见.xlsx", b"\x89PNG\r\n\x1a\n")}).status_code == 422
+    preview = browser.post(address, {"file": SimpleUploadedFile("意见.xlsx", b"a,b\n1,2\n")}, follow=True)
+    assert not preview.context["page"].can_add
 
 
 @pytest.mark.slow
@@ -175,7 +175,7 @@ def test_the_anonymous_form_and_the_code(assessment: Assessment, people: People,
     poster = make_poster(plan=assessment.plan, assessment=assessment, by=people.insider)
     voter = Client()
     assert "唐小溪" in voter.get(reverse("post_opinion", args=[poster.code])).content.decode()
-    form = {"assessment": assessment.pk, "text": "希望多到村里来", "is_problem": "on"}
+    form = {"assessment": assessment.pk, "text": "希望多到村里来", "nature": "problem"}
     page = voter.post(reverse("post_opinion", args=[poster.code]), form).content.decode()
     code = page.split("<strong>")[1].split("</strong>")[0]
     looked = voter.post(reverse("look_up"), {"code": code})
@@ -290,7 +290,7 @@ def test_the_place_stays_whole_for_the_next_opinion(assessment: Assessment, peop
 def test_an_imported_list_is_undone_until_somebody_works_with_it(assessment, people, signed_in):
     browser = signed_in(people.collector)
     for state, status, left in (("unread", 302, 0), ("kept", 409, 1)):
-        browser.post(reverse("import_opinions"), {"file": sheet(["唐小溪", "走访", "20261108", "路灯坏了"])})
+        import_file(browser, reverse("import_opinions"), sheet(["唐小溪", "走访", "20261108", "路灯坏了"]))
         Opinion.objects.update(state=state)
         undone = browser.post(reverse("undo_table_import", args=[TableImport.objects.first().pk]))
         assert (undone.status_code, Opinion.objects.count()) == (status, left)
@@ -302,7 +302,7 @@ def test_a_corrected_list_leaves_the_opinions_that_the_office_has_worked_with(as
         signed_in(people.collector),
         [["唐小溪", "走访", "20261108", text] for text in ("路灯坏了", "水渠堵了")],
     )
-    browser.post(reverse("import_opinions"), {"file": sheet(*rows)})
+    import_file(browser, reverse("import_opinions"), sheet(*rows))
     Opinion.objects.filter(text="路灯坏了").update(state="kept")
-    browser.post(reverse("import_opinions"), {"file": sheet([*rows[1][:3], "水渠漏水"]), "replace": "yes"})
+    import_file(browser, reverse("import_opinions"), sheet([*rows[1][:3], "水渠漏水"]), "replace")
     assert list(Opinion.objects.values_list("text", flat=True)) == ["路灯坏了", "水渠漏水"]

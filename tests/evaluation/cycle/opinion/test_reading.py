@@ -104,6 +104,7 @@ def test_the_deputy_reads_wordings_under_a_title_but_not_of_earlier_releases(abo
     placing = actions.Placing([opinion.pk for opinion in earlier], Nature.PROBLEM, LAMPS, listed_as=LAMPS)
     actions.arrange_opinions(assessment=about, placings=[placing], by=people.insider)
     actions.release_opinions(assessment=about, opinions=earlier, by=people.insider)
+    Opinion.objects.update(shows_wording=False)  # as earlier releases stored it
     (later,) = arrive(about, "夜里摸黑")
     Screen(clerk, about).press("release_all")
     item = add_item(assessment=about, problem=LAMPS, raised=Opinion.objects.first(), by=people.insider)
@@ -121,7 +122,8 @@ def test_the_letter_gives_only_the_title_of_praise_that_was_released_earlier(abo
     (praise,) = arrive(about, "帮卞采莲办了低保", is_checked=True)
     placing = actions.Placing([praise.pk], Nature.PRAISE, "肯定其工作")
     actions.arrange_opinions(assessment=about, placings=[placing], by=people.insider)
-    actions.release_opinions(assessment=about, opinions=[praise], by=people.insider, with_wordings=with_wordings)
+    actions.release_opinions(assessment=about, opinions=[praise], by=people.insider)
+    Opinion.objects.update(shows_wording=with_wordings)
     assert [raised.wording for raised in passed_on([about.pk])[about.pk] if raised.nature == "praise"] == [printed]
 
 
@@ -149,7 +151,7 @@ def test_queries_do_not_grow_with_the_deputies(about, clerk, people):
 @pytest.mark.parametrize("button", ["accept:{key}", "accept", "release_all"])
 def test_one_press_accepts_a_proposed_group_of_released_opinions(about, clerk, people, button):
     lamps = arrive(about, "路灯不亮", "夜里摸黑")
-    actions.release_opinions(assessment=about, opinions=lamps, by=people.insider, with_wordings=True)
+    actions.release_opinions(assessment=about, opinions=lamps, by=people.insider)
     if button == "release_all":
         arrive(about, "多办讲座")
     screen = Screen(clerk, about)
@@ -161,6 +163,7 @@ def test_one_press_accepts_a_proposed_group_of_released_opinions(about, clerk, p
 def test_the_letter_gives_the_released_wordings_with_a_groups_title(about, clerk, people):
     (earlier,) = arrive(about, "卞采莲家门口路灯不亮", is_checked=True)
     actions.release_opinions(assessment=about, opinions=[earlier], by=people.insider)
+    Opinion.objects.update(shows_wording=False)  # as earlier releases stored it
     arrive(about, "路灯坏了半年。", "夜里摸黑")
     Screen(clerk, about).press("release_all")
     assert feedback_letter(make_result(about, ("满意", 28))).problems == (f"{LAMPS}（路灯坏了半年；夜里摸黑）",)
@@ -168,7 +171,7 @@ def test_the_letter_gives_the_released_wordings_with_a_groups_title(about, clerk
 
 def test_the_screen_stays_while_a_proposed_group_waits(about, clerk, people):
     lamps = arrive(about, "路灯不亮", "夜里摸黑")
-    actions.release_opinions(assessment=about, opinions=lamps, by=people.insider, with_wordings=True)
+    actions.release_opinions(assessment=about, opinions=lamps, by=people.insider)
     (advert,) = arrive(about, "代开发票加微信abc888")
     screen = Screen(clerk, about.plan).press(f"set_aside:{advert.pk}")
     assert screen.answer.request["PATH_INFO"] == screen.address

@@ -11,7 +11,6 @@ from django.utils import timezone
 from evaluation.base.roster.models import Mandate, Membership, PriorReport
 from evaluation.cycle.plan.actions import choose_deputies, create_plan, record_approval
 from evaluation.cycle.plan.forms.parameter_fields import fields_for
-from evaluation.cycle.plan.forms.rules import RulesForm
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.presenters.plan import PlanPage
 from evaluation.cycle.plan.queries import due_on, rules_of
@@ -304,13 +303,6 @@ def test_a_date_typed_as_a_number_of_days_is_refused(rule):
     assert field.clean("15") == 15
     with pytest.raises(ValidationError):
         field.clean("20270625")
-
-
-def test_rules_that_are_sent_without_the_days_for_feedback_keep_them():
-    stored = {"feedback_days": {"value": 7, "source": "scheme", "basis": "方案三"}}
-    form = RulesForm({"lock_version": "0"}, parameters=stored, keys=("feedback_days",))
-    assert form.is_valid(), form.errors
-    assert form.changes()["parameters"] == {}
 
 
 def test_a_new_plan_can_be_copied_from_the_last_year(people, signed_in):

@@ -106,7 +106,7 @@ def test_what_is_no_part_of_the_count_changes_without_a_correction(clerk, name, 
 
 def test_a_detail_beside_another_figure_is_still_a_correction(clerk):
     meeting = recorded(clerk)
-    typed = sheet(meeting, (19, 7, 2), corrects=meeting.tallies.get().pk, **TYPED)
+    typed = sheet(meeting, (19, 7, 2), corrects=meeting.tallies.get().pk, fault="sheet", **TYPED)
     assert clerk.post(reverse("correct_tally", args=[meeting.code]), typed).status_code == 422
     assert not Meeting.objects.get().minute_taker
 

@@ -70,7 +70,7 @@ def test_typed_ballots_are_added_up_and_the_papers_say_so(clerk, meeting, again)
         assert "计票单" not in words
     address = reverse("correct_tally", args=[meeting.code])
     typed = {name: "" if value is None else value for name, value in clerk.get(address).context["form"].initial.items()}
-    clerk.post(address, typed | {"tellers": "文华", "reason": "漏录计票人"})
+    clerk.post(address, typed | {"tellers": "文华", "reason": "漏录计票人", "fault": "sheet"})
     assert [entry.times_typed for entry in RecordedTally.objects.all()] == [tally.times_typed] * 2
 
 

@@ -6,7 +6,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.base.core.forms.doubts import tick_for
-from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.models import Fault, Meeting
 from tests.golden.reading_back import lines_of
 
 NAMES = ("柳承安", "石晚晴", "乔本", "孟知远", "夏青禾", "高望舒")
@@ -37,8 +37,11 @@ def answers(**changed):
 
 
 def confirming(client, address, data):
-    """Send the form, and again with a tick for whatever it asks."""
+    """Send the form, and again with a tick for whatever it asks. A correction blames the signed sheet."""
     page = client.post(address, data)
+    if page.status_code == 422 and "fault" in page.context["form"].errors:
+        data = data | {"fault": Fault.SHEET}
+        page = client.post(address, data)
     if page.status_code == 422 and "confirmed" in page.context["form"].fields:
         ticks = [tick_for(doubt) for _tick, doubt in page.context["form"].fields["confirmed"].choices]
         page = client.post(address, data | {"confirmed": ticks})
@@ -77,3 +80,12 @@ def pack(client, meeting):
 
 def paper(client, meeting, kind):
     return words_in(client.get(reverse("paper", args=[meeting.plan.code, f"{kind}-{meeting.code}"])))
+
+
+def figures_read(client, meeting, table):
+    """Upload a table of ballots, confirm its preview, and return the figures with which the form is filled in."""
+    preview = client.post(reverse("upload_tally", args=[meeting.code]), {"table": table}).url
+    page = client.get(preview).context["page"]
+    assert page.reading.is_settled, page.reading.findings.all
+    form = client.post(preview, {"confirm": page.digest}, follow=True).context["form"]
+    return {name: form[name].value() for name, figure in form.read.items() if figure is not None and name != "issued"}

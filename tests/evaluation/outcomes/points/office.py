@@ -42,7 +42,7 @@ def points(people, mandate=None, year=2025):
 
 def upload(client, *rows, page="import_ledger", **fields):
     """The address of the preview."""
-    sent = {"table": SimpleUploadedFile("台账.xlsx", workbook(*rows)), "preview": "yes", **fields}
+    sent = {"table": SimpleUploadedFile("台账.xlsx", workbook(*rows)), **fields}
     return client.post(reverse(page, query={"year": 2025}), sent).url
 
 

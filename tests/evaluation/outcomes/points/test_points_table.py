@@ -113,7 +113,7 @@ def test_groups_are_scored_on_a_page_from_a_ledger(people: People) -> None:
     rows = [("第一代表小组", "2026-03-27", "活动记录规范", 1), ("第二代表小组", "2026-03-27", "无人打理", 1)]
     for lines, said in ((rows[:1], "5分"), (rows, "无人打理")):
         data = to_xlsx([Sheet("台账", ("小组", "日期", "项目", "数量"), lines)])
-        answer = sign_in(people.insider).post(
-            reverse("points_of_groups"), {"table": SimpleUploadedFile("a.xlsx", data)}
-        )
+        clerk = sign_in(people.insider)
+        preview = clerk.post(reverse("points_of_groups"), {"table": SimpleUploadedFile("a.xlsx", data)}).url
+        answer = clerk.post(preview, {"confirm": clerk.get(preview).context["page"].digest}, follow=True)
         assert said in answer.content.decode()

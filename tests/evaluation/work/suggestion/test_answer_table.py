@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from datetime import timedelta
 from io import BytesIO
-from typing import Any
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -21,6 +20,7 @@ from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.replies.sheet import replies_layout
 from tests.factories import hand_over, make_department, make_suggestion
 from tests.people import People
+from tests.replacing import import_file
 
 
 @pytest.mark.slow
@@ -36,24 +36,21 @@ def test_a_table_of_answers_is_taken_over_whole_or_not_at_all(
     sheet = book.worksheets[0]
     assert [cell.value for cell in sheet[1]][:4] == ["识别码", "编号", "标题", "答复"]
 
-    def send() -> int:
+    def file() -> SimpleUploadedFile:
         out = BytesIO()
         book.save(out)
-        sent.append(client.post(address, {"file": SimpleUploadedFile("答复.xlsx", out.getvalue())}))
-        return int(sent[-1].status_code)
+        return SimpleUploadedFile("答复.xlsx", out.getvalue())
 
-    sent: list[Any] = []
     sheet["D2"], sheet["E2"] = "七盏路灯已全部更换。", "A类"
     sheet["D3"], sheet["E3"] = "已列入计划。", "B"  # a plan needs its day
     sheet["D4"], sheet["E4"] = "正在研究。", "丁"
-    assert send() == 422
-    errors = sent[-1].context["errors"]
+    errors = client.get(import_file(client, address, file()).url).context["errors"]
     assert [(row, column) for row, column, _reason in errors] == [(3, ""), (4, "答复类别")]
     assert not Suggestion.objects.filter(state="answered").exists()
 
     sheet["F3"], sheet["G3"] = "更换路灯", localdate() + timedelta(days=20)
     sheet["D4"] = None  # still to be answered
-    assert send() == 302
+    import_file(client, address, file())
     assert list(Suggestion.objects.order_by("number").values_list("state", flat=True)) == [
         "answered", "answered", "handling",
     ]  # fmt: skip
@@ -65,7 +62,7 @@ def import_replies(client: Client, suggestions: list[Suggestion]) -> str:
     due = localdate() + timedelta(days=20)
     rows = "".join(f"{each.code},已列入计划。,B,更换路灯,{due},路平\n" for each in suggestions)
     table = f"识别码,答复,答复类别,承诺事项,完成时限,联系人\n{rows}".encode()
-    assert client.post(reverse("answer_by_table"), {"file": SimpleUploadedFile("答复.csv", table)}).status_code == 302
+    assert import_file(client, reverse("answer_by_table"), SimpleUploadedFile("答复.csv", table)).status_code == 302
     return reverse("undo_table_import", args=[TableImport.objects.first().pk])
 
 

@@ -90,7 +90,7 @@ def test_a_session_in_other_words_does_not_double_its_list(clerk):
 
 def test_a_renumbered_suggestion_keeps_its_text_its_file_and_its_assignment(clerk):
     texts = [SimpleUploadedFile("2.docx", word_file("校车不够。"))]
-    sent = {"file": SimpleUploadedFile("表.csv", csv_of(HEAD, LAMPS, BUS)), "texts": texts, "preview": "yes"}
+    sent = {"file": SimpleUploadedFile("表.csv", csv_of(HEAD, LAMPS, BUS)), "texts": texts}
     reading = clerk.post(reverse("import_suggestions"), sent | SESSION | {"handed_over_on": "2026-02-02"})
     run_due()
     preview = clerk.get(reading.url, follow=True)

@@ -28,6 +28,7 @@ from evaluation.work.suggestion.intake.texts import number_of_file, parts_of
 from evaluation.work.suggestion.models import Intake, Rating, Reply, Signer, Suggestion
 from tests.factories import make_department, make_suggestion
 from tests.people import sign_in
+from tests.replacing import import_file
 from tests.tables import workbook
 from workflows.jobs.run import run
 from workflows.jobs.runners.suggestions import read
@@ -51,7 +52,7 @@ def clerk(people):
 
 
 def upload(clerk, *rows, **session):
-    sent = {"file": SimpleUploadedFile("建议目录.xlsx", workbook(HEAD, *rows)), "series": SERIES, "preview": "yes"}
+    sent = {"file": SimpleUploadedFile("建议目录.xlsx", workbook(HEAD, *rows)), "series": SERIES}
     return clerk.post(reverse("import_suggestions"), sent | session, follow=True)
 
 
@@ -243,7 +244,7 @@ def test_one_account_takes_a_session_to_its_ratings_each_step_on_its_day(people,
     table = workbook(
         ("识别码", "答复", "答复类别", "联系人和电话", "答复日期"), (bus.code, "暂难办理", "C", "文晓", "2026-05-10")
     )
-    clerk.post(reverse("answer_by_table"), {"file": SimpleUploadedFile("答复.xlsx", table)})
+    import_file(clerk, reverse("answer_by_table"), SimpleUploadedFile("答复.xlsx", table))
     assert [day_of(each, "answer") for each in (lamps, bus)] == ["2026-05-02", "2026-05-10"]
     assert [reply.department.name for reply in Reply.objects.all()] == ["交通运输局", "教育局"]
 
@@ -338,7 +339,7 @@ def test_the_office_states_the_day_of_a_receipt(people, clerk):
     chosen = {f"{Suggestion.objects.get().pk}-chosen": "on"}
     assert "请填写签收日期" in clerk.post(page, chosen | {"recorded_on": ""}).text
     assert Suggestion.objects.get().state == "handed_over"
-    clerk.post(page, chosen)  # a program written for 0.4.0
+    clerk.post(page, chosen | {"recorded_on": "2026-02-03"})
     assert Suggestion.objects.get().state == "handling"
 
 

@@ -68,7 +68,7 @@ def clerk(people):
 
 def upload(clerk, rows, head=HEAD):
     file = SimpleUploadedFile("一览表.xlsx", workbook(("2026年代表建议办理情况一览表",), head, *rows))
-    sent = {"file": file, "series": SERIES, "raised_on": "2026-01-12", "preview": "yes"}
+    sent = {"file": file, "series": SERIES, "raised_on": "2026-01-12"}
     return clerk.post(reverse("import_suggestions"), sent, follow=True)
 
 

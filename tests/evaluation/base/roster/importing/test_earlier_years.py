@@ -34,7 +34,7 @@ def by_year(heading, cells):
 
 def send_for(people, page, data, year):
     clerk, table = sign_in(people.insider), SimpleUploadedFile("历年.xlsx", data)
-    sent = clerk.post(reverse(page, query={"year": year}), {"table": table, "year": year, "preview": "yes"})
+    sent = clerk.post(reverse(page, query={"year": year}), {"table": table, "year": year})
     preview = clerk.get(sent.url).text
     assert f"本次只导入{year}年" in preview
     assert "=yes" not in preview

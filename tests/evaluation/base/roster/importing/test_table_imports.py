@@ -15,7 +15,7 @@ from tests.factories import make_activity
 
 def upload(browser, address, field, text):
     """The address of the preview."""
-    return browser.post(address, {field: SimpleUploadedFile("表.csv", text.encode()), "preview": "yes"}).url
+    return browser.post(address, {field: SimpleUploadedFile("表.csv", text.encode())}).url
 
 
 def confirm(browser, preview):

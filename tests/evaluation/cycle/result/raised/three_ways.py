@@ -14,7 +14,7 @@ def opinion(here, text, nature="problem", about=None, *, released=True):
         assessment=about, channel="visit", heard_on=date(2026, 11, 8), text=text, nature=nature, by=here.by
     )
     if released:
-        actions.release_opinions(assessment=about, opinions=[added], by=here.by, with_wordings=True)
+        actions.release_opinions(assessment=about, opinions=[added], by=here.by)
     added.refresh_from_db()
     return added
 

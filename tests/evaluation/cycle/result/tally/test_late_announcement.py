@@ -76,7 +76,8 @@ def test_a_refused_day_is_put_right_on_the_page(people, meeting, page):
     assert RecordedTally.objects.get().announced_at_meeting
 
 
-def test_a_request_without_the_field_announces_today(people, meeting):
+def test_a_page_without_the_field_is_asked_for_the_day_once_the_meeting_is_past(people, meeting):
     with weeks_later():
-        sign_in(people.insider).post(reverse("announce_results", args=[meeting.code]))
-        assert RecordedTally.objects.get().notified_on == day(0)
+        page = sign_in(people.insider).post(reverse("announce_results", args=[meeting.code]))
+        assert (page.status_code, 'name="announced_on"' in page.text) == (422, True)
+        assert RecordedTally.objects.get().notified_on is None

@@ -185,6 +185,7 @@ def test_a_correction_speaks_of_no_time_to_object_where_the_plan_has_none(trio, 
     clerk.post(HELD, typed(rows, notified="at_meeting"))
     first = tally_of(Meeting.objects.get())
     swapped = typed(rows | {ours: (16, 13)}, notified="at_meeting", corrects=first.pk, reason="两栏录反")
+    swapped["fault"] = "sheet"
     page = clerk.post(reverse("correct_tally", args=[first.meeting.code]), swapped, follow=True).text
     assert ("请将新的反馈意见书送交唐小溪。" in page, "异议期限" in page) == (True, False)
 
@@ -202,7 +203,7 @@ def test_a_correction_keeps_the_old_figures_and_tells_again_whom_it_concerns(tri
     assert last_day_to_object(Result.objects.get(assessment=leader)) < days_ago(0)
     address = reverse("correct_tally", args=[first.meeting.code])
     assert clerk.get(address).context["form"][f"{ours.code}-1"].value() == 16
-    same = {"notified": "at_meeting", "corrects": first.pk}
+    same = {"notified": "at_meeting", "corrects": first.pk, "fault": "sheet"}
     assert "完全相同" in clerk.post(address, typed(rows, **same, reason="试")).text
     swapped = typed(rows | {ours: (16, 13)}, **same)
     assert clerk.post(address, swapped).status_code == 422, "without a reason"

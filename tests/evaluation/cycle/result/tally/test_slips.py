@@ -174,7 +174,7 @@ def test_the_form_asks_what_was_wrong_and_not_whether_those_who_were_told_are(pe
     assert "原记录错在哪里" in page.text
     assert 'name="notified"' not in page.text
     typed = {name: "" if value is None else value for name, value in page.context["form"].initial.items()}
-    typed |= {f"{code}-0": 19, f"{code}-3": 10, "asks_fault": "yes"}
+    typed |= {f"{code}-0": 19, f"{code}-3": 10}
     assert list(clerk.post(address, typed).context["form"].errors) == ["fault"]
     confirming(clerk, address, typed | {"fault": "typing"})
     assert tally_of(entered.meeting).fault == Fault.TYPING

@@ -58,7 +58,7 @@ def test_totals_need_no_table_go_to_the_year_of_their_title_and_grade_nobody(peo
 
 
 def test_totals_of_a_year_to_come_are_refused(people, signed_in):
-    sent = {"pasted": TOTALS.replace("2025", "2099").replace(",", "\t"), "preview": "yes"}
+    sent = {"pasted": TOTALS.replace("2025", "2099").replace(",", "\t")}
     assert "表格标题是2099年" in signed_in(people.insider).post(reverse("import_balances"), sent).text
 
 

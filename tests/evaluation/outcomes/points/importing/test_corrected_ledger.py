@@ -4,14 +4,15 @@ from dataclasses import replace
 from datetime import date
 
 import pytest
-from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
+from evaluation.base.roster.actions.table_imports import keep_upload, save_upload
 from evaluation.base.roster.models import TableImport
 from evaluation.base.table_reader.namesakes import Namesake
 from evaluation.base.table_reader.records import read_records
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
 from evaluation.outcomes.points.actions import enter_points, ledgers, publish_quarter
+from evaluation.outcomes.points.importers import LedgerImporter
 from evaluation.outcomes.points.ledger import entering
 from evaluation.outcomes.points.ledger.sealing import broken_seal, seal
 from evaluation.outcomes.points.models import Entry
@@ -137,14 +138,6 @@ def test_a_long_replacement_takes_effect_all_at_once(people, clerk, monkeypatch)
     assert points(people) == 11
 
 
-@pytest.mark.parametrize(("sent", "expected"), [({}, 18 + 3), ({"replace": "yes"}, 5 + 3)])
-def test_a_program_adds_unless_it_says_replace(people, clerk, sent, expected):
-    ledger(clerk, FIRST).add()
-    file = SimpleUploadedFile("台账.csv", csv_of(HEAD, FIRST[0], CORRECTED[1]))
-    clerk.post(reverse("import_ledger", query={"year": 2025}), {"table": file, **sent})
-    assert points(people) == expected
-
-
 def test_a_quantity_is_rounded_half_up(clerk):
     rows = [("姓名", "日期", "项目", "数量"), (ME, "5月1日", "进站接待", "1.1250")]
     Preview(clerk, reverse("import_ledger", query={"year": 2025}), rows).add()
@@ -168,8 +161,9 @@ def test_a_session_under_its_first_and_its_last_day_is_a_question(people, clerk,
 
 def test_replacing_a_ledger_mends_a_session_that_scores_twice(people, clerk):
     grid(clerk, ("姓名", "1月20日人代会"), (ME, "√")).add()
-    file = SimpleUploadedFile("台账.csv", csv_of(HEAD, *SESSION))
-    clerk.post(reverse("import_ledger", query={"year": 2025}), {"table": file})
+    importer = LedgerImporter(people.insider, "2025")  # as an earlier release saved it, without the question
+    table = keep_upload(importer, "台账.csv", csv_of(HEAD, *SESSION))
+    save_upload(importer, table, importer.read(bytes(table.data)), None)
     preview = ledger(clerk, SESSION).answer("同一次活动")
     assert preview.page.changes.totals == [(ME, "70", "35")]
     preview.replace()

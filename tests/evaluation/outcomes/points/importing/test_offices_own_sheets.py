@@ -78,7 +78,7 @@ def upload(clerk, page, sheets):
         for row in rows:
             sheet.append(row)
     book.save(data)
-    sent = {"table": SimpleUploadedFile("表.xlsx", data.getvalue()), "preview": "yes", "year": 2025}
+    sent = {"table": SimpleUploadedFile("表.xlsx", data.getvalue()), "year": 2025}
     return clerk.post(reverse(page, query={"year": 2025}), sent).url
 
 

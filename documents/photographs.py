@@ -13,12 +13,6 @@ from typing import Final
 
 from documents import isolation
 from documents.sandbox import kinds, limits
-from documents.sandbox.picture import FORMATS, LONGEST_SIDE, QUALITY
-
-__all__ = [
-    "FORMATS", "LARGEST_FILE", "LONGEST_SIDE", "MOST_PIXELS", "QUALITY", "Photograph", "UnreadablePhotograph",
-    "remove_position", "shrink",
-]  # fmt: skip
 
 LARGEST_FILE: Final = limits.MAX_PHOTO
 MOST_PIXELS: Final = limits.MAX_PIXELS

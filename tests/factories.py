@@ -7,12 +7,14 @@ from typing import Any
 
 from django.utils import timezone
 
+from documents.facts import VisitRecord
 from evaluation.base.cases.models import Case
 from evaluation.base.roster.actions import Contact, add_departments
 from evaluation.base.roster.models import Congress, Department, DeputyGroup, Mandate, Membership, Term
 from evaluation.cycle.opinion.actions import Placing, arrange_opinions, release_opinions, reword_opinion
 from evaluation.cycle.opinion.marking import Marker
 from evaluation.cycle.opinion.models import Opinion
+from evaluation.cycle.opinion.papers import visit_record, visits_of
 from evaluation.cycle.opinion.states import Nature, OpinionState
 from evaluation.cycle.plan.actions import publish_plan, record_approval
 from evaluation.cycle.plan.ballots.known_rules import KNOWN
@@ -21,6 +23,8 @@ from evaluation.cycle.plan.schemes.shipped import presets
 from evaluation.cycle.plan.selection.reviewers import Reviewing
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.plan.steps import write_steps
+from evaluation.cycle.report.actions import open_reports
+from evaluation.cycle.report.models import DutyReport
 from evaluation.cycle.result.models import GradeCount, Result
 from evaluation.work.duty.actions import plan_activity
 from evaluation.work.duty.models import Activity
@@ -161,3 +165,14 @@ def group_opinions(title: str, opinions: Sequence[Opinion], by: Membership) -> N
     """Put opinions about one deputy under one title, without saying what kind they are."""
     placing = Placing([opinion.pk for opinion in opinions], Nature.UNDECIDED, title)
     arrange_opinions(assessment=opinions[0].assessment, placings=[placing], by=by)
+
+
+def open_report(*, assessment: Assessment, by: Membership) -> DutyReport:
+    """Open the report of one assessment for drafting, and return it."""
+    open_reports(assessments=[assessment], by=by)
+    return DutyReport.objects.get(assessment=assessment)
+
+
+def visit_records(assessment: Assessment) -> list[VisitRecord]:
+    """Return the facts of the record of each visit about one deputy."""
+    return [visit_record(assessment, statements) for statements in visits_of(assessment)]

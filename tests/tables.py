@@ -5,6 +5,9 @@ from collections.abc import Sequence
 
 from openpyxl import Workbook
 
+from evaluation.base.table_reader.sheets import Sheet as FileSheet
+from evaluation.base.table_reader.sheets import open_file
+
 Row = Sequence[object]
 
 DEPUTY_HEADER = ("序号", "姓　名", "性别", "代表小组", "选区", "代表层级", "小组职务", "手机号码", "已述职年度")
@@ -39,3 +42,8 @@ TOWN_ROSTER: tuple[Row, ...] = (
     (),
     FORM_LINE,
 )
+
+
+def open_sheets(data: bytes) -> list[FileSheet]:
+    """Return the visible sheets of a file."""
+    return [sheet for sheet in open_file(data) if sheet.visible]

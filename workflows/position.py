@@ -85,9 +85,9 @@ def _rounds_of(step: Step, plan: Plan) -> list[int]:
     return rounds(plan) if runs_in_rounds(step) else [EVERYBODY]
 
 
-def waiting(process: Process, rounds: set[int] | None = None) -> list[Task]:
-    """Return the steps that wait now, in these rounds."""
-    return [task for task in _Position(process).tasks if rounds is None or round_of(task) in rounds]
+def waiting(process: Process) -> list[Task]:
+    """Return the steps that wait now."""
+    return list(_Position(process).tasks)
 
 
 class _Position:

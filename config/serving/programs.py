@@ -61,9 +61,9 @@ class Web:
         return [*line, "config.wsgi:application"]
 
 
-def worker(queues: str = ",".join(QUEUES)) -> list[str]:
+def worker() -> list[str]:
     """Threads: the work waits for files and other programs, and one process is enough for SQLite."""
-    line = [*CELERY, "config", "worker", "--pool", "threads", "--concurrency", "4", "--queues", queues]
+    line = [*CELERY, "config", "worker", "--pool", "threads", "--concurrency", "4", "--queues", ",".join(QUEUES)]
     return [*line, "--without-gossip", "--without-mingle", "--without-heartbeat", "--loglevel", "WARNING"]
 
 

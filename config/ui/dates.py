@@ -26,12 +26,6 @@ def due(value: date | datetime | None) -> SafeString:
     return _time(value, deadline=True)
 
 
-def exact(value: date | datetime) -> str:
-    """“2026年11月20日 星期五 17:00”, as it stands on paper."""
-    local = _local(value)
-    return _words_of(_day(local), timezone.localdate(), late=False, language=get_language()).exact + _clock(local)
-
-
 def _time(value: date | datetime | None, *, deadline: bool) -> SafeString:
     if value is None:
         return format_html("{}", "—")

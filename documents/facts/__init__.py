@@ -19,19 +19,7 @@ from documents.facts.after import (
     RectifyReport,
 )
 from documents.facts.appraisal import AppraisalBulletin, AppraisalSheet
-from documents.facts.base import (
-    NOT_ISSUED,
-    DeputyRow,
-    Letter,
-    OfDeputy,
-    Office,
-    OfRound,
-    P,
-    Paper,
-    Round,
-    Slot,
-    slots_of,
-)
+from documents.facts.base import NOT_ISSUED, DeputyRow, Letter, OfDeputy, Office, OfRound, Paper, Round, Slot, slots_of
 from documents.facts.count import (
     PAPER,
     BallotsRow,
@@ -116,6 +104,7 @@ from documents.facts.suggestions import (
     SuggestionSheet,
 )
 from documents.facts.upward import ArchiveIndex, ArchiveRow, DeferredRow, PresidiumReport, ReportedRow, ResultBulletin
+from documents.placeholder import P
 
 
 @dataclass(frozen=True, slots=True)

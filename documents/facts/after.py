@@ -4,10 +4,11 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Annotated, Any, Literal
 
-from documents.facts.base import ByDeputy, OfDeputy, OfRound, P
+from documents.facts.base import ByDeputy, OfDeputy, OfRound
 from documents.facts.deadlines import Deadlines
 from documents.facts.recorded import Announcement, Recorded, Way
 from documents.facts.sections import Section
+from documents.placeholder import P
 from documents.statements import feedback
 from documents.statements.count import day_words
 from documents.statements.parts import PartRow, under_a_heading

@@ -3,7 +3,8 @@
 from dataclasses import dataclass
 from typing import Annotated
 
-from documents.facts.base import P, Paper
+from documents.facts.base import Paper
+from documents.placeholder import P
 from documents.statements.appraisal import commended_for, how_scored, overview
 
 

@@ -15,7 +15,7 @@ from documents.facts.forms import Form
 from documents.facts.parties import Electorate, Voters, is_working_committee
 from documents.facts.sections import Section
 from documents.facts.words import Words, words_of
-from documents.placeholder import P as P  # noqa: PLC0414 - the other facts import it from here
+from documents.placeholder import P
 from documents.statements.ballot import ONE_GRADE, BallotForm, on_the_ballot
 from documents.statements.proceedings import discussing, hall_words
 from documents.statements.scores import ScoresBehind, scores_explained

@@ -4,10 +4,11 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Annotated, Any
 
-from documents.facts.base import DeputyRow, P
+from documents.facts.base import DeputyRow
 from documents.facts.grid import NO_CRITERIA, NO_GRID, CriteriaVotes, Grid
 from documents.facts.meeting import OfMeeting
 from documents.facts.recorded import Announcement, Recorded, Way
+from documents.placeholder import P
 from documents.statements.ballot import boxes_checked, left_blank, what_was_printed
 from documents.statements.count import (
     cast_with_slips,

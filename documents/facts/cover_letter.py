@@ -4,9 +4,10 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Annotated
 
-from documents.facts.base import OfDeputy, P
+from documents.facts.base import OfDeputy
 from documents.facts.deadlines import Deadlines
 from documents.facts.sections import Section
+from documents.placeholder import P
 from documents.statements import feedback
 
 

@@ -4,9 +4,9 @@ import re
 from dataclasses import dataclass
 from typing import Annotated
 
-from documents.facts.base import P
 from documents.facts.meeting import OfMeeting
 from documents.facts.sections import Section
+from documents.placeholder import P
 from documents.statements import decisions
 from documents.statements.chair import Voting
 

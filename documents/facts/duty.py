@@ -4,7 +4,8 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 
-from documents.facts.base import P, Paper
+from documents.facts.base import Paper
+from documents.placeholder import P
 
 FROM_A_LIST = "*"  # marks a result that the office took from its own list of earlier years
 

@@ -4,7 +4,8 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 
-from documents.facts.base import P, Paper
+from documents.facts.base import Paper
+from documents.placeholder import P
 from documents.statements.mandates import Arrival, Departure, by_elected, ended, post_ended, posts_ended, strength
 from documents.statements.parts import paragraphs
 

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Annotated
 
-from documents.facts.base import P
+from documents.placeholder import P
 
 FEW_COLUMNS = 2
 

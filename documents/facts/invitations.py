@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 from typing import Annotated
 
-from documents.facts.base import P
 from documents.facts.meeting import OfMeeting
+from documents.placeholder import P
 from documents.statements.notices import invited_to
 
 

@@ -4,8 +4,9 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 
-from documents.facts.base import DeputyRow, OfRound, P, ReportingDeputies
+from documents.facts.base import DeputyRow, OfRound, ReportingDeputies
 from documents.facts.grid import NO_GRID, Grid
+from documents.placeholder import P
 from documents.statements import chair
 from documents.statements.ballot import note_on_ballot, who_votes
 from documents.statements.count import BLANK, BoxCount, Count, ballots, validity

@@ -3,11 +3,12 @@
 from dataclasses import dataclass
 from typing import Annotated, Literal
 
-from documents.facts.base import DeputyRow, P, ReportingDeputies
+from documents.facts.base import DeputyRow, ReportingDeputies
 from documents.facts.grid import NO_CRITERIA, NO_GRID, CriteriaVotes, Grid
 from documents.facts.meeting import OfMeeting, OutcomeRow
 from documents.facts.recorded import Announcement, Recorded, Way
 from documents.facts.sections import Section
+from documents.placeholder import P
 from documents.statements import proceedings, summary
 from documents.statements.count import BoxCount, Count, WholeCount
 from documents.statements.feedback import comments_listed

@@ -5,9 +5,9 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Annotated
 
-from documents.facts.base import P
 from documents.facts.meeting import OfMeeting
 from documents.facts.sections import Section
+from documents.placeholder import P
 from documents.statements import news
 from documents.statements.parts import paragraphs
 from documents.statements.speeches import SpeechRow

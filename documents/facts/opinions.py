@@ -4,7 +4,8 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 
-from documents.facts.base import OfDeputy, OfRound, P
+from documents.facts.base import OfDeputy, OfRound
+from documents.placeholder import P
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -4,8 +4,9 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 
-from documents.facts.base import DeputyRow, OfDeputy, OfRound, P, ReportingDeputies
+from documents.facts.base import DeputyRow, OfDeputy, OfRound, ReportingDeputies
 from documents.facts.meeting import OfMeeting, OralAndWritten, Written
+from documents.placeholder import P
 from documents.statements import notices
 from documents.statements import plan as laid_down
 

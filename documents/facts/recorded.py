@@ -2,7 +2,7 @@
 
 from typing import Annotated
 
-from documents.facts.base import P
+from documents.placeholder import P
 
 Recorded = Annotated[str, P("录入说明", "that the votes were counted by hand, and any correction; otherwise empty")]
 Announcement = Annotated[str, P("宣布情况", "whether and when a count by hand was announced; otherwise empty")]

@@ -4,7 +4,8 @@ import re
 from dataclasses import dataclass
 from typing import Annotated
 
-from documents.facts.base import ByDeputy, P
+from documents.facts.base import ByDeputy
+from documents.placeholder import P
 
 _ONE = re.compile(r"[一二三四五六七八九十]{1,3}、")
 _TWO = re.compile(r"（[一二三四五六七八九十]{1,3}）|\([一二三四五六七八九十]{1,3}\)")

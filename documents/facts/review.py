@@ -3,7 +3,8 @@
 from dataclasses import dataclass
 from typing import Annotated
 
-from documents.facts.base import ByDeputy, OfRound, P
+from documents.facts.base import ByDeputy, OfRound
+from documents.placeholder import P
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

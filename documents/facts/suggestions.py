@@ -4,7 +4,8 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 
-from documents.facts.base import P, Paper
+from documents.facts.base import Paper
+from documents.placeholder import P
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

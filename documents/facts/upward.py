@@ -4,11 +4,12 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Annotated
 
-from documents.facts.base import OfRound, P
+from documents.facts.base import OfRound
 from documents.facts.count import GradeCell, grade_column
 from documents.facts.grid import NO_GRID, Grid
 from documents.facts.recorded import Way
 from documents.facts.sections import Section
+from documents.placeholder import P
 from documents.statements import upward
 from documents.statements.count import WholeCount, days_words
 from documents.statements.parts import PartRow

@@ -72,10 +72,6 @@ class Upload:
     has_tracked_changes: bool = False
     unread: tuple[str, ...] = ()
 
-    @property
-    def is_word(self) -> bool:
-        return self.files[0][0] in WORD_TYPES
-
 
 def read_upload(files: Sequence[tuple[str, bytes]]) -> Upload:
     """One Word file, or PDFs and pictures, each with its name. Raises UnfitUpload, FileRefused, ConversionFailed."""

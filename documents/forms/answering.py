@@ -12,8 +12,9 @@ from django.shortcuts import redirect, render
 
 from documents.errors import Refusal
 from documents.forms.limits import limit_other_fields
+from documents.forms.paging import TURN
 from documents.forms.seen import marks_of
-from documents.forms.stale_pages import TURN, conflict_in, is_merged, remember, saving, unlock
+from documents.forms.stale_pages import conflict_in, is_merged, remember, saving, unlock
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping

@@ -25,7 +25,6 @@ from django.utils.translation import gettext_lazy as _
 from documents.errors import Refusal
 from documents.forms.locking import SaveLock
 from documents.forms.merging import Control, Shown, controls_of, merge, parts_of, shown_by
-from documents.forms.paging import TURN as TURN  # noqa: PLC0414 - views import it from here
 from documents.forms.paging import carried_along, redirect_search, unpack_cells
 from documents.forms.seen import is_mark
 from documents.rollback import atomic_with_files

@@ -26,7 +26,6 @@ from documents.templates.compiler import Compiler
 from documents.templates.errors import ErrorKind, InvalidTemplate, Location, NotATemplate, TemplateError
 from documents.templates.nodes import Frame, NodeList, render_nodes
 from documents.templates.repair import repaired
-from documents.templates.required import find_missing
 from documents.templates.special_paragraphs import style_ids
 from documents.templates.upload import MAIN, parse_xml, read_parts
 from documents.vocabulary import DEPUTY
@@ -38,7 +37,6 @@ __all__ = [
     "Location",
     "NotATemplate",
     "Template",
-    "accept_template",
     "compile_template",
     "default_file",
     "default_template",
@@ -127,18 +125,6 @@ def compile_template(kind: str, data: bytes) -> Template:
     """Raises NotATemplate or InvalidTemplate."""
     template, errors = _compile(kind, data)
     if errors:
-        raise InvalidTemplate(errors)
-    return template
-
-
-def accept_template(kind: str, data: bytes) -> Template:
-    """Compile a template that somebody uploads: it must also hold what its paper is of no use without.
-
-    Raises NotATemplate or InvalidTemplate.
-    """
-    read_parts(data, is_new=True)
-    template = compile_template(kind, data)
-    if errors := find_missing(kind, template.used):
         raise InvalidTemplate(errors)
     return template
 

@@ -27,10 +27,10 @@ from evaluation.cycle.opinion.states import Nature
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.rectification.models import Item
-from evaluation.cycle.report.actions import open_report, save_draft, submit_report
+from evaluation.cycle.report.actions import save_draft, submit_report
 from evaluation.cycle.report.models import ReportBatch
 from tests.architecture.test_permissions import COLUMNS, _poll, _post, browser_of, table_of
-from tests.factories import make_assessment, make_plan, make_result
+from tests.factories import make_assessment, make_plan, make_result, open_report
 from tests.people import People
 from tests.walker.walker import writes
 from voting.states import Role

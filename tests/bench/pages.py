@@ -118,8 +118,7 @@ def steps(people: Any) -> list[tuple[str, int]]:
     """A deputy saves a draft and hands in, the organiser accepts, a collector writes down: queries of each POST."""
     from django.urls import reverse  # noqa: PLC0415
 
-    from evaluation.cycle.report.actions import open_report  # noqa: PLC0415
-    from tests.factories import make_assessment, make_plan  # noqa: PLC0415
+    from tests.factories import make_assessment, make_plan, open_report  # noqa: PLC0415
     from tests.people import sign_in  # noqa: PLC0415
 
     assessment = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)

@@ -14,8 +14,8 @@ from config.catalogues import ROOT
 from config.web import drafts, uploads
 from documents.finals import reading as finals
 from documents.forms import limits, paging
-from documents.photographs import LONGEST_SIDE
 from documents.sandbox import limits as sandbox
+from documents.sandbox.picture import LONGEST_SIDE
 from documents.sandbox.tables import grid
 from documents.templates import upload as templates
 from evaluation.base.core.forms.scans import MOST_SCANS

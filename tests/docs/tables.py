@@ -47,14 +47,14 @@ def roster_columns(language: int) -> str:
 
 def opinion_columns(language: int) -> str:
     meanings: dict[str, Words] = {
-        "deputy": ("deputy", "所评代表"),
+        "name": ("deputy", "所评代表"),
         "channel": ("channel", "征求方式"),
-        "heard_on": ("date", "日期"),
+        "day": ("date", "日期"),
         "text": ("opinion", "意见原话"),
         "place": ("place", "地点"),
         "is_problem": ("是 if it raises a problem", "反映问题的填“是”"),
     }
-    rows = (("、".join(words), meanings[name][language]) for name, words in sheet.COLUMNS.items())
+    rows = (("、".join(column.words), meanings[column.field][language]) for column in sheet.OPINIONS.columns)
     return table((("column", "列名")[language], ("meaning", "含义")[language]), rows)
 
 

@@ -9,7 +9,8 @@ from docx import Document
 from documents.facts import PAPERS
 from documents.papers import render
 from documents.samples import sample
-from documents.templates import accept_template, default_file
+from documents.templates import compile_template, default_file
+from documents.templates.required import find_missing
 from documents.wording import wording
 
 CONDITION = re.compile(r"\{\{[?^]")
@@ -25,7 +26,9 @@ def test_a_wording_has_few_conditions(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", ["host_script", "feedback_letter", "objection_answer"])
 def test_an_outline_can_be_uploaded_as_it_was_downloaded(kind: str) -> None:
-    assert accept_template(kind, default_file(kind)).used
+    used = compile_template(kind, default_file(kind)).used
+    assert used
+    assert not find_missing(kind, used)
 
 
 @pytest.mark.parametrize("kind", ["meeting_summary", "feedback_letter"])

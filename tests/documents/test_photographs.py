@@ -9,7 +9,8 @@ import pytest
 from PIL import ExifTags, Image
 
 from documents.finals import read_upload
-from documents.photographs import LONGEST_SIDE, UnreadablePhotograph, remove_position, shrink
+from documents.photographs import UnreadablePhotograph, remove_position, shrink
+from documents.sandbox.picture import LONGEST_SIDE
 
 PLACE = {1: "N", 2: (26.0, 53.0, 1.0)}
 

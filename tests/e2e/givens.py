@@ -7,12 +7,12 @@ from playwright.sync_api import expect
 
 from evaluation.cycle.opinion.actions import add_opinion
 from evaluation.cycle.plan.models import Assessment
-from evaluation.cycle.report.actions import accept_report, open_report, save_draft, submit_report
+from evaluation.cycle.report.actions import accept_report, save_draft, submit_report
 from evaluation.cycle.report.models import DutyReport
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.states import ResultState
 from tests.e2e.browser import Visitor
-from tests.factories import make_assessment, make_plan, make_result, released
+from tests.factories import make_assessment, make_plan, make_result, open_report, released
 from tests.people import People
 
 PARAGRAPH = "一年来，我走访选民四十二户，参加视察三次，提出关于村道照明的建议两件，均已答复。"

@@ -13,7 +13,6 @@ from evaluation.cycle.meeting.actions import do_step
 from evaluation.cycle.meeting.queries import open_step
 from evaluation.cycle.opinion.actions import make_poster, post_opinion
 from evaluation.cycle.opinion.queries import summary
-from evaluation.cycle.report.actions import open_report
 from evaluation.cycle.result.actions import acknowledge_result, feed_back
 from tests.e2e import problems
 from tests.e2e.test_collation import COUNT_CLICKS, MOST_CLICKS
@@ -21,6 +20,7 @@ from tests.e2e.test_deputy_writes import writes_from_the_start
 from tests.e2e.test_meeting_day import confirms
 from tests.e2e.test_voter import chooses, is_counted
 from tests.evaluation.cycle.meeting.hall import Hall
+from tests.factories import open_report
 
 pytestmark = pytest.mark.django_db(transaction=True)
 # the office's wording → what voters wrote

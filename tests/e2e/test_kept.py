@@ -6,13 +6,12 @@ from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import Route
 
-from evaluation.cycle.report.actions import open_report
 from evaluation.cycle.report.models import ReportBatch
 from evaluation.work.duty.models import Record
 from tests.e2e.conftest import Opens
 from tests.e2e.test_nothing_vanishes import picture
 from tests.evaluation.cycle.report.test_batches import word
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, open_report
 from tests.people import People
 from tests.sample_sheet import make_sheet, saved
 

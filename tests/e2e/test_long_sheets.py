@@ -3,9 +3,8 @@
 import pytest
 
 from evaluation.cycle.plan.sheets.forms import Sheet
-from evaluation.cycle.report.actions import open_report
 from tests.evaluation.cycle.report.test_batches import word
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, open_report
 from tests.sample_sheet import make_sheet, saved
 
 pytestmark = pytest.mark.urls("tests.sample_sheet")

@@ -8,8 +8,7 @@ from django.utils import timezone
 from PIL import Image
 
 from evaluation.base.core.models import Recording
-from evaluation.cycle.report.actions import open_report
-from tests.factories import make_assessment, make_plan, make_result
+from tests.factories import make_assessment, make_plan, make_result, open_report
 
 
 def test_a_paper_report_and_a_written_objection(people, desk, phone):

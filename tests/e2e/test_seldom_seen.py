@@ -3,13 +3,13 @@
 import pytest
 
 from evaluation.cycle.opinion.actions import make_poster
-from evaluation.cycle.report.actions import open_report, save_draft
+from evaluation.cycle.report.actions import save_draft
 from evaluation.cycle.report.models import DutyReport
 from tests.e2e.browser import barriers
 from tests.e2e.conftest import Opens
 from tests.e2e.givens import PARAGRAPH
 from tests.evaluation.cycle.meeting.hall import Hall
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, open_report
 from tests.people import People
 
 pytestmark = pytest.mark.django_db(transaction=True)

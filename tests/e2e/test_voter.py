@@ -29,7 +29,7 @@ FIRST_PAGE = 80 * 1024  # bytes in all
 def _clean(settings: LazySettings, tmp_path: Path) -> Iterator[None]:
     settings.DATA_DIR = tmp_path
     _cached_polls.clear()
-    rate_limit.reset()
+    rate_limit._refusals.clear()
     yield
     _cached_polls.clear()
 

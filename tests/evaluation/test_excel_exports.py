@@ -20,10 +20,9 @@ from evaluation.cycle.meeting.actions import create_meeting
 from evaluation.cycle.meeting.models import AgendaItem, Attendee
 from evaluation.cycle.opinion.actions import add_opinion
 from evaluation.cycle.rectification.actions import add_item
-from evaluation.cycle.report.actions import open_report
 from evaluation.cycle.result.models import GradeCount, Result
 from evaluation.cycle.result.presenters.result import totals_of
-from tests.factories import make_assessment, make_plan, released
+from tests.factories import make_assessment, make_plan, open_report, released
 from tests.people import People
 from tests.tables import DEPUTY_HEADER, TOWN_ROSTER, workbook
 

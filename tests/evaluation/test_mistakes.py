@@ -90,7 +90,7 @@ def test_a_corrected_tally_names_what_stood_on_the_poor_result(people, clerk):
     items = [rectification.add_item(assessment=about, problem="走访偏少", by=people.insider) for about in (ours, other)]
     record_talk(result=ours.result, day=today, talked_by="牛副主任", summary="指出了不足", by=people.insider)
     address = reverse("correct_tally", args=[tally.meeting.code])
-    figures = {f"{ours.code}-0": 26, f"{ours.code}-1": 3, "reason": "两行录反"}
+    figures = {f"{ours.code}-0": 26, f"{ours.code}-1": 3, "reason": "两行录反", "fault": "sheet"}
     page = clerk.post(address, shown(clerk.get(address)) | figures, follow=True).text
     links = reverse("talks", args=[ours.code]), *(reverse("item", args=[item.code]) for item in items)
     assert [f'href="{link}"' in page for link in links] == [True, True, False]

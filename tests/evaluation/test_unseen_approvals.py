@@ -18,7 +18,7 @@ from evaluation.work.duty.models import Attendance, Record, WorkPlan
 from evaluation.work.suggestion.actions import submit
 from evaluation.work.suggestion.models import Suggestion
 from tests.architecture.permissions import archive, duty
-from tests.factories import make_activity, make_assessment, make_plan, make_result, make_suggestion
+from tests.factories import make_activity, make_assessment, make_plan, make_result, make_suggestion, open_report
 from tests.people import sign_in
 from tests.tabs import Tab
 
@@ -100,7 +100,7 @@ def test_an_item_that_was_submitted_anew_is_not_signed_off(people, clerk, item, 
 def test_a_report_that_was_submitted_anew_is_not_accepted(people, clerk):
     about = make_assessment(make_plan(people.town), people.deputy_mandate)
     about.plan.assessments.update(reviewer=None)
-    report = reporting.open_report(assessment=about, by=people.insider)
+    report = open_report(assessment=about, by=people.insider)
 
     def hand_in(text):
         reporting.save_draft(report=report, text=text, lock_version=stored(report).lock_version, by=people.deputy)

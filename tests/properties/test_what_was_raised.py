@@ -219,7 +219,7 @@ def test_each_thing_is_in_one_state_and_everything_agrees_on_what_is_open(people
         ends["declined"],
         ends["undecided"],
     )
-    returned = year_of_office(people.town, plan.year).as_return()
+    returned = year_of_office(people.town, plan.year).leaving().contents
     assert (returned.problems_raised, returned.problems_solved) == (len(problems), ends["done"])
 
     # next year one of the two reports again

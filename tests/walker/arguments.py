@@ -14,6 +14,7 @@ from documents.templates import default_file
 from evaluation.base.roster import actions as roster
 from evaluation.base.roster.importing.read_for import read_for
 from evaluation.base.roster.models import Mandate, User, VoterRep
+from evaluation.base.table_reader.records import read_records
 from evaluation.cycle.archive import actions as archive
 from evaluation.cycle.archive.bundles.attachments import Attachment
 from evaluation.cycle.meeting import actions as meeting
@@ -38,6 +39,7 @@ from evaluation.cycle.result.tally import actions as tally_actions
 from evaluation.cycle.result.tally.decisions import decide_shortfalls
 from evaluation.cycle.review import actions as review
 from evaluation.outcomes.appraisal import actions as appraisal
+from evaluation.outcomes.appraisal.sheets.columns import EARLIER_RESULTS, ratings_layout
 from evaluation.outcomes.figures.county import offices, stated
 from evaluation.outcomes.figures.returns import actions as returns
 from evaluation.outcomes.figures.returns.contents import Contents
@@ -165,8 +167,16 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         appraisal.delete_appraisal: {"reason": "年度有误"},
         appraisal.edit_scheme: {"rules": lambda row: row.scheme},
         appraisal.set_exemption: {"is_exempt": True},
-        appraisal.take_earlier_years: {"data": workbook(("姓名", "年度", "得分"), ("唐小溪", 2018, 80))},
-        appraisal.take_ratings: {"data": workbook(("姓名", "主席团评分"), ("唐小溪", 90))},
+        appraisal.take_earlier_years: {
+            "reading": lambda _row: read_records(
+                workbook(("姓名", "年度", "得分"), ("唐小溪", 2018, 80)), EARLIER_RESULTS
+            )
+        },
+        appraisal.take_ratings: {
+            "reading": lambda row: read_records(
+                workbook(("姓名", "主席团评分"), ("唐小溪", 90)), ratings_layout(row.scheme.handed_in)
+            )
+        },
         import_reports: {"reports": []},
         archive.issue_letter: letter | {"number": 1},
         archive.file_paper: {"kind": "agenda"},

@@ -38,6 +38,7 @@ from tests.evaluation.base.roster.taking import NEW, take
 from tests.evaluation.base.roster.taking import roster as roster_file
 from tests.evaluation.cycle.meeting.hall import Hall
 from tests.evaluation.cycle.result.sheets import signed_sheet
+from tests.factories import open_report
 from tests.people import People, join, make_deputy, make_user
 
 M = TypeVar("M", bound=Model)
@@ -197,7 +198,7 @@ class Cycle:
 
     @cached_property
     def report(self) -> DutyReport:
-        opened = report.open_report(assessment=self.assessment, by=self.by)
+        opened = open_report(assessment=self.assessment, by=self.by)
         return report.save_draft(report=opened, text="初稿", lock_version=0, by=self.people.deputy)
 
     @cached_property

@@ -22,6 +22,7 @@ from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.models import Item
+from tests.todos import refresh_all
 from tests.walker.arguments import Action
 from tests.walker.cycle import update
 from tests.walker.position import plans_of, restart
@@ -135,7 +136,7 @@ class Undoer(Walker):
         self.states: set[str] = set()
 
     def run(self) -> None:
-        todos.refresh_all(Assessment)
+        refresh_all(Assessment)
         self.client_of(self.clerk)  # a session that begins inside `undone` would end with it
         for row in self.rows:
             self.visit(reload(row))

@@ -24,7 +24,7 @@ from evaluation.cycle.plan.actions.bare_names import TypedName, add_name
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.steps import write_steps
 from evaluation.cycle.rectification.models import Item
-from evaluation.cycle.report.actions import add_original, extend_report, open_report, submit_report
+from evaluation.cycle.report.actions import add_original, extend_report, submit_report
 from evaluation.cycle.report.models import DutyReport
 from evaluation.cycle.result.actions import feed_back, make_results, raise_objection
 from evaluation.cycle.result.models import Publication, Result, Talk
@@ -55,6 +55,7 @@ from evaluation.work.suggestion.models import Suggestion
 from tests import factories
 from tests.evaluation.cycle.result.sheets import signed_sheet
 from tests.evaluation.outcomes.points.office import keep_points
+from tests.factories import open_report
 from tests.people import make_deputy
 from tests.walker.cycle import Cycle, update
 from voting.models import Poll

@@ -16,9 +16,9 @@ from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.rectification.models import Item
-from evaluation.cycle.report.actions import freeze_version, open_report
+from evaluation.cycle.report.actions import freeze_version
 from tests.evaluation.cycle.report.test_report_transitions import everybody
-from tests.factories import make_assessment, make_plan, make_result
+from tests.factories import make_assessment, make_plan, make_result, open_report
 from tests.people import People, join, sign_in
 from workflows.flows import CycleFlow
 from workflows.kinds import kinds

@@ -19,7 +19,6 @@ from django.utils.html import escape, strip_tags
 
 from documents.bundle.verify import verify, verify_supplement
 from documents.statements.count import day_words
-from evaluation.base.core import todos
 from evaluation.base.core.models import Todo
 from evaluation.base.core.recording import recording, recordings_of
 from evaluation.base.roster.models import User
@@ -28,6 +27,7 @@ from evaluation.cycle.plan.states import Participation, PlanState
 from evaluation.cycle.rectification.models import Decision
 from tests.golden.reading_back import lines_of
 from tests.people import PASSWORD, sign_in
+from tests.todos import refresh_all
 from voting.verify import verify as verify_book
 from workflows.flows.desk_pages import COUNT, PACK
 from workflows.overview.desk import Desk, meeting_url
@@ -84,8 +84,8 @@ class Clerk:
         waiting = lines(Todo.objects.all())
         assert waiting or Plan.objects.get().state == PlanState.FINISHED, f"no next step after {step}"
         if step != self.last_step:
-            assert not todos.refresh_all(Assessment), step
-            assert not todos.refresh_all(Plan), step
+            assert not refresh_all(Assessment), step
+            assert not refresh_all(Plan), step
         self.last_step = step
         User.objects.update(must_change_password=False, password_changed_at=timezone.now())
         world.organiser.user.refresh_from_db()

@@ -23,7 +23,8 @@ from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.rectification import actions
 from evaluation.cycle.rectification.errors import ClosedAtSealing, StillInOffice
 from evaluation.cycle.rectification.models import Item
-from evaluation.cycle.rectification.queries import DONE, open_items
+from evaluation.cycle.rectification.queries import open_items
+from evaluation.cycle.rectification.states import DONE
 from evaluation.cycle.rectification.todos import follow_mandates
 from evaluation.cycle.result.models import Result
 from tests.evaluation.base.roster.taking import TANG, roster, take

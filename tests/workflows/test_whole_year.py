@@ -23,7 +23,6 @@ from pytest_django import DjangoDbBlocker
 from viewflow.workflow.models import Task
 
 from documents.papers import render
-from evaluation.base.core import todos
 from evaluation.base.core.models import AuditEvent, Todo
 from evaluation.base.roster.models import Membership, User
 from evaluation.cycle.archive.bundles.contents import bundle_entries
@@ -40,6 +39,7 @@ from evaluation.cycle.report.start import CLOSING
 from tests.evaluation.cycle.archive.agreement import contradictions_in
 from tests.golden.reading_back import lines_of
 from tests.people import PASSWORD, sign_in
+from tests.todos import refresh_all
 from voting.book import is_frozen
 from voting.box.contents import make_zero_report
 from voting.models import Credential, Poll, PollEvent
@@ -70,7 +70,7 @@ class Watching:
 
     def __call__(self, step: str, _done: int, _waiting: int) -> None:
         self.moments += 1
-        if todos.refresh_all(Assessment) or todos.refresh_all(Plan):
+        if refresh_all(Assessment) or refresh_all(Plan):
             self.differences.append(step)
         if not (new := lines(Todo.objects.exclude(key__in=self.seen))):
             return

@@ -11,13 +11,12 @@ from typing import TYPE_CHECKING
 
 from voting.codes import KEY, TRACKER_LENGTH, is_tracker
 from voting.count.kinds import PLAIN_BALLOT, BallotSpec
-from voting.count.marks import BLANK, SPOILT, is_number, mark_width, mistakes_in, score_marks, split_marks
+from voting.count.marks import BLANK, SPOILT, is_number, mark_width, mistakes_in, split_marks
 from voting.errors import BadBallot, RemarkTooLong
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-__all__ = ["BLANK", "SPOILT", "Layout", "OpenBallot", "check_marks", "make_ballot", "pack", "score_marks", "unpack"]
 
 _MAGIC = b"E2"
 _SIZE = 2

@@ -207,13 +207,6 @@ def weigh(
     return _placed(spec, outcomes, (), None)
 
 
-def run_off(spec: BallotSpec, outcomes: Sequence[Outcome], *, for_last: bool = False) -> tuple[list[int], int]:
-    """The subjects (from 0) that are tied for the last seats, or for the last places, and how many are left to fill."""
-    placed = [outcome.last if for_last else outcome.chosen for outcome in outcomes]
-    tied = [index for index, is_placed in enumerate(placed) if is_placed is None]
-    return tied, ((spec.last if for_last else spec.seats) - placed.count(True) if tied else 0)
-
-
 def _alone(spec: BallotSpec, counted: SubjectCount, scale: Sequence[str], grading: GradingRule | None) -> Outcome:
     """What does not depend on the other subjects."""
     if scores := counted.scores:

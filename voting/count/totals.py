@@ -7,7 +7,6 @@ Pure, and knows nobody: a row is a place in a table. The invariants are those of
 from dataclasses import dataclass, replace
 from typing import Any
 
-from voting.count.counting import TOO_MANY_CHOICES as TOO_MANY_CHOICES  # noqa: PLC0414 - one of the rules of a sheet
 from voting.count.counting import ChannelFigures, Discrepancy, excess_choices, reconcile
 from voting.count.kinds import PLAIN_BALLOT, BallotSpec
 from voting.count.outcomes import Outcome, ScoreCount, SubjectCount, decide, subject_counts

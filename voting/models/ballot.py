@@ -11,7 +11,6 @@ from django.db import models
 from voting.models.packed import StoredText
 from voting.models.poll import Poll, Question
 
-ABSTAIN = -1
 INVALID = -2
 
 

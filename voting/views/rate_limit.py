@@ -32,9 +32,3 @@ def record_refusal(address: str) -> None:
         if len(_refusals) >= _MAX_ADDRESSES:
             _refusals.clear()
         _refusals.setdefault(address, deque(maxlen=MAX_REFUSALS)).append(time.monotonic())
-
-
-def reset() -> None:
-    """For tests."""
-    with _lock:
-        _refusals.clear()

@@ -19,10 +19,6 @@ def roles_of(user_id: int, congress_id: int) -> QuerySet[Membership]:
     return in_force().filter(user=user_id, congress=congress_id).select_related("user")
 
 
-def unread(by: Membership) -> int:
-    return my_notices(by).filter(read_at__isnull=True).count()
-
-
 def calls_open_to(by: Membership) -> QuerySet[Call]:
     """Calls still to be made: all of the congress for the office, those of the own group for its leader."""
     if not MAKE_CALL.role_may(by):

@@ -26,8 +26,8 @@ from evaluation.cycle.plan.states import SEALED, Participation, PlanState, Stage
 from evaluation.cycle.plan.steps import listed_stages, steps_of
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.rectification.models import Item
-from evaluation.cycle.rectification.queries import DONE, ESCALATED
-from evaluation.cycle.rectification.states import ItemState
+from evaluation.cycle.rectification.queries import ESCALATED
+from evaluation.cycle.rectification.states import DONE, ItemState
 from evaluation.cycle.rectification.todos import outlasting_the_stage
 from evaluation.cycle.result.raised_counts import number_counted
 from evaluation.cycle.result.todos import ANSWER, GIVE_RESULT, HAND_OVER, READ_REMARKS

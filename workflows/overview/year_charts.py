@@ -33,7 +33,6 @@ MOST_BARS = 40  # beyond, a bar a deputy is no picture any more
 YEARS = 3
 MOST_IN_WORK = 3  # named on the page
 REACHED = ("ink", "g0")
-SOLVED = ("g1", "g0", "gx")
 
 
 class YearCharts:

@@ -7,9 +7,9 @@ from typing import Any
 from django.conf import settings
 from django.core.management import BaseCommand, CommandError
 
-from config.backups.transfer import lacks_migrations
 from evaluation.administration.account import second_factor
 from evaluation.administration.account.recovery import administrators, recover_account
+from evaluation.base.core.installation.schema import lacks_migrations
 from evaluation.base.roster.models import User
 
 NO_DATA = (

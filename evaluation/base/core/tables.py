@@ -203,11 +203,6 @@ def by_name(path: str = "") -> tuple[str, ...]:
     return f"{path}name__contains", f"{path}pinyin__istartswith", f"{path}initials__istartswith"
 
 
-def name_of(path: str) -> tuple[str, ...]:
-    """For `reads`: what the `distinct_name` of the deputy at `path` is made of."""
-    return f"{path}__name", f"{path}__mark"
-
-
 def number_of(rows: QuerySet[Any], field: str, outer: str = "pk") -> Coalesce:
     """For `annotate`: how many of these refer by `field` to the outer row. Counted only for rows that are read."""
     counted = rows.filter(**{field: OuterRef(outer)}).order_by().values(field).annotate(found=Count("*"))

@@ -1,7 +1,6 @@
 """To-dos are derived: a rule reads the rows of some subjects and says who is asked for what.
 
     refresh(Assessment, [17])     after an action, in its transaction
-    refresh_all(Assessment)       at any time: the table holds the same afterwards
 
 A rule takes many subjects at once: one deputy and a thousand cost the same number of queries.
 """
@@ -13,7 +12,7 @@ from datetime import date
 from functools import cache
 from typing import Any
 
-from django.db import connection, transaction
+from django.db import connection
 from django.db.models import Expression, Model, QuerySet, Value
 from django.db.models.functions import JSONArray
 from django.utils import timezone
@@ -182,12 +181,6 @@ def store(asked: Iterable[Todo], stored: Iterable[Todo]) -> bool:
     if changed:
         Todo.objects.bulk_update(changed, WRITTEN)
     return bool(gone or added or changed)
-
-
-def refresh_all(model: type[Model]) -> bool:
-    """The same for every subject: after an upgrade, or to repair the table."""
-    with transaction.atomic():
-        return refresh(model, model._default_manager.values_list("pk", flat=True))  # noqa: SLF001
 
 
 def todos_in(period: str) -> QuerySet[Todo]:

@@ -14,7 +14,7 @@ from documents.sandbox.limits import PARSER_SECONDS
 from documents.sandbox.tables.grid import LARGEST_FILE, LARGEST_UNPACKED, MOST_COLUMNS, MOST_ROWS
 
 __all__ = ["LARGEST_FILE", "LARGEST_UNPACKED", "MOST_COLUMNS", "MOST_LINES", "Cells", "Sheet", "UnreadableFile"]
-__all__ += ["open_file", "open_files", "open_sheets", "sheets_from"]
+__all__ += ["open_file", "open_files", "sheets_from"]
 
 MOST_LINES = 20_000  # of a list of people
 SANDBOX = (sys.executable, "-m", "documents.sandbox.tables")
@@ -51,11 +51,6 @@ class UnreadableFile(Exception):  # noqa: N818 - the refusal is worded by the ac
     def __init__(self, reason: str, limit: str = "", most: int = 0) -> None:
         super().__init__(reason)
         self.reason, self.limit, self.most = reason, limit, most
-
-
-def open_sheets(data: bytes) -> list[Sheet]:
-    """The visible sheets of a file; its content says what it is, not its name. Raises UnreadableFile."""
-    return [sheet for sheet in open_file(data) if sheet.visible]
 
 
 def open_file(data: bytes, most_rows: int = MOST_ROWS) -> list[Sheet]:

@@ -33,7 +33,8 @@ from evaluation.cycle.plan.subjects import subject_name
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.rectification import todos as rectification
 from evaluation.cycle.rectification.models import Item, ListClosing
-from evaluation.cycle.rectification.queries import DONE, OUTSTANDING, with_disputes
+from evaluation.cycle.rectification.queries import OUTSTANDING, with_disputes
+from evaluation.cycle.rectification.states import DONE
 from evaluation.cycle.report import todos as report
 from evaluation.cycle.report.states import ReportState
 from evaluation.cycle.result import todos as result

@@ -306,13 +306,6 @@ def speaking_item(meeting: Meeting) -> AgendaItem | None:
     return agenda_of(meeting).filter(clock__in=[ClockState.RUNNING, ClockState.PAUSED]).first()
 
 
-def remarks_about(assessment: Assessment) -> QuerySet[Remark]:
-    """What was asked and said at the meeting about one deputy: what rectification items are made from."""
-    return Remark.objects.filter(
-        agenda_item__assessment=assessment, agenda_item__meeting__practice_of=None
-    ).select_related("agenda_item__meeting", "by__user")
-
-
 def remarks_at(meeting: Meeting) -> QuerySet[Remark]:
     """Everything asked and said at a meeting, in the order in which it was written down."""
     remarks = Remark.objects.filter(agenda_item__meeting=meeting).order_by("pk")

@@ -65,14 +65,14 @@ def hour_is_known(meeting: Meeting) -> bool:
     return bool(begins.hour or begins.minute) or not meeting.tallies.exists()
 
 
-def totals_rules(rules: Rules, electorate: int = 0) -> TotalsRules:
+def totals_rules(rules: Rules) -> TotalsRules:
     """The plan's rules as a sheet of totals is checked and graded by them."""
     return TotalsRules(
         grades=rules.marks,
         ballot=rules.ballot,
         grading=rules.grading,
         quorum=rules.quorum,
-        fewest_present=rules.fewest_voters(electorate),
+        fewest_present=rules.fewest_voters(0),
         k=rules.smallest_group,
         blank_is=rules.blank_is,
         void_scope=rules.void_scope,

@@ -106,10 +106,6 @@ def visit_record(assessment: Assessment, statements: list[Opinion]) -> VisitReco
     )
 
 
-def visit_records(assessment: Assessment) -> list[VisitRecord]:
-    return [visit_record(assessment, statements) for statements in visits_of(assessment)]
-
-
 def forum_records(plan: Plan) -> list[ForumRecord]:
     """座谈会记录: one for each day, place and recorder, about all deputies of whom people spoke there.
 

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Iterator
 from datetime import date, timedelta
 from typing import Any, NamedTuple
 
-from django.db.models import Exists, F, Max, OuterRef, Prefetch, Q, QuerySet
+from django.db.models import Exists, F, Max, OuterRef, Q, QuerySet
 
 from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.core.tables import number_of, word_filter
@@ -15,7 +15,7 @@ from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.hooks import ALSO_COUNTED
-from evaluation.cycle.opinion.models import CollectionClosing, Opinion, OpinionPoster, OpinionTopic, OwnTopic
+from evaluation.cycle.opinion.models import CollectionClosing, Opinion, OpinionPoster, OwnTopic
 from evaluation.cycle.opinion.rules import MOST_NAMED
 from evaluation.cycle.opinion.states import TO_BE_READ, OpinionState
 from evaluation.cycle.opinion.topics.proposing import TopicList, topic_list
@@ -188,15 +188,6 @@ def wordings_beside(opinions: Iterable[int | None]) -> dict[int, list[str]]:
 
 def _besides(title: str, texts: Iterable[str]) -> list[str]:
     return [text for text in dict.fromkeys(texts) if text not in {"", title}]
-
-
-def topics(assessment: Assessment) -> QuerySet[OpinionTopic]:
-    """The topics of a deputy that still hold kept opinions, with these alone."""
-    return (
-        OpinionTopic.objects.filter(assessment=assessment, opinions__state=OpinionState.KEPT)
-        .distinct()
-        .prefetch_related(Prefetch("opinions", released()))
-    )
 
 
 def topics_of_office(congress_id: int) -> TopicList:

@@ -95,22 +95,14 @@ CORRECT = moderating(
 )
 RELEASE = reviewing("opinion.release_opinions", back=WAITS_AGAIN)
 ARRANGE = reviewing("opinion.arrange_opinions", back=REPEAT)
-POST_UP = reviewing("opinion.make_poster", back=Correction("opinion.close_poster"))
+POST_UP = reviewing("opinion.make_poster", back=Correction("opinion.close_collection"))
 IMPORT = of_running_plan(
     "opinion.import_opinions",
     who=staff(Role.ORGANISER, Role.GROUP_LEADER, Role.COLLECTOR),
     back=Correction("opinion.set_aside_opinion"),
 )
 MAKE_POSTER = of_running_plan(
-    "opinion.make_poster", who=staff(Role.ORGANISER, Role.GROUP_LEADER), back=Correction("opinion.close_poster")
-)
-CLOSE_POSTER = Transition(
-    "opinion.close_poster",
-    rows=OpinionPoster.objects.select_related("plan").all,
-    who=staff(Role.ORGANISER, Role.GROUP_LEADER, congress="plan__congress"),
-    needs=[Condition(Q(plan__state=PlanState.RUNNING), NotUnderWay)],
-    locks=["plan"],
-    back=Correction("opinion.make_poster"),
+    "opinion.make_poster", who=staff(Role.ORGANISER, Role.GROUP_LEADER), back=Correction("opinion.close_collection")
 )
 SHOW_REPORTS = Transition(
     "opinion.show_reports",

@@ -76,12 +76,6 @@ def open_plans(congress_ids: Collection[int]) -> QuerySet[Plan]:
     return own.exclude(state__in=(PlanState.SENT_DOWN, PlanState.FINISHED, PlanState.CANCELLED)).order_by("year", "pk")
 
 
-@once_per_page
-def stages_never_used(congress_id: int) -> set[str]:
-    """The stages that no published plan of this congress lists, and perhaps `A_YEAR`; none without such a plan."""
-    return stages_missing_from(list(stages_used(congress_id)))
-
-
 def stages_used(congress_id: int, *more: Combinable) -> QuerySet[PlanStep, Any]:
     """Each stage and process of its published plans. `more`: further columns, to spare a page a query."""
     steps = PlanStep.objects.filter(plan__congress=congress_id, is_taken=True, is_listed=True)

@@ -21,9 +21,9 @@ def recorder(by: Membership) -> Q:
     return office(by) & ~interested(by) if by.role == Role.ORGANISER else NOBODY
 
 
-def for_deputy(readers: Readers | None = None, *, of_assessment: bool = False) -> Recordable:
-    """What the deputy does. The transition's rows have an `assessment`, or with `of_assessment` they are such."""
-    return Recordable(recorder if of_assessment else of(recorder), _deputy, readers)
+def for_deputy(readers: Readers | None = None) -> Recordable:
+    """What the deputy does. The transition's rows have an `assessment`."""
+    return Recordable(of(recorder), _deputy, readers)
 
 
 def for_reviewer(readers: Readers | None = None, *, of_assessment: bool = False) -> Recordable:

@@ -103,10 +103,10 @@ def with_step(stage: str, plan: str = "plan") -> Q:
     return Q(**{f"{plan}__in": PlanStep.objects.filter(stage=stage, is_taken=True).values("plan")})
 
 
-def waits_for(stage: str, earlier: str, plan: str = "plan") -> Q:
+def waits_for(stage: str, earlier: str) -> Q:
     """The plans in which one stage comes after another."""
     steps = PlanStep.objects.filter(stage=stage, is_taken=True, waits_for__has_key=str(earlier))
-    return Q(**{f"{plan}__in": steps.values("plan")})
+    return Q(plan__in=steps.values("plan"))
 
 
 def in_plan(stage: str, plan: str = "plan", refusal: type[Refusal] = NoSuchStep) -> Condition:

@@ -7,7 +7,7 @@ from evaluation.base.cases.models import Case
 from evaluation.base.cases.signals import ended_unanswered
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.rectification.models import Item
-from evaluation.cycle.rectification.queries import DONE
+from evaluation.cycle.rectification.states import DONE
 
 
 @receiver(ended_unanswered)

@@ -17,8 +17,7 @@ from evaluation.cycle.plan.queries import assessments, current_closing, rules_of
 from evaluation.cycle.plan.relations import of, own, reader
 from evaluation.cycle.plan.states import IN_FORCE, PlanState, Process
 from evaluation.cycle.rectification.models import Decision, Dispute, Item, ListClosing
-from evaluation.cycle.rectification.states import DONE as DONE  # noqa: PLC0414 - other apps import it from here
-from evaluation.cycle.rectification.states import MAINTAINED, WITH_THE_DEPUTY, DisputeState, ItemState
+from evaluation.cycle.rectification.states import DONE, MAINTAINED, WITH_THE_DEPUTY, DisputeState, ItemState
 from evaluation.cycle.result.grading.from_count import time_to_plan_from, unrated_time_to_plan_from
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import measures_due, result_beside

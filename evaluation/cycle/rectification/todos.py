@@ -24,8 +24,8 @@ from evaluation.cycle.plan.todos import about_deputies, ask_deputy, ask_office, 
 from evaluation.cycle.rectification.models import Item, ListClosing
 from evaluation.cycle.rectification.problems.account import Account, accounts_of
 from evaluation.cycle.rectification.problems.raised import Candidate, awaiting_further_letter, keys_of
-from evaluation.cycle.rectification.queries import DONE, PLANS_WITHOUT_SIGN_OFF, due_if_late, left_office
-from evaluation.cycle.rectification.states import ItemState
+from evaluation.cycle.rectification.queries import PLANS_WITHOUT_SIGN_OFF, due_if_late, left_office
+from evaluation.cycle.rectification.states import DONE, ItemState
 from evaluation.cycle.rectification.transitions import is_office_for
 from evaluation.cycle.result.grading.from_count import time_to_plan_from, unrated_time_to_plan_from
 from evaluation.cycle.result.grading.poor_results import passed_again, told_result, with_poor_result

@@ -74,13 +74,8 @@ def pack_of(meeting: Meeting) -> list[PackPaper]:
     return papers_of(meeting, BY_WAY[meeting.voting_by or VotingBy.PAPER])
 
 
-def pack_file(meeting: Meeting) -> bytes | None:
-    """With a ballot for every voter, and spare ones. None if every paper is printed apart."""
-    return pack_with_drafts(meeting)[0]
-
-
 def pack_with_drafts(meeting: Meeting, *, pdf: bool = False) -> tuple[bytes | None, list[Draft]]:
-    """`pack_file`, or its PDF, and each paper in it."""
+    """Return the pack as one Word file or PDF, and each paper in it. There is no file if all are printed apart."""
     joined = [paper for paper in pack_of(meeting) if not paper.apart]
     drafts = [make_draft(meeting.plan.congress, paper.entry) for paper in joined]
     papers = [(draft.data, paper.copies) for draft, paper in zip(drafts, joined, strict=True)]

@@ -115,10 +115,6 @@ def deputy_appraisals(appraisal: Appraisal, show: str = "") -> QuerySet[DeputyAp
     return found.order_by("mandate__group__order", name_key("mandate__deputy__"), "pk")
 
 
-def outcomes_of(mandate: Mandate) -> QuerySet[YearOutcome]:
-    return YearOutcome.objects.filter(mandate=mandate).order_by("year")
-
-
 def without_mandate(congress: Congress) -> QuerySet[Membership]:
     """Roles that rest on a mandate which has ended. Empty if the congress has no current mandates at all."""
     running = Mandate.objects.filter(not_ended(), deputy__congress=congress)

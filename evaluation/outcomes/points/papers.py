@@ -12,7 +12,7 @@ from evaluation.outcomes.points.models import Quarter
 from evaluation.outcomes.points.queries import lines_of
 from evaluation.outcomes.points.wording import number
 
-BY_ROSTER, BY_RANK = "按名册顺序排列，不按积分排名", "按积分排名，积分相同的名次相同"
+BY_RANK = "按积分排名，积分相同的名次相同"
 QUARTERS = ("第一季度", "第二季度", "第三季度", "第四季度")
 
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Iterable
 from datetime import date, timedelta
-from decimal import Decimal
 
 from django.db.models import Count, Exists, OuterRef, Q, QuerySet, Sum
 from django.db.models.functions import Round
@@ -63,12 +62,6 @@ def counted_mandates(congress: Congress, year: int, term: Term | None = None) ->
     begun = (Q(started_on=None) | Q(started_on__lte=last)) & Q(term__started_on__lte=last)
     ended = Q(ended_on__lt=first) | Q(term__ended_on__lt=first)
     return Mandate.objects.filter(begun, Q(term=term) if term else Q(), deputy__congress=congress).exclude(ended)
-
-
-def points_in(year: int, mandates: Collection[int]) -> dict[int, Decimal]:
-    """Map mandate IDs to the year's points, omitting deputies who have not been counted."""
-    counted = YearScore.objects.filter(year=year, mandate__in=mandates)
-    return dict(counted.values_list("mandate", "points"))
 
 
 def counting_congresses(year: int) -> QuerySet[Congress]:

@@ -17,7 +17,6 @@ Completeness = Literal["complete", "partial", "reconstructed", "ours", "local"]
 
 ZERO = Decimal(0)
 LEAST_MONTHS = 6  # of service in a year, for it to be given a band. Our suggestion: no scheme that we know says
-PERIODS: tuple[Period, ...] = ("month", "quarter", "half_year", "year")
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from documents.statements.mandates import LAW as LAW  # noqa: PLC0414 - others import it from here
+from documents.statements.mandates import LAW
 from evaluation.outcomes.appraisal.models import Appraisal
 from evaluation.outcomes.appraisal.rules import USUAL_POOR_YEARS
 from evaluation.outcomes.succession.models import GroundList

@@ -4,8 +4,8 @@ from django.utils import timezone
 
 from evaluation.base.core.forms.scans import ScannedFile
 from evaluation.base.core.recording import recording, recordings_of
-from evaluation.cycle.report.actions import open_report, save_draft, submit_report
-from tests.factories import make_activity, make_assessment, make_plan
+from evaluation.cycle.report.actions import save_draft, submit_report
+from tests.factories import make_activity, make_assessment, make_plan, open_report
 
 TABLE = """
 # name             method insider leader o_lead deputy o_dep collect teller presid admin | strang s_dep superi | nobody

@@ -2,15 +2,8 @@
 
 from typing import Any
 
-from evaluation.cycle.report.actions import (
-    add_original,
-    open_report,
-    read_files,
-    save_draft,
-    store_files,
-    submit_report,
-)
-from tests.factories import make_assessment, make_plan
+from evaluation.cycle.report.actions import add_original, read_files, save_draft, store_files, submit_report
+from tests.factories import make_assessment, make_plan, open_report
 from tests.people import People
 
 # the report of `deputy` in the first group, handed in and not yet reviewed: nobody writes, two may review

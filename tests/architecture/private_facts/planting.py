@@ -23,7 +23,7 @@ from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.selection.proposal import proposed_mandates
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.rectification.actions import accept_dispute, add_item
-from evaluation.cycle.report.actions import open_report, save_draft
+from evaluation.cycle.report.actions import save_draft
 from evaluation.cycle.result import actions as results
 from evaluation.cycle.result.follow_up.actions import record_talk
 from evaluation.cycle.result.models import Result
@@ -40,6 +40,7 @@ from tests.factories import (
     make_plan,
     make_station,
     make_suggestion,
+    open_report,
     release_opinion,
 )
 from tests.people import PASSWORD, join, make_deputy, make_user

@@ -20,8 +20,7 @@ from config.backups import transfer
 from evaluation.administration.log.models import LogSeal
 from evaluation.base.core.models import LastRun
 from evaluation.base.roster.models import Congress
-from evaluation.cycle.report.actions import open_report
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, open_report
 from tests.people import People
 from voting.models import Poll
 from voting.states import State

@@ -19,10 +19,9 @@ from django.urls import reverse
 from config.options.storage import file_storage
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.archive.models import Bundle
-from evaluation.cycle.report.actions import open_report
 from evaluation.cycle.report.models import ReportVersion
 from tests.config.backups.test_move_data import python
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, open_report
 from tests.once import with_tables
 from tests.people import People
 from tests.throwaway import Storage, free_port

@@ -5,7 +5,7 @@ import pytest
 import time_machine
 from django.utils import translation
 
-from config.ui.dates import due, exact, friendly
+from config.ui.dates import due, friendly
 from evaluation.base.core.wording import stored_day
 
 SHANGHAI = ZoneInfo("Asia/Shanghai")
@@ -66,11 +66,11 @@ def test_a_deadline_lasts_until_the_end_of_its_day() -> None:
 
 @time_machine.travel(NOON, tick=False)
 def test_the_exact_date_stands_behind_it() -> None:
-    assert exact(FIVE) == "2026年11月18日 星期三 17:00"
+    assert '<span class="exact">2026年11月18日 星期三 17:00</span>' in friendly(FIVE)
     assert 'title="2026年11月20日 星期五"' in friendly(DAY)
     assert 'datetime="2026-11-20"' in friendly(DAY)
     with translation.override("en"):
-        assert exact(DAY) == "Friday, 20 November 2026"
+        assert '<span class="exact">Friday, 20 November 2026</span>' in friendly(DAY)
 
 
 def test_no_date_is_a_dash() -> None:

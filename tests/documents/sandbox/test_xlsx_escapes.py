@@ -5,9 +5,8 @@ import zipfile
 
 import pytest
 
-from evaluation.base.table_reader.sheets import open_sheets
 from tests.documents.wordfiles import zipped
-from tests.tables import workbook
+from tests.tables import open_sheets, workbook
 
 
 @pytest.mark.parametrize(

@@ -12,6 +12,7 @@ from tests.voting.hall import GRADES
 from tests.voting.kinds import BANDS, PARTS, RULES
 from tests.voting.recount_kinds import recount
 from voting.count import totals as checks
+from voting.count.counting import TOO_MANY_CHOICES
 from voting.count.kinds import CHOSEN_OR_NOT, FOR_AGAINST, KINDS, BallotRuleError, BallotSpec, Criterion
 from voting.count.marks import mistakes_in, score_marks
 from voting.count.outcomes import ScoreCount, decide, subject_counts, together, weigh
@@ -214,7 +215,7 @@ def test_recorded_choices_and_criteria_must_be_possible():
     def choices(*votes):
         return broken(RULES["choose"]["ballot"], CHOSEN_OR_NOT, rows=tuple(choice_row(n, returned=10) for n in votes))
 
-    assert [choices(10, 5, last) for last in (4, 5, 6)] == [[], [], [checks.TOO_MANY_CHOICES]]
+    assert [choices(10, 5, last) for last in (4, 5, 6)] == [[], [], [TOO_MANY_CHOICES]]
     assert choices(11, 0, 0) == ["grades+abstain+invalid=returned"]
     sizes = [broken(RULES["criteria"]["ballot"], GRADES, rows=(TotalsRow((8, 2, 0)),) * n) for n in (5, 6)]
     assert sizes == [[checks.WRONG_SHAPE], []]

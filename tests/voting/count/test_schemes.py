@@ -5,7 +5,7 @@ from fractions import Fraction
 import pytest
 
 from voting.count.kinds import CHOSEN_OR_NOT, FOR_AGAINST, BallotSpec, Criterion
-from voting.count.outcomes import ScoreCount, SubjectCount, run_off, weigh
+from voting.count.outcomes import ScoreCount, SubjectCount, weigh
 from voting.count.rules import GradingRule, Threshold, percent
 from voting.count.scoring import BallotRuleError, Band, band_of, check_bands
 from voting.count.totals import SheetTotals, TotalsRow, TotalsRules, check_totals, choice_row, decide_totals
@@ -102,4 +102,3 @@ def test_zhangzhai_chooses_eight_of_ten_and_a_tie_for_the_last_seat_is_left_open
     rows = [choice_row(votes, returned=102) for votes in (102, 100, 99, 99, 90, 85, 80, 60, 60, 41)]
     outcomes = decided(rows, 102, grades=CHOSEN_OR_NOT, ballot=spec)
     assert [outcome.chosen for outcome in outcomes] == [True] * 7 + [None, None, False]
-    assert run_off(spec, outcomes) == ([7, 8], 1)

@@ -11,10 +11,10 @@ from voting.views import booth, rate_limit
 
 @pytest.fixture(autouse=True)
 def _fresh() -> Iterator[None]:
-    rate_limit.reset()
+    rate_limit._refusals.clear()
     booth._cached_pages.clear()
     yield
-    rate_limit.reset()
+    rate_limit._refusals.clear()
 
 
 @pytest.fixture

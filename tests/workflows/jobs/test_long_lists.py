@@ -16,9 +16,8 @@ from openpyxl import load_workbook
 from evaluation.base.core.lists import long_exports as long_lists
 from evaluation.base.core.models import Job, Notice
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.report.actions import open_report
 from evaluation.cycle.report.models import DutyReport
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, open_report
 from tests.people import People
 from workflows.jobs.run import run_due
 from workflows.jobs.runners.pruning import delete_what_is_over

@@ -12,7 +12,6 @@ from lxml import html
 
 from evaluation.base.core.models import Todo
 from evaluation.base.core.recording import recording
-from evaluation.base.core.todos import refresh_all
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import Meeting
@@ -23,6 +22,7 @@ from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.states import ResultState
 from tests.factories import make_result
 from tests.people import People, sign_in
+from tests.todos import refresh_all
 from tests.workflows import play
 from workflows.overview.year import Year
 from workflows.overview.year_charts import YearCharts

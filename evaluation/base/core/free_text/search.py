@@ -7,10 +7,10 @@ characters (农村道路 → 农村 村道 道路), and a word is found by its b
         case = models.OneToOneField(Case, models.CASCADE, primary_key=True)
 
     CaseText.objects.update_or_create(case=case, defaults={"pairs": pairs_of(case.title, ...)})
-    visible_to(by).filter(matching(CaseText, "路灯"))
+    visible_to(by).filter(TextSearch(CaseText, "路灯").matches())
 
 If a table holds several kinds of text, add a tag for the kind to each (`raised7`) and filter by
-it: `matching(CaseText, "路灯", "raised7")`.
+it: `TextSearch(CaseText, "路灯", ["raised7"])`.
 
 The index is made after migrating: FTS5 on SQLite, kept by triggers, and GIN on PostgreSQL.
 """
@@ -107,11 +107,6 @@ class TextSearch:
             asked += f" AND ({' OR '.join(self.within)})" if self.within else ""
             sql, values = select("rowid", f"{table}_index", f"{table}_index MATCH %s", limit), [asked]
         return Q(pk__in=RawSQL(sql, values))  # noqa: S611 - only letters and digits, quoted by the driver
-
-
-def matching(model: type[SearchText], typed: str, *within: str) -> Q:
-    """Short for `TextSearch(…).matches()`. A page that lists the matches also asks `is_cut()`."""
-    return TextSearch(model, typed, within).matches()
 
 
 def _asked(run: str) -> list[str]:

@@ -148,9 +148,9 @@ class Seat:
     tenure: Tenure
 
 
-def seats_of(congress_id: int, deputies: Iterable[int] | None = None) -> dict[int, Seat]:
+def seats_of(congress_id: int) -> dict[int, Seat]:
     """Mandate ID → seat, over all terms. One query."""
-    mandates = Mandate.objects.filter(Q() if deputies is None else Q(deputy__in=deputies), term__congress=congress_id)
+    mandates = Mandate.objects.filter(term__congress=congress_id)
     rows = mandates.annotate(is_followed=Q(term__in=_followed())).values_list(
         "pk", "deputy", "level", "group", "started_on", "ended_on", "term__started_on", "term__ended_on", "is_followed"
     )

@@ -26,7 +26,8 @@ from evaluation.cycle.archive.transitions import SUPPLEMENT
 from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.rectification.models import Item
-from evaluation.cycle.rectification.queries import DONE, unresolved
+from evaluation.cycle.rectification.queries import unresolved
+from evaluation.cycle.rectification.states import DONE
 from evaluation.cycle.rectification.transitions import SETTLING
 from evaluation.cycle.report.models import DutyReport, ReportOriginal
 from evaluation.cycle.report.transitions import ADD_ORIGINAL

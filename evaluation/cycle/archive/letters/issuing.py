@@ -97,13 +97,8 @@ def make_draft(congress: Congress, entry: Entry) -> Draft:
     return Draft(entry, facts, render_own(congress, facts))
 
 
-def record_of(congress: Congress, plan: Plan | None, entry: Entry) -> Record:
-    """The file that counts: `fixed_record`, or else a fresh draft."""
-    return hand_out(congress, plan, entry)[0]
-
-
 def hand_out(congress: Congress, plan: Plan | None, entry: Entry) -> tuple[Record, list[Draft]]:
-    """`record_of`, and the draft to keep if it is one."""
+    """Return the file that counts, which is `fixed_record` or else a fresh draft, and that draft to keep."""
     if fixed := fixed_record(congress, plan, entry):
         return fixed, []
     draft = make_draft(congress, entry)
@@ -146,11 +141,6 @@ def scheme_of(plan: Plan | None, entry: Entry) -> Record | None:
 def original_report(entry: Entry) -> ReportOriginal | None:
     """The deputy's own file, if this paper is a duty report that arrived as one."""
     return original_of_record(entry.assessment) if entry.assessment and entry.kind == "duty_report" else None
-
-
-def word_of(congress: Congress, plan: Plan | None, entry: Entry) -> tuple[str, bytes]:
-    """The name and bytes of `record_of`."""
-    return record_of(congress, plan, entry)[:2]
 
 
 def draft_of(congress: Congress, plan: Plan | None, entry: Entry) -> tuple[str, bytes]:

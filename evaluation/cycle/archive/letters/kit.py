@@ -35,11 +35,6 @@ def entries_of(meeting: Meeting) -> Iterator[Entry]:
         yield from (entry for entry in of_deputy(assessment) if entry.kind == "duty_report")
 
 
-def make_kit(meeting: Meeting, *, progress: Progress = lambda _done, _of: None) -> bytes:
-    """The zip of `kit_of`."""
-    return kit_of(meeting, progress)[0]
-
-
 def kit_of(meeting: Meeting, progress: Progress) -> tuple[bytes, list[Draft]]:
     """The zip, and the drafts in it. PDFs are left out where LibreOffice is missing. Final versions go in as uploaded.
 

@@ -10,11 +10,9 @@ from documents.facts import (
     Round,
     SignInSheet,
 )
-from documents.facts.words import words_of
 from documents.speaking import in_chinese
 from documents.statements.notices import so_many
-from documents.statements.proceedings import agenda_items, agenda_words
-from documents.vocabulary import DEPUTY
+from documents.statements.proceedings import agenda_items
 from evaluation.cycle.meeting.count.joint import group_counts
 from evaluation.cycle.meeting.models import Meeting, line_of
 from evaluation.cycle.meeting.presenters.people import others_words
@@ -36,7 +34,6 @@ from evaluation.cycle.meeting.queries import (
 from evaluation.cycle.meeting.states import VotingBy
 from evaluation.cycle.plan.papers.facts import post_words, round_of
 
-SEQUENCE_WORDS = agenda_words(words_of(DEPUTY))
 SPARE_LINES = 3  # on the sign-in sheet of a single meeting, for whoever was not expected
 
 

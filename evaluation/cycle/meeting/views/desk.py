@@ -13,7 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
-from documents.forms.stale_pages import TURN
+from documents.forms.paging import TURN
 from evaluation.base.core.drawings.qr import qr
 from evaluation.base.core.views import answer
 from evaluation.base.roster.requests import MemberRequest, name_office, printed_address

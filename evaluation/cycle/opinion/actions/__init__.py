@@ -5,7 +5,7 @@ from evaluation.cycle.opinion.actions.close_collection import close_collection, 
 from evaluation.cycle.opinion.actions.correct_opinion import correct_opinion
 from evaluation.cycle.opinion.actions.import_opinions import OpinionRow, import_opinions
 from evaluation.cycle.opinion.actions.look_up import look_up
-from evaluation.cycle.opinion.actions.make_poster import close_poster, make_poster, show_reports
+from evaluation.cycle.opinion.actions.make_poster import make_poster, show_reports
 from evaluation.cycle.opinion.actions.moderate_opinion import (
     put_back_opinion,
     refer_opinion,
@@ -26,7 +26,6 @@ __all__ = [
     "arrange_opinions",
     "carry_over_opinions",
     "close_collection",
-    "close_poster",
     "correct_opinion",
     "import_opinions",
     "look_up",

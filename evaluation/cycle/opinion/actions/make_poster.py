@@ -1,12 +1,10 @@
-from django.utils import timezone
-
 from evaluation.base.core.transitions import Logged, action
-from evaluation.base.roster.models import Constituency, Membership
+from evaluation.base.roster.models import Membership
 from evaluation.cycle.opinion.checks import check_open
 from evaluation.cycle.opinion.errors import ChannelNotInPlan
 from evaluation.cycle.opinion.models import OpinionPoster
 from evaluation.cycle.opinion.states import Channel
-from evaluation.cycle.opinion.transitions import CLOSE_POSTER, MAKE_POSTER, POST_UP, SHOW_REPORTS
+from evaluation.cycle.opinion.transitions import MAKE_POSTER, POST_UP, SHOW_REPORTS
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.parameters import Rules
 
@@ -17,9 +15,8 @@ def make_poster(
     plan: Plan,
     by: Membership,
     assessment: Assessment | None = None,
-    constituency: Constituency | None = None,
 ) -> Logged[OpinionPoster]:
-    """Open an anonymous form for one deputy, one constituency, or the whole plan; its address is printed as a QR.
+    """Open an anonymous form for one deputy or for the whole plan; its address is printed as a QR.
 
     Raises ChannelNotInPlan, and NotCollected or CollectionClosed for a deputy about whom nothing is collected.
     """
@@ -29,7 +26,7 @@ def make_poster(
         raise ChannelNotInPlan(channel=Channel.WEB.label)
     if assessment is not None:
         check_open(assessment)
-    poster = OpinionPoster.objects.create(plan=plan, assessment=assessment, constituency=constituency)
+    poster = OpinionPoster.objects.create(plan=plan, assessment=assessment)
     return Logged(poster, about=poster)
 
 
@@ -39,11 +36,3 @@ def show_reports(*, poster: OpinionPoster, by: Membership, shown: bool = True) -
     poster.shows_reports = shown
     poster.save(update_fields=["shows_reports"])
     return Logged(poster, {"shown": shown})
-
-
-@action(CLOSE_POSTER)
-def close_poster(*, poster: OpinionPoster, by: Membership) -> Logged[OpinionPoster]:
-    """Take a poster down: its form says that the collection is over."""
-    poster.closed_at = poster.closed_at or timezone.now()
-    poster.save(update_fields=["closed_at"])
-    return Logged(poster)

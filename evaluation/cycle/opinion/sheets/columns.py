@@ -101,10 +101,6 @@ OPINIONS = Layout(
 # a sheet lists what it cannot take for a nature, so it can also try a column that may hold topics
 NATURE = replace(OPINIONS.by_key["is_problem"], words=("类别", "意见类别", "类型", "意见类型", "分类"))
 TEXTS_ALONE = Layout("opinions", (replace(OPINIONS.by_key["text"], apart=False),), people=False)
-# the released form of the columns: field of `OpinionRow` → its words
-COLUMNS = {
-    {"name": "deputy", "day": "heard_on"}.get(column.field, column.field): column.words for column in OPINIONS.columns
-}
 
 
 def _says_no(reading: Reading, record: Record) -> bool:

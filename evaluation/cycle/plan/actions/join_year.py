@@ -22,10 +22,10 @@ from evaluation.cycle.plan.transitions import JOIN_YEAR, LEAVE_YEAR
 Pair = tuple[Assessment, Assessment]  # the year's, and the meeting's
 
 
-def years_for(congress_id: int, year: int | None = None) -> QuerySet[Plan]:
+def years_for(congress_id: int) -> QuerySet[Plan]:
     """The running years to which a meeting can belong."""
     running = Plan.objects.years().filter(congress=congress_id, state=PlanState.RUNNING, subjects=SubjectKind.DEPUTY)
-    return (running.filter(year=year) if year else running).order_by("year", "pk")
+    return running.order_by("year", "pk")
 
 
 def joinable_years(plan: Plan) -> QuerySet[Plan]:

@@ -30,8 +30,6 @@ from evaluation.cycle.plan.queries import rules_of, taking_part
 from evaluation.cycle.plan.states import Participation, Source, Stage
 from evaluation.cycle.plan.steps import listed_stages
 
-LEVEL_WORDS = parties.LEVEL_WORDS
-
 CHANNEL_WORDS = {"visit": "走访", "forum": "座谈", "station": "联络站接待", "telephone": "电话", "web": "网上填写"}
 
 

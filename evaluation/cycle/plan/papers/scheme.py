@@ -256,8 +256,8 @@ def _status(plan: Plan) -> str:
     return "送审稿" if plan.state == PlanState.DRAFT else ""
 
 
-def issuing_notice(plan: Plan, open_items: tuple[OpenItem, ...] = (), *, attached_apart: bool = False) -> IssuingNotice:
-    """印发通知, with the plan behind it, unless that is the office's own file (`attached_apart`, or its scheme)."""
+def issuing_notice(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> IssuingNotice:
+    """印发通知, with the plan behind it, unless that is the office's own scheme."""
     attached = implementation_plan(plan, open_items)
     approval = approval_of(plan)
     shared = attached.round
@@ -269,7 +269,7 @@ def issuing_notice(plan: Plan, open_items: tuple[OpenItem, ...] = (), *, attache
         addressee="各乡镇人大、街道工委" if plan.state == PlanState.SENT_DOWN else addressee,
         approved=approval.meeting if approval else "",
         plan=attached,
-        attached_apart=attached_apart or own_scheme(plan) is not None,
+        attached_apart=own_scheme(plan) is not None,
     )
 
 

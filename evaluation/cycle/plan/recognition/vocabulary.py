@@ -22,7 +22,7 @@ def clauses(words: str) -> list[str]:
     return re.split(r"[，；]", words)
 
 
-def choice(*patterns: tuple[Any, str], needs: str = "", sure: bool = True) -> Recogniser:
+def choice(*patterns: tuple[Any, str], needs: str = "") -> Recogniser:
     """(value, pattern): of each sentence the first that fits. `needs`: what the sentence must have as well."""
     compiled = [(value, re.compile(pattern)) for value, pattern in patterns]
     needed = re.compile(needs)
@@ -32,7 +32,7 @@ def choice(*patterns: tuple[Any, str], needs: str = "", sure: bool = True) -> Re
             words = plain(sentence)
             value = next((value for value, pattern in compiled if pattern.search(words)), Ellipsis)
             if value is not Ellipsis and needed.search(words + sentence.title):
-                yield Finding(value, (sentence,), sure=sure)
+                yield Finding(value, (sentence,), sure=True)
 
     return recognise
 

@@ -13,8 +13,6 @@ from evaluation.cycle.rectification import transitions
 from evaluation.cycle.rectification.actions.mistakes import discard
 from evaluation.cycle.rectification.models import Item
 
-LEADS_TO = transitions.LEADS_TO
-
 
 @action(transitions.TAKE_BACK_CARRY_OVER)
 def take_back_carry_over(*, item: Item, reason: str, by: Membership) -> Logged[Item]:

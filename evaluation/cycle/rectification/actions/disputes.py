@@ -11,8 +11,7 @@ from evaluation.cycle.rectification.actions.items import reopen_item, return_ite
 from evaluation.cycle.rectification.errors import NotSignedOff
 from evaluation.cycle.rectification.models import Dispute
 from evaluation.cycle.rectification.problems.discretion import as_passed_on
-from evaluation.cycle.rectification.queries import DONE
-from evaluation.cycle.rectification.states import ItemState
+from evaluation.cycle.rectification.states import DONE, ItemState
 from evaluation.cycle.rectification.transitions import ACCEPT_DISPUTE, REOPEN, RETURN, TAKE_BACK_RULING, UPHOLD
 
 LONGEST_NOTE = 300

@@ -7,7 +7,7 @@ from datetime import date, datetime, timedelta
 from itertools import pairwise
 from typing import Any
 
-from django.db.models import Exists, Max, OuterRef, Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from documents.facts import (
@@ -59,8 +59,6 @@ from evaluation.cycle.result.work_deadline import rectification_ends
 
 DEEDS = {SUGGEST.name, REPORT.name, HAND_IN.name, FINISH.name}  # the steps that count as progress
 _MOVES = DEEDS | SETTLING | {REOPEN.name}
-# a step without text dates the ledger only if it changes what that says of the item
-LAST_WRITTEN_AT = Max("steps__at", filter=Q(steps__words__gt="") | Q(steps__action__in=_MOVES))
 SOURCE_WORDS = {
     ItemSource.OPINION: "征求意见",
     ItemSource.QUESTION: "评议意见",

@@ -28,9 +28,9 @@ from evaluation.cycle.rectification.models import Decision, Item
 from evaluation.cycle.rectification.problems.courses import latest_of
 from evaluation.cycle.rectification.problems.following import cause_to_end, referred_to, set_aside_for, source_of
 from evaluation.cycle.rectification.problems.raised import answering_voters, voters_behind
-from evaluation.cycle.rectification.queries import DONE, has_left_office, is_list_printed, is_sealed, visible_to
+from evaluation.cycle.rectification.queries import has_left_office, is_list_printed, is_sealed, visible_to
 from evaluation.cycle.rectification.signers import name_of_actor
-from evaluation.cycle.rectification.states import WITH_THE_DEPUTY, DisputeState, ItemSource, ItemState
+from evaluation.cycle.rectification.states import DONE, WITH_THE_DEPUTY, DisputeState, ItemSource, ItemState
 from evaluation.cycle.rectification.transitions import (
     APPROVE,
     CARRY_OVER,

@@ -11,8 +11,8 @@ from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.models import Decision, Item
 from evaluation.cycle.rectification.problems.raised import Candidate, keys_of, raised_about, unanswered, with_topic
-from evaluation.cycle.rectification.queries import DONE, with_disputes
-from evaluation.cycle.rectification.states import ItemState, Outcome
+from evaluation.cycle.rectification.queries import with_disputes
+from evaluation.cycle.rectification.states import DONE, ItemState, Outcome
 
 SETTLED: dict[str, str] = {ItemState.CLOSED: "solved", ItemState.CARRIED_OVER: "carried", ItemState.ENDED: "ended"}
 

@@ -26,8 +26,8 @@ from evaluation.cycle.plan.states import Participation, Process
 from evaluation.cycle.plan.transitions import is_open
 from evaluation.cycle.rectification.models import Decision, Dispute, Item
 from evaluation.cycle.rectification.problems.points import Point, points_in
-from evaluation.cycle.rectification.queries import DONE, FOLLOWED, items
-from evaluation.cycle.rectification.states import ItemSource
+from evaluation.cycle.rectification.queries import FOLLOWED, items
+from evaluation.cycle.rectification.states import DONE, ItemSource
 from evaluation.cycle.rectification.transitions import PLAN
 from evaluation.cycle.result.hooks import OWES_PLAN
 from evaluation.cycle.result.letters import Told

@@ -25,8 +25,8 @@ from evaluation.cycle.rectification.actions.disputes import LONGEST_NOTE
 from evaluation.cycle.rectification.errors import DecidedAlready
 from evaluation.cycle.rectification.forms.steps import READERS
 from evaluation.cycle.rectification.models import Item
-from evaluation.cycle.rectification.queries import DONE, is_list_printed, lists_visible_to, visible_to
-from evaluation.cycle.rectification.states import DisputeState, ItemState
+from evaluation.cycle.rectification.queries import is_list_printed, lists_visible_to, visible_to
+from evaluation.cycle.rectification.states import DONE, DisputeState, ItemState
 from evaluation.cycle.rectification.transitions import DECIDE, REOPEN, is_office_for
 
 

@@ -10,8 +10,9 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from documents.forms.answering import posted
+from documents.forms.paging import TURN
 from documents.forms.seen import decides_on
-from documents.forms.stale_pages import TURN, conflict_in, remember, saving, unlock
+from documents.forms.stale_pages import conflict_in, remember, saving, unlock
 from evaluation.base.cases.models import Step
 from evaluation.base.core.forms.fields import TicksField
 from evaluation.base.core.views import do_each

@@ -1,7 +1,7 @@
 """Actions on reports."""
 
 from evaluation.cycle.report.actions.batches import read_files, store_files
-from evaluation.cycle.report.actions.opening import extend_report, open_report, open_reports
+from evaluation.cycle.report.actions.opening import extend_report, open_reports
 from evaluation.cycle.report.actions.originals import add_original, remove_original
 from evaluation.cycle.report.actions.reviewing import (
     accept_report,
@@ -29,7 +29,6 @@ __all__ = [
     "extend_report",
     "freeze_version",
     "merge_texts",
-    "open_report",
     "open_reports",
     "read_files",
     "remark_on_passage",

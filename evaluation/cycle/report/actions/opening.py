@@ -19,15 +19,8 @@ from evaluation.cycle.report.transitions import EXTEND
 
 
 @atomic_action
-def open_report(*, assessment: Assessment, by: Membership) -> DutyReport:
-    """Open the report of an assessment for drafting, due on the plan's drafting date. Opening twice changes nothing."""
-    open_reports(assessments=[assessment], by=by)
-    return DutyReport.objects.get(assessment=assessment)
-
-
-@atomic_action
 def open_reports(*, assessments: Sequence[Assessment], by: Membership) -> None:
-    """Bulk `open_report` for assessments of one plan; a county may have a thousand."""
+    """Open the reports of one plan's assessments for drafting. Opening one twice changes nothing."""
     known = set(DutyReport.objects.filter(assessment__in=assessments).values_list("assessment_id", flat=True))
     fresh = [assessment for assessment in assessments if assessment.pk not in known]
     if fresh:

@@ -38,7 +38,7 @@ def save_version(*, report: DutyReport, by: Membership, file_name: str = "") -> 
 
 
 def freeze_version(
-    report: DutyReport, by: Membership, *, file_name: str = "", submitted: bool = False, covered: tuple[int, ...] = ()
+    report: DutyReport, by: Membership, *, file_name: str = "", submitted: bool = False
 ) -> ReportVersion:
     """Write the present text of a locked report as its next version. Raises NothingWritten for an empty text."""
     if not report.text.strip():
@@ -55,7 +55,6 @@ def freeze_version(
         submitted=submitted,
         file_name=file_name,
         original_id=last.original_id if last and last.original_id and last.text == report.text else None,
-        covered=sorted(covered),
     )
 
 

@@ -22,12 +22,11 @@ from documents.facts import (
     TallySheet,
     Totals,
 )
-from documents.facts.words import words_of
 from documents.speaking import in_chinese
 from documents.statements.count import BoxCount, WholeCount, counting_of, how_counted, returned_by_box
-from documents.statements.feedback import after_poor_words, consequences, with_wordings
+from documents.statements.feedback import consequences, with_wordings
 from documents.statements.result import votes_words
-from documents.vocabulary import DEPUTY, reword
+from documents.vocabulary import reword
 from evaluation.base.core.recording import recordings_of
 from evaluation.base.core.texts import bare
 from evaluation.cycle.meeting import steps
@@ -103,7 +102,6 @@ from voting.models import Poll
 from voting.queries.results import certified_tally
 from voting.states import Channel
 
-AFTER_POOR_WORDS = after_poor_words(words_of(DEPUTY), of_deputy=True)
 SPOKEN_WORDS: dict[str, str] = {
     RemarkKind.QUESTION: "会上提问",
     RemarkKind.COMMENT: "会上评议",

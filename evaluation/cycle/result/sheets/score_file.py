@@ -27,8 +27,6 @@ from evaluation.cycle.result.sheets.questions import (
 from evaluation.cycle.result.sheets.score_across import ACROSS, with_column_of_names
 from evaluation.cycle.result.sheets.score_ballots import ScoredRow, by_ballot
 from evaluation.cycle.result.sheets.score_header import (
-    BALLOT,
-    GROUP,
     KNOWN,
     TOTAL,
     ScoreColumn,
@@ -39,8 +37,6 @@ from evaluation.cycle.result.sheets.score_header import (
 )
 from evaluation.cycle.result.sheets.score_rows import RowReader
 from voting.count.scoring import rounded
-
-__all__ = ["BALLOT", "GROUP", "TOTAL", "ScoredRow", "has_score_sheet", "read_score", "read_scores"]
 
 _MEAN = r"(?:最终|综合)?(?:平均得?分?|均分)|(?:最终|综合)得分"
 
@@ -73,11 +69,6 @@ def has_score_sheet(sheets: Sequence[Sheet]) -> bool:
     return any(
         "ballot" in listed.header.fields for listed in Lists(sheets, KNOWN.names({}), KNOWN.like, answers={}).offered
     )
-
-
-def read_scores(sheets: Sequence[Sheet], findings: Findings, expected: Expected = UNKNOWN) -> list[ScoredRow]:
-    """The rows of all score sheets of a file, such as one for each hall. What is wrong goes to `findings`."""
-    return read_score_sheets(sheets, findings, expected).rows
 
 
 def read_score_sheets(sheets: Sequence[Sheet], findings: Findings, expected: Expected) -> ScoreSheets:

@@ -40,7 +40,6 @@ from evaluation.cycle.result.sheets.notes import (
 from evaluation.cycle.result.sheets.questions import COUNTED, LEFT_OUT, UNKNOWN, Expected, ask, copies_among
 from evaluation.cycle.result.sheets.totals_halls import ADDED, APART, HALL_LABEL, SUM, added_up
 from evaluation.cycle.result.sheets.totals_header import (
-    BESIDE_GRADES,
     KNOWN,
     count_column,
     grade_in,
@@ -49,8 +48,6 @@ from evaluation.cycle.result.sheets.totals_header import (
     roles_in,
     turned,
 )
-
-__all__ = ["BESIDE_GRADES", "SUBJECT", "TotalsList", "read_count", "read_totals"]
 
 REORDERED, AS_WRITTEN = "按等次高低", "按表中顺序"
 _SUMMED = ("abstained", "invalid")  # 弃权 and 空白 may each have a column

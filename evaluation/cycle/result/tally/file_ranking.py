@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.base.table_reader.findings import Findings
 from evaluation.cycle.plan.ballots.words import number_text
-from evaluation.cycle.result.sheets.score_file import ScoredRow
+from evaluation.cycle.result.sheets.score_ballots import ScoredRow
 from evaluation.cycle.result.sheets.totals_file import TotalsList
 from evaluation.cycle.result.tally.file_grading import GradedRow
 from voting.count.scoring import (

@@ -13,8 +13,8 @@ from django.utils.translation import gettext as _
 from evaluation.base.core.wording import join_words
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.result.tally.cells import MOST
-from voting.box.envelope import SPOILT
 from voting.count.counting import judge
+from voting.count.marks import SPOILT
 from voting.count.outcomes import ScoreCount, subject_counts
 from voting.count.rules import ABSTAIN, INVALID, QuestionCount
 from voting.count.totals import TotalsRow

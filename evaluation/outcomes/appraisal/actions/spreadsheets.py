@@ -9,11 +9,8 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from evaluation.base.core.transitions import Logged, action
-from evaluation.base.roster.errors import UnreadableTable
 from evaluation.base.roster.models import Congress, Mandate, Membership, Term
-from evaluation.base.table_reader.layouts import Layout
-from evaluation.base.table_reader.records import Reading, read_records
-from evaluation.base.table_reader.sheets import UnreadableFile
+from evaluation.base.table_reader.records import Reading
 from evaluation.outcomes.appraisal.errors import (
     BadTable,
 )
@@ -22,12 +19,10 @@ from evaluation.outcomes.appraisal.rules import NOT_APPRAISED, VETOED
 from evaluation.outcomes.appraisal.schemes import presets
 from evaluation.outcomes.appraisal.sheets.columns import (
     BANDS,
-    EARLIER_RESULTS,
     POOR,
     Earlier,
     earlier_in,
     ratings_in,
-    ratings_layout,
 )
 from evaluation.outcomes.appraisal.transitions import (
     TAKE_EARLIER,
@@ -42,11 +37,8 @@ PASSED, FAILED = "合格", "不合格"  # what an unknown band can mean
 
 
 @action(TAKE_RATINGS)
-def take_ratings(
-    *, appraisal: Appraisal, by: Membership, data: bytes = b"", reading: Reading | None = None
-) -> Logged[int]:
-    """Import ratings from a spreadsheet with a column per source, or its reading. Raises BadTable, UnreadableTable."""
-    reading = reading or _read(data, ratings_layout(appraisal.scheme.handed_in))
+def take_ratings(*, appraisal: Appraisal, by: Membership, reading: Reading) -> Logged[int]:
+    """Import ratings from a spreadsheet with a column per source. Raises BadTable."""
     people, lines = mandates_in(reading, appraisal.congress, appraisal.term), ratings_in(reading)
     _refuse_errors(reading)
     ratings = [
@@ -60,14 +52,11 @@ def take_ratings(
 
 
 @action(TAKE_EARLIER)
-def take_earlier_years(
-    *, congress: Congress, by: Membership, data: bytes = b"", reading: Reading | None = None
-) -> Logged[int]:
+def take_earlier_years(*, congress: Congress, by: Membership, reading: Reading) -> Logged[int]:
     """Import historical outcomes, so that the rule on consecutive poor years applies from the start.
 
-    Outcomes of appraisals are kept; imported ones are replaced. Raises BadTable, UnreadableTable.
+    Outcomes of appraisals are kept; imported ones are replaced. Raises BadTable.
     """
-    reading = reading or _read(data, EARLIER_RESULTS)
     outcomes = outcomes_in(reading, congress)
     _refuse_errors(reading)
     YearOutcome.objects.bulk_create(
@@ -159,13 +148,6 @@ def mandates_in(reading: Reading, congress: Congress, term: Term | None = None) 
         elif name:
             reading.refuse_repeat(record, known[str(name)], first_rows)
     return known
-
-
-def _read(data: bytes, layout: Layout) -> Reading:
-    try:
-        return read_records(data, layout)
-    except UnreadableFile as wrong:
-        raise UnreadableTable.of(wrong) from wrong
 
 
 def _refuse_errors(reading: Reading) -> None:

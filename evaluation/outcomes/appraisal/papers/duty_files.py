@@ -17,7 +17,7 @@ from evaluation.base.roster.office import facts_of_office
 from evaluation.base.roster.queries import mandates_visible_to
 from evaluation.base.roster.seats.levels import one_each
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile as Page
-from evaluation.outcomes.appraisal.presenters.duty_file import FileYear, Summary
+from evaluation.outcomes.appraisal.presenters.file_year import FileYear, Summary
 
 
 def duty_file(page: Page) -> DutyFile:

@@ -22,9 +22,7 @@ from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.parties import level_label
 from evaluation.cycle.rectification.states import ItemState
 from evaluation.outcomes.appraisal.models import DeputyAppraisal
-from evaluation.outcomes.appraisal.presenters.file_year import TITLES_SHOWN as TITLES_SHOWN  # noqa: PLC0414 - released here
-from evaluation.outcomes.appraisal.presenters.file_year import FileYear as FileYear  # noqa: PLC0414
-from evaluation.outcomes.appraisal.presenters.file_year import Summary as Summary  # noqa: PLC0414
+from evaluation.outcomes.appraisal.presenters.file_year import FileYear
 from evaluation.outcomes.appraisal.presenters.term_years import marginal_years, service_of, years_of
 from evaluation.outcomes.appraisal.queries import rows_visible_to
 from evaluation.outcomes.points.ledger.facts import ROLES

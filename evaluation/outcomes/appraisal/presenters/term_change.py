@@ -41,10 +41,8 @@ from evaluation.work.station.states import WAITING
 from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.queries import STILL_OPEN, RuleBook, listed
 from evaluation.work.suggestion.queries import visible_to as suggestions_visible_to
-from evaluation.work.suggestion.states import OVER, Kind, State
+from evaluation.work.suggestion.states import Kind, State
 from evaluation.work.suggestion.tables import SuggestionsTable
-
-UNDER_WAY = tuple(state for state in State if state not in {State.DRAFT, *OVER})
 
 
 class TermChange:

@@ -217,9 +217,6 @@ class Account:
         name = self.roster_names.get((row.office, row.name, row.constituency), row.name).partition("（")[0]
         return row if name == row.name.partition("（")[0] else replace(row, name=name)
 
-    def as_return(self, *, with_names: bool = False) -> Contents:
-        return self.leaving(with_names=with_names).contents
-
     def afresh(self) -> "Account":
         """Return the account as if nothing had left yet, for a clerk who passed no earlier download on."""
         return replace(self, sent=())

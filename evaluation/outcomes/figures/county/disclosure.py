@@ -62,11 +62,6 @@ class Disclosure:
         return Contents(office, self.contents.year, named=named, unnamed=unnamed)
 
 
-def disclosed(figures: Contents, results: Results, named_levels: Collection[str] = ()) -> Contents:
-    """The figures with the results that may leave in a first return."""
-    return disclosure(figures, results, named_levels).contents
-
-
 def disclosure(
     figures: Contents,
     results: Results,

@@ -232,11 +232,6 @@ def _named(traces: Sequence[Trace]) -> set[str]:
     return {who for trace in traces for who in trace["named"]}
 
 
-def has_left(earlier: Sequence[Trace], of: str) -> set[str]:
-    """Whose votes or grades have left, by name or in a total."""
-    return _named(earlier) | {who for one in _sums(earlier) if one["of"] == of for who in one["figures"]}
-
-
 def is_telling(trace: Trace, earlier: Sequence[Trace]) -> bool:
     """Whether an earlier total, less a new one or less the new names, is that of one or two unnamed deputies."""
     before, known, known_before = list(_sums(earlier)), _named([*earlier, trace]), _named(earlier)

@@ -238,12 +238,6 @@ def years_returned(mandates: Mandates) -> dict[int, set[int]]:
     return years
 
 
-def reports_returned(mandate: Mandate, reader: Membership) -> Iterator[ReportElsewhere]:
-    """Yield `returned_about` one deputy, in any of their seats of that term."""
-    seats = Mandate.objects.filter(deputy=mandate.deputy_id, term=mandate.term_id)
-    return (report for _seat, report in returned_about(seats, reader))
-
-
 def returned_about(mandates: Mandates, reader: Membership) -> Iterator[tuple[int, ReportElsewhere]]:
     """Yield the reports that lower offices returned about these mandates, for the duty file and the term's table."""
     rows = _confirmed().filter(mandate__in=mandates).annotate(is_readable=result_is_readable(reader))

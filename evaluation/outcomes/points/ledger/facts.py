@@ -27,7 +27,6 @@ from evaluation.outcomes.points.rules import (
 from evaluation.work.duty.kinds import OPENING_ITEM, Kind, Part
 from evaluation.work.duty.models import Decision, Record
 from evaluation.work.duty.queries import Fact, facts_of, verified
-from evaluation.work.duty.records.row_words import UNTIL_ACCEPTED as UNTIL_ACCEPTED  # noqa: PLC0414 - released here
 from evaluation.work.duty.records.row_words import is_sum, months_covered
 from evaluation.work.duty.states import Origin, Reason, RecordState
 

@@ -8,7 +8,7 @@ from math import ceil
 
 from django.db.models import QuerySet
 
-from evaluation.base.roster.models import Congress, Mandate
+from evaluation.base.roster.models import Congress
 from evaluation.outcomes.points.counting import TWICE
 from evaluation.outcomes.points.ledger.facts import YearEntries, done_in
 from evaluation.outcomes.points.queries import table_of
@@ -38,11 +38,6 @@ def _left(congress: Congress, mandate: int, year: int) -> dict[str, tuple[int, l
         )
         for entry in done.entries
     }
-
-
-def repeated_in_ledger(mandate: Mandate, year: int) -> set[str]:
-    """The fact keys of a ledger's rows that score nothing because they repeat what is on record already."""
-    return {key for key, (left, _of) in _left(mandate.deputy.congress, mandate.pk, year).items() if not left}
 
 
 def once_each(congress: Congress, facts: Iterable[Fact]) -> Iterator[Fact]:

@@ -24,7 +24,6 @@ if TYPE_CHECKING:
 MOST = 1_000_000  # of anything in one row
 COUNTED = r"(?<![第\d.一二三四五六七八九十])(\d{1,3}|[一二两三四五六七八九十]{1,3})[条件]"  # 收集群众意见3条
 _NOT_TAKING_PART = "[未缺假迟写]|早退|发言|报告|心得|建议|议案|意见|授课|主讲|列席.*人[代民]"
-read_whole_day = read_first_date
 _SAME_ROLE = {"联名": "附议", "联名人": "附议", "附议人": "附议", "领衔人": "领衔"}
 
 

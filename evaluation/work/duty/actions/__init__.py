@@ -2,7 +2,6 @@
 
 from evaluation.work.duty.actions.activities import cancel_activity, edit_activity, plan_activity, remind_invited
 from evaluation.work.duty.actions.attendance import (
-    import_attendance,
     object_to_attendance,
     record_attendance,
     record_sentence,
@@ -43,7 +42,6 @@ __all__ = [
     "delete_activity",
     "delete_record",
     "edit_activity",
-    "import_attendance",
     "object_to_attendance",
     "object_to_record",
     "plan_activity",

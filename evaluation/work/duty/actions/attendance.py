@@ -18,19 +18,14 @@ from evaluation.base.core.recording import (
 )
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
-from evaluation.base.core.wording import join_clauses, join_words
-from evaluation.base.roster.errors import UnreadableTable
+from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.queries import system_membership
 from evaluation.base.roster.seats.holding import seated, seats_of
 from evaluation.base.roster.states import Role
-from evaluation.base.roster.wording import reason_on_sheet
-from evaluation.base.table_reader.findings import Finding
-from evaluation.base.table_reader.records import Reading, Record, read_records
-from evaluation.base.table_reader.rows import SHEET
-from evaluation.base.table_reader.sheets import UnreadableFile
+from evaluation.base.table_reader.records import Reading, Record
 from evaluation.work.duty.attendance.seating import count_list, is_listed
-from evaluation.work.duty.attendance.sheet import ATTENDANCE, mark_of
+from evaluation.work.duty.attendance.sheet import mark_of
 from evaluation.work.duty.attendance.sums import sum_up
 from evaluation.work.duty.attendance.text import Mark, read_line
 from evaluation.work.duty.errors import NotStarted, NotUnderstood
@@ -40,7 +35,6 @@ from evaluation.work.duty.states import THERE, ActivityState, Answer, Presence
 from evaluation.work.duty.transitions import MARK_HELD, OBJECT_TO_LIST, RECORD_ATTENDANCE, RESOLVE_OBJECTION, SIGN_IN
 
 WRITTEN = ("answer", "presence", "spoke", "unseated")
-MOST_ERRORS = 10  # errors listed in one message
 CORRECTED = gettext_noop("Following your objection, you are now marked present at “%(title)s”")
 ATTENDANCE_UNCHANGED = gettext_noop("The office has checked your objection. Attendance for “%(title)s” is unchanged")
 
@@ -76,21 +70,6 @@ def record_sentence(*, activity: Activity, by: Membership, line: str) -> Activit
         raise NotUnderstood(errors=join_words(_("“%(name)s”") % {"name": name} for name in errors))
     marks = {people[name][0]: mark for name, mark in parsed.marks.items()}
     return record_attendance(activity=activity, by=by, marks=marks, rest=parsed.rest)
-
-
-def import_attendance(*, activity: Activity, by: Membership, data: bytes) -> Activity:
-    """Import an attendance spreadsheet. Unlisted deputies are unchanged. Raises NotUnderstood with rows and names."""
-    RECORD_ATTENDANCE.check(by, activity)
-    try:
-        reading = read_records(data, ATTENDANCE)
-    except UnreadableFile as unreadable:
-        raise NotUnderstood(errors=str(UnreadableTable.of(unreadable))) from unreadable
-    marks = marks_in(reading, activity)
-    if errors := [_in_words(error, reading) for error in reading.errors]:
-        more = len(errors) - MOST_ERRORS
-        also = [_("More rows: %(count)s") % {"count": more}] if more > 0 else []
-        raise NotUnderstood(errors=join_clauses([*errors[:MOST_ERRORS], *also]))
-    return record_attendance(activity=activity, by=by, marks=marks)
 
 
 def marks_in(reading: Reading, activity: Activity) -> dict[int, Mark]:
@@ -129,11 +108,6 @@ def _as_shown(attendance: Attendance) -> str:
     absence = _("Absent with leave") if attendance.answer == Answer.EXCUSED else _("Absent without leave")
     presence = absence if attendance.presence == Presence.ABSENT else attendance.get_presence_display()
     return join_words([presence, _("Spoke")]) if attendance.spoke else presence
-
-
-def _in_words(error: Finding, reading: Reading) -> str:
-    text = reason_on_sheet(error, reading.findings).rstrip("。.")
-    return _("row %(row)s: %(text)s") % {"row": error.row % SHEET, "text": text} if error.row else text
 
 
 @action(RECORD_ATTENDANCE)

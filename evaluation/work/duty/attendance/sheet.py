@@ -4,13 +4,11 @@ Nobody is present by default, unless the list gives nothing but names and remark
 """
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Iterator, Mapping
 
 from evaluation.base.table_reader.cells import DITTO, NOTHING, squeezed, text_of, with_marks
 from evaluation.base.table_reader.layouts import Column, Layout, read_yes
-from evaluation.base.table_reader.records import ListReader, Record, read_records
-from evaluation.base.table_reader.rows import SHEET
+from evaluation.base.table_reader.records import ListReader, Record
 from evaluation.work.duty.attendance.text import ABSENT, PARTLY, PRESENT, Mark
 from evaluation.work.duty.attendance.words import (
     GUEST,
@@ -231,25 +229,3 @@ def mark_of(record: Record) -> Mark:
     if presence == LEAVE:
         return Mark(ABSENT, excused=True, spoke=spoke)
     return Mark(presence, excused=False if record.values["unexcused"] else None, spoke=spoke)
-
-
-@dataclass(slots=True)
-class Listed:
-    """Marks for recognised deputies, and (row, name) of the rows that give none."""
-
-    marks: dict[int, Mark] = field(default_factory=dict)
-    unknown: list[tuple[int, str]] = field(default_factory=list)
-    doubtful: list[tuple[int, str]] = field(default_factory=list)  # shared names, and marks that are not understood
-
-
-def read_table(data: bytes, people: Mapping[str, Sequence[int]]) -> Listed | None:
-    """`people` maps each name to its IDs. Returns None if no sheet has a name column. Raises UnreadableFile."""
-    reading, listed = read_records(data, ATTENDANCE), Listed()
-    for record in reading.records:
-        name = str(record.values["name"] or reading.cell(f"cell:{record.row}:name"))
-        known = people.get(name, ())
-        if len(known) == 1 and record.values["presence"]:
-            listed.marks[known[0]] = mark_of(record)
-        elif known or not record.values["guest"]:
-            (listed.doubtful if known else listed.unknown).append((record.row % SHEET, name))
-    return listed if reading.records else None

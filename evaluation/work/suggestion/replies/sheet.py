@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from documents.tables import Sheet, to_xlsx
 from evaluation.base.table_reader.cells import squeezed, text_of
@@ -29,15 +29,6 @@ _GISTS = {
     ("列入计划", "列入规划", "已列入计划", "列入计划解决", "计划解决"): "列入.{0,4}[计规]划",
     ("留作参考", "暂不能解决", "暂时不能解决", "不能解决", "无法解决"): "参考|(?:不能|无法)解决",
 }
-
-
-@dataclass(frozen=True, slots=True)
-class AnswerRow:
-    """`row` is the spreadsheet row number, and `typed` is the form data."""
-
-    row: int
-    code: str
-    typed: dict[str, str]
 
 
 def answer_sheet(waiting: Iterable[Suggestion], rules: Rules, contact: str, *, on_paper: bool = False) -> bytes:

@@ -12,8 +12,7 @@ from evaluation.base.roster.states import Level
 from evaluation.cycle.opinion.actions import OpinionRow, import_opinions
 from evaluation.cycle.opinion.errors import RowErrors
 from evaluation.cycle.plan.models import Assessment
-from evaluation.cycle.report.actions import open_report
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, open_report
 from tests.people import People
 
 SHOWN = "唐小溪（第一代表小组）"

@@ -8,10 +8,10 @@ import pytest
 
 from evaluation.base.roster.errors import UnreadableTable
 from evaluation.base.roster.parsing import read_table
-from evaluation.base.table_reader.sheets import LARGEST_FILE, UnreadableFile, open_file, open_sheets
+from evaluation.base.table_reader.sheets import LARGEST_FILE, UnreadableFile, open_file
 from tests.office import save_as
 from tests.table_habits import xlsx
-from tests.tables import TOWN_ROSTER, workbook
+from tests.tables import TOWN_ROSTER, open_sheets, workbook
 
 
 def _bomb() -> bytes:

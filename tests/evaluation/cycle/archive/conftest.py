@@ -5,7 +5,8 @@ from pathlib import Path
 import pytest
 
 from evaluation.cycle.plan.models import Assessment, Plan
-from tests.factories import make_assessment, make_plan, make_result
+from evaluation.cycle.report.actions import accept_report, save_draft, submit_report
+from tests.factories import make_assessment, make_plan, make_result, open_report
 from tests.people import People
 from tests.replay import replayed
 
@@ -25,8 +26,6 @@ def plan(people: People) -> Plan:
 @replayed
 def finished(plan: Plan, people: People) -> Assessment:
     """A deputy whose report is accepted and whose result was told."""
-    from evaluation.cycle.report.actions import accept_report, open_report, save_draft, submit_report  # noqa: PLC0415
-
     assessment = make_assessment(plan, people.deputy_mandate)
     report = open_report(assessment=assessment, by=people.insider)
     report = save_draft(report=report, text="一、学习\n认真学习。", lock_version=0, by=people.deputy)

@@ -15,12 +15,11 @@ from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.rectification.models import Item
-from evaluation.cycle.report.actions import open_report
 from evaluation.cycle.report.models import DutyReport
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.tally.actions import record_held_meeting
 from tests.evaluation.cycle.result.sheets import signed_sheet
-from tests.factories import make_assessment
+from tests.factories import make_assessment, open_report
 from tests.golden.reading_back import lines_of
 from tests.people import sign_in
 

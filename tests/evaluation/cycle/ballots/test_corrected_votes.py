@@ -38,7 +38,7 @@ def first(clerk):
 def questions(clerk, meeting, **changed):
     address = reverse("correct_tally", args=[meeting.code])
     typed = {field.name: field.value() for field in clerk.get(address).context["form"] if field.value() is not None}
-    page = clerk.post(address, typed | {"reason": "抄错"} | changed)
+    page = clerk.post(address, typed | {"reason": "抄错", "fault": "sheet"} | changed)
     return [] if page.status_code == 302 else [text for _tick, text in page.context["form"].fields["confirmed"].choices]
 
 

@@ -11,9 +11,10 @@ from evaluation.cycle.meeting.actions import PaperCount, end_vote, fill_attendee
 from evaluation.cycle.meeting.models import Meeting, Remark
 from evaluation.cycle.meeting.queries import agenda_of, attendance_of
 from evaluation.cycle.meeting.states import MeetingState
-from evaluation.cycle.report.actions import accept_report, open_report, save_draft, submit_report
+from evaluation.cycle.report.actions import accept_report, save_draft, submit_report
 from tests.evaluation.cycle.meeting.hall import PIN
 from tests.evaluation.cycle.meeting.views import Make, SignedIn, address
+from tests.factories import open_report
 from tests.people import People
 
 pytestmark = pytest.mark.pages

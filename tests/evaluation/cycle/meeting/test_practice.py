@@ -17,7 +17,7 @@ from evaluation.cycle.meeting.actions import (
 from evaluation.cycle.meeting.errors import NotInPractice, PracticeOnly
 from evaluation.cycle.meeting.models import Meeting, Remark
 from evaluation.cycle.meeting.presenters.script import sentence
-from evaluation.cycle.meeting.queries import deputies_without_meeting, remarks_about, visible_to
+from evaluation.cycle.meeting.queries import deputies_without_meeting, visible_to
 from evaluation.cycle.meeting.states import RemarkKind
 from evaluation.cycle.meeting.steps import Step
 from evaluation.cycle.result.actions import make_results
@@ -86,7 +86,9 @@ def test_while_somebody_practises_the_real_meeting_is_prepared_as_always(hall: M
     here = hall()
     copy = start_practice(meeting=here.meeting, by=here.by)
     Remark.objects.create(agenda_item=copy.deputies.all()[0], kind=RemarkKind.COMMENT, text="演练发言", by=here.by)
-    assert not remarks_about(here.assessments[0]).exists()
+    assert not Remark.objects.filter(
+        agenda_item__assessment=here.assessments[0], agenda_item__meeting__practice_of=None
+    ).exists()
     assert list(visible_to(here.by)) == list(Meeting.objects.all()) == [here.meeting]
     assert set(deputies_without_meeting(here.meeting)) == set(here.assessments)
     here.prepare()

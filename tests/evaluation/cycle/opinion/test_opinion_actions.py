@@ -12,7 +12,6 @@ from evaluation.cycle.opinion.actions import (
     OpinionRow,
     add_opinion,
     close_collection,
-    close_poster,
     import_opinions,
     look_up,
     make_poster,
@@ -142,9 +141,10 @@ def test_a_flood_is_held_from_the_limit_on(poster: OpinionPoster, assessment: As
 
 
 def test_a_poster_that_came_down_takes_nothing(
-    poster: OpinionPoster, assessment: Assessment, system: Membership, people: People
+    poster: OpinionPoster, assessment: Assessment, system: Membership
 ) -> None:
-    poster = close_poster(poster=poster, by=people.insider)
+    poster.closed_at = timezone.now()
+    poster.save()
     with pytest.raises(NotCollected):
         post_opinion(poster=poster, assessment=assessment, text="晚了", by=system)
 

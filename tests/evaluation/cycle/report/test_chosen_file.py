@@ -5,11 +5,11 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from documents.conversion import libreoffice
-from evaluation.cycle.report.actions import open_report, save_draft
+from evaluation.cycle.report.actions import save_draft
 from tests.documents.compoundfiles import compound
 from tests.evaluation.cycle.report.test_batches import word
 from tests.evaluation.cycle.report.test_sheet import content
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, open_report
 from tests.tabs import Tab
 
 pytestmark = pytest.mark.slow

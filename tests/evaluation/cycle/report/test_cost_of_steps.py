@@ -13,7 +13,7 @@ from evaluation.cycle.report import actions
 from evaluation.cycle.report.models import DutyReport
 from tests.bench.pages import steps
 from tests.evaluation.cycle.report.test_report_transitions import make_report
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, open_report
 from tests.people import People, make_deputy
 from tests.walker.walker import undone
 
@@ -28,7 +28,7 @@ def test_no_step_takes_more_queries_in_a_larger_office(people: People) -> None:
     small, plan = counted(), make_plan(people.town)
     for number in range(10):
         mandate = make_deputy(people.town, people.term, f"示例{number}", group=people.first_group)
-        actions.open_report(assessment=make_assessment(plan, mandate), by=people.insider)
+        open_report(assessment=make_assessment(plan, mandate), by=people.insider)
     assert counted() == small
 
 

@@ -16,11 +16,11 @@ from evaluation.base.roster.states import Role
 from evaluation.cycle.archive.catalogue import entries
 from evaluation.cycle.plan.errors import NotUnderWay
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.report.actions import accept_report, extend_report, open_report, save_draft, submit_report
+from evaluation.cycle.report.actions import accept_report, extend_report, save_draft, submit_report
 from evaluation.cycle.report.errors import OverLimit, UnderMinimum
 from evaluation.cycle.report.papers import duty_report
 from tests.evaluation.cycle.report.test_batches import sheet
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, open_report
 from tests.people import join
 
 

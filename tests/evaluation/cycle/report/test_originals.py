@@ -19,7 +19,7 @@ from evaluation.cycle.report.errors import HasOriginal, NoAddedOriginal
 from evaluation.cycle.report.models import ReportOriginal
 from tests.evaluation.cycle.archive.signed import files_in
 from tests.evaluation.cycle.report.test_batches import sent, sheet, word
-from tests.factories import make_assessment, make_plan, make_result
+from tests.factories import make_assessment, make_plan, make_result, open_report
 
 pytestmark = pytest.mark.slow
 FIRST, SECOND = word("走访选民。"), word("走访选民十二户。")
@@ -28,7 +28,7 @@ FIRST, SECOND = word("走访选民。"), word("走访选民十二户。")
 @pytest.fixture
 def report(people):
     about = make_assessment(make_plan(people.town), people.deputy_mandate)
-    return actions.open_report(assessment=about, by=people.insider)
+    return open_report(assessment=about, by=people.insider)
 
 
 def upload(report, by, data=FIRST):

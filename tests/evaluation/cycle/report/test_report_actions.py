@@ -7,7 +7,6 @@ from evaluation.base.roster.errors import NotAllowed, NotYourself
 from evaluation.cycle.report.actions import (
     accept_report,
     extend_report,
-    open_report,
     return_report,
     save_draft,
     save_version,
@@ -26,7 +25,7 @@ from evaluation.cycle.report.errors import (
 from evaluation.cycle.report.models import DutyReport, ReportVersion
 from evaluation.cycle.report.queries import visible_to
 from evaluation.cycle.report.states import ReportState
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, open_report
 from tests.people import People
 from tests.replay import replayed
 

@@ -8,10 +8,10 @@ from django.utils import timezone
 
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.actions import cancel_plan, defer_assessment
-from evaluation.cycle.report.actions import accept_report, open_report, save_draft, submit_report
+from evaluation.cycle.report.actions import accept_report, save_draft, submit_report
 from evaluation.cycle.report.compare import compare
 from evaluation.cycle.report.models import DutyReport
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, open_report
 from tests.people import People
 from tests.replay import replayed
 

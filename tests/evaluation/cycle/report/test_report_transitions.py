@@ -21,7 +21,7 @@ from evaluation.cycle.report.errors import RevisedSince
 from evaluation.cycle.report.models import DutyReport
 from evaluation.cycle.report.queries import reports
 from evaluation.cycle.report.states import ReportState
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, open_report
 from tests.people import People
 
 pytestmark = pytest.mark.sweep
@@ -92,7 +92,7 @@ def make_report(people: People, mandate: str = "deputy_mandate", **values: Any) 
     """A report with a version that was handed in, in whatever state is asked for."""
     plan = make_plan(people.town, year=2026 - DutyReport.objects.count())
     assessment = make_assessment(plan, getattr(people, mandate))
-    report = actions.open_report(assessment=assessment, by=people.insider)
+    report = open_report(assessment=assessment, by=people.insider)
     for name, value in {"text": "初稿", **values}.items():
         setattr(report, name, value)
     report.save()

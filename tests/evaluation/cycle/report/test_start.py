@@ -10,7 +10,7 @@ from documents.wordcount import count
 from evaluation.base.core.models import Notice
 from evaluation.cycle.plan.queries import schedule_of
 from evaluation.cycle.plan.schemes.shipped import presets
-from evaluation.cycle.report.actions import accept_report, open_report, return_report, save_draft, submit_report
+from evaluation.cycle.report.actions import accept_report, return_report, save_draft, submit_report
 from evaluation.cycle.report.errors import QuestionsLeft, UnderMinimum
 from evaluation.cycle.report.from_records import VerifiedRecord, with_records
 from evaluation.cycle.report.outline import spoken_about, with_outline
@@ -19,7 +19,7 @@ from evaluation.cycle.report.questions import ANY_HEADING, QUESTION, question_un
 from evaluation.cycle.report.start import CLOSING, started_report, without_answered
 from tests.evaluation.cycle.report.test_from_records import SESSION, TOWN
 from tests.evaluation.cycle.single.typed import confirming
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, open_report
 from tests.golden.reading_back import lines_of
 from tests.replay import replayed
 

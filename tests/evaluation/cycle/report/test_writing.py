@@ -11,10 +11,10 @@ from django.test import Client
 from django.urls import reverse
 
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.report.actions import open_report, save_draft, submit_report
+from evaluation.cycle.report.actions import save_draft, submit_report
 from evaluation.cycle.report.compare import passages
 from evaluation.cycle.report.models import DutyReport
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, open_report
 from tests.people import People
 from tests.replay import replayed
 

@@ -118,7 +118,7 @@ def test_a_minute_taker_is_added_from_beside_the_minutes_and_outdates_their_prin
     for route in ("single_meeting", "results"):
         assert f'href="{address}"' in clerk.get(reverse(route, args=[meeting.code])).text
     comparisons(meeting.plan_id).delete()
-    confirming(clerk, address, {"place": meeting.place, "minute_taker": "纪录"})
+    confirming(clerk, address, {"title": meeting.title, "place": meeting.place, "minute_taker": "纪录"})
     assert comparisons(meeting.plan_id).exists()
     compare_papers(meeting.plan)
     assert meeting.plan.copies_kept.get(kind="meeting_record").outdated_digest
@@ -153,7 +153,7 @@ def test_the_reason_for_a_correction_names_nobody_whose_result_is_private(clerk,
     told = {"notified": "not_yet"}
     confirming(clerk, reverse("record_tally", args=[meeting.code]), sheet(meeting, (20, 6, 2), **told))
     typed = sheet(meeting, (19, 7, 2), corrects=meeting.tallies.get().pk, reason="柳承安1张基本满意票误录", **told)
-    page = clerk.post(reverse("correct_tally", args=[meeting.code]), typed)
+    page = clerk.post(reverse("correct_tally", args=[meeting.code]), typed | {"fault": "sheet"})
     assert (page.status_code, "请不要写姓名和票数" in page.text) == (status, status == 422)
 
 

@@ -114,7 +114,7 @@ def test_who_votes_is_asked_outside_the_folds(clerk):
 @pytest.mark.parametrize(("called", "voters"), [("常委会组成人员和部分区人大代表", 0), ("", 0), ("选民和村干部", None)])
 def test_other_people_are_not_returned_as_voters(clerk, people, called, voters):
     counted(clerk, people.insider, evaluators="others", voters_name=called)
-    assert account_of(people.town, day(0).year).as_return().voters == voters
+    assert account_of(people.town, day(0).year).leaving().contents.voters == voters
 
 
 def test_nobody_is_addressed_as_some_deputies(clerk):

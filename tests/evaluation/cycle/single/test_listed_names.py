@@ -6,13 +6,13 @@ from django.urls import reverse
 from evaluation.base.roster.models import Deputy
 from evaluation.cycle.plan import actions
 from evaluation.cycle.plan.models import Assessment
-from evaluation.cycle.report.actions import open_report
 from evaluation.cycle.report.models import DutyReport
 from evaluation.cycle.single.counts import withdraw_tally
 from tests.evaluation.cycle.plan.selection.test_bare_names import namesake
 from tests.evaluation.cycle.result.sheets import days_ago
 from tests.evaluation.cycle.single.test_in_the_year import count, year
 from tests.evaluation.cycle.single.typed import answers, confirming, day, hold, revise
+from tests.factories import open_report
 
 __all__ = ["year"]
 pytestmark = [pytest.mark.pages, pytest.mark.slow]

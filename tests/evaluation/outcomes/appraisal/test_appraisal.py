@@ -10,6 +10,7 @@ from documents.tables import Sheet, to_xlsx
 from evaluation.base.roster.actions import close_term, open_term
 from evaluation.base.roster.models import Mandate
 from evaluation.base.roster.states import Level
+from evaluation.base.table_reader.records import read_records
 from evaluation.cycle.rectification.models import Item
 from evaluation.outcomes.appraisal.actions import (
     begin_appraisal,
@@ -24,6 +25,7 @@ from evaluation.outcomes.appraisal.presenters.term_change import TermChange
 from evaluation.outcomes.appraisal.queries import deputy_appraisals
 from evaluation.outcomes.appraisal.rules import worth_of
 from evaluation.outcomes.appraisal.schemes import presets
+from evaluation.outcomes.appraisal.sheets.columns import EARLIER_RESULTS, ratings_layout
 from evaluation.outcomes.points.actions import adopt_table, draw_up_table
 from evaluation.outcomes.points.ledger.posting import count_year
 from evaluation.outcomes.points.models import YearScore
@@ -75,7 +77,11 @@ def test_56_deputies_come_out_as_47_8_and_1_with_one_flag(people: People) -> Non
     adopt_table(table=draft, year=2019, basis="主席团通过", by=people.stranger)
     count_year(congress, 2019)
     ill = everybody[55].deputy.name
-    take_earlier_years(congress=congress, data=table(("姓名", "年度", "得分"), (ill, 2018, 0)), by=people.stranger)
+    take_earlier_years(
+        congress=congress,
+        reading=read_records(table(("姓名", "年度", "得分"), (ill, 2018, 0)), EARLIER_RESULTS),
+        by=people.stranger,
+    )
 
     appraisal = begin_appraisal(congress=congress, year=2019, scheme="rongchang", by=people.stranger)
     bands = list(deputy_appraisals(appraisal).values_list("band", flat=True))
@@ -91,7 +97,14 @@ def test_three_sources_weigh_70_20_and_10(people: People) -> None:
     result.save()
     appraisal = begin_appraisal(congress=people.town, year=2026, scheme="tianhuangping", by=people.insider)
     ratings = table(("姓名", "主席团评分", "代表互评"), ("唐小溪", 90, 70), ("苏映荷", 60, ""))
-    assert take_ratings(appraisal=appraisal, data=ratings, by=people.insider) == 3
+    assert (
+        take_ratings(
+            appraisal=appraisal,
+            reading=read_records(ratings, ratings_layout(appraisal.scheme.handed_in)),
+            by=people.insider,
+        )
+        == 3
+    )
     found = by_name(appraisal)
     assert found["唐小溪"].total == Decimal("81.0")  # 80 × 0.7 + 90 × 0.2 + 70 × 0.1
     assert [source.title for source in appraisal.scheme.missing(found["苏映荷"].scores)] == ["代表互评"]
@@ -119,7 +132,7 @@ def test_a_final_year_counts_for_the_next(people: People) -> None:
         keep_points(people, year)
         count_year(people.town, year)
     taken_over = table(("姓名", "年度", "得分"), ("唐小溪", 2025, 90))
-    take_earlier_years(congress=people.town, data=taken_over, by=people.insider)
+    take_earlier_years(congress=people.town, reading=read_records(taken_over, EARLIER_RESULTS), by=people.insider)
     first = begin_appraisal(congress=people.town, year=2025, scheme="rongchang", by=people.insider)
     finalise_appraisal(appraisal=first, by=people.insider)
     YearScore.objects.filter(year=2025).update(points=99)  # a correction comes too late
@@ -135,7 +148,7 @@ def test_a_final_year_counts_for_the_next(people: People) -> None:
 def test_a_table_with_faults_changes_nothing(people: People) -> None:
     bad = table(("姓名", "年度", "得分"), ("唐小溪", 2025, 80), ("无此人", "去年", "高"))
     with pytest.raises(BadTable) as refused:
-        take_earlier_years(congress=people.town, data=bad, by=people.insider)
+        take_earlier_years(congress=people.town, reading=read_records(bad, EARLIER_RESULTS), by=people.insider)
     assert all(words in str(refused.value) for words in ("第3行“姓名”", "第3行“年度”", "第3行“得分”"))
     assert not YearOutcome.objects.exists()
 

@@ -17,7 +17,8 @@ from evaluation.cycle.report.queries import deeds_of
 from evaluation.outcomes.appraisal.actions import ask_for_files, begin_appraisal, finalise_appraisal
 from evaluation.outcomes.appraisal.models import FileKit, YearOutcome
 from evaluation.outcomes.appraisal.papers.duty_files import duty_file
-from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile, FileYear
+from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
+from evaluation.outcomes.appraisal.presenters.file_year import FileYear
 from evaluation.outcomes.appraisal.public_file import public_years
 from evaluation.outcomes.points.models import Entry
 from evaluation.outcomes.public import queries as public

@@ -149,7 +149,14 @@ def test_sources_weights_scale_bands_and_ranks_are_edited_on_a_page(office):
     typed = {"source-0-weight": 3, "source-2-title": "小组评分", "source-2-weight": 1, "band-0-at_least": 62}
     sent = as_shown(SchemeForm(scheme=appraisal.scheme), full_points=102, ranks="on", **typed)
     assert clerk.post(reverse("edit_appraisal_rules", args=[appraisal.code]), sent).status_code == 302
-    take_ratings(appraisal=appraisal, data=workbook(("姓名", "小组评分"), ("唐小溪", 98)), by=office.insider)
+    appraisal.refresh_from_db()
+    take_ratings(
+        appraisal=appraisal,
+        reading=read_records(
+            workbook(("姓名", "小组评分"), ("唐小溪", 98)), ratings_layout(appraisal.scheme.handed_in)
+        ),
+        by=office.insider,
+    )
     row = row_of(office, appraisal)
     assert (row.total, row.band, row.rank) == (62, "80分以上", 1)  # (50 × 3 + 98) ÷ 4
     assert "名次" in clerk.get(reverse("appraisal", args=[appraisal.code])).text
@@ -222,7 +229,11 @@ def test_a_change_of_term_doubles_nobody_and_zeroes_nobody(office):
         assert clerk.post(reverse("add_record"), late).status_code == 302
     old = begin(office, "tianhuangping")
     take_ratings(
-        appraisal=old, data=workbook(("姓名", "主席团评分", "代表互评"), ("唐小溪", 90, 90)), by=office.insider
+        appraisal=old,
+        reading=read_records(
+            workbook(("姓名", "主席团评分", "代表互评"), ("唐小溪", 90, 90)), ratings_layout(old.scheme.handed_in)
+        ),
+        by=office.insider,
     )
     assert (old.term, old.deputy_appraisals.count(), row_of(office, old).total) == (office.term, 4, 90)
     with pytest.raises(AppraisalExists):

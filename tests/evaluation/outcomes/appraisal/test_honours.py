@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.base.roster.models import Mandate, PriorReport, Term
+from evaluation.base.table_reader.records import read_records
 from evaluation.cycle.plan.models import Plan
 from evaluation.outcomes.appraisal.actions import decide_cases, reopen_appraisal, set_exemption, take_ratings
 from evaluation.outcomes.appraisal.errors import Undecided
@@ -19,6 +20,7 @@ from evaluation.outcomes.appraisal.presenters.appraisal import AppraisalPage
 from evaluation.outcomes.appraisal.queries import awaiting_decision, deputy_appraisals
 from evaluation.outcomes.appraisal.rules import RECORDS, Source, best_of
 from evaluation.outcomes.appraisal.schemes import AS_BEFORE, presets
+from evaluation.outcomes.appraisal.sheets.columns import ratings_layout
 from evaluation.outcomes.appraisal.working_out import work_out
 from evaluation.outcomes.points.schemes import presets as tables
 from evaluation.outcomes.succession.actions.seats import change_term
@@ -53,7 +55,11 @@ def mandates(rows):
 def rate(office, appraisal, *scores):
     ranked = list(deputy_appraisals(appraisal))
     rows = [(row.mandate.deputy.name, score) for row, score in zip(ranked, scores, strict=True)]
-    take_ratings(appraisal=appraisal, data=workbook(("姓名", "主席团评分"), *rows), by=office.insider)
+    take_ratings(
+        appraisal=appraisal,
+        reading=read_records(workbook(("姓名", "主席团评分"), *rows), ratings_layout(appraisal.scheme.handed_in)),
+        by=office.insider,
+    )
     return [row.mandate_id for row in ranked]
 
 

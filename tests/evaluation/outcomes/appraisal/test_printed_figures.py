@@ -6,11 +6,13 @@ from decimal import Decimal
 import pytest
 from django.urls import reverse
 
+from evaluation.base.table_reader.records import read_records
 from evaluation.outcomes.appraisal.actions import begin_appraisal, edit_scheme, finalise_appraisal, take_ratings
 from evaluation.outcomes.appraisal.forms.scheme import SchemeForm
 from evaluation.outcomes.appraisal.papers.results import appraisal_bulletin, appraisal_sheet
 from evaluation.outcomes.appraisal.rules import RECORDS, Source
 from evaluation.outcomes.appraisal.schemes import presets
+from evaluation.outcomes.appraisal.sheets.columns import ratings_layout
 from evaluation.outcomes.points.schemes import presets as tables
 from tests.evaluation.outcomes.points.office import adopt, as_shown
 from tests.people import sign_in
@@ -29,7 +31,12 @@ def weighted(people, points, **rules):
     edit_scheme(appraisal=appraisal, rules=replace(appraisal.scheme, sources=sources, **rules), by=people.insider)
     names = appraisal.deputy_appraisals.values_list("mandate__deputy__name", flat=True)
     ratings = workbook(("姓名", "小组评分"), *((name, 70) for name in names))
-    take_ratings(appraisal=appraisal, data=ratings, by=people.insider)
+    appraisal.refresh_from_db()
+    take_ratings(
+        appraisal=appraisal,
+        reading=read_records(ratings, ratings_layout(appraisal.scheme.handed_in)),
+        by=people.insider,
+    )
     return finalise_appraisal(appraisal=appraisal, by=people.insider)
 
 

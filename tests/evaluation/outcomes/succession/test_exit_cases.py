@@ -11,7 +11,6 @@ from django.db import connection
 from django.urls import reverse
 
 from documents.papers import render
-from evaluation.base.core import todos
 from evaluation.base.core.calendar import SHANGHAI
 from evaluation.base.core.errors import DayInFuture, NotAllowed
 from evaluation.base.core.forms.recording import DAY
@@ -34,6 +33,7 @@ from evaluation.work.duty.models import Activity
 from tests.factories import make_assessment, make_plan, make_result
 from tests.golden.reading_back import lines_of
 from tests.people import join
+from tests.todos import refresh_all
 
 TODAY = date(2026, 12, 26)
 
@@ -141,7 +141,7 @@ def test_a_final_appraisal_asks_the_office_until_a_case_is_opened(people):
     Appraisal.objects.update(
         state="final", finalised_at=datetime(2026, 12, 20, tzinfo=SHANGHAI), finalised_by=people.insider
     )
-    todos.refresh_all(Appraisal)
+    refresh_all(Appraisal)
     asked = Todo.objects.filter(kind__startswith="succession").values_list("kind", flat=True)
     assert (flags(people), list(asked.all())) == ([("appraisal", "2026年，不称职")], ["succession.look"])
     case = exits.open_case(mandate=people.deputy_mandate, grounds=["appraisal"], by=people.insider)

@@ -5,6 +5,8 @@ from datetime import timedelta
 
 import pytest
 import time_machine
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
 from django.utils import timezone
 
 from documents.tables import Sheet, to_xlsx
@@ -16,7 +18,6 @@ from evaluation.base.roster.models import Mandate
 from evaluation.base.roster.queries import system_membership
 from evaluation.work.duty.actions import (
     answer_invitation,
-    import_attendance,
     object_to_attendance,
     record_attendance,
     record_sentence,
@@ -30,6 +31,7 @@ from evaluation.work.duty.transitions import SIGN_IN
 from tests.evaluation.work.duty.test_activities import of
 from tests.factories import make_activity
 from tests.people import People, make_deputy
+from tests.people import sign_in as browser_of
 
 
 def test_one_line_records_everybody(people: People) -> None:
@@ -63,6 +65,15 @@ def table(*rows: tuple[str, str, str]) -> bytes:
     return to_xlsx([Sheet("签到表", ("序号", "姓名", "备注"), rows)])
 
 
+def import_attendance(*, activity, data, by):
+    """Upload the table, confirm its preview, and return the page that answers."""
+    clerk, file = browser_of(by), SimpleUploadedFile("签到表.xlsx", data)
+    page = clerk.post(reverse("import_attendance", args=[activity.code]), {"table": file}, follow=True)
+    if not page.redirect_chain:
+        return page
+    return clerk.post(page.request["PATH_INFO"], {"confirm": page.context["page"].digest}, follow=True)
+
+
 def test_an_attendance_table_says_who_came(people: People) -> None:
     activity = make_activity(people.insider, days=-1)
     rows = ("1", "唐 小溪", ""), ("2", "苏映荷", "出差请假"), ("3", "温向阳", "迟到"), ("4", "某记者", "列席")
@@ -79,11 +90,10 @@ def test_an_attendance_table_says_who_came(people: People) -> None:
 @pytest.mark.slow
 def test_a_row_that_names_nobody_known_refuses_the_whole_table(people: People) -> None:
     activity = make_activity(people.insider, days=-1)
-    with pytest.raises(NotUnderstood, match="第3行：名册中没有王五"):
-        import_attendance(activity=activity, data=table(("1", "唐小溪", ""), ("2", "王五", "")), by=people.insider)
+    page = import_attendance(activity=activity, data=table(("1", "唐小溪", ""), ("2", "王五", "")), by=people.insider)
+    assert "名册中没有王五" in page.text
     assert of(activity, "唐小溪").presence == Presence.UNKNOWN
-    with pytest.raises(NotUnderstood):
-        import_attendance(activity=activity, data=b"\x00\x01", by=people.insider)
+    assert import_attendance(activity=activity, data=b"\x00\x01", by=people.insider).status_code == 422
 
 
 def test_nobody_was_there_before_the_day(people: People) -> None:

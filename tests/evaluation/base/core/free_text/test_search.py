@@ -3,7 +3,7 @@
 import pytest
 
 from evaluation.base.cases.models import Case, CaseText
-from evaluation.base.core.free_text.search import matching, pairs_of
+from evaluation.base.core.free_text.search import TextSearch, pairs_of
 from tests.people import People
 
 
@@ -39,3 +39,7 @@ def test_a_changed_text_is_found_by_its_new_words_alone(people: People) -> None:
     assert not Case.objects.filter(matching(CaseText, "路灯")).exists()
     case.delete()
     assert not Case.objects.filter(matching(CaseText, "古树")).exists()
+
+
+def matching(model, typed, *within):
+    return TextSearch(model, typed, within).matches()

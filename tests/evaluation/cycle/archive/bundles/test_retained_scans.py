@@ -8,8 +8,8 @@ from evaluation.base.core.forms.scans import ScannedFile
 from evaluation.base.core.recording import recording
 from evaluation.cycle.archive.bundles.retention import classes_of, retained_material
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.report.actions import open_report, submit_report
-from tests.factories import make_assessment, make_plan
+from evaluation.cycle.report.actions import submit_report
+from tests.factories import make_assessment, make_plan, open_report
 
 
 @pytest.mark.slow

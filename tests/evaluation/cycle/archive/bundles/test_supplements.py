@@ -22,10 +22,10 @@ from evaluation.cycle.archive.models import FinalVersion, Supplement
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.rectification import actions as rectification
 from evaluation.cycle.rectification.models import Evidence
-from evaluation.cycle.report.actions import accept_report, open_report, submit_report
+from evaluation.cycle.report.actions import accept_report, submit_report
 from evaluation.cycle.result.actions import answer_objection, raise_objection
 from tests.evaluation.cycle.archive.signed import JPEG, PDF, files_in, upload
-from tests.factories import make_assessment, make_plan, make_result
+from tests.factories import make_assessment, make_plan, make_result, open_report
 from tests.golden.reading_back import lines_of
 from tests.people import sign_in
 from workflows.jobs.run import run

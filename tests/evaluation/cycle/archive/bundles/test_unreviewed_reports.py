@@ -5,10 +5,11 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.base.core.recording import recording
-from evaluation.cycle.report.actions import open_report, return_report, save_draft, submit_report
+from evaluation.cycle.report.actions import return_report, save_draft, submit_report
 from tests.evaluation.cycle.archive.comparing.test_kept_copies import named, sealed
 from tests.evaluation.cycle.ballots.counted import record
 from tests.evaluation.cycle.single.typed import day, hold
+from tests.factories import open_report
 
 pytestmark = pytest.mark.pages
 

@@ -35,10 +35,10 @@ from evaluation.cycle.meeting.errors import (
     VoteUnfinished,
     WrongAgenda,
 )
-from evaluation.cycle.meeting.models import Attendee
+from evaluation.cycle.meeting.models import Attendee, Remark
 from evaluation.cycle.meeting.papers import host_script, where
 from evaluation.cycle.meeting.presenters.acting import acting_at
-from evaluation.cycle.meeting.queries import attendance_of, remarks_about, steps_for
+from evaluation.cycle.meeting.queries import attendance_of, steps_for
 from evaluation.cycle.meeting.run_sheet.checks import checks_for
 from evaluation.cycle.meeting.states import MeetingState, Presence, RemarkKind
 from evaluation.cycle.result.actions import make_results
@@ -271,9 +271,9 @@ def test_minutes_are_kept_during_and_after_the_meeting(hall: Make) -> None:
         by=here.people.teller,
     )
     change_remark(remark=asked, text=asked.text, answer="本月底前", is_problem=True, by=here.by)
-    assert [r.answer for r in remarks_about(here.assessments[0])] == ["本月底前"]
-    assert list(remarks_about(here.assessments[0]).filter(is_problem=True)) == [asked]
-    assert not remarks_about(here.assessments[1]).exists()
+    assert [r.answer for r in Remark.objects.filter(agenda_item__assessment=here.assessments[0])] == ["本月底前"]
+    assert list(Remark.objects.filter(agenda_item__assessment=here.assessments[0]).filter(is_problem=True)) == [asked]
+    assert not Remark.objects.filter(agenda_item__assessment=here.assessments[1]).exists()
 
 
 @pytest.mark.slow

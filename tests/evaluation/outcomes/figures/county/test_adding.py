@@ -75,7 +75,10 @@ def test_lists_of_grades_are_added_whichever_grades_each_happens_to_hold(people)
     for town, grades in ((people.town, ("良好", "优秀", "优秀")), (people.neighbour, ("优秀",) * 3)):
         named = tuple(NamedResult(town.name, f"某{at}", "town", grade=grade) for at, grade in enumerate(grades))
         county.gets(town, LevelFigures("town", reported=3), named=named)
-    for sums in ([rows[-1] for rows in results_by_office(county.account).values()], county.account.as_return().unnamed):
+    for sums in (
+        [rows[-1] for rows in results_by_office(county.account).values()],
+        county.account.leaving().contents.unnamed,
+    ):
         assert [total.grades for total in sums if not total.votes] == [(("优秀", 5), ("良好", 1))]
 
 
@@ -159,7 +162,7 @@ def test_results_are_counted_as_ratings_where_a_total_may_hold_a_deputy_again(co
 def test_deputies_of_no_town_are_added_to_the_term_and_the_annex_adds_up(county, people):
     Deputy.objects.filter(pk__in=[seat.deputy_id for seat in county.seats[3:]]).update(township="青禾镇")
     county.gets(people.town, LevelFigures("district", 9, 2, 2, 0, 8))
-    assert county.account.as_return().levels[0].reported_in_term == 11
+    assert county.account.leaving().contents.levels[0].reported_in_term == 11
     *rows, total = report_of(county.account).offices
     for column in ("deputies", "reported", "in_term"):
         cells = [getattr(row, column) for row in rows]
@@ -174,7 +177,7 @@ def test_deputies_of_no_town_are_added_to_the_term_and_the_annex_adds_up(county,
 def test_the_term_is_the_same_everywhere_and_never_above_the_roster(county, people, in_term, counted, basis):
     county.gets(people.town, LevelFigures("district", None, 2, 2, 0, in_term), names=(3, 4))
     county.gets(people.neighbour, LevelFigures("district", 1, 1, 1, 0, 1), names=(5,))
-    upward = county.account.as_return()
+    upward = county.account.leaving().contents
     exact = counted if isinstance(counted, int) else None
     assert (upward.levels, conflicts_in(upward)) == ((LevelFigures("district", 12, 6, 6, 0, exact),), [])
     assert len(upward.named) == 6
@@ -190,7 +193,7 @@ def test_the_term_is_the_same_everywhere_and_never_above_the_roster(county, peop
 @pytest.mark.parametrize("rated", [(), votes(1)])
 def test_a_confirmed_name_takes_no_result_from_the_countys_meeting(county, people, rated):
     county.gets(people.town, LevelFigures("district", 3, 1, 1, 0, 3), names=(0,), rated=rated)
-    upward, total = county.account.as_return(), total_of(county.account)
+    upward, total = county.account.leaving().contents, total_of(county.account)
     assert [(each.deputies, each.votes[0][1]) for each in upward.unnamed] == [(3, 60)]
     assert (total.deputies, total.reported, total.in_term, len(upward.named)) == (12, 3, 3, 3)
 
@@ -215,11 +218,11 @@ def test_more_ratings_than_deputies_stop_a_return_only_if_nothing_explains_them(
 def test_the_later_of_two_named_results_counts_and_two_persons_are_not_three(county, people):
     rows = [replace(row, votes=votes(9 + at)) for at, row in enumerate((AGAIN, *LISTED))]
     county.gets(people.town, *THREE, named=tuple(rows))
-    upward = county.account.as_return()
+    upward = county.account.leaving().contents
     of_town = next(each for each in upward.unnamed if each.level == "town")
     assert (conflicts_in(upward), of_town.deputies, of_town.votes[0][1]) == ([], 3, 9 + 11 + 12)
     county.gets(people.town, *THREE, named=tuple(rows[:3]))
-    assert [each.is_withheld for each in county.account.as_return().unnamed if each.level == "town"] == [True]
+    assert [each.is_withheld for each in county.account.leaving().contents.unnamed if each.level == "town"] == [True]
     this_year = tuple(replace(row, day=row.day.replace(year=county.year)) for row in rows)
     preview = drop(county.browser, 青禾=Contents("青禾镇", county.year, levels=THREE, named=this_year))
     assert "闻书远有两次测评结果，汇总时只计后一次" in preview.text
@@ -229,7 +232,7 @@ def test_the_later_of_two_named_results_counts_and_two_persons_are_not_three(cou
 def test_a_deputy_in_a_towns_total_and_at_the_countys_meeting_stops_no_return_to_the_city(county, people):
     in_total = (UnnamedTotal(people.town.name, "district", 3, votes(20)),)
     county.gets(people.town, LevelFigures("district", 6, 3, 3, 0, 3), names=(0, 5, 6), unnamed=in_total)
-    upward = county.account.as_return()
+    upward = county.account.leaving().contents
     assert (conflicts_in(upward), upward.levels[0].reported, upward.unnamed[0].deputies) == ([], 5, 6)
     assert "第三部分列两行，第二部分只计1人" in county.file()
 
@@ -238,7 +241,7 @@ def test_a_deputy_in_a_towns_total_and_at_the_countys_meeting_stops_no_return_to
 def test_a_total_with_a_second_rating_is_called_ratings(county, people):
     county.gets(people.town, *THREE, named=(*LISTED, AGAIN), unnamed=(total(4),))
     assert "按人次统计" in county.browser.get(reverse("subordinates")).text
-    assert conflicts_in(county.account.as_return()) == []
+    assert conflicts_in(county.account.leaving().contents) == []
 
 
 @pytest.mark.slow
@@ -266,7 +269,7 @@ def test_the_committees_meeting_blanks_no_total_and_adds_no_voters(people, year)
     for town in (people.town, people.neighbour):
         levels = (LevelFigures("district", 12, 4, 4, 0, 9),)
         sends(people, town, year, meetings=1, voters=40, levels=levels, problems_raised=30, problems_solved=21)
-    upward = account_of(people.district, year).as_return()
+    upward = account_of(people.district, year).leaving().contents
     assert (upward.voters, upward.problems_raised, upward.problems_solved) == (80, 60, 42)
     assert upward.levels == (LevelFigures("district", 24, 8, 8, 0, 18), LevelFigures("city", 3, 3, 3, 0, 3))
     county = sign_in(people.superior)

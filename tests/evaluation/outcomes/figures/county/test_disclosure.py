@@ -14,7 +14,7 @@ from evaluation.base.roster.states import Role
 from evaluation.cycle.result.models import GradeCount, Result
 from evaluation.outcomes.figures.county.account import account_of
 from evaluation.outcomes.figures.county.adding import results_by_scale, withheld_in
-from evaluation.outcomes.figures.county.disclosure import Results, disclosed, disclosure
+from evaluation.outcomes.figures.county.disclosure import Results, disclosure
 from evaluation.outcomes.figures.models import OfficeReturn
 from evaluation.outcomes.figures.returns.actions import confirm_deputies, store_return
 from evaluation.outcomes.figures.returns.contents import Contents, LevelFigures, NamedResult, UnnamedTotal
@@ -75,7 +75,9 @@ def rates(county, town, best, other, counts=None):
 @given(st.lists(DEPUTY, max_size=12), st.lists(DEPUTY, max_size=12))
 def test_nothing_is_found_by_subtraction_in_two_towns_returns_their_corrections_and_the_sums(first, second):
     towns = [results_of("青禾镇", first), results_of("白石镇", second, 12)]
-    without, named = ([disclosed(Contents("镇", 2026), town, levels) for town in towns] for levels in ((), ("county",)))
+    without, named = (
+        [disclosure(Contents("镇", 2026), town, levels).contents for town in towns] for levels in ((), ("county",))
+    )
     everything = sum(who_is_in(row for town in towns for row in (*town.public, *town.private)))
     for received in (without, named, [*without, *named]):
         known = sum({*who_is_in(row for contents in received for row in contents.named)})
@@ -92,7 +94,7 @@ def test_nothing_is_found_by_subtraction_in_two_towns_returns_their_corrections_
         assert set(contents.named) == {*town.public, *(row for row in town.private if row.level == "county")}
     private = [row for contents in named for row in contents.named]
     totals = [total for contents in named for total in contents.unnamed]
-    to_the_city = disclosed(Contents("云岚县", 2026), Results(private=private, totals=totals), ("city",))
+    to_the_city = disclosure(Contents("云岚县", 2026), Results(private=private, totals=totals), ("city",)).contents
     assert not to_the_city.named
     assert smallest_by_subtraction(who_is_in(to_the_city.unnamed), 0) >= 3
 
@@ -122,7 +124,7 @@ def test_no_total_and_no_difference_of_two_tells_a_lesser_grade_of_everybody_in_
 
 def test_two_are_withheld_and_three_are_a_total():
     deputies = [("county", SCALES[0], False, True)] * 2 + [("town", SCALES[0], False, True)] * 3
-    assert disclosed(Contents("镇", 2026), results_of("镇", deputies)).unnamed == (
+    assert disclosure(Contents("镇", 2026), results_of("镇", deputies)).contents.unnamed == (
         UnnamedTotal("镇", "town", 3, (("满意", 28), ("不满意", 0)), 0, (("满意", 3),)),
         UnnamedTotal("镇", "county", 2, is_withheld=True),
     )
@@ -145,7 +147,7 @@ def test_a_town_releases_what_it_saw_and_names_only_by_choice(private_year, peop
     assert (again["with_names"], again["is_outdated"]) == (True, False)
     make_result(make_assessment(private_year, people.leader_mandate), *VOTES)
     assert town.get(address).context["is_outdated"]
-    assert not account_of(people.district, this_year()).as_return(with_names=True).named
+    assert not account_of(people.district, this_year()).leaving(with_names=True).contents.named
 
 
 @pytest.mark.slow
@@ -185,7 +187,7 @@ def test_alike_poor_grades_leave_no_votes_no_zero_and_no_telling_note(county, pe
     rates(county, people.neighbour, 0, 3, (("优秀", 6), ("称职", 777)))
     upward = county.file()
     assert ("优秀：4人" in upward, "称职：0人" in upward) == (True, False)
-    assert county.account.as_return().unnamed[-1].deputies == 3
+    assert county.account.leaving().contents.unnamed[-1].deputies == 3
     for words in (*papers(county), upward):
         is_report = "现将有关情况报告如下" in words  # which gives no reasons
         assert ("单位注明或不宜公开的3名" in words, "等次只统计了" in words) == (not is_report, not is_report)
@@ -238,7 +240,7 @@ def test_grades_that_are_all_alike_leave_only_if_they_are_the_best(given, leaves
         NamedResult("镇", f"代表{number}", "town", votes=votes(number) * with_votes, grade=grade)
         for number, grade in enumerate(given.split())
     ]
-    (total,) = disclosed(Contents("镇", 2026), Results(private=rows)).unnamed
+    (total,) = disclosure(Contents("镇", 2026), Results(private=rows)).contents.unnamed
     assert (bool(total.grades), bool(total.votes), total.is_withheld) == (
         leaves,
         leaves and with_votes,
@@ -249,7 +251,7 @@ def test_grades_that_are_all_alike_leave_only_if_they_are_the_best(given, leaves
 @pytest.mark.slow
 def test_all_that_is_withheld_is_one_row():
     rows = [NamedResult("镇", level, level, votes=votes(3)) for level in ("county", "town")]
-    assert disclosed(Contents("镇", 2026), Results(private=rows)).unnamed == (
+    assert disclosure(Contents("镇", 2026), Results(private=rows)).contents.unnamed == (
         UnnamedTotal("镇", "", 2, is_withheld=True),
     )
 
@@ -343,7 +345,7 @@ def test_a_towns_only_result_is_in_no_row_and_no_total(people, year, results):
     assert ["白石镇", 1] in rows
     assert "均不含结果不予公开的1名代表" in county.get(reverse("subordinates")).text
     assert "优秀21票次" in words_in(county.get(reverse("county_report")))
-    assert [total.votes for total in account_of(people.district, year).as_return().unnamed] == [votes(21), ()]
+    assert [total.votes for total in account_of(people.district, year).leaving().contents.unnamed] == [votes(21), ()]
 
 
 @pytest.mark.slow

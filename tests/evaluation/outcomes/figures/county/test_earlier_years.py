@@ -110,7 +110,7 @@ def test_a_roster_that_places_everybody_gives_the_deputies_that_an_office_left_b
 def test_a_confirmed_deputy_leaves_under_the_rosters_name_and_without_the_result(county, people):
     misheard = NamedResult(people.town.name, "代标3", "district", votes=votes(5))
     county.gets(people.town, LevelFigures("district", 6, 1), names=(3,), named=(misheard,))
-    row = account_of(people.district, county.year).as_return().named[-1]
+    row = account_of(people.district, county.year).leaving().contents.named[-1]
     assert (row.name, row.votes, "代标" in county.file()) == ("代表3", (), False)
 
 

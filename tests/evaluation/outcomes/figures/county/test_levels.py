@@ -42,7 +42,7 @@ def test_confirmed_deputies_count_at_their_level_and_once_in_the_term(people, le
     account = county.account
     reported = {level: figures.reported for level, figures in figures_by_level(account).items()}
     assert (reported, total_of(account).in_term) == ({"district": 5, levels[2]: 1}, 6)
-    assert conflicts_in(account.as_return()) == []
+    assert conflicts_in(account.leaving().contents) == []
 
 
 def test_last_years_list_adds_nobody_twice(people):

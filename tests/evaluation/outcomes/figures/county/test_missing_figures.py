@@ -67,7 +67,7 @@ def test_a_sum_that_lacks_a_towns_figure_of_the_rosters_level_is_marked(people, 
     county.gets(people.town, LevelFigures("district", 5, reported), LevelFigures("town", 40, 9))
     sums = figures_by_level(county.account)["district"], total_of(county.account)
     assert [figures.marked("reported") for figures in sums] == marked
-    upward = {row.level: row.reported for row in county.account.as_return().levels}
+    upward = {row.level: row.reported for row in county.account.leaving().contents.levels}
     is_named = "青禾镇未报送区人大代表的情况" in papers(county)[2]
     assert (upward["district"], is_named) == ((None, True) if reported is None else (3, False))
 
@@ -77,13 +77,13 @@ def test_an_unknown_overlap_is_a_least_figure_until_the_county_states_it(county,
     page, summary, report = papers(county)
     assert all("本届已述职至少8名" in words for words in (page, summary, report, county.file()))
     assert ("累计已有至少8名述职" in report, "其余4名" in report) == (True, False)
-    assert county.account.as_return().levels[0].reported_in_term is None
+    assert county.account.leaving().contents.levels[0].reported_in_term is None
     state_figures(
         congress=people.district, year=county.year, figures={"district_reported_in_term": 9}, by=people.superior
     )
     answers = [county.browser.post(reverse("own_figures"), {"district_reported_in_term": n}) for n in (4, 13, 7)]
     assert [answer.status_code for answer in answers[:2]] == [422, 422]
-    assert county.account.as_return().levels[0].reported_in_term == 7
+    assert county.account.leaving().contents.levels[0].reported_in_term == 7
     assert all("本届已述职7名，由本级核定" in words for words in papers(county))
 
 
@@ -92,7 +92,7 @@ def test_a_blank_term_is_marked_and_names_its_office(county, people):
     county.gets(people.neighbour, LevelFigures("district", 6, 2, 2, 0, None))
     for words in papers(county):
         assert ("至少8*" in words, "白石镇未填报：本届" in words, "两项数字都已填报" in words) == (True, True, False)
-    assert county.account.as_return().levels[0].reported_in_term is None
+    assert county.account.leaving().contents.levels[0].reported_in_term is None
 
 
 @pytest.mark.parametrize("is_street", [False, True])
@@ -101,7 +101,7 @@ def test_a_level_that_an_office_passes_over_is_unknown_unless_it_has_none(county
         Congress.objects.filter(pk=people.neighbour.pk).update(name="白石街道人大工委")
     county.gets(people.town, LevelFigures("district", 9, 1, 1, 0, 5), LevelFigures("town", 40, 4, 4, 0, 9))
     county.gets(people.neighbour, LevelFigures("district", 3, 1, 1, None, 3))
-    report, (district, town) = papers(county)[2], county.account.as_return().levels
+    report, (district, town) = papers(county)[2], county.account.leaving().contents.levels
     assert ("已全部述职" in report, "100%" in report, town.deputies == 40) == (is_street,) * 3
     assert ("白石镇未报送乡镇人大代表的情况" in report, "代表总数40" in county.file()) == (not is_street,) * 2
     assert (district.orally, district.in_writing) == (5, 0)
@@ -110,7 +110,7 @@ def test_a_level_that_an_office_passes_over_is_unknown_unless_it_has_none(county
 def test_a_town_with_none_of_a_level_blanks_nothing_and_a_blank_names_its_office(county, people):
     county.gets(people.town, LevelFigures("district", 6, 1, 1, 0, 5), LevelFigures("town", 40, 4, 4, 0, 9))
     county.gets(people.neighbour, LevelFigures("district", 0), LevelFigures("town", 30, 3, 3, 0, 8), meetings=None)
-    assert county.account.as_return().levels == (
+    assert county.account.leaving().contents.levels == (
         LevelFigures("district", 12, 4, 4, 0, None),
         LevelFigures("town", 70, 7, 7, 0, 17),
     )

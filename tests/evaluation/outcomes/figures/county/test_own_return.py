@@ -59,7 +59,7 @@ def test_a_town_states_its_own_level_and_its_rosters_though_its_plan_covers_neit
     hears(make_plan(people.town, year=year, reporting_level=["district"]), people.term, "district", 20, 21, 22)
     make_deputy(people.town, people.term, "闻书远", level="city")
     assert sign_in(people.insider).post(reverse("own_figures"), {"town_reported": 4, "city_reported": 1}).url
-    reported = {row.level: row.reported for row in account_of(people.town, year).as_return().levels}
+    reported = {row.level: row.reported for row in account_of(people.town, year).leaving().contents.levels}
     assert reported == {"city": 1, "district": 3, "town": 4}
 
 
@@ -118,7 +118,7 @@ def test_a_town_with_single_meetings_alone_has_a_year(people):
     rated = [item.assessment for item in meeting.deputies.all()]
     sheet = signed_sheet(rated, title=meeting.title, announced_at_meeting=True, notified_on=day(0))
     record_tally(meeting=meeting, sheet=sheet, by=people.insider)
-    contents = account_of(people.town, this_year()).as_return()
+    contents = account_of(people.town, this_year()).leaving().contents
     assert (contents.meetings, contents.voters, contents.levels) == (1, 31, (LevelFigures("", None, 2, 2, 0),))
     county = sign_in(people.superior)
     (row,) = [row for row in county.get(reverse("subordinates")).context["table"].data if row.year]
@@ -138,7 +138,7 @@ def test_a_town_without_deputies_of_the_county_can_say_that_none_reported(people
 
 
 def test_the_return_of_an_earlier_year_has_its_imported_reports(people, history):
-    upward = account_of(people.town, history).as_return()
+    upward = account_of(people.town, history).leaving().contents
     (town,) = (row for row in upward.levels if row.level == "town")
     assert (town.reported, town.orally, town.reported_in_term, upward.meetings) == (3, None, 4, None)
     assert [(row.name, row.votes) for row in upward.named] == [(f"代表{number}", ()) for number in range(3)]
@@ -161,7 +161,7 @@ def test_a_county_does_not_count_imported_reports_as_its_own_meetings(county, pe
 
 def test_an_empty_cell_of_an_imported_list_makes_no_scale_of_its_own(people, history):
     PriorReport.objects.filter(year=history, mandate__deputy__name="代表0").update(votes=[["优秀", 30]])
-    (total,) = account_of(people.town, history).as_return().unnamed
+    (total,) = account_of(people.town, history).leaving().contents.unnamed
     assert total.votes == (("优秀", 70), ("称职", 14))
 
 
@@ -183,9 +183,9 @@ def test_a_county_states_its_own_share_and_a_total_is_not_added_unasked(county, 
     assert "补填只在本级述职的人数" in papers(county)[0]
     for typed, words in (({"meetings": 11}, "将报为20"), ({"district_heard_apart": 10}, "只余4名")):
         assert words in county.browser.post(reverse("own_figures"), typed).text
-    assert county.account.as_return().levels[0].reported_in_term is None
+    assert county.account.leaving().contents.levels[0].reported_in_term is None
     county.browser.post(reverse("own_figures"), {"meetings": 2, "district_heard_apart": 2})
-    upward = county.account.as_return()
+    upward = county.account.leaving().contents
     assert (upward.meetings, upward.levels[0].reported_in_term) == (11, 10)
 
 
@@ -201,7 +201,7 @@ def test_earlier_years_are_unknown_until_they_are_on_the_roster_or_stated(people
     hears(plan, people.term, "town", 20)
 
     def leaving():
-        contents = account_of(people.town, year).as_return()
+        contents = account_of(people.town, year).leaving().contents
         (row,) = [row for row in contents.levels if row.level == "town"]
         return row.reported_in_term, contents.problems_raised, contents.problems_solved
 
@@ -215,8 +215,8 @@ def test_earlier_years_are_unknown_until_they_are_on_the_roster_or_stated(people
 
 
 def test_a_town_without_records_sends_no_zeros(people, year):
-    contents = account_of(people.town, year).as_return()
+    contents = account_of(people.town, year).leaving().contents
     assert (contents.meetings, contents.voters, contents.levels) == (None, None, (LevelFigures(""),))
     sign_in(people.insider).post(reverse("own_figures"), {"meetings": 2, "town_deputies": 40, "town_reported": 6})
-    contents = account_of(people.town, year).as_return()
+    contents = account_of(people.town, year).leaving().contents
     assert (contents.meetings, contents.levels) == (2, (LevelFigures("town", 40, 6),))

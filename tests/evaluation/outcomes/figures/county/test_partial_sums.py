@@ -44,7 +44,7 @@ def county(people, year):
 
 
 def test_the_return_has_the_rosters_number_and_no_partial_sum(county, people, year):
-    upward = account_of(people.district, year).as_return()
+    upward = account_of(people.district, year).leaving().contents
     assert upward.levels == (LevelFigures("district", 9, 4), LevelFigures("town", None, 6))
     assert (upward.meetings, upward.voters, upward.problems_raised, upward.problems_solved) == (None, 90, None, 21)
 
@@ -102,9 +102,9 @@ def test_the_summary_prints_as_ruled_tables_on_the_width_of_one_page(county):
 def test_problems_that_were_dealt_with_on_paper_are_unknown(people, year, stage):
     plan = make_plan(people.town, year=year)
     make_result(make_assessment(plan, people.deputy_mandate), *VOTES)
-    assert account_of(people.town, year).as_return().problems_raised == 0
+    assert account_of(people.town, year).leaving().contents.problems_raised == 0
     Plan.objects.update(on_paper={stage: f"{year}-01-05"})
-    contents = account_of(people.town, year).as_return()
+    contents = account_of(people.town, year).leaving().contents
     assert (contents.problems_raised, contents.problems_solved) == (None, None)
 
 

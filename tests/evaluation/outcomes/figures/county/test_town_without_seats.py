@@ -57,7 +57,7 @@ def test_the_term_of_the_whole_roster_is_a_lower_bound_while_a_town_is_missing(p
 
 
 def reported_upward(county):
-    return next(row.reported for row in county.account.as_return().levels if row.level == "district")
+    return next(row.reported for row in county.account.leaving().contents.levels if row.level == "district")
 
 
 @pytest.mark.parametrize(

@@ -131,7 +131,7 @@ def test_a_return_adds_nobody_to_the_grades_of_an_earlier_report(people, year, a
     hears(plan, people.term, "town", 20, 21, 22)
     assert "“优秀”的3" in words_in(town.get(reverse("paper", args=[plan.code, "upward"]), as_draft))
     hears(plan, people.term, "town", 2, grade="不称职")
-    shown, withheld = account_of(people.town, year).as_return().unnamed
+    shown, withheld = account_of(people.town, year).leaving().contents.unnamed
     assert (shown.deputies, dict(shown.grades).get("不称职"), withheld.deputies) == (3, None, 1)
 
 

@@ -16,7 +16,6 @@ from django.utils.translation import pgettext_lazy
 from documents.speaking import plain_language, speaking_of
 from documents.vocabulary import DEPUTY
 from evaluation.base.core.pages.site_map import BESIDE_NAME, EVALUATION, MenuArea, OptionalArea, menu_entries
-from evaluation.base.roster.accounts.audiences import EVERYBODY, LEADERS, OFFICE  # noqa: F401 - an earlier release had them here
 from evaluation.base.roster.models import Deputy, Membership
 from evaluation.base.roster.queries.areas import holding_data, holds_data, is_switched_on
 from evaluation.cycle.plan.queries import A_YEAR, stages_missing_from, stages_used

@@ -7,8 +7,7 @@ from typing import TYPE_CHECKING
 from django.http import HttpRequest, HttpResponse
 
 from documents.conversion.libreoffice import to_pdf
-from documents.downloads import WORD as WORD  # noqa: PLC0414 - others import it from here
-from documents.downloads import download
+from documents.downloads import WORD, download
 from documents.facts import KINDS, Paper, kind_of
 from documents.finals import media_type
 from documents.papers import file_name, render
@@ -35,15 +34,18 @@ def send_word(data: bytes, name: str, *, pdf: bool = False) -> HttpResponse:
     return download(data, name, kind)
 
 
-def send_paper(request: HttpRequest, paper: Paper, prefix: str = "") -> HttpResponse:
-    """The document as a Word file, or with `?as=pdf` as PDF. `prefix` comes before the usual file name."""
-    return send_word(render(paper), prefix + file_name(paper), pdf=request.GET.get("as") == "pdf")
+def send_paper(request: HttpRequest, paper: Paper) -> HttpResponse:
+    """The document as a Word file, or with `?as=pdf` as PDF."""
+    return send_word(render(paper), file_name(paper), pdf=request.GET.get("as") == "pdf")
 
 
 def send_office_paper(
     request: HttpRequest, congress: "Congress", paper: Paper, reference: object, prefix: str = "", *, key: str = ""
 ) -> HttpResponse:
-    """The same for one of `OFFICE_PAPERS`: its final version, or as it was issued. `key`: that of a letter."""
+    """The same for one of `OFFICE_PAPERS`: its final version, or as it was issued.
+
+    `prefix` comes before the usual file name. `key` is that of a letter.
+    """
     key, pdf = key or f"{kind_of(paper)}-{reference}", request.GET.get("as") == "pdf"
     if final := FINAL_FILE.answer(congress, key):
         name, data = final

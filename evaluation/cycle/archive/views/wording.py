@@ -8,13 +8,13 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
-from documents.downloads import download
+from documents.downloads import WORD, download
 from documents.facts import PAPERS
 from documents.layout.word_file import restyled
 from documents.papers import NAMES
 from documents.templates import default_file
 from documents.templates.guide import placeholders
-from evaluation.base.core.papers import WORD, send_word
+from evaluation.base.core.papers import send_word
 from evaluation.base.core.tables import render_list
 from evaluation.base.core.views import answer
 from evaluation.base.roster.models import Membership

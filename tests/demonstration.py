@@ -4,7 +4,7 @@ from django.utils import timezone
 
 from evaluation.base.core.installation.demonstration import mark_as_demonstration, note_made_up
 from evaluation.base.roster.accounts.demo_accounts import PASSWORD, account_entry, office_entry
-from evaluation.base.roster.actions import change_password
+from evaluation.base.roster.actions.accounts import change_password
 from evaluation.base.roster.actions.setting_up import set_up_congress
 from evaluation.base.roster.models import User
 

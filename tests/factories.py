@@ -9,14 +9,14 @@ from django.utils import timezone
 
 from documents.facts import VisitRecord
 from evaluation.base.cases.models import Case
-from evaluation.base.roster.actions import Contact, add_departments
+from evaluation.base.roster.actions.enrol import Contact, add_departments
 from evaluation.base.roster.models import Congress, Department, DeputyGroup, Mandate, Membership, Term
 from evaluation.cycle.opinion.actions import Placing, arrange_opinions, release_opinions, reword_opinion
 from evaluation.cycle.opinion.marking import Marker
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.papers import visit_record, visits_of
 from evaluation.cycle.opinion.states import Nature, OpinionState
-from evaluation.cycle.plan.actions import publish_plan, record_approval
+from evaluation.cycle.plan.actions.publishing import publish_plan, record_approval
 from evaluation.cycle.plan.ballots.known_rules import KNOWN
 from evaluation.cycle.plan.models import Assessment, ContentItem, Plan, ScheduleEntry
 from evaluation.cycle.plan.schemes.shipped import presets
@@ -26,11 +26,12 @@ from evaluation.cycle.plan.steps import write_steps
 from evaluation.cycle.report.actions import open_reports
 from evaluation.cycle.report.models import DutyReport
 from evaluation.cycle.result.models import GradeCount, Result
-from evaluation.work.duty.actions import plan_activity
+from evaluation.work.duty.actions.activities import plan_activity
 from evaluation.work.duty.models import Activity
-from evaluation.work.station.actions import add_station
+from evaluation.work.station.actions.stations import add_station
 from evaluation.work.station.models import Station
-from evaluation.work.suggestion import actions as suggesting
+from evaluation.work.suggestion.actions import departments as departments_actions
+from evaluation.work.suggestion.actions import office, raisers
 from evaluation.work.suggestion.models import Suggestion
 
 
@@ -126,15 +127,15 @@ def make_suggestion(by: Membership, *others: Mandate, **text: Any) -> Suggestion
         "title": "关于修复柳湾村路灯的建议", "situation": "柳湾村主路十二盏路灯坏了七盏，夜间行人不便。",
         "proposal": "请在冬季来临前更换，并确定以后由谁维护。", "wished": "",
     }  # fmt: skip
-    return suggesting.write(mandate=mandate, by=by, **(words | text), others=others)
+    return raisers.write(mandate=mandate, by=by, **(words | text), others=others)
 
 
 def hand_over(suggestion: Suggestion, by: Membership, *departments: Membership, number: int = 1) -> Suggestion:
     """Accepted by the organiser `by` and handed over; the first department leads and has received it."""
     lead, *others = map(department_of, departments)
-    suggesting.accept(suggestion=suggestion, series="十五届人大三次会议", number=number, by=by)
-    suggesting.hand_over(suggestion=suggestion, lead=lead, others=others, by=by)
-    return suggesting.receive(suggestion=suggestion, by=departments[0])
+    office.accept(suggestion=suggestion, series="十五届人大三次会议", number=number, by=by)
+    office.hand_over(suggestion=suggestion, lead=lead, others=others, by=by)
+    return departments_actions.receive(suggestion=suggestion, by=departments[0])
 
 
 def make_station(by: Membership, *deputies: Mandate, name: str = "石桥村代表联络站") -> Station:

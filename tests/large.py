@@ -22,15 +22,18 @@ from evaluation.base.roster.models import Congress, Deputy, DeputyGroup, Mandate
 from evaluation.base.roster.states import Level, Role
 from evaluation.cycle.meeting.models import AgendaItem, Meeting
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.plan.actions import choose_deputies, create_plan, record_approval
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.publishing import record_approval
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.report.models import DutyReport, ReportVersion
 from evaluation.cycle.result.models import GradeCount, Result
-from evaluation.work.duty.actions import add_record
-from evaluation.work.station.actions import hear, plan_rota
-from evaluation.work.suggestion.actions import submit
+from evaluation.work.duty.actions.records import add_record
+from evaluation.work.station.actions.concerns import hear
+from evaluation.work.station.actions.rota import plan_rota
+from evaluation.work.suggestion.actions.raisers import submit
 from tests.factories import hand_over, make_activity, make_department, make_plan, make_station, make_suggestion
 from tests.people import join, sign_in
 from workflows.flows import CycleFlow

@@ -12,17 +12,19 @@ from zoneinfo import ZoneInfo
 import time_machine
 from django.utils import timezone
 
-from evaluation.base.roster.actions import close_term, open_term
+from evaluation.base.roster.actions.congress import close_term, open_term
 from evaluation.base.roster.actions.table_imports import keep_upload, save_upload, undo_table_import
 from evaluation.base.roster.models import Congress, Mandate, TableImport, Term
 from evaluation.base.roster.states import Level, Role
-from evaluation.outcomes.appraisal.actions import begin_appraisal, finalise_appraisal, reopen_appraisal
+from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal, finalise_appraisal, reopen_appraisal
 from evaluation.outcomes.appraisal.models import Appraisal
 from evaluation.outcomes.points.actions import adopt_table, draw_up_table
 from evaluation.outcomes.points.importers import LedgerImporter
 from evaluation.outcomes.points.ledger.posting import count_year
 from evaluation.outcomes.points.schemes import presets
-from evaluation.work.duty import actions as duty
+from evaluation.work.duty.actions.activities import plan_activity
+from evaluation.work.duty.actions.attendance import record_attendance
+from evaluation.work.duty.actions.records import add_record, strike_record
 from evaluation.work.duty.attendance.text import ABSENT, PRESENT, Mark
 from evaluation.work.duty.models import Record
 from tests.people import join, make_deputy, make_user
@@ -114,7 +116,7 @@ class TwoYears:
     def hold_activity(self, day):
         self.go_to(day)
         kind, begins = "session" if day.month == 3 else "research", timezone.now() - timedelta(hours=8)
-        activity = duty.plan_activity(
+        activity = plan_activity(
             congress=self.congress, by=self.clerk, kind=kind, title="活动", place="代表之家", notes="", in_plan=True,
             begins_at=begins, ends_at=begins + timedelta(hours=2), groups=[],
         )  # fmt: skip
@@ -123,7 +125,7 @@ class TwoYears:
             what = self.chance.choices([kind, "leave", "absent"], [7, 2, 1])[0]
             marks[seat.mandate.pk] = Mark(PRESENT) if what == kind else Mark(ABSENT, excused=what == "leave")
             self.deeds.append(Deed(seat.name, what, day))
-        duty.record_attendance(activity=activity, by=self.clerk, marks=marks)
+        record_attendance(activity=activity, by=self.clerk, marks=marks)
 
     def replace_somebody(self, day):
         leaving = self.chance.choice(self.serving(day))
@@ -154,11 +156,11 @@ class TwoYears:
         """The clerk picks the deputy's latest mandate, whatever the day."""
         deed = self.earlier_deed(today, [*ENTERED] * 4 + ["breach", "other"])
         latest = [seat for seat in self.seats if seat.name == deed.name][-1]
-        deed.record = duty.add_record(mandate=latest.mandate, by=self.clerk, kind=deed.kind, day=deed.day, title="补录")
+        deed.record = add_record(mandate=latest.mandate, by=self.clerk, kind=deed.kind, day=deed.day, title="补录")
 
     def correct(self):
         deed = self.chance.choice([deed for deed in self.deeds if deed.record and deed.stands])
-        duty.strike_record(record=deed.record, by=self.clerk, reason="no_evidence")
+        strike_record(record=deed.record, by=self.clerk, reason="no_evidence")
         deed.stands = False
 
     def import_ledger(self, today, *, is_undone):

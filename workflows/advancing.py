@@ -13,11 +13,11 @@ from viewflow.workflow import PROCESS
 from evaluation.base.core import audit, todos
 from evaluation.base.core.undoing.way_back import UNCHANGING
 from evaluation.base.roster.models import Congress, Membership
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.seats.changes import SeatChange
 from evaluation.cycle.archive.transitions import SEAL
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.plan.actions.join_year import release_unheard, settle_heard
+from evaluation.cycle.plan.actions.single_meetings import release_unheard, settle_heard
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Delivery, Participation, PlanState

@@ -8,13 +8,13 @@ from django.db.models.functions import Cast, Concat
 from evaluation.base.core import jobs
 from evaluation.base.core.models import Job
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.opinion.actions import carry_over_opinions
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import taking_part
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.steps import has_step, steps_of
-from evaluation.cycle.rectification.actions import carry_over_items
+from evaluation.cycle.rectification.actions.lists import carry_over_items
 from evaluation.cycle.report.actions import open_reports
 
 AT_ONCE = 100  # deputies; in a larger plan a worker carries the items over

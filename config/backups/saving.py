@@ -17,7 +17,7 @@ from documents.sandbox.limits import MEGABYTE
 from evaluation.base.core.audit import log_event
 from evaluation.base.roster.accounts.keepers import highest_congresses
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from workflows.health import backed_up
 
 

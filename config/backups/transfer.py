@@ -19,7 +19,6 @@ from django.db import connections
 from django.db.models import Field, FileField, Model
 
 from evaluation.administration.account.models import Session
-from evaluation.base.core.installation.schema import lacks_migrations as lacks_migrations  # noqa: PLC0414 - offered here
 from evaluation.base.core.models import Job, LastRun
 
 AT_ONCE = 500  # rows in one statement

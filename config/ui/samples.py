@@ -12,7 +12,7 @@ from django.utils.translation import pgettext, pgettext_lazy
 from documents.errors import Refusal
 from documents.forms.fields import DayField
 from documents.forms.limits import LongTextField
-from evaluation.base.core.drawings.patterns import ABSTAINED, INVALID, patterns_of
+from evaluation.base.core.drawings import ABSTAINED, INVALID, patterns_of
 
 
 class SampleForm(forms.Form):

@@ -32,7 +32,6 @@ from documents.facts.count import (
     ZeroReport,
 )
 from documents.facts.county import CountyReport
-from documents.facts.cover_letter import CoverLetter
 from documents.facts.decisions import DecisionNotice, DecisionRules
 from documents.facts.duty import (
     ActivityRow,
@@ -55,7 +54,7 @@ from documents.facts.exits import (
 )
 from documents.facts.forms import Form
 from documents.facts.invitations import Invitation, LeaveRequest, ReplySlip
-from documents.facts.letters import DispatchSheet, StepRow
+from documents.facts.letters import CoverLetter, DispatchSheet, StepRow
 from documents.facts.meeting import (
     Agenda,
     AttendeeRow,

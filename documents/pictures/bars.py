@@ -2,7 +2,7 @@
 
 A chart is a mapping: `title` (what it says, as a sentence), `rows` of (label, number) or, with `series`, of
 (label, [a number for each]); perhaps `patterns` (of the series: grades have their own, see
-`core.drawings.patterns`), `whole` (the number beside a bar is “9/12”), `note`, `head` (what the rows are, over the
+`core.drawings`), `whole` (the number beside a bar is “9/12”), `note`, `head` (what the rows are, over the
 first column of the table) and `column` (what the numbers beside the bars are). Scores have `values`, which are
 printed in place of the numbers, and `longest`, the number of a full bar. Series differ by pattern and not only
 by colour: paper is often black and white.

@@ -1,6 +1,6 @@
 """How grades look on walls, charts and papers: each pattern has a colour and strokes of its own.
 
-`evaluation.base.core.drawings.patterns` chooses among them: g1 the best, g7 the worst, g0 abstained, gx invalid;
+`evaluation.base.core.drawings` chooses among them: g1 the best, g7 the worst, g0 abstained, gx invalid;
 `ink` and `sand` are for bars that are no grades.
 """
 

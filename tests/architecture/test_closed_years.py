@@ -19,8 +19,11 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.errors import Refusal
-from evaluation.base.roster.queries import system_membership
-from evaluation.cycle.meeting.actions import AgreedOfficer, Invitee, OfficerPin, SheetRow
+from evaluation.base.roster.queries.people import system_membership
+from evaluation.cycle.meeting.actions.attendees import SheetRow
+from evaluation.cycle.meeting.actions.vote import AgreedOfficer
+from evaluation.cycle.meeting.actions.vote_steps import OfficerPin
+from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.models import AgendaItem, Attendee, Meeting, Remark
 from evaluation.cycle.opinion.actions import OpinionRow, Placing, make_poster, post_opinion
 from evaluation.cycle.opinion.states import Nature
@@ -29,6 +32,7 @@ from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.report.actions import save_draft, submit_report
 from evaluation.cycle.report.models import ReportBatch
+from tests.actions import actions_in
 from tests.architecture.test_permissions import COLUMNS, _poll, _post, browser_of, table_of
 from tests.factories import make_assessment, make_plan, make_result, open_report
 from tests.people import People
@@ -46,6 +50,10 @@ AFTERWARDS = {
     "create_meeting_plan": "another meeting begins",
     "report_upward": "a sealed year may be reported upward",
     "correct_upward": "so that record may be corrected; a new file is a supplement",
+    "choose_addressee": "the report upward of a sealed year needs its addressee",
+    "choose_names_upward": "and it needs the choice of whom it names",
+    "withdraw_supplement": "a supplement may have been sealed by mistake",
+    "restore_plan": "a plan may have been cancelled by mistake",
     "finish_plan": "the report upward ends a sealed year",
     "carry_over_items": "what was left open goes on to the next year",
     "file_paper": "a correction needs the papers that came late",
@@ -89,12 +97,8 @@ OUTLIVES = {
 
 def actions_of(stage: str) -> Iterator[tuple[str, Callable[..., object]]]:
     """The public functions of the stage's actions that take `by=`."""
-    module = importlib.import_module(f"evaluation.cycle.{stage}.actions")
-    for name, function in inspect.getmembers(module, inspect.isfunction):
-        if name.startswith("_") or name in AFTERWARDS or not function.__module__.startswith(module.__name__):
-            continue
-        by = inspect.signature(function).parameters.get("by")
-        if by is not None and by.kind is by.KEYWORD_ONLY:
+    for name, function in sorted(actions_in(f"evaluation.cycle.{stage}.actions").items()):
+        if name not in AFTERWARDS:
             yield name, function
 
 

@@ -10,7 +10,7 @@ from django.urls import reverse
 
 from evaluation.base.core.errors import NotYourself
 from evaluation.base.roster.states import Role
-from evaluation.cycle.archive.actions import upload_final
+from evaluation.cycle.archive.actions.final_versions import upload_final
 from evaluation.cycle.archive.catalogue import entries
 from evaluation.cycle.archive.errors import OwnCase
 from evaluation.cycle.archive.letters.issuing import draft_of

@@ -21,7 +21,7 @@ from evaluation.base.core.models import Notice
 from evaluation.base.roster.models import Membership, User
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.models import Assessment, Plan
-from evaluation.work.duty.actions import renew_calendar_address
+from evaluation.work.duty.actions.activities import renew_calendar_address
 from evaluation.work.suggestion.models import Suggestion
 from tests.architecture.private_facts.crawling import ROUTES, Addresses, codes_of_marked_rows, facts_in, read
 from tests.architecture.private_facts.planting import EMPLOYER, MARKERS, MarkedYear, three_deputies

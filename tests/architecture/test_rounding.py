@@ -24,7 +24,7 @@ NO_FIGURES = {  # file, or file:function → why it may round in another way
     "config/templates/ui/gallery_identity.html": "the length of a bar",
     "evaluation/cycle/archive/forms/house_style.py:clean": "line spacing in twentieths of a point",
     "documents/sandbox/tables/xlsx.py:number": "the seconds of a time in a cell",
-    "evaluation/cycle/meeting/actions/clock.py:*": "the seconds of a running clock",
+    "evaluation/cycle/meeting/actions/run_sheet.py:*": "the seconds of a running clock",
     "documents/wordcount/speech.py:estimate": "an estimate of minutes, below the layer that rounds",
     "evaluation/base/table_reader/cells.py:*": "reads a month that was typed as 1975.10",
     "evaluation/outcomes/points/ledger/posting.py:_posted": "SQLite sums hundredths as floats",

@@ -16,7 +16,7 @@ from voting.actions.cast_ballot import seal_here
 from voting.actions.count_poll import count_poll
 from voting.actions.end_casting import end_casting
 from voting.actions.enter_paper import enter_paper
-from voting.actions.make_key_cards import make_key_cards
+from voting.actions.open_poll import make_key_cards
 from voting.book import frozen_digest, is_frozen
 from voting.codes import new_secret, new_tracker, public_key
 from voting.errors import CountChanged, FrozenDataChanged, ResultAltered

@@ -60,7 +60,7 @@ def alone(assessments: Iterable["Assessment"]) -> float:
     from django.db import transaction  # noqa: PLC0415
 
     from evaluation.base.core import todos  # noqa: PLC0415
-    from evaluation.base.roster.queries import system_membership  # noqa: PLC0415
+    from evaluation.base.roster.queries.people import system_membership  # noqa: PLC0415
     from evaluation.cycle.plan.models import Assessment  # noqa: PLC0415
     from workflows import deployment  # noqa: PLC0415
 

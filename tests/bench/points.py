@@ -23,7 +23,7 @@ def count(by: "Membership") -> float:
     """Adopt a table, if there is none, and bring the ledger of this year up to date; return the minutes."""
     from django.utils import timezone  # noqa: PLC0415 - after django.setup()
 
-    from evaluation.outcomes.appraisal.actions import begin_appraisal  # noqa: PLC0415
+    from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal  # noqa: PLC0415
     from evaluation.outcomes.points.actions import adopt_table, draw_up_table  # noqa: PLC0415
     from evaluation.outcomes.points.ledger.posting import count_year  # noqa: PLC0415
     from evaluation.outcomes.points.queries import table_of  # noqa: PLC0415

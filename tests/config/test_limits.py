@@ -22,7 +22,7 @@ from evaluation.base.core.forms.scans import MOST_SCANS
 from evaluation.base.core.free_text import submissions
 from evaluation.base.table_reader.sheets import MOST_LINES
 from evaluation.cycle.rectification import evidence
-from evaluation.cycle.report.actions.batches import MOST_FILES
+from evaluation.cycle.report.actions import MOST_FILES
 from evaluation.outcomes.public.forms import ArticleForm
 from evaluation.work.duty.forms import RecordForm
 from evaluation.work.library.actions import MOST_ARTICLES

@@ -10,7 +10,7 @@ from django.urls import reverse
 from django_otp.plugins.otp_totp.models import TOTPDevice
 
 from evaluation.base.core.models import AuditEvent
-from evaluation.base.roster.actions import reset_password
+from evaluation.base.roster.actions.accounts import reset_password
 from evaluation.base.roster.models import User
 from tests.people import PASSWORD, join, sign_in
 

@@ -3,7 +3,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from documents.pictures.bars import bars_of
-from evaluation.base.core.drawings.patterns import patterns_of
+from evaluation.base.core.drawings import patterns_of
 
 GRADES = {
     "title": "只有甲的满意票过半",

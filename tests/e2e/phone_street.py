@@ -10,7 +10,7 @@ from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.models import OpinionPoster
 from evaluation.cycle.plan.models import Assessment
-from evaluation.cycle.rectification.actions import hand_in_item, plan_item
+from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.states import ItemState
 from evaluation.cycle.report.actions import save_draft, submit_report

@@ -25,7 +25,8 @@ from documents.papers import render
 from documents.samples import sample
 from documents.statements.mandates import Departure
 from evaluation.cycle.archive.style.house_style import usual_masthead
-from evaluation.cycle.meeting.actions import open_vote, start_clock, stop_clock
+from evaluation.cycle.meeting.actions.run_sheet import start_clock, stop_clock
+from evaluation.cycle.meeting.actions.vote_steps import open_vote
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.result.actions import announce_results
 from tests.e2e.browser import Visitor

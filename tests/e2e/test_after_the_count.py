@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.states import SubjectKind
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.alerts import confirm_resolved
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.result.models import Result
 from tests.e2e.counting import Effort
@@ -56,7 +56,7 @@ def test_a_streets_items_are_signed_off_and_two_disputes_settled_in_one_save(peo
     for problem, opinion in raise_five(about).items():
         if problem in {ROAD, LAMPS}:
             solved(opinion, by)
-            actions.confirm_resolved(code=CODES[problem], resolved=False, note="还是老样子", by=by)
+            confirm_resolved(code=CODES[problem], resolved=False, note="还是老样子", by=by)
         else:
             handed_in(listed(opinion, by), people.deputy)
     clerk, address = desk(by, first_visit=True), reverse("progress_sheet", args=[about.plan.code])

@@ -2,7 +2,7 @@
 
 import pytest
 
-from evaluation.base.core.drawings.qr import qr
+from evaluation.base.core.drawings import qr
 from evaluation.cycle.opinion.actions import make_poster
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.rectification.models import Item

@@ -4,7 +4,7 @@ from django.urls import reverse
 
 from evaluation.outcomes.public.actions import switch_parts
 from evaluation.outcomes.public.states import Part
-from evaluation.work.suggestion.actions import submit
+from evaluation.work.suggestion.actions.raisers import submit
 from tests.factories import hand_over, make_department, make_suggestion
 
 

@@ -5,7 +5,8 @@ import pytest
 from evaluation.cycle.opinion.actions import close_collection, make_poster
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Assessment
-from evaluation.cycle.rectification.actions import add_item, sign_off_item
+from evaluation.cycle.rectification.actions.items import sign_off_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from tests.e2e.conftest import Opens
 from tests.evaluation.cycle.rectification.five import handed_in
 from tests.factories import make_assessment, make_plan

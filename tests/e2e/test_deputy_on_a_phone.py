@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils.timezone import localdate
 from playwright.sync_api import expect
 
-from evaluation.cycle.rectification.actions import return_item
+from evaluation.cycle.rectification.actions.items import return_item
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.report.models import DutyReport
 from tests.e2e.conftest import Opens

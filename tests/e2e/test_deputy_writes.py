@@ -5,7 +5,7 @@ from collections.abc import Callable
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.work.duty.actions import add_record
+from evaluation.work.duty.actions.records import add_record
 from tests.e2e.conftest import Opens
 from tests.year import Year
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from django.utils.timezone import localdate
 
-from evaluation.work.duty.actions import add_record
+from evaluation.work.duty.actions.records import add_record
 from evaluation.work.duty.kinds import Kind
 from evaluation.work.duty.models import Activity, Record
 from evaluation.work.duty.states import Answer, RecordState

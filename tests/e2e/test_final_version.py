@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 from django.utils import timezone
 
-from evaluation.cycle.archive.actions import seal_bundle
-from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
+from evaluation.cycle.rectification.actions.lists import add_item
 from tests.evaluation.cycle.archive.signed import PDF, edited
 from tests.factories import make_assessment, make_plan, make_result
 

@@ -3,7 +3,7 @@
 import pytest
 
 from evaluation.base.roster.models import VoterRep
-from evaluation.cycle.plan.actions import create_plan
+from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.report.models import DutyReport
 from tests.e2e.conftest import Opens

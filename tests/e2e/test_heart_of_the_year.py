@@ -8,8 +8,8 @@ from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from evaluation.base.roster.queries import system_membership
-from evaluation.cycle.meeting.actions import do_step
+from evaluation.base.roster.queries.people import system_membership
+from evaluation.cycle.meeting.actions.run_sheet import do_step
 from evaluation.cycle.meeting.queries import open_step
 from evaluation.cycle.opinion.actions import make_poster, post_opinion
 from evaluation.cycle.opinion.queries import summary

@@ -10,7 +10,8 @@ from django.conf import LazySettings
 from playwright.sync_api import Dialog, Locator, Route, expect
 from pytest_django.live_server_helper import LiveServer
 
-from evaluation.cycle.meeting.actions import end_trial_vote, end_vote, open_vote, take_back_slip
+from evaluation.cycle.meeting.actions.roll import take_back_slip
+from evaluation.cycle.meeting.actions.vote_steps import end_trial_vote, end_vote, open_vote
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.queries import attendance_of, rules_of
 from evaluation.cycle.meeting.states import MeetingState

@@ -9,11 +9,12 @@ from django.utils import timezone
 from PIL import Image, ImageDraw
 from playwright.sync_api import expect
 
-from evaluation.cycle.meeting.actions import create_meeting
+from evaluation.cycle.meeting.actions.prepare import create_meeting
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.rectification import actions as rectification
+from evaluation.cycle.rectification.actions.items import plan_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.work.duty.models import Record
-from evaluation.work.station.actions import hear
+from evaluation.work.station.actions.concerns import hear
 from tests.e2e.givens import report_being_written
 from tests.factories import make_assessment, make_plan, make_result, make_station
 from tests.people import make_deputy
@@ -40,8 +41,8 @@ def item(people):
     """A rectification item under way."""
     about = make_assessment(make_plan(people.town), people.deputy_mandate)
     make_result(about, ("优秀", 28), grade="优秀", state="acknowledged", notified_at=timezone.now())
-    item = rectification.add_item(assessment=about, problem="走访外出务工的家庭偏少", by=people.insider)
-    return rectification.plan_item(
+    item = add_item(assessment=about, problem="走访外出务工的家庭偏少", by=people.insider)
+    return plan_item(
         item=item, measure="每月走访。\r\n春节集中走访。", responsible="唐小溪", lock_version=item.lock_version,
         due_on=timezone.localdate() + timedelta(days=20), by=people.insider,
     )  # fmt: skip

@@ -18,13 +18,13 @@ from django.urls import reverse
 
 from evaluation.base.roster.actions.setting_up import set_up_congress
 from evaluation.base.roster.models import Membership, User
-from evaluation.base.roster.queries import memberships_of, system_membership
+from evaluation.base.roster.queries.people import memberships_of, system_membership
 from evaluation.base.roster.states import Level, Role
-from evaluation.cycle.meeting.actions import do_step, start_clock, stop_clock
+from evaluation.cycle.meeting.actions.run_sheet import do_step, start_clock, stop_clock
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.states import PlanState
-from evaluation.cycle.rectification.actions import hand_in_item, plan_item
+from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.report.actions import accept_report, save_draft, submit_report
 from evaluation.cycle.report.models import DutyReport

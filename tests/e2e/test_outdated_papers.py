@@ -3,7 +3,9 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.cycle.archive.actions import report_upward, seal_bundle, type_sections, upload_final
+from evaluation.cycle.archive.actions.final_versions import upload_final
+from evaluation.cycle.archive.actions.seal_bundle import report_upward, seal_bundle
+from evaluation.cycle.archive.actions.wording import type_sections
 from evaluation.cycle.plan.models import Plan
 from tests.evaluation.cycle.archive.comparing.test_kept_copies import NAMES, correct, count, issue
 from tests.evaluation.cycle.archive.signed import PDF, download, edited

@@ -8,7 +8,8 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.cycle.rectification.actions import add_item, plan_item
+from evaluation.cycle.rectification.actions.items import plan_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from tests.e2e.pasting import paste
 from tests.factories import make_assessment, make_plan, make_result
 from tests.sample_sheet import NoteRow, make_sheet

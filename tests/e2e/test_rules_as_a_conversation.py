@@ -4,7 +4,7 @@ import re
 
 from playwright.sync_api import expect
 
-from evaluation.cycle.plan.actions import create_plan
+from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.queries import rules_of
 from tests.e2e.conftest import Opens
 from tests.people import People

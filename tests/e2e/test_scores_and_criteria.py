@@ -7,7 +7,7 @@ from tests.e2e.test_old_phones import old
 from tests.e2e.test_voter import _clean, is_counted, scans  # noqa: F401 - a fixture
 from tests.voting.hall import ORGANISER, Hall, make_poll
 from tests.voting.kinds import ON_PAPER, RULES
-from voting.actions.after_printing import skip_subjects
+from voting.actions.preparing import skip_subjects
 from voting.box.contents import envelope_layout
 from voting.box.sealing import open_box
 from voting.count.marks import score_marks

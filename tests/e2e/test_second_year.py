@@ -9,7 +9,7 @@ from time_machine import TimeMachineFixture
 
 from evaluation.base.roster.models import Mandate
 from evaluation.cycle.archive.models import UpwardReport
-from evaluation.cycle.plan.actions import defer_assessment
+from evaluation.cycle.plan.actions.assessments import defer_assessment
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.result.tally.actions import record_held_meeting

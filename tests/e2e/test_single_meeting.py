@@ -7,7 +7,7 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from evaluation.cycle.meeting.actions import set_hall_address
+from evaluation.cycle.meeting.actions.prepare import set_hall_address
 from evaluation.cycle.single.actions import prepare_phones
 from tests.e2e.browser import COUNTING
 from tests.evaluation.cycle.meeting.hall import ORGANISER

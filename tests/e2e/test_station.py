@@ -8,7 +8,7 @@ from django.utils import timezone
 from evaluation.base.roster.states import Role
 from evaluation.outcomes.public.actions import switch_parts
 from evaluation.outcomes.public.states import Part
-from evaluation.work.station.actions import announce_rota, plan_rota
+from evaluation.work.station.actions.rota import announce_rota, plan_rota
 from evaluation.work.station.models import Station
 from tests.e2e.conftest import Opens
 from tests.factories import make_station

@@ -4,9 +4,10 @@ from datetime import timedelta
 
 from django.utils.timezone import localdate, now
 
-from evaluation.base.roster.actions import make_personal_link
-from evaluation.work.suggestion.actions import accept, submit
-from evaluation.work.suggestion.actions import hand_over as hand_over_one
+from evaluation.base.roster.actions.accounts import make_personal_link
+from evaluation.work.suggestion.actions.office import accept
+from evaluation.work.suggestion.actions.office import hand_over as hand_over_one
+from evaluation.work.suggestion.actions.raisers import submit
 from evaluation.work.suggestion.models import Suggestion
 from tests.e2e.conftest import Opens
 from tests.factories import department_of, make_department, make_suggestion

@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from tests.demonstration import made_up_town
 from tests.e2e.browser import COUNTING, Visitor
 from tests.golden.reading_back import lines_of
-from workflows.overview.tour_meeting import REPORTING
+from workflows.overview.tour import REPORTING
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

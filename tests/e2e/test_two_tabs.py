@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from evaluation.cycle.meeting.actions import create_meeting
+from evaluation.cycle.meeting.actions.prepare import create_meeting
 from evaluation.outcomes.public.actions import switch_parts
 from evaluation.outcomes.public.models import Site
 from tests.factories import make_activity, make_plan

@@ -4,9 +4,10 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.outcomes.appraisal.actions import begin_appraisal
+from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal
 from evaluation.outcomes.appraisal.models import Appraisal
-from evaluation.work.suggestion.actions import submit, treat_as_letter
+from evaluation.work.suggestion.actions.office import treat_as_letter
+from evaluation.work.suggestion.actions.raisers import submit
 from tests.factories import make_suggestion
 
 

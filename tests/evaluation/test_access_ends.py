@@ -9,16 +9,18 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.base.core.transitions import allowed
-from evaluation.base.roster import actions
+from evaluation.base.roster.actions.accounts import grant_role, make_personal_link, revoke_personal_link
+from evaluation.base.roster.actions.congress import close_term, open_term
+from evaluation.base.roster.actions.mandates import end_mandate, move_mandate, resume_mandate
 from evaluation.base.roster.errors import RoleWithoutSeat
 from evaluation.base.roster.models import Mandate, Membership
-from evaluation.base.roster.queries import memberships_of
+from evaluation.base.roster.queries.people import memberships_of
 from evaluation.base.roster.states import GroupRole, Role
 from evaluation.cycle.meeting.models import Meeting, StepDone
 from evaluation.cycle.plan.queries import plans_seen_by
 from evaluation.cycle.result.queries import visible_to
-from evaluation.outcomes.appraisal.actions import end_old_accounts
-from evaluation.work.duty.actions import renew_calendar_address
+from evaluation.outcomes.appraisal.actions.term_change import end_old_accounts
+from evaluation.work.duty.actions.activities import renew_calendar_address
 from evaluation.work.duty.transitions import ANSWER
 from tests.factories import make_activity, make_assessment, make_plan, make_result
 from tests.people import join, sign_in
@@ -45,7 +47,7 @@ def test_leading_and_the_feed_end_on_the_day_that_the_mandate_does(people):
     join(leader.user, people.town, Role.PRESIDIUM)
     feeds, peer = [feed(leader), feed(as_deputy)], reverse("deputy", args=[people.deputy_mandate.deputy_id])
     tomorrow = timezone.localdate() + timedelta(days=1)
-    actions.end_mandate(mandate=people.leader_mandate, ended_on=tomorrow, reason="调离", by=people.insider)
+    end_mandate(mandate=people.leader_mandate, ended_on=tomorrow, reason="调离", by=people.insider)
     assert [sign_in(leader).get(peer).status_code, *(status() for status in feeds)] == [200, 200, 200]
     for days in (1, 2):
         with in_days(days):
@@ -55,21 +57,21 @@ def test_leading_and_the_feed_end_on_the_day_that_the_mandate_does(people):
 
 def test_a_mandate_ended_by_mistake_gets_its_roles_back(people):
     mandate, by = people.leader_mandate, people.insider
-    actions.end_mandate(mandate=mandate, ended_on=timezone.localdate(), reason="误录", by=by)
+    end_mandate(mandate=mandate, ended_on=timezone.localdate(), reason="误录", by=by)
     assert Membership.objects.get(pk=people.colleague.pk).ended_at
     with pytest.raises(RoleWithoutSeat):
-        actions.grant_role(congress=people.town, user=people.colleague.user, role=Role.PRESIDIUM, by=by)
-    actions.resume_mandate(mandate=mandate, by=by)
+        grant_role(congress=people.town, user=people.colleague.user, role=Role.PRESIDIUM, by=by)
+    resume_mandate(mandate=mandate, by=by)
     assert people.colleague in memberships_of(people.colleague.user)
 
 
 @pytest.mark.parametrize(("group_role", "leads"), [(None, False), (GroupRole.MEMBER, False), (GroupRole.LEADER, True)])
 def test_after_a_change_of_term_only_the_new_roster_says_who_leads(people, group_role, leads):
     today, by = timezone.localdate(), people.administrator
-    actions.close_term(term=people.term, ended_on=today - timedelta(days=1), by=by)
+    close_term(term=people.term, ended_on=today - timedelta(days=1), by=by)
     assert roles(people.colleague) == {Role.DEPUTY}
     assert roles(people.presidium) == {Role.PRESIDIUM}, "who never was a deputy keeps the role"
-    term = actions.open_term(congress=people.town, number=16, started_on=today, by=by)
+    term = open_term(congress=people.town, number=16, started_on=today, by=by)
     seat = {"term": term, "level": "town", "group": people.first_group}
     Mandate.objects.create(deputy=people.deputy.deputy, **seat)
     if group_role:
@@ -81,9 +83,9 @@ def test_after_a_change_of_term_only_the_new_roster_says_who_leads(people, group
 
 def test_a_replaced_leader_loses_the_group(people):
     move = {"mandate": people.leader_mandate, "group": people.first_group, "constituency": None, "by": people.insider}
-    actions.move_mandate(group_role=GroupRole.LEADER, **move)
+    move_mandate(group_role=GroupRole.LEADER, **move)
     assert Role.GROUP_LEADER in roles(people.colleague)
-    actions.move_mandate(group_role=GroupRole.MEMBER, **move)
+    move_mandate(group_role=GroupRole.MEMBER, **move)
     assert roles(people.colleague) == {Role.DEPUTY}
 
 
@@ -92,20 +94,20 @@ def test_a_former_deputy_keeps_only_what_is_about_them(people):
     plan, later = make_plan(people.town, announce="on_the_spot"), make_plan(people.town, year=2027)
     own, other = (make_result(make_assessment(plan, m), **told) for m in (people.deputy_mandate, people.other_mandate))
     assert (set(visible_to(people.deputy)), set(plans_seen_by(people.deputy))) == ({own, other}, {plan, later})
-    actions.end_mandate(mandate=people.deputy_mandate, ended_on=timezone.localdate(), reason="调离", by=people.insider)
+    end_mandate(mandate=people.deputy_mandate, ended_on=timezone.localdate(), reason="调离", by=people.insider)
     assert (set(visible_to(people.deputy)), set(plans_seen_by(people.deputy))) == ({own}, {plan})
 
 
 def test_a_feed_ends_with_a_card_that_is_revoked_replaced_or_expired(people):
     def card():
         expires = timezone.now() + timedelta(days=2)
-        return actions.make_personal_link(
-            congress=people.town, user=people.deputy.user, expires_at=expires, by=people.insider
-        )[0]
+        return make_personal_link(congress=people.town, user=people.deputy.user, expires_at=expires, by=people.insider)[
+            0
+        ]
 
     status, first = feed(people.deputy), card()
     assert status() == 200
-    actions.revoke_personal_link(link=first, by=people.insider)
+    revoke_personal_link(link=first, by=people.insider)
     assert status() == 404
     card()
     status = feed(people.deputy)
@@ -144,5 +146,5 @@ def test_a_teller_reads_the_results_of_their_own_vote_until_the_meeting_is_over(
 def test_a_former_deputy_cannot_answer_an_old_invitation(people):
     invited = make_activity(people.insider, days=9).attendances.get(mandate=people.deputy_mandate)
     assert allowed(people.deputy, ANSWER, invited)
-    actions.end_mandate(mandate=people.deputy_mandate, ended_on=timezone.localdate(), reason="调离", by=people.insider)
+    end_mandate(mandate=people.deputy_mandate, ended_on=timezone.localdate(), reason="调离", by=people.insider)
     assert not allowed(people.deputy, ANSWER, invited)

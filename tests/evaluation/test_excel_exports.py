@@ -12,14 +12,14 @@ from django.urls import reverse
 from django.utils.timezone import localdate, make_aware
 from openpyxl import load_workbook
 
-from evaluation.base.roster.actions import make_personal_link
+from evaluation.base.roster.actions.accounts import make_personal_link
 from evaluation.base.roster.models import Membership, UploadedTable
 from evaluation.base.roster.presenters.preview import SHOWN
 from evaluation.cycle.archive.models import Paper
-from evaluation.cycle.meeting.actions import create_meeting
+from evaluation.cycle.meeting.actions.prepare import create_meeting
 from evaluation.cycle.meeting.models import AgendaItem, Attendee
 from evaluation.cycle.opinion.actions import add_opinion
-from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.result.models import GradeCount, Result
 from evaluation.cycle.result.presenters.result import totals_of
 from tests.factories import make_assessment, make_plan, open_report, released

@@ -10,15 +10,18 @@ from django.utils import timezone
 from evaluation.base.core.forms.scans import ScannedFile
 from evaluation.base.core.models import AuditEvent, Job, Recording, Scan, Todo
 from evaluation.base.core.recording import recording
-from evaluation.cycle.archive.actions import file_papers, seal_bundle, upload_final
+from evaluation.cycle.archive.actions.filing import file_papers
+from evaluation.cycle.archive.actions.final_versions import upload_final
+from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
 from evaluation.cycle.archive.models import FinalVersion, Paper, UpwardReport
 from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.plan.actions import record_paper_stages, replace_assessment
+from evaluation.cycle.plan.actions.assessments import replace_assessment
+from evaluation.cycle.plan.actions.editing import record_paper_stages
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import schedule_of
-from evaluation.cycle.rectification import actions as rectification
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.papers.items import rectify_plan
 from evaluation.cycle.report.actions import save_draft
@@ -87,7 +90,7 @@ def test_a_corrected_tally_names_what_stood_on_the_poor_result(people, clerk):
     today = timezone.localdate()
     sheet = signed_sheet([ours, other], best=3, announced_at_meeting=True, notified_on=today)
     tally = record_held_meeting(plan=plan, sheet=sheet, by=people.insider)
-    items = [rectification.add_item(assessment=about, problem="走访偏少", by=people.insider) for about in (ours, other)]
+    items = [add_item(assessment=about, problem="走访偏少", by=people.insider) for about in (ours, other)]
     record_talk(result=ours.result, day=today, talked_by="牛副主任", summary="指出了不足", by=people.insider)
     address = reverse("correct_tally", args=[tally.meeting.code])
     figures = {f"{ours.code}-0": 26, f"{ours.code}-1": 3, "reason": "两行录反", "fault": "sheet"}
@@ -151,7 +154,7 @@ def test_a_ledger_is_questioned_and_its_words_and_days_are_corrected_in_place(pe
 def test_a_deleted_item_leaves_to_dos_and_filed_drafts_unless_others_rely_on_it(people, clerk):
     about = make_assessment(make_plan(people.town), people.deputy_mandate)
     by = recording(people.insider, on=date(2026, 12, 2), scans=[SCAN])
-    item = rectification.add_item(assessment=about, problem="走访偏少", by=by)
+    item = add_item(assessment=about, problem="走访偏少", by=by)
     file_papers(plan=about.plan, by=people.insider, pdf=False)
     page, delete = reverse("item", args=[item.code]), reverse("delete_item", args=[item.code])
     opinion = Opinion.objects.create(assessment=about, channel="web", heard_on=date(2026, 11, 2), text="走访偏少")

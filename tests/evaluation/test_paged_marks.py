@@ -4,13 +4,14 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.cycle.meeting.actions import create_meeting
+from evaluation.cycle.meeting.actions.prepare import create_meeting
 from evaluation.cycle.meeting.models import Attendee, Meeting
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.rectification.actions import add_item, hand_in_item, plan_item
+from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.models import Item
 from evaluation.outcomes.public.models import Profile
-from evaluation.work.duty.actions import record_sentence
+from evaluation.work.duty.actions.attendance import record_sentence
 from evaluation.work.duty.tables import TickTable
 from tests.factories import make_activity, make_assessment, make_plan
 from tests.people import sign_in

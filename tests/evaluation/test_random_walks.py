@@ -13,7 +13,7 @@ from django.db.models import Model
 from evaluation.base.core.transitions import allowed
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.states import PlanState
-from evaluation.cycle.rectification.actions import carry_over_items
+from evaluation.cycle.rectification.actions.lists import carry_over_items
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.states import ItemState
 from evaluation.cycle.rectification.transitions import CARRY_OVER

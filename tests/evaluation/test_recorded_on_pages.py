@@ -13,12 +13,12 @@ from evaluation.base.core.models import Notice, Recording
 from evaluation.base.core.recording import recording, recordings_of
 from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.work.duty.actions import record_sentence
+from evaluation.work.duty.actions.attendance import record_sentence
 from evaluation.work.duty.models import DutyYear, Record
 from evaluation.work.library.actions import add_text
-from evaluation.work.station.actions import new_slip
+from evaluation.work.station.actions.concerns import new_slip
 from evaluation.work.station.models import Concern
-from evaluation.work.suggestion import actions as suggesting
+from evaluation.work.suggestion.actions import departments, office, raisers
 from evaluation.work.suggestion.models import Suggestion
 from tests import factories
 from tests.people import join, make_user, sign_in
@@ -78,7 +78,7 @@ def test_a_paper_suggestion_is_one_form_and_is_handled_on_its_real_days(people, 
     move("hand-over", "2026-03-10", lead=unit.department_id)
     assert "/do/receive/" in get(people.insider, "suggestion", case.code).text
     move("receive", "2026-03-11")
-    suggesting.answer(
+    departments.answer(
         suggestion=case, text="将更换", contact="路平", promise="更换", due_on=date(2026, 6, 1),
         by=recording(people.insider, on=date(2026, 4, 1)),
     )  # fmt: skip
@@ -96,7 +96,7 @@ def test_a_paper_suggestion_is_one_form_and_is_handled_on_its_real_days(people, 
     reads = [people.deputy, unit, people.other_deputy, people.presidium]
     statuses = [get(by, "recording_scan", sheet.code, sheet.scans.get().pk).status_code for by in reads]
     assert statuses == [200, 200, 404, 404]
-    suggesting.confine(suggestion=case, is_confidential=False, by=people.insider)
+    office.confine(suggestion=case, is_confidential=False, by=people.insider)
     assert [get(people.other_deputy, "recording", entry.code).status_code for entry in (sheet, rating)] == [200, 404]
 
 
@@ -112,7 +112,7 @@ def test_a_returned_paper_comes_back_and_other_drafts_stay_closed(people, post):
     assert (case.state, case.clock_from, case.signers.count()) == ("submitted", date(2027, 1, 8), 2)
 
     draft = factories.make_suggestion(people.deputy, people.other_mandate)
-    suggesting.sign(suggestion=draft, by=recording(people.insider, on=timezone.localdate()))
+    raisers.sign(suggestion=draft, by=recording(people.insider, on=timezone.localdate()))
     second = join(make_user("fuzhuren", "傅竹"), people.town, Role.ORGANISER)
     assert get(second, "suggestion", draft.code).status_code == 404
     assert set(listed_for(second)) == set(recordings_of(case))
@@ -130,9 +130,9 @@ def test_a_paper_that_the_clerk_signed_or_with_an_unknown_name_is_refused_whole(
 @pytest.mark.slow
 def test_a_unit_that_gave_it_back_sees_its_entry_but_no_scan(people, post):
     unit = factories.make_department(people.insider)
-    case = suggesting.submit(suggestion=factories.make_suggestion(people.deputy), by=people.deputy)
-    suggesting.accept(suggestion=case, series="三次会议", number=1, is_confidential=True, by=people.insider)
-    suggesting.hand_over(suggestion=case, lead=unit.department, by=people.insider)
+    case = raisers.submit(suggestion=factories.make_suggestion(people.deputy), by=people.deputy)
+    office.accept(suggestion=case, series="三次会议", number=1, is_confidential=True, by=people.insider)
+    office.hand_over(suggestion=case, lead=unit.department, by=people.insider)
     post("move_suggestion", case.code, "give-back", on="2027-02-10", reason="不归我局", recorded_scans=scan())
     entry = Recording.objects.get()
     assert case.steps.last().words == f"{unit.department.name}：不归我局"

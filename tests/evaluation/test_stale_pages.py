@@ -15,9 +15,10 @@ from documents.forms.merging import controls_of, merge, proposed, shown_by
 from documents.forms.stale_pages import TOKEN, MergeStalePages
 from evaluation.base.core.models import AuditEvent
 from evaluation.base.roster.models import Congress, Deputy
-from evaluation.cycle.meeting.actions import create_meeting, set_agenda
-from evaluation.cycle.rectification.actions import add_item, plan_item
-from evaluation.work.suggestion.actions import submit
+from evaluation.cycle.meeting.actions.prepare import create_meeting, set_agenda
+from evaluation.cycle.rectification.actions.items import plan_item
+from evaluation.cycle.rectification.actions.lists import add_item
+from evaluation.work.suggestion.actions.raisers import submit
 from evaluation.work.suggestion.states import Supervision
 from tests.architecture.permissions import archive
 from tests.factories import hand_over, make_assessment, make_department, make_plan, make_suggestion

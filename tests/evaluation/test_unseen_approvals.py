@@ -9,13 +9,15 @@ from django.utils import timezone
 from documents.forms.stale_pages import TOKEN
 from evaluation.cycle.archive.models import LetterNumber
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.rectification import actions as rectifying
+from evaluation.cycle.rectification.actions.deciding import approve_item
+from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item, return_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.report import actions as reporting
 from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal
 from evaluation.outcomes.points.actions import draw_up_table
 from evaluation.outcomes.points.schemes import presets
 from evaluation.work.duty.models import Attendance, Record, WorkPlan
-from evaluation.work.suggestion.actions import submit
+from evaluation.work.suggestion.actions.raisers import submit
 from evaluation.work.suggestion.models import Suggestion
 from tests.architecture.permissions import archive, duty
 from tests.factories import make_activity, make_assessment, make_plan, make_result, make_suggestion, open_report
@@ -35,13 +37,13 @@ def item(people):
     """One that the deputy proposes, with its measure."""
     about = make_assessment(make_plan(people.town), people.deputy_mandate)
     make_result(about, ("优秀", 20), due=30, grade="优秀", state="acknowledged", notified_at=timezone.now())
-    return propose(people, rectifying.add_item(assessment=about, source="self", problem="走访偏少", by=people.deputy))
+    return propose(people, add_item(assessment=about, source="self", problem="走访偏少", by=people.deputy))
 
 
 def propose(people, item, measure="每周走访两次", days=20):
     item.refresh_from_db()
     proposal = {"measure": measure, "responsible": "唐小溪", "due_on": timezone.localdate() + timedelta(days=days)}
-    rectifying.plan_item(item=item, **proposal, lock_version=item.lock_version, by=people.deputy)
+    plan_item(item=item, **proposal, lock_version=item.lock_version, by=people.deputy)
     return item
 
 
@@ -70,7 +72,7 @@ def test_a_measure_that_changed_is_shown_before_it_is_approved(people, clerk, it
 
 def test_a_draft_that_is_restored_on_a_longer_sheet_approves_no_new_row_unasked(people, clerk, item):
     old_token = approving(clerk, item, "sheet")[TOKEN]
-    later = rectifying.add_item(assessment=item.assessment, source="self", problem="发言偏少", by=people.deputy)
+    later = add_item(assessment=item.assessment, source="self", problem="发言偏少", by=people.deputy)
     refused = approving(clerk, item, "sheet").enter(TOKEN, *old_token).press()
     assert (refused.status, "本页新增" in refused.refusal, stored(later).is_proposal) == (409, True, True)
     assert (refused.press().status, stored(later).is_proposal) == (302, False)
@@ -78,20 +80,20 @@ def test_a_draft_that_is_restored_on_a_longer_sheet_approves_no_new_row_unasked(
 
 def test_a_row_that_came_later_is_left_alone(people, clerk, item):
     tab = approving(clerk, item, "sheet")
-    later = rectifying.add_item(assessment=item.assessment, source="self", problem="发言偏少", by=people.deputy)
+    later = add_item(assessment=item.assessment, source="self", problem="发言偏少", by=people.deputy)
     assert (tab.press().status, stored(item).is_proposal, stored(later).is_proposal) == (302, False, True)
 
 
 @pytest.mark.parametrize("page", ["item", "several"])
 def test_an_item_that_was_submitted_anew_is_not_signed_off(people, clerk, item, page):
-    rectifying.approve_item(item=item, by=people.insider)
-    rectifying.hand_in_item(item=item, text="已走访十户", by=people.deputy)
+    approve_item(item=item, by=people.insider)
+    hand_in_item(item=item, text="已走访十户", by=people.deputy)
     if page == "item":
         tab, button = Tab(clerk, reverse("item", args=[item.code]), "words-words"), "销号"
     else:
         tab, button = Tab(clerk, reverse("sign_off_items"), "item").enter("item", item.code), ""
-    rectifying.return_item(item=item, remarks="请附记录", by=people.insider)
-    rectifying.hand_in_item(item=item, text="没有记录", by=people.deputy)
+    return_item(item=item, remarks="请附记录", by=people.insider)
+    hand_in_item(item=item, text="没有记录", by=people.deputy)
     refused = tab.press(button)
     assert (refused.status, "没有记录" in refused.text, stored(item).state) == (409, True, "handed_in")
     assert (refused.press(button).status, stored(item).state) == (302, "closed")

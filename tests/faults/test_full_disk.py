@@ -18,7 +18,8 @@ from evaluation.base.cases.models import Step
 from evaluation.base.core.lists import long_exports as long_lists
 from evaluation.base.core.models import Job
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.rectification.actions import add_item, plan_item
+from evaluation.cycle.rectification.actions.items import plan_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 from workflows.jobs.run import run_due

@@ -6,8 +6,8 @@ from datetime import date
 import pytest
 
 from documents.papers import render
-from evaluation.cycle.plan.actions import create_plan
 from evaluation.cycle.plan.actions.bare_names import TypedName
+from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.ballots.known_rules import KNOWN
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.scheme import implementation_plan

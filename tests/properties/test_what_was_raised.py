@@ -11,13 +11,15 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.archive.catalogue import find
 from evaluation.cycle.archive.papers.year import presidium_report
-from evaluation.cycle.meeting.actions import add_remark
+from evaluation.cycle.meeting.actions.run_sheet import add_remark
 from evaluation.cycle.opinion.actions import add_opinion, make_poster, post_opinion
 from evaluation.cycle.plan.models import Assessment
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.deciding import decide_problem
+from evaluation.cycle.rectification.actions.items import end_item, finish_item, hand_in_item, plan_item, sign_off_item
+from evaluation.cycle.rectification.actions.lists import add_item, carry_over_items
 from evaluation.cycle.rectification.overview import by_year
 from evaluation.cycle.rectification.problems.account import account_of
 from evaluation.cycle.result.letters import letters_of
@@ -101,19 +103,19 @@ def is_followed(thing, chance, by):
     thing.wording = thing.wording.replace("转述", chance.choice(["转述", "问题"]))
     raised = {"assessment": thing.about, "raised": origin, "problem": thing.wording, "by": by}
     if thing.end == "declined":
-        actions.decide_problem(**raised, reason="查无此事")
+        decide_problem(**raised, reason="查无此事")
         return
-    item = actions.add_item(**raised)
+    item = add_item(**raised)
     if thing.end != "listed":
         due_on = timezone.localdate() + timedelta(days=-5 if thing.end == "late" else 30)
         measure = {"measure": "联系办理", "responsible": "本人", "due_on": due_on, "lock_version": item.lock_version}
-        item = actions.plan_item(item=item, by=by, **measure)
+        item = plan_item(item=item, by=by, **measure)
     if thing.end == "dropped":
-        actions.end_item(item=item, reason="情况已有变化", by=by)
+        end_item(item=item, reason="情况已有变化", by=by)
     elif thing.end == "done" and item.needs_sign_off:
-        actions.sign_off_item(item=actions.hand_in_item(item=item, text="已办好", by=by), by=by)
+        sign_off_item(item=hand_in_item(item=item, text="已办好", by=by), by=by)
     elif thing.end == "done":
-        actions.finish_item(item=item, by=by)
+        finish_item(item=item, by=by)
 
 
 def hands_over(about, things, by):
@@ -224,7 +226,7 @@ def test_each_thing_is_in_one_state_and_everything_agrees_on_what_is_open(people
 
     # next year one of the two reports again
     following = make_assessment(make_plan(people.town, year=plan.year + 1, sign_off=sign_off), people.deputy_mandate)
-    actions.carry_over_items(assessments=[following], by=by)
+    carry_over_items(assessments=[following], by=by)
     check_what_is_open(signed_in(by), by, problems)
     earlier = presidium_report(following.plan).earlier
     assert (earlier.counts.still_open if earlier else 0) == still_open

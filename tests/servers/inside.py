@@ -76,7 +76,7 @@ def proxy_forgets() -> None:
 def broken_upgrade_is_undone() -> None:
     """The new version listens on its port, but never becomes ready."""
     good = Path("/opt/duty").readlink()
-    with Path(SOURCE, "workflows/health/signs.py").open("a") as health:
+    with Path(SOURCE, "workflows/health.py").open("a") as health:
         health.write("LEAST_FREE = 2**80\n")
     with asked_meanwhile():
         output = run("duty", "upgrade", SOURCE, fails=True)

@@ -6,7 +6,7 @@ from datetime import date
 from django.test import Client
 
 from evaluation.base.roster.models import Congress, Deputy, Membership, Term
-from evaluation.base.roster.saving import mark_namesakes
+from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.base.roster.states import GroupRole, Level, Role
 from tests.people import PASSWORD, join, make_deputy, make_user, sign_in
 from tests.simulation import model

@@ -16,13 +16,19 @@ from documents.papers import render
 from evaluation.base.core.calendar import SHANGHAI
 from evaluation.base.roster.models import Congress, Term
 from evaluation.base.roster.states import Role
-from evaluation.cycle.archive.actions import file_papers, seal_bundle
+from evaluation.cycle.archive.actions.filing import file_papers
+from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
 from evaluation.cycle.archive.catalogue import entries
-from evaluation.cycle.meeting import actions as meetings
+from evaluation.cycle.meeting.actions.attendees import fill_attendees, invite_attendees
+from evaluation.cycle.meeting.actions.prepare import create_meeting, make_ready, set_agenda
 from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.plan import actions as plans
+from evaluation.cycle.plan.actions.assessments import defer_assessment
 from evaluation.cycle.plan.actions.bare_names import TypedName
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.editing import add_step, edit_plan, record_paper_stages
+from evaluation.cycle.plan.actions.publishing import publish_plan, record_approval
 from evaluation.cycle.plan.ballots.known_rules import KNOWN
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.on_paper import possible_on_paper
@@ -121,7 +127,7 @@ class Office:
                 page = reverse("revise_meeting", args=[self.meeting.code])
                 confirming(self.clerk, page, self._one_page(record.invited))
             else:
-                meetings.set_agenda(meeting=self.meeting, assessments=self._listed(record.invited), by=self.by)
+                set_agenda(meeting=self.meeting, assessments=self._listed(record.invited), by=self.by)
         self._print((*OF_THE_PLAN, *FOR_THE_HALL))
 
     def _voters(self) -> list[str]:
@@ -151,7 +157,7 @@ class Office:
             plan = start_review(congress=self.congress, scheme=scheme, names=names, meeting_on=HELD_ON, by=by)
         else:
             scheme = "town" if case.level == "town" else "county"
-            plan = plans.create_plan(congress=self.congress, scheme=scheme, year=HELD_ON.year, by=by)
+            plan = create_plan(congress=self.congress, scheme=scheme, year=HELD_ON.year, by=by)
             rules["reporting_level"] = [record.level]
             if case.told == "private" and scheme == "county":
                 rules["stages"] = ["feedback"]
@@ -163,35 +169,33 @@ class Office:
         plan = self._edit(plan, {"evaluators": case.voters})
         if case.business == "yearly":
             mandates = [make_deputy(self.congress, self.term, name, level=record.level) for name in record.invited]
-            plans.choose_deputies(plan=plan, mandates=mandates, by=by)
+            choose_deputies(plan=plan, mandates=mandates, by=by)
         body = "主席团会议" if case.level == "town" else "主任会议"
-        plans.record_approval(plan=plan, body=body, decided_on=PRINTED_ON, by=by)
-        return plans.publish_plan(plan=plan, by=by)
+        record_approval(plan=plan, body=body, decided_on=PRINTED_ON, by=by)
+        return publish_plan(plan=plan, by=by)
 
     def _version(self) -> dict[str, int]:
         return {"lock_version": Plan.objects.get().lock_version}
 
     def _edit(self, plan: Plan, rules: dict[str, object]) -> Plan:
         parameters = {key: {"value": value, "basis": ""} for key, value in rules.items()}
-        return plans.edit_plan(plan=plan, parameters=parameters, by=self.by, **self._version())
+        return edit_plan(plan=plan, parameters=parameters, by=self.by, **self._version())
 
     def _listed(self, names: list[str]) -> list:
         known = {about.subject.name: about for about in Plan.objects.get().assessments.all()}
         return [known[name] for name in names]
 
     def _convene(self, plan: Plan, names: list[str]) -> None:
-        meeting = meetings.create_meeting(
+        meeting = create_meeting(
             plan=plan, title=self.record.title, place=facts.PLACE, host_name=facts.HOST,
             starts_at=datetime.combine(HELD_ON, time(9), SHANGHAI), by=self.by,
         )  # fmt: skip
-        meetings.set_agenda(meeting=meeting, assessments=self._listed(names), by=self.by)
-        meetings.invite_attendees(
-            meeting=meeting, people=[Invitee(name, votes=True) for name in self._voters()], by=self.by
-        )
+        set_agenda(meeting=meeting, assessments=self._listed(names), by=self.by)
+        invite_attendees(meeting=meeting, people=[Invitee(name, votes=True) for name in self._voters()], by=self.by)
         if self.case.has_guest:
-            meetings.invite_attendees(meeting=meeting, people=[Invitee("柏青山")], by=self.by)
-        meetings.fill_attendees(meeting=meeting, by=self.by)
-        meetings.make_ready(meeting=meeting, by=self.by)
+            invite_attendees(meeting=meeting, people=[Invitee("柏青山")], by=self.by)
+        fill_attendees(meeting=meeting, by=self.by)
+        make_ready(meeting=meeting, by=self.by)
 
     def _print(self, kinds: tuple[str, ...], *, counted: bool = False) -> None:
         plan = Plan.objects.get()
@@ -206,7 +210,7 @@ class Office:
         """The further box is counted first, so that the first hall can announce. A wrong tally is the last one's."""
         record = self.record
         if record.absent and (self.case.has_poll or self.case.business != "single"):
-            plans.defer_assessment(assessment=self._listed([record.absent])[0], reason="因故请假", by=self.by)
+            defer_assessment(assessment=self._listed([record.absent])[0], reason="因故请假", by=self.by)
         for box in record.boxes[1:]:
             self._tally(self._add(box, group=box.name, voters=box.heads.due), box)
         if self.case.has_poll:
@@ -286,9 +290,9 @@ class Office:
             stages = possible_on_paper(rules_of(plan), plan.process)
             at = stages.index("meeting")
             days = dict.fromkeys(stages[:at], PRINTED_ON) | dict.fromkeys(stages[at + 1 :], TOLD_ON)
-            plan = plans.record_paper_stages(plan=plan, on_paper=days, by=self.by)
+            plan = record_paper_stages(plan=plan, on_paper=days, by=self.by)
         for step in plan.steps.filter(stage__in=("feedback", "archive", "reporting"), is_taken=False):
-            plans.add_step(plan=plan, name=step.name, by=self.by)
+            add_step(plan=plan, name=step.name, by=self.by)
         if plan.is_review and self.case.is_sealed:  # sealing waits for a further rating, or the decision against it
             rated = ratings_of(list(plan.assessments.filter(result__isnull=False)))
             failed = [each.first for each in rated if each.needs_another]

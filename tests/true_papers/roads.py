@@ -15,21 +15,27 @@ from evaluation.base.core.models import Todo
 from evaluation.base.core.recording import in_person, recording
 from evaluation.base.roster.models import Congress, DeputyGroup, Membership, Term
 from evaluation.base.roster.states import GroupRole, Role
-from evaluation.cycle.archive.actions import report_upward, seal_bundle
+from evaluation.cycle.archive.actions.seal_bundle import report_upward, seal_bundle
 from evaluation.cycle.archive.catalogue import entries, of_meeting
-from evaluation.cycle.meeting import actions as meetings
 from evaluation.cycle.meeting.actions.add_vote import add_vote
+from evaluation.cycle.meeting.actions.prepare import create_meeting, set_agenda
 from evaluation.cycle.meeting.models import Fault, Meeting
 from evaluation.cycle.meeting.recorded import proposed_title
 from evaluation.cycle.opinion import actions as opinions
-from evaluation.cycle.plan import actions as plans
 from evaluation.cycle.plan.actions.bare_names import TypedName
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.editing import edit_plan
+from evaluation.cycle.plan.actions.publishing import publish_plan, record_approval
 from evaluation.cycle.plan.forms.ballot import ChosenBallot
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.papers.registry import Entry
 from evaluation.cycle.plan.papers.scheme import approving_body
 from evaluation.cycle.plan.queries import rules_of
-from evaluation.cycle.rectification import actions as items
+from evaluation.cycle.rectification.actions.deciding import approve_item
+from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item, sign_off_item
+from evaluation.cycle.rectification.actions.lists import add_item, close_list
+from evaluation.cycle.rectification.actions.mistakes import delete_item
 from evaluation.cycle.rectification.signers import signers_of
 from evaluation.cycle.report import actions as reports
 from evaluation.cycle.report.models import DutyReport
@@ -114,11 +120,9 @@ class Afterwards:
     def _evaluate(self) -> None:
         story = self.story
         self.plan = self._draft_of_year() if story.scheme in {"town", "county"} else self._draft_of_review()
-        plans.record_approval(
-            plan=self.plan, body=approving_body(self.plan), decided_on=story.launched_on, by=self.clerk
-        )
+        record_approval(plan=self.plan, body=approving_body(self.plan), decided_on=story.launched_on, by=self.clerk)
         launched = {"deployment": story.launched_on}  # at the office's own meeting, with its own notice
-        self.plan = plans.publish_plan(plan=self.plan, on_paper=launched, by=self.clerk)
+        self.plan = publish_plan(plan=self.plan, on_paper=launched, by=self.clerk)
         if story.heard_on:
             self.collect()
         self._hand_in()
@@ -159,10 +163,10 @@ class Afterwards:
                 other.prior_reports.create(year=ENTERED_ON.year - 1)
         for mandate in mandates:
             self.enrol(mandate, Role.DEPUTY)
-        plan = plans.create_plan(congress=congress, scheme=story.scheme, year=ENTERED_ON.year, by=self.clerk)
+        plan = create_plan(congress=congress, scheme=story.scheme, year=ENTERED_ON.year, by=self.clerk)
         rules = {key: {"value": value, "basis": ""} for key, value in story.rules.items()}
-        plan = plans.edit_plan(plan=plan, parameters=rules, lock_version=plan.lock_version, by=self.clerk)
-        plans.choose_deputies(plan=plan, mandates=mandates, by=self.clerk)
+        plan = edit_plan(plan=plan, parameters=rules, lock_version=plan.lock_version, by=self.clerk)
+        choose_deputies(plan=plan, mandates=mandates, by=self.clerk)
         return plan
 
     def _draft_of_review(self) -> Plan:
@@ -225,11 +229,11 @@ class Afterwards:
 
     def _convene(self, vote: Vote) -> Meeting:
         group, listed = self.groups.get(vote.group), [self.about(name) for name in vote.rows]
-        meeting = meetings.create_meeting(
+        meeting = create_meeting(
             plan=self.plan, title=proposed_title(self.plan, group), place=PLACE, host_name=HOST, group=group,
             starts_at=datetime.combine(vote.day, HOUR, SHANGHAI), by=self.clerk,
         )  # fmt: skip
-        meetings.set_agenda(meeting=meeting, assessments=listed, by=self.clerk)
+        set_agenda(meeting=meeting, assessments=listed, by=self.clerk)
         return meeting
 
     def hold(self, vote: Vote) -> None:
@@ -256,24 +260,24 @@ class Afterwards:
         for subject in story.subjects:
             about = self.about(subject.name)
             by, raised = self.as_reviewer(about, day), about.opinions.get(is_problem=True, state="kept")
-            listed = [items.add_item(assessment=about, problem=subject.problem, raised=raised, by=by)]
-            listed += [items.add_item(assessment=about, problem=own, source="self", by=by) for own in subject.found]
+            listed = [add_item(assessment=about, problem=subject.problem, raised=raised, by=by)]
+            listed += [add_item(assessment=about, problem=own, source="self", by=by) for own in subject.found]
             for item in listed:
-                planned = items.plan_item(
+                planned = plan_item(
                     item=item, measure="每月跟进一次", responsible=subject.name, due_on=story.measures_due,
                     lock_version=item.lock_version, by=self.as_subject(about, day),
                 )  # fmt: skip
                 if planned.awaits_approval:
-                    items.approve_item(item=planned, by=in_person(by))
+                    approve_item(item=planned, by=in_person(by))
 
     def _carry_out(self) -> None:
         day = self.story.done_on
         self.go_to(day)
         for about in self.plan.assessments.all():
             for item in about.items.all():
-                items.hand_in_item(item=item, text="措施已经落实。", by=self.as_subject(about, day))
-                items.sign_off_item(item=item, by=self.as_signer(about, day))
-            items.close_list(assessment=about, by=self.as_reviewer(about, day))
+                hand_in_item(item=item, text="措施已经落实。", by=self.as_subject(about, day))
+                sign_off_item(item=item, by=self.as_signer(about, day))
+            close_list(assessment=about, by=self.as_reviewer(about, day))
 
     def _rate_again(self, vote: Vote) -> None:
         meeting = rate_again(
@@ -365,7 +369,7 @@ class WithSlips(Afterwards):
 
     def plan_measures(self) -> None:
         about = self.about(self.story.subjects[0].name)
-        items.delete_item(item=items.add_item(assessment=about, problem=TEST_ENTRY, by=self.clerk), by=self.clerk)
+        delete_item(item=add_item(assessment=about, problem=TEST_ENTRY, by=self.clerk), by=self.clerk)
         super().plan_measures()
 
 

@@ -16,6 +16,8 @@ import django
 import pytest
 import time_machine
 
+from evaluation.base.core.installation.schema import lacks_migrations
+
 django.setup()
 
 from django.conf import settings
@@ -39,8 +41,8 @@ from evaluation.base.core.models import AuditEvent, Notice
 from evaluation.base.roster.models import Membership, User
 from evaluation.cycle.archive.models import Bundle, OwnTemplate, UpwardReport
 from evaluation.cycle.archive.style.templating import render_own
-from evaluation.cycle.meeting.actions import OfficerPin
 from evaluation.cycle.meeting.actions.roll import organiser
+from evaluation.cycle.meeting.actions.vote_steps import OfficerPin
 from evaluation.cycle.meeting.queries import poll_of
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.rectification.models import Item
@@ -80,7 +82,7 @@ def years(known, clock):
         with only_program(settings.DATA_DIR, otherwise=""), pytest.raises(CommandError, match="still runs"):
             Migrate().run_from_argv(["manage.py", "migrate", "--traceback"])
     said = migrate()
-    assert not transfer.lacks_migrations("default")
+    assert not lacks_migrations("default")
     compare(before, read_tables())
     assert office._files().items() >= files.items()
     assert transfer.referenced_files() <= set(backup.stored_files())

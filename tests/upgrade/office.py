@@ -10,6 +10,8 @@ from random import Random
 import django
 import time_machine
 
+from evaluation.base.core.installation.schema import lacks_migrations
+
 django.setup()
 
 from django.conf import settings
@@ -60,7 +62,7 @@ def upgrade(folder):
 def migrate():
     before = read_tables()
     call_command("migrate", verbosity=0, interactive=False, skip_checks=True)
-    assert not transfer.lacks_migrations("default")
+    assert not lacks_migrations("default")
     after = read_tables()
     lost = "\n".join(losses(before, after))
     assert not lost, f"{lost}\nIf that is meant, give the reason in CHANGED of tests/upgrade/rows.py."

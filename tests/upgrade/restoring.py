@@ -9,6 +9,8 @@ from pathlib import Path
 import django
 import pytest
 
+from evaluation.base.core.installation.schema import lacks_migrations
+
 django.setup()
 
 from django.core.management import CommandError, call_command
@@ -28,7 +30,7 @@ def restore(release, database):
     gc.disable()
     sys.stdin, said = StringIO((release / "backup.txt").read_text()), StringIO()
     call_command("restore", release / f"backup-{database}.age", stdout=said)
-    assert not transfer.lacks_migrations("default")
+    assert not lacks_migrations("default")
     assert transfer.referenced_files() <= set(backup.stored_files())
     assert running_cycle(Plan.objects.get())
     assert ReportVersion.objects.earliest("pk").text

@@ -11,16 +11,17 @@ from django.utils import timezone
 from documents.bundle.verify import verify as verify_bundle
 from evaluation.base.core.models import Todo
 from evaluation.base.core.transitions import allowed
-from evaluation.base.roster.actions import add_deputy, correct_term, take_back_term
+from evaluation.base.roster.actions.congress import correct_term, take_back_term
+from evaluation.base.roster.actions.mandates import add_deputy
 from evaluation.base.roster.models import Mandate, Membership, Term, User
 from evaluation.base.roster.states import Role
-from evaluation.cycle.archive.actions import correct_bundle
+from evaluation.cycle.archive.actions.seal_bundle import correct_bundle
 from evaluation.cycle.archive.queries import current_bundle
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.queries import poll_of
 from evaluation.cycle.meeting.recorded import tally_of
-from evaluation.cycle.plan.actions import add_assessment, remove_assessment
-from evaluation.cycle.plan.actions.taking_back import delete_plan
+from evaluation.cycle.plan.actions.assessments import add_assessment, remove_assessment
+from evaluation.cycle.plan.actions.ending import delete_plan
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.plan.todos import period_of

@@ -23,20 +23,22 @@ from evaluation.base.core.todos import todos_in
 from evaluation.base.roster.actions.table_imports import undo_table_import
 from evaluation.base.roster.models import Membership, TableImport
 from evaluation.base.roster.states import Role
-from evaluation.cycle.archive.actions import file_papers, report_upward, seal_bundle
+from evaluation.cycle.archive.actions.filing import file_papers
+from evaluation.cycle.archive.actions.seal_bundle import report_upward, seal_bundle
 from evaluation.cycle.archive.comparing.outdated import compare_copy
 from evaluation.cycle.archive.filing.finals import current_final
 from evaluation.cycle.archive.models import KeptCopy, OwnTemplate
 from evaluation.cycle.archive.style.templating import render_own
-from evaluation.cycle.meeting.actions import OfficerPin, certify_vote, count_vote, do_step, end_vote
+from evaluation.cycle.meeting.actions.run_sheet import do_step
+from evaluation.cycle.meeting.actions.vote_steps import OfficerPin, certify_vote, count_vote, end_vote
 from evaluation.cycle.meeting.models import Meeting, Remark
 from evaluation.cycle.meeting.queries import open_step, poll_of
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import counted_opinions, released, waiting
-from evaluation.cycle.plan.actions import add_step
+from evaluation.cycle.plan.actions.editing import add_step
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.todos import period_of
-from evaluation.cycle.rectification.actions import hand_in_item, sign_off_item
+from evaluation.cycle.rectification.actions.items import hand_in_item, sign_off_item
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.queries import open_items, overdue
 from evaluation.cycle.report.models import ReportOriginal, ReportVersion

@@ -15,7 +15,7 @@ from voting.actions.count_poll import count_poll
 from voting.actions.end_casting import destroy_surplus
 from voting.actions.enrol_officer import enrol_officer
 from voting.actions.open_poll import open_poll
-from voting.actions.prepare_poll import prepare_poll
+from voting.actions.preparing import prepare_poll
 from voting.actions.print_slips import confirm_batch, print_slips
 from voting.actions.update_roll import hand_out_ballots, update_roll
 from voting.codes import new_tracker

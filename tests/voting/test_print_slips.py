@@ -7,7 +7,7 @@ from django.db import IntegrityError, connection, transaction
 
 from tests.voting.hall import GRADES, ORGANISER, Hall, make_poll
 from voting.actions.open_poll import open_poll
-from voting.actions.prepare_poll import prepare_poll, revise_poll
+from voting.actions.preparing import prepare_poll, revise_poll
 from voting.actions.print_slips import confirm_batch, print_slips, void_batch
 from voting.actions.update_roll import update_roll
 from voting.codes import ALPHABET, SECRET_LENGTH, grouped, normalise, public_key

@@ -9,7 +9,7 @@ from django.db import IntegrityError, transaction
 from tests.voting.hall import ORGANISER, Hall, voted
 from voting.actions.certify_poll import announce_result, certify_poll, keep_result_private
 from voting.actions.count_poll import count_poll
-from voting.actions.prepare_poll import new_round
+from voting.actions.preparing import new_round
 from voting.actions.print_slips import confirm_batch, print_slips
 from voting.actions.void_poll import void_poll
 from voting.discrepancies import describe

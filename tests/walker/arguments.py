@@ -11,21 +11,59 @@ from django.utils import timezone
 
 from documents.finals import Upload
 from documents.templates import default_file
-from evaluation.base.roster import actions as roster
+from evaluation.base.roster.actions.accounts import grant_role, make_personal_link
+from evaluation.base.roster.actions.congress import create_congress, open_term, set_office
+from evaluation.base.roster.actions.enrol import Contact, add_departments
+from evaluation.base.roster.actions.importing import import_roster
+from evaluation.base.roster.actions.listed import choose_voters
 from evaluation.base.roster.importing.read_for import read_for
 from evaluation.base.roster.models import Mandate, User, VoterRep
 from evaluation.base.table_reader.records import read_records
-from evaluation.cycle.archive import actions as archive
+from evaluation.cycle.archive.actions.filing import file_paper
+from evaluation.cycle.archive.actions.final_versions import store_final, withdraw_final
+from evaluation.cycle.archive.actions.issue_letter import issue_letter, prepare_letter, withdraw_letter
+from evaluation.cycle.archive.actions.supplements import file_supplement
+from evaluation.cycle.archive.actions.wording import take_template, type_sections
 from evaluation.cycle.archive.bundles.attachments import Attachment
-from evaluation.cycle.meeting import actions as meeting
+from evaluation.cycle.meeting.actions.add_vote import add_vote
+from evaluation.cycle.meeting.actions.attendees import (
+    SheetRow,
+    admit_voter,
+    change_namesakes,
+    invite_attendees,
+    resolve_namesakes,
+    type_in_sheet,
+)
+from evaluation.cycle.meeting.actions.change import change_meeting, correct_name, set_delivery
+from evaluation.cycle.meeting.actions.prepare import set_agenda
+from evaluation.cycle.meeting.actions.run_sheet import (
+    add_remark,
+    add_speech,
+    change_speech,
+    do_step,
+    undo_step,
+    word_host,
+)
+from evaluation.cycle.meeting.actions.vote import AgreedOfficer, agree_scrutineers
+from evaluation.cycle.meeting.actions.ways_back import dismiss_officer
+from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.models import AgendaItem, Attendee, Remark, Speech
 from evaluation.cycle.opinion import actions as opinion
 from evaluation.cycle.opinion.states import Nature
-from evaluation.cycle.plan import actions as plan
+from evaluation.cycle.plan.actions import (
+    assessments,
+    choosing,
+    editing,
+    publishing,
+    read_plan,
+    single_meetings,
+    tie_names,
+)
 from evaluation.cycle.plan.actions.bare_names import TypedName
-from evaluation.cycle.plan.actions.join_year import joinable_years
+from evaluation.cycle.plan.actions.single_meetings import joinable_years
 from evaluation.cycle.plan.selection.matching import bare_names, free_mandates
-from evaluation.cycle.rectification import actions as rectification
+from evaluation.cycle.rectification.actions.deciding import decide_problem
+from evaluation.cycle.rectification.actions.items import confirm_item
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.transitions import UNLIST
 from evaluation.cycle.report import actions as report
@@ -38,7 +76,10 @@ from evaluation.cycle.result.raised.settling import Settlement, settle_raised, s
 from evaluation.cycle.result.tally import actions as tally_actions
 from evaluation.cycle.result.tally.decisions import decide_shortfalls
 from evaluation.cycle.review import actions as review
-from evaluation.outcomes.appraisal import actions as appraisal
+from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal, edit_scheme
+from evaluation.outcomes.appraisal.actions.checking import decide_cases, set_exemption
+from evaluation.outcomes.appraisal.actions.spreadsheets import take_earlier_years, take_ratings
+from evaluation.outcomes.appraisal.actions.taking_back import delete_appraisal
 from evaluation.outcomes.appraisal.sheets.columns import EARLIER_RESULTS, ratings_layout
 from evaluation.outcomes.figures.county import offices, stated
 from evaluation.outcomes.figures.returns import actions as returns
@@ -48,11 +89,17 @@ from evaluation.outcomes.points import actions as points
 from evaluation.outcomes.points.schemes import presets as points_presets
 from evaluation.outcomes.public import actions as public
 from evaluation.outcomes.succession.actions import exits, seats
-from evaluation.work.duty import actions as duty
+from evaluation.work.duty.actions.activities import edit_activity, plan_activity
+from evaluation.work.duty.actions.attendance import sign_in_at_desk
+from evaluation.work.duty.actions.records import add_record, refuse_record, reject_record
 from evaluation.work.library import actions as library
-from evaluation.work.station import actions as station
+from evaluation.work.station.actions import concerns, rota, stations
 from evaluation.work.station.rules import Rules
-from evaluation.work.suggestion import actions as suggestion
+from evaluation.work.suggestion.actions.departments import answer
+from evaluation.work.suggestion.actions.importing import import_list
+from evaluation.work.suggestion.actions.office import hand_over, merge, set_rules
+from evaluation.work.suggestion.actions.promises import move_promise, postpone
+from evaluation.work.suggestion.actions.raisers import edit, write
 from evaluation.work.suggestion.schemes import presets as suggestion_presets
 from tests.evaluation.base.roster.taking import TANG
 from tests.evaluation.base.roster.taking import roster as roster_file
@@ -160,76 +207,76 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
     letter = {"key": "hand_over-20260330"}
     template = {"kind": "mobilisation_notice"}
     return {
-        plan.choose_subjects: {"names": [TypedName("镇农技站", "田守望")]},
+        choosing.choose_subjects: {"names": [TypedName("镇农技站", "田守望")]},
         review.record_step: {"step": "investigation", "day": today, "text": "调查情况。"},
-        appraisal.begin_appraisal: {"scheme": "rongchang"},
-        appraisal.decide_cases: {"unreported": {}, "tie": {}},
-        appraisal.delete_appraisal: {"reason": "年度有误"},
-        appraisal.edit_scheme: {"rules": lambda row: row.scheme},
-        appraisal.set_exemption: {"is_exempt": True},
-        appraisal.take_earlier_years: {
+        begin_appraisal: {"scheme": "rongchang"},
+        decide_cases: {"unreported": {}, "tie": {}},
+        delete_appraisal: {"reason": "年度有误"},
+        edit_scheme: {"rules": lambda row: row.scheme},
+        set_exemption: {"is_exempt": True},
+        take_earlier_years: {
             "reading": lambda _row: read_records(
                 workbook(("姓名", "年度", "得分"), ("唐小溪", 2018, 80)), EARLIER_RESULTS
             )
         },
-        appraisal.take_ratings: {
+        take_ratings: {
             "reading": lambda row: read_records(
                 workbook(("姓名", "主席团评分"), ("唐小溪", 90)), ratings_layout(row.scheme.handed_in)
             )
         },
         import_reports: {"reports": []},
-        archive.issue_letter: letter | {"number": 1},
-        archive.file_paper: {"kind": "agenda"},
-        archive.prepare_letter: letter,
-        archive.store_final: letter | {"upload": Upload((("pdf", b"%PDF-1.4"),))},
-        archive.type_sections: {"key": "upward", "texts": {"effects": "代表联系选民更经常了。"}},
-        archive.withdraw_final: {"plan": lambda _row: world.plan, "key": "upward"},
-        archive.file_supplement: {"attached": [Attachment("duty_report", "述职报告", "唐小溪", today, None)]},
-        archive.take_template: template | {"data": default_file(template["kind"])},
-        archive.withdraw_letter: {"plan": lambda _row: world.plan, "key": "mobilisation"},
-        duty.add_record: {"kind": "visit_voters"},
-        duty.edit_activity: activity,
-        duty.plan_activity: activity,
-        duty.refuse_record: {"reason": "own_job"},
-        duty.reject_record: {"reason": "own_job"},
-        duty.sign_in_at_desk: {"mandate": people.deputy_mandate.pk},
+        issue_letter: letter | {"number": 1},
+        file_paper: {"kind": "agenda"},
+        prepare_letter: letter,
+        store_final: letter | {"upload": Upload((("pdf", b"%PDF-1.4"),))},
+        type_sections: {"key": "upward", "texts": {"effects": "代表联系选民更经常了。"}},
+        withdraw_final: {"plan": lambda _row: world.plan, "key": "upward"},
+        file_supplement: {"attached": [Attachment("duty_report", "述职报告", "唐小溪", today, None)]},
+        take_template: template | {"data": default_file(template["kind"])},
+        withdraw_letter: {"plan": lambda _row: world.plan, "key": "mobilisation"},
+        add_record: {"kind": "visit_voters"},
+        edit_activity: activity,
+        plan_activity: activity,
+        refuse_record: {"reason": "own_job"},
+        reject_record: {"reason": "own_job"},
+        sign_in_at_desk: {"mandate": people.deputy_mandate.pk},
         returns.confirm_deputies: {"answers": {}},
         stated.state_figures: {"figures": {"problems_raised": 7}},
         offices.list_offices: {"names": ["石桥乡"]},
         returns.release_return: {"contents": Contents("青禾镇人大", today.year, meetings=1)},
         returns.store_return: {"contents": Contents("误建镇人大", today.year, meetings=2)},
         library.add_text: {"shelf": "law", "text": "办法\n第一条 内容"},
-        meeting.add_remark: {"kind": "question"},
-        meeting.add_speech: {"kind": "leadership", "text": "要求"},
-        meeting.change_speech: {"kind": "pledge", "text": "表态"},
-        meeting.admit_voter: {"name": "迟到"},
-        meeting.add_vote: {"group": "分会场", "voters": 5},
-        meeting.agree_scrutineers: {
+        add_remark: {"kind": "question"},
+        add_speech: {"kind": "leadership", "text": "要求"},
+        change_speech: {"kind": "pledge", "text": "表态"},
+        admit_voter: {"name": "迟到"},
+        add_vote: {"group": "分会场", "voters": 5},
+        agree_scrutineers: {
             "people": lambda row: [
-                meeting.AgreedOfficer(one, Role.CHIEF, "271828", no_relative=True) for one in row.attendees.all()[:1]
+                AgreedOfficer(one, Role.CHIEF, "271828", no_relative=True) for one in row.attendees.all()[:1]
             ]
         },
-        meeting.dismiss_officer: {
+        dismiss_officer: {
             "officer": lambda row: getattr(Officer.objects.filter(poll__code=row.poll_code).last(), "pk", 0)
         },
-        meeting.change_namesakes: {
+        change_namesakes: {
             "attendee": lambda row: row.attendees.exclude(others=None).first() or Attendee(meeting=row),
             "other": lambda row: row.attendees.exclude(others=None).last(),
         },
         decide_shortfalls: {"keys": ["group::分会场"], "repeats": False, "officers": "简票"},
-        meeting.change_meeting: {"place": "石桥村礼堂"},
-        meeting.correct_name: {
+        change_meeting: {"place": "石桥村礼堂"},
+        correct_name: {
             "was": lambda row: row.host_name or getattr(row.attendees.first(), "name", ""),
             "now": "路明",
         },
-        meeting.set_delivery: {"delivery": "written"},
-        meeting.do_step: {"step": "sign_in"},
-        meeting.invite_attendees: {"people": [meeting.Invitee("来宾")]},
-        meeting.set_agenda: {"assessments": lambda row: row.plan.assessments.all()},
-        meeting.resolve_namesakes: {"other": lambda row: row.attendees.last()},
-        meeting.type_in_sheet: {"rows": [meeting.SheetRow("选民02")]},
-        meeting.undo_step: {"step": "sign_in"},
-        meeting.word_host: {"words": {}},
+        set_delivery: {"delivery": "written"},
+        do_step: {"step": "sign_in"},
+        invite_attendees: {"people": [Invitee("来宾")]},
+        set_agenda: {"assessments": lambda row: row.plan.assessments.all()},
+        resolve_namesakes: {"other": lambda row: row.attendees.last()},
+        type_in_sheet: {"rows": [SheetRow("选民02")]},
+        undo_step: {"step": "sign_in"},
+        word_host: {"words": {}},
         notices.add_group_chat: {
             "address": "https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=693a91f6-7000-4bc4-97a0-0ec2aaaa5aaa"
         },
@@ -240,17 +287,17 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         split_raised: {"origin": _something_raised, "parts": ["路不平"]},
         add_comments: {"comments": lambda _row: [VoterRemark(text="多走访", state="unread")]},
         opinion.import_opinions: {"rows": []},
-        plan.add_assessment: {"name": "路增补"},
-        plan.add_step: {"name": "report_upward"},
-        plan.drop_step: {"name": "report_upward"},
-        plan.join_year: {"year": lambda row: joinable_years(row).last() or row},
-        plan.amend_plan: {"parameters": {"objection_days": {"value": 9}}},
-        plan.publish_plan: {"reason": "其余代表明年述职"},
-        plan.read_plan: {"text": SCHEME},
-        plan.record_paper_stages: {"on_paper": {"deployment": today}},
-        plan.replace_assessment: {"mandate": Mandate.objects.get(deputy=people.other_leader.deputy_id)},
-        plan.set_delivery: {"delivery": "written", "reason": "住院"},
-        plan.tie_names: {"ties": lambda row: dict(zip(bare_names(row), free_mandates(row), strict=False))},
+        assessments.add_assessment: {"name": "路增补"},
+        editing.add_step: {"name": "report_upward"},
+        editing.drop_step: {"name": "report_upward"},
+        single_meetings.join_year: {"year": lambda row: joinable_years(row).last() or row},
+        editing.amend_plan: {"parameters": {"objection_days": {"value": 9}}},
+        publishing.publish_plan: {"reason": "其余代表明年述职"},
+        read_plan.read_plan: {"text": SCHEME},
+        editing.record_paper_stages: {"on_paper": {"deployment": today}},
+        assessments.replace_assessment: {"mandate": Mandate.objects.get(deputy=people.other_leader.deputy_id)},
+        assessments.set_delivery: {"delivery": "written", "reason": "住院"},
+        tie_names.tie_names: {"ties": lambda row: dict(zip(bare_names(row), free_mandates(row), strict=False))},
         points.draw_up_table: {"rules": points_presets()["default"]},
         points.edit_table: {"rules": points_presets()["default"]},
         points.enter_points: {"line": "station_duty"},
@@ -259,8 +306,8 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         public.delete_article: {"reason": "重复发布"},
         public.edit_article: article,
         public.write_article: article,
-        rectification.confirm_item: {"is_done": True},
-        rectification.decide_problem: {
+        confirm_item: {"is_done": True},
+        decide_problem: {
             "raised": lambda row: _untouched_proposals(row).first() or Item(assessment=row),
             "reason": "过于笼统",
         },
@@ -270,14 +317,14 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         report.resolve_remark: {"remark": 0},
         tally_actions.correct_tally: {"sheet": _sheet, "corrects": lambda row: getattr(row.tallies.last(), "pk", 0)},
         tally_actions.record_tally: {"sheet": _sheet},
-        roster.add_departments: {"contacts": [roster.Contact("水利局", "江河")]},
-        roster.choose_voters: {"chosen": [people.voter_rep]},
-        roster.create_congress: {"code": "xinzhen"},
-        roster.import_roster: {"parsed": read_for(people.town, roster_file(TANG))},
-        roster.grant_role: {"user": world.cast.auditor.user},
-        roster.make_personal_link: {"user": _a_deputy_of},
-        roster.open_term: {"number": 16},
-        roster.set_office: {"contact": "何清"},
+        add_departments: {"contacts": [Contact("水利局", "江河")]},
+        choose_voters: {"chosen": [people.voter_rep]},
+        create_congress: {"code": "xinzhen"},
+        import_roster: {"parsed": read_for(people.town, roster_file(TANG))},
+        grant_role: {"user": world.cast.auditor.user},
+        make_personal_link: {"user": _a_deputy_of},
+        open_term: {"number": 16},
+        set_office: {"contact": "何清"},
         exits.close_case: {"untrue": True},
         exits.correct_step: {"people": "祝溪", "text": "已约谈"},
         exits.open_case: {"grounds": ["health"]},
@@ -285,10 +332,10 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         seats.change_term: {"number": 16, "started_on": today + timedelta(days=1)},
         seats.record_by_election: {"elected_on": today, "namesake": True},
         seats.restaff_stations: {"teams": {}},
-        station.add_station: desk,
-        station.edit_station: desk,
-        station.pass_on: {"department": world.cast.lead_unit.department},
-        station.plan_rota: {
+        stations.add_station: desk,
+        stations.edit_station: desk,
+        concerns.pass_on: {"department": world.cast.lead_unit.department},
+        rota.plan_rota: {
             "first": today,
             "every": "week",
             "times": 1,
@@ -296,14 +343,14 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
             "ends": time(11),
             "people": 1,
         },
-        station.set_rules: {"rules": Rules()},
-        suggestion.answer: {"promise": "更换路灯", "due_on": today + timedelta(days=100)},
-        suggestion.edit: text,
-        suggestion.hand_over: {"others": [world.cast.supporting_unit.department]},
-        suggestion.import_list: {"rows": []},
-        suggestion.move_promise: {"due_on": today + timedelta(days=130)},
-        suggestion.postpone: {"due_on": today + timedelta(days=130)},
-        suggestion.merge: {"into": lambda _row: world.suggestion_in_hand.pk},
-        suggestion.set_rules: {"rules": suggestion_presets()["shanghai"]},
-        suggestion.write: text,
+        stations.set_rules: {"rules": Rules()},
+        answer: {"promise": "更换路灯", "due_on": today + timedelta(days=100)},
+        edit: text,
+        hand_over: {"others": [world.cast.supporting_unit.department]},
+        import_list: {"rows": []},
+        move_promise: {"due_on": today + timedelta(days=130)},
+        postpone: {"due_on": today + timedelta(days=130)},
+        merge: {"into": lambda _row: world.suggestion_in_hand.pk},
+        set_rules: {"rules": suggestion_presets()["shanghai"]},
+        write: text,
     }

@@ -12,18 +12,29 @@ from django.utils import timezone
 from evaluation.base.core.recording import recording
 from evaluation.base.roster import models as roster
 from evaluation.base.roster.actions.table_imports import keep_upload, save_upload
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.states import Role
-from evaluation.cycle.archive import actions as archive
+from evaluation.cycle.archive.actions.filing import file_paper
+from evaluation.cycle.archive.actions.final_versions import upload_final
+from evaluation.cycle.archive.actions.issue_letter import issue_letter
+from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
 from evaluation.cycle.archive.models import Bundle
-from evaluation.cycle.meeting import actions as meeting
+from evaluation.cycle.meeting.actions.attendees import invite_attendees, sign_in
+from evaluation.cycle.meeting.actions.practice import start_practice
+from evaluation.cycle.meeting.actions.prepare import reopen_meeting
+from evaluation.cycle.meeting.actions.run_sheet import add_remark, add_speech, start_clock
+from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.states import RemarkKind
 from evaluation.cycle.opinion import actions as opinion
 from evaluation.cycle.opinion.models import Opinion, OpinionPoster
-from evaluation.cycle.plan import actions as plan
+from evaluation.cycle.plan.actions.assessments import defer_assessment
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.publishing import record_approval
 from evaluation.cycle.plan.models import Assessment, Plan
-from evaluation.cycle.rectification import actions as rectification
+from evaluation.cycle.rectification.actions.deciding import approve_item
+from evaluation.cycle.rectification.actions.lists import close_list
 from evaluation.cycle.rectification.models import Decision, Dispute, Item
 from evaluation.cycle.report import actions as report
 from evaluation.cycle.report.models import DutyReport
@@ -72,10 +83,10 @@ class Cycle:
         self._adopt_points()
         factories.make_activity(by, days=0)
         sheet = {"signed_by": "何清"}
-        archive.issue_letter(
+        issue_letter(
             congress=town, plan=self.plan, key="mobilisation", code="青人", year=2026, number=1, sheet=sheet, by=by
         )
-        archive.upload_final(congress=town, plan=self.plan, key="upward", files=[("报告.pdf", b"%PDF-1.4")], by=by)
+        upload_final(congress=town, plan=self.plan, key="upward", files=[("报告.pdf", b"%PDF-1.4")], by=by)
         return town
 
     def _adopt_points(self) -> None:
@@ -154,16 +165,16 @@ class Cycle:
 
     @cached_property
     def draft_plan(self) -> Plan:
-        draft = plan.create_plan(congress=self.people.town, scheme="town", year=next(self.cast.years), by=self.by)
-        plan.choose_deputies(plan=draft, mandates=[self.mandate], by=self.by)
-        plan.record_approval(plan=draft, body="主席团", decided_on=self.today, by=self.by)
+        draft = create_plan(congress=self.people.town, scheme="town", year=next(self.cast.years), by=self.by)
+        choose_deputies(plan=draft, mandates=[self.mandate], by=self.by)
+        record_approval(plan=draft, body="主席团", decided_on=self.today, by=self.by)
         return draft
 
     @cached_property
     def draft_for_the_towns(self) -> Plan:
         by = self.people.superior
-        draft = plan.create_plan(congress=self.people.district, scheme="town", year=next(self.cast.years), by=by)
-        plan.record_approval(plan=draft, body="主任会议", decided_on=self.today, by=by)
+        draft = create_plan(congress=self.people.district, scheme="town", year=next(self.cast.years), by=by)
+        record_approval(plan=draft, body="主任会议", decided_on=self.today, by=by)
         return draft
 
     @cached_property
@@ -176,9 +187,9 @@ class Cycle:
 
     @cached_property
     def bundle(self) -> Bundle:
-        sealed = archive.seal_bundle(plan=self._make_plan(), by=self.by)
+        sealed = seal_bundle(plan=self._make_plan(), by=self.by)
         late = {"kind": "agenda", "file_name": "议程.pdf", "data": b"%PDF-1.4", "uploaded": True}
-        archive.file_paper(plan=sealed.plan, by=self.by, **late)  # or a correction would not differ
+        file_paper(plan=sealed.plan, by=self.by, **late)  # or a correction would not differ
         return sealed
 
     @cached_property
@@ -189,12 +200,12 @@ class Cycle:
     def closed_assessment(self) -> Assessment:
         about = factories.make_assessment(self.plan, self.people.leader_mandate)
         opinion.close_collection(assessment=about, by=self.by)
-        return rectification.close_list(assessment=about, by=self.by)
+        return close_list(assessment=about, by=self.by)
 
     @cached_property
     def deferred_assessment(self) -> Assessment:
         about = factories.make_assessment(self._make_plan(), self.mandate)
-        return plan.defer_assessment(assessment=about, reason="住院", by=self.by)
+        return defer_assessment(assessment=about, reason="住院", by=self.by)
 
     @cached_property
     def report(self) -> DutyReport:
@@ -264,7 +275,7 @@ class Cycle:
     @cached_property
     def approved_item(self) -> Item:
         item = Item.objects.create(assessment=self.assessment, problem="调研不深", source="self", is_proposal=True)
-        return rectification.approve_item(item=item, by=self.by)
+        return approve_item(item=item, by=self.by)
 
     # -- meetings
 
@@ -275,8 +286,8 @@ class Cycle:
     @cached_property
     def meeting(self) -> Meeting:
         hall = self._make_hall()
-        meeting.sign_in(attendee=hall.voters[0], by=self.by)
-        return meeting.reopen_meeting(meeting=hall.meeting, by=self.by)
+        sign_in(attendee=hall.voters[0], by=self.by)
+        return reopen_meeting(meeting=hall.meeting, by=self.by)
 
     @cached_property
     def meeting_of_two_halls(self) -> Meeting:
@@ -285,16 +296,16 @@ class Cycle:
     @cached_property
     def practice(self) -> Meeting:
         hall = self._make_hall()
-        copy = meeting.start_practice(meeting=hall.meeting, by=self.by)
-        meeting.invite_attendees(meeting=copy, people=[meeting.Invitee(hall.voters[-1].name, "来宾")], by=self.by)
+        copy = start_practice(meeting=hall.meeting, by=self.by)
+        invite_attendees(meeting=copy, people=[Invitee(hall.voters[-1].name, "来宾")], by=self.by)
         return copy
 
     @cached_property
     def meeting_with_speaker(self) -> Meeting:
         hall = self._make_hall().call().arrive().do("sign_in")
-        meeting.start_clock(agenda_item=hall.place(), by=self.by)
-        meeting.add_remark(agenda_item=hall.place(), kind=RemarkKind.QUESTION, text="路灯？", by=self.by)
-        meeting.add_speech(meeting=hall.fresh(), kind="leadership", text="抓好整改。", by=self.by)
+        start_clock(agenda_item=hall.place(), by=self.by)
+        add_remark(agenda_item=hall.place(), kind=RemarkKind.QUESTION, text="路灯？", by=self.by)
+        add_speech(meeting=hall.fresh(), kind="leadership", text="抓好整改。", by=self.by)
         return hall.hand_out().fresh()
 
     @cached_property

@@ -12,15 +12,16 @@ from django.utils import timezone
 from evaluation.base.core.models import Call, GroupChat, Job, Notice, Recording
 from evaluation.base.core.recording import Owner
 from evaluation.base.core.recording import recording as as_recorder
-from evaluation.base.roster.actions import add_deputy
+from evaluation.base.roster.actions.mandates import add_deputy
 from evaluation.base.roster.models import Congress, Constituency, Department, Deputy, Mandate, PriorReport, VoterRep
-from evaluation.cycle.archive import actions as archive
+from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
+from evaluation.cycle.archive.actions.supplements import file_supplement
 from evaluation.cycle.archive.bundles.attachments import Attachment
 from evaluation.cycle.archive.comparing.editions import edition
 from evaluation.cycle.archive.models import KeptCopy, Paper, Supplement, UpwardReport
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.plan.actions import create_meeting_plan, join_year
 from evaluation.cycle.plan.actions.bare_names import TypedName, add_name
+from evaluation.cycle.plan.actions.single_meetings import create_meeting_plan, join_year
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.steps import write_steps
 from evaluation.cycle.rectification.models import Item
@@ -31,7 +32,7 @@ from evaluation.cycle.result.models import Publication, Result, Talk
 from evaluation.cycle.result.tally.actions import record_held_meeting
 from evaluation.cycle.review.actions import start_review
 from evaluation.cycle.review.models import RecordedStep
-from evaluation.outcomes.appraisal.actions import begin_appraisal
+from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal
 from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal
 from evaluation.outcomes.figures.models import OfficeReturn
 from evaluation.outcomes.figures.returns.actions import release_return
@@ -44,13 +45,19 @@ from evaluation.outcomes.public.models import Article
 from evaluation.outcomes.succession.actions import exits
 from evaluation.outcomes.succession.actions.seats import record_by_election
 from evaluation.outcomes.succession.models import ByElection, ExitCase, ExitStep
-from evaluation.work.duty import actions as duty
+from evaluation.work.duty.actions.activities import answer_invitation
+from evaluation.work.duty.actions.attendance import object_to_attendance
+from evaluation.work.duty.actions.records import add_record, set_rules
 from evaluation.work.duty.models import Activity, Attendance, Record, WorkPlan
 from evaluation.work.library.actions import add_text, read_text
 from evaluation.work.library.models import Reading, Text
-from evaluation.work.station import actions as station
+from evaluation.work.station.actions.concerns import hear
+from evaluation.work.station.actions.rota import announce_rota, plan_rota
 from evaluation.work.station.models import Concern, Station
-from evaluation.work.suggestion import actions as suggestion
+from evaluation.work.suggestion.actions.departments import answer
+from evaluation.work.suggestion.actions.office import treat_as_letter
+from evaluation.work.suggestion.actions.promises import move_promise
+from evaluation.work.suggestion.actions.raisers import rate, record_paper, sign
 from evaluation.work.suggestion.models import Suggestion
 from tests import factories
 from tests.evaluation.cycle.result.sheets import signed_sheet
@@ -224,21 +231,19 @@ class World(Cycle):
     @cached_property
     def invitation(self) -> Attendance:
         invited = factories.make_activity(self.by, days=3).attendances.get(mandate=self.mandate)
-        return duty.answer_invitation(attendance=invited, comes=False, reason="出差", by=self.people.deputy)
+        return answer_invitation(attendance=invited, comes=False, reason="出差", by=self.people.deputy)
 
     @cached_property
     def disputed_attendance(self) -> Attendance:
         held = update(factories.make_activity(self.by, days=-2), state="held")
         absent = held.attendances.get(mandate=self.mandate)
-        return duty.object_to_attendance(attendance=absent, words="我到会了", by=self.people.deputy)
+        return object_to_attendance(attendance=absent, words="我到会了", by=self.people.deputy)
 
     @cached_property
     def record(self) -> Record:
-        duty.set_rules(congress=self.people.town, one_check=True, reminds=False, basis="", by=self.by)
+        set_rules(congress=self.people.town, one_check=True, reminds=False, basis="", by=self.by)
         title = f"走访第{Record.objects.count()}户"
-        return duty.add_record(
-            mandate=self.mandate, kind="visit_voters", day=self.today, title=title, by=self.people.deputy
-        )
+        return add_record(mandate=self.mandate, kind="visit_voters", day=self.today, title=title, by=self.people.deputy)
 
     @cached_property
     def points_table(self) -> PointsTable:
@@ -299,7 +304,7 @@ class World(Cycle):
     def _make_suggestion(self, **text: Any) -> Suggestion:
         """Signed by two deputies, and submitted."""
         draft = factories.make_suggestion(self.people.deputy, self.people.other_mandate, **text)
-        suggestion.sign(suggestion=draft, by=self.people.other_deputy)
+        sign(suggestion=draft, by=self.people.other_deputy)
         return update(draft, state="submitted")
 
     @cached_property
@@ -319,38 +324,36 @@ class World(Cycle):
     def suggestion_with_delay(self) -> Suggestion:
         submitted, unit = self._make_suggestion(), self.cast.lead_unit
         factories.hand_over(submitted, self.people.insider, unit, number=submitted.pk)
-        suggestion.answer(
-            suggestion=submitted, text="将更换", contact="路平", promise="更换", due_on=self.today, by=unit
-        )
-        return suggestion.move_promise(suggestion=submitted, reason="缺料", due_on=self.today + timedelta(9), by=unit)
+        answer(suggestion=submitted, text="将更换", contact="路平", promise="更换", due_on=self.today, by=unit)
+        return move_promise(suggestion=submitted, reason="缺料", due_on=self.today + timedelta(9), by=unit)
 
     @cached_property
     def half_rated_suggestion(self) -> Suggestion:
         submitted, unit = self._make_suggestion(), self.cast.lead_unit
         factories.hand_over(submitted, self.by, unit, number=submitted.pk)
-        suggestion.answer(suggestion=submitted, text="已更换", contact="路平", by=unit)
-        return suggestion.rate(suggestion=submitted, process="satisfied", result="satisfied", by=self.people.deputy)
+        answer(suggestion=submitted, text="已更换", contact="路平", by=unit)
+        return rate(suggestion=submitted, process="satisfied", result="satisfied", by=self.people.deputy)
 
     @cached_property
     def station(self) -> Station:
         made = factories.make_station(self.by, self.mandate, name=f"第{Station.objects.count() + 1}联络站")
         for first in (self.today - timedelta(days=30), self.today + timedelta(days=30)):
-            station.plan_rota(
+            plan_rota(
                 station=made, first=first, every="week", times=1, begins=time(9), ends=time(11), people=1, by=self.by
             )
         return update(made, keeper=self.cast.keeper)
 
     @cached_property
     def concern(self) -> Concern:
-        return station.hear(station=self.station, text="路灯坏了三盏。", by=self.by).concern
+        return hear(station=self.station, text="路灯坏了三盏。", by=self.by).concern
 
     # -- what can be taken back
 
     @cached_property
     def sealed_supplement(self) -> Supplement:
-        plan = archive.seal_bundle(plan=self._make_plan(), by=self.by).plan
+        plan = seal_bundle(plan=self._make_plan(), by=self.by).plan
         attached = [Attachment("duty_report", "述职报告", "唐小溪", self.today, None)]
-        return archive.file_supplement(plan=plan, reason="迟交", attached=attached, by=self.by)
+        return file_supplement(plan=plan, reason="迟交", attached=attached, by=self.by)
 
     @cached_property
     def unconfirmed_item(self) -> Item:
@@ -412,7 +415,7 @@ class World(Cycle):
     @cached_property
     def record_by_office(self) -> Record:
         title = f"接待第{Record.objects.count()}人"
-        return duty.add_record(mandate=self.mandate, kind="visit_voters", day=self.today, title=title, by=self.by)
+        return add_record(mandate=self.mandate, kind="visit_voters", day=self.today, title=title, by=self.by)
 
     @cached_property
     def answered_objection(self) -> AppraisalObjection:
@@ -441,8 +444,8 @@ class World(Cycle):
     def announced_station(self) -> Station:
         made = factories.make_station(self.by, self.mandate, name=f"第{Station.objects.count() + 1}联络站")
         times = {"every": "week", "times": 1, "begins": time(9), "ends": time(11), "people": 1}
-        station.plan_rota(station=made, first=self.today + timedelta(days=30), by=self.by, **times)
-        station.announce_rota(station=made, by=self.by)
+        plan_rota(station=made, first=self.today + timedelta(days=30), by=self.by, **times)
+        announce_rota(station=made, by=self.by)
         return made
 
     @cached_property
@@ -466,8 +469,8 @@ class World(Cycle):
             "wished": "",
             "others": [],
         }
-        paper = suggestion.record_paper(mandate=self.mandate, by=as_recorder(self.by, on=self.today), **text)
-        return suggestion.treat_as_letter(suggestion=paper, reason="属于个人诉求", by=self.by)
+        paper = record_paper(mandate=self.mandate, by=as_recorder(self.by, on=self.today), **text)
+        return treat_as_letter(suggestion=paper, reason="属于个人诉求", by=self.by)
 
     @cached_property
     def text_with_reader(self) -> Text:

@@ -5,7 +5,8 @@ from contextlib import AbstractContextManager
 
 import pytest
 
-from evaluation.cycle.plan.actions import choose_deputies, create_plan
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.models import Assessment, Plan
 from tests.factories import publish
 from tests.people import People

@@ -17,7 +17,8 @@ from evaluation.cycle.archive.unfinished import unfinished
 from evaluation.cycle.opinion.actions import reword_opinion
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.scheme import implementation_plan
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.items import finish_item, plan_item
+from evaluation.cycle.rectification.actions.lists import add_item, close_list
 from evaluation.cycle.rectification.models import Decision, Item
 from evaluation.cycle.rectification.papers.items import rectify_ledger, rectify_notice, rectify_plan, rectify_report
 from evaluation.cycle.rectification.problems.following import NOT_WORDED
@@ -54,8 +55,8 @@ def hand_over(town, ago):
 
 def measure(town, problem, due_on, raised=None):
     clerk = recording(town.by, on=days_ago(10))
-    item = actions.add_item(assessment=town.tang, problem=problem, raised=raised, by=clerk)
-    return actions.plan_item(item=item, measure="修", responsible=TANG, due_on=due_on, lock_version=0, by=clerk)
+    item = add_item(assessment=town.tang, problem=problem, raised=raised, by=clerk)
+    return plan_item(item=item, measure="修", responsible=TANG, due_on=due_on, lock_version=0, by=clerk)
 
 
 @pytest.mark.parametrize("source", ["会上", "票面", "opinion"])
@@ -66,7 +67,7 @@ def test_a_referral_leaves_the_words_of_a_letter_and_is_found(town, people, sour
         town.sheet((TANG, ROAD, "问题", source)).press()
     origin = town.raised()[0].origin
     hand_over(town, 15)
-    item = actions.add_item(assessment=town.tang, problem=ROAD, raised=origin, by=town.by)
+    item = add_item(assessment=town.tang, problem=ROAD, raised=origin, by=town.by)
     for body in ("县交通局", "镇政府"):
         settle(
             assessment=town.tang, origin=origin, settlement=Settlement(RaisedState.REFERRED, reason=body), by=town.by
@@ -82,7 +83,7 @@ def test_a_referral_leaves_the_words_of_a_letter_and_is_found(town, people, sour
 def test_a_lost_wording_is_named_before_sealing_and_can_be_given_after_it(town):
     town.sheet((TANG, ROAD, "问题", "会上")).press()
     origin, clerk = town.raised()[0].origin, town.signed_in(town.by)
-    item = actions.finish_item(item=measure(town, ROAD, None, origin), by=town.by)
+    item = finish_item(item=measure(town, ROAD, None, origin), by=town.by)
     settle(assessment=town.tang, origin=origin, settlement=Settlement(RaisedState.SET_ASIDE, reason="误"), by=town.by)
     assert unfinished(town.plan).first_with_pages[0][1] == [(TANG, reverse("list_of_items", args=[town.tang.code]))]
     assert NOT_WORDED in clerk.get(reverse("report_upward", args=[town.plan.code])).text
@@ -97,9 +98,9 @@ def test_the_report_counts_what_is_overdue_and_gives_a_deadline_only_to_the_rest
     assert presidium_report(town.plan).account.endswith("已制定整改措施，已逾期。")
     measure(town, "灯不亮", days_ago(-30))
     assert f"有1项已逾期，其余计划于{day_words(days_ago(-30))}前完成。" in presidium_report(town.plan).account
-    actions.finish_item(item=measure(town, "水不清", days_ago(3)), by=town.by)
+    finish_item(item=measure(town, "水不清", days_ago(3)), by=town.by)
     assert presidium_report(town.plan).account.endswith("尚未办结的事项中，有1项已逾期。")
-    actions.finish_item(item=late, by=town.by)
+    finish_item(item=late, by=town.by)
     assert "逾期" not in presidium_report(town.plan).account
 
 
@@ -137,32 +138,32 @@ def test_later_measures_are_proposed_the_deadline_of_the_first(town):
 
 
 def test_a_ledger_is_no_older_than_work_that_was_ticked_off_without_words(town):
-    actions.finish_item(item=measure(town, "路不平", None), by=recording(town.by, on=days_ago(4)))
+    finish_item(item=measure(town, "路不平", None), by=recording(town.by, on=days_ago(4)))
     assert rectify_ledger(town.plan).made_on == days_ago(4)
 
 
 def test_a_deputys_report_is_no_older_than_its_last_fact(town):
     first, second = (measure(town, problem, None) for problem in ("路不平", "灯不亮"))
-    actions.finish_item(item=first, text="已修", by=recording(town.by, on=days_ago(8)))
-    late = actions.add_item(assessment=town.tang, problem="水不清", by=recording(town.by, on=days_ago(6)))
+    finish_item(item=first, text="已修", by=recording(town.by, on=days_ago(8)))
+    late = add_item(assessment=town.tang, problem="水不清", by=recording(town.by, on=days_ago(6)))
     days = [rectify_report(town.tang).made_on]
-    actions.plan_item(
+    plan_item(
         item=late, measure="修", responsible=TANG, due_on=None, lock_version=0, by=recording(town.by, on=days_ago(5))
     )
     days.append(rectify_report(town.tang).made_on)
-    actions.finish_item(item=second, by=recording(town.by, on=days_ago(4)))
+    finish_item(item=second, by=recording(town.by, on=days_ago(4)))
     assert [*days, rectify_report(town.tang).made_on] == [days_ago(6), days_ago(5), days_ago(4)]
 
 
 def test_a_late_problem_takes_nobody_from_those_who_have_drawn_up_measures(town):
     measure(town, "路不平", None)
-    actions.add_item(assessment=town.tang, problem="灯不亮", by=town.by)
+    add_item(assessment=town.tang, problem="灯不亮", by=town.by)
     methods = presidium_report(town.plan).text_of("methods")
     assert ("1名代表已于" in methods, "制定整改措施，另有1项问题尚待制定措施。" in methods) == (True, True)
 
 
 def test_a_problem_that_came_after_the_closing_is_decided_before_the_seal(town):
-    actions.close_list(assessment=town.tang, by=town.by)
+    close_list(assessment=town.tang, by=town.by)
     town.sheet((TANG, "垃圾池没人清理", "问题"), source="comment").press()
     for stored in (False, True):
         assert [TANG in line for line in unfinished(town.plan, stored=stored).first if str(DECIDE.title) in line] == [
@@ -175,7 +176,7 @@ def test_a_late_problem_has_the_days_of_the_scheme_from_its_notice(town, stage_e
     town.plan.schedule.filter(stage="rectification").update(due_on=days_ago(stage_ended))
     hand_over(town, 12)
     measure(town, "路不平", None)
-    actions.add_item(assessment=town.tang, problem="灯不亮", by=town.by)
+    add_item(assessment=town.tang, problem="灯不亮", by=town.by)
     due = last_day_as_told(days_ago(-15), days_ago(0))
     assert rectify_notice(town.tang, 2).plan_due == due
     assert Todo.objects.get(kind=PLAN.name, subject_id=town.tang.pk).due_on == due
@@ -191,7 +192,7 @@ def test_a_notice_counts_from_the_last_letter_before_its_own_day(town):
     town.sheet((TANG, "灯不亮", "问题", "会上")).press()
     hand_over(town, 2)
     assert rectify_notice(town.tang).plan_due == measures_due(town.plan, days_ago(15))
-    actions.add_item(assessment=town.tang, problem="灯不亮", raised=town.raised()[1].origin, by=town.by)
+    add_item(assessment=town.tang, problem="灯不亮", raised=town.raised()[1].origin, by=town.by)
     days = [rectify_notice(town.tang, number).plan_due for number in (1, 2)]
     assert days == [measures_due(town.plan, days_ago(ago)) for ago in (15, 2)]
 
@@ -209,7 +210,7 @@ def test_a_problem_that_awaits_its_further_letter_has_no_deadline(town, source):
     year = town.signed_in(town.by).get(reverse("year_of", args=[town.plan.code])).text
     assert "逾期" not in year.replace("<dt>逾期</dt><dd>0</dd>", "")
     (further,) = (raised.origin for raised in town.raised() if raised.wording == "灯不亮")
-    actions.add_item(assessment=town.tang, problem="灯不亮", raised=further, by=town.by)
+    add_item(assessment=town.tang, problem="灯不亮", raised=further, by=town.by)
     assert set(owed.all()) == {(None,)}
     hand_over(town, 0)
     assert set(owed.all()) == {(measures_due(town.plan, days_ago(0)),)}
@@ -293,8 +294,8 @@ def test_later_problems_and_measures_leave_the_notice_and_the_plan_as_they_were(
     first = [text_of(make(town.tang)) for make in (rectify_notice, rectify_plan)]
     assert f"于{day_words(days_ago(-5 if sign_off else -90))}前" in first[0]
     changed = {"measure": "重铺", "responsible": TANG, "due_on": days_ago(-40), "by": town.by}
-    actions.plan_item(item=item, lock_version=item.lock_version, **changed)
-    actions.add_item(assessment=town.tang, problem="灯不亮", by=town.by)
+    plan_item(item=item, lock_version=item.lock_version, **changed)
+    add_item(assessment=town.tang, problem="灯不亮", by=town.by)
     assert [text_of(make(town.tang)) for make in (rectify_notice, rectify_plan)] == first
     notice, plan = (find(town.plan, f"rectify_{kind}-{town.tang.code}-2").facts() for kind in ("notice", "plan"))
     assert ([row.problem for row in notice.items], notice.made_on) == (["灯不亮"], days_ago(0))
@@ -308,7 +309,7 @@ def test_a_late_measure_is_late_in_the_ledger_and_beside_its_opinion(town):
     ledger, page = rectify_ledger(town.plan), reverse("moderate_opinions", args=[town.tang.code])
     assert (ledger.items[0].outcome, ledger.made_on) == ("整改中，已逾期", days_ago(2))
     assert ">逾期<" in town.signed_in(town.by).get(page).text
-    actions.finish_item(item=item, by=town.by)
+    finish_item(item=item, by=town.by)
     assert "逾期" not in text_of(rectify_ledger(town.plan))
 
 

@@ -16,13 +16,19 @@ from evaluation.base.core.models import Recording, Todo
 from evaluation.base.core.recording import recording
 from evaluation.base.roster.models import Congress, Deputy, Term
 from evaluation.base.roster.seats.reported import reported_years
-from evaluation.cycle.archive.actions import file_papers, report_upward, seal_bundle
+from evaluation.cycle.archive.actions.filing import file_papers
+from evaluation.cycle.archive.actions.seal_bundle import report_upward, seal_bundle
 from evaluation.cycle.archive.catalogue import entries
-from evaluation.cycle.meeting import actions as meetings
+from evaluation.cycle.meeting.actions.attendees import fill_attendees, invite_attendees, resolve_namesakes
+from evaluation.cycle.meeting.actions.change import correct_name
+from evaluation.cycle.meeting.actions.prepare import create_meeting, set_agenda
+from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.opinion.actions import add_opinion, close_collection
-from evaluation.cycle.plan.actions import create_plan, tie_names
 from evaluation.cycle.plan.actions.bare_names import add_name
-from evaluation.cycle.rectification import actions as rectifying
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.tie_names import tie_names
+from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item, sign_off_item
+from evaluation.cycle.rectification.actions.lists import add_item, close_list
 from evaluation.cycle.report.actions import accept_report, save_draft, submit_report
 from evaluation.cycle.result import actions as results
 from evaluation.cycle.result.follow_up.actions import record_talk
@@ -74,14 +80,14 @@ def facts_of(plan):
 
 def vote_by_phone(plan, rated, clerk, browser):
     """The first of the rated votes too, and is asked about as a namesake."""
-    meeting = meetings.create_meeting(plan=plan, title="述职评议会", place="礼堂", starts_at=timezone.now(), by=clerk)
-    meetings.set_agenda(meeting=meeting, assessments=rated, by=clerk)
-    voters = [meetings.Invitee(name, votes=True) for name in ("路无册", *(f"选民{each}" for each in "甲乙丙丁戊己"))]
-    meetings.invite_attendees(meeting=meeting, people=voters, by=clerk)
-    meetings.fill_attendees(meeting=meeting, by=clerk)
+    meeting = create_meeting(plan=plan, title="述职评议会", place="礼堂", starts_at=timezone.now(), by=clerk)
+    set_agenda(meeting=meeting, assessments=rated, by=clerk)
+    voters = [Invitee(name, votes=True) for name in ("路无册", *(f"选民{each}" for each in "甲乙丙丁戊己"))]
+    invite_attendees(meeting=meeting, people=voters, by=clerk)
+    fill_attendees(meeting=meeting, by=clerk)
     voter, reporter = meeting.attendees.filter(name__startswith="路无册")
-    meetings.resolve_namesakes(attendee=voter, other=reporter, same=True, by=clerk)
-    meetings.correct_name(meeting=meeting, was="安无藉", now="安无籍", by=clerk)
+    resolve_namesakes(attendee=voter, other=reporter, same=True, by=clerk)
+    correct_name(meeting=meeting, was="安无藉", now="安无籍", by=clerk)
     hall = Hall(None, plan, meeting, rated, clerk).to_speeches()
     assert list(hall.poll.questions.values_list("title", "recused")) == [("路无册", 1), ("安无籍", 0)]
     assert meeting.attendees.get(assessment=rated[0]).name == "路无册"
@@ -100,12 +106,12 @@ def follow_up(about, clerk):
     results.answer_objection(result=result, answer="已复核", by=clerk)
     results.acknowledge_result(result=result, by=for_them)
     record_talk(result=result, day=today, talked_by="何清", summary="已约谈", by=clerk)
-    item = rectifying.add_item(assessment=about, problem="走访偏少", by=clerk)
+    item = add_item(assessment=about, problem="走访偏少", by=clerk)
     measure = {"measure": "每月走访", "responsible": "本人", "due_on": today + timedelta(days=9)}
-    rectifying.plan_item(item=item, **measure, lock_version=item.lock_version, by=for_them)
-    rectifying.hand_in_item(item=item, text="已走访十户", by=for_them)
-    rectifying.sign_off_item(item=item, by=clerk)
-    rectifying.close_list(assessment=about, by=clerk)
+    plan_item(item=item, **measure, lock_version=item.lock_version, by=for_them)
+    hand_in_item(item=item, text="已走访十户", by=for_them)
+    sign_off_item(item=item, by=clerk)
+    close_list(assessment=about, by=clerk)
 
 
 @pytest.mark.slow

@@ -38,7 +38,7 @@ def test_jobs_that_were_due_stay_due_and_planned_ones_keep_their_time(monkeypatc
     Job.objects.create(kind="x", key="due", due_at=before)
     Job.objects.create(kind="x", key="again", due_at=before + timedelta(minutes=10), attempts=2)
     Job.objects.create(kind="x", key="planned", due_at=before + timedelta(minutes=10))
-    monkeypatch.setattr(health.signs, "STARTED", before.timestamp())
+    monkeypatch.setattr(health, "STARTED", before.timestamp())
     assert "sweep" in [sign.name for sign in health.health_checks() if not sign.well]
     monkeypatch.setattr(sweeper, "_functions", [health.record_sweep])
     sweeper.sweep(lambda _jobs: None)

@@ -70,7 +70,7 @@ def test_who_looks_after_the_program_reads_it_in_sentences(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:  # fmt: skip
     settings.DATA_DIR = tmp_path
-    monkeypatch.setattr(health.signs, "STARTED", 0)
+    monkeypatch.setattr(health, "STARTED", 0)
     browser = signed_in(people.administrator)
     assert "已停止处理" in browser.get("/").content.decode()
     assert "已停止处理" not in signed_in(people.deputy).get("/").content.decode()
@@ -98,8 +98,8 @@ def test_the_administrator_is_notified_of_each_problem_once_a_day(
     morning = timezone.localtime().replace(hour=8, minute=1) + timedelta(days=1)
     assert check_health_every_hour in sweeper._functions
     monkeypatch.setattr(sweeper, "_functions", [health.record_sweep, check_health_every_hour])
-    monkeypatch.setattr(health.signs, "missing_year", lambda _today: None)  # depends on the day of the run
-    monkeypatch.setattr(health.signs, "STARTED", (morning + timedelta(hours=1)).timestamp())
+    monkeypatch.setattr(health, "missing_year", lambda _today: None)  # depends on the day of the run
+    monkeypatch.setattr(health, "STARTED", (morning + timedelta(hours=1)).timestamp())
 
     def notified_after(hours: int) -> list[str]:
         with time_machine.travel(morning + timedelta(hours=hours)):
@@ -131,7 +131,7 @@ def test_server_errors_are_counted_without_the_database(settings: Settings, tmp_
 
 def test_a_new_web_worker_does_not_hide_a_dead_beat(settings: Settings, monkeypatch: pytest.MonkeyPatch) -> None:
     LastRun.objects.create(name="sweep", at=timezone.now() - timedelta(hours=1))
-    monkeypatch.setattr(health.signs, "STARTED", timezone.now().timestamp())
+    monkeypatch.setattr(health, "STARTED", timezone.now().timestamp())
     assert "duty_seconds_since_sweep 36" in ask("/metrics")[1]
     assert "sweep" in [sign.name for sign in health.health_checks() if sign.well], "a laptop that was just switched on"
     settings.BEHIND_PROXY = True

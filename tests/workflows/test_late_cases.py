@@ -8,11 +8,11 @@ from django.utils import timezone
 
 from evaluation.base.core.models import Todo
 from evaluation.base.roster.models import User
-from evaluation.cycle.rectification import actions as rectifying
-from evaluation.work.station import actions as stations
+from evaluation.cycle.rectification.actions.lists import add_item
+from evaluation.work.station.actions.concerns import hear, pass_on
 from evaluation.work.station.queries import due_on
 from evaluation.work.station.rules import Rules
-from evaluation.work.suggestion import actions as suggesting
+from evaluation.work.suggestion.actions.office import accept, hand_over
 from evaluation.work.suggestion.models import Suggestion
 from tests.evaluation.work.suggestion.test_promises import DAY, DUE, deadline, handled, on, reply, spring, submitted  # noqa: F401
 from tests.factories import make_assessment, make_department, make_plan, make_station
@@ -30,8 +30,8 @@ def late_at_home(member):
 
 def unacknowledged(people):
     suggestion = submitted(people.deputy)
-    suggesting.accept(suggestion=suggestion, series="一次会议", number=1, by=people.insider)
-    suggesting.hand_over(suggestion=suggestion, lead=make_department(people.insider).department, by=people.insider)
+    accept(suggestion=suggestion, series="一次会议", number=1, by=people.insider)
+    hand_over(suggestion=suggestion, lead=make_department(people.insider).department, by=people.insider)
     return suggestion
 
 
@@ -68,9 +68,9 @@ def test_a_concern_at_a_station_with_a_liaison_officer(people, is_passed_on, day
     station = make_station(people.insider, people.deputy_mandate)
     station.keeper = keeper = join(make_user("lianluo", "连络"), people.town, "keeper")
     station.save()
-    concern = stations.hear(station=station, by=keeper, text="路灯坏了").concern
+    concern = hear(station=station, by=keeper, text="路灯坏了").concern
     if is_passed_on:
-        stations.pass_on(concern=concern, by=keeper, passed_to="石桥村委会")
+        pass_on(concern=concern, by=keeper, passed_to="石桥村委会")
     concern.refresh_from_db()
     with on(due_on(concern, Rules()) + days * DAY):
         assert [len(late_at_home(member)) for member in (people.insider, keeper)] == [days > 0] * 2
@@ -81,7 +81,7 @@ def test_a_concern_at_a_station_with_a_liaison_officer(people, is_passed_on, day
 @pytest.mark.parametrize("is_handed_in", [False, True])
 def test_a_rectification_item_that_is_not_escalated(people, is_handed_in, days):
     about, last = make_assessment(make_plan(people.town), people.deputy_mandate), date(2026, 6, 10)
-    item = rectifying.add_item(assessment=about, source="question", problem="走访选民偏少", by=people.colleague)
+    item = add_item(assessment=about, source="question", problem="走访选民偏少", by=people.colleague)
     type(item).objects.update(state="handed_in" if is_handed_in else "under_way", due_on=last)
     refresh_todos(using="default", plan=[object()])
     with on(last + days * DAY):

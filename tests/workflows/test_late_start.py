@@ -8,7 +8,10 @@ from django.urls import reverse
 
 from evaluation.base.core.models import Notice, Todo
 from evaluation.base.roster.forms.office import CardsForm
-from evaluation.cycle.plan.actions import choose_deputies, create_plan, record_approval, record_paper_stages
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.editing import record_paper_stages
+from evaluation.cycle.plan.actions.publishing import record_approval
 from evaluation.cycle.plan.errors import WrongPaperStages
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.on_paper import on_paper

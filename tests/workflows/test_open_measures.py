@@ -8,14 +8,24 @@ from django.utils import timezone
 
 from documents.statements.count import day_words
 from evaluation.base.roster.models import Deputy, Mandate, Term
-from evaluation.cycle.archive.actions import report_upward, seal_bundle
+from evaluation.cycle.archive.actions.seal_bundle import report_upward, seal_bundle
 from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.plan.actions import choose_deputies, create_plan
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.steps import has_step
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.alerts import confirm_resolved
+from evaluation.cycle.rectification.actions.deciding import decide_problem
+from evaluation.cycle.rectification.actions.items import (
+    finish_item,
+    hand_in_item,
+    plan_item,
+    resume_item,
+    sign_off_item,
+)
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.errors import SignOffNeeded
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.papers.items import rectify_ledger
@@ -57,9 +67,9 @@ def after_the_meeting(plan):
 
 
 def measure(about, problem, by, days=None):
-    item = actions.add_item(assessment=about, problem=problem, by=by)
+    item = add_item(assessment=about, problem=problem, by=by)
     due_on = days and timezone.localdate() + timedelta(days=days)
-    return actions.plan_item(item=item, measure="逐月落实", responsible="本人", due_on=due_on, lock_version=0, by=by)
+    return plan_item(item=item, measure="逐月落实", responsible="本人", due_on=due_on, lock_version=0, by=by)
 
 
 def home(who):
@@ -93,7 +103,7 @@ def test_the_year_ends_with_measures_under_way_and_they_stay_in_sight(people):
 def test_open_measures_pass_into_the_next_year_without_being_typed_again(people, reports_again):
     plan, clerk = year_of(people), people.insider
     about = after_the_meeting(plan)
-    actions.finish_item(item=measure(about, "学习不够", clerk), by=clerk)
+    finish_item(item=measure(about, "学习不够", clerk), by=clerk)
     late, _undated = measure(about, "走访偏少", clerk, days=-3), measure(about, "答复偏慢", clerk)
     following = year_of(people, 2027, [people.deputy_mandate if reports_again else people.other_mandate])
     plan_paper = "".join(lines_of(sign_in(clerk).get(reverse("paper", args=[following.code, "plan"])).getvalue()))
@@ -112,13 +122,13 @@ def test_a_measure_is_dropped_only_with_a_reason_and_can_be_brought_back(people)
     assert tab.enter("dropping-reason", "该村已整体搬迁").press("记为已完成").status == 422
     assert tab.press("终止整改").status == 302
     assert (Item.objects.get().state, "该村已整体搬迁" in tab.reopened().text) == ("ended", True)
-    assert actions.resume_item(item=item, reason="误点", by=people.insider).is_open
+    assert resume_item(item=item, reason="误点", by=people.insider).is_open
 
 
 def test_with_sign_off_nobody_just_says_that_it_is_done(people):
     item = measure(after_the_meeting(year_of(people, sign_off=True)), "走访偏少", people.insider, days=9)
     with pytest.raises(SignOffNeeded):
-        actions.finish_item(item=item, by=people.deputy)
+        finish_item(item=item, by=people.deputy)
 
 
 def test_the_first_problem_offers_rectification_to_a_plan_without_it(people):
@@ -137,7 +147,7 @@ def test_the_first_problem_offers_rectification_to_a_plan_without_it(people):
 def test_a_dispute_is_a_task_of_its_own_for_the_office_alone(people):
     five = raise_five(after_the_meeting(year_of(people, sign_off=True)))
     solved(five[ROAD], people.insider)
-    actions.confirm_resolved(code=CODES[ROAD], resolved=False, note="我是刘美琴的妈妈", by=people.insider)
+    confirm_resolved(code=CODES[ROAD], resolved=False, note="我是刘美琴的妈妈", by=people.insider)
     title = "群众反映问题还没有解决，请核实"
     assert (title in home(people.insider), title in home(people.colleague)) == (True, False)
 
@@ -168,7 +178,7 @@ def test_the_report_ranks_problems_by_how_often_they_were_raised_about_anybody(p
     plan = year_of(people)
     five = raise_five(after_the_meeting(plan))
     items = {text: listed(opinion, people.insider) for text, opinion in five.items() if text != ROAD}
-    actions.decide_problem(
+    decide_problem(
         assessment=five[ROAD].assessment, raised=five[ROAD], problem=ROAD, part_of=items[WATER], by=people.insider
     )
     other = plan.assessments.get(mandate=people.other_mandate)
@@ -199,8 +209,8 @@ def test_a_leader_who_signs_off_keeps_the_label_that_tells_him_from_a_namesake(p
     about = after_the_meeting(year_of(people, sign_off=True))
     Deputy.objects.filter(name=people.colleague.user.name).update(mark="村支书")
     leader = Deputy.objects.get(mark="村支书")
-    item = actions.hand_in_item(item=measure(about, "走访偏少", people.insider, 9), text="已走访", by=people.deputy)
-    actions.sign_off_item(item=item, by=people.colleague)
+    item = hand_in_item(item=measure(about, "走访偏少", people.insider, 9), text="已走访", by=people.deputy)
+    sign_off_item(item=item, by=people.colleague)
     assert rectify_ledger(about.plan).items[0].signer == leader.distinct_name != leader.name
     assert leader.distinct_name in sign_in(people.insider).get(reverse("item", args=[item.code])).text
 
@@ -221,7 +231,7 @@ def test_the_years_table_counts_only_what_was_listed(people):
         if text in {ROAD, LAMPS}:
             solved(opinion, people.insider)
         else:
-            actions.decide_problem(assessment=about, raised=opinion, problem=text, reason="已转办", by=people.insider)
+            decide_problem(assessment=about, raised=opinion, problem=text, reason="已转办", by=people.insider)
     page = sign_in(people.insider).get(reverse("year_of", args=[about.plan.code])).text
     assert ('done">2/2' in page, "5/5" in page) == (True, False)
 
@@ -289,7 +299,7 @@ def test_the_years_page_says_that_measures_are_open_although_the_stage_is_over(p
     item = measure(after_the_meeting(plan), "走访偏少", clerk)
     pages = [(sign_in(reader), reverse("year_of", args=[plan.code])) for reader in (clerk, people.colleague)]
     assert ["措施已制定，尚有1项未办结" in client.get(page).text for client, page in pages] == [True, True]
-    actions.finish_item(item=item, by=clerk)
+    finish_item(item=item, by=clerk)
     assert ["项未办结" in client.get(page).text for client, page in pages] == [False, False]
 
 

@@ -7,20 +7,14 @@ from django.core.management.sql import emit_post_migrate_signal
 from django.utils import timezone
 
 from evaluation.base.core.models import Todo
-from evaluation.base.roster.actions import (
-    add_deputy,
-    close_term,
-    correct_term,
-    end_mandate,
-    open_term,
-    reopen_term,
-    resume_mandate,
-)
+from evaluation.base.roster.actions.congress import close_term, correct_term, open_term, reopen_term
+from evaluation.base.roster.actions.mandates import add_deputy, end_mandate, resume_mandate
 from evaluation.base.roster.models import Mandate, Term
-from evaluation.cycle.archive.actions import report_upward, seal_bundle
+from evaluation.cycle.archive.actions.seal_bundle import report_upward, seal_bundle
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.states import Stage
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.items import end_item, hand_in_item, plan_item, reopen_item, sign_off_item
+from evaluation.cycle.rectification.actions.lists import add_item, close_list, reopen_list
 from evaluation.cycle.rectification.errors import ClosedAtSealing, StillInOffice
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.queries import open_items
@@ -45,15 +39,15 @@ def settled_after_sealing(plan):
 
 
 def planned(assessment, people, problem, days=90):
-    item = actions.add_item(assessment=assessment, problem=problem, by=people.insider)
+    item = add_item(assessment=assessment, problem=problem, by=people.insider)
     due_on = timezone.localdate() + timedelta(days=days)
     facts = {"measure": "每月走访", "responsible": "唐小溪", "due_on": due_on, "lock_version": 0}
-    return actions.plan_item(item=item, by=people.insider, **facts)
+    return plan_item(item=item, by=people.insider, **facts)
 
 
 def signed_off(item, people):
-    actions.hand_in_item(item=item, text="已走访", by=people.deputy)
-    return actions.sign_off_item(item=item, by=people.insider)
+    hand_in_item(item=item, text="已走访", by=people.deputy)
+    return sign_off_item(item=item, by=people.insider)
 
 
 def stage_of(plan, people):
@@ -70,7 +64,7 @@ def test_open_items_are_worked_on_after_the_year_and_closed_ones_stay_closed(tow
     play.notified(other)
     early, late = signed_off(planned(ours, people, "答复偏慢"), people), planned(ours, people, "走访偏少", days=-30)
     assert "rectification.carry_out" in play.waiting(town_plan), "within the time to object"
-    actions.close_list(assessment=other, by=people.insider)
+    close_list(assessment=other, by=people.insider)
     seal_bundle(plan=town_plan, by=people.insider, cut_off=True)
     report_upward(plan=town_plan, by=people.insider)
     assert Plan.objects.get().state == "finished"
@@ -80,17 +74,17 @@ def test_open_items_are_worked_on_after_the_year_and_closed_ones_stay_closed(tow
     home = sign_in(people.insider).get("/").text
     assert all(words in home for words in ("督办逾期整改事项", "落实整改并报送", "开始下一年度"))
     with pytest.raises(ClosedAtSealing):
-        actions.reopen_item(item=early, reason="误点", by=people.insider)
+        reopen_item(item=early, reason="误点", by=people.insider)
     with pytest.raises(ClosedAtSealing):
-        actions.reopen_list(assessment=other, reason="误点", by=people.insider)
+        reopen_list(assessment=other, reason="误点", by=people.insider)
 
     signed_off(late, people)
     assert (list(settled_after_sealing(town_plan)), list(open_items(town_plan))) == ([late], [])
     assert play.waiting(town_plan) == ["rectification.close"]
-    actions.close_list(assessment=ours, by=people.insider)
+    close_list(assessment=ours, by=people.insider)
     assert (play.waiting(town_plan), stage_of(town_plan, people)) == ([], "done")
     assert "2026年度述职评议" not in sign_in(people.insider).get("/").text
-    actions.reopen_item(item=late, reason="误点", by=people.insider)
+    reopen_item(item=late, reason="误点", by=people.insider)
     assert play.waiting(town_plan) == ["rectification.carry_out"]
 
 
@@ -103,7 +97,7 @@ def test_a_list_closed_with_open_items_lets_the_year_go_on_and_keeps_their_to_do
     for about in (ours, other):
         play.acknowledged(about)
     assert "rectification" in {task.flow_task.name for task in waiting(running_cycle(town_plan))}
-    actions.close_list(assessment=ours, leave_open=True, by=people.insider)
+    close_list(assessment=ours, leave_open=True, by=people.insider)
     assert [task.flow_task.name for task in waiting(running_cycle(town_plan))] == ["archive"]
     assert {"cycle.archive", "rectification.carry_out"} <= set(play.waiting(town_plan))
     assert stage_of(town_plan, people) == "done", "the scheme asks for measures, and this one is not yet due"
@@ -125,7 +119,7 @@ def test_an_upgrade_gives_a_finished_year_its_to_dos(people):
         ("rectification.list_problems", poor.pk),
         ("rectification.plan_items", poor.pk),
     }
-    actions.add_item(assessment=poor, problem="联系选民不够", by=people.insider)
+    add_item(assessment=poor, problem="联系选民不够", by=people.insider)
     assert "rectification.list_problems" not in play.waiting(plan)
 
 
@@ -157,7 +151,7 @@ def test_an_ended_mandate_leaves_no_item_stranded(people):
     item = planned(about, people, "走访偏少")
     Plan.objects.update(state="finished")
     with pytest.raises(StillInOffice):
-        actions.end_item(item=item, by=people.insider)
+        end_item(item=item, by=people.insider)
     end_mandate(mandate=about.mandate, ended_on=timezone.localdate(), reason="辞职", by=people.insider)
     assert play.waiting(about.plan) == ["rectification.end_items"]
     resume_mandate(mandate=about.mandate, by=people.insider)
@@ -171,7 +165,7 @@ def test_an_ended_mandate_leaves_no_item_stranded(people):
     again.delete()
     follow_mandates()
     assert play.waiting(about.plan) == ["rectification.end_items"]
-    ended = actions.end_item(item=item, by=people.insider)
+    ended = end_item(item=item, by=people.insider)
     assert (ended.state, ended.steps.last().words) == ("ended", "代表任期届满")
     assert list(settled_after_sealing(about.plan)) == [ended]
 

@@ -10,13 +10,14 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.base.core.models import Todo
-from evaluation.base.roster.actions import close_term, end_role, reopen_term
+from evaluation.base.roster.actions.accounts import end_role
+from evaluation.base.roster.actions.congress import close_term, reopen_term
 from evaluation.base.roster.models import Membership, Term
 from evaluation.base.roster.states import Role
-from evaluation.cycle.plan.actions import hand_over, name_reviewer
+from evaluation.cycle.plan.actions.assessments import hand_over, name_reviewer
 from evaluation.cycle.plan.errors import NothingToHandOver
 from evaluation.cycle.plan.models import Plan
-from evaluation.work.duty.actions import add_record
+from evaluation.work.duty.actions.records import add_record
 from evaluation.work.duty.kinds import Kind
 from tests.people import People
 from tests.workflows.play import meeting_held, reports_done

@@ -7,8 +7,10 @@ from django.urls import reverse
 
 from config.ui import finding
 from documents.statements.count import day_words
-from evaluation.cycle.archive.actions import report_upward
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.archive.actions.seal_bundle import report_upward
+from evaluation.cycle.rectification.actions.deciding import decide_problem
+from evaluation.cycle.rectification.actions.items import end_item, finish_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.problems.account import account_of
 from evaluation.cycle.result.models import VoterRemark
 from evaluation.cycle.result.raised.actions import reword_raised
@@ -31,13 +33,13 @@ def test_the_duty_file_claims_nothing_about_problems_that_are_not_listed(people)
     about = after_the_meeting(year_of(people))
     raise_five(about)
     assert rectification_in_file(about, people.insider).words == "—"
-    actions.finish_item(item=measure(about, "走访偏少", people.insider), by=people.insider)
+    finish_item(item=measure(about, "走访偏少", people.insider), by=people.insider)
     assert rectification_in_file(about, people.insider).state == "已办结1项"
 
 
 def test_the_duty_file_does_not_call_a_dropped_measure_completed(people):
     about = after_the_meeting(year_of(people))
-    actions.end_item(item=measure(about, "走访偏少", people.insider), reason="该村已搬迁", by=people.insider)
+    end_item(item=measure(about, "走访偏少", people.insider), reason="该村已搬迁", by=people.insider)
     file = DutyFile(about.mandate, people.insider)
     assert (rectification_in_file(about, people.insider).state, list(file.figures)[1][2]) == ("终止整改1项", 0)
 
@@ -46,7 +48,7 @@ def test_the_duty_file_does_not_call_a_dropped_measure_completed(people):
 def test_the_handover_list_counts_problems_that_await_a_decision(people, participation):
     about = after_the_meeting(year_of(people))
     opinion = next(iter(raise_five(about).values()))
-    actions.decide_problem(assessment=about, raised=opinion, problem="积水", reason="已转办", by=people.insider)
+    decide_problem(assessment=about, raised=opinion, problem="积水", reason="已转办", by=people.insider)
     about.plan.assessments.filter(pk=about.pk).update(participation=participation, reports_in=None)
     assert TermChange(people.insider).sheet()[1] == [
         [TANG, "评议中提出的问题", "4项", "未定处理意见", None, None, "", 2026, "", "", "在任", ""]
@@ -139,9 +141,9 @@ def test_an_item_without_a_measure_is_taken_off_on_the_sheet_and_awaits_a_decisi
 
 def test_a_sheet_that_was_left_open_takes_off_no_item_that_it_did_not_show(people):
     about = after_the_meeting(year_of(people))
-    actions.add_item(assessment=about, problem="走访偏少", by=people.insider)
+    add_item(assessment=about, problem="走访偏少", by=people.insider)
     tab = sheet(sign_in(people.insider), "measures", about.plan)
-    actions.add_item(assessment=about, problem="答复偏慢", by=people.insider)
+    add_item(assessment=about, problem="答复偏慢", by=people.insider)
     assert fill(tab, "走访偏少", measure="逐月走访").press().status == 302
     assert about.items.count() == 2
 

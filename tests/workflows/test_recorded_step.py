@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from evaluation.cycle.archive.unfinished import unfinished
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.plan.actions import record_paper_stages
+from evaluation.cycle.plan.actions.editing import record_paper_stages
 from evaluation.cycle.plan.errors import WrongPaperStages
 from evaluation.cycle.plan.hooks import DEFINITIONS
 from evaluation.cycle.plan.models import Plan

@@ -8,7 +8,8 @@ from django.urls import reverse
 
 from documents.bundle.verify import verify
 from documents.papers import render
-from evaluation.cycle.archive.actions import file_papers, seal_bundle
+from evaluation.cycle.archive.actions.filing import file_papers
+from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
 from evaluation.cycle.archive.catalogue import entries
 from evaluation.cycle.meeting.papers.minutes import meeting_record, meeting_summary
 from evaluation.cycle.result.actions import acknowledge_result

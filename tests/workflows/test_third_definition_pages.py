@@ -10,13 +10,14 @@ from django.utils import timezone
 
 from evaluation.cycle.archive.catalogue import entries
 from evaluation.cycle.archive.models import Bundle
-from evaluation.cycle.plan.actions import choose_deputies, record_approval
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.publishing import record_approval
 from evaluation.cycle.plan.errors import NotItsTurn
 from evaluation.cycle.plan.hooks import DEFINITIONS
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.schemes import shipped as schemes
 from evaluation.cycle.plan.states import PlanState, Stage
-from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.errors import NotRectified
 from evaluation.cycle.report.actions import save_draft
 from evaluation.cycle.report.models import DutyReport

@@ -9,7 +9,7 @@ from evaluation.base.core.calendar import last_day_as_told
 from evaluation.base.core.models import Todo
 from evaluation.cycle.plan.forms.rules import RulesForm
 from evaluation.cycle.plan.papers.scheme import implementation_plan
-from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.papers.items import rectify_notice, rectify_plan
 from evaluation.cycle.rectification.todos import PLAN

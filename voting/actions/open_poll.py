@@ -1,15 +1,38 @@
-"""Open the vote: check that the box is empty, and make its key."""
+"""Make the key cards and open the vote."""
 
 from voting.actions.print_slips import check_entitled, check_frozen, check_slips
 from voting.box.contents import make_zero_report, set_box_key
-from voting.box.signatures import is_signed
+from voting.box.signatures import is_signed, sign
 from voting.errors import BatchUnconfirmed, BoxNotEmpty, NothingPrinted
-from voting.key_errors import NoKeyCards
+from voting.key_cards import new_cards, public_half
+from voting.key_errors import KeyCardsNotNeeded, NoKeyCards
 from voting.keys import store as keys
 from voting.models import Poll
 from voting.specs import Actor, SecondOfficer, ZeroReport
 from voting.states import SlipStatus
 from voting.transitions import action, log_event
+from voting.workers import end_soon
+
+# -- Make the key cards, where the rules of the vote ask for them.
+
+
+@action
+def make_key_cards(*, poll: Poll, by: Actor) -> list[str]:
+    """The letters of three cards, which exist nowhere else. Cards that were made before open nothing any more.
+
+    Raises KeyCardsNotNeeded.
+    """
+    if not poll.vote_rules.key_cards:
+        raise KeyCardsNotNeeded
+    cards = new_cards()
+    poll.key_cards = " ".join(map(public_half, cards))
+    sign(poll, "cards", poll.key_cards)
+    log_event(poll, by, "make_key_cards", cards=len(cards))
+    end_soon()
+    return cards
+
+
+# -- Open the vote: check that the box is empty, and make its key.
 
 
 @action

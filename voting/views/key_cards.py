@@ -9,7 +9,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_variables
 from django.views.decorators.http import require_http_methods
 
-from voting.actions.make_key_cards import make_key_cards
+from voting.actions.open_poll import make_key_cards
 from voting.codes import grouped
 from voting.states import CHART
 from voting.views.common import get_poll_for_organiser

@@ -9,8 +9,8 @@ from django.utils.translation import gettext_lazy as _
 from viewflow import this
 from viewflow.workflow import Activation, flow
 
-from evaluation.base.roster.queries import system_membership
-from evaluation.cycle.plan.actions import finish_plan
+from evaluation.base.roster.queries.people import system_membership
+from evaluation.cycle.plan.actions.ending import finish_plan
 from evaluation.cycle.plan.states import Process, Stage
 from evaluation.cycle.plan.todos import waived_on_paper
 from evaluation.cycle.rectification import todos as rectification

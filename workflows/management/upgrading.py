@@ -8,7 +8,7 @@ from viewflow.workflow.models import Process
 
 from evaluation.base.core import todos
 from evaluation.base.core.installation.schema import lacks_migrations
-from evaluation.base.roster.saving.namesakes import mark_namesakes
+from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.plan.steps import write_steps

@@ -5,7 +5,7 @@ from django.db.models import QuerySet
 from evaluation.base.core.models import Call, GroupChat, Job, Notice
 from evaluation.base.roster.accounts.lapsing import in_force
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import SEES_WHOLE_CONGRESS
+from evaluation.base.roster.queries.visible import SEES_WHOLE_CONGRESS
 from workflows.notices.transitions import ADD_CHAT, MAKE_CALL, SEND_AGAIN, STUCK
 
 

@@ -15,9 +15,9 @@ from django.views.decorators.http import require_http_methods
 from documents.forms.answering import posted
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.models import Membership, User
-from evaluation.base.roster.queries import users_visible_to
+from evaluation.base.roster.queries.visible import users_visible_to
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.plan.actions import hand_over as hand_over_role
+from evaluation.cycle.plan.actions.assessments import hand_over as hand_over_role
 from evaluation.cycle.plan.transitions import HAND_OVER
 from workflows.overview.inbox import lines, todos_of
 

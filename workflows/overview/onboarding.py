@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.base.core.tables import number_of
 from evaluation.base.roster.models import Membership, VoterRep
-from evaluation.base.roster.queries import deputies_visible_to
+from evaluation.base.roster.queries.visible import deputies_visible_to
 from evaluation.base.roster.states import Level, Role
 from evaluation.cycle.plan.from_above import is_left_to_towns
 from evaluation.cycle.plan.models import Plan

@@ -14,7 +14,7 @@ from evaluation.base.core.references import refer_to_subject
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.wording import serialise
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import SEES_WHOLE_CONGRESS
+from evaluation.base.roster.queries.visible import SEES_WHOLE_CONGRESS
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.plan.transitions import REMIND

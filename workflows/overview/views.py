@@ -14,7 +14,7 @@ from django.views.decorators.vary import vary_on_headers
 
 from documents.conversion.libreoffice import can_make_pdf
 from documents.pictures.chart import picture_of
-from evaluation.base.core.drawings.pictures import as_picture
+from evaluation.base.core.drawings import as_picture
 from evaluation.base.core.lists.long_exports import leave_to_worker
 from evaluation.base.core.tables import render_list, rows_as_excel
 from evaluation.base.core.views import only_for
@@ -34,8 +34,7 @@ from workflows.definitions import flow_of
 from workflows.deployment import is_deploying, unfinished_deployment
 from workflows.health import further_signs, health_checks, overdue_backup
 from workflows.overview.chart import draw
-from workflows.overview.desk import desks_of
-from workflows.overview.desk_stages import stage_rows
+from workflows.overview.desk import desks_of, stage_rows
 from workflows.overview.health_of_documents import document_signs
 from workflows.overview.home import HomePage
 from workflows.overview.inbox import done_by

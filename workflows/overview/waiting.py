@@ -18,7 +18,7 @@ from evaluation.base.core.models import Todo
 from evaluation.base.core.todos import WRITTEN, title_of
 from evaluation.base.core.transitions import NOBODY
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import SEES_WHOLE_CONGRESS
+from evaluation.base.roster.queries.visible import SEES_WHOLE_CONGRESS
 from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import Participation

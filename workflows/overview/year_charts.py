@@ -11,7 +11,7 @@ from django.utils.translation import pgettext
 
 from documents.grades import glossed
 from documents.statements.problems import total_of
-from evaluation.base.core.drawings.patterns import patterns_of
+from evaluation.base.core.drawings import patterns_of
 from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion import queries as opinions
 from evaluation.cycle.opinion.models import Opinion

@@ -12,8 +12,8 @@ from random import Random
 
 from django.contrib.auth import get_user_model
 
-from evaluation.base.roster.actions import change_password
-from evaluation.base.roster.queries import memberships_of
+from evaluation.base.roster.actions.accounts import change_password
+from evaluation.base.roster.queries.people import memberships_of
 from evaluation.base.roster.states import Level, Role
 from evaluation.cycle.plan.schemes.shipped import presets
 from evaluation.cycle.plan.states import Process, Stage

@@ -5,16 +5,17 @@ from typing import TYPE_CHECKING
 
 from evaluation.base.core.calendar import working_days_from
 from evaluation.base.roster.actions.enrol import Contact, add_departments
-from evaluation.cycle.archive.actions import issue_letter
+from evaluation.cycle.archive.actions.issue_letter import issue_letter
 from evaluation.cycle.archive.letters.issuing import proposed_number
-from evaluation.cycle.meeting.actions import make_ready
+from evaluation.cycle.meeting.actions.prepare import make_ready
 from evaluation.cycle.opinion.actions import add_opinion, release_opinions
-from evaluation.cycle.plan.actions import publish_plan, record_approval
 from evaluation.cycle.plan.actions.bare_names import TypedName
+from evaluation.cycle.plan.actions.publishing import publish_plan, record_approval
 from evaluation.cycle.plan.papers.scheme import approving_body
 from evaluation.cycle.plan.queries import schedule_of
 from evaluation.cycle.plan.states import Stage
-from evaluation.cycle.rectification.actions import add_item, hand_in_item, plan_item
+from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.problems.raised import candidates
 from evaluation.cycle.report.actions import save_draft, submit_report
 from evaluation.cycle.result.actions import write_letter

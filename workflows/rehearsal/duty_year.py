@@ -5,21 +5,14 @@ from datetime import date, datetime, time, timedelta
 from random import Random
 from typing import TYPE_CHECKING
 
-from evaluation.base.roster.queries import mandates_visible_to
+from evaluation.base.roster.queries.visible import mandates_visible_to
 from evaluation.outcomes.points.actions import adopt_table, draw_up_table, import_ledger
 from evaluation.outcomes.points.ledger.entering import LedgerRow
 from evaluation.outcomes.points.ledger.posting import count_year
 from evaluation.outcomes.points.schemes import presets
-from evaluation.work.duty.actions import (
-    add_record,
-    answer_invitation,
-    check_record,
-    plan_activity,
-    publish_work_plan,
-    record_attendance,
-    refuse_record,
-    verify_record,
-)
+from evaluation.work.duty.actions.activities import answer_invitation, plan_activity, publish_work_plan
+from evaluation.work.duty.actions.attendance import record_attendance
+from evaluation.work.duty.actions.records import add_record, check_record, refuse_record, verify_record
 from evaluation.work.duty.attendance.text import ABSENT, PARTLY, PRESENT, Mark
 from evaluation.work.duty.kinds import Kind
 from evaluation.work.duty.queries import invitations_of, people_of

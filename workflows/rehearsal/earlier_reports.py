@@ -1,7 +1,7 @@
 """The office's list of reports from before it had the product, so that the term's table has several years."""
 
 from evaluation.base.roster.actions.table_imports import keep_upload, save_upload
-from evaluation.base.roster.queries import mandates_visible_to
+from evaluation.base.roster.queries.visible import mandates_visible_to
 from evaluation.base.roster.seats.levels import one_each
 from evaluation.outcomes.figures.importers import ReportsImporter
 from workflows.rehearsal.world import World

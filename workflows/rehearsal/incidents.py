@@ -11,11 +11,11 @@ from PIL import Image, ImageDraw
 from documents.finals.sample import with_sentence_added
 from evaluation.base.core.forms.scans import ScannedFile
 from evaluation.base.core.recording import recording
-from evaluation.base.roster.actions import end_mandate
-from evaluation.cycle.archive.actions import upload_final
+from evaluation.base.roster.actions.mandates import end_mandate
+from evaluation.cycle.archive.actions.final_versions import upload_final
 from evaluation.cycle.archive.catalogue import entries
 from evaluation.cycle.archive.letters.issuing import draft_of
-from evaluation.cycle.meeting.actions import change_meeting, correct_name, set_delivery, settle_changes
+from evaluation.cycle.meeting.actions.change import change_meeting, correct_name, set_delivery, settle_changes
 from evaluation.cycle.meeting.queries import agenda_of
 from evaluation.cycle.plan.states import Delivery
 from evaluation.cycle.report.actions import submit_report

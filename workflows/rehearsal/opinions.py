@@ -3,7 +3,7 @@
 from itertools import cycle, islice
 from typing import TYPE_CHECKING
 
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.opinion import actions
 from evaluation.cycle.opinion.collation.decisions import Collation
 from evaluation.cycle.opinion.states import Nature

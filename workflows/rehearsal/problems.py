@@ -9,13 +9,24 @@ from typing import TYPE_CHECKING
 
 from evaluation.base.core.codes import private_code_digest
 from evaluation.base.roster.accounts.demo_accounts import LOOK_UP_CODE
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.opinion.actions import make_poster, post_opinion
 from evaluation.cycle.opinion.queries import last_look_up_day, opinions
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Participation, Stage
 from evaluation.cycle.plan.steps import has_step
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.alerts import confirm_resolved
+from evaluation.cycle.rectification.actions.deciding import approve_item, decide_problem
+from evaluation.cycle.rectification.actions.disputes import uphold_item
+from evaluation.cycle.rectification.actions.items import (
+    hand_in_item,
+    plan_item,
+    report_progress,
+    return_item,
+    sign_off_item,
+)
+from evaluation.cycle.rectification.actions.lists import add_item
+from evaluation.cycle.rectification.actions.mistakes import correct_item
 from evaluation.cycle.rectification.problems.account import account_of
 from evaluation.cycle.rectification.problems.raised import Candidate, is_followed, key_of
 from workflows.rehearsal import incidents, texts
@@ -66,7 +77,7 @@ def _worded(world: World, raised: Candidate) -> str:
 
 @plays("rectification.list_problems")
 def list_problems(world: World, todo: OpenTodo) -> None:
-    actions.add_item(assessment=todo.of_one, problem=world.chance.choice(texts.PROBLEMS), by=world.organiser)
+    add_item(assessment=todo.of_one, problem=world.chance.choice(texts.PROBLEMS), by=world.organiser)
 
 
 @plays("rectification.plan_items")
@@ -77,12 +88,12 @@ def plan_items(world: World, todo: OpenTodo) -> None:
     if not any(item.measure for item in account.items):
         for raised in account.undecided:
             if _worded(world, raised) != LEFT_OUT:
-                actions.add_item(assessment=about, problem=raised.problem, raised=raised.origin, by=by)
-        actions.add_item(assessment=about, source="self", problem=world.chance.choice(texts.PROBLEMS), by=by)
+                add_item(assessment=about, problem=raised.problem, raised=raised.origin, by=by)
+        add_item(assessment=about, source="self", problem=world.chance.choice(texts.PROBLEMS), by=by)
     late = world.mishaps.meets(Mishap.RECTIFICATION_NEXT_YEAR, about)
     for item in about.items.filter(state="open"):
         soon = world.clock.today + timedelta(days=world.chance.randint(5, 9))
-        actions.plan_item(
+        plan_item(
             item=item,
             measure=_LAMPS if _is_about_the_lamps(item) else _USUAL_MEASURE,
             responsible=about.subject.name,
@@ -102,14 +113,14 @@ def decide_problems(world: World, todo: OpenTodo) -> None:
     if about.participation != Participation.ACTIVE:
         for raised in account_of(about).undecided:
             problem = _worded(world, raised)
-            actions.decide_problem(
+            decide_problem(
                 assessment=about, raised=raised.origin, problem=problem, reason=_HAS_LEFT, by=world.organiser
             )
         return
     if about.mandate and not about.items.exists() and not about.subject.has_left():
         plan_items(world, todo)
     for raised in account_of(about).undecided:
-        actions.add_item(assessment=about, problem=_worded(world, raised), raised=raised.origin, by=world.organiser)
+        add_item(assessment=about, problem=_worded(world, raised), raised=raised.origin, by=world.organiser)
 
 
 @plays("rectification.approve_items")
@@ -118,28 +129,26 @@ def approve_items(world: World, todo: OpenTodo) -> None:
     for item in account_of(about).proposals:
         wording = _wording(world, item.opinion_id, texts.AS_A_PROBLEM.get(item.problem, item.problem))
         if wording == NOT_TAKEN_UP:
-            actions.decide_problem(
-                assessment=about, raised=item, problem=wording, reason=WHY_NOT, shares_reason=True, by=by
-            )
+            decide_problem(assessment=about, raised=item, problem=wording, reason=WHY_NOT, shares_reason=True, by=by)
         else:
-            actions.approve_item(item=item, problem=wording, by=by)
+            approve_item(item=item, problem=wording, by=by)
 
 
 @plays("rectification.word_items")
 def word_items(world: World, todo: OpenTodo) -> None:
     for item in account_of(todo.of_one).to_word:
         problem = f"群众反映的第{item.pk}项问题尚未解决"
-        actions.correct_item(item=item, problem=problem, lock_version=item.lock_version, by=world.organiser)
+        correct_item(item=item, problem=problem, lock_version=item.lock_version, by=world.organiser)
 
 
 @plays("rectification.sign_off")
 def sign_off(world: World, todo: OpenTodo) -> None:
     for item in todo.of_one.items.filter(state="handed_in"):
-        actions.sign_off_item(item=item, by=world.as_reviewer(todo.of_one))
+        sign_off_item(item=item, by=world.as_reviewer(todo.of_one))
         voter = world.voters[DISPUTED] if world.voters and item.problem == DISPUTED else None
         if voter and is_followed(voter.opinion) and world.clock.today <= last_look_up_day(voter.opinion):
             note, system = "坡下那一段还是积水。", system_membership(world.congress)
-            actions.confirm_resolved(code=voter.private_code, resolved=False, note=note, by=system)
+            confirm_resolved(code=voter.private_code, resolved=False, note=note, by=system)
 
 
 @plays("rectification.rule_on_disputes")
@@ -147,7 +156,7 @@ def rule_on_disputes(world: World, todo: OpenTodo) -> None:
     reason = "经现场查看，边沟已全部疏通；坡下积水系路面沉降，已另行列入养护计划。"
     for item in account_of(todo.of_one).awaiting_ruling:
         for dispute in item.disputes.filter(state="waiting"):
-            actions.uphold_item(dispute=dispute, reason=reason, passed_on=dispute.note, by=world.organiser)
+            uphold_item(dispute=dispute, reason=reason, passed_on=dispute.note, by=world.organiser)
 
 
 def spread_over_stages(world: World) -> None:
@@ -163,14 +172,14 @@ def spread_over_stages(world: World) -> None:
             _mend(world, item)
             continue
         deputy, reviewer = world.as_deputy(about), world.as_reviewer(about)
-        actions.report_progress(item=item, text="已召开一次碰头会，明确分工。", by=deputy)
+        report_progress(item=item, text="已召开一次碰头会，明确分工。", by=deputy)
         if stage != "under_way":
-            actions.hand_in_item(item=item, text="措施已经落实，走访时群众表示认可。", by=deputy)
+            hand_in_item(item=item, text="措施已经落实，走访时群众表示认可。", by=deputy)
         if stage == "returned":
-            actions.return_item(item=item, remarks="请补充回访的时间和对象。", by=reviewer)
+            return_item(item=item, remarks="请补充回访的时间和对象。", by=reviewer)
         if stage == "closed":
-            actions.sign_off_item(item=item, by=reviewer)
-    actions.add_item(assessment=items[0][0], problem="代表联系方式未在选区公布", by=world.organiser)
+            sign_off_item(item=item, by=reviewer)
+    add_item(assessment=items[0][0], problem="代表联系方式未在选区公布", by=world.organiser)
 
 
 def _is_about_the_lamps(item: "Item") -> bool:
@@ -181,7 +190,7 @@ def _is_about_the_lamps(item: "Item") -> bool:
 def _mend(world: World, item: "Item") -> None:
     """Carry the item to its end. Its opinion gets the look-up code that the demonstration's first page offers."""
     about = item.assessment
-    actions.hand_in_item(item=item, text="广场的六盏灯已全部更换，夜间正常亮灯。", by=world.as_deputy(about))
-    actions.sign_off_item(item=item, remarks="已到现场查看，属实。", by=world.as_reviewer(about))
+    hand_in_item(item=item, text="广场的六盏灯已全部更换，夜间正常亮灯。", by=world.as_deputy(about))
+    sign_off_item(item=item, remarks="已到现场查看，属实。", by=world.as_reviewer(about))
     opinions().filter(pk=item.opinion_id or 0).update(code_digest=private_code_digest(LOOK_UP_CODE))
-    actions.confirm_resolved(code=LOOK_UP_CODE, resolved=True, by=system_membership(world.congress))
+    confirm_resolved(code=LOOK_UP_CODE, resolved=True, by=system_membership(world.congress))

@@ -5,12 +5,15 @@ from typing import TYPE_CHECKING
 
 import time_machine
 
-from evaluation.base.roster.queries import mandates_visible_to, system_membership
+from evaluation.base.roster.queries.people import system_membership
+from evaluation.base.roster.queries.visible import mandates_visible_to
 from evaluation.outcomes.public.actions import approve_suggestion, switch_parts, write_article
 from evaluation.outcomes.public.preview import Preview
 from evaluation.outcomes.public.queries import awaiting_approval
 from evaluation.outcomes.public.states import Part
-from evaluation.work.station import actions
+from evaluation.work.station.actions.concerns import answer, confirm_solved, hear, pass_on, refer
+from evaluation.work.station.actions.rota import announce_rota, plan_rota
+from evaluation.work.station.actions.stations import add_station
 
 if TYPE_CHECKING:
     from workflows.rehearsal.world import World
@@ -31,26 +34,24 @@ def open_stations(world: "World") -> None:
     """Two stations whose deputies take turns, with half a year's reception days."""
     by, mandates = world.organiser, list(mandates_visible_to(world.organiser).filter(ended_on=None)[:12])
     for number, (name, address) in enumerate(STATIONS):
-        station = actions.add_station(
+        station = add_station(
             congress=world.congress, by=by, name=name, address=address, phone=f"0300-555012{number}",
             hours="工作日9:00—17:00", keeper=None, deputies=mandates[number::2],
         )  # fmt: skip
         first = world.clock.today + timedelta(days=3 + 7 * number)
-        actions.plan_rota(
-            station=station, by=by, first=first, every="month", times=6, begins=time(9), ends=time(11), people=2
-        )
-        actions.announce_rota(station=station, by=by)
+        plan_rota(station=station, by=by, first=first, every="month", times=6, begins=time(9), ends=time(11), people=2)
+        announce_rota(station=station, by=by)
         for ago, text, state in CONCERNS[number::2]:
             with time_machine.travel(world.clock.now - timedelta(days=ago), tick=False):
-                concern = actions.hear(station=station, by=by, text=text).concern
+                concern = hear(station=station, by=by, text=text).concern
                 if state == "passed_on":
-                    actions.pass_on(concern=concern, passed_to="城市管理办公室", by=by)
+                    pass_on(concern=concern, passed_to="城市管理办公室", by=by)
                 if state == "referred":
-                    actions.refer(concern=concern, by=by, words="正在诉讼的事项请到信访部门咨询。")
+                    refer(concern=concern, by=by, words="正在诉讼的事项请到信访部门咨询。")
                 if state in {"answered", "solved"}:
-                    actions.answer(concern=concern, by=by, words="已到现场查看并修好，欢迎来看。")
+                    answer(concern=concern, by=by, words="已到现场查看并修好，欢迎来看。")
                 if state == "solved":
-                    actions.confirm_solved(concern=concern, by=system_membership(world.congress))
+                    confirm_solved(concern=concern, by=system_membership(world.congress))
 
 
 def publish(world: "World") -> None:

@@ -8,9 +8,12 @@ from typing import TYPE_CHECKING
 
 import time_machine
 
-from evaluation.base.roster.actions import Contact, add_departments
-from evaluation.base.roster.queries import mandates_visible_to
-from evaluation.work.suggestion import actions
+from evaluation.base.roster.actions.enrol import Contact, add_departments
+from evaluation.base.roster.queries.visible import mandates_visible_to
+from evaluation.work.suggestion.actions.departments import answer, receive
+from evaluation.work.suggestion.actions.office import accept, hand_over
+from evaluation.work.suggestion.actions.promises import keep_promise
+from evaluation.work.suggestion.actions.raisers import rate, submit, write
 
 if TYPE_CHECKING:
     from evaluation.base.roster.models import Membership
@@ -101,11 +104,11 @@ def raise_suggestions(world: "World", *, with_late: bool = True) -> None:
 
 def _submit(one: Raised, deputy: "Membership") -> "Suggestion":
     (mandate,) = mandates_visible_to(deputy)[:1]
-    suggestion = actions.write(
+    suggestion = write(
         mandate=mandate, by=deputy, title=one.title, situation=one.situation, proposal=one.proposal, wished="",
         others=(),
     )  # fmt: skip
-    return actions.submit(suggestion=suggestion, by=deputy)
+    return submit(suggestion=suggestion, by=deputy)
 
 
 def _moves(
@@ -117,17 +120,17 @@ def _moves(
     series = "本年第一次会议" if raised.ago >= SESSION_AGO else "闭会期间"
     plans = raised.reply == "planned"
     return [
-        lambda it: actions.accept(suggestion=it, by=office, series=series, number=number, field=raised.field),
-        lambda it: actions.hand_over(suggestion=it, by=office, lead=lead),
-        lambda it: actions.receive(suggestion=it, by=department),
-        lambda it: actions.answer(
+        lambda it: accept(suggestion=it, by=office, series=series, number=number, field=raised.field),
+        lambda it: hand_over(suggestion=it, by=office, lead=lead),
+        lambda it: receive(suggestion=it, by=department),
+        lambda it: answer(
             suggestion=it, by=department, text=REPLIES[raised.reply], contact=department.user.name,
             answer_class=raised.reply, promise="按计划完成施工" if plans else "",
             due_on=it.clock_from + timedelta(days=90) if plans else None,
         ),
-        lambda it: actions.rate(suggestion=it, by=deputy, **good),
-        lambda it: actions.keep_promise(suggestion=it, by=department, text="施工已完成，欢迎到现场查看。"),
-        lambda it: actions.rate(suggestion=it, by=deputy, **good),
+        lambda it: rate(suggestion=it, by=deputy, **good),
+        lambda it: keep_promise(suggestion=it, by=department, text="施工已完成，欢迎到现场查看。"),
+        lambda it: rate(suggestion=it, by=deputy, **good),
     ]  # fmt: skip
 
 

@@ -11,18 +11,21 @@ from typing import TYPE_CHECKING, Any, cast
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from evaluation.base.roster.actions import create_user, grant_role, import_roster
+from evaluation.base.roster.actions.accounts import create_user, grant_role
+from evaluation.base.roster.actions.importing import import_roster
 from evaluation.base.roster.actions.setting_up import set_up_congress
 from evaluation.base.roster.importing.read_for import read_for
-from evaluation.base.roster.queries import (
+from evaluation.base.roster.queries.people import memberships_of, system_membership
+from evaluation.base.roster.queries.visible import (
     mandates_visible_to,
-    memberships_of,
     standing_members_visible_to,
-    system_membership,
     voter_reps_visible_to,
 )
 from evaluation.base.roster.states import GroupRole, Level, Role
-from evaluation.cycle.plan.actions import choose_deputies, create_plan, edit_plan, publish_plan, record_approval
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.editing import edit_plan
+from evaluation.cycle.plan.actions.publishing import publish_plan, record_approval
 from evaluation.cycle.plan.on_paper import possible_on_paper
 from evaluation.cycle.plan.papers.scheme import approving_body
 from evaluation.cycle.plan.queries import rules_of, schedule_of, taking_part
@@ -35,7 +38,7 @@ from workflows.rehearsal.mishaps import Mishap, Mishaps, mandate_of
 
 if TYPE_CHECKING:
     from evaluation.base.roster.models import Congress, Deputy, Mandate, Membership
-    from evaluation.cycle.opinion.actions.post_opinion import Posted
+    from evaluation.cycle.opinion.actions import Posted
     from evaluation.cycle.plan.models import Assessment, Plan
 
 

@@ -18,6 +18,7 @@ from config.backups import transfer
 from config.places import program
 from config.serving.programs import only_program
 from config.upgrading import COPIES, refuse_unknown_data
+from evaluation.base.core.installation.schema import lacks_migrations
 
 SOURCE = "source"
 # made anew by each installation
@@ -62,7 +63,7 @@ class Command(BaseCommand):
         with only_program(folder, otherwise="The laptop's site still runs on this folder. Stop it first (Ctrl-C)."):
             try:
                 refuse_unknown_data(MigrationLoader(connections[SOURCE]))
-                if transfer.lacks_migrations(SOURCE):
+                if lacks_migrations(SOURCE):
                     raise CommandError(
                         "The laptop's data is of an older version. Nothing was moved. Start this version on it once "
                         f"(make run), or upgrade it here without DATABASE_URL: DATA_DIR={folder} {program()} migrate"

@@ -6,9 +6,9 @@ from django.db.models import QuerySet
 from evaluation.administration.account import second_factor
 from evaluation.administration.account.limits import unlock
 from evaluation.base.core.audit import log_event
-from evaluation.base.roster.accounts.passwords import give_initial_password, initial_password
+from evaluation.base.roster.accounts.credentials import give_initial_password, initial_password
 from evaluation.base.roster.models import Congress, Membership, User
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.states import Role
 
 

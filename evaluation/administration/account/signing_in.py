@@ -11,7 +11,7 @@ from django.utils.translation import gettext_noop
 from evaluation.administration.account import devices, second_factor
 from evaluation.base.core.notices import announce
 from evaluation.base.roster.models import User
-from evaluation.base.roster.queries import memberships_of
+from evaluation.base.roster.queries.people import memberships_of
 
 PASSWORD_AT = "password_at"  # session: when the password was typed, in seconds  # noqa: S105 - a name
 DEVICE = "device"  # session: browser and system in words

@@ -20,7 +20,7 @@ from evaluation.administration.account.models import Session
 from evaluation.administration.account.own_data import sheets_of
 from evaluation.administration.account.signing_in import DEVICE
 from evaluation.base.core.audit import log_event
-from evaluation.base.core.drawings.qr import qr
+from evaluation.base.core.drawings import qr
 from evaluation.base.core.tables import send_excel
 from evaluation.base.core.wording import join_sentences
 from evaluation.base.roster.middleware import BY_LINK, SEEN

@@ -16,7 +16,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.base.roster.models import Membership, User
-from evaluation.base.roster.queries import usual_role, valid_links
+from evaluation.base.roster.queries.people import usual_role, valid_links
 from evaluation.base.roster.requests import DRAFT, safe_path
 
 SEEN = "seen"  # session: when the person last did something, in seconds

@@ -20,7 +20,7 @@ from evaluation.base.core.tables import by_name, word_filter
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.accounts.audiences import LEADERS, OFFICE
 from evaluation.base.roster.models import Mandate, Membership
-from evaluation.base.roster.queries import mandates_visible_to
+from evaluation.base.roster.queries.visible import mandates_visible_to
 from evaluation.base.roster.seats.holding import has_ended
 from evaluation.base.roster.states import Role
 

@@ -8,7 +8,7 @@ from django.db.models import QuerySet
 
 from evaluation.base.roster.errors import OwnEntry
 from evaluation.base.roster.models import Deputy, Membership, User
-from evaluation.base.roster.queries import deputies_behind_within_query
+from evaluation.base.roster.queries.people import deputies_behind_within_query
 
 P = ParamSpec("P")
 R = TypeVar("R")

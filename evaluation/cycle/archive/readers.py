@@ -8,7 +8,7 @@ from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.accounts.lapsing import in_force
 from evaluation.base.roster.models import Mandate, Membership
-from evaluation.base.roster.queries import deputies_behind
+from evaluation.base.roster.queries.people import deputies_behind
 from evaluation.base.roster.states import Role
 from evaluation.cycle.archive.errors import OwnCase
 from evaluation.cycle.archive.filing.use import ABOUT_A_RESULT

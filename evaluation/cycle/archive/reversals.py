@@ -4,7 +4,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.undoing.reversals import Reversal, page_by_code, register
-from evaluation.cycle.archive.actions.taking_back import take_back_upward, withdraw_supplement
+from evaluation.cycle.archive.actions.supplements import take_back_upward, withdraw_supplement
 
 register(
     Reversal(

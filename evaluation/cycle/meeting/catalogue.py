@@ -6,15 +6,8 @@ from functools import partial
 from documents.facts import HalfBallot, NamePlates
 from documents.vocabulary import DECISION
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.meeting.papers import (
-    agenda,
-    ballot,
-    host_script,
-    meeting_notice,
-    name_cards,
-    sign_in_sheet,
-    zero_report,
-)
+from evaluation.cycle.meeting.papers.count import ballot, zero_report
+from evaluation.cycle.meeting.papers.hall import agenda, meeting_notice, name_cards, sign_in_sheet
 from evaluation.cycle.meeting.papers.minutes import (
     invitation,
     leave_request,
@@ -23,7 +16,7 @@ from evaluation.cycle.meeting.papers.minutes import (
     reply_slip,
     to_be_invited,
 )
-from evaluation.cycle.meeting.papers.script import decision_rules
+from evaluation.cycle.meeting.papers.script import decision_rules, host_script
 from evaluation.cycle.meeting.queries import poll_of, rated_on, rules_of
 from evaluation.cycle.meeting.recorded import tally_of
 from evaluation.cycle.meeting.run_sheet.run_offs import continues_meeting

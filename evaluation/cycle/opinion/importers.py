@@ -19,11 +19,11 @@ from evaluation.base.roster.importing.differences import Row
 from evaluation.base.roster.importing.importer import Saved
 from evaluation.base.roster.importing.replacing import History, Replacement, ReplacingImporter
 from evaluation.base.roster.models import Membership, TableImport
-from evaluation.base.roster.saving.removals import Removal
+from evaluation.base.roster.saving.undoing import Removal
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.names import meant_by
 from evaluation.base.table_reader.records import Reading
-from evaluation.cycle.opinion.actions.import_opinions import errors_in, homes_in, import_opinions
+from evaluation.cycle.opinion.actions import errors_in, homes_in, import_opinions
 from evaluation.cycle.opinion.checks import check_open, clean_text
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import cited_among, is_cited

@@ -9,7 +9,7 @@ from evaluation.base.core.pages.per_page import is_page, once_per_page
 from evaluation.base.core.transitions import NOBODY, Relation, through
 from evaluation.base.roster.hooks import READ_WITH_ROLES
 from evaluation.base.roster.models import Mandate, Membership
-from evaluation.base.roster.queries import deputies_behind, deputies_behind_within_query
+from evaluation.base.roster.queries.people import deputies_behind, deputies_behind_within_query
 from evaluation.base.roster.relations import staff
 from evaluation.base.roster.standing_aside import OWN_ROWS
 from evaluation.base.roster.states import SUBJECT_ROLES, Role

@@ -4,8 +4,9 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.undoing.reversals import Reversal, fixed_page, page_by_code, register
-from evaluation.cycle.plan import actions
-from evaluation.cycle.plan.actions.taking_back import delete_plan, restore_plan
+from evaluation.cycle.plan.actions.ending import delete_plan, restore_plan
+from evaluation.cycle.plan.actions.publishing import unpublish_plan
+from evaluation.cycle.plan.actions.single_meetings import leave_year
 from evaluation.cycle.plan.models import Plan
 
 
@@ -16,13 +17,13 @@ def _page_of_meeting(plan: Plan) -> str:
 
 register(
     Reversal(
-        actions.unpublish_plan,
+        unpublish_plan,
         _("Take back the publication"),
         _("The plan becomes a draft again, and its to-dos go. Tell anyone who has already received it."),
         page=page_by_code("plan"),
     ),
     Reversal(
-        actions.leave_year,
+        leave_year,
         _("Take this meeting out of the year"),
         _("The meeting keeps its results, and stands alone again. The year asks for its own deputies again."),
         page=_page_of_meeting,

@@ -16,9 +16,15 @@ from documents.speaking import in_chinese
 from documents.vocabulary import DEPUTY, word_for
 from evaluation.base.core.wording import join_clauses, join_words, labelled
 from evaluation.cycle.plan.ballots.contradictions import Contradiction
-from evaluation.cycle.plan.ballots.share_words import base_words, share_words, threshold_words
 from evaluation.cycle.plan.ballots.simulation import Change
-from evaluation.cycle.plan.ballots.words import ballot_words, groups_words, how_counted
+from evaluation.cycle.plan.ballots.words import (
+    ballot_words,
+    base_words,
+    groups_words,
+    how_counted,
+    share_words,
+    threshold_words,
+)
 from evaluation.cycle.plan.kinds import POOR_WHEN, READ, Coverage, Kind, ResultWarning
 from evaluation.cycle.plan.parameters import PARAMETERS, Rules
 from voting.count.rules import Asked, GradingRule, Threshold, Verdict

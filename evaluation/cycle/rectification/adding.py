@@ -8,7 +8,7 @@ from django.utils import timezone
 from evaluation.base.core.texts import bare
 from evaluation.base.core.transitions import allowed
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.plan.actions import amend_plan
+from evaluation.cycle.plan.actions.editing import amend_plan
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import due_on, rules_of
 from evaluation.cycle.plan.states import Stage

@@ -9,7 +9,7 @@ from evaluation.base.cases.deadlines import Period
 from evaluation.base.core.calendar import last_day_as_told
 from evaluation.base.core.transitions import NOBODY, through
 from evaluation.base.roster.models import Mandate, Membership, PriorReport
-from evaluation.base.roster.queries.reported import result_is_readable
+from evaluation.base.roster.queries.visible import result_is_readable
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.states import SUBJECT_ROLES, Role
 from evaluation.cycle.plan.models import Assessment, Plan

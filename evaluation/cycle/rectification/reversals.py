@@ -4,7 +4,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.undoing.reversals import Reversal, page_by_code, register
-from evaluation.cycle.rectification.actions.carrying_back import take_back_carry_over
+from evaluation.cycle.rectification.actions.mistakes import take_back_carry_over
 
 register(
     Reversal(

@@ -2,7 +2,7 @@ from django.urls import path
 
 from evaluation.cycle.rectification import overview
 from evaluation.cycle.rectification.sheets import views as sheets
-from evaluation.cycle.rectification.views import correcting, earlier, looking_up, ruling, signing_off
+from evaluation.cycle.rectification.views import correcting, items, looking_up, ruling, signing_off
 from evaluation.cycle.rectification.views import items as views
 
 urlpatterns = [
@@ -41,7 +41,7 @@ urlpatterns = [
     path("rectification/<slug:code>/approval/take-back/", ruling.take_back_approval, name="take_back_approval"),
     path("rectification/<slug:code>/disputes/", ruling.rule_on_disputes, name="rule_on_disputes"),
     path("rectification/<slug:code>/disputes/take-back/", ruling.take_back_ruling, name="take_back_ruling"),
-    path("earlier-problems/<int:number>/", earlier.settle_earlier_problem, name="settle_earlier_problem"),
+    path("earlier-problems/<int:number>/", items.settle_earlier_problem, name="settle_earlier_problem"),
     path("look-up/", looking_up.look_up, name="look_up"),
     path("look-up/resolved/", looking_up.confirm_resolved, name="confirm_resolved"),
 ]

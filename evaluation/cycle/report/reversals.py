@@ -4,8 +4,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.undoing.reversals import Reversal, register
-from evaluation.cycle.report.actions.originals import remove_original
-from evaluation.cycle.report.actions.taking_back import take_back_extension, take_back_review
+from evaluation.cycle.report.actions import remove_original, take_back_extension, take_back_review
 from evaluation.cycle.report.models import DutyReport
 
 

@@ -14,8 +14,8 @@ from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.meeting import steps
-from evaluation.cycle.meeting.actions import do_step
 from evaluation.cycle.meeting.actions.roll import organiser
+from evaluation.cycle.meeting.actions.run_sheet import do_step
 from evaluation.cycle.meeting.count.joint import added_to, group_counts, open_ties, undecided
 from evaluation.cycle.meeting.count.shortfalls import shortfall_words
 from evaluation.cycle.meeting.errors import OthersNotCounted

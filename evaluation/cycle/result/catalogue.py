@@ -8,7 +8,7 @@ from django.db.models import Count, Q, prefetch_related_objects
 from documents.vocabulary import DECISION, DEPUTY
 from evaluation.cycle.meeting.count.joint import signed_count, undecided
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.meeting.papers import blank_result_sheet, blank_tally_sheet
+from evaluation.cycle.meeting.papers.count import blank_result_sheet, blank_tally_sheet
 from evaluation.cycle.meeting.queries import remarks_at, rules_of
 from evaluation.cycle.meeting.recorded import tally_of
 from evaluation.cycle.meeting.states import MeetingState

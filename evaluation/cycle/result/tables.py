@@ -19,8 +19,7 @@ from evaluation.cycle.meeting.models import AgendaItem
 from evaluation.cycle.plan.presenters.subject_column import SubjectColumn
 from evaluation.cycle.plan.subjects import subject_columns
 from evaluation.cycle.result.papers.results import votes_in_words
-from evaluation.cycle.result.presenters.result import Row, rule_of, totals_of
-from evaluation.cycle.result.presenters.standings import named_standings
+from evaluation.cycle.result.presenters.result import Row, named_standings, rule_of, totals_of
 from evaluation.cycle.result.queries import left_out_note, notified_on, way_of_counting
 
 if TYPE_CHECKING:

@@ -18,16 +18,20 @@ from evaluation.base.core.transitions import Facts, Logged, action, allowed
 from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.states import Role
-from evaluation.cycle.meeting import actions as meeting_actions
+from evaluation.cycle.meeting.actions.attendees import fill_attendees, invite_attendees
+from evaluation.cycle.meeting.actions.prepare import create_meeting, set_agenda
 from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.states import VotingBy
 from evaluation.cycle.opinion.actions import close_collection, reopen_collection
 from evaluation.cycle.opinion.queries import not_closed
 from evaluation.cycle.opinion.transitions import REOPEN
-from evaluation.cycle.plan import actions as plan_actions
 from evaluation.cycle.plan.actions.bare_names import TypedName
-from evaluation.cycle.plan.actions.choose_subjects import list_subjects
+from evaluation.cycle.plan.actions.choosing import choose_subjects, list_subjects
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.editing import edit_plan
+from evaluation.cycle.plan.actions.publishing import publish_plan
+from evaluation.cycle.plan.actions.single_meetings import create_meeting_plan
 from evaluation.cycle.plan.errors import UnknownScheme
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.papers.days import day_of
@@ -64,17 +68,15 @@ def start_review(
     if preset is None:
         raise UnknownScheme(scheme=scheme)
     title = title.strip() or _usual_title(congress, meeting_on.year, preset)
-    plan = plan_actions.create_plan(congress=congress, scheme=scheme, year=meeting_on.year, title=title, by=by)
+    plan = create_plan(congress=congress, scheme=scheme, year=meeting_on.year, title=title, by=by)
     today = timezone.localdate()
     spans = {stage: offsets.around(meeting_on) for stage, offsets in preset.around_meeting.items()}
     schedule = {stage: (today if first < today <= last else first, last) for stage, (first, last) in spans.items()}
     is_early = preset.parameters["period"]["value"] == "year" and meeting_on.month < REPORTS_ON_ITS_YEAR
     period = {"period": {"value": "since_last_year", "source": "default"}} if is_early else {}
-    plan = plan_actions.edit_plan(
-        plan=plan, lock_version=plan.lock_version, parameters=period, schedule=schedule, by=by
-    )
+    plan = edit_plan(plan=plan, lock_version=plan.lock_version, parameters=period, schedule=schedule, by=by)
     Plan.objects.filter(pk=plan.pk).update(steps_done=["edit_grading", "edit_plan", "edit_schedule"])
-    plan_actions.choose_subjects(plan=plan, names=names, by=by)
+    choose_subjects(plan=plan, names=names, by=by)
     plan.refresh_from_db()
     return plan
 
@@ -173,9 +175,7 @@ def rate_again(
         raise NotAfterLastRating
     RecordedStep.objects.filter(assessment__in=chosen, step=Step.WAIVER).delete()
     title = _title(plan, failed)
-    again = plan_actions.create_meeting_plan(
-        congress=plan.congress, title=title, day=day, subjects=plan.subjects, by=by
-    )
+    again = create_meeting_plan(congress=plan.congress, title=title, day=day, subjects=plan.subjects, by=by)
     again.parameters, again.copied_from = plan.parameters | {"approved_by": again.parameters["approved_by"]}, plan
     again.parameters |= _without_places(plan, len(chosen))
     again.save(update_fields=["parameters", "copied_from"])
@@ -183,11 +183,9 @@ def rate_again(
     for about, first in zip(listed, chosen, strict=True):
         about.repeats = first
     Assessment.objects.bulk_update(listed, ["repeats"])
-    again = plan_actions.publish_plan(plan=again, by=by)
-    meeting = meeting_actions.create_meeting(
-        plan=again, title=title, place=place, starts_at=starts_at, by=by, **details
-    )
-    meeting_actions.set_agenda(meeting=meeting, assessments=listed, by=by)
+    again = publish_plan(plan=again, by=by)
+    meeting = create_meeting(plan=again, title=title, place=place, starts_at=starts_at, by=by, **details)
+    set_agenda(meeting=meeting, assessments=listed, by=by)
     _invite(meeting, failed[0].last, by)
     return meeting
 
@@ -211,13 +209,13 @@ def _title(plan: Plan, failed: Sequence[Ratings]) -> str:
 def _invite(meeting: Meeting, last: Assessment, by: Membership) -> None:
     """Today's members; without a roster those of the last time, by name or else by number."""
     before = meeting_of(last)
-    meeting_actions.fill_attendees(meeting=meeting, by=by)
+    fill_attendees(meeting=meeting, by=by)
     meeting.voting_by = before.voting_by if before else ""
     if not meeting.attendees.filter(votes=True).exists():
         voters = list(before.attendees.filter(votes=True)) if before else []
         people = [Invitee(person.name, person.title, votes=True) for person in voters]
         if people:
-            meeting_actions.invite_attendees(meeting=meeting, people=people, by=by)
+            invite_attendees(meeting=meeting, people=people, by=by)
         else:
             meeting.voting_by, meeting.voters_expected = VotingBy.PAPER, last.result.due
     meeting.save(update_fields=["voting_by", "voters_expected"])

@@ -10,9 +10,11 @@ from django.utils import timezone
 from evaluation.base.core.actions import atomic_action
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.pinyin import initials_of, pinyin_of
-from evaluation.cycle.meeting import actions as meeting_actions
+from evaluation.cycle.meeting.actions.attendees import admit_voter, fill_attendees, invite_attendees, resolve_namesakes
+from evaluation.cycle.meeting.actions.change import change_meeting, withdraw_vote
 from evaluation.cycle.meeting.actions.follow import seat_newcomer
-from evaluation.cycle.meeting.actions.prepare import missing_for
+from evaluation.cycle.meeting.actions.prepare import cancel_meeting, create_meeting, make_ready, missing_for, set_agenda
+from evaluation.cycle.meeting.actions.vote import call_vote
 from evaluation.cycle.meeting.attendees.invitees import Invitee, reporting
 from evaluation.cycle.meeting.count.joint import added_to
 from evaluation.cycle.meeting.errors import VotesAdded
@@ -28,10 +30,12 @@ from evaluation.cycle.meeting.queries import (
 )
 from evaluation.cycle.meeting.states import BEFORE, NOT_OVER, MeetingState, VotingBy
 from evaluation.cycle.meeting.transitions import SET_AGENDA
-from evaluation.cycle.plan import actions as plan_actions
+from evaluation.cycle.plan.actions.assessments import add_assessment, remove_assessment, set_delivery
 from evaluation.cycle.plan.actions.bare_names import TypedName, add_name, rename
-from evaluation.cycle.plan.actions.choose_deputies import report_in_year
-from evaluation.cycle.plan.actions.choose_subjects import list_subjects, rename_thing
+from evaluation.cycle.plan.actions.choosing import list_subjects, rename_thing, report_in_year
+from evaluation.cycle.plan.actions.ending import cancel_plan
+from evaluation.cycle.plan.actions.publishing import publish_plan
+from evaluation.cycle.plan.actions.single_meetings import create_meeting_plan, join_year, revise_meeting_plan
 from evaluation.cycle.plan.actions.tie_names import tie_corrected_name
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.parameters import FROZEN
@@ -53,17 +57,17 @@ MOVED = "已并入年度方案，另行建会"
 def hold_meeting(*, congress: Congress, outline: Outline, by: Membership, from_roster: bool = True) -> Meeting:
     """Make a meeting that is ready to begin. `from_roster`: a name that one seated deputy bears means that deputy."""
     day = timezone.localdate(outline.starts_at)
-    plan = plan_actions.create_meeting_plan(
+    plan = create_meeting_plan(
         congress=congress, title=outline.title, day=day, rules=outline.rules, subjects=outline.subjects, by=by
     )
     assessments = _list_names(plan, outline.reporting, from_roster=from_roster)
-    plan = plan_actions.publish_plan(plan=plan, by=by)
+    plan = publish_plan(plan=plan, by=by)
     _set_deliveries(assessments, outline, by)
-    meeting = meeting_actions.create_meeting(plan=plan, **_details(outline), by=by)
-    meeting_actions.set_agenda(meeting=meeting, assessments=assessments, by=by)
+    meeting = create_meeting(plan=plan, **_details(outline), by=by)
+    set_agenda(meeting=meeting, assessments=assessments, by=by)
     _list_people(meeting, outline, by)
     _invite_guests(meeting, outline, by)
-    return meeting_actions.make_ready(meeting=meeting, by=by)
+    return make_ready(meeting=meeting, by=by)
 
 
 @atomic_action
@@ -81,24 +85,24 @@ def revise_meeting(*, meeting: Meeting, outline: Outline, by: Membership, from_r
     if meeting.plan.rates_again and (FROZEN.intersection(rules) or outline.reporting != before.reporting):
         raise FixedByReview
     if vote_prepared(meeting) and not outline.has_vote_of(before):
-        meeting = meeting_actions.withdraw_vote(meeting=meeting, reason=CHANGED, by=by)
+        meeting = withdraw_vote(meeting=meeting, reason=CHANGED, by=by)
     if slips_printed(meeting) and (added := outline.voters_beyond(before)):
         for name, post in added:
-            meeting_actions.admit_voter(meeting=meeting, name=name, title=post, is_here=False, by=by)
+            admit_voter(meeting=meeting, name=name, title=post, is_here=False, by=by)
         _tell_apart(meeting, by)
         Meeting.objects.filter(pk=meeting.pk).update(voters_expected=outline.voter_count)
         before = replace(before, voters=outline.voters, voter_count=outline.voter_count)
     _correct_names(meeting, outline.reporting, by, from_roster=from_roster)
     if not meeting.plan.is_single_meeting:
         return _revise_in_year(meeting, outline, before, by)
-    plan = plan_actions.revise_meeting_plan(plan=meeting.plan, title=outline.title, day=day, rules=rules, by=by)
-    meeting = meeting_actions.change_meeting(meeting=meeting, **_details(outline), by=by)
+    plan = revise_meeting_plan(plan=meeting.plan, title=outline.title, day=day, rules=rules, by=by)
+    meeting = change_meeting(meeting=meeting, **_details(outline), by=by)
     if outline.reporting != before.reporting:
         assessments = _list_names(plan, outline.reporting, from_roster=from_roster)
-        meeting_actions.set_agenda(meeting=meeting, assessments=assessments, by=by)
+        set_agenda(meeting=meeting, assessments=assessments, by=by)
         for dropped in plan.assessments.exclude(pk__in=[about.pk for about in assessments]):
             meeting.attendees.filter(assessment=dropped).delete()
-            plan_actions.remove_assessment(assessment=dropped, by=by)
+            remove_assessment(assessment=dropped, by=by)
     _set_deliveries([item.assessment for item in agenda_of(meeting)], outline, by)
     if outline.people != before.people:
         _list_people(meeting, outline, by)
@@ -117,21 +121,15 @@ def hold_in_year(*, year: Plan, outline: Outline, by: Membership) -> Meeting:
     year, _same = ADD_ASSESSMENT.lock(by, year)
     assessments = _in_year(year, outline.reporting, None, by)
     _set_deliveries(assessments, outline, by, keep_written=True)
-    meeting = meeting_actions.create_meeting(
-        plan=year, **_details(outline), group=group_holding(year, assessments), by=by
-    )
-    meeting_actions.set_agenda(meeting=meeting, assessments=assessments, by=by)
+    meeting = create_meeting(plan=year, **_details(outline), group=group_holding(year, assessments), by=by)
+    set_agenda(meeting=meeting, assessments=assessments, by=by)
     _list_people(meeting, outline, by)
     _invite_guests(meeting, outline, by)
     if not (outline.voters or outline.voter_count):
-        meeting_actions.fill_attendees(meeting=meeting, by=by)
+        fill_attendees(meeting=meeting, by=by)
     # what is still open, such as namesakes, is settled on the meeting's full page
     is_short_of_voters = attendance_of(meeting).due < rules_of(year).smallest_group
-    return (
-        meeting_actions.make_ready(meeting=meeting, by=by)
-        if is_short_of_voters or not missing_for(meeting)
-        else meeting
-    )
+    return make_ready(meeting=meeting, by=by) if is_short_of_voters or not missing_for(meeting) else meeting
 
 
 def _in_year(year: Plan, names: Sequence[TypedName], meeting: Meeting | None, by: Membership) -> list[Assessment]:
@@ -141,22 +139,20 @@ def _in_year(year: Plan, names: Sequence[TypedName], meeting: Meeting | None, by
     reviewer = by if rules_of(year).reviewed_by == "person" else None
     return [
         speaker.assessment
-        or plan_actions.add_assessment(
-            plan=year, mandate=speaker.mandate, **speaker.typed._asdict(), reviewer=reviewer, by=by
-        )
+        or add_assessment(plan=year, mandate=speaker.mandate, **speaker.typed._asdict(), reviewer=reviewer, by=by)
         for speaker in speakers
     ]
 
 
 def _revise_in_year(meeting: Meeting, outline: Outline, before: Outline, by: Membership) -> Meeting:
     """Whoever leaves the agenda stays on the year's list. Voters keep their links to the roster if they can."""
-    meeting = meeting_actions.change_meeting(meeting=meeting, **_details(outline), by=by)
+    meeting = change_meeting(meeting=meeting, **_details(outline), by=by)
     if outline.reporting != before.reporting:
         assessments = _in_year(meeting.plan, outline.reporting, meeting, by)
         if meeting.group_id:
             meeting.group = group_holding(meeting.plan, assessments)
             meeting.save(update_fields=["group"])
-        meeting_actions.set_agenda(meeting=meeting, assessments=assessments, by=by)
+        set_agenda(meeting=meeting, assessments=assessments, by=by)
     _set_deliveries([item.assessment for item in agenda_of(meeting)], outline, by)
     if outline.voters and outline.voters == before.voters:
         Meeting.objects.filter(pk=meeting.pk).update(voting_by=outline.voting_by)
@@ -182,7 +178,7 @@ def move_to_year(*, meeting: Meeting, year: Plan, by: Membership) -> Meeting:
     plan, _same = JOIN_YEAR.lock(by, meeting.plan)
     meeting = Meeting.objects.get(pk=meeting.pk)
     if not is_still_to_come(meeting):
-        plan_actions.join_year(plan=plan, year=year, by=by)
+        join_year(plan=plan, year=year, by=by)
         return meeting
     outline = outline_of(meeting)
     call_off(meeting=meeting, reason=MOVED, by=by)
@@ -192,7 +188,7 @@ def move_to_year(*, meeting: Meeting, year: Plan, by: Membership) -> Meeting:
 @atomic_action
 def add_to_year(*, plan: Plan, by: Membership, meeting: Meeting | None = None, **who: Any) -> Assessment:
     """`add_assessment`, and the last place on the agenda of a meeting, even one under way. Raises NotSeated."""
-    about = plan_actions.add_assessment(plan=plan, group=meeting.group if meeting else None, by=by, **who)
+    about = add_assessment(plan=plan, group=meeting.group if meeting else None, by=by, **who)
     if meeting and not seat_newcomer(meeting, about, by=by):
         raise NotSeated
     return about
@@ -202,21 +198,21 @@ def add_to_year(*, plan: Plan, by: Membership, meeting: Meeting | None = None, *
 def prepare_phones(*, meeting: Meeting, by: Membership) -> Poll:
     """The vote whose slips can be printed; it is prepared if there is none. Raises NotReady, and as `call_vote`."""
     if meeting.state == MeetingState.PREPARING:
-        meeting = meeting_actions.make_ready(meeting=meeting, by=by)
+        meeting = make_ready(meeting=meeting, by=by)
     poll = poll_of(meeting) if vote_prepared(meeting) else None
-    return poll or meeting_actions.call_vote(meeting=meeting, by=by)
+    return poll or call_vote(meeting=meeting, by=by)
 
 
 @atomic_action
 def call_off(*, meeting: Meeting, reason: str, by: Membership) -> None:
     """Cancel the meeting, and the plan of a single one unless it only adds to another. Raises what both do."""
-    meeting_actions.cancel_meeting(meeting=meeting, reason=reason, by=by)
+    cancel_meeting(meeting=meeting, reason=reason, by=by)
     if not meeting.adds_to_id:
         for added in added_to(meeting):
             if added.state in NOT_OVER:
-                meeting_actions.cancel_meeting(meeting=added, reason=reason, by=by)
+                cancel_meeting(meeting=added, reason=reason, by=by)
         if meeting.plan.is_single_meeting:
-            plan_actions.cancel_plan(plan=meeting.plan, reason=reason, by=by)
+            cancel_plan(plan=meeting.plan, reason=reason, by=by)
 
 
 def _details(outline: Outline) -> dict[str, Any]:
@@ -243,7 +239,7 @@ def _set_deliveries(
     for about, person in zip(assessments, outline.reporting, strict=True):
         delivery = Delivery.WRITTEN if person.name in outline.written else Delivery.ORAL
         if delivery != about.delivery and not (keep_written and delivery == Delivery.ORAL):
-            plan_actions.set_delivery(assessment=about, delivery=delivery, reason=None, by=by)
+            set_delivery(assessment=about, delivery=delivery, reason=None, by=by)
             about.refresh_from_db(fields=["delivery", "delivery_reason"])
 
 
@@ -286,7 +282,7 @@ def _list_people(meeting: Meeting, outline: Outline, by: Membership) -> None:
         zip((item.subject.name for item in agenda_of(meeting) if item.subject.attends), reporting(meeting), strict=True)
     )
     people = [replace(lines.pop(name, Invitee(name, post)), votes=True) for name, post in voters]
-    added = meeting_actions.invite_attendees(meeting=meeting, people=[*people, *lines.values()], by=by)
+    added = invite_attendees(meeting=meeting, people=[*people, *lines.values()], by=by)
     for order, person in enumerate([*added, *guests], start=1):
         person.order = order
     Attendee.objects.bulk_update([*added, *guests], ["order"])
@@ -297,11 +293,11 @@ def _invite_guests(meeting: Meeting, outline: Outline, by: Membership) -> None:
     """Add the guests whom the list does not have yet. Whoever reports is there already."""
     listed = {*meeting.attendees.values_list("name", flat=True), *(person.name for person in outline.reporting)}
     if guests := [Invitee(name, post) for name, post in outline.guests if name not in listed]:
-        _tell_apart(meeting, by, meeting_actions.invite_attendees(meeting=meeting, people=guests, by=by))
+        _tell_apart(meeting, by, invite_attendees(meeting=meeting, people=guests, by=by))
 
 
 def _tell_apart(meeting: Meeting, by: Membership, typed_guests: Sequence[Attendee] = ()) -> None:
     """On the one page, names that are written differently are different people. It does not list the guests."""
     for pair in unresolved_namesakes(meeting):
         if all(person.votes or person.reports or person in typed_guests for person in pair):
-            meeting_actions.resolve_namesakes(attendee=pair[0], other=pair[1], same=False, by=by)
+            resolve_namesakes(attendee=pair[0], other=pair[1], same=False, by=by)

@@ -10,7 +10,7 @@ from django.utils.translation import gettext
 from documents.names import unmarked
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.accounts.lapsing import in_force
-from evaluation.base.roster.queries.same_person import plain
+from evaluation.base.roster.queries.lists import plain
 from evaluation.base.roster.states import Level, Role
 from evaluation.cycle.plan.ballots.words import is_decision
 from evaluation.cycle.plan.forms.people import with_post

@@ -21,7 +21,7 @@ from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.queries import group_holding, slips_printed
 from evaluation.cycle.meeting.recorded import title_for
 from evaluation.cycle.plan.actions.bare_names import LONGEST_POST
-from evaluation.cycle.plan.actions.choose_subjects import LONGEST_NAME
+from evaluation.cycle.plan.actions.choosing import LONGEST_NAME
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import reviewers, rules_of, schedule_of
 from evaluation.cycle.plan.selection.matching import bearers_of

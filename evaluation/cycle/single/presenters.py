@@ -34,7 +34,7 @@ from evaluation.cycle.meeting.queries import (
 from evaluation.cycle.meeting.recorded import gives_way, hour_is_known, tally_of
 from evaluation.cycle.meeting.states import BEFORE, NOT_OVER, MeetingState, VotingBy
 from evaluation.cycle.meeting.transitions import CHANGE, SET_AGENDA
-from evaluation.cycle.plan.actions.join_year import joinable_years
+from evaluation.cycle.plan.actions.single_meetings import joinable_years
 from evaluation.cycle.plan.ballots.known_rules import CARDS, OWN, card_of
 from evaluation.cycle.plan.ballots.words import KIND_NAMES
 from evaluation.cycle.plan.models import Plan

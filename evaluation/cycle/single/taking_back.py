@@ -17,16 +17,15 @@ from evaluation.base.core.undoing.taking_back import delete_files, delete_notice
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.archive.models import KeptCopy, Paper
 from evaluation.cycle.meeting import steps
-from evaluation.cycle.meeting.actions import end_practice
 from evaluation.cycle.meeting.actions.follow import follow_list, take_back_vote
+from evaluation.cycle.meeting.actions.practice import end_practice
 from evaluation.cycle.meeting.count.joint import added_to
 from evaluation.cycle.meeting.models import AgendaItem, Meeting, Remark
 from evaluation.cycle.meeting.queries import deputies_without_meeting, poll_of
 from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.meeting.transitions import CANCEL
 from evaluation.cycle.plan import transitions as plan_transitions
-from evaluation.cycle.plan.actions import cancel_plan
-from evaluation.cycle.plan.actions.taking_back import erase_plan, restore_plan
+from evaluation.cycle.plan.actions.ending import cancel_plan, erase_plan, restore_plan
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.rectification.actions.mistakes import discard

@@ -16,7 +16,7 @@ from documents.forms.answering import posted
 from documents.pictures.results import results_picture
 from documents.speaking import speak_of, speaking_of
 from documents.vocabulary import DECISION
-from evaluation.base.core.drawings.pictures import as_picture
+from evaluation.base.core.drawings import as_picture
 from evaluation.base.core.forms.fields import ReasonForm
 from evaluation.base.core.papers import send_word
 from evaluation.base.core.views import answer, check_form, only_who_may
@@ -33,7 +33,7 @@ from evaluation.cycle.meeting.presenters.changes import changes_of, printed_ball
 from evaluation.cycle.meeting.queries import poll_of, slips_printed
 from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.meeting.transitions import SET_AGENDA, being_evaluated, evaluated, meetings
-from evaluation.cycle.plan.actions.join_year import years_for
+from evaluation.cycle.plan.actions.single_meetings import years_for
 from evaluation.cycle.plan.ballots.words import is_decision
 from evaluation.cycle.plan.forms.ballot import ELECTIONS
 from evaluation.cycle.plan.models import Plan

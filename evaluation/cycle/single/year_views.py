@@ -10,7 +10,7 @@ from django.views.decorators.http import require_http_methods
 from documents.forms.answering import posted
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.plan.actions.join_year import joinable_years, on_both_lists
+from evaluation.cycle.plan.actions.single_meetings import joinable_years, on_both_lists
 from evaluation.cycle.plan.transitions import ADD_ASSESSMENT, JOIN_YEAR
 from evaluation.cycle.plan.views.common import page_for
 from evaluation.cycle.single import actions

@@ -16,12 +16,24 @@ from evaluation.base.roster.importing.differences import Row
 from evaluation.base.roster.importing.importer import Saved
 from evaluation.base.roster.importing.replacing import History, Replacement, ReplacingImporter
 from evaluation.base.roster.models import Membership, TableImport
-from evaluation.base.roster.queries.names import names_by_mandate
-from evaluation.base.roster.saving.removals import Removal, removed_keys
-from evaluation.base.roster.saving.snapshots import changes, check_unchanged, left_by, restore, snapshot
+from evaluation.base.roster.queries.lists import names_by_mandate
+from evaluation.base.roster.saving.undoing import (
+    Removal,
+    changes,
+    check_unchanged,
+    left_by,
+    removed_keys,
+    restore,
+    snapshot,
+)
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.records import Reading
-from evaluation.outcomes.appraisal import actions
+from evaluation.outcomes.appraisal.actions.spreadsheets import (
+    mandates_in,
+    outcomes_in,
+    take_earlier_years,
+    take_ratings,
+)
 from evaluation.outcomes.appraisal.models import Appraisal, Rating, YearOutcome
 from evaluation.outcomes.appraisal.schemes import presets
 from evaluation.outcomes.appraisal.sheets.columns import EARLIER_RESULTS, ratings_in, ratings_layout
@@ -56,12 +68,12 @@ class RatingsImporter(ReplacingImporter):
         return reverse("appraisal", args=[self.target])
 
     def check(self, reading: Reading) -> None:
-        self._mandates = actions.mandates_in(reading, self.by.congress, self.appraisal.term)
+        self._mandates = mandates_in(reading, self.by.congress, self.appraisal.term)
 
     def save(self, reading: Reading) -> Saved:
         TAKE_RATINGS.lock(self.by, self.appraisal)
         before = snapshot(self.rows, ["points"])
-        actions.take_ratings(appraisal=self.appraisal, reading=reading, by=self.by)
+        take_ratings(appraisal=self.appraisal, reading=reading, by=self.by)
         return Saved(_("Scores imported."), changes(before, snapshot(self.rows, ["points"])) or None)
 
     def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:
@@ -121,12 +133,12 @@ class EarlierResultsImporter(ReplacingImporter):
         return reverse("appraisals")
 
     def check(self, reading: Reading) -> None:
-        self._outcomes = actions.outcomes_in(reading, self.by.congress, ask=True)
+        self._outcomes = outcomes_in(reading, self.by.congress, ask=True)
 
     def save(self, reading: Reading) -> Saved:
         TAKE_EARLIER.lock(self.by, self.by.congress)
         before = snapshot(self.rows, OUTCOME)
-        actions.take_earlier_years(congress=self.by.congress, reading=reading, by=self.by)
+        take_earlier_years(congress=self.by.congress, reading=reading, by=self.by)
         return Saved(_("Past results imported."), changes(before, snapshot(self.rows, OUTCOME)) or None)
 
     def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:  # noqa: ARG002 - `check` has read it

@@ -6,7 +6,7 @@ from django.db.models import F, Q, QuerySet
 
 from evaluation.base.roster.coverage import Rule, deadline
 from evaluation.base.roster.models import Mandate
-from evaluation.base.roster.queries import coverage_candidates, report_years
+from evaluation.base.roster.queries.composition import coverage_candidates, report_years
 from evaluation.base.roster.seats.reported import reported_years
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import rules_of

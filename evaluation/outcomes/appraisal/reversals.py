@@ -4,7 +4,12 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.undoing.reversals import Reversal, fixed_page, page_by_code, register
-from evaluation.outcomes.appraisal import actions
+from evaluation.outcomes.appraisal.actions.taking_back import (
+    call_off_check,
+    delete_appraisal,
+    take_back_reply,
+    withdraw_objection,
+)
 from evaluation.outcomes.appraisal.models import AppraisalObjection
 
 
@@ -14,7 +19,7 @@ def _row_page(objection: AppraisalObjection) -> str:
 
 register(
     Reversal(
-        actions.delete_appraisal,
+        delete_appraisal,
         _("Delete appraisal"),
         _(
             "For the wrong year or a trial. Its imported scores, exemptions and objections are deleted; duty records "
@@ -24,19 +29,19 @@ register(
         then=fixed_page("appraisals"),
     ),
     Reversal(
-        actions.call_off_check,
+        call_off_check,
         _("Call off the check"),
         _("The deputies are told your reason and no longer see their scores. You can ask them again later."),
         page=page_by_code("appraisal"),
     ),
     Reversal(
-        actions.withdraw_objection,
+        withdraw_objection,
         _("Withdraw objection"),
         _("The objection is removed and needs no reply. It can be made again."),
         page=_row_page,
     ),
     Reversal(
-        actions.take_back_reply,
+        take_back_reply,
         _("Take back the reply"),
         _("The objection waits for a reply again. The deputy is told your reason."),
         page=_row_page,

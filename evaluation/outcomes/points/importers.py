@@ -31,7 +31,7 @@ from evaluation.base.roster.models import Congress, Mandate, Membership, TableIm
 from evaluation.base.table_reader.cells import NOTHING
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.records import Reading, Record
-from evaluation.outcomes.points.actions.ledgers import import_ledger, withdraw_ledger
+from evaluation.outcomes.points.actions import import_ledger, withdraw_ledger
 from evaluation.outcomes.points.appraised import too_late_for_appraisal
 from evaluation.outcomes.points.counting import ALL_SO_FAR, CENT, WORTHLESS
 from evaluation.outcomes.points.errors import NoTable

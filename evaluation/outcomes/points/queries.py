@@ -11,7 +11,7 @@ from django.utils import timezone
 from evaluation.base.core.lists.name_order import name_key
 from evaluation.base.core.models import Job
 from evaluation.base.roster.models import Congress, Mandate, Membership, Term
-from evaluation.base.roster.queries import SEES_WHOLE_CONGRESS, of_visible_mandates
+from evaluation.base.roster.queries.visible import SEES_WHOLE_CONGRESS, of_visible_mandates
 from evaluation.base.roster.relations import while_in_office
 from evaluation.base.roster.seats.levels import further, held_with
 from evaluation.base.roster.states import Role

@@ -4,14 +4,14 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.signals import event_logged
 from evaluation.base.core.undoing.reversals import Reversal, fixed_page, page_by_code, register
-from evaluation.outcomes.points.actions import taking_back
+from evaluation.outcomes.points import actions
 from evaluation.outcomes.points.presenters.quarters import title_of
 
-event_logged.connect(taking_back.count_without_deleted)
-event_logged.connect(taking_back.count_without_withdrawn)
+event_logged.connect(actions.count_without_deleted)
+event_logged.connect(actions.count_without_withdrawn)
 register(
     Reversal(
-        taking_back.take_back_adoption,
+        actions.take_back_adoption,
         _("Take back the adoption"),
         _(
             "The table becomes a draft again, and points are counted by the table before it. Published quarters and "
@@ -20,7 +20,7 @@ register(
         page=page_by_code("points_table"),
     ),
     Reversal(
-        taking_back.withdraw_quarter,
+        actions.withdraw_quarter,
         _("Withdraw this quarter"),
         _("The deputies are told your reason and need not check it. You can ask them again later."),
         page=page_by_code("quarter"),
@@ -28,7 +28,7 @@ register(
         about=title_of,
     ),
     Reversal(
-        taking_back.take_back_publication,
+        actions.take_back_publication,
         _("Withdraw published points"),
         _("The list is no longer shown, and the deputies are told your reason. Correct it, then publish it again."),
         page=page_by_code("quarter"),

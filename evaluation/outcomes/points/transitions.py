@@ -7,7 +7,7 @@ from django.db.models import Q
 from evaluation.base.core.transitions import Transition
 from evaluation.base.core.undoing.way_back import NO_CHANGE, REPEAT, Correction, Undo
 from evaluation.base.roster.models import Congress, Mandate
-from evaluation.base.roster.queries import deputies_behind
+from evaluation.base.roster.queries.people import deputies_behind
 from evaluation.base.roster.relations import staff
 from evaluation.base.roster.states import Role
 from evaluation.outcomes.points.errors import NotADraft, NotInThatState, QuarterPublished

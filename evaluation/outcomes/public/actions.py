@@ -20,7 +20,7 @@ from evaluation.outcomes.public.models import Approval, Article, Picture, Profil
 from evaluation.outcomes.public.preview import version_of
 from evaluation.outcomes.public.states import Part
 from evaluation.outcomes.public.transitions import AGREE, APPROVE, DELETE, EDIT, SWITCH, WITHHOLD, WRITE
-from evaluation.work.suggestion.actions import publish
+from evaluation.work.suggestion.actions.office import publish
 from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.transitions import PUBLISH
 

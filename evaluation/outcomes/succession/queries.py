@@ -6,7 +6,7 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from evaluation.base.core.transitions import NOBODY
 from evaluation.base.roster.models import Congress, Mandate, Membership
-from evaluation.base.roster.queries import deputies_behind
+from evaluation.base.roster.queries.people import deputies_behind
 from evaluation.base.roster.states import Role
 from evaluation.outcomes.succession.models import ByElection, ExitCase, ExitStep
 

@@ -7,9 +7,8 @@ from typing import Any, NamedTuple
 from evaluation.base.roster.importing.differences import Row
 from evaluation.base.roster.importing.replacing import CHANGED_BY_HAND, History
 from evaluation.base.roster.models import Mandate
-from evaluation.base.roster.queries.names import names_by_mandate
-from evaluation.base.roster.saving.removals import Removal, removed_keys
-from evaluation.base.roster.saving.snapshots import left_by
+from evaluation.base.roster.queries.lists import names_by_mandate
+from evaluation.base.roster.saving.undoing import Removal, left_by, removed_keys
 from evaluation.work.duty.actions.attendance import entry_after, entry_in_words
 from evaluation.work.duty.attendance.near_days import span_of_activity
 from evaluation.work.duty.attendance.seating import count_list

@@ -7,7 +7,7 @@ from django.db.models import Model
 from evaluation.base.core.signals import event_logged
 from evaluation.base.roster.accounts.lapsing import in_force
 from evaluation.base.roster.models import Mandate, Membership, PersonalLink
-from evaluation.base.roster.queries import valid_links
+from evaluation.base.roster.queries.people import valid_links
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.states import Role
 from evaluation.base.roster.transitions import MAKE_LINK, REVOKE_LINK

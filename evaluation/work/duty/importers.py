@@ -19,8 +19,7 @@ from evaluation.base.roster.importing.differences import Differences, Row
 from evaluation.base.roster.importing.importer import Saved, check_not_built_on, year_of_most
 from evaluation.base.roster.importing.replacing import CHANGED_BY_HAND, History, Replacement, ReplacingImporter
 from evaluation.base.roster.models import Mandate, Membership, TableImport
-from evaluation.base.roster.saving.removals import Removal
-from evaluation.base.roster.saving.snapshots import changes, check_unchanged, restore, snapshot
+from evaluation.base.roster.saving.undoing import Removal, changes, check_unchanged, restore, snapshot
 from evaluation.base.roster.states import Role
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.records import Reading

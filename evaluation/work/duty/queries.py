@@ -14,7 +14,7 @@ from django.utils import timezone
 from evaluation.base.core.lists.name_order import name_key
 from evaluation.base.core.tables import by_name
 from evaluation.base.roster.models import Congress, Mandate, Membership
-from evaluation.base.roster.queries import SEES_WHOLE_CONGRESS, of_visible_mandates, reads_personal_data
+from evaluation.base.roster.queries.visible import SEES_WHOLE_CONGRESS, of_visible_mandates, reads_personal_data
 from evaluation.base.roster.seats.holding import not_ended, seated
 from evaluation.base.roster.states import Role
 from evaluation.work.duty.kinds import OPENING_ITEM, REVIEWS, WITH_OPINIONS, Kind

@@ -5,7 +5,7 @@ from django.db.models import Q, QuerySet
 from evaluation.base.core.recording import THE_OFFICE, Owner, Recordable
 from evaluation.base.core.transitions import NOBODY
 from evaluation.base.roster.models import Mandate, Membership
-from evaluation.base.roster.queries import deputies_behind
+from evaluation.base.roster.queries.people import deputies_behind
 from evaluation.base.roster.states import Role
 from evaluation.work.duty.models import Attendance, Record
 from evaluation.work.duty.queries import records_visible_to

@@ -4,7 +4,7 @@ from django.db.models import Exists, OuterRef, Q, Subquery
 
 from evaluation.base.core.transitions import NOBODY, Relation, through
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import deputies_behind
+from evaluation.base.roster.queries.people import deputies_behind
 from evaluation.base.roster.relations import staff, while_in_office
 from evaluation.base.roster.states import Role
 from evaluation.work.duty.models import Decision

@@ -4,7 +4,15 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.undoing.reversals import Reversal, fixed_page, page_by_code, register
-from evaluation.work.duty import actions
+from evaluation.work.duty.actions.taking_back import (
+    delete_activity,
+    delete_record,
+    reopen_activity,
+    restore_activity,
+    take_back_decision,
+    take_back_leave_decision,
+    withdraw_work_plan,
+)
 from evaluation.work.duty.models import Record
 from evaluation.work.duty.states import RecordState
 from evaluation.work.duty.wording import STEPS
@@ -19,46 +27,46 @@ def _last_decision(record: Record) -> tuple[int, object]:
 
 register(
     Reversal(
-        actions.delete_activity,
+        delete_activity,
         _("Delete activity"),
         _("For a duplicate or a trial. Its invitations and attendance marks are deleted too."),
         page=ACTIVITY,
         then=fixed_page("activities"),
     ),
     Reversal(
-        actions.restore_activity,
+        restore_activity,
         _("Take back the cancellation"),
         _("The activity is planned again. The deputies' replies still stand."),
         page=ACTIVITY,
     ),
     Reversal(
-        actions.reopen_activity,
+        reopen_activity,
         _("Mark as not held"),
         _("Its attendance stops counting until you record it again. Meanwhile you can edit, cancel or delete it."),
         page=ACTIVITY,
     ),
     Reversal(
-        actions.take_back_leave_decision,
+        take_back_leave_decision,
         _("Take back the decision on leave"),
         _("The request for leave waits for a decision again."),
         page=lambda attendance: ACTIVITY(attendance.activity),
         about=lambda attendance: attendance.mandate.deputy.distinct_name,
     ),
     Reversal(
-        actions.withdraw_work_plan,
+        withdraw_work_plan,
         _("Withdraw work plan"),
         _("Only the office sees the plan until you publish it again. Its activities stay."),
         page=lambda plan: reverse("work_plan", args=[plan.year]),
     ),
     Reversal(
-        actions.delete_record,
+        delete_record,
         _("Delete entry"),
         _("For a duplicate, or an entry for the wrong deputy. Its photos are deleted, and its points are taken back."),
         page=RECORD,
         then=fixed_page("records"),
     ),
     Reversal(
-        actions.take_back_decision,
+        take_back_decision,
         _("Take back the last step"),
         _("The entry returns to where it was before that step. The deputy is told your reason."),
         page=RECORD,

@@ -15,7 +15,7 @@ from documents.speaking import term_in_words
 from evaluation.base.core.tables import Column, NumberColumn, StateColumn, Table, by_name
 from evaluation.base.core.wording import join_words, labelled
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import deputies_behind
+from evaluation.base.roster.queries.people import deputies_behind
 from evaluation.work.duty.checklist import ChecklistForm
 from evaluation.work.duty.models import Activity, Attendance, DutyYear
 from evaluation.work.duty.queries import people_of

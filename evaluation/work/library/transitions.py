@@ -11,7 +11,7 @@ from evaluation.base.core.recording import (
 from evaluation.base.core.transitions import NOBODY, Condition, Transition
 from evaluation.base.core.undoing.way_back import Correction, Undo
 from evaluation.base.roster.models import Congress, Deputy, Mandate, Membership
-from evaluation.base.roster.queries import deputies_behind
+from evaluation.base.roster.queries.people import deputies_behind
 from evaluation.base.roster.relations import staff
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.states import Role

@@ -24,7 +24,7 @@ from evaluation.base.core.tables import render_list
 from evaluation.base.core.transitions import allowed
 from evaluation.base.core.views import answer, check_form, only_for
 from evaluation.base.roster.models import Mandate, Membership
-from evaluation.base.roster.queries import deputies_behind
+from evaluation.base.roster.queries.people import deputies_behind
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
 from evaluation.work.library import actions

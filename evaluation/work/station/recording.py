@@ -9,7 +9,7 @@ from evaluation.base.cases.taking_back import standing_steps
 from evaluation.base.core.recording import THE_OFFICE, Owner, Recordable, check_not_before
 from evaluation.base.core.transitions import NOBODY
 from evaluation.base.roster.models import Mandate, Membership
-from evaluation.base.roster.queries import deputies_behind
+from evaluation.base.roster.queries.people import deputies_behind
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.states import Role
 from evaluation.work.station.concerns.naming import is_named, titles_of_deputy

@@ -8,7 +8,7 @@ from evaluation.base.cases.taking_back import latest_step
 from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.core.transitions import NOBODY, Relation
 from evaluation.base.roster.models import Deputy, Mandate, Membership
-from evaluation.base.roster.queries import deputies_behind
+from evaluation.base.roster.queries.people import deputies_behind
 from evaluation.base.roster.seats.holding import seated
 from evaluation.base.roster.states import Role
 from evaluation.work.station.concerns.naming import OF_DEPUTY, OF_STAFF, pattern_of, titles_of_deputy

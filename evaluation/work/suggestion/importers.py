@@ -20,24 +20,25 @@ from evaluation.base.roster.importing.differences import Row
 from evaluation.base.roster.importing.importer import Importer, Saved, check_not_built_on
 from evaluation.base.roster.importing.replacing import History, Replacement, ReplacingImporter
 from evaluation.base.roster.models import Membership, TableImport
-from evaluation.base.roster.saving.removals import Removal
+from evaluation.base.roster.saving.undoing import Removal
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.records import Reading, Record, read_records
 from evaluation.work.duty.records.repeats import count_later_rows
-from evaluation.work.suggestion import actions
 from evaluation.work.suggestion.actions.correcting import (
     check_corrections_untouched,
     last_steps,
     remove_added,
     save_corrections,
 )
+from evaluation.work.suggestion.actions.departments import answer
 from evaluation.work.suggestion.actions.importing import (
     check_list_untouched,
+    import_list,
     remove_listed,
     remove_unused_units,
     undo_list,
 )
-from evaluation.work.suggestion.actions.undoing import before_reply, reply_step, undo_reply
+from evaluation.work.suggestion.actions.taking_back import before_reply, reply_step, undo_reply
 from evaluation.work.suggestion.forms.moves import AnswerForm
 from evaluation.work.suggestion.intake.checking import ListCheck, ListedSuggestion
 from evaluation.work.suggestion.intake.columns import WHOLE_LIST, read_raisers
@@ -52,8 +53,7 @@ from evaluation.work.suggestion.intake.outcomes import Outcome, outcome_columns
 from evaluation.work.suggestion.models import Intake, Suggestion
 from evaluation.work.suggestion.queries import RuleBook
 from evaluation.work.suggestion.recording import reply_before_receipt
-from evaluation.work.suggestion.replies.matching import WaitingSuggestions
-from evaluation.work.suggestion.replies.sheet import paper_replies_layout, replies_layout, typed_in
+from evaluation.work.suggestion.replies import WaitingSuggestions, paper_replies_layout, replies_layout, typed_in
 from evaluation.work.suggestion.series import between_after, sessions_in
 from evaluation.work.suggestion.states import Kind
 from evaluation.work.suggestion.transitions import ANSWER, IMPORT
@@ -148,7 +148,7 @@ class RepliesImporter(Importer):
                 (name.replace("__all__", ""), str(error)) for name, errors in form.errors.items() for error in errors
             ]
         try:
-            actions.answer(suggestion=suggestion, by=self.acting(record), **form.cleaned_data)
+            answer(suggestion=suggestion, by=self.acting(record), **form.cleaned_data)
         except Refusal as refusal:
             return [("replied_on" if isinstance(refusal, DayInFuture | DayTooEarly) else "", str(refusal))]
         return []
@@ -312,7 +312,7 @@ class SuggestionsImporter(ReplacingImporter):
 
     def save(self, reading: Reading) -> Saved:
         intake = self.intake
-        undo = actions.import_list(
+        undo = import_list(
             congress=self.by.congress,
             by=self.by,
             series=intake.series,

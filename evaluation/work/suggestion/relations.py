@@ -9,7 +9,7 @@ from evaluation.base.cases.taking_back import latest_step
 from evaluation.base.core.models import Recording
 from evaluation.base.core.transitions import NOBODY
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import deputies_behind
+from evaluation.base.roster.queries.people import deputies_behind
 from evaluation.base.roster.relations import staff
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.states import Role

@@ -20,8 +20,7 @@ from evaluation.base.roster.relations import staff
 from evaluation.base.roster.states import Role
 from evaluation.work.suggestion import recording
 from evaluation.work.suggestion.errors import NoMoreTime, NoOpenPromise, NotNow, PromiseNotDue
-from evaluation.work.suggestion.history.changes import touched_by
-from evaluation.work.suggestion.history.earlier_steps import DERIVABLE
+from evaluation.work.suggestion.history import DERIVABLE, touched_by
 from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.relations import (
     asked_to_sign,

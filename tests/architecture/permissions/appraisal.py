@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from evaluation.outcomes.appraisal.actions import begin_appraisal
+from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal
 from tests.people import People
 
 TABLE = """

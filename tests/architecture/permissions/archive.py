@@ -5,12 +5,12 @@ from typing import Any
 
 from django.core.files.base import ContentFile
 
-from evaluation.cycle.archive.actions import upload_final
 from evaluation.cycle.archive.actions.copies import keep_printed
+from evaluation.cycle.archive.actions.final_versions import upload_final
 from evaluation.cycle.archive.catalogue import upward_report
 from evaluation.cycle.archive.letters.issuing import make_draft
 from evaluation.cycle.archive.models import Bundle
-from evaluation.cycle.meeting.actions import create_meeting, set_agenda
+from evaluation.cycle.meeting.actions.prepare import create_meeting, set_agenda
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 

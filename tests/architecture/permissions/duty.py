@@ -5,14 +5,9 @@ from typing import Any
 from django.core.files.base import ContentFile
 from django.utils.timezone import localdate
 
-from evaluation.work.duty.actions import (
-    add_record,
-    answer_invitation,
-    object_to_attendance,
-    record_sentence,
-    refuse_record,
-    renew_calendar_address,
-)
+from evaluation.work.duty.actions.activities import answer_invitation, renew_calendar_address
+from evaluation.work.duty.actions.attendance import object_to_attendance, record_sentence
+from evaluation.work.duty.actions.records import add_record, refuse_record
 from evaluation.work.duty.models import Record
 from tests.documents.test_photographs import photograph
 from tests.factories import make_activity

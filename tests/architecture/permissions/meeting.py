@@ -3,7 +3,7 @@
 from datetime import UTC, datetime
 from typing import Any
 
-from evaluation.cycle.meeting.actions import create_meeting, set_agenda
+from evaluation.cycle.meeting.actions.prepare import create_meeting, set_agenda
 from evaluation.cycle.meeting.models import Attendee, Remark
 from evaluation.cycle.plan.models import Assessment
 from tests.factories import make_assessment, make_plan

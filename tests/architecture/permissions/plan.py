@@ -4,7 +4,10 @@ from typing import Any
 
 from django.utils import timezone
 
-from evaluation.cycle.plan.actions import choose_deputies, create_plan, read_plan, record_approval
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.publishing import record_approval
+from evaluation.cycle.plan.actions.read_plan import read_plan
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import draft_fingerprint, list_fingerprint
 from tests.factories import make_plan, publish

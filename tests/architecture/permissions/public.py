@@ -9,7 +9,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from evaluation.outcomes.public.actions import approve_suggestion, save_profile, switch_parts, write_article
 from evaluation.outcomes.public.states import Part
-from evaluation.work.suggestion.actions import submit
+from evaluation.work.suggestion.actions.raisers import submit
 from tests.documents.test_photographs import photograph
 from tests.factories import hand_over, make_department, make_plan, make_station, make_suggestion
 from tests.people import People

@@ -6,7 +6,8 @@ from typing import Any
 from django.core.files.base import ContentFile
 from django.utils.timezone import localdate
 
-from evaluation.cycle.rectification.actions import add_item, hand_in_item, plan_item, report_progress
+from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item, report_progress
+from evaluation.cycle.rectification.actions.lists import add_item
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 

@@ -6,7 +6,7 @@ from typing import Any
 from django.utils import timezone
 
 from evaluation.base.core.lists.columns import Offer
-from evaluation.base.roster.actions import make_personal_link
+from evaluation.base.roster.actions.accounts import make_personal_link
 from evaluation.base.roster.models import RosterImport, TableImport, UploadedTable
 from evaluation.base.roster.saving.undoing import TABLES
 from tests.people import PASSWORD, People

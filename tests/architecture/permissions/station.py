@@ -10,7 +10,8 @@ from django.core.files.base import ContentFile
 from django.utils import timezone
 
 from evaluation.base.cases.models import Photo
-from evaluation.work.station.actions import hear, plan_rota
+from evaluation.work.station.actions.concerns import hear
+from evaluation.work.station.actions.rota import plan_rota
 from tests.factories import make_station
 from tests.people import People
 

@@ -10,7 +10,8 @@ from django.utils.timezone import localdate
 
 from evaluation.base.cases.models import Photo
 from evaluation.base.core.recording import recording
-from evaluation.work.suggestion.actions import return_to_change, submit
+from evaluation.work.suggestion.actions.office import return_to_change
+from evaluation.work.suggestion.actions.raisers import submit
 from tests.factories import hand_over, make_department, make_suggestion
 from tests.people import People
 

@@ -2,7 +2,8 @@
 
 from typing import Any
 
-from evaluation.cycle.plan.actions import choose_deputies, create_plan
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
 from tests.factories import publish
 from tests.people import People
 

@@ -10,29 +10,35 @@ from django.utils import timezone
 
 from evaluation.base.core.forms.scans import ScannedFile
 from evaluation.base.core.recording import recording
-from evaluation.base.roster.actions import grant_leave
+from evaluation.base.roster.actions.mandates import grant_leave
 from evaluation.base.roster.models import Deputy, Mandate, Membership, User
 from evaluation.base.roster.models.deputy import TERM_DETAILS
-from evaluation.base.roster.saving import mark_namesakes
+from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.base.roster.states import Level, Role
-from evaluation.cycle.archive.actions import ask_for_kit, file_supplement, upload_final
+from evaluation.cycle.archive.actions.final_versions import upload_final
+from evaluation.cycle.archive.actions.seal_bundle import ask_for_kit
+from evaluation.cycle.archive.actions.supplements import file_supplement
 from evaluation.cycle.opinion.actions import add_opinion, refer_opinion, reword_opinion, set_aside_opinion
-from evaluation.cycle.plan.actions import create_plan
+from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.selection.proposal import proposed_mandates
 from evaluation.cycle.plan.states import PlanState
-from evaluation.cycle.rectification.actions import accept_dispute, add_item
+from evaluation.cycle.rectification.actions.disputes import accept_dispute
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.report.actions import save_draft
 from evaluation.cycle.result import actions as results
 from evaluation.cycle.result.follow_up.actions import record_talk
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.tally.actions import record_held_meeting
-from evaluation.outcomes.appraisal.actions import ask_for_files, begin_appraisal
+from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal
+from evaluation.outcomes.appraisal.actions.term_change import ask_for_files
 from evaluation.outcomes.points.models import YearScore
 from evaluation.outcomes.succession.actions import exits
-from evaluation.work.station import actions as stations
-from evaluation.work.suggestion import actions as suggestions
+from evaluation.work.station.actions.concerns import hear, pass_on
+from evaluation.work.suggestion.actions.departments import answer, receive
+from evaluation.work.suggestion.actions.office import accept, hand_over
+from evaluation.work.suggestion.actions.raisers import submit
 from tests.evaluation.cycle.result.sheets import signed_sheet
 from tests.factories import (
     make_assessment,
@@ -248,20 +254,20 @@ class MarkedYear:
     def _suggestion(self):
         by, unit, secret = self.office, self.member("unit"), text(CONFIDENTIAL)
         draft = make_suggestion(self.deputy, title=secret, situation=secret, proposal=secret)
-        suggestion = {"suggestion": suggestions.submit(suggestion=draft, by=self.deputy)}
-        suggestions.accept(**suggestion, series="本年第一次会议", number=1, is_confidential=True, by=by)
-        suggestions.hand_over(**suggestion, lead=unit.department, by=by)
-        suggestions.receive(**suggestion, by=unit)
-        suggestions.answer(**suggestion, text=secret, contact="路平", answer_class="done", by=unit)
-        open_one = suggestions.submit(suggestion=make_suggestion(self.deputy), by=self.deputy)
-        suggestions.accept(suggestion=open_one, series="本年第一次会议", number=2, by=by)
+        suggestion = {"suggestion": submit(suggestion=draft, by=self.deputy)}
+        accept(**suggestion, series="本年第一次会议", number=1, is_confidential=True, by=by)
+        hand_over(**suggestion, lead=unit.department, by=by)
+        receive(**suggestion, by=unit)
+        answer(**suggestion, text=secret, contact="路平", answer_class="done", by=unit)
+        open_one = submit(suggestion=make_suggestion(self.deputy), by=self.deputy)
+        accept(suggestion=open_one, series="本年第一次会议", number=2, by=by)
 
     def _concern(self):
         keeper, station = self.member("liaison officer"), make_station(self.office, self.subject.mandate)
         station.keeper = keeper
         station.save()
-        concern = stations.hear(station=station, text=text(VOTER), phone=VOTER_PHONE, by=keeper).concern
-        stations.pass_on(concern=concern, department=self.member("unit").department, words=text(NOTE), by=keeper)
+        concern = hear(station=station, text=text(VOTER), phone=VOTER_PHONE, by=keeper).concern
+        pass_on(concern=concern, department=self.member("unit").department, words=text(NOTE), by=keeper)
 
     def _exit_case(self):
         by, words = self.office, text(EXIT)

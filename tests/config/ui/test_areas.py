@@ -7,11 +7,11 @@ from django.urls import reverse
 
 from config.ui.navigation import menu_of
 from evaluation.base.core.pages.site_map import optional_areas
-from evaluation.base.roster.actions import create_congress
+from evaluation.base.roster.actions.congress import create_congress
 from evaluation.base.roster.actions.setting_up import set_up_congress
 from evaluation.base.roster.models import Congress, Mandate, Membership
 from evaluation.cycle.plan.ballots.words import is_decision
-from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.outcomes.public.models import Site
 from evaluation.work.duty.records.adding import record
 from evaluation.work.library.models import Text

@@ -10,7 +10,7 @@ import pytest
 
 from tests.voting.hall import ORGANISER, Hall, voted
 from voting.actions.close_poll import close_poll, finish_closing
-from voting.actions.make_key_cards import make_key_cards
+from voting.actions.open_poll import make_key_cards
 from voting.actions.void_poll import void_poll
 from voting.codes import grouped
 from voting.key_errors import KeyMissing, KeyNotStored, NoKeyCards, WrongKeyCards

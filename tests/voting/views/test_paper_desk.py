@@ -14,7 +14,7 @@ from tests.replay import replayed
 from tests.voting.hall import ORGANISER, PIN, Hall
 from voting.access import StaffAccess
 from voting.actions.end_casting import end_casting
-from voting.actions.set_hall_address import set_hall_address
+from voting.actions.preparing import set_hall_address
 from voting.hooks import STAFF_ACCESS
 from voting.models import PaperEntry, Poll
 from voting.models.paper import RESOLVED

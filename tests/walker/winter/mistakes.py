@@ -8,14 +8,17 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.base.core.models import Todo
-from evaluation.base.roster.actions import add_deputy, correct_term, take_back_term
-from evaluation.cycle.archive.actions import correct_bundle, report_upward
+from evaluation.base.roster.actions.congress import correct_term, take_back_term
+from evaluation.base.roster.actions.mandates import add_deputy
+from evaluation.cycle.archive.actions.seal_bundle import correct_bundle, report_upward
 from evaluation.cycle.archive.queries import current_bundle
-from evaluation.cycle.meeting.actions import sign_in
+from evaluation.cycle.meeting.actions.attendees import sign_in
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.queries import open_step
 from evaluation.cycle.meeting.recorded import tally_of
-from evaluation.cycle.plan import actions as plans
+from evaluation.cycle.plan.actions.assessments import add_assessment, remove_assessment
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.ending import cancel_plan
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.result.actions import feed_back
 from evaluation.cycle.result.tally.actions import correct_tally, record_tally
@@ -73,7 +76,7 @@ def _at_plan(office: Office, name: str, plan) -> None:
 
 @mistake(2, year="draft publish count rest")
 def a_draft_too_many(office, _strand):
-    plan = plans.create_plan(congress=office.congress, scheme="town", year=YEAR + 1, by=office.by)
+    plan = create_plan(congress=office.congress, scheme="town", year=YEAR + 1, by=office.by)
     yield
     _at_plan(office, "plan.delete_plan", plan)
 
@@ -87,7 +90,7 @@ def published_too_early(office, strand):
 
 @mistake(2, year="prepare convene count tell answer seal", review="prepare count follow_up")
 def plan_cancelled(office, strand):
-    plans.cancel_plan(plan=office.plan(strand), reason=REASON, by=office.by)
+    cancel_plan(plan=office.plan(strand), reason=REASON, by=office.by)
     yield
     _at_plan(office, "plan.restore_plan", office.plan(strand))
 
@@ -95,9 +98,9 @@ def plan_cancelled(office, strand):
 @mistake(2, year="prepare convene count", review="prepare count follow_up")
 def somebody_added(office, strand):
     who = {"mandate": office.people.leader_mandate} if strand == "year" else {"name": "样例文化站"}
-    added = plans.add_assessment(plan=office.plan(strand), by=office.by, **who)
+    added = add_assessment(plan=office.plan(strand), by=office.by, **who)
     yield
-    plans.remove_assessment(assessment=added, by=office.by)
+    remove_assessment(assessment=added, by=office.by)
 
 
 @mistake(2, year="convene", single="convene")

@@ -8,15 +8,17 @@ from django.db.models import Model
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.base.roster.actions import add_deputy
-from evaluation.cycle.archive.actions import report_upward, seal_bundle
+from evaluation.base.roster.actions.mandates import add_deputy
+from evaluation.cycle.archive.actions.seal_bundle import report_upward, seal_bundle
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.plan import actions as plans
 from evaluation.cycle.plan.actions.bare_names import TypedName
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.editing import add_step, edit_plan, record_paper_stages
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.on_paper import possible_on_paper
 from evaluation.cycle.plan.queries import rules_of
-from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.result.actions import answer_objection, feed_back, raise_objection
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.tally.actions import record_held_meeting, record_tally
@@ -89,15 +91,15 @@ class Office:
 
     def draft(self, strand: str) -> None:
         if strand == "year":
-            plan = plans.create_plan(congress=self.congress, scheme="town", year=YEAR, by=self.by)
+            plan = create_plan(congress=self.congress, scheme="town", year=YEAR, by=self.by)
             mandates = [self.people.deputy_mandate, self.people.other_mandate]
-            plans.choose_deputies(plan=plan, mandates=mandates, by=self.by)
+            choose_deputies(plan=plan, mandates=mandates, by=self.by)
         else:
             names, day = [TypedName("样例水务所"), TypedName("样例林业站")], self.days[strand, "count"]
             plan = start_review(congress=self.congress, scheme="department", names=names, meeting_on=day, by=self.by)
         plan.refresh_from_db()
         rules = {**QUORUM, "objections": {"value": True}, "sign_off": {"value": True}}
-        plans.edit_plan(plan=plan, lock_version=plan.lock_version, parameters=rules, by=self.by)
+        edit_plan(plan=plan, lock_version=plan.lock_version, parameters=rules, by=self.by)
         self.plans[strand] = plan.pk
 
     def publish(self, strand: str) -> None:
@@ -143,7 +145,7 @@ class Office:
         self.enter("again", signed_sheet(self.listed("again"), best=25, title="再次测评会", **told))
 
     def ask_for_archive(self, strand: str) -> None:
-        plans.add_step(plan=self.plan(strand), name="archive", by=self.by)
+        add_step(plan=self.plan(strand), name="archive", by=self.by)
 
     def seal(self, strand: str) -> None:
         seal_bundle(plan=self.plan(strand), by=self.by, cut_off=True)
@@ -165,7 +167,7 @@ class Office:
         plan = self.plan(strand)
         days = {stage: date.fromisoformat(day) for stage, day in plan.on_paper.items()}
         days |= dict.fromkeys(chosen(possible_on_paper(rules_of(plan), plan.process)), timezone.localdate())
-        plans.record_paper_stages(plan=plan, on_paper=days, by=self.by)
+        record_paper_stages(plan=plan, on_paper=days, by=self.by)
 
 
 STRANDS = {

@@ -7,8 +7,8 @@ archive. No step may be done early.
 from viewflow import this
 from viewflow.workflow import flow
 
-from evaluation.base.roster.queries import system_membership
-from evaluation.cycle.plan.actions import finish_plan
+from evaluation.base.roster.queries.people import system_membership
+from evaluation.cycle.plan.actions.ending import finish_plan
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.report import todos as report
 from evaluation.cycle.result import todos as result

@@ -8,12 +8,12 @@ from viewflow.workflow.models import Process
 
 from evaluation.base.core.audit import log_event
 from evaluation.base.core.models import Todo
-from evaluation.cycle.archive.actions import report_upward
+from evaluation.cycle.archive.actions.seal_bundle import report_upward
 from evaluation.cycle.archive.models import Bundle
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import taking_part
 from evaluation.cycle.plan.states import PlanState
-from evaluation.cycle.rectification.actions import add_item, close_list
+from evaluation.cycle.rectification.actions.lists import add_item, close_list
 from evaluation.cycle.result.states import ResultState
 from tests.people import People
 from tests.workflows import play

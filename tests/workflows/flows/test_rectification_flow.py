@@ -11,16 +11,14 @@ from evaluation.base.roster.models import Membership
 from evaluation.cycle.meeting.models import AgendaItem, Remark
 from evaluation.cycle.opinion.actions import add_opinion, close_collection
 from evaluation.cycle.plan.models import Assessment, Plan
-from evaluation.cycle.rectification.actions import (
-    add_item,
-    close_list,
+from evaluation.cycle.rectification.actions.items import (
     hand_in_item,
     plan_item,
     reopen_item,
-    reopen_list,
     return_item,
     sign_off_item,
 )
+from evaluation.cycle.rectification.actions.lists import add_item, close_list, reopen_list
 from evaluation.cycle.rectification.models import Item
 from tests.factories import released
 from tests.people import People, sign_in

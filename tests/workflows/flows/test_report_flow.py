@@ -4,7 +4,8 @@ import pytest
 import time_machine
 
 from evaluation.base.core.models import AuditEvent, Notice, Todo
-from evaluation.cycle.plan.actions import amend_plan, name_reviewer
+from evaluation.cycle.plan.actions.assessments import name_reviewer
+from evaluation.cycle.plan.actions.editing import amend_plan
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import schedule_of
 from evaluation.cycle.report.actions import extend_report, return_report, withdraw_report

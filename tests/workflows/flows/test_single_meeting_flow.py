@@ -13,19 +13,15 @@ from docx import Document
 
 from evaluation.base.core.models import Todo
 from evaluation.base.roster.models import Congress, Membership
-from evaluation.cycle.archive.actions import report_upward, seal_bundle
+from evaluation.cycle.archive.actions.seal_bundle import report_upward, seal_bundle
 from evaluation.cycle.archive.bundles.index import index_rows
 from evaluation.cycle.archive.catalogue import entries
-from evaluation.cycle.meeting.actions import cancel_meeting
-from evaluation.cycle.plan.actions import (
-    add_step,
-    amend_plan,
-    copy_plan,
-    create_meeting_plan,
-    publish_plan,
-    revise_meeting_plan,
-)
+from evaluation.cycle.meeting.actions.prepare import cancel_meeting
 from evaluation.cycle.plan.actions.bare_names import add_name
+from evaluation.cycle.plan.actions.creating import copy_plan
+from evaluation.cycle.plan.actions.editing import add_step, amend_plan
+from evaluation.cycle.plan.actions.publishing import publish_plan
+from evaluation.cycle.plan.actions.single_meetings import create_meeting_plan, revise_meeting_plan
 from evaluation.cycle.plan.errors import (
     InvalidPlan,
     NoSuchStep,

@@ -8,8 +8,8 @@ import time_machine
 from evaluation.base.core.calendar import SHANGHAI
 from evaluation.base.core.models import Job, Notice, Todo
 from evaluation.base.roster.models import Membership
-from evaluation.work.station.actions import hear
-from evaluation.work.suggestion import actions
+from evaluation.work.station.actions.concerns import hear
+from evaluation.work.suggestion.actions.raisers import submit
 from tests.factories import hand_over, make_department, make_station, make_suggestion
 from tests.people import People
 from workflows.jobs.run import run_due
@@ -34,7 +34,7 @@ def roads(people: People) -> Membership:
     """A department that must reply by 2 June."""
     with at(3, 2):
         roads = make_department(people.insider)
-        suggestion = actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+        suggestion = submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
         hand_over(suggestion, people.insider, roads)
         remind_every_morning()
     return roads

@@ -8,7 +8,7 @@ from django.utils import timezone
 from django.utils.translation import gettext
 
 from evaluation.base.core.models import Job
-from evaluation.cycle.plan.actions import cancel_plan
+from evaluation.cycle.plan.actions.ending import cancel_plan
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.rectification.models import Item
 from tests.factories import make_assessment, make_plan

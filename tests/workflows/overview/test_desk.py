@@ -16,7 +16,8 @@ from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.models import Assessment, Plan
-from evaluation.cycle.rectification.actions import add_item, plan_item
+from evaluation.cycle.rectification.actions.items import plan_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.result.actions import raise_objection
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.states import ResultState

@@ -13,7 +13,9 @@ from django.utils.timezone import localdate, now
 from evaluation.base.core.models import Todo
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.opinion.actions import close_collection
-from evaluation.cycle.plan.actions import choose_deputies, copy_plan, create_plan, edit_plan
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import copy_plan, create_plan
+from evaluation.cycle.plan.actions.editing import edit_plan
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import PlanState, Stage
 from evaluation.cycle.report.actions import return_report

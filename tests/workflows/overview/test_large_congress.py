@@ -13,8 +13,8 @@ from django.urls import reverse
 
 from evaluation.base.core.models import Todo
 from evaluation.base.roster.models import Deputy, Membership
-from evaluation.base.roster.queries import deputies_behind
-from evaluation.cycle.plan.actions import defer_assessment
+from evaluation.base.roster.queries.people import deputies_behind
+from evaluation.cycle.plan.actions.assessments import defer_assessment
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.rectification.queries import overdue

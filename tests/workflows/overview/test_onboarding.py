@@ -5,8 +5,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import report_years
-from evaluation.cycle.plan.actions import create_plan
+from evaluation.base.roster.queries.composition import report_years
+from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.presenters.choosing import Choosing
 from tests.evaluation.base.roster.taking import NEW, roster
 from tests.people import People, make_deputy, sign_in

@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.meeting.models import AgendaItem, Meeting
 from evaluation.cycle.opinion.actions import make_poster, post_opinion
 from tests.factories import make_assessment, make_plan, released

@@ -14,9 +14,11 @@ from django.utils.timezone import localdate
 
 from evaluation.base.core.models import Notice
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.plan.actions import create_plan, defer_assessment
+from evaluation.cycle.plan.actions.assessments import defer_assessment
+from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.models import Assessment, Plan
-from evaluation.cycle.rectification.actions import add_item, plan_item
+from evaluation.cycle.rectification.actions.items import plan_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from tests.people import People, make_deputy
 from tests.workflows import play
 from tests.workflows.conftest import Committed

@@ -1,7 +1,7 @@
 """The duty files of all deputies are made in the background."""
 
 from evaluation.base.roster.models import Membership
-from evaluation.outcomes.appraisal.actions import store_duty_files
+from evaluation.outcomes.appraisal.actions.term_change import store_duty_files
 from evaluation.outcomes.appraisal.papers.duty_files import all_files
 from workflows.jobs.registry import Ending, Style, runner
 from workflows.jobs.work import Work

@@ -1,9 +1,10 @@
 """Long work of the archive: papers are made and the year is sealed in the background."""
 
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import system_membership
-from evaluation.cycle.archive.actions import file_papers, seal_bundle, store_kit
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.archive.actions.copies import keep_printed
+from evaluation.cycle.archive.actions.filing import file_papers, store_kit
+from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
 from evaluation.cycle.archive.actions.supplements import RECTIFICATION_JOB, file_rectification, supplement_rectification
 from evaluation.cycle.archive.comparing.outdated import COMPARE_JOB
 from evaluation.cycle.archive.letters.kit import kit_of

@@ -2,7 +2,7 @@
 
 from django.db import transaction
 
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import taking_part
 from evaluation.cycle.plan.states import PlanState

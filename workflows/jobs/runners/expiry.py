@@ -14,10 +14,10 @@ from django.utils import timezone
 
 from evaluation.base.core import todos
 from evaluation.base.core.audit import log_event
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import rules_of
-from evaluation.cycle.rectification.actions import escalate_item
+from evaluation.cycle.rectification.actions.alerts import escalate_item
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.queries import unescalated
 

@@ -7,7 +7,7 @@ from django.utils import timezone
 from documents.errors import Refusal
 from evaluation.base.core import jobs
 from evaluation.base.roster.models import Congress, Membership
-from evaluation.outcomes.appraisal.actions import finalise_appraisal
+from evaluation.outcomes.appraisal.actions.appraising import finalise_appraisal
 from evaluation.outcomes.appraisal.models import Appraisal
 from evaluation.outcomes.appraisal.working_out import work_out_open
 from evaluation.outcomes.points.actions import publish_quarter

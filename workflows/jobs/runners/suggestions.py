@@ -4,7 +4,7 @@ from django.utils import timezone, translation
 
 from evaluation.base.core import jobs
 from evaluation.base.roster.models import Congress
-from evaluation.work.suggestion.actions.waiting import close_overdue_ratings, partly_rated
+from evaluation.work.suggestion.actions.office import close_overdue_ratings, partly_rated
 from evaluation.work.suggestion.intake.files import READ_FILES, read_files
 from workflows.jobs.registry import Ending, Style, runner
 from workflows.jobs.sweeper import on_sweep

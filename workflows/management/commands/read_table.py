@@ -27,7 +27,7 @@ from evaluation.outcomes.points.trial.ledger_file import ledger_layout
 from evaluation.work.duty.attendance.grid import grid_layout
 from evaluation.work.duty.attendance.sheet import ATTENDANCE
 from evaluation.work.suggestion.intake.columns import SUGGESTIONS
-from evaluation.work.suggestion.replies.sheet import replies_layout
+from evaluation.work.suggestion.replies import replies_layout
 
 KINDS = (
     "attendance",

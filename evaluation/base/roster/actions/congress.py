@@ -29,7 +29,7 @@ from evaluation.base.roster.errors import CodeTaken, ImportInUse, MandateEndsEar
 from evaluation.base.roster.lower_offices import listed_as
 from evaluation.base.roster.models import Congress, Deputy, Mandate, Membership, RosterImport, Term, User
 from evaluation.base.roster.models.deputy import TERM_DETAILS
-from evaluation.base.roster.saving import mark_namesakes
+from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.base.roster.saving.undoing import revert
 from evaluation.base.roster.seats.changes import changing_seats
 from evaluation.base.roster.seats.holding import KEPT, TERM_ENDED

@@ -17,9 +17,8 @@ from evaluation.base.roster.errors import HasThatMandate, MandateEndsEarlier, Na
 from evaluation.base.roster.models import Congress, Constituency, Deputy, DeputyGroup, Mandate, Membership, Term
 from evaluation.base.roster.models.deputy import EDITABLE
 from evaluation.base.roster.pinyin import initials_of, pinyin_of
-from evaluation.base.roster.queries import running_term
-from evaluation.base.roster.saving import mark_namesakes
-from evaluation.base.roster.saving.names import record_correction
+from evaluation.base.roster.queries.people import running_term
+from evaluation.base.roster.saving.rows import mark_namesakes, record_correction
 from evaluation.base.roster.seats.changes import changing_seats
 from evaluation.base.roster.seats.holding import end_of, start_of
 from evaluation.base.roster.seats.terms import term_on

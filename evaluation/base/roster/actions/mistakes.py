@@ -8,7 +8,7 @@ from evaluation.base.core.transitions import Facts, Logged, action
 from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.roster.errors import StillInUse
 from evaluation.base.roster.models import Congress, Department, Deputy, Membership, PersonalLink, User
-from evaluation.base.roster.saving import mark_namesakes
+from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.base.roster.seats.changes import release_seats
 from evaluation.base.roster.states import Role
 from evaluation.base.roster.transitions import DELETE_DEPARTMENT, DELETE_DEPUTY, WITHDRAW_CONGRESS

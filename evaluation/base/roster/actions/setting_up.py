@@ -9,10 +9,11 @@ from django.urls import reverse
 
 from evaluation.base.core.audit import log_event
 from evaluation.base.core.codes import public_code
-from evaluation.base.roster.actions import create_congress, create_user, grant_role, open_term
+from evaluation.base.roster.actions.accounts import create_user, grant_role
+from evaluation.base.roster.actions.congress import create_congress, open_term
 from evaluation.base.roster.errors import CodeTaken, ParentUnknown
 from evaluation.base.roster.models import Congress, Membership, User
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.states import Level, Role
 
 CODE_FILE = settings.DATA_DIR / "set-up.code"

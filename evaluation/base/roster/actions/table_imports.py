@@ -13,7 +13,7 @@ from evaluation.base.core import jobs
 from evaluation.base.core.models import Job
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
-from evaluation.base.roster.actions.tables import RETENTION
+from evaluation.base.roster.actions.importing import RETENTION
 from evaluation.base.roster.errors import DoneBefore, ImportBuiltOn, PreviewChanged
 from evaluation.base.roster.importing.importer import Importer, Saved, importer_of
 from evaluation.base.roster.importing.replacing import Replacement, ReplacingImporter

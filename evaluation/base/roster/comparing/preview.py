@@ -23,7 +23,8 @@ from evaluation.base.roster.models import (
     VoterRep,
 )
 from evaluation.base.roster.parsing import AttendanceRow, DeputyRow, Finding, Kind, ParsedTable, Severity, VoterRow
-from evaluation.base.roster.queries import Totals, running_term
+from evaluation.base.roster.queries.lists import Totals
+from evaluation.base.roster.queries.people import running_term
 from evaluation.base.table_reader.groups import as_known
 
 AnyStep = Step[Any, Any]

@@ -4,7 +4,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from documents.forms.limits import LongTextField
-from evaluation.base.roster.actions import Contact
+from evaluation.base.roster.actions.enrol import Contact
 
 BETWEEN_CELLS = re.compile(r"[\s,，、;；:：]+")
 _SERIAL = re.compile(r"^ *[(（]?(?:\d{1,3}|[一二三四五六七八九十]+)(?:[.．、,，)）]\s?|\s)")

@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from documents.forms.fields import DayField, TermNumberField
 from evaluation.base.core.forms.doubts import question
 from evaluation.base.roster.models import Deputy, DeputyGroup, Membership, Term
-from evaluation.base.roster.queries import deputies_visible_to, groups_visible_to
+from evaluation.base.roster.queries.visible import deputies_visible_to, groups_visible_to
 from evaluation.base.roster.relations import roles_reserved_from
 from evaluation.base.roster.seats.holding import activities_after, meetings_after
 from evaluation.base.roster.states import EXPLAINED_LEVELS, ROLE_SENTENCES, Level, Role

@@ -4,7 +4,7 @@ import re
 
 from django.utils import timezone
 
-from evaluation.base.roster.comparing import Answers
+from evaluation.base.roster.comparing.steps import Answers
 from evaluation.base.roster.errors import UnreadableTable
 from evaluation.base.roster.models import Congress, KnownAnswer, UploadedTable
 from evaluation.base.roster.office import deputies_level

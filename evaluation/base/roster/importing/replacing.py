@@ -17,7 +17,7 @@ from evaluation.base.roster.hooks import ISSUED_ABOUT_YEAR
 from evaluation.base.roster.importing.differences import ChangedTotal, Differences, Row, compare, compare_part
 from evaluation.base.roster.importing.importer import Importer, Saved, check_not_built_on
 from evaluation.base.roster.models import TableImport
-from evaluation.base.roster.saving.removals import Removal, put_back
+from evaluation.base.roster.saving.undoing import Removal, put_back
 from evaluation.base.roster.transitions import UNDO_TABLE_IMPORT
 from evaluation.base.table_reader.records import Reading
 

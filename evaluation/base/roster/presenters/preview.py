@@ -8,7 +8,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from evaluation.base.core.wording import join_clauses, join_words
-from evaluation.base.roster.comparing import Answers, Change, Preview
+from evaluation.base.roster.comparing.preview import Preview
+from evaluation.base.roster.comparing.steps import Answers, Change
 from evaluation.base.roster.models import Deputy, Mandate, StandingMember, VoterRep
 from evaluation.base.roster.parsing import Finding
 from evaluation.base.roster.parsing.reader import CHOICES, value_question

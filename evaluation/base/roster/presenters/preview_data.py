@@ -6,7 +6,8 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from evaluation.base.core.wording import join_clauses
-from evaluation.base.roster.comparing import Preview, Step
+from evaluation.base.roster.comparing.preview import Preview
+from evaluation.base.roster.comparing.steps import Step
 from evaluation.base.roster.parsing import Severity
 from evaluation.base.roster.wording import doubt_of, reason_on_sheet
 from evaluation.base.table_reader.rows import SHEET

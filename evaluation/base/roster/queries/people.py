@@ -9,8 +9,8 @@ from django.utils import timezone
 from documents.names import distinct_names
 from evaluation.base.core.pages.per_page import is_page, once_per_page
 from evaluation.base.core.wording import join_words
+from evaluation.base.roster.accounts.credentials import digest_of
 from evaluation.base.roster.accounts.lapsing import in_force
-from evaluation.base.roster.accounts.links import digest_of
 from evaluation.base.roster.errors import LinkUnknown, NoTerm
 from evaluation.base.roster.models import Congress, Deputy, Membership, NameCorrection, PersonalLink, Term, User
 from evaluation.base.roster.states import GUARDED_ROLES, Role

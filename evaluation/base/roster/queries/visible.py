@@ -1,11 +1,6 @@
-"""What a membership may see of the roster. Nobody holds an object that they may not touch.
+"""What a membership may see of the roster."""
 
-The office and the presidium see their whole congress, a leader and a collector their group, a deputy himself, a
-teller nobody. A superior congress sees of its subordinates that they exist; their progress and published results
-are the business of the stages that have them (`congresses_visible_to` says whose).
-"""
-
-from django.db.models import Q, QuerySet
+from django.db.models import BooleanField, ExpressionWrapper, Q, QuerySet
 
 from evaluation.base.roster.models import (
     Congress,
@@ -17,7 +12,15 @@ from evaluation.base.roster.models import (
     User,
     VoterRep,
 )
+from evaluation.base.roster.queries.people import deputies_behind_within_query
 from evaluation.base.roster.states import Role
+
+# -- What a membership may see of the roster. Nobody holds an object that they may not touch.
+#
+# The office and the presidium see their whole congress, a leader and a collector their group, a deputy himself, a
+# teller nobody. A superior congress sees of its subordinates that they exist; their progress and published results
+# are the business of the stages that have them (`congresses_visible_to` says whose).
+
 
 SEES_WHOLE_CONGRESS = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM, Role.SYSTEM})
 GROUP = frozenset({Role.GROUP_LEADER, Role.COLLECTOR})
@@ -102,3 +105,22 @@ def users_visible_to(by: Membership) -> QuerySet[User]:
         return User.objects.none()
     here = User.objects.filter(memberships__congress_id=by.congress_id).exclude(memberships__role=Role.SYSTEM)
     return here.distinct()
+
+
+# -- Who reads the results that came in a file: the office's list of earlier reports, or a lower office's return.
+
+
+def result_is_readable(reader: Membership) -> "ExpressionWrapper[Q]":
+    """Return whether a reader may see a result that came in a file, for `annotate` or `filter` on rows with a mandate.
+
+    The office, the presidium and the group's leader may. A file does not say whether the deputy was told, so nobody
+    reads their own.
+    """
+    readable = Q(mandate__deputy__congress=reader.congress_id)
+    if reader.role == Role.GROUP_LEADER and reader.group_id:
+        readable &= Q(mandate__group=reader.group_id)
+    elif reader.role not in {Role.ORGANISER, Role.PRESIDIUM, Role.SYSTEM}:
+        readable &= Q(pk=None)
+    return ExpressionWrapper(
+        readable & ~Q(mandate__deputy__in=deputies_behind_within_query(reader.user)), BooleanField()
+    )

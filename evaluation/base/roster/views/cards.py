@@ -18,11 +18,15 @@ from documents.forms.answering import posted
 from evaluation.base.core.tables import render_list
 from evaluation.base.core.views import answer, only_who_may
 from evaluation.base.core.wording import join_words
-from evaluation.base.roster import actions, queries, transitions
+from evaluation.base.roster import transitions
+from evaluation.base.roster.actions import accounts
+from evaluation.base.roster.actions import enrol as enrol_actions
 from evaluation.base.roster.actions.enrol import office_namesakes
 from evaluation.base.roster.forms.office import CardsForm
 from evaluation.base.roster.models import DeputyGroup, Mandate, Membership, PersonalLink, User
 from evaluation.base.roster.presenters.cards import card_of
+from evaluation.base.roster.queries.people import names_of_users, never_by_link, roles_by_user, valid_links
+from evaluation.base.roster.queries.visible import groups_visible_to
 from evaluation.base.roster.requests import MemberRequest, printed_address
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.states import Role
@@ -38,8 +42,8 @@ A_SHEET = 200  # maximum cards per request; print more group by group
 @only_who_may(transitions.MAKE_LINK)
 def personal_links(request: MemberRequest) -> HttpResponse:
     """The cards that are valid now."""
-    here = queries.valid_links().filter(congress=request.membership.congress).select_related("user")
-    table = PersonalLinksTable(here.order_by("pk"), queries.names_of_users(request.membership.congress))
+    here = valid_links().filter(congress=request.membership.congress).select_related("user")
+    table = PersonalLinksTable(here.order_by("pk"), names_of_users(request.membership.congress))
     return render_list(request, table, "roster/personal_links.html")
 
 
@@ -67,12 +71,11 @@ def _make_cards(
 ) -> HttpResponse:
     """The sheet, or first the question whether cards that are still valid are to end."""
     if enrol and role in OF_DEPUTIES:
-        actions.enrol_deputies(congress=by.congress, group=group, by=by)
+        enrol_actions.enrol_deputies(congress=by.congress, group=group, by=by)
         _name_those_left_out(request)
     people = _people(by, role, group)
     valid = {
-        link.user_id: link
-        for link in queries.valid_links().filter(congress=by.congress).select_related("user", "congress")
+        link.user_id: link for link in valid_links().filter(congress=by.congress).select_related("user", "congress")
     }
     holders = [valid[user.pk] for user in people if user.pk in valid]
     wanted = people if anew else [user for user in people if user.pk not in valid]
@@ -116,7 +119,7 @@ def _nobody(holders: list[PersonalLink], by: Membership, role: str, group: Deput
 
 
 def _names(links: list[PersonalLink]) -> str:
-    names = queries.names_of_users(links[0].congress) if links else {}
+    names = names_of_users(links[0].congress) if links else {}
     return join_words(names[link.user_id] for link in links)
 
 
@@ -132,9 +135,9 @@ def _sheet(
     """Make the cards and show them; whose earlier card ended with it, or goes on, is named."""
     by = request.membership
     entrance = printed_address(request, reverse("enter"))
-    made = [actions.make_personal_link(user=user, congress=by.congress, expires_at=until, by=by) for user in people]
-    roles = queries.roles_by_user(by.congress, people)
-    names = queries.names_of_users(by.congress)
+    made = [accounts.make_personal_link(user=user, congress=by.congress, expires_at=until, by=by) for user in people]
+    roles = roles_by_user(by.congress, people)
+    names = names_of_users(by.congress)
     cards = [card_of(names[link.user_id], roles[link.user_id], secret, entrance) for link, secret in made]
     message = (
         {"replaced": _names([link for link in holders if link.user in people])}
@@ -152,7 +155,7 @@ def _sheet(
 @only_who_may(transitions.REVOKE_LINK)
 def revoke_personal_link(request: MemberRequest, number: int) -> HttpResponse:
     link = get_object_or_404(PersonalLink, pk=number, congress=request.membership.congress)
-    actions.revoke_personal_link(link=link, by=request.membership)
+    accounts.revoke_personal_link(link=link, by=request.membership)
     messages.success(request, _("%(name)s's card has been revoked.") % {"name": link.user.name})
     return redirect("personal_links")
 
@@ -160,7 +163,7 @@ def revoke_personal_link(request: MemberRequest, number: int) -> HttpResponse:
 @require_POST
 @only_who_may(transitions.ENROL_DEPUTIES)
 def enrol_deputies(request: MemberRequest) -> HttpResponse:
-    new = actions.enrol_deputies(congress=request.membership.congress, by=request.membership)
+    new = enrol_actions.enrol_deputies(congress=request.membership.congress, by=request.membership)
     messages.success(request, _("Roles granted to deputies and group leaders: %(count)s.") % {"count": len(new)})
     _name_those_left_out(request)
     return redirect("make_personal_links")
@@ -181,8 +184,8 @@ def _name_those_left_out(request: MemberRequest) -> None:
 def enrol_voters(request: MemberRequest) -> HttpResponse:
     """The voter representatives of every group that the current user sees."""
     by = request.membership
-    groups = queries.groups_visible_to(by)
-    count = sum(len(actions.enrol_voters(group=group, by=by)) for group in groups)
+    groups = groups_visible_to(by)
+    count = sum(len(enrol_actions.enrol_voters(group=group, by=by)) for group in groups)
     messages.success(request, _("Voter representatives who can now enter opinions: %(count)s.") % {"count": count})
     return redirect("voter_reps")
 
@@ -197,5 +200,5 @@ def _roles(by: Membership, role: str, group: DeputyGroup | None) -> QuerySet[Mem
 
 def _people(by: Membership, role: str, group: DeputyGroup | None) -> list[User]:
     """Those with the role who may come by a card, each once."""
-    allowed = _roles(by, role, group).exclude(user__memberships__in=queries.never_by_link()).select_related("user")
+    allowed = _roles(by, role, group).exclude(user__memberships__in=never_by_link()).select_related("user")
     return list({role.user_id: role.user for role in allowed.order_by("group__order", "pk")}.values())

@@ -14,8 +14,8 @@ from documents.forms.answering import posted
 from evaluation.base.core.lists.natural_order import Natural
 from evaluation.base.core.tables import render_list
 from evaluation.base.core.views import answer, only_who_may
-from evaluation.base.roster import actions, transitions
-from evaluation.base.roster.actions import Contact
+from evaluation.base.roster import transitions
+from evaluation.base.roster.actions.enrol import Contact, add_departments
 from evaluation.base.roster.forms.departments import DepartmentsForm
 from evaluation.base.roster.models import Department, Membership
 from evaluation.base.roster.requests import MemberRequest
@@ -31,7 +31,7 @@ def departments(request: MemberRequest) -> HttpResponse:
     table = DepartmentsTable(found.prefetch_related(Prefetch("memberships", running, "people")))
 
     def add(*, lines: list[Contact], by: Membership) -> None:
-        new = actions.add_departments(congress=by.congress, contacts=lines, by=by)
+        new = add_departments(congress=by.congress, contacts=lines, by=by)
         added = ngettext("%d person was added.", "%d people were added.", len(new)) % len(new)
         messages.success(request, added if new else _("Saved."))
 

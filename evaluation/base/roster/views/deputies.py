@@ -19,12 +19,22 @@ from evaluation.base.core.actions import atomic_action
 from evaluation.base.core.lists.name_order import NameOrder, name_key
 from evaluation.base.core.tables import render_list, statistics_as_excel, wants_excel
 from evaluation.base.core.views import answer, only_for, only_who_may
-from evaluation.base.roster import actions, queries, transitions
+from evaluation.base.roster import transitions
 from evaluation.base.roster.accounts.audiences import READ_DUTY_FILES
+from evaluation.base.roster.actions import mandates as mandates_actions
 from evaluation.base.roster.forms.deputies import AddDeputyForm, DeputyForm, EndMandateForm, LeaveForm, MoveForm
 from evaluation.base.roster.models import Deputy, Mandate, Membership, Term
 from evaluation.base.roster.office import deputies_level
 from evaluation.base.roster.presenters.composition import parts_of
+from evaluation.base.roster.queries.composition import composition_of
+from evaluation.base.roster.queries.lists import by_person, empty_columns, levels_by_person, listed_mandates
+from evaluation.base.roster.queries.visible import (
+    SEES_WHOLE_CONGRESS,
+    deputies_visible_to,
+    groups_visible_to,
+    mandates_visible_to,
+    reads_personal_data,
+)
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.seats.holding import has_ended, in_open_term, is_over, not_ended, running, runs_on
 from evaluation.base.roster.seats.levels import OWN_LEVEL_FIRST
@@ -41,22 +51,22 @@ def deputies(request: MemberRequest) -> HttpResponse:
     by = request.membership
     terms, term = terms_of(by.congress_id), _term_asked(request)
     group = request.GET.get("group", "")
-    mandates = queries.listed_mandates(by, term, group=group)
+    mandates = listed_mandates(by, term, group=group)
     is_running = term and not is_over(term)
     if wants_excel(request):  # a row for each mandate, as an import reads it
         rows = with_re_election(mandates.filter(not_ended()) if is_running else mandates)
     else:
-        rows = queries.by_person(mandates).annotate(runs_on=running(), is_held=not_ended())
+        rows = by_person(mandates).annotate(runs_on=running(), is_held=not_ended())
     if by.congress.name_order == NameOrder.STROKES:
         rows = rows.order_by("group__order", name_key("deputy__"), "pk")
     table = DeputiesTable(rows)
     table.years = reported_years(mandates)
-    table.further = {} if wants_excel(request) else queries.levels_by_person(mandates)
+    table.further = {} if wants_excel(request) else levels_by_person(mandates)
     if not table.years:
         table.columns.hide("reported")
-    for column in queries.empty_columns(mandates):
+    for column in empty_columns(mandates):
         table.columns.hide(column)
-    if not queries.reads_personal_data(by):
+    if not reads_personal_data(by):
         table.columns.hide("remark")  # the reasons for leave and for the end of a mandate
     left_early = Q(ended_on__lt=term.ended_on) if term and term.ended_on else ~not_ended()
     is_own = Q(deputy__in=mandates.filter(level=deputies_level(by.congress)).values("deputy"))
@@ -66,11 +76,11 @@ def deputies(request: MemberRequest) -> HttpResponse:
         "term": term,
         "terms": terms,
         "is_running": is_running,
-        **({} if request.GET.get("q") else queries.by_person(mandates).aggregate(**counts)),
-        "groups": queries.groups_visible_to(by),
+        **({} if request.GET.get("q") else by_person(mandates).aggregate(**counts)),
+        "groups": groups_visible_to(by),
         "group": group,
         "may_change": transitions.IMPORT.role_may(by),
-        "sees_all": by.role in queries.SEES_WHOLE_CONGRESS,
+        "sees_all": by.role in SEES_WHOLE_CONGRESS,
     }
     return render_list(request, table, "roster/deputies.html", facts, excel=transitions.IMPORT.role_may(by))
 
@@ -79,7 +89,7 @@ def deputies(request: MemberRequest) -> HttpResponse:
 def deputy(request: MemberRequest, number: int) -> HttpResponse:
     person = _person(request, number)
     mandates = (
-        queries.mandates_visible_to(request.membership)
+        mandates_visible_to(request.membership)
         .filter(deputy=person)
         .order_by(F("ended_on").asc(nulls_first=True), "-term__number", OWN_LEVEL_FIRST, "pk")
     )
@@ -88,7 +98,7 @@ def deputy(request: MemberRequest, number: int) -> HttpResponse:
     years = reported_years(held)
     facts = {
         "person": person,
-        "personal": queries.reads_personal_data(request.membership),
+        "personal": reads_personal_data(request.membership),
         "known": [(what, value) for what, value in known if value],
         "missing": [what for what, value in known if not value],
         "mandates": held,
@@ -113,9 +123,9 @@ def edit_deputy(request: MemberRequest, number: int) -> HttpResponse:
     def save(
         *, by: Membership, lock_version: int, first_days: dict[Mandate, date] | None = None, **details: str
     ) -> None:
-        actions.edit_deputy(deputy=person, lock_version=lock_version, facts=details, by=by)
+        mandates_actions.edit_deputy(deputy=person, lock_version=lock_version, facts=details, by=by)
         for mandate, day in (first_days or {}).items():
-            actions.correct_first_day(mandate=mandate, started_on=day, by=by)
+            mandates_actions.correct_first_day(mandate=mandate, started_on=day, by=by)
 
     return answer(
         request,
@@ -141,7 +151,11 @@ def add_deputy(request: MemberRequest) -> HttpResponse:
 
     form = AddDeputyForm(posted(request), initial={"level": deputies_level(congress)}, congress=congress)
     return answer(
-        request, partial(actions.add_deputy, congress=congress), form, template="roster/add_deputy.html", then=added
+        request,
+        partial(mandates_actions.add_deputy, congress=congress),
+        form,
+        template="roster/add_deputy.html",
+        then=added,
     )
 
 
@@ -152,7 +166,7 @@ def grant_leave(request: MemberRequest, number: int) -> HttpResponse:
     known = {"reason": mandate.leave_reason, "until": mandate.leave_until}
     return answer(
         request,
-        partial(actions.grant_leave, mandate=mandate),
+        partial(mandates_actions.grant_leave, mandate=mandate),
         LeaveForm(posted(request), initial=known),
         template="roster/grant_leave.html",
         facts={"mandate": mandate},
@@ -169,7 +183,7 @@ def move_mandate(request: MemberRequest, number: int) -> HttpResponse:
     known = {"group": mandate.group_id, "group_role": mandate.group_role, "constituency": mandate.constituency_id}
     return answer(
         request,
-        partial(actions.move_mandate, mandate=mandate),
+        partial(mandates_actions.move_mandate, mandate=mandate),
         MoveForm(posted(request), congress=request.membership.congress, initial=known),
         template="roster/move_mandate.html",
         facts={"mandate": mandate},
@@ -182,7 +196,7 @@ def move_mandate(request: MemberRequest, number: int) -> HttpResponse:
 @only_who_may(transitions.RESUME_MANDATE)
 def resume_mandate(request: MemberRequest, number: int) -> HttpResponse:
     mandate = _mandate(request, number)
-    actions.resume_mandate(mandate=mandate, by=request.membership)
+    mandates_actions.resume_mandate(mandate=mandate, by=request.membership)
     messages.success(request, _("Mandate restored. Both changes stay on record."))
     return redirect("deputy", number=mandate.deputy_id)
 
@@ -199,7 +213,7 @@ def end_mandate(request: MemberRequest, number: int) -> HttpResponse:
 
     return answer(
         request,
-        partial(actions.end_mandate, mandate=mandate),
+        partial(mandates_actions.end_mandate, mandate=mandate),
         EndMandateForm(posted(request)),
         template="roster/end_mandate.html",
         facts={"mandate": mandate},
@@ -213,7 +227,7 @@ def end_mandate(request: MemberRequest, number: int) -> HttpResponse:
 def composition(request: MemberRequest) -> HttpResponse:
     """Of whom the deputies are made up: published figures, as tables and charts, or as one Excel table."""
     term = _term_asked(request)
-    made_of = queries.composition_of(term) if term else None
+    made_of = composition_of(term) if term else None
     parts = parts_of(made_of) if made_of else []
     if wants_excel(request):
         return statistics_as_excel(_("Composition"), parts)
@@ -228,9 +242,9 @@ def _term_asked(request: MemberRequest) -> Term | None:
 
 
 def _person(request: MemberRequest, number: int) -> Deputy:
-    return get_object_or_404(queries.deputies_visible_to(request.membership), pk=number)
+    return get_object_or_404(deputies_visible_to(request.membership), pk=number)
 
 
 def _mandate(request: MemberRequest, number: int) -> Mandate:
-    visible = queries.mandates_visible_to(request.membership).select_related("deputy", "term")
+    visible = mandates_visible_to(request.membership).select_related("deputy", "term")
     return get_object_or_404(visible, pk=number)

@@ -14,12 +14,16 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from documents.forms.answering import posted
 from evaluation.base.core.tables import render_list
 from evaluation.base.core.views import answer, only_for, only_who_may
-from evaluation.base.roster import actions, queries, transitions
-from evaluation.base.roster.accounts.passwords import initial_password
+from evaluation.base.roster import transitions
+from evaluation.base.roster.accounts.credentials import initial_password
+from evaluation.base.roster.actions import accounts
+from evaluation.base.roster.actions import congress as congress_actions
 from evaluation.base.roster.forms.office import RoleForm, UserAndRoleForm
 from evaluation.base.roster.forms.settings import AreasForm, OfficeForm
 from evaluation.base.roster.models import Membership, User
 from evaluation.base.roster.office import organiser_of, signature_of
+from evaluation.base.roster.queries.people import names_of_users
+from evaluation.base.roster.queries.visible import users_visible_to
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import HANDED_OVER, ROLE_SENTENCES, Role
 from evaluation.base.roster.tables import UsersTable
@@ -44,7 +48,7 @@ def set_office(request: MemberRequest) -> HttpResponse:
     congress = request.membership.congress
     return answer(
         request,
-        partial(actions.set_office, congress=congress),
+        partial(congress_actions.set_office, congress=congress),
         OfficeForm(posted(request), instance=copy(congress)),  # validation writes into the instance
         template="roster/set_office.html",
         facts={"organiser": organiser_of(congress), "signature": signature_of(congress)},
@@ -60,7 +64,7 @@ def choose_areas(request: MemberRequest) -> HttpResponse:
     congress = request.membership.congress
     return answer(
         request,
-        partial(actions.set_office, congress=congress),
+        partial(congress_actions.set_office, congress=congress),
         AreasForm(posted(request), congress=congress),
         template="roster/choose_areas.html",
         message=_("Saved. The menu has changed for everybody in your congress."),
@@ -73,13 +77,13 @@ def choose_areas(request: MemberRequest) -> HttpResponse:
 def users(request: MemberRequest) -> HttpResponse:
     by = request.membership
     roles = Membership.objects.filter(congress=by.congress, ended_at=None).select_related("group")
-    people = queries.users_visible_to(by).order_by("pk").prefetch_related(Prefetch("memberships", roles, "roles_here"))
+    people = users_visible_to(by).order_by("pk").prefetch_related(Prefetch("memberships", roles, "roles_here"))
     facts = {
         "may_make": transitions.CREATE_USER.role_may(by),
         "administrators": roles.filter(role=Role.ADMINISTRATOR).select_related("user"),
         "own_administrator": next((one for one in request.memberships if one.role == Role.ADMINISTRATOR), None),
     }
-    return render_list(request, UsersTable(people, queries.names_of_users(by.congress)), "roster/users.html", facts)
+    return render_list(request, UsersTable(people, names_of_users(by.congress)), "roster/users.html", facts)
 
 
 @never_cache
@@ -90,7 +94,7 @@ def create_user(request: MemberRequest) -> HttpResponse:
     by, password = request.membership, initial_password()
     return answer(
         request,
-        partial(actions.create_member, congress=by.congress, password=password),
+        partial(accounts.create_member, congress=by.congress, password=password),
         UserAndRoleForm(posted(request), by=by),
         template="roster/create_user.html",
         then=lambda made: render(request, "roster/initial_password.html", {"person": made[0], "password": password}),
@@ -105,7 +109,7 @@ def user(request: MemberRequest, number: int) -> HttpResponse:
     roles = person.memberships.filter(congress=by.congress).select_related("group", "deputy").order_by("ended_at", "pk")
     facts = {
         "person": person,
-        "name": queries.names_of_users(by.congress)[person.pk],
+        "name": names_of_users(by.congress)[person.pk],
         "roles": [(role, ROLE_SENTENCES[Role(role.role)]) for role in roles],
         "links": person.personal_links.filter(congress=by.congress)[:5],
         "may_make": transitions.CREATE_USER.role_may(by),
@@ -120,10 +124,10 @@ def grant_role(request: MemberRequest, number: int) -> HttpResponse:
     by, person = request.membership, _person(request, number)
     return answer(
         request,
-        partial(actions.grant_role, user=person, congress=by.congress),
+        partial(accounts.grant_role, user=person, congress=by.congress),
         RoleForm(posted(request), by=by),
         template="roster/grant_role.html",
-        facts=lambda: {"person": person, "name": queries.names_of_users(by.congress)[person.pk]},
+        facts=lambda: {"person": person, "name": names_of_users(by.congress)[person.pk]},
         message=_("%(name)s now has this role.") % {"name": person.name},
         then=redirect("user", number=number),
     )
@@ -134,7 +138,7 @@ def grant_role(request: MemberRequest, number: int) -> HttpResponse:
 def end_role(request: MemberRequest, number: int) -> HttpResponse:
     here = Membership.objects.filter(congress=request.membership.congress).exclude(role=Role.SYSTEM)
     role = get_object_or_404(here, pk=number)
-    actions.end_role(membership=role, by=request.membership)
+    accounts.end_role(membership=role, by=request.membership)
     messages.success(request, _("Role ended."))
     return redirect("user", number=role.user_id)
 
@@ -145,7 +149,7 @@ def end_role(request: MemberRequest, number: int) -> HttpResponse:
 def reset_password(request: MemberRequest, number: int) -> HttpResponse:
     person = _person(request, number)
     password = initial_password()
-    actions.reset_password(user=person, password=password, by=request.membership)
+    accounts.reset_password(user=person, password=password, by=request.membership)
     return render(request, "roster/initial_password.html", {"person": person, "password": password})
 
 
@@ -154,7 +158,7 @@ def reset_password(request: MemberRequest, number: int) -> HttpResponse:
 def set_user_active(request: MemberRequest, number: int) -> HttpResponse:
     person = _person(request, number)
     active = request.POST.get("active") == "yes"
-    actions.set_user_active(user=person, active=active, by=request.membership)
+    accounts.set_user_active(user=person, active=active, by=request.membership)
     messages.success(request, _("Account reopened.") if active else _("The account is closed."))
     return redirect("user", number=number)
 
@@ -163,10 +167,10 @@ def set_user_active(request: MemberRequest, number: int) -> HttpResponse:
 @only_who_may(transitions.ERASE_USER)
 def erase_user(request: MemberRequest, number: int) -> HttpResponse:
     person = _person(request, number)
-    actions.erase_user(user=person, by=request.membership)
+    accounts.erase_user(user=person, by=request.membership)
     messages.success(request, _("The account holder can no longer be identified."))
     return redirect("user", number=number)
 
 
 def _person(request: MemberRequest, number: int) -> User:
-    return get_object_or_404(queries.users_visible_to(request.membership), pk=number)
+    return get_object_or_404(users_visible_to(request.membership), pk=number)

@@ -11,7 +11,7 @@ from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
 from documents.forms.answering import answer_form, posted
-from evaluation.base.roster.actions import change_password
+from evaluation.base.roster.actions.accounts import change_password
 from evaluation.base.roster.actions.setting_up import is_set_up_code, set_up_congress
 from evaluation.base.roster.backend import BACKEND
 from evaluation.base.roster.forms.set_up import SetUpForm

@@ -20,13 +20,13 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.forms.answering import answer_form, posted
 from evaluation.base.core.views import answer
-from evaluation.base.roster import actions
 from evaluation.base.roster.accounts.demo_accounts import PASSWORD, DemoAccount, demo_accounts
+from evaluation.base.roster.actions import accounts
 from evaluation.base.roster.backend import BACKEND
 from evaluation.base.roster.forms.signing import ChangePasswordForm, CodeForm, SignInForm
 from evaluation.base.roster.middleware import BY_LINK, CHOSEN, must_change_password
 from evaluation.base.roster.models import Congress, Membership
-from evaluation.base.roster.queries import link_behind, memberships_of, usual_role
+from evaluation.base.roster.queries.people import link_behind, memberships_of, usual_role
 from evaluation.base.roster.requests import MemberRequest, name_office, safe_path
 from evaluation.base.roster.views.set_up import sits_at_this_computer
 
@@ -94,7 +94,7 @@ def sign_out(request: MemberRequest) -> HttpResponse:
 @require_http_methods(["GET", "POST"])
 def change_password(request: MemberRequest) -> HttpResponse:
     def change(*, new: str, by: Membership, **_others: str) -> None:
-        actions.change_password(user=request.user, password=new, by=by)
+        accounts.change_password(user=request.user, password=new, by=by)
         update_session_auth_hash(request, request.user)
 
     return answer(
@@ -135,7 +135,7 @@ def enter(request: HttpRequest) -> HttpResponse:
 
     def sign_in(*, code: str) -> None:
         link, mine = link_behind(code)
-        actions.enter_by_link(link=link, by=mine)
+        accounts.enter_by_link(link=link, by=mine)
         login(request, link.user, backend=BACKEND)
         request.session.update({BY_LINK: link.pk, CHOSEN: mine.pk})
 

@@ -16,9 +16,10 @@ from documents.forms.answering import posted
 from evaluation.base.core.tables import as_excel, wants_excel
 from evaluation.base.core.views import answer, only_who_may
 from evaluation.base.core.wording import join_clauses
-from evaluation.base.roster import actions, transitions
+from evaluation.base.roster import transitions
+from evaluation.base.roster.actions import importing
 from evaluation.base.roster.actions.table_imports import keep_upload, remember
-from evaluation.base.roster.comparing import Preview, preview_of
+from evaluation.base.roster.comparing.preview import Preview, preview_of
 from evaluation.base.roster.errors import NoTerm, PreviewGone, PreviewStale, UnreadableTable
 from evaluation.base.roster.forms.tables import KINDS, TableForm, answers_in, columns_in, values_in
 from evaluation.base.roster.importing.importer import importer_recognising
@@ -45,7 +46,7 @@ def import_roster(request: MemberRequest) -> HttpResponse:
             raise ValidationError({"table": str(refusal)}) from refusal
         if Mandate.objects.filter(term__congress=by.congress_id).exists() and (other := importer_recognising(data, by)):
             return redirect("table_import", keep_upload(other, file_name, data).pk)
-        table = actions.store_table(congress=by.congress, file_name=file_name, data=data, by=by)
+        table = importing.store_table(congress=by.congress, file_name=file_name, data=data, by=by)
         if request.GET.get("for") == "year":
             request.session[_FOR_THE_YEAR] = table.pk
         return redirect("preview_table", number=table.pk)
@@ -118,7 +119,7 @@ def confirm_table(request: MemberRequest, number: int) -> HttpResponse:
             return redirect("preview_table", number=number)
         shown = after.digest if shown == before.digest else shown
     try:
-        done = actions.import_roster(
+        done = importing.import_roster(
             congress=table.congress,
             parsed=read_uploaded(table),
             shown=shown,
@@ -129,7 +130,7 @@ def confirm_table(request: MemberRequest, number: int) -> HttpResponse:
     except PreviewStale as refusal:
         messages.error(request, str(refusal))
         return redirect("preview_table", number=number)
-    actions.discard_table(table=table, by=request.membership)
+    importing.discard_table(table=table, by=request.membership)
     _remember_confirmed(request, number)
     numbers = {"created": len(done.created), "changed": len(done.changed)}
     messages.success(request, _("Spreadsheet imported: %(created)s created, %(changed)s changed.") % numbers)
@@ -161,10 +162,10 @@ def answer_table(request: MemberRequest, number: int) -> HttpResponse:
 def _store_answers(request: MemberRequest, table: UploadedTable) -> None:
     by, parsed = request.membership, read_uploaded(table)
     for word, field in columns_in(request.POST, parsed).items():
-        actions.match_column(congress=table.congress, word=word, field=field, by=by)
+        importing.match_column(congress=table.congress, word=word, field=field, by=by)
     remember(table.congress_id, MEMORY, values_in(request.POST), request.POST.getlist("undo"))
     kind = next((kind for kind, _label in KINDS if kind == request.POST.get("kind")), table.kind)
-    actions.answer_table(
+    importing.answer_table(
         table=table, answers=answers_in(request.POST, parsed), undone=request.POST.getlist("undo"), kind=kind, by=by
     )
 
@@ -173,7 +174,7 @@ def _store_answers(request: MemberRequest, table: UploadedTable) -> None:
 @only_who_may(transitions.IMPORT)
 def undo_import(request: MemberRequest, number: int) -> HttpResponse:
     by = request.membership
-    actions.undo_import(done=get_object_or_404(RosterImport, pk=number, congress=by.congress), by=by)
+    importing.undo_import(done=get_object_or_404(RosterImport, pk=number, congress=by.congress), by=by)
     messages.success(request, _("Import undone. The lists are back as they were."))
     return redirect("import_roster")
 
@@ -183,7 +184,7 @@ def undo_import(request: MemberRequest, number: int) -> HttpResponse:
 def discard_table(request: MemberRequest, number: int) -> HttpResponse:
     if number in _confirmed(request):
         return _confirmed_before(request)
-    actions.discard_table(table=_own_table(request, number), by=request.membership)
+    importing.discard_table(table=_own_table(request, number), by=request.membership)
     _remember_confirmed(request, number)
     messages.info(request, _("The spreadsheet was not imported."))
     return redirect("import_roster")

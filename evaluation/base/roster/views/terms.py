@@ -14,13 +14,15 @@ from django.views.decorators.http import require_http_methods, require_safe
 from documents.forms.answering import posted
 from evaluation.base.core.tables import render_list
 from evaluation.base.core.views import answer, check_form, only_who_may
-from evaluation.base.roster import actions, queries, transitions
-from evaluation.base.roster.accounts.passwords import initial_password
+from evaluation.base.roster import transitions
+from evaluation.base.roster.accounts.credentials import initial_password
+from evaluation.base.roster.actions import congress
 from evaluation.base.roster.actions.setting_up import set_up_subordinate
 from evaluation.base.roster.forms.office import CloseTermForm, CongressForm, CorrectTermForm, OpenTermForm
 from evaluation.base.roster.importing.read_for import read_uploaded
 from evaluation.base.roster.lower_offices import level_below
 from evaluation.base.roster.models import Term, UploadedTable, User
+from evaluation.base.roster.queries.visible import congresses_visible_to
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.seats.terms import term_before
 from evaluation.base.roster.states import Role
@@ -58,7 +60,7 @@ def open_term(request: MemberRequest) -> HttpResponse:
     back = reverse("add_deputy") if request.GET.get("for") == "deputy" else back
     return answer(
         request,
-        partial(actions.open_term, congress=request.membership.congress),
+        partial(congress.open_term, congress=request.membership.congress),
         OpenTermForm(posted(request), initial={"number": read_uploaded(table).term if table else None}),
         template="roster/open_term.html",
         facts={"table": table, "is_asked": bool(back)},
@@ -75,7 +77,7 @@ def correct_term(request: MemberRequest, number: int) -> HttpResponse:
     term = get_object_or_404(Term, congress=request.membership.congress, number=number)
     return answer(
         request,
-        partial(actions.correct_term, term=term),
+        partial(congress.correct_term, term=term),
         CorrectTermForm(posted(request), ending=term_before(term), initial={"started_on": term.started_on}),
         template="roster/correct_term.html",
         facts={"term": term, "previous": term_before(term), "back": _list_asked(request)},
@@ -91,7 +93,7 @@ def reopen_term(request: MemberRequest, number: int) -> HttpResponse:
     check_form(request, transitions.REOPEN_TERM, term)
     return answer(
         request,
-        partial(actions.reopen_term, term=term),
+        partial(congress.reopen_term, term=term),
         Form(posted(request)),
         template="roster/reopen_term.html",
         facts={"term": term, "back": "terms"},
@@ -107,7 +109,7 @@ def take_back_term(request: MemberRequest, number: int) -> HttpResponse:
     check_form(request, transitions.TAKE_BACK_TERM, term)
     return answer(
         request,
-        partial(actions.take_back_term, term=term),
+        partial(congress.take_back_term, term=term),
         Form(posted(request)),
         template="roster/take_back_term.html",
         facts={"term": term, "previous": term_before(term), "mandates": term.mandates.count(), "back": back},
@@ -123,7 +125,7 @@ def close_term(request: MemberRequest, number: int) -> HttpResponse:
     term = get_object_or_404(Term, congress=request.membership.congress, number=number)
     return answer(
         request,
-        partial(actions.close_term, term=term),
+        partial(congress.close_term, term=term),
         CloseTermForm(posted(request), ending=term),
         template="roster/close_term.html",
         facts={"term": term, "running": term.mandates.filter(ended_on=None).count()},
@@ -135,7 +137,7 @@ def close_term(request: MemberRequest, number: int) -> HttpResponse:
 @require_safe
 @only_who_may(transitions.CREATE_CONGRESS)
 def congresses(request: MemberRequest) -> HttpResponse:
-    found = queries.congresses_visible_to(request.membership).select_related("parent")
+    found = congresses_visible_to(request.membership).select_related("parent")
     return render_list(request, CongressesTable(found), "roster/congresses.html")
 
 

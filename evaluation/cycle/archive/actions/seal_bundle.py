@@ -1,10 +1,11 @@
-"""Sealing a year, correcting what was sealed, and reporting the year upward."""
+"""Seal a plan's bundle and report it upward, at once or in the background."""
 
 from datetime import date
+from uuid import uuid4
 
 from django.utils import timezone
 
-from evaluation.base.core import todos
+from evaluation.base.core import jobs, todos
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.wording import join_clauses
 from evaluation.base.roster.models import Membership
@@ -25,11 +26,22 @@ from evaluation.cycle.archive.letters.issuing import draft_of, letter_of
 from evaluation.cycle.archive.models import Bundle, UpwardReport
 from evaluation.cycle.archive.papers.addressee import addressee_of
 from evaluation.cycle.archive.queries import is_running, job_label, last_job, open_further_ratings
-from evaluation.cycle.archive.transitions import CORRECT, CORRECT_REPORT, REPORT, SEAL
+from evaluation.cycle.archive.transitions import (
+    ASK_TO_SEAL,
+    CORRECT,
+    CORRECT_REPORT,
+    FILE_PAPER,
+    MAKE_KIT,
+    REPORT,
+    SEAL,
+)
 from evaluation.cycle.archive.unfinished import unfinished
+from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.states import PlanState
+
+# -- Sealing a year, correcting what was sealed, and reporting the year upward.
 
 
 @action(SEAL)
@@ -159,3 +171,36 @@ def _file_report(report: UpwardReport, by: Membership) -> None:
     )  # fmt: skip
     report.save(update_fields=["paper"])
     keep_sent(plan, entry, report.paper, by)
+
+
+# -- Long work of the archive goes on in the background: here it is asked for. One job at a time for a year or meeting.
+
+
+FILE_PAPERS = "archive.file_papers"
+
+
+@action(FILE_PAPER)
+def ask_for_papers(*, plan: Plan, by: Membership) -> Logged[None]:
+    """Have all papers made and kept. Asked twice it is done once; raises JobRunning while the year is being sealed."""
+    check_idle(plan, except_for=FILE_PAPERS)
+    return _enqueue(FILE_PAPERS, plan, plan.congress_id, plan=plan.pk, by=by.pk)
+
+
+@action(ASK_TO_SEAL)
+def ask_for_sealing(*, plan: Plan, by: Membership, cut_off: bool = False) -> Logged[None]:
+    """Have the year sealed. Asked twice it is done once. Raises JobRunning during filing, and what sealing does."""
+    check_finished(plan, cut_off=cut_off)
+    check_idle(plan, except_for=SEAL.name)
+    return _enqueue(SEAL.name, plan, plan.congress_id, plan=plan.pk, by=by.pk, cut_off=cut_off)
+
+
+@action(MAKE_KIT)
+def ask_for_kit(*, meeting: Meeting, by: Membership) -> Logged[None]:
+    """Have the papers of a meeting put in one file. Asked twice it is done once."""
+    return _enqueue(MAKE_KIT.name, meeting, meeting.plan.congress_id, meeting=meeting.pk, by=by.pk)
+
+
+def _enqueue(kind: str, about: Plan | Meeting, congress_id: int, **facts: int) -> Logged[None]:
+    if not is_running(last_job(about)):
+        jobs.enqueue(kind=kind, key=f"archive:{about.code}:{uuid4().hex[:12]}", congress_id=congress_id, facts=facts)
+    return Logged(None, facts=None)

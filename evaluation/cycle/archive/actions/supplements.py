@@ -1,4 +1,4 @@
-"""Supplements (补充卷): what comes after sealing is sealed beside the bundle, which never changes."""
+"""Seal supplements, and take back a supplement or the report upward."""
 
 from collections.abc import Sequence
 
@@ -6,25 +6,28 @@ from django.db.models import Max, Model
 
 from documents.facts import KINDS
 from evaluation.base.core import jobs
-from evaluation.base.core.transitions import Logged, action
+from evaluation.base.core.transitions import Facts, Logged, action
+from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import system_membership
-from evaluation.cycle.archive.actions.copies import compare_copies
+from evaluation.base.roster.queries.people import system_membership
+from evaluation.cycle.archive.actions.copies import compare_copies, follow_final, make_way
 from evaluation.cycle.archive.actions.filing import Progress, file_drafts, file_pdfs, to_be_filed
 from evaluation.cycle.archive.bundles.attachments import Attachment, attachments, of_talk
 from evaluation.cycle.archive.bundles.contents import supplement_entries
 from evaluation.cycle.archive.bundles.index import supplement_rows
-from evaluation.cycle.archive.bundles.of_record import papers_in, stem_of, superseded_in
-from evaluation.cycle.archive.bundles.writing import write_to
+from evaluation.cycle.archive.bundles.of_record import papers, papers_in, stem_of, superseded_in
+from evaluation.cycle.archive.bundles.writing import digests_in, write_to
 from evaluation.cycle.archive.catalogue import deputies_of, of_deputy, of_plan
 from evaluation.cycle.archive.comparing.outdated import outdated_prints, watched
 from evaluation.cycle.archive.errors import NothingToSupplement
 from evaluation.cycle.archive.filing.register import filed_papers, pending_papers
-from evaluation.cycle.archive.models import Paper, Supplement
+from evaluation.cycle.archive.letters.issuing import letter_of
+from evaluation.cycle.archive.models import Paper, Supplement, UpwardReport
 from evaluation.cycle.archive.queries import current_bundle, is_sealed, supplements_of
-from evaluation.cycle.archive.transitions import SUPPLEMENT
+from evaluation.cycle.archive.transitions import SUPPLEMENT, TAKE_BACK_REPORT, WITHDRAW_SUPPLEMENT
 from evaluation.cycle.plan.actions.common import reason_given
 from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.queries import unresolved
 from evaluation.cycle.rectification.states import DONE
@@ -33,6 +36,9 @@ from evaluation.cycle.report.models import DutyReport, ReportOriginal
 from evaluation.cycle.report.transitions import ADD_ORIGINAL
 from evaluation.cycle.result.follow_up.transitions import RECORD_TALK
 from evaluation.cycle.result.models import Talk
+
+# -- Supplements (补充卷): what comes after sealing is sealed beside the bundle, which never changes.
+
 
 RECTIFICATION_JOB = "archive.supplement_rectification"
 RECTIFICATION_PAPERS = ("rectify_notice", "rectify_plan", "rectify_report")
@@ -139,3 +145,38 @@ def supplement_rectification(*, assessment: Assessment, papers: Sequence[Paper],
     reason = f"整改材料（{assessment.subject.name}）"
     if attached or any(paper.pending for paper in papers):
         file_supplement(plan=assessment.plan, papers=papers, attached=attached, reason=reason, by=by)
+
+
+# -- A supplement that was sealed by mistake, and a report upward that was never sent.
+
+
+@action(WITHDRAW_SUPPLEMENT)
+def withdraw_supplement(*, supplement: Supplement, reason: str, by: Membership) -> Logged[Supplement]:
+    """Its file stays, marked. Its papers that still count wait for a supplement again. Raises ReasonMissing."""
+    supplement.withdrawn_because = given_reason(reason)
+    supplement.save(update_fields=["withdrawn_because"])
+    sealed, before = set(digests_in(supplement).values()), set(digests_in(supplement.bundle).values())
+    again = [paper.pk for paper in papers(supplement.bundle.plan) if paper.sha256 in sealed - before]
+    Paper.objects.filter(pk__in=again).update(pending=True)
+    return Logged(supplement, {"sha256": supplement.sha256, "reason": supplement.withdrawn_because})
+
+
+@action(TAKE_BACK_REPORT)
+def take_back_upward(*, plan: Plan, reason: str, by: Membership) -> Logged[Plan]:
+    """The year is to be reported again; a finished one is only sealed. An issued letter stays. Raises ReasonMissing."""
+    report = UpwardReport.objects.get(plan=plan)
+    logged: Facts = {"reason": given_reason(reason), "addressee": report.addressee, "day": str(report.reported_on)}
+    report.delete()
+    letter = letter_of(plan.congress, plan, "upward")
+    if not (letter and letter.number):
+        plan.copies_kept.filter(key="upward", is_sent=True, is_replaced=False).update(outdated_digest="")
+        plan.copies_kept.filter(
+            key="upward", is_replaced=False, paper__letter=None, paper__final__isnull=False
+        ).delete()
+        make_way(plan, "upward")
+        follow_final(plan, "upward")
+    if plan.state == PlanState.FINISHED:
+        filed_papers(plan)  # brings back the rows that were moved into a file
+        plan.state, plan.finished_at, plan.lock_version = PlanState.SEALED, None, plan.lock_version + 1
+        plan.save(update_fields=["state", "finished_at", "lock_version"])
+    return Logged(plan, logged)

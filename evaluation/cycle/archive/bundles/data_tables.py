@@ -11,7 +11,7 @@ from documents.numerals import chinese_number
 from documents.speaking import in_chinese, speaking_of
 from documents.vocabulary import reword, word_for
 from evaluation.cycle.meeting.models import Attendee, Meeting, RecordedTally, stayed_away
-from evaluation.cycle.meeting.papers import standing_votes
+from evaluation.cycle.meeting.papers.script import standing_votes
 from evaluation.cycle.meeting.recorded import WAYS, tally_of
 from evaluation.cycle.meeting.states import MeetingState, Presence
 from evaluation.cycle.plan.models import Plan

@@ -11,7 +11,7 @@ from django.utils.timezone import localdate
 from documents.facts.upward import Coverage
 from documents.speaking import in_chinese, term_in_words
 from evaluation.base.roster.models import Mandate, PriorReport, Term
-from evaluation.base.roster.queries import report_years
+from evaluation.base.roster.queries.composition import report_years
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.seats.reported import reported_years
 from evaluation.cycle.meeting.models import AgendaItem

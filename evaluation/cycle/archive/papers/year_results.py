@@ -26,8 +26,7 @@ from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Delivery
 from evaluation.cycle.rectification.problems.account import accounts_of
 from evaluation.cycle.result.models import Result
-from evaluation.cycle.result.presenters.result import base_of_rate
-from evaluation.cycle.result.presenters.standings import named_standings
+from evaluation.cycle.result.presenters.result import base_of_rate, named_standings
 from evaluation.cycle.result.queries import paper_moved
 
 NAMED = 20  # more speakers than these are counted and not named

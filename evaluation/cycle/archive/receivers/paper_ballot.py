@@ -2,13 +2,13 @@
 
 from functools import partial
 
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.archive.actions.copies import keep_printed
 from evaluation.cycle.archive.catalogue import meeting_name
 from evaluation.cycle.archive.filing.finals import current_final, file_of
 from evaluation.cycle.archive.letters.issuing import make_draft
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.meeting.papers import ballot
+from evaluation.cycle.meeting.papers.count import ballot
 from evaluation.cycle.plan.papers.facts import vocabulary_of
 from evaluation.cycle.plan.papers.registry import Entry
 from voting.models import Poll

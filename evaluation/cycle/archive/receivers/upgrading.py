@@ -14,7 +14,7 @@ from documents.finals.changes import plain
 from evaluation.base.core.installation.schema import lacks_migrations
 from evaluation.base.core.texts import bare
 from evaluation.base.core.todos import refresh
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.archive.actions.copies import compare_copies, follow_final, keep_sent
 from evaluation.cycle.archive.actions.seal_bundle import seal_further_ratings
 from evaluation.cycle.archive.comparing.editions import edition

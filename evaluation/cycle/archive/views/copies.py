@@ -17,7 +17,7 @@ from evaluation.base.core.transitions import allowed
 from evaluation.base.core.views import answer
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.archive import actions
+from evaluation.cycle.archive.actions import copies
 from evaluation.cycle.archive.comparing.outdated import compare_copy, entry_of, perhaps_unused, watched
 from evaluation.cycle.archive.filing.finals import file_of
 from evaluation.cycle.archive.filing.register import handed_out
@@ -76,14 +76,14 @@ def kept_copy(request: MemberRequest, code: str) -> HttpResponse:
         ACCEPT_OUTDATED.permit(request.membership, copy)
     if "used" in request.POST and not copy.is_sent:
         for used in _doubted_with(copy) if request.POST["used"] == "all" else [copy]:
-            actions.accept_outdated(copy=used, reason=_("Used at the meeting"), by=request.membership)
+            copies.accept_outdated(copy=used, reason=_("Used at the meeting"), by=request.membership)
         messages.success(request, _("Kept as used at the meeting."))
         if has_step(copy.plan, Stage.ARCHIVE):  # it lists the others
             return redirect("archive", copy.plan.code)
         return redirect("meeting", copy.meeting_code)
     return answer(
         request,
-        partial(actions.accept_outdated, copy=copy),
+        partial(copies.accept_outdated, copy=copy),
         form,
         template="archive/kept_copy.html",
         facts=partial(_page, request.membership, copy, form),
@@ -103,7 +103,7 @@ def kept_file(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_POST
 def take_back_acceptance(request: MemberRequest, code: str) -> HttpResponse:
-    actions.take_back_acceptance(copy=_copy(request, code), by=request.membership)
+    copies.take_back_acceptance(copy=_copy(request, code), by=request.membership)
     messages.success(request, _("Decision taken back. The document needs an answer again."))
     return redirect("kept_copy", code)
 
@@ -112,7 +112,7 @@ def take_back_acceptance(request: MemberRequest, code: str) -> HttpResponse:
 def discard_copy(request: MemberRequest, code: str) -> HttpResponse:
     copy = _copy(request, code)
     is_doubted, replace = perhaps_unused().filter(pk=copy.pk).exists(), "replace" in request.POST
-    actions.discard_copy(copy=copy, by=request.membership, replace=replace)
+    copies.discard_copy(copy=copy, by=request.membership, replace=replace)
     if replace:
         messages.success(request, _("Copy removed. The document is filed as made from the records."))
     else:

@@ -16,7 +16,7 @@ from documents.forms.answering import posted
 from evaluation.base.core.views import answer
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.archive import actions
+from evaluation.cycle.archive.actions import final_versions
 from evaluation.cycle.archive.bundles.of_record import KEPT_BESIDE
 from evaluation.cycle.archive.comparing.uploads import CERTIFIED, warnings_of
 from evaluation.cycle.archive.filing.finals import file_of, sealed_plan_of, versions_of
@@ -83,7 +83,7 @@ def final_version(request: MemberRequest, code: str, key: str) -> HttpResponse:
 
     def upload(*, uploads: Sequence[IO[bytes]], by: Membership) -> None:
         named = [(file.name, file.read()) for file in uploads]
-        actions.upload_final(congress=by.congress, plan=page.plan, key=key, files=named, by=by)
+        final_versions.upload_final(congress=by.congress, plan=page.plan, key=key, files=named, by=by)
 
     sealed = page.plan and is_sealed(page.plan)
     return answer(
@@ -102,7 +102,7 @@ def withdraw_final(request: MemberRequest, code: str, key: str) -> HttpResponse:
     page = _page(request, code, key)
 
     def withdraw(*, reason: str, by: Membership) -> None:
-        actions.withdraw_final(congress=by.congress, plan=page.plan, key=key, reason=reason, by=by)
+        final_versions.withdraw_final(congress=by.congress, plan=page.plan, key=key, reason=reason, by=by)
 
     return answer(
         request,

@@ -20,7 +20,7 @@ from evaluation.base.core.lists.name_order import NameOrder, without_strokes
 from evaluation.base.core.papers import send_word
 from evaluation.base.core.views import answer, only_who_may
 from evaluation.base.core.wording import join_words
-from evaluation.base.roster.actions import set_office
+from evaluation.base.roster.actions.congress import set_office
 from evaluation.base.roster.models import Congress, Deputy, StandingMember, VoterRep
 from evaluation.base.roster.office import signature_of, staff_office_of
 from evaluation.base.roster.requests import MemberRequest

@@ -24,10 +24,10 @@ from evaluation.base.core.papers import send_word
 from evaluation.base.core.tables import render_list
 from evaluation.base.core.transitions import Transition
 from evaluation.base.core.views import answer
-from evaluation.base.roster.actions import set_office
+from evaluation.base.roster.actions.congress import set_office
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.archive import actions
+from evaluation.cycle.archive.actions import issue_letter as issue_letter_actions
 from evaluation.cycle.archive.comparing.outdated import outdated_among
 from evaluation.cycle.archive.comparing.uploads import warnings_of
 from evaluation.cycle.archive.filing.dating import meeting_told_of
@@ -165,7 +165,7 @@ def letter(request: MemberRequest, code: str, key: str) -> HttpResponse:
     def save(*, by: Membership, **cleaned: str | date | None) -> None:
         sheet = {name: cleaned[name] for name in LetterForm.Meta.fields}
         _keep_addressee(draft, cleaned.get("addressee"), by)
-        actions.prepare_letter(congress=by.congress, plan=draft.plan, key=key, sheet=sheet, by=by)
+        issue_letter_actions.prepare_letter(congress=by.congress, plan=draft.plan, key=key, sheet=sheet, by=by)
 
     form = UnsignedForm(request.POST, instance=draft.letter, asks=draft.lacks_addressee, form=draft.form)
     form.met_on = meeting_told_of(draft.plan, draft.entry)
@@ -184,7 +184,7 @@ def issue_letter(request: MemberRequest, code: str, key: str) -> HttpResponse:
 
     def issue(*, by: Membership, code: str, year: int, number: int, between: str, **sheet: str | date | None) -> None:
         _keep_addressee(draft, sheet.pop("addressee", ""), by)
-        actions.issue_letter(
+        issue_letter_actions.issue_letter(
             congress=by.congress, plan=draft.plan, key=key, code=code, year=year, number=number, between=between,
             sheet=sheet, by=by,
         )  # fmt: skip
@@ -207,7 +207,7 @@ def withdraw_letter(request: MemberRequest, code: str, key: str) -> HttpResponse
     draft = _draft(request, code, key, WITHDRAW)
 
     def withdraw(*, by: Membership, reason: str) -> None:
-        actions.withdraw_letter(congress=by.congress, plan=draft.plan, key=key, reason=reason, by=by)
+        issue_letter_actions.withdraw_letter(congress=by.congress, plan=draft.plan, key=key, reason=reason, by=by)
 
     return _answer(request, withdraw, WithdrawalForm(request.POST), draft, _("Letter withdrawn."))
 

@@ -6,7 +6,7 @@ from django.urls import reverse
 from django.views.decorators.http import require_POST
 
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.archive.actions.sections import choose_names_upward
+from evaluation.cycle.archive.actions.wording import choose_names_upward
 from evaluation.cycle.archive.views.reading import plan_of
 
 

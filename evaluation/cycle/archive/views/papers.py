@@ -19,8 +19,8 @@ from evaluation.base.roster.accounts.audiences import MAKE_PAPERS
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
-from evaluation.cycle.archive import actions
 from evaluation.cycle.archive.actions.copies import keep_printed
+from evaluation.cycle.archive.actions.seal_bundle import ask_for_kit
 from evaluation.cycle.archive.catalogue import deputies_of, of_deputy, of_meeting, of_plan
 from evaluation.cycle.archive.comparing.outdated import outdated_among
 from evaluation.cycle.archive.comparing.uploads import is_doubtful
@@ -169,7 +169,7 @@ def _papers_of(meeting: Meeting) -> HttpResponse:
 @require_POST
 def make_kit(request: MemberRequest, code: str) -> HttpResponse:
     meeting = _meeting(request, code)
-    actions.ask_for_kit(meeting=meeting, by=request.membership)
+    ask_for_kit(meeting=meeting, by=request.membership)
     return _papers_of(meeting)
 
 

@@ -15,8 +15,9 @@ from documents.rollback import atomic_with_files
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.archive import actions
-from evaluation.cycle.archive.actions.sections import choose_addressee
+from evaluation.cycle.archive.actions import destroying, supplements
+from evaluation.cycle.archive.actions import seal_bundle as seal_bundle_actions
+from evaluation.cycle.archive.actions.wording import choose_addressee
 from evaluation.cycle.archive.comparing.outdated import outdated_among, perhaps_unused
 from evaluation.cycle.archive.comparing.uploads import checks_of, doubtful_finals
 from evaluation.cycle.archive.filing.finals import current_final
@@ -44,7 +45,7 @@ from evaluation.cycle.result.raised.gathering import count_waiting
 
 @require_POST
 def file_papers(request: MemberRequest, code: str) -> HttpResponse:
-    actions.ask_for_papers(plan=plan_of(request, code), by=request.membership)
+    seal_bundle_actions.ask_for_papers(plan=plan_of(request, code), by=request.membership)
     return redirect("archive", code)
 
 
@@ -60,7 +61,7 @@ def seal_bundle(request: MemberRequest, code: str) -> HttpResponse:
     listed = {copy.key for copy in outdated}
     return answer(
         request,
-        partial(actions.ask_for_sealing, plan=plan),
+        partial(seal_bundle_actions.ask_for_sealing, plan=plan),
         SealForm(posted(request), running=left.running, outdated=unanswered),
         template="archive/seal_bundle.html",
         facts=lambda: {
@@ -90,9 +91,9 @@ def report_upward(request: MemberRequest, code: str) -> HttpResponse:
 
     @atomic_with_files()
     def record(*, by: Membership, **typed: Any) -> None:
-        paper = actions.report_upward(plan=plan, by=by, **typed).paper
+        paper = seal_bundle_actions.report_upward(plan=plan, by=by, **typed).paper
         if paper and paper.pending:
-            actions.file_supplement(plan=plan, papers=[paper], reason="封存后上报", by=by)
+            supplements.file_supplement(plan=plan, papers=[paper], reason="封存后上报", by=by)
 
     return answer(
         request,
@@ -145,7 +146,7 @@ def correct_upward(request: MemberRequest, code: str) -> HttpResponse:
         initial |= {"document_number": str(stale.successor.number), "reported_on": day}
     return answer(
         request,
-        partial(actions.correct_upward, plan=plan),
+        partial(seal_bundle_actions.correct_upward, plan=plan),
         UpwardEntryForm(posted(request), plan=plan, initial=initial, sent=sent),
         template="archive/correct_upward.html",
         facts={"plan": plan, "corrects": corrects, "final": current_final(plan.congress, plan, "upward")},
@@ -156,7 +157,7 @@ def correct_upward(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_POST
 def file_supplement(request: MemberRequest, code: str) -> HttpResponse:
-    actions.file_supplement(plan=plan_of(request, code), reason="封存后留存的文书", by=request.membership)
+    supplements.file_supplement(plan=plan_of(request, code), reason="封存后留存的文书", by=request.membership)
     messages.success(request, _("Supplement sealed. The original bundle is unchanged."))
     return redirect("archive", code)
 
@@ -168,7 +169,7 @@ def correct_bundle(request: MemberRequest, number: int) -> HttpResponse:
     form = CorrectionForm(request.POST, auto_id="correct_%s")
     return answer(
         request,
-        partial(actions.correct_bundle, bundle=bundle),
+        partial(seal_bundle_actions.correct_bundle, bundle=bundle),
         form,
         template="archive/archive.html",
         facts=lambda: archive_facts(request, bundle.plan, correction=form),
@@ -184,7 +185,7 @@ def destroy_material(request: MemberRequest, code: str) -> HttpResponse:
     form = DestructionForm(request.POST, plan=plan, by=request.membership, auto_id="destroy_%s")
     return answer(
         request,
-        partial(actions.destroy_material, plan=plan),
+        partial(destroying.destroy_material, plan=plan),
         form,
         template="archive/archive.html",
         facts=lambda: archive_facts(request, plan, destruction=form),

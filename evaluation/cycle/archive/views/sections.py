@@ -16,7 +16,7 @@ from documents.preview import preview_of
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.archive import actions
+from evaluation.cycle.archive.actions.wording import type_sections
 from evaluation.cycle.archive.catalogue import find
 from evaluation.cycle.archive.filing.sections import last_years_texts, typed_in
 from evaluation.cycle.archive.letters.issuing import fixed_record
@@ -77,7 +77,7 @@ def write_paper(request: MemberRequest, code: str, key: str) -> HttpResponse:
     def save(*, by: Membership, **typed: str) -> None:
         reset = request.POST.get("reset")
         texts = {name: None if name == reset else text for name, text in typed.items() if name in request.POST}
-        actions.type_sections(plan=plan, key=key, texts=texts, by=by)
+        type_sections(plan=plan, key=key, texts=texts, by=by)
 
     def page() -> dict[str, object]:
         counts_opinions = entry.kind in {"news_brief", "presidium_report"}

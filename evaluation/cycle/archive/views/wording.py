@@ -19,7 +19,7 @@ from evaluation.base.core.tables import render_list
 from evaluation.base.core.views import answer
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.archive import actions
+from evaluation.cycle.archive.actions import wording
 from evaluation.cycle.archive.forms.archive import TemplateForm
 from evaluation.cycle.archive.style.house_style import style_of
 from evaluation.cycle.archive.style.previews import final_version_page, is_made_up, preview
@@ -106,7 +106,7 @@ def take_template(request: MemberRequest, kind: str) -> HttpResponse:
     def take(*, file: IO[bytes], by: Membership) -> None:
         data = file.read()
         checked_template(by.congress, kind, data)  # the slow part, before the action locks anything
-        actions.take_template(congress=by.congress, kind=kind, file_name=file.name, data=data, by=by)
+        wording.take_template(congress=by.congress, kind=kind, file_name=file.name, data=data, by=by)
 
     return answer(
         request,
@@ -122,6 +122,6 @@ def take_template(request: MemberRequest, kind: str) -> HttpResponse:
 @require_POST
 def give_up_template(request: MemberRequest, kind: str) -> HttpResponse:
     _check(request, kind)
-    actions.give_up_template(congress=request.membership.congress, kind=kind, by=request.membership)
+    wording.give_up_template(congress=request.membership.congress, kind=kind, by=request.membership)
     messages.success(request, _("Standard wording restored."))
     return redirect("template", kind)

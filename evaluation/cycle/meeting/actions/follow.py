@@ -14,7 +14,7 @@ from evaluation.base.core import todos
 from evaluation.base.core.audit import log_event
 from evaluation.base.core.models import Todo
 from evaluation.base.roster.models import Mandate, Membership
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.actions.attendees import follow_agenda, invite_attendees
@@ -42,14 +42,13 @@ from evaluation.cycle.meeting.queries import (
 )
 from evaluation.cycle.meeting.states import BEFORE, NOT_OVER, Presence
 from evaluation.cycle.meeting.transitions import CHANGE, SET_AGENDA
-from evaluation.cycle.plan.actions import rejoin_round, withdraw_assessment
+from evaluation.cycle.plan.actions.assessments import rejoin_round, withdraw_assessment
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.on_paper import stages_on_paper
 from evaluation.cycle.plan.selection.proposal import heard_on
 from evaluation.cycle.plan.states import Participation, PlanState, Stage
-from voting.actions.after_printing import skip_subjects
 from voting.actions.begin_trial import end_trial
-from voting.actions.discard_poll import discard_poll
+from voting.actions.preparing import discard_poll, skip_subjects
 from voting.models import Poll
 from voting.states import BEFORE_CLOSING, State
 

@@ -45,8 +45,8 @@ from evaluation.cycle.meeting.transitions import (
 )
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import Delivery
-from voting.actions.set_hall_address import origin_of
-from voting.actions.set_hall_address import set_hall_address as set_address_of_vote
+from voting.actions.preparing import origin_of
+from voting.actions.preparing import set_hall_address as set_address_of_vote
 from voting.count.scoring import BallotRuleError
 from voting.spec_errors import in_words
 from voting.states import BEFORE_OPENING, SIGNED, WITH_BALLOTS

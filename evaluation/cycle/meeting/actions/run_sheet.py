@@ -1,4 +1,4 @@
-"""The run sheet: one step after another, each on record with what was true at that moment."""
+"""Actions during a meeting: the steps of the run sheet, the clock, and what is said."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -7,22 +7,94 @@ from types import MappingProxyType
 from django.utils import timezone
 
 from evaluation.base.core.transitions import Logged, action
-from evaluation.base.core.wording import join_clauses
-from evaluation.base.roster.models import Membership
+from evaluation.base.core.wording import join_clauses, join_words
+from evaluation.base.roster.models import Congress, Membership
 from evaluation.cycle.meeting import steps
-from evaluation.cycle.meeting.actions.clock import stop_clock
-from evaluation.cycle.meeting.errors import CannotUndo, StepOutOfTurn, StepUnknown, StepUnmet, VoteUnfinished
-from evaluation.cycle.meeting.models import Meeting, StepDone
+from evaluation.cycle.meeting.errors import (
+    CannotUndo,
+    ClockBusy,
+    ClockWrong,
+    EmptyRemark,
+    ReportsInWriting,
+    StepOutOfTurn,
+    StepUnknown,
+    StepUnmet,
+    UnknownPlaceholder,
+    VoteUnfinished,
+)
+from evaluation.cycle.meeting.models import AgendaItem, HostWords, Meeting, Remark, Speech, StepDone
 from evaluation.cycle.meeting.queries import agenda_of, attendance_of, open_step, poll_of, speaking_item, steps_for
 from evaluation.cycle.meeting.run_sheet.checks import unmet
 from evaluation.cycle.meeting.run_sheet.run_offs import is_led_within
 from evaluation.cycle.meeting.signals import about_to_begin
-from evaluation.cycle.meeting.states import MeetingState
+from evaluation.cycle.meeting.states import ClockState, MeetingState, RemarkKind
 from evaluation.cycle.meeting.steps import Step
-from evaluation.cycle.meeting.transitions import CLOSE, DO_STEP, TURN_WALL, UNDO_STEP
-from evaluation.cycle.meeting.wording import step_label
+from evaluation.cycle.meeting.transitions import (
+    ADD_REMARK,
+    ADD_SPEECH,
+    CHANGE_REMARK,
+    CHANGE_SPEECH,
+    CLOSE,
+    DO_STEP,
+    PAUSE_CLOCK,
+    REMOVE_SPEECH,
+    START_CLOCK,
+    STOP_CLOCK,
+    TURN_WALL,
+    UNDO_STEP,
+    WORD_HOST,
+)
+from evaluation.cycle.meeting.wording import WORDING, step_label, unknown_placeholders
 from voting.actions.certify_poll import delete_pins
 from voting.states import State
+
+# -- The speaking clock: the truth is what is on record (seconds used, and since when it runs), never a browser.
+
+
+@action(START_CLOCK)
+def start_clock(*, agenda_item: AgendaItem, by: Membership) -> Logged[AgendaItem]:
+    """Start, or go on after a pause or a stop pressed by mistake. Raises ClockBusy while another one runs."""
+    if agenda_item.written:
+        raise ReportsInWriting(name=agenda_item.subject.name)
+    busy = speaking_item(agenda_item.meeting)
+    if busy is not None and busy.pk != agenda_item.pk:
+        raise ClockBusy(name=busy.subject.name)
+    _check(agenda_item, ClockState.WAITING, ClockState.PAUSED, ClockState.DONE)
+    agenda_item.clock, agenda_item.running_since = ClockState.RUNNING, timezone.now()
+    agenda_item.save()
+    return Logged(agenda_item)
+
+
+@action(PAUSE_CLOCK)
+def pause_clock(*, agenda_item: AgendaItem, by: Membership) -> Logged[AgendaItem]:
+    """Pause the clock; what was used stays on record. Raises ClockWrong when it does not run."""
+    _check(agenda_item, ClockState.RUNNING)
+    return _halt(agenda_item, ClockState.PAUSED)
+
+
+@action(STOP_CLOCK)
+def stop_clock(*, agenda_item: AgendaItem, by: Membership) -> Logged[AgendaItem]:
+    """End the speech and put the time used on record, overrun included. Raises ClockWrong when nothing was started."""
+    _check(agenda_item, ClockState.RUNNING, ClockState.PAUSED)
+    return _halt(agenda_item, ClockState.DONE)
+
+
+def _check(agenda_item: AgendaItem, *states: ClockState) -> None:
+    if agenda_item.clock not in states:
+        raise ClockWrong(clock=agenda_item.get_clock_display())
+
+
+def _halt(agenda_item: AgendaItem, state: ClockState) -> Logged[AgendaItem]:
+    if agenda_item.running_since is not None:
+        running = (timezone.now() - agenda_item.running_since).total_seconds()
+        agenda_item.used_seconds += max(0, round(running))
+    agenda_item.clock, agenda_item.running_since = state, None
+    agenda_item.save()
+    return Logged(agenda_item, {"used": agenda_item.used_seconds})
+
+
+# -- The run sheet: one step after another, each on record with what was true at that moment.
+
 
 Fact = str | int
 
@@ -115,3 +187,95 @@ def _begin(meeting: Meeting) -> None:
         meeting.starts_at = now
     meeting.state = MeetingState.UNDER_WAY
     meeting.save(update_fields=["starts_at", "state"])
+
+
+# -- What was asked and said, as the minute-taker types it.
+
+
+@action(ADD_REMARK)
+def add_remark(
+    *,
+    agenda_item: AgendaItem,
+    kind: RemarkKind,
+    text: str,
+    raised_by: str = "",
+    answer: str = "",
+    is_problem: bool = False,
+    by: Membership,
+) -> Logged[Remark]:
+    """Write down a question, a comment or a remark of the leadership about one deputy. Raises EmptyRemark."""
+    if not text.strip():
+        raise EmptyRemark
+    remark = Remark.objects.create(
+        agenda_item=agenda_item,
+        kind=kind,
+        text=text.strip(),
+        raised_by=raised_by.strip(),
+        answer=answer.strip(),
+        is_problem=is_problem,
+        by=by,
+    )
+    return Logged(remark, about=remark)
+
+
+@action(CHANGE_REMARK)
+def change_remark(
+    *,
+    remark: Remark,
+    text: str,
+    answer: str = "",
+    is_problem: bool = False,
+    raised_by: str | None = None,
+    kind: str = "",
+    by: Membership,
+) -> Logged[Remark]:
+    """Correct a line of the minutes, or mark it as a problem. Raises EmptyRemark."""
+    if not text.strip():
+        raise EmptyRemark
+    remark.text, remark.answer, remark.is_problem = text.strip(), answer.strip(), is_problem
+    remark.raised_by = remark.raised_by if raised_by is None else raised_by.strip()
+    remark.kind = kind or remark.kind
+    remark.save(update_fields=["text", "answer", "is_problem", "raised_by", "kind"])
+    return Logged(remark)
+
+
+# -- The investigation report, the responses and the leaders' remarks, as the minute-taker types them.
+
+
+@action(ADD_SPEECH)
+def add_speech(*, meeting: Meeting, kind: str, by: Membership, speaker: str = "", text: str = "") -> Logged[Speech]:
+    """Sent twice, it is kept once. Raises EmptyRemark."""
+    speech, is_new = meeting.speeches.get_or_create(defaults=None, kind=kind, **_words(speaker, text))
+    return Logged(speech, {"kind": kind} if is_new else None)
+
+
+@action(CHANGE_SPEECH)
+def change_speech(*, speech: Speech, kind: str, by: Membership, speaker: str = "", text: str = "") -> Logged[None]:
+    """Raises EmptyRemark."""
+    Speech.objects.filter(pk=speech.pk).update(kind=kind, **_words(speaker, text))
+    return Logged(None, {"kind": kind})
+
+
+@action(REMOVE_SPEECH)
+def remove_speech(*, speech: Speech, by: Membership) -> Logged[None]:
+    Speech.objects.filter(pk=speech.pk).delete()
+    return Logged(None, {"kind": speech.kind})
+
+
+def _words(speaker: str, text: str) -> dict[str, str]:
+    if not (speaker.strip() or text.strip()):
+        raise EmptyRemark
+    return {"speaker": speaker.strip(), "text": text.strip()}
+
+
+@action(WORD_HOST)
+def word_host(*, congress: Congress, words: Mapping[str, str], by: Membership) -> Logged[None]:
+    """Word the host's sentences, by kind of step; an empty one is the default again. Raises UnknownPlaceholder."""
+    for kind, text in words.items():
+        if wrong := unknown_placeholders(kind, text):
+            raise UnknownPlaceholder(step=WORDING[kind].label, places=join_words(wrong))
+    before = dict(congress.host_words.values_list("step", "text"))
+    changed = {kind: text.strip() for kind, text in words.items() if text.strip() != before.get(kind, "")}
+    congress.host_words.filter(step__in=changed).delete()
+    HostWords.objects.bulk_create(HostWords(congress=congress, step=kind, text=t) for kind, t in changed.items() if t)
+    return Logged(None, {"steps": " ".join(changed)} if changed else None)

@@ -6,9 +6,8 @@ from django.db import transaction
 
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.meeting import steps
-from evaluation.cycle.meeting.actions.attendees import admit_voter, drop_attendee
+from evaluation.cycle.meeting.actions.attendees import admit_voter, drop_attendee, sign_in, take_back_sign_in
 from evaluation.cycle.meeting.actions.change import set_delivery
-from evaluation.cycle.meeting.actions.desk import sign_in, take_back_sign_in
 from evaluation.cycle.meeting.actions.roll import hand_out_slips, take_back_slip
 from evaluation.cycle.meeting.actions.run_sheet import do_step
 from evaluation.cycle.meeting.actions.vote import AgreedOfficer, agree_scrutineers
@@ -16,9 +15,9 @@ from evaluation.cycle.meeting.models import AgendaItem, Attendee, Meeting, line_
 from evaluation.cycle.meeting.proceedings.course import DID_NOT_COME
 from evaluation.cycle.meeting.queries import agenda_of, is_absent, open_step, poll_of
 from evaluation.cycle.meeting.states import Presence
-from evaluation.cycle.plan.actions import defer_assessment
+from evaluation.cycle.plan.actions.assessments import defer_assessment
 from evaluation.cycle.plan.states import Delivery
-from voting.actions.after_printing import admitted_refs
+from voting.actions.preparing import admitted_refs
 
 CAME, IN_WRITING, LEFT_OUT = "came", "written", "left_out"
 

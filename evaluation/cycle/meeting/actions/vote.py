@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import plain
+from evaluation.base.roster.queries.lists import plain
 from evaluation.cycle.meeting import steps
 from evaluation.cycle.meeting.actions.roll import organiser
 from evaluation.cycle.meeting.attendees.constituencies import other_constituency
@@ -19,9 +19,8 @@ from evaluation.cycle.meeting.queries import agenda_of, namesakes_open, poll_of,
 from evaluation.cycle.meeting.states import Presence
 from evaluation.cycle.meeting.transitions import AGREE_SCRUTINEERS, CALL_VOTE
 from evaluation.cycle.plan.parameters import Rules
-from voting.actions.after_printing import admitted_refs, withdraw_admissions
 from voting.actions.enrol_officer import enrol_officer
-from voting.actions.prepare_poll import new_round, prepare_poll, revise_poll
+from voting.actions.preparing import admitted_refs, new_round, prepare_poll, revise_poll, withdraw_admissions
 from voting.actions.update_roll import update_roll
 from voting.models import Poll
 from voting.specs import EnrolledOfficer, QuestionSpec, RollSpec, VoteRules

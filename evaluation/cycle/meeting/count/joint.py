@@ -1,10 +1,8 @@
-"""The count of a meeting together with those that add to it: further halls or groups of voters, and run-offs.
-
-The first meeting is that of the plan's first group. It alone has results; the others have only their signed counts.
-"""
+"""The joint count of a meeting's halls and groups, and the file from which it can be recounted."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from typing import Any
 
 from documents.statements.shortfalls import Shortfall
 from evaluation.cycle.meeting.count.shortfalls import GroupCount, accepted, group_key, shortfalls_in
@@ -15,10 +13,17 @@ from evaluation.cycle.meeting.recorded import graded, tally_of
 from evaluation.cycle.meeting.requirements.own_rules import rules_at
 from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.plan.kinds import VoterGroup
+from voting.book import sheet_text
+from voting.count.joint import count_as_json, joint_format
 from voting.count.outcomes import SubjectCount, decide, is_thin, together, valid_marks, weigh, without
 from voting.queries.results import certified_tally
 from voting.specs import CertifiedTally
 from voting.states import SIGNED
+
+# -- The count of a meeting together with those that add to it: further halls or groups of voters, and run-offs.
+#
+# The first meeting is that of the plan's first group. It alone has results; the others have only their signed counts.
+
 
 Standings = dict[str, Standing]  # by the code of the assessment, in the order of the ballot
 Instead = Mapping[int, CertifiedTally] | None  # by meeting: a count to take in place of its own, as a correction would
@@ -230,3 +235,43 @@ def _of(count: CertifiedTally, codes: Sequence[str]) -> list[SubjectCount]:
 def _source(meeting: Meeting) -> str:
     tally = tally_of(meeting)
     return f"tally:{tally.pk}" if tally else f"poll:{meeting.poll_code}"
+
+
+# -- The file from which `voting.verify` recounts several halls or groups. It holds no marks that were left out.
+
+
+def joint_file(first: Meeting) -> bytes | None:
+    """None unless the meeting has a joint result."""
+    rules = rules_at(first)
+    joint = joint_count(first) if rules.voter_groups and not first.adds_to_id else None
+    if joint is None:
+        return None
+    groups, codes = group_counts(first), list(joint.standings)
+    unread, boxes = unread_marks(first, None, groups, codes), []
+    for group, count in ((part.group, part.count) for part in groups if part.count):
+        subjects = {subject.ref: subject for subject in count.subjects}
+        counts = without({group.name: [subjects[code].outcome.count for code in codes]}, unread)[group.name]
+        numbers = [subjects[code].number for code in codes]
+        box = {"name": group.name, "weight": str(group.weight), "book_sha256": count.book_sha256, "numbers": numbers}
+        boxes.append(box | {"counts": [count_as_json(counted) for counted in counts]})
+    titles = {subject.ref: subject.title for subject in joint.counts[0].subjects}
+    return sheet_text(
+        {
+            "format": joint_format(rules.ballot),
+            "title": first.title,
+            "ballot": rules.ballot.as_json(),
+            "scale": list(rules.marks),
+            "grading": rules.grading.as_facts() if rules.grading else None,
+            "boxes": boxes,
+            "unread": sorted(unread),
+            "results": [{"title": titles[code], **_signed(standing)} for code, standing in joint.standings.items()],
+        }
+    )
+
+
+def _signed(standing: Standing) -> dict[str, Any]:
+    """A seat that a run-off decided does not follow from these boxes."""
+    if standing.is_withheld:
+        return {"score": standing.score}
+    seats = {} if standing.run_offs else {"chosen": standing.chosen, "last": standing.last}
+    return {"score": standing.score, "grade": standing.grade, "rank": standing.rank, **seats}

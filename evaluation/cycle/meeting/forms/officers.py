@@ -7,8 +7,7 @@ from django.core.validators import MinValueValidator
 from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import NumberField
-from evaluation.cycle.meeting.actions import OfficerPin
-from evaluation.cycle.meeting.actions.vote_steps import NO_PAPER, PaperCount
+from evaluation.cycle.meeting.actions.vote_steps import NO_PAPER, OfficerPin, PaperCount
 from voting.forms import first_pin_help, officer_choices
 from voting.models import Officer
 

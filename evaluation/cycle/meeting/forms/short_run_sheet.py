@@ -6,9 +6,9 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import NumberField
-from evaluation.base.roster.queries import plain
+from evaluation.base.roster.queries.lists import plain
 from evaluation.cycle.meeting import steps
-from evaluation.cycle.meeting.actions import AgreedOfficer
+from evaluation.cycle.meeting.actions.vote import AgreedOfficer
 from evaluation.cycle.meeting.models import Attendee, Meeting
 from evaluation.cycle.meeting.queries import attendance_of, is_short, poll_of, slips_printed
 from evaluation.cycle.meeting.run_sheet.checks import FEWEST_SCRUTINEERS, TWO_ENTRIES, WATCHING, tellers_missing

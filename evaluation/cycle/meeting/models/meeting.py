@@ -13,7 +13,7 @@ from documents.speaking import in_chinese
 from documents.vocabulary import PEOPLE
 from evaluation.base.core.codes import CodeField
 from evaluation.base.roster.models import Congress, Deputy, DeputyGroup, Membership, StandingMember, VoterRep
-from evaluation.base.roster.queries import plain
+from evaluation.base.roster.queries.lists import plain
 from evaluation.cycle.meeting.states import (
     Capacity,
     Changed,

@@ -20,11 +20,12 @@ from evaluation.cycle.meeting.count.recorded_words import last_day_told, signers
 from evaluation.cycle.meeting.count.scores_behind import votes_needed
 from evaluation.cycle.meeting.count.standings import NO_FIGURE
 from evaluation.cycle.meeting.models import Meeting, Remark, on_agenda
-from evaluation.cycle.meeting.papers import clock_words, guests_words, outcome_rows, read_out, where
 from evaluation.cycle.meeting.papers.recorded_minutes import as_recorded
+from evaluation.cycle.meeting.papers.script import outcome_rows, read_out
 from evaluation.cycle.meeting.presenters.officers import officers_of
 from evaluation.cycle.meeting.presenters.outcome import Outcome, outcomes_of
 from evaluation.cycle.meeting.proceedings.course import proceedings
+from evaluation.cycle.meeting.proceedings.paper_facts import clock_words, guests_words, where
 from evaluation.cycle.meeting.proceedings.spelling import correction_note, corrections_of, respelling
 from evaluation.cycle.meeting.queries import (
     agenda_of,

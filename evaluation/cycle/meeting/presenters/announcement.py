@@ -9,14 +9,13 @@ from documents.facts.words import words_of
 from documents.statements.count import BoxCount, WholeCount, ballots
 from documents.statements.proceedings import attendance
 from documents.statements.result import result
-from evaluation.base.core.drawings.patterns import ABSTAINED, INVALID
+from evaluation.base.core.drawings import ABSTAINED, INVALID
 from evaluation.cycle.meeting import steps
 from evaluation.cycle.meeting.count.boxes import joint_boxes
 from evaluation.cycle.meeting.count.joint import joint_count
 from evaluation.cycle.meeting.count.standing_words import by_rank
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.meeting.presenters.outcome import Outcome, to_announce
-from evaluation.cycle.meeting.presenters.placed import PlacedRow
+from evaluation.cycle.meeting.presenters.outcome import Outcome, PlacedRow, to_announce
 from evaluation.cycle.meeting.queries import attendance_of, poll_of
 from evaluation.cycle.plan.papers.facts import vocabulary_of
 from voting.queries.results import certified_tally

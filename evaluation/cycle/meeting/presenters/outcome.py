@@ -1,4 +1,4 @@
-"""The figures of one deputy as the wall and the sheets draw them: a calm bar, in the order of the agenda."""
+"""A meeting's outcome as the wall and the run sheet show it."""
 
 from dataclasses import dataclass, replace
 
@@ -6,7 +6,9 @@ from django.utils.translation import gettext as _
 
 from documents.speaking import in_chinese
 from documents.statements.result import votes_words
-from evaluation.base.core.drawings.patterns import ABSTAINED, INVALID, patterns_of
+from evaluation.base.core.drawings import ABSTAINED, INVALID, patterns_of
+from evaluation.base.core.wording import join_words
+from evaluation.cycle.meeting.count import standing_words as words
 from evaluation.cycle.meeting.count.joint import standings_at, undecided
 from evaluation.cycle.meeting.count.standing_words import spoken
 from evaluation.cycle.meeting.count.standings import Standing, standing_of
@@ -19,6 +21,8 @@ from voting.count.rules import QuestionCount, bases_of, edges_of, grade, percent
 from voting.models import Poll
 from voting.queries.results import certified_tally
 from voting.states import State
+
+# -- The figures of one deputy as the wall and the sheets draw them: a calm bar, in the order of the agenda.
 
 
 @dataclass(frozen=True, slots=True)
@@ -209,3 +213,55 @@ def share(count: int, of: int, rules: Rules) -> str:
     """Per cent with its sign, never rounded over one of the rule's thresholds; "—" of nothing."""
     figure = percent(count, of, edges_of(rules.grading))
     return figure if figure == "—" else f"{figure}%"
+
+
+# -- One subject with its score, rank or seat, as the wall shows it.
+
+
+BESIDE_A_BAR = 4  # columns of figures that a hall can read
+CRITERIA_IN_A_ROW = 6
+
+
+@dataclass(frozen=True, slots=True)
+class PlacedRow:
+    outcome: Outcome
+    standing: Standing
+
+    @property
+    def rank(self) -> str:
+        return words.rank_words(self.standing)
+
+    @property
+    def verdict(self) -> str:
+        """Without the words about a run-off, whose votes have a column."""
+        return words.verdict(replace(self.standing, run_offs=[]))
+
+    @property
+    def run_off(self) -> str:
+        """Its votes in each run-off; empty if it was in none."""
+        return join_words(self.standing.run_offs)
+
+    @property
+    def parts(self) -> list[tuple[str, str]]:
+        """All figures but the score."""
+        figures = words.figures(self.standing)
+        figures = figures[:-1] if self.standing.score else figures
+        return [*figures, (_("Run-off votes"), self.run_off)] if self.run_off else figures
+
+    @property
+    def figures(self) -> list[tuple[str, str]]:
+        """For a row of the table. The score, or the votes that decide; the rest is on the subject's own page."""
+        standing, figures = self.standing, words.figures(self.standing)
+        if standing.kind == "criteria" and not standing.groups and any(line.grade for line in standing.lines):
+            return figures if len(figures) <= CRITERIA_IN_A_ROW else self._worst(figures)
+        if standing.score:
+            return figures if standing.groups and len(figures) <= BESIDE_A_BAR else figures[-1:]
+        if standing.is_election:
+            return figures[: 1 if standing.kind == "choose" else len(standing.scale) + 1]
+        return [(grade, str(count)) for grade, count in standing.counts.items()]
+
+    def _worst(self, figures: list[tuple[str, str]]) -> list[tuple[str, str]]:
+        """Of too many criteria for a row, the one with the lowest grade; then the score."""
+        scale = self.standing.scale
+        line = max((line for line in self.standing.lines if line.grade), key=lambda line: scale.index(line.grade))
+        return [(_("Lowest grade"), f"{line.name} {line.grade}"), *figures[-1:] * bool(self.standing.score)]

@@ -10,11 +10,11 @@ from django.db.models import F, Model, Q
 from evaluation.base.core.installation.schema import lacks_migrations
 from evaluation.base.core.models import AuditEvent
 from evaluation.base.roster.models import Mandate, Membership, NameCorrection, RosterImport
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.seats.changes import SeatChange
 from evaluation.base.roster.seats.holding import TERM_ENDED
+from evaluation.cycle.meeting.actions.change import follow_correction
 from evaluation.cycle.meeting.actions.follow import follow_list, follow_plan, follow_seats, seat_restored
-from evaluation.cycle.meeting.actions.names import follow_correction
 from evaluation.cycle.meeting.actions.vote import renew_vote
 from evaluation.cycle.meeting.attendees.departures import meetings_to_come
 from evaluation.cycle.meeting.models import Meeting, MeetingChange

@@ -23,7 +23,7 @@ from evaluation.cycle.meeting.queries import (
 from evaluation.cycle.meeting.run_sheet.run_offs import run_off_under_way
 from evaluation.cycle.meeting.states import ClockState, Presence
 from evaluation.cycle.meeting.steps import Step
-from evaluation.cycle.plan.ballots.share_words import share_words
+from evaluation.cycle.plan.ballots.words import share_words
 from voting.key_errors import KeyMissing
 from voting.keys.store import is_lost
 from voting.models import Poll

@@ -13,7 +13,7 @@ from documents.forms.answering import posted
 from documents.forms.fields import NumberField
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.meeting import actions
+from evaluation.cycle.meeting.actions import add_vote as add_vote_actions
 from evaluation.cycle.meeting.presenters.further_votes import FurtherVotes
 from evaluation.cycle.meeting.states import MeetingState, VotingBy
 from evaluation.cycle.meeting.transitions import ADD_VOTE
@@ -43,7 +43,7 @@ def add_vote(request: MemberRequest, code: str) -> HttpResponse:
     votes, is_run_off = FurtherVotes(meeting), "run_off" in request.POST
     return answer(
         request,
-        partial(actions.add_vote, meeting=meeting, within=True),
+        partial(add_vote_actions.add_vote, meeting=meeting, within=True),
         forms.Form({}) if is_run_off else GroupForm(posted(request), votes, request.GET.get("group", "")),
         template="meeting/add_vote.html",
         facts={"meeting": meeting, "votes": votes},

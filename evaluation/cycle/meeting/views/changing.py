@@ -14,7 +14,7 @@ from evaluation.base.core.forms.fields import ReasonForm
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.meeting import actions
+from evaluation.cycle.meeting.actions import change
 from evaluation.cycle.meeting.forms.changes import AfterwardsForm, ChangeForm, DeliveriesForm, DeliveryForm, NameForm
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.proceedings.spelling import correction_note, names_at, things_at
@@ -40,7 +40,7 @@ def change_meeting(request: MemberRequest, code: str) -> HttpResponse:
     form = AfterwardsForm if meeting.state == MeetingState.CLOSED else ChangeForm
     return answer(
         request,
-        partial(actions.change_meeting, meeting=meeting),
+        partial(change.change_meeting, meeting=meeting),
         form(posted(request), meeting=meeting),
         template="meeting/change_meeting.html",
         facts={"meeting": meeting},
@@ -51,13 +51,13 @@ def change_meeting(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_POST
 def settle_changes(request: MemberRequest, code: str) -> HttpResponse:
-    do = partial(actions.settle_changes, meeting=meeting_of(request, code, SETTLE_CHANGES))
+    do = partial(change.settle_changes, meeting=meeting_of(request, code, SETTLE_CHANGES))
     return (SHEET if pressed_there(request) else MEETING).press(request, code, do)
 
 
 @require_POST
 def withdraw_vote(request: MemberRequest, code: str) -> HttpResponse:
-    do = partial(actions.withdraw_vote, meeting=meeting_of(request, code, WITHDRAW_VOTE))
+    do = partial(change.withdraw_vote, meeting=meeting_of(request, code, WITHDRAW_VOTE))
     form = ReasonForm(request.POST, auto_id="withdraw_%s")
     message = _("The vote is withdrawn. Destroy what was printed, then prepare the vote again.")
     page = SHEET if pressed_there(request) else MEETING
@@ -70,7 +70,7 @@ def split_meeting(request: MemberRequest, code: str) -> HttpResponse:
         messages.success(request, _("Voters now rate their own constituency's deputies. Sittings: %d") % len(sittings))
         return redirect("meetings") if len(sittings) > 1 else redirect("meeting", code)
 
-    do = partial(actions.split_meeting, meeting=meeting_of(request, code, SPLIT))
+    do = partial(change.split_meeting, meeting=meeting_of(request, code, SPLIT))
     return MEETING.press(request, code, do, then=show)
 
 
@@ -83,7 +83,7 @@ def set_deliveries(request: MemberRequest, code: str) -> HttpResponse:
     @transaction.atomic
     def save(by: Membership, **_typed: str) -> None:
         for item, delivery, reason in form.changes():
-            actions.set_delivery(agenda_item=item, delivery=delivery, reason=reason, by=by)
+            change.set_delivery(agenda_item=item, delivery=delivery, reason=reason, by=by)
 
     return answer(
         request,
@@ -100,7 +100,7 @@ def set_deliveries(request: MemberRequest, code: str) -> HttpResponse:
 def set_delivery_at_turn(request: MemberRequest, code: str, order: int) -> HttpResponse:
     item = get_object_or_404(meeting_of(request, code, SET_DELIVERY).deputies, order=order)
     form = DeliveryForm(request.POST)
-    return SHEET.press(request, code, partial(actions.set_delivery, agenda_item=item), form, delivery_form=form)
+    return SHEET.press(request, code, partial(change.set_delivery, agenda_item=item), form, delivery_form=form)
 
 
 @require_http_methods(["GET", "POST"])
@@ -109,7 +109,7 @@ def correct_name(request: MemberRequest, code: str) -> HttpResponse:
     check_form(request, CORRECT_NAME, meeting)
     return answer(
         request,
-        partial(actions.correct_name, meeting=meeting),
+        partial(change.correct_name, meeting=meeting),
         NameForm(posted(request), names=names_at(meeting), things=things_at(meeting)),
         template="meeting/correct_name.html",
         facts={"meeting": meeting, "note": correction_note(meeting)},

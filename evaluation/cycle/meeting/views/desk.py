@@ -14,11 +14,11 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.forms.answering import posted
 from documents.forms.paging import TURN
-from evaluation.base.core.drawings.qr import qr
+from evaluation.base.core.drawings import qr
 from evaluation.base.core.views import answer
 from evaluation.base.roster.requests import MemberRequest, name_office, printed_address
-from evaluation.cycle.meeting import actions
-from evaluation.cycle.meeting.actions import SheetRow
+from evaluation.cycle.meeting.actions import attendees
+from evaluation.cycle.meeting.actions.attendees import SheetRow
 from evaluation.cycle.meeting.forms.meeting import LeaveForm
 from evaluation.cycle.meeting.models import Attendee, Meeting
 from evaluation.cycle.meeting.queries import attendance_of, find_attendees
@@ -71,21 +71,21 @@ def sign_in(request: MemberRequest, code: str) -> HttpResponse:
         return DESK.show(request, code, 422, unclear=True, page_obj=found, sought=typed)
     person = fitting[0]
     method = SignInMethod.CODE if person.code in typed.upper() else SignInMethod.LIST
-    do = partial(actions.sign_in, attendee=person, method=method)
+    do = partial(attendees.sign_in, attendee=person, method=method)
     return DESK.press(request, code, do, message=_("%(name)s has checked in.") % {"name": person.name})
 
 
 @require_POST
 def take_back_sign_in(request: MemberRequest, code: str) -> HttpResponse:
     person = person_of(request, meeting_of(request, code, TAKE_BACK_SIGN_IN))
-    return DESK.press(request, code, partial(actions.take_back_sign_in, attendee=person))
+    return DESK.press(request, code, partial(attendees.take_back_sign_in, attendee=person))
 
 
 @require_POST
 def record_leave(request: MemberRequest, code: str) -> HttpResponse:
     person = person_of(request, meeting_of(request, code, RECORD_LEAVE))
     return DESK.press(
-        request, code, partial(actions.record_leave, attendee=person), LeaveForm(request.POST), leaver=person
+        request, code, partial(attendees.record_leave, attendee=person), LeaveForm(request.POST), leaver=person
     )
 
 
@@ -105,7 +105,7 @@ def type_in_sheet(request: MemberRequest, code: str) -> HttpResponse:
 
     return answer(
         request,
-        lambda by, **_typed: actions.type_in_sheet(meeting=meeting, rows=signed, by=by),
+        lambda by, **_typed: attendees.type_in_sheet(meeting=meeting, rows=signed, by=by),
         _SheetForm(posted(request), expected),
         template="meeting/type_in_sheet.html",
         facts={"meeting": meeting, "lines": lines, "page_obj": page},

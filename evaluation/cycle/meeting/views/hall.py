@@ -11,11 +11,11 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.forms.answering import posted
-from evaluation.base.core.drawings.qr import qr
+from evaluation.base.core.drawings import qr
 from evaluation.base.core.installation.addresses import answers_phones, can_be_switched, own_addresses
 from evaluation.base.core.views import answer
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.meeting import actions
+from evaluation.cycle.meeting.actions import prepare
 from evaluation.cycle.meeting.forms.meeting import HallForm
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.presenters.changes import changes_of
@@ -38,7 +38,7 @@ def set_hall_address(request: MemberRequest, code: str) -> HttpResponse:
 
     return answer(
         request,
-        partial(actions.set_hall_address, meeting=meeting),
+        partial(prepare.set_hall_address, meeting=meeting),
         form,
         template="meeting/set_hall_address.html",
         facts=_facts(request, meeting),

@@ -15,7 +15,7 @@ from documents.forms.answering import posted
 from evaluation.base.core.tables import render_list, wants_excel
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.meeting import actions
+from evaluation.cycle.meeting.actions import attendees as attendees_actions
 from evaluation.cycle.meeting.forms.meeting import GuestForm
 from evaluation.cycle.meeting.models import Attendee, Meeting
 from evaluation.cycle.meeting.presenters.people import lines_of, missing_words, people_words
@@ -73,7 +73,7 @@ def attendees(request: MemberRequest, code: str) -> HttpResponse:
         return render_list(request, table, PEOPLE.template)
 
     def invite(by: Membership, **_typed: object) -> None:
-        actions.invite_attendees(meeting=meeting, people=form.invitees(), by=by)
+        attendees_actions.invite_attendees(meeting=meeting, people=form.invitees(), by=by)
 
     return PEOPLE.press(request, code, invite, form, guest_form=form)
 
@@ -88,20 +88,22 @@ def fill_attendees(request: MemberRequest, code: str) -> HttpResponse:
         return redirect("attendees", code)
 
     meeting = meeting_of(request, code, FILL_ATTENDEES)
-    return PEOPLE.press(request, code, partial(actions.fill_attendees, meeting=meeting), then=report)
+    return PEOPLE.press(request, code, partial(attendees_actions.fill_attendees, meeting=meeting), then=report)
 
 
 @require_POST
 def drop_attendee(request: MemberRequest, code: str, person: str) -> HttpResponse:
     attendee = get_object_or_404(meeting_of(request, code, DROP_ATTENDEE).attendees, code=person)
-    return PEOPLE.press(request, code, partial(actions.drop_attendee, attendee=attendee))
+    return PEOPLE.press(request, code, partial(attendees_actions.drop_attendee, attendee=attendee))
 
 
 @require_POST
 def set_entitled(request: MemberRequest, code: str, person: str) -> HttpResponse:
     """One click: somebody votes, or attends without a vote."""
     attendee = get_object_or_404(meeting_of(request, code, SET_ENTITLED).attendees, code=person)
-    return PEOPLE.press(request, code, partial(actions.set_entitled, attendee=attendee, votes="votes" in request.POST))
+    return PEOPLE.press(
+        request, code, partial(attendees_actions.set_entitled, attendee=attendee, votes="votes" in request.POST)
+    )
 
 
 @require_POST
@@ -110,4 +112,6 @@ def resolve_namesakes(request: MemberRequest, code: str) -> HttpResponse:
     meeting = meeting_of(request, code, RESOLVE_NAMESAKES)
     one, other = (person_of(request, meeting, name) for name in ("one", "other"))
     same = "same" in request.POST
-    return PEOPLE.press(request, code, partial(actions.resolve_namesakes, attendee=one, other=other, same=same))
+    return PEOPLE.press(
+        request, code, partial(attendees_actions.resolve_namesakes, attendee=one, other=other, same=same)
+    )

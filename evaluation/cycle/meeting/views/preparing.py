@@ -16,7 +16,7 @@ from evaluation.base.core.views import answer
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
-from evaluation.cycle.meeting import actions
+from evaluation.cycle.meeting.actions import attendees, practice, prepare, run_sheet, vote
 from evaluation.cycle.meeting.attendees.constituencies import constituencies_of
 from evaluation.cycle.meeting.forms.meeting import AgendaForm, HostWordsForm, MeetingForm
 from evaluation.cycle.meeting.models import Meeting
@@ -83,7 +83,7 @@ def create_meeting(request: MemberRequest) -> HttpResponse:
         plans = plans.filter(code=request.GET["plan"]) or plans
     return answer(
         request,
-        actions.create_meeting,
+        prepare.create_meeting,
         MeetingForm(posted(request), plans=plans, member=member),
         template="meeting/create_meeting.html",
         facts={"plans": plans},
@@ -100,7 +100,7 @@ def word_host(request: MemberRequest) -> HttpResponse:
     lines = [(kind, str(wording.label), default_sentence(kind)) for kind, wording in WORDING.items()]
     return answer(
         request,
-        lambda by, **words: actions.word_host(congress=congress, words=words, by=by),
+        lambda by, **words: run_sheet.word_host(congress=congress, words=words, by=by),
         HostWordsForm(posted(request), lines=lines, own=host_words(congress.pk)),
         template="meeting/word_host.html",
         message=_("Chair's lines saved. The run sheet now uses them."),
@@ -169,9 +169,9 @@ def set_agenda(request: MemberRequest, code: str) -> HttpResponse:
         if by_lot:
             chosen = chosen or list(deputies)
             SystemRandom().shuffle(chosen)
-        actions.set_agenda(meeting=meeting, assessments=chosen, by=by)
+        prepare.set_agenda(meeting=meeting, assessments=chosen, by=by)
         if not meeting.attendees.exists() and FILL_ATTENDEES.may(by, meeting):
-            actions.fill_attendees(meeting=meeting, by=by)
+            attendees.fill_attendees(meeting=meeting, by=by)
 
     return answer(
         request,
@@ -187,35 +187,35 @@ def set_agenda(request: MemberRequest, code: str) -> HttpResponse:
 @require_POST
 def make_ready(request: MemberRequest, code: str) -> HttpResponse:
     meeting = meeting_of(request, code, MAKE_READY)
-    return MEETING.press(request, code, partial(actions.make_ready, meeting=meeting))
+    return MEETING.press(request, code, partial(prepare.make_ready, meeting=meeting))
 
 
 @require_POST
 def reopen_meeting(request: MemberRequest, code: str) -> HttpResponse:
     meeting = meeting_of(request, code, REOPEN)
-    return MEETING.press(request, code, partial(actions.reopen_meeting, meeting=meeting))
+    return MEETING.press(request, code, partial(prepare.reopen_meeting, meeting=meeting))
 
 
 @require_POST
 def call_vote(request: MemberRequest, code: str) -> HttpResponse:
     meeting = meeting_of(request, code, CALL_VOTE)
     page = SHEET if pressed_there(request) else MEETING
-    return page.press(request, code, partial(actions.call_vote, meeting=meeting))
+    return page.press(request, code, partial(vote.call_vote, meeting=meeting))
 
 
 @require_POST
 def cancel_meeting(request: MemberRequest, code: str) -> HttpResponse:
     meeting, form = meeting_of(request, code, CANCEL), ReasonForm(request.POST)
-    return MEETING.press(request, code, partial(actions.cancel_meeting, meeting=meeting), form, cancel_form=form)
+    return MEETING.press(request, code, partial(prepare.cancel_meeting, meeting=meeting), form, cancel_form=form)
 
 
 @require_POST
 def start_practice(request: MemberRequest, code: str) -> HttpResponse:
-    start = partial(actions.start_practice, meeting=meeting_of(request, code, START_PRACTICE))
+    start = partial(practice.start_practice, meeting=meeting_of(request, code, START_PRACTICE))
     return MEETING.press(request, code, start, then=lambda copy: redirect("run_sheet", copy.code))
 
 
 @require_POST
 def end_practice(request: MemberRequest, code: str) -> HttpResponse:
-    end = partial(actions.end_practice, meeting=meeting_of(request, code, END_PRACTICE))
+    end = partial(practice.end_practice, meeting=meeting_of(request, code, END_PRACTICE))
     return MEETING.press(request, code, end, then=lambda original: redirect("meeting", original.code))

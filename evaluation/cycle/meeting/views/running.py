@@ -14,12 +14,14 @@ from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_POST, require_safe
 
 from documents.errors import Refusal
-from evaluation.base.core.drawings.qr import qr
+from evaluation.base.core.drawings import qr
 from evaluation.base.core.errors import ReasonMissing
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.meeting import actions, steps
-from evaluation.cycle.meeting.actions import AgreedOfficer
+from evaluation.cycle.meeting import steps
+from evaluation.cycle.meeting.actions import attendees, roll, vote, vote_steps
+from evaluation.cycle.meeting.actions import run_sheet as run_sheet_actions
+from evaluation.cycle.meeting.actions.vote import AgreedOfficer
 from evaluation.cycle.meeting.forms.meeting import MOST_ROWS, ScrutineerForm, SkipForm, StepRemarkForm
 from evaluation.cycle.meeting.forms.officers import OfficersForm
 from evaluation.cycle.meeting.forms.short_run_sheet import ExtraVoterForm
@@ -98,10 +100,10 @@ def do_step(request: MemberRequest, code: str) -> HttpResponse:
         if "skip" in request.POST and not skipped:
             raise ReasonMissing
         if about:
-            actions.add_remark(agenda_item=about, by=by, **remark.cleaned_data)
+            run_sheet_actions.add_remark(agenda_item=about, by=by, **remark.cleaned_data)
         if has_speech:
-            actions.add_speech(meeting=meeting, by=by, **speech.cleaned_data)
-        actions.do_step(meeting=meeting, step=step, skipped=skipped, by=by)
+            run_sheet_actions.add_speech(meeting=meeting, by=by, **speech.cleaned_data)
+        run_sheet_actions.do_step(meeting=meeting, step=step, skipped=skipped, by=by)
 
     return SHEET.press(
         request,
@@ -116,7 +118,9 @@ def do_step(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_POST
 def undo_step(request: MemberRequest, code: str) -> HttpResponse:
-    do = partial(actions.undo_step, meeting=meeting_of(request, code, UNDO_STEP), step=request.POST.get("step", ""))
+    do = partial(
+        run_sheet_actions.undo_step, meeting=meeting_of(request, code, UNDO_STEP), step=request.POST.get("step", "")
+    )
     return SHEET.press(request, code, do, message=_("Step undone. Both actions stay on record."))
 
 
@@ -125,7 +129,7 @@ def turn_wall(request: MemberRequest, code: str) -> HttpResponse:
     """Show another page of the results; nonsense shows none."""
     page = request.POST.get("page", "")
     number = int(page) if page.isascii() and page.isdecimal() and len(page) < LONGEST_NUMBER else 0
-    do = partial(actions.turn_wall, meeting=meeting_of(request, code, TURN_WALL), page=number)
+    do = partial(run_sheet_actions.turn_wall, meeting=meeting_of(request, code, TURN_WALL), page=number)
     return SHEET.press(request, code, do, then=redirect(f"{reverse('run_sheet', args=[code])}#wall"))
 
 
@@ -140,7 +144,7 @@ def agree_scrutineers(request: MemberRequest, code: str) -> HttpResponse:
         return SHEET.show(request, code, 422, scrutineer_forms=forms)
     typed = [form.cleaned_data for form in forms if form.cleaned_data["attendee"]]
     people = [AgreedOfficer(row["attendee"], Office(row["office"]), row["pin"], row["no_relative"]) for row in typed]
-    do = partial(actions.agree_scrutineers, meeting=meeting, people=people)
+    do = partial(vote.agree_scrutineers, meeting=meeting, people=people)
     return SHEET.press(request, code, do, scrutineer_forms=forms)
 
 
@@ -168,12 +172,14 @@ def officers_action(request: MemberRequest, code: str) -> HttpResponse:
 
 def _run_officers_action(meeting: Meeting, kind: str, form: OfficersForm, by: Membership) -> None:
     if form.released:
-        actions.count_released_vote(meeting=meeting, cards=form.cards, by=by)
+        vote_steps.count_released_vote(meeting=meeting, cards=form.cards, by=by)
         return
     if kind == steps.CLOSE_VOTE and form.two:
         first, second = form.keys
         destroyed = form.destroyed_count
-        actions.end_and_count(meeting=meeting, first=first, second=second, paper=form.paper, destroyed=destroyed, by=by)
+        vote_steps.end_and_count(
+            meeting=meeting, first=first, second=second, paper=form.paper, destroyed=destroyed, by=by
+        )
         return
     facts: dict[str, object] = {"first": form.keys[0]}
     if form.two:
@@ -182,7 +188,7 @@ def _run_officers_action(meeting: Meeting, kind: str, form: OfficersForm, by: Me
         facts["paper"] = form.paper
     if form.cards:
         facts["cards"] = form.cards
-    getattr(actions, OFFICERS_ACTIONS[kind])(meeting=meeting, by=by, **facts)
+    OFFICERS_ACTIONS[kind](meeting=meeting, by=by, **facts)
 
 
 @sensitive_post_parameters()
@@ -195,7 +201,7 @@ def recount_paper(request: MemberRequest, code: str) -> HttpResponse:
         return redirect("run_sheet", code)
 
     def recount(by: Membership, **_typed: object) -> None:
-        actions.recount_paper(meeting=meeting, first=form.keys[0], paper=form.paper, by=by)
+        vote_steps.recount_paper(meeting=meeting, first=form.keys[0], paper=form.paper, by=by)
 
     return SHEET.press(request, code, recount, form, recount_form=form)
 
@@ -205,7 +211,7 @@ def hand_out_slips(request: MemberRequest, code: str) -> HttpResponse:
     """One person by name, or everybody present who has none yet."""
     meeting = meeting_of(request, code, HAND_OUT_SLIPS)
     people = [person_of(request, meeting)] if request.POST.get("person") else None
-    return SHEET.press(request, code, partial(actions.hand_out_slips, meeting=meeting, people=people))
+    return SHEET.press(request, code, partial(roll.hand_out_slips, meeting=meeting, people=people))
 
 
 @require_POST
@@ -214,14 +220,14 @@ def admit_voter(request: MemberRequest, code: str) -> HttpResponse:
     form = ExtraVoterForm(request.POST, meeting=meeting)
     added = _("The voter was added and checked in. Record it when they take a slip or ballot.")
     return SHEET.press(
-        request, code, partial(actions.admit_voter, meeting=meeting), form, message=added, extra_voter_form=form
+        request, code, partial(attendees.admit_voter, meeting=meeting), form, message=added, extra_voter_form=form
     )
 
 
 @require_POST
 def take_back_slip(request: MemberRequest, code: str) -> HttpResponse:
     person = person_of(request, meeting_of(request, code, TAKE_BACK_SLIP))
-    return SHEET.press(request, code, partial(actions.take_back_slip, attendee=person))
+    return SHEET.press(request, code, partial(roll.take_back_slip, attendee=person))
 
 
 @never_cache
@@ -234,7 +240,7 @@ def open_trial(request: MemberRequest, code: str) -> HttpResponse:
         scan = meeting.hall_address.rstrip("/") + reverse("vote", args=[meeting.poll_code]) + "#"
         return SHEET.show(request, code, trial_slips=[(grouped(secret), qr(scan + secret)) for secret in slips.secrets])
 
-    return SHEET.press(request, code, partial(actions.open_trial, meeting=meeting), then=show)
+    return SHEET.press(request, code, partial(vote_steps.open_trial, meeting=meeting), then=show)
 
 
 @require_POST
@@ -245,4 +251,4 @@ def end_trial(request: MemberRequest, code: str) -> HttpResponse:
         return redirect("run_sheet", code)
 
     meeting = meeting_of(request, code, DO_STEP)
-    return SHEET.press(request, code, partial(actions.end_trial_vote, meeting=meeting), then=report)
+    return SHEET.press(request, code, partial(vote_steps.end_trial_vote, meeting=meeting), then=report)

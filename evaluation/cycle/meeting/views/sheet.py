@@ -1,17 +1,29 @@
-"""What the page of the run sheet shows."""
+"""Shows a meeting's run sheet, in its full and its short form."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import asdict
+from functools import partial
 
+from django.http import HttpResponse
+from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils import timezone
+from django.views.decorators.http import require_POST
 
+from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.meeting import steps
-from evaluation.cycle.meeting.actions import PaperCount
+from evaluation.cycle.meeting.actions import short_steps, vote_steps
+from evaluation.cycle.meeting.actions.vote_steps import PaperCount
 from evaluation.cycle.meeting.forms.meeting import WATCHING, ScrutineerForm, StepRemarkForm
 from evaluation.cycle.meeting.forms.officers import OfficersForm, PaperCountForm
-from evaluation.cycle.meeting.forms.short_run_sheet import ExtraVoterForm, form_for, tellers_form
+from evaluation.cycle.meeting.forms.short_run_sheet import (
+    ExtraVoterForm,
+    HeadCountForm,
+    OfficerNamesForm,
+    form_for,
+    tellers_form,
+)
 from evaluation.cycle.meeting.forms.speeches import StepSpeechForm
 from evaluation.cycle.meeting.live import version_shown
 from evaluation.cycle.meeting.models import Meeting
@@ -20,17 +32,20 @@ from evaluation.cycle.meeting.presenters.announcement import announcement_of
 from evaluation.cycle.meeting.presenters.changes import changes_of, printed_ballots
 from evaluation.cycle.meeting.presenters.run_sheet import Sheet, sheet_of
 from evaluation.cycle.meeting.queries import (
+    agenda_of,
     attendance_of,
     cast_and_issued,
     early_discrepancies_of,
     is_absent,
     is_short,
     left_out_of,
+    open_step,
     poll_of,
 )
 from evaluation.cycle.meeting.run_sheet.checks import TWO_ENTRIES, tellers_missing
-from evaluation.cycle.meeting.transitions import CALL_VOTE
-from evaluation.cycle.meeting.views.common import Page
+from evaluation.cycle.meeting.transitions import AGREE_SCRUTINEERS, CALL_VOTE, DO_STEP
+from evaluation.cycle.meeting.views.common import Page, meeting_of
+from evaluation.cycle.plan.actions.assessments import rejoin_round
 from voting.actions.close_poll import is_released
 from voting.actions.enrol_officer import dismissable
 from voting.models import Poll
@@ -39,11 +54,14 @@ from voting.queries.results import QuestionLine, lines_to_confirm
 from voting.states import Role as Office
 from voting.states import State
 
-OFFICERS_ACTIONS = {
-    steps.OPEN_VOTE: "open_vote",
-    steps.CLOSE_VOTE: "end_vote",
-    steps.COUNT: "count_vote",
-    steps.CERTIFY: "certify_vote",
+# -- What the page of the run sheet shows.
+
+
+OFFICERS_ACTIONS: dict[str, Callable[..., object]] = {
+    steps.OPEN_VOTE: vote_steps.open_vote,
+    steps.CLOSE_VOTE: vote_steps.end_vote,
+    steps.COUNT: vote_steps.count_vote,
+    steps.CERTIFY: vote_steps.certify_vote,
 }
 # what was printed is looked at once there are scrutineers to look
 BEFORE_SCRUTINEERS = frozenset({steps.SIGN_IN, steps.QUORUM})
@@ -236,3 +254,58 @@ def _voters_present(meeting: Meeting, poll: Poll | None) -> list[dict[str, objec
     drawn = dict(poll.roll.values_list("ref", "drawn")) if poll else {}
     present = meeting.attendees.filter(votes=True, presence="present")
     return [{"person": person, "drawn": drawn.get(person.ref, False)} for person in present]
+
+
+# -- The buttons that only the short run sheet has.
+
+
+@require_POST
+def short_step(request: MemberRequest, code: str) -> HttpResponse:
+    """The head count, all reports at once, or the handing out. A page that the meeting has left behind does nothing."""
+    meeting = meeting_of(request, code, DO_STEP)
+    due = open_step(meeting)
+    if due is None or due.key != request.POST.get("step") or not is_short(meeting):
+        return redirect("run_sheet", code)
+    if request.POST.keys() & {"absent", "back_in"}:
+        return _about_absence(request, meeting, due)
+    if due.kind == steps.REPORT:
+        return SHEET.press(request, code, partial(short_steps.finish_reports, meeting=meeting, step=due.key))
+    form = form_for(meeting, due.kind, poll_of(meeting), request.POST)
+    if not isinstance(form, HeadCountForm):
+        return redirect("run_sheet", code)
+
+    def record(by: Membership, **_typed: object) -> None:
+        if due.kind == steps.SIGN_IN:
+            short_steps.start_with(meeting=meeting, present=form.people, extra=form.extra, by=by)
+        else:
+            short_steps.hand_out_to(meeting=meeting, people=form.people, extra=form.extra, by=by)
+
+    return SHEET.press(request, code, record, form, short_form=form)
+
+
+def _about_absence(request: MemberRequest, meeting: Meeting, due: steps.Step) -> HttpResponse:
+    if back := left_out_of(meeting).filter(code=request.POST.get("back_in", "")).first():
+        return SHEET.press(request, meeting.code, partial(rejoin_round, assessment=back, reason="已到会"))
+    item = agenda_of(meeting).filter(order=due.order).first()
+    if item is None or not is_absent(item):
+        return redirect("run_sheet", meeting.code)
+    settle = partial(short_steps.settle_absence, agenda_item=item, choice=request.POST.get("absent", ""))
+    return SHEET.press(request, meeting.code, settle)
+
+
+@require_POST
+def name_officers(request: MemberRequest, code: str) -> HttpResponse:
+    meeting = meeting_of(request, code, AGREE_SCRUTINEERS)
+    due, poll = open_step(meeting), poll_of(meeting)
+    kind = due.kind if due else ""
+    at_count = kind == steps.COUNT
+    form = tellers_form(meeting, poll, request.POST) if at_count else form_for(meeting, kind, poll, request.POST)
+    if not isinstance(form, OfficerNamesForm):
+        return redirect("run_sheet", code)
+
+    def enrol(by: Membership, **_typed: object) -> None:
+        short_steps.name_officers(meeting=meeting, people=form.people, by=by)
+
+    if at_count:
+        return SHEET.press(request, code, enrol, form, tellers_form=form)
+    return SHEET.press(request, code, enrol, form, short_form=form)

@@ -10,7 +10,7 @@ from django.views.decorators.http import require_POST, require_safe
 
 from documents.forms.stale_pages import remember
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.meeting import actions
+from evaluation.cycle.meeting.actions import run_sheet
 from evaluation.cycle.meeting.forms.meeting import AnswerForm, RemarkForm, StepRemarkForm
 from evaluation.cycle.meeting.forms.speeches import SpeechForm, StepSpeechForm
 from evaluation.cycle.meeting.models import AgendaItem, Meeting
@@ -41,19 +41,19 @@ def _item(request: MemberRequest, code: str, order: int, transition: AtMeeting) 
 @require_POST
 def start_clock(request: MemberRequest, code: str, order: int) -> HttpResponse:
     item = _item(request, code, order, START_CLOCK)
-    return SHEET.press(request, code, partial(actions.start_clock, agenda_item=item))
+    return SHEET.press(request, code, partial(run_sheet.start_clock, agenda_item=item))
 
 
 @require_POST
 def pause_clock(request: MemberRequest, code: str, order: int) -> HttpResponse:
     item = _item(request, code, order, PAUSE_CLOCK)
-    return SHEET.press(request, code, partial(actions.pause_clock, agenda_item=item))
+    return SHEET.press(request, code, partial(run_sheet.pause_clock, agenda_item=item))
 
 
 @require_POST
 def stop_clock(request: MemberRequest, code: str, order: int) -> HttpResponse:
     item = _item(request, code, order, STOP_CLOCK)
-    return SHEET.press(request, code, partial(actions.stop_clock, agenda_item=item))
+    return SHEET.press(request, code, partial(run_sheet.stop_clock, agenda_item=item))
 
 
 def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
@@ -83,7 +83,7 @@ def minutes(request: MemberRequest, code: str) -> HttpResponse:
 def add_remark(request: MemberRequest, code: str, order: int) -> HttpResponse:
     """From the run sheet or the minutes; what was typed comes back below its deputy."""
     item, form = _item(request, code, order, ADD_REMARK), RemarkForm(request.POST)
-    do = partial(actions.add_remark, agenda_item=item)
+    do = partial(run_sheet.add_remark, agenda_item=item)
     if pressed_there(request):
         form = StepRemarkForm(request.POST)
         if request.POST.get("skipped") and not form.typed:  # Enter in that field presses this button
@@ -96,14 +96,14 @@ def add_remark(request: MemberRequest, code: str, order: int) -> HttpResponse:
 def change_remark(request: MemberRequest, code: str, order: int, remark: int) -> HttpResponse:
     changed = get_object_or_404(_item(request, code, order, CHANGE_REMARK).remarks, pk=remark)
     form = AnswerForm({"text": changed.text, "answer": changed.answer, **request.POST.dict()})
-    do = partial(actions.change_remark, remark=changed)
+    do = partial(run_sheet.change_remark, remark=changed)
     return MINUTES.press(request, code, do, form, message=_("Saved to the minutes."), sent_for=changed)
 
 
 @require_POST
 def add_speech(request: MemberRequest, code: str) -> HttpResponse:
     """From the run sheet or the minutes."""
-    do = partial(actions.add_speech, meeting=meeting_of(request, code, ADD_SPEECH))
+    do = partial(run_sheet.add_speech, meeting=meeting_of(request, code, ADD_SPEECH))
     if not pressed_there(request):
         form = SpeechForm(request.POST, auto_id="speech-%s")
         return MINUTES.press(request, code, do, form, message=_("Saved to the minutes."), speech_form=form)
@@ -115,12 +115,12 @@ def add_speech(request: MemberRequest, code: str) -> HttpResponse:
 def change_speech(request: MemberRequest, code: str, speech: int) -> HttpResponse:
     meeting = meeting_of(request, code, CHANGE_SPEECH)
     changed = get_object_or_404(meeting.speeches, pk=speech)
-    form, do = SpeechForm.of(changed, request.POST), partial(actions.change_speech, speech=changed)
+    form, do = SpeechForm.of(changed, request.POST), partial(run_sheet.change_speech, speech=changed)
     return MINUTES.press(request, code, do, form, message=_("Saved to the minutes."), sent_for=changed)
 
 
 @require_POST
 def remove_speech(request: MemberRequest, code: str, speech: int) -> HttpResponse:
     removed = get_object_or_404(meeting_of(request, code, REMOVE_SPEECH).speeches, pk=speech)
-    do = partial(actions.remove_speech, speech=removed)
+    do = partial(run_sheet.remove_speech, speech=removed)
     return MINUTES.press(request, code, do, message=_("Removed from the minutes."))

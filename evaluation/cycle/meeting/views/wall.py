@@ -16,7 +16,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from documents.speaking import speak_of
-from evaluation.base.core.drawings.qr import qr
+from evaluation.base.core.drawings import qr
 from evaluation.base.roster.requests import name_office
 from evaluation.cycle.meeting.live import timed, version_of, version_shown
 from evaluation.cycle.meeting.models import Meeting

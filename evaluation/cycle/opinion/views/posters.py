@@ -12,11 +12,10 @@ from documents.forms.answering import answer_form, posted
 from documents.pictures.poster import Poster, draw_poster
 from documents.speaking import speak_of
 from documents.vocabulary import reword
-from evaluation.base.core.drawings.pictures import as_picture
-from evaluation.base.core.drawings.qr import qr
+from evaluation.base.core.drawings import as_picture, qr
 from evaluation.base.core.transitions import allowed
 from evaluation.base.roster.office import organiser_of
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.requests import MemberRequest, name_office, printed_address
 from evaluation.cycle.opinion import actions
 from evaluation.cycle.opinion.forms import PostForm

@@ -1,15 +1,22 @@
-"""Helpers shared by plan actions."""
+"""Checks and steps that the actions of several stages share."""
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, TypeVar
+
+from django.utils import timezone
 
 from documents.forms.fields import LONGEST_REASON
+from evaluation.base.core.recording import happened_at
 from evaluation.base.core.undoing.reversals import given_reason
-from evaluation.cycle.plan.models import Assessment, ContentItem, Plan, ScheduleEntry
+from evaluation.base.roster.models import Membership
+from evaluation.cycle.plan.models import Assessment, Closing, ContentItem, Plan, ScheduleEntry
 from evaluation.cycle.plan.parameters import with_objections
-from evaluation.cycle.plan.queries import scheme_of
+from evaluation.cycle.plan.queries import current_closing, scheme_of
 from evaluation.cycle.plan.states import Source
 from evaluation.cycle.plan.validation import Schedule
+
+# -- Helpers shared by plan actions.
+
 
 LONG_REASON = 5000  # characters; for the reasons of a whole plan, whose columns have no limit
 
@@ -57,3 +64,29 @@ def replace_schedule(plan: Plan, schedule: Schedule) -> None:
     ScheduleEntry.objects.bulk_create(
         ScheduleEntry(plan=plan, stage=stage, starts_on=first, due_on=last) for stage, (first, last) in schedule.items()
     )
+
+
+# -- Closing and reopening a deputy's collection or list. Shared by two stages.
+#
+# The assessment is locked by the action that calls.
+
+
+C = TypeVar("C", bound=Closing)
+
+
+def close(kind: type[C], assessment: Assessment, by: Membership) -> C | None:
+    """Close it; None when it is closed already, so that a second press changes nothing."""
+    if current_closing(kind, assessment):
+        return None
+    rows = kind._default_manager.filter(assessment=assessment)  # noqa: SLF001 - Django documents it
+    return rows.create(assessment=assessment, turn=rows.count() + 1, closed_at=happened_at(by), closed_by=by)
+
+
+def reopen(kind: type[C], assessment: Assessment, reason: str, by: Membership) -> C | None:
+    """Open it again, with a reason; None when it is open. Raises ReasonMissing."""
+    why = reason_given(reason)
+    row = current_closing(kind, assessment)
+    if row is not None:
+        row.reopened_at, row.reopened_by, row.reason = timezone.now(), by, why
+        row.save(update_fields=["reopened_at", "reopened_by", "reason"])
+    return row

@@ -10,7 +10,7 @@ from django.utils import timezone
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.cycle.plan.actions.common import replace_items, replace_schedule
-from evaluation.cycle.plan.actions.edit_plan import edit_plan
+from evaluation.cycle.plan.actions.editing import edit_plan
 from evaluation.cycle.plan.errors import NoScheme
 from evaluation.cycle.plan.from_above import for_a_street, issuer_above, with_own_parties
 from evaluation.cycle.plan.models import Plan, SchemeText

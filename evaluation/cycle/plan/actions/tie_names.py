@@ -14,7 +14,7 @@ from evaluation.base.core.errors import ChangedMeanwhile
 from evaluation.base.core.transitions import Logged, action, allowed
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.standing_aside import stays_aside
-from evaluation.cycle.plan.actions.remove_assessment import entries_about, remove_assessment
+from evaluation.cycle.plan.actions.assessments import entries_about, remove_assessment
 from evaluation.cycle.plan.errors import NotMerged, ReportsTwice, WrongTies
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.selection.matching import (

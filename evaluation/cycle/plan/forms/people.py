@@ -5,7 +5,7 @@ import unicodedata
 from collections import Counter
 from collections.abc import Callable, Container, Iterable, Iterator
 
-from evaluation.base.roster.queries.same_person import plain
+from evaluation.base.roster.queries.lists import plain
 from evaluation.base.table_reader.cells import read_name, squeezed
 from evaluation.base.table_reader.entitlement import meanings
 from evaluation.base.table_reader.names import has_form_of_name, looks_like_name, names_in, person_in, without_serials

@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.forms.limits import LongTextField
 from evaluation.cycle.plan.actions.bare_names import TypedName
-from evaluation.cycle.plan.actions.choose_subjects import subject_errors
+from evaluation.cycle.plan.actions.choosing import subject_errors
 from evaluation.cycle.plan.forms.people import people_in
 from evaluation.cycle.plan.states import SubjectKind
 

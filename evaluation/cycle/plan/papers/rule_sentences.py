@@ -8,7 +8,7 @@ from documents.facts.words import Words, words_of
 from documents.speaking import in_chinese
 from documents.vocabulary import DEPUTY
 from evaluation.cycle.plan.ballots.poor_results import good_grades, poor_grades
-from evaluation.cycle.plan.ballots.share_words import share_words, threshold_words
+from evaluation.cycle.plan.ballots.words import share_words, threshold_words
 from evaluation.cycle.plan.kinds import PassMark
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.wording import share_level_word, votes_for

@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from evaluation.base.core.transitions import allowed
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.plan.actions.add_step import is_worked_on, offered_steps
+from evaluation.cycle.plan.actions.editing import is_worked_on, offered_steps
 from evaluation.cycle.plan.hooks import DEFINITIONS
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.processes import Offer

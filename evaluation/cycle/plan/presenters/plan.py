@@ -21,8 +21,7 @@ from evaluation.base.core.wording import join_clauses, join_words, labelled
 from evaluation.base.roster.accounts.audiences import MAKE_PAPERS
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
-from evaluation.cycle.plan.ballots.share_words import share_words
-from evaluation.cycle.plan.ballots.words import how_to_mark
+from evaluation.cycle.plan.ballots.words import how_to_mark, share_words
 from evaluation.cycle.plan.from_above import is_for_towns, is_left_to_towns
 from evaluation.cycle.plan.kinds import SECTIONS
 from evaluation.cycle.plan.models import Approval, Assessment, Closing, Plan, SchemeText

@@ -10,7 +10,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from evaluation.base.roster.coverage import Candidate, Proposal, Rule, deadline, propose, review
 from evaluation.base.roster.models import Mandate, Membership
-from evaluation.base.roster.queries import coverage_candidates, report_years
+from evaluation.base.roster.queries.composition import coverage_candidates, report_years
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.seats.levels import one_to_report
 from evaluation.base.roster.seats.reported import reported_years

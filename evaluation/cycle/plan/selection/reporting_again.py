@@ -6,7 +6,7 @@ from typing import Any
 from django.db.models import QuerySet
 
 from evaluation.base.roster.models import Membership, PriorReport
-from evaluation.base.roster.queries.reported import result_is_readable
+from evaluation.base.roster.queries.visible import result_is_readable
 from evaluation.cycle.plan.ballots.poor_results import is_poor
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.parameters import Rules

@@ -13,7 +13,7 @@ from evaluation.base.core.transitions import allowed
 from evaluation.base.core.views import answer
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.plan import actions
+from evaluation.cycle.plan.actions.assessments import set_delivery
 from evaluation.cycle.plan.forms.deputies import WrittenForm
 from evaluation.cycle.plan.presenters.choosing import A_PAGE
 from evaluation.cycle.plan.queries import listed_in
@@ -39,7 +39,7 @@ def choose_delivery(request: MemberRequest, code: str) -> HttpResponse:
         with transaction.atomic():
             for about in changeable.filter(code__in=changed):
                 delivery = Delivery.WRITTEN if about.code in written else Delivery.ORAL
-                actions.set_delivery(assessment=about, delivery=delivery, reason=reason, by=by)
+                set_delivery(assessment=about, delivery=delivery, reason=reason, by=by)
 
     def go_on(_saved: None) -> HttpResponse:
         if listed.has_next():

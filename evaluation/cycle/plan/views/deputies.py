@@ -1,30 +1,51 @@
-"""One deputy in a plan: the page, and the actions that are forms on it."""
+"""The pages for a plan's list of deputies or other subjects."""
 
 from collections.abc import Callable
 from functools import partial
 
 from django import forms
+from django.contrib import messages
 from django.http import HttpResponse, QueryDict
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_POST, require_safe
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from documents.forms.answering import posted
 from documents.forms.stale_pages import remember
 from evaluation.base.core.forms.fields import ReasonForm
 from evaluation.base.core.transitions import Transition, allowed_among
 from evaluation.base.core.views import answer
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.plan import actions
+from evaluation.cycle.plan.actions import assessments, choosing
+from evaluation.cycle.plan.actions import tie_names as tie_names_actions
+from evaluation.cycle.plan.actions.bare_names import TypedName
 from evaluation.cycle.plan.forms.deputies import DeliveryForm, LeaveForm, RemoveForm, ReplaceForm, ReviewerForm
+from evaluation.cycle.plan.forms.subjects import SubjectsForm, as_lines
+from evaluation.cycle.plan.forms.ties import TiesForm
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.presenters.plan import PlanPage
 from evaluation.cycle.plan.queries import acting_reviewers, assessments_opened_by, reviewers
-from evaluation.cycle.plan.selection.proposal import replacements
+from evaluation.cycle.plan.selection.matching import Matching, bare_names
+from evaluation.cycle.plan.selection.proposal import heard_on, replacements
 from evaluation.cycle.plan.selection.reviewers import Reviewing
 from evaluation.cycle.plan.states import Participation, PlanState
 from evaluation.cycle.plan.steps import steps_of
-from evaluation.cycle.plan.transitions import DEFER, NAME_REVIEWER, REJOIN, REMOVE, REPLACE, SET_DELIVERY, WITHDRAW
+from evaluation.cycle.plan.transitions import (
+    CHOOSE_SUBJECTS,
+    DEFER,
+    NAME_REVIEWER,
+    REJOIN,
+    REMOVE,
+    REPLACE,
+    SET_DELIVERY,
+    TIE_NAMES,
+    WITHDRAW,
+)
+from evaluation.cycle.plan.views.common import page_for
+
+# -- One deputy in a plan: the page, and the actions that are forms on it.
+
 
 FORMS: dict[str, Transition[Assessment]] = {
     "defer": DEFER,
@@ -103,25 +124,25 @@ def _answer(request: MemberRequest, code: str, name: str, do: Callable[..., Asse
 @require_POST
 def defer_assessment(request: MemberRequest, code: str) -> HttpResponse:
     message = _("Deferral recorded. The round continues without this deputy.")
-    return _answer(request, code, "defer", actions.defer_assessment, message)
+    return _answer(request, code, "defer", assessments.defer_assessment, message)
 
 
 @require_POST
 def withdraw_assessment(request: MemberRequest, code: str) -> HttpResponse:
     message = _("Deputy withdrawn from the round.")
-    return _answer(request, code, "withdraw", actions.withdraw_assessment, message)
+    return _answer(request, code, "withdraw", assessments.withdraw_assessment, message)
 
 
 @require_POST
 def rejoin_round(request: MemberRequest, code: str) -> HttpResponse:
     message = _("Deputy reinstated. Both changes are on record.")
-    return _answer(request, code, "rejoin", actions.rejoin_round, message)
+    return _answer(request, code, "rejoin", assessments.rejoin_round, message)
 
 
 @require_POST
 def replace_assessment(request: MemberRequest, code: str) -> HttpResponse:
     message = _("The replacement is on the list. If they have no account, tell them yourself.")
-    return _answer(request, code, "replace", actions.replace_assessment, message)
+    return _answer(request, code, "replace", assessments.replace_assessment, message)
 
 
 @require_POST
@@ -131,7 +152,7 @@ def remove_assessment(request: MemberRequest, code: str) -> HttpResponse:
     form = _form("remove", about, request.POST)
     return answer(
         request,
-        partial(actions.remove_assessment, assessment=about),
+        partial(assessments.remove_assessment, assessment=about),
         form,
         template="plan/assessment.html",
         facts=lambda: _facts(request, about, remove=form),
@@ -143,9 +164,57 @@ def remove_assessment(request: MemberRequest, code: str) -> HttpResponse:
 @require_POST
 def name_reviewer(request: MemberRequest, code: str) -> HttpResponse:
     message = _("Pending reviews have been handed over to the person you chose.")
-    return _answer(request, code, "reviewer", actions.name_reviewer, message)
+    return _answer(request, code, "reviewer", assessments.name_reviewer, message)
 
 
 @require_POST
 def set_delivery(request: MemberRequest, code: str) -> HttpResponse:
-    return _answer(request, code, "delivery", actions.set_delivery, _("Form of report saved."))
+    return _answer(request, code, "delivery", assessments.set_delivery, _("Form of report saved."))
+
+
+# -- The list of a draft whose subjects are not deputies.
+
+
+@require_http_methods(["GET", "POST"])
+def choose_subjects(request: MemberRequest, code: str) -> HttpResponse:
+    """Answers at the address of `choose_deputies`."""
+    page = page_for(request, code, CHOOSE_SUBJECTS)
+    listed = as_lines(TypedName(about.name, about.post) for about in page.plan.assessments.all())
+    return answer(
+        request,
+        partial(choosing.choose_subjects, plan=page.plan),
+        SubjectsForm(posted(request), subjects=page.plan.subjects, initial={"names": listed}),
+        template="plan/choose_subjects.html",
+        facts={"page": page},
+        then=redirect("publish_plan", code),
+    )
+
+
+# -- Tying a plan's bare names to the roster, and taking that back.
+
+
+@require_http_methods(["GET", "POST"])
+def tie_names(request: MemberRequest, code: str) -> HttpResponse:
+    plan = page_for(request, code, TIE_NAMES).plan
+    names, matching = list(bare_names(plan)), Matching(plan)
+    untied = [assessment for assessment in names if assessment.mandate_id is None]
+    tied = [assessment for assessment in names if assessment.mandate_id]
+    has_deputies = bool(matching.mandates or (matching.waiting and matching.placed))
+    return answer(
+        request,
+        partial(tie_names_actions.tie_names, plan=plan),
+        TiesForm(posted(request), names=untied, matching=matching),
+        template="plan/tie_names.html",
+        facts={"plan": plan, "tied": tied, "has_deputies": has_deputies, "day": heard_on(plan)},
+        message=_("Linked. The meeting counts as these deputies' report for the term."),
+        then=redirect("tie_names", code),
+        edits=False,
+    )
+
+
+@require_POST
+def untie_name(request: MemberRequest, code: str) -> HttpResponse:
+    assessment = get_object_or_404(assessments_opened_by(request.membership), code=code)
+    assessment = tie_names_actions.untie_name(assessment=assessment, by=request.membership)
+    messages.success(request, _("%(name)s is no longer linked to the roster.") % {"name": assessment})
+    return redirect("tie_names", assessment.plan.code)

@@ -1,44 +1,78 @@
-"""Drawing a plan up, publishing, amending, copying and cancelling it."""
+"""The pages on which a plan is created, edited, approved and published."""
 
 from functools import partial
+from typing import Any
 
 from django.contrib import messages
-from django.http import HttpResponse
+from django.http import Http404, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
+from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.errors import Refusal
 from documents.forms.answering import posted
 from documents.forms.merging import proposed
 from documents.forms.stale_pages import is_merged
 from evaluation.base.core.transitions import allowed
-from evaluation.base.core.views import answer
+from evaluation.base.core.views import answer, only_who_may
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.plan import actions
-from evaluation.cycle.plan.actions.publish_plan import check_complete, check_rules
-from evaluation.cycle.plan.forms.deputies import ChoosingForm, PublishForm
+from evaluation.cycle.plan.actions import choosing as choosing_actions
+from evaluation.cycle.plan.actions import creating, editing, ending, publishing
+from evaluation.cycle.plan.actions.creating import take_over_plan as take_over
+from evaluation.cycle.plan.actions.publishing import check_complete, check_rules
+from evaluation.cycle.plan.forms.deputies import ApprovalForm, ChoosingForm, PublishForm
 from evaluation.cycle.plan.forms.drawing_up import AmendForm, CreateForm, DetailsForm, ReasonForm, YearForm
 from evaluation.cycle.plan.forms.rules import RulesForm
+from evaluation.cycle.plan.from_above import is_left_to_towns, plans_from_above
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.papers.scheme import approving_body
 from evaluation.cycle.plan.parameters import EDITED, FROZEN
 from evaluation.cycle.plan.parties import holder_is_open
 from evaluation.cycle.plan.presenters.choosing import Choosing
 from evaluation.cycle.plan.presenters.plan import PlanPage
 from evaluation.cycle.plan.queries import draft_fingerprint, reviewers, rules_of, schedule_of
+from evaluation.cycle.plan.recognition.approval import passed_by
 from evaluation.cycle.plan.schemes.rescheduling import reschedule
 from evaluation.cycle.plan.schemes.shipped import usual_preset
 from evaluation.cycle.plan.states import IN_FORCE, PlanState, Stage
 from evaluation.cycle.plan.subjects import applying
-from evaluation.cycle.plan.transitions import AMEND, CANCEL, CHOOSE, COPY, CREATE, EDIT, PUBLISH
+from evaluation.cycle.plan.transitions import AMEND, CANCEL, CHOOSE, COPY, CREATE, EDIT, PUBLISH, RECORD_APPROVAL
 from evaluation.cycle.plan.validation import possible_stages, stages_of
-from evaluation.cycle.plan.views.approving import approval_form
 from evaluation.cycle.plan.views.common import page_for
+from evaluation.cycle.plan.views.deputies import choose_subjects
 from evaluation.cycle.plan.views.grading_page import KEYS, GradingPage
-from evaluation.cycle.plan.views.schedule_page import ScheduleTable
-from evaluation.cycle.plan.views.subjects import choose_subjects
+from evaluation.cycle.plan.views.stages import ScheduleTable
+
+# -- Records a draft's approval. The form is on the publishing page.
+
+
+def approval_form(page: PlanPage, data: Any = None) -> ApprovalForm:
+    """Uses prefixed field IDs because the page may contain another form."""
+    seen = {"seen": draft_fingerprint(page.plan), "body": approving_body(page.plan)}
+    known = page.lapsed_approval or (passed_by(page.own_scheme.text) if page.own_scheme else None)
+    met = {"body": known.body, "number": known.number, "decided_on": known.decided_on} if known else {}
+    return ApprovalForm(data, initial=seen | met, auto_id="approval_%s")
+
+
+@require_POST
+def record_approval(request: MemberRequest, code: str) -> HttpResponse:
+    """Which meeting approved the draft, and when."""
+    page = page_for(request, code, RECORD_APPROVAL)
+    return answer(
+        request,
+        partial(publishing.record_approval, plan=page.plan),
+        form := approval_form(page, request.POST),
+        template="plan/publish_plan.html",
+        facts={"page": page, "approval": form},
+        message=_("Approval recorded."),
+        then=redirect(reverse("publish_plan", args=[code], query={"down": 1} if is_left_to_towns(page.plan) else None)),
+    )
+
+
+# -- Drawing a plan up, publishing, amending, copying and cancelling it.
+
 
 RULES = tuple(key for key in EDITED if key not in KEYS)
 AMENDED = tuple(key for key in EDITED if key not in FROZEN)
@@ -53,7 +87,7 @@ def create_plan(request: MemberRequest) -> HttpResponse:
     years = Plan.objects.years().filter(congress=congress)
     return answer(
         request,
-        partial(actions.create_plan, congress=congress),
+        partial(creating.create_plan, congress=congress),
         CreateForm(posted(request), initial=usual, alike=years),
         template="plan/create_plan.html",
         facts={"model": years.filter(state__in=IN_FORCE).order_by("year", "pk").last()},
@@ -73,7 +107,7 @@ def edit_grading(request: MemberRequest, code: str) -> HttpResponse:
         return render(request, "plan/grading_live.html" if request.htmx else "plan/edit_grading.html", facts)
     return answer(
         request,
-        lambda by, **_typed: actions.edit_plan(plan=page.plan, by=by, step=page.step, **grading.form.changes()),
+        lambda by, **_typed: editing.edit_plan(plan=page.plan, by=by, step=page.step, **grading.form.changes()),
         grading.form,
         template="plan/edit_grading.html",
         facts=facts,
@@ -97,7 +131,7 @@ def edit_plan(request: MemberRequest, code: str) -> HttpResponse:
         return render(request, "plan/rules_live.html", {"form": form})
     return answer(
         request,
-        lambda by, **_typed: actions.edit_plan(plan=plan, by=by, step=page.step, **form.changes()),
+        lambda by, **_typed: editing.edit_plan(plan=plan, by=by, step=page.step, **form.changes()),
         form,
         template="plan/edit_plan.html",
         facts={"page": page},
@@ -126,7 +160,7 @@ def edit_schedule(request: MemberRequest, code: str) -> HttpResponse:
         return render(request, "plan/dates_live.html", {"dates": dates})
     return answer(
         request,
-        lambda by, **_typed: actions.edit_plan(plan=plan, by=by, step=page.step, **form.changes()),
+        lambda by, **_typed: editing.edit_plan(plan=plan, by=by, step=page.step, **form.changes()),
         form,
         template="plan/edit_schedule.html",
         facts={"page": page, "dates": dates},
@@ -148,7 +182,9 @@ def choose_deputies(request: MemberRequest, code: str) -> HttpResponse:
         choosing.chosen = {mandate.pk for mandate in mandates}
     return answer(
         request,
-        lambda by, seen, **_ticks: actions.choose_deputies(plan=page.plan, mandates=mandates, seen=seen, by=by),
+        lambda by, seen, **_ticks: choosing_actions.choose_deputies(
+            plan=page.plan, mandates=mandates, seen=seen, by=by
+        ),
         form,
         template="plan/choose_deputies.html",
         facts={"page": page, "choosing": choosing},
@@ -192,7 +228,7 @@ def publish_plan(request: MemberRequest, code: str) -> HttpResponse:
         form.ask_about(page.plan)
     return answer(
         request,
-        partial(actions.publish_plan, plan=page.plan),
+        partial(publishing.publish_plan, plan=page.plan),
         form,
         template="plan/publish_plan.html",
         facts={"page": page},
@@ -231,7 +267,7 @@ def amend_plan(request: MemberRequest, code: str) -> HttpResponse:
         return render(request, live, {"form": form, "dates": dates})
     return answer(
         request,
-        lambda by, **_typed: actions.amend_plan(plan=plan, by=by, **form.changes()),
+        lambda by, **_typed: editing.amend_plan(plan=plan, by=by, **form.changes()),
         form,
         template="plan/amend_plan.html",
         facts={"page": page, "dates": dates},
@@ -245,7 +281,7 @@ def cancel_plan(request: MemberRequest, code: str) -> HttpResponse:
     page = page_for(request, code, CANCEL)
     return answer(
         request,
-        partial(actions.cancel_plan, plan=page.plan),
+        partial(ending.cancel_plan, plan=page.plan),
         ReasonForm(posted(request)),
         template="plan/cancel_plan.html",
         facts={"page": page},
@@ -262,7 +298,7 @@ def copy_plan(request: MemberRequest, code: str) -> HttpResponse:
     alike = plans.years() if page.plan.is_year else plans.filter(process=page.plan.process, scheme=page.plan.scheme)
     return answer(
         request,
-        partial(actions.copy_plan, plan=page.plan),
+        partial(creating.copy_plan, plan=page.plan),
         YearForm(posted(request), initial={"year": max(page.plan.year + 1, timezone.localdate().year)}, alike=alike),
         template="plan/copy_plan.html",
         facts={"page": page},
@@ -282,3 +318,18 @@ def _copied(request: MemberRequest, plan: Plan, copy: Plan) -> HttpResponse:
         return redirect(reverse("send_down", query={"year": copy.year}))
     messages.success(request, _("The new plan has last year's rules and updated dates. Now choose the deputies."))
     return redirect(step, copy.code)
+
+
+# -- The one button that starts a plan from that of the congress above.
+
+
+@require_POST
+@only_who_may(CREATE)
+def take_over_plan(request: MemberRequest, code: str) -> HttpResponse:
+    by = request.membership
+    plan = next((offered for offered in plans_from_above(by.congress) if offered.code == code), None)
+    if plan is None:
+        raise Http404
+    draft = take_over(plan=plan, by=by)
+    messages.success(request, _("Rules and dates taken over. Now choose the deputies."))
+    return redirect("choose_deputies", draft.code)

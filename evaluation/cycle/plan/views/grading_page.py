@@ -1,22 +1,38 @@
-"""How a grade comes about, as the page shows it: known rules as cards, the rule in parts, its sentence, a simulator."""
+"""The pages on which a plan's ballot and grades are chosen and amended."""
 
 from collections.abc import Iterator
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
+from django.http import HttpResponse
+from django.shortcuts import redirect, render
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
 
+from documents.forms.answering import posted
+from documents.forms.fields import ReasonField
+from evaluation.base.core.views import answer
 from evaluation.base.core.wording import labelled
+from evaluation.base.roster.models import Membership
+from evaluation.base.roster.requests import MemberRequest
+from evaluation.cycle.plan.actions.editing import amend_plan, edit_plan
 from evaluation.cycle.plan.ballots.known_rules import CARDS
-from evaluation.cycle.plan.ballots.simulation_bar import VotesBar
+from evaluation.cycle.plan.ballots.simulation import VotesBar
 from evaluation.cycle.plan.ballots.words import how_to_mark
+from evaluation.cycle.plan.errors import VoteFixesRules
+from evaluation.cycle.plan.forms.ballot import BallotForm
 from evaluation.cycle.plan.forms.parameter_fields import listed
 from evaluation.cycle.plan.forms.rules import Line, RulesForm
 from evaluation.cycle.plan.forms.simulation import SimulationForm
 from evaluation.cycle.plan.kinds import BASES, Section
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.parameters import EDITED, PARAMETERS, Rules
+from evaluation.cycle.plan.presenters.plan import PlanPage
+from evaluation.cycle.plan.queries import has_printed_ballots
+from evaluation.cycle.plan.transitions import AMEND, EDIT
 from evaluation.cycle.plan.validation import rule_errors
+from evaluation.cycle.plan.views.common import page_for
 from evaluation.cycle.plan.wording import (
     change_words,
     how_decided,
@@ -32,6 +48,32 @@ if TYPE_CHECKING:
     from django.forms import Field
 
     from evaluation.cycle.plan.ballots.simulation import Trial
+
+
+# -- The page on which a draft chooses its ballot.
+
+
+@require_http_methods(["GET", "POST"])
+def edit_ballot(request: MemberRequest, code: str) -> HttpResponse:
+    page = page_for(request, code, EDIT)
+    return answer(
+        request,
+        partial(edit_plan, plan=page.plan),
+        BallotForm(
+            posted(request),
+            parameters=page.plan.parameters,
+            lock_version=page.plan.lock_version,
+            subjects=page.plan.subjects,
+        ),
+        template="plan/edit_ballot.html",
+        facts={"page": page},
+        message=_("Ballot saved."),
+        then=redirect("edit_grading", code),
+    )
+
+
+# -- How a grade comes about, as the page shows it: known rules as cards, the rule in parts, its sentence, a simulator.
+
 
 MARKS = ["blank_is", "void_scope"]
 KEYS = tuple(key for key in EDITED if PARAMETERS[key].section == Section.GRADES)
@@ -164,3 +206,64 @@ class GradingPage:
     def _quorum(self) -> str:
         votes = self.simulation.form.votes
         return quorum_words(self.form.value("quorum"), votes.due if votes else 0)
+
+
+# -- The drafting pages for the ballot and the grades, as amendments of a published plan.
+
+
+def _page(request: MemberRequest, code: str) -> PlanPage:
+    page = page_for(request, code, AMEND)
+    if request.method == "GET" and has_printed_ballots(page.plan):
+        raise VoteFixesRules
+    return page
+
+
+def _amended() -> str:
+    return _("Amendment recorded. If you have printed blank ballots or tally sheets, print them again.")
+
+
+@require_http_methods(["GET", "POST"])
+def amend_grading(request: MemberRequest, code: str) -> HttpResponse:
+    page, tries = _page(request, code), "try" in request.POST
+    grading = GradingPage(page.plan, posted(request), tries=tries, reason=ReasonField())
+    context = {"page": page, "grading": grading, "tries": tries}
+    if tries:
+        return render(request, "plan/grading_live.html" if request.htmx else "plan/edit_grading.html", context)
+
+    def amend(by: Membership, reason: str, **_typed: Any) -> None:
+        amend_plan(plan=page.plan, reason=reason, by=by, **grading.form.changes())
+
+    return answer(
+        request,
+        amend,
+        grading.form,
+        template="plan/edit_grading.html",
+        facts=context,
+        message=_amended(),
+        then=redirect("plan", code),
+    )
+
+
+@require_http_methods(["GET", "POST"])
+def amend_ballot(request: MemberRequest, code: str) -> HttpResponse:
+    page = _page(request, code)
+    plan = page.plan
+    form = BallotForm(
+        posted(request), parameters=plan.parameters, lock_version=plan.lock_version, subjects=plan.subjects
+    )
+    form.fields["reason"] = ReasonField()
+
+    def amend(by: Membership, parameters: dict[str, Any], lock_version: int) -> None:
+        of_ballot = {key: entry for key, entry in parameters.items() if key != "evaluators"}  # who votes is frozen
+        reason = request.POST["reason"]
+        amend_plan(plan=plan, lock_version=lock_version, parameters=of_ballot, reason=reason, by=by)
+
+    return answer(
+        request,
+        amend,
+        form,
+        template="plan/edit_ballot.html",
+        facts={"page": page},
+        message=_amended(),
+        then=redirect("plan", code),
+    )

@@ -1,4 +1,4 @@
-"""Actions on one item, from its measure to its sign-off."""
+"""Actions on one rectification item, from its measure to its end."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -15,27 +15,16 @@ from evaluation.base.core.errors import ChangedMeanwhile
 from evaluation.base.core.forms.photos import SmallPhoto
 from evaluation.base.core.recording import entry_of
 from evaluation.base.core.transitions import Facts, Logged, action
-from evaluation.base.roster.models import Mandate, Membership
+from evaluation.base.roster.models import Mandate, Membership, PriorReport
 from evaluation.base.roster.states import SUBJECT_ROLES
-from evaluation.cycle.plan.actions.closing import reopen
-from evaluation.cycle.plan.actions.common import lock_assessments
+from evaluation.cycle.plan.actions.common import lock_assessments, reopen
 from evaluation.cycle.rectification.days import check_after, check_day
-from evaluation.cycle.rectification.errors import (
-    BadEvidence,
-    DayPassed,
-    StillInOffice,
-    VoterUnanswered,
-    WordsNeeded,
-)
+from evaluation.cycle.rectification.errors import BadEvidence, DayPassed, StillInOffice, VoterUnanswered, WordsNeeded
 from evaluation.cycle.rectification.evidence import is_acceptable, without_position
 from evaluation.cycle.rectification.models import Evidence, Item, ListClosing
 from evaluation.cycle.rectification.problems.discretion import without_voters
 from evaluation.cycle.rectification.problems.following import cause_to_end
-from evaluation.cycle.rectification.queries import (
-    closing_of,
-    has_left_office,
-    is_sealed,
-)
+from evaluation.cycle.rectification.queries import closing_of, has_left_office, is_sealed
 from evaluation.cycle.rectification.states import DisputeState, ItemState
 from evaluation.cycle.rectification.transitions import (
     CONFIRM,
@@ -47,13 +36,17 @@ from evaluation.cycle.rectification.transitions import (
     REPORT,
     RESUME,
     RETURN,
+    SETTLE_EARLIER,
     SIGN_OFF,
     SUGGEST,
     speaks_for_office,
 )
-from evaluation.work.suggestion.actions import submit as submit_suggestion
-from evaluation.work.suggestion.actions import write as write_suggestion
+from evaluation.work.suggestion.actions.raisers import submit as submit_suggestion
+from evaluation.work.suggestion.actions.raisers import write as write_suggestion
 from evaluation.work.suggestion.models import Suggestion
+
+# -- Actions on one item, from its measure to its sign-off.
+
 
 if TYPE_CHECKING:
     from django.core.files.base import File
@@ -237,3 +230,17 @@ def _reopened(item: Item, reason: str, by: Membership) -> Logged[Item]:
         reopen(ListClosing, item.assessment, reason, by)
         log_event(by, "rectification.reopen_list", item.assessment)
     return Logged(item, words)
+
+
+# -- Problems that came with the office's list of earlier reports.
+
+
+@action(SETTLE_EARLIER)
+def settle_earlier_problem(
+    *, report: PriorReport, by: Membership, is_settled: bool = True, is_dropped: bool = False
+) -> Logged[None]:
+    """Record that an imported problem is done or dropped, or that it is open after all."""
+    report.is_settled, report.is_dropped = is_settled, is_settled and is_dropped
+    report.save(update_fields=["is_settled", "is_dropped"])
+    state = ItemState.ENDED if report.is_dropped else ItemState.CLOSED if is_settled else ItemState.OPEN
+    return Logged(None, {"year": report.year, "state": state.value}, report.mandate)

@@ -17,10 +17,10 @@ from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import SUBJECT_ROLES
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import counted_opinions
-from evaluation.cycle.plan.actions.closing import close, reopen
+from evaluation.cycle.plan.actions.common import close, reopen
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.queries import rules_of
-from evaluation.cycle.rectification.actions.carrying_back import taken_back_from
+from evaluation.cycle.rectification.actions.mistakes import taken_back_from
 from evaluation.cycle.rectification.days import check_day
 from evaluation.cycle.rectification.errors import (
     ListClosed,

@@ -1,6 +1,6 @@
-"""An item that was listed by mistake is deleted; wrong words and days are corrected in place."""
+"""Take back what was entered by mistake about rectification."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from itertools import pairwise
@@ -11,12 +11,16 @@ from django.utils.translation import gettext
 
 from evaluation.base.cases.models import Step
 from evaluation.base.core.errors import ChangedMeanwhile, DayTooEarly
-from evaluation.base.core.models import Recording
+from evaluation.base.core.models import AuditEvent, Recording
 from evaluation.base.core.recording import check_event_day, recording, recordings_of, withdraw_recordings
+from evaluation.base.core.todos import refresh
 from evaluation.base.core.transitions import Facts, Logged, action
+from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.core.undoing.taking_back import delete_files, delete_notices, moved_to
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
+from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.rectification import transitions
 from evaluation.cycle.rectification.days import check_day
 from evaluation.cycle.rectification.errors import ListedTwice, WordsNeeded
 from evaluation.cycle.rectification.models import Item
@@ -34,6 +38,9 @@ from evaluation.cycle.rectification.transitions import (
     SIGN_OFF,
     still_open,
 )
+
+# -- An item that was listed by mistake is deleted; wrong words and days are corrected in place.
+
 
 IN_ORDER = {HAND_IN.name, FINISH.name, RETURN.name, SIGN_OFF.name, REOPEN.name}  # each answers the one before it
 TYPED = {PLAN.name, REPORT.name, *IN_ORDER}
@@ -163,3 +170,36 @@ def _check_order(item: Item, before: Mapping[str, str]) -> None:
         if day < first and (str(first), str(day)) != (first_was, was):
             event = gettext("That is the day of the step before it.")
             raise DayTooEarly(day=date_format(day), first=date_format(first), event=event)
+
+
+# -- An item that was carried over goes back to the year that it came from.
+
+
+@action(transitions.TAKE_BACK_CARRY_OVER)
+def take_back_carry_over(*, item: Item, reason: str, by: Membership) -> Logged[Item]:
+    """`item`: the one in the later year. It goes, and what was entered on it moves to the earlier one.
+
+    Raises ReasonMissing.
+    """
+    why, about, earlier = given_reason(reason), item.assessment, Item.objects.get(went_to=item)
+    earlier.steps.filter(action=transitions.CARRY_OVER.name).delete()
+    if item.steps.filter(action=transitions.PLAN.name).exists():
+        earlier.measure, earlier.responsible, earlier.due_on = item.measure, item.responsible, item.due_on
+    Step.objects.filter(case=item).update(case=earlier)
+    item.evidence.update(item=earlier)
+    item.disputes.update(item=earlier)
+    earlier.state, earlier.lock_version = transitions.state_by_steps(earlier), earlier.lock_version + 1
+    earlier.save()
+    discard(item)
+    refresh(Assessment, [earlier.assessment_id])
+    return Logged(earlier, {"item": earlier.pk, "reason": why}, about)
+
+
+def taken_back_from(assessments: Sequence[Assessment]) -> set[int]:
+    """The items that are not carried over to these again when their year's process starts anew."""
+    events = AuditEvent.objects.filter(
+        action=transitions.TAKE_BACK_CARRY_OVER.name,
+        target_type="plan.assessment",
+        target_id__in=[about.pk for about in assessments],
+    )
+    return {event.facts["item"] for event in events}

@@ -15,7 +15,18 @@ from evaluation.base.core.transitions import Transition, may_record
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import SUBJECT_ROLES
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.items import (
+    end_item,
+    finish_item,
+    hand_in_item,
+    plan_item,
+    reopen_item,
+    report_progress,
+    resume_item,
+    return_item,
+    sign_off_item,
+    suggest_item,
+)
 from evaluation.cycle.rectification.forms.steps import DroppingForm, MeasureForm, ProgressForm, SuggestForm, WordsForm
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.signers import OFFICE
@@ -127,29 +138,27 @@ class ItemForm(EntryForm):
         typed = {name: part.cleaned_data for name, part in self.parts.items() if part.is_bound}
         steps = Steps(by)
         if "measure" in typed:
-            actions.plan_item(item=item, by=steps.next(), **typed["measure"])
+            plan_item(item=item, by=steps.next(), **typed["measure"])
         if "suggest" in typed:
-            actions.suggest_item(item=item, by=steps.next(), **typed["suggest"])
+            suggest_item(item=item, by=steps.next(), **typed["suggest"])
         if pressed is FINISH:
-            actions.finish_item(item=item, by=steps.next(), **typed.get("progress", {}))
+            finish_item(item=item, by=steps.next(), **typed.get("progress", {}))
         elif "progress" in typed:
             hands_in = pressed is HAND_IN and "words" not in typed
-            (actions.hand_in_item if hands_in else actions.report_progress)(
-                item=item, by=steps.next(), **typed["progress"]
-            )
+            (hand_in_item if hands_in else report_progress)(item=item, by=steps.next(), **typed["progress"])
         if pressed and "words" in typed and pressed.name in WITH_WORDS:
             do, argument = WITH_WORDS[pressed.name]
             do(item=item, by=steps.next(), **{argument: typed["words"]["words"]})
         if pressed is END:
-            actions.end_item(item=item, by=in_person(by), **typed.get("dropping", {}))
+            end_item(item=item, by=in_person(by), **typed.get("dropping", {}))
 
 
 WITH_WORDS: dict[str, tuple[Callable[..., object], str]] = {
-    HAND_IN.name: (actions.hand_in_item, "text"),
-    RETURN.name: (actions.return_item, "remarks"),
-    SIGN_OFF.name: (actions.sign_off_item, "remarks"),
-    REOPEN.name: (actions.reopen_item, "reason"),
-    RESUME.name: (actions.resume_item, "reason"),
+    HAND_IN.name: (hand_in_item, "text"),
+    RETURN.name: (return_item, "remarks"),
+    SIGN_OFF.name: (sign_off_item, "remarks"),
+    REOPEN.name: (reopen_item, "reason"),
+    RESUME.name: (resume_item, "reason"),
 }
 
 

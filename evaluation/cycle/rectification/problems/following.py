@@ -29,7 +29,7 @@ from evaluation.cycle.result.raised.gathering import Origin as Source
 from evaluation.cycle.result.raised.gathering import RaisedState, everything_raised, passed_on
 from evaluation.cycle.result.raised.transitions import REWORD_RAISED
 from evaluation.cycle.result.transitions import SORT_REMARKS
-from evaluation.work.suggestion.actions.searching import update_search_index
+from evaluation.work.suggestion.actions.common import update_search_index
 from evaluation.work.suggestion.states import State
 
 NOT_WORDED = "（问题表述待重新确定）"

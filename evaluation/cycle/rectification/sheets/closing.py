@@ -12,7 +12,7 @@ from evaluation.base.core.recording import recording
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.sheets.forms import Sheet
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.lists import close_list
 from evaluation.cycle.rectification.problems.account import accounts_of
 from evaluation.cycle.rectification.signers import OFFICE
 from evaluation.cycle.rectification.todos import CLOSE
@@ -52,4 +52,4 @@ class ClosingSheet(Sheet):
     def _close(self, about: Assessment, by: Membership) -> Assessment:
         last = Step.objects.filter(case__item__assessment=about, action=SIGN_OFF.name).aggregate(at=Max("at"))["at"]
         day = max(self.cleaned_data["day"], timezone.localdate(last)) if last else self.cleaned_data["day"]
-        return actions.close_list(assessment=about, by=recording(by, on=day, owner=OFFICE))
+        return close_list(assessment=about, by=recording(by, on=day, owner=OFFICE))

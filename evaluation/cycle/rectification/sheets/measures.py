@@ -37,8 +37,9 @@ from evaluation.cycle.plan.sheets.cells import DayCell, DeadlineCell, SubjectCel
 from evaluation.cycle.plan.sheets.forms import SheetRow
 from evaluation.cycle.plan.states import Participation, PlanState, Source, Stage
 from evaluation.cycle.plan.todos import period_of
-from evaluation.cycle.rectification import actions
-from evaluation.cycle.rectification.actions.deciding import LONGEST_PROBLEM
+from evaluation.cycle.rectification.actions.deciding import LONGEST_PROBLEM, approve_item, decide_problem, unlist_item
+from evaluation.cycle.rectification.actions.items import plan_item
+from evaluation.cycle.rectification.actions.lists import add_item, reopen_list
 from evaluation.cycle.rectification.days import early_deadline, late_deadline
 from evaluation.cycle.rectification.errors import MaskInWording
 from evaluation.cycle.rectification.forms.steps import source_field
@@ -252,10 +253,10 @@ class _Row(SheetRow):
         if self.stored and typed["lock_version"] != self.stored.lock_version:
             raise ChangedMeanwhile
         if self.stored and self.is_taken_off:
-            actions.unlist_item(item=self.stored, by=by)
+            unlist_item(item=self.stored, by=by)
             return
         if self.item and self.is_declined:
-            actions.decide_problem(
+            decide_problem(
                 assessment=self.item.about,
                 raised=self.item.raised if isinstance(self.item.raised, Item) else self.item.raised.origin,
                 problem=typed.get("problem") or self.item.raised.problem,
@@ -268,7 +269,7 @@ class _Row(SheetRow):
             return
         item = self._approve(self.stored, by) if self.stored else self._add(by)
         if self.sets_measure and (item == self.stored or not item.measure):
-            actions.plan_item(
+            plan_item(
                 item=item,
                 measure=typed["measure"],
                 responsible=typed.get("responsible") or item.responsible or item.assessment.subject.name,
@@ -285,9 +286,9 @@ class _Row(SheetRow):
         if self.rewords_proposal and (same := listed.first()):
             item.measure, item.due_on = typed["measure"], typed["due_on"] or item.due_on
             item.responsible = item.responsible or item.assessment.subject.name
-            actions.decide_problem(assessment=item.assessment, raised=item, problem=same.problem, part_of=same, by=by)
+            decide_problem(assessment=item.assessment, raised=item, problem=same.problem, part_of=same, by=by)
             return Item.objects.get(pk=same.pk)
-        return actions.approve_item(
+        return approve_item(
             item=item, problem=typed.get("problem", ""), due_on=typed["due_on"], lock_version=item.lock_version, by=by
         )
 
@@ -295,9 +296,9 @@ class _Row(SheetRow):
         """The same words twice are one item, which has one measure."""
         typed, raised = self.cleaned_data, self.item.raised if self.item else None
         if self.item and self.item.reopens and closing_of(self.item.about):
-            actions.reopen_list(assessment=self.item.about, reason="清单办结后又有问题提出", by=by)
+            reopen_list(assessment=self.item.about, reason="清单办结后又有问题提出", by=by)
         listed_on = self.sheet.listed_on.get(self.item.about) if self.item else None
-        item = actions.add_item(
+        item = add_item(
             assessment=self.item.about if self.item else typed["about"],
             problem=typed["problem"],
             raised=raised.origin if isinstance(raised, Candidate) else None,

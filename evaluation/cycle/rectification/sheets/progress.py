@@ -24,8 +24,14 @@ from evaluation.cycle.plan.recording import recorder
 from evaluation.cycle.plan.relations import of
 from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, KnownCell, TextCell
 from evaluation.cycle.plan.sheets.forms import SheetRow
-from evaluation.cycle.rectification import actions
-from evaluation.cycle.rectification.actions.disputes import LONGEST_NOTE
+from evaluation.cycle.rectification.actions.disputes import LONGEST_NOTE, accept_dispute, uphold_item
+from evaluation.cycle.rectification.actions.items import (
+    finish_item,
+    hand_in_item,
+    report_progress,
+    return_item,
+    sign_off_item,
+)
 from evaluation.cycle.rectification.models import Dispute
 from evaluation.cycle.rectification.papers.items import DEEDS
 from evaluation.cycle.rectification.queries import FOLLOWED, items, of_earlier_years, with_disputes
@@ -159,28 +165,28 @@ class _Row(SheetRow):
     def save(self, by: Membership) -> None:
         typed, item = self.cleaned_data, self.item
         if "done" in typed:
-            report_or_finish = actions.finish_item if typed["done"] else actions.report_progress
+            report_or_finish = finish_item if typed["done"] else report_progress
             report_or_finish(item=item, text=typed["text"], by=self.recorder(by))
             return
         verdict, text, is_at_work = typed["verdict"], typed.get("text", ""), item.state in _AT_WORK
         rules, is_submitted = self._rules, item.state == ItemState.HANDED_IN
         if is_at_work and text:
-            report = actions.report_progress if verdict in {"", _Verdict.GOES_ON} else actions.hand_in_item
+            report = report_progress if verdict in {"", _Verdict.GOES_ON} else hand_in_item
             report(item=item, text=text, by=self.recorder(by))
         if is_submitted and verdict == _Verdict.GOES_ON and text:
-            actions.return_item(item=item, remarks=text, by=self._as_office(by))
+            return_item(item=item, remarks=text, by=self._as_office(by))
         for dispute in item.answers if rules else ():
             self._rule_on(dispute, by)
         if verdict == _Verdict.SIGNED_OFF and (is_at_work or is_submitted):
-            actions.sign_off_item(item=item, remarks=text if is_submitted else "", by=self._as_office(by))
+            sign_off_item(item=item, remarks=text if is_submitted else "", by=self._as_office(by))
 
     def _rule_on(self, dispute: Dispute, by: Membership) -> None:
         typed = self.cleaned_data
         ruling = {"dispute": dispute, "reason": typed["finding"], "passed_on": typed["passed_on"], "by": by}
         if typed["verdict"] == _Verdict.SIGNED_OFF:
-            actions.uphold_item(**ruling, signing_off=self.item.state in {*_AT_WORK, ItemState.HANDED_IN})
+            uphold_item(**ruling, signing_off=self.item.state in {*_AT_WORK, ItemState.HANDED_IN})
         else:
-            actions.accept_dispute(**ruling, send_back=typed["verdict"] == _Verdict.GOES_ON)
+            accept_dispute(**ruling, send_back=typed["verdict"] == _Verdict.GOES_ON)
 
     def _as_office(self, by: Membership) -> Membership:
         day = self.sheet.cleaned_data.get("signed_off_on") or self.cleaned_data["day"]

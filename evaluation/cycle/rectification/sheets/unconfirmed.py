@@ -15,7 +15,7 @@ from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.plan.sheets.cells import KnownCell
 from evaluation.cycle.plan.sheets.forms import Sheet, SheetRow
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.items import confirm_item
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.queries import UNCONFIRMED
 from evaluation.cycle.rectification.transitions import CONFIRM
@@ -57,7 +57,7 @@ class _Row(SheetRow):
         return self.add_prefix("seen") in self.data
 
     def save(self, by: Membership) -> None:
-        actions.confirm_item(item=self.item, is_done=self.cleaned_data["done"] or "all_done" in self.data, by=by)
+        confirm_item(item=self.item, is_done=self.cleaned_data["done"] or "all_done" in self.data, by=by)
 
 
 class UnconfirmedSheet(Sheet):

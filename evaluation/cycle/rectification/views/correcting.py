@@ -18,7 +18,7 @@ from evaluation.base.core.forms.doubts import question
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.plan.presenters.corrections import warn_of_what_stays
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions import mistakes
 from evaluation.cycle.rectification.actions.mistakes import StepEntry, correctable_steps, only_awaits_words
 from evaluation.cycle.rectification.days import early_deadline
 from evaluation.cycle.rectification.forms.steps import NOT_CHOSEN, READERS, source_field
@@ -94,7 +94,7 @@ def correct_item(request: MemberRequest, code: str) -> HttpResponse:
 
     return answer(
         request,
-        partial(actions.correct_item, item=item),
+        partial(mistakes.correct_item, item=item),
         CorrectionForm(posted(request), item),
         template="rectification/correct_item.html",
         facts={"item": item},
@@ -106,7 +106,7 @@ def correct_item(request: MemberRequest, code: str) -> HttpResponse:
 @require_POST
 def delete_item(request: MemberRequest, code: str) -> HttpResponse:
     item = get_object_or_404(visible_to(request.membership), code=code)
-    actions.delete_item(item=item, by=request.membership)
+    mistakes.delete_item(item=item, by=request.membership)
     messages.success(request, _("Item deleted: %(problem)s") % {"problem": item.title})
     warn_of_what_stays(request, item.assessment.plan)
     return redirect("list_of_items", item.assessment.code)

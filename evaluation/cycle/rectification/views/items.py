@@ -1,3 +1,5 @@
+"""The pages of rectification items."""
+
 from functools import partial
 from io import BytesIO
 
@@ -17,13 +19,13 @@ from evaluation.base.core.forms.fields import ReasonForm
 from evaluation.base.core.recording import recording
 from evaluation.base.core.tables import looked_for, render_list
 from evaluation.base.core.transitions import Transition
-from evaluation.base.core.views import actor, answer
+from evaluation.base.core.views import actor, answer, only_who_may
 from evaluation.base.roster.models import Membership, PriorReport
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import SUBJECT_ROLES, Role
 from evaluation.cycle.opinion.outstanding import outstanding
 from evaluation.cycle.plan.models import Assessment
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions import items, lists
 from evaluation.cycle.rectification.evidence import PICTURES, as_handed_out
 from evaluation.cycle.rectification.forms.item import ItemForm
 from evaluation.cycle.rectification.forms.steps import ClosingDayForm
@@ -54,6 +56,7 @@ from evaluation.cycle.rectification.transitions import (
     REPORT,
     RESUME,
     RETURN,
+    SETTLE_EARLIER,
     SIGN_OFF,
     SUGGEST,
 )
@@ -176,7 +179,7 @@ def close_lists(request: MemberRequest) -> HttpResponse:
     day = form.cleaned_data["closed_on"]
     acting = recording(by, on=day, owner=OFFICE) if day and day != timezone.localdate() else by
     with transaction.atomic():
-        closed = [actions.close_list(assessment=one, by=acting) for one in lists_to_close(by)]
+        closed = [lists.close_list(assessment=one, by=acting) for one in lists_to_close(by)]
     messages.success(request, _("Lists closed: %(count)s.") % {"count": len(closed)})
     for line in outstanding(closed):
         messages.warning(request, line)
@@ -191,7 +194,7 @@ def close_list(request: MemberRequest, code: str) -> HttpResponse:
         messages.warning(request, _("The list was not closed, as you had entered a problem."))
         return add_item(request, code)
     leave_open = request.POST.get("leave_open") == "yes"
-    actions.close_list(assessment=assessment, leave_open=leave_open, by=request.membership)
+    lists.close_list(assessment=assessment, leave_open=leave_open, by=request.membership)
     return redirect("list_of_items", code)  # no message: the page shows who closed it and when
 
 
@@ -201,7 +204,7 @@ def reopen_list(request: MemberRequest, code: str) -> HttpResponse:
     REOPEN_LIST.permit(request.membership, assessment)
     return answer(
         request,
-        partial(actions.reopen_list, assessment=assessment),
+        partial(lists.reopen_list, assessment=assessment),
         ReasonForm(request.POST),
         template="rectification/list_of.html",
         facts=partial(_list_context, request, assessment),
@@ -287,3 +290,22 @@ def end_item(request: MemberRequest, code: str) -> HttpResponse:
 @require_POST
 def resume_item(request: MemberRequest, code: str) -> HttpResponse:
     return _step(request, code, RESUME, _("Item reopened. Both actions are on record."))
+
+
+# -- The button beside a problem of the office's list of earlier reports.
+
+
+@require_POST
+@only_who_may(SETTLE_EARLIER)
+def settle_earlier_problem(request: MemberRequest, number: int) -> HttpResponse:
+    """Mark the problem as done, with `drop` as discontinued, or with `reopen` as open again."""
+    report = get_object_or_404(earlier_problems(request.membership), pk=number, is_rectified=False)
+    is_settled = "reopen" not in request.POST
+    items.settle_earlier_problem(
+        report=report, is_settled=is_settled, is_dropped="drop" in request.POST, by=request.membership
+    )
+    messages.success(
+        request,
+        _("Recorded. It can be reopened under “All”.") if is_settled else _("The problem is open again."),
+    )
+    return redirect(reverse("list_items", fragment="earlier"))

@@ -15,8 +15,8 @@ from evaluation.base.core.free_text.personal_details import without_details
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import SUBJECT_ROLES
 from evaluation.cycle.plan.models import Assessment
-from evaluation.cycle.rectification import actions
-from evaluation.cycle.rectification.actions.deciding import LONGEST_PROBLEM
+from evaluation.cycle.rectification.actions.deciding import LONGEST_PROBLEM, approve_item, decide_problem
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.days import late_deadline
 from evaluation.cycle.rectification.errors import MaskInWording, NotOnTheList
 from evaluation.cycle.rectification.forms.steps import WITH_VOTER, ProblemForm
@@ -117,8 +117,8 @@ class ProblemRow(forms.Form):
         typed = self.cleaned_data if self.is_bound else self.initial
         wording = wording or typed["wording"]
         if isinstance(self.about, Candidate):
-            return actions.add_item(assessment=assessment, problem=wording, raised=self.about.origin, by=by)
-        return actions.approve_item(
+            return add_item(assessment=assessment, problem=wording, raised=self.about.origin, by=by)
+        return approve_item(
             item=self.about, problem=wording, due_on=typed.get("due_on"), lock_version=typed["lock_version"], by=by
         )
 
@@ -126,7 +126,7 @@ class ProblemRow(forms.Form):
         typed = self.cleaned_data
         if typed["part_of"] and typed["part_of"] not in listed:
             raise NotOnTheList
-        actions.decide_problem(
+        decide_problem(
             assessment=assessment,
             raised=self.about.origin if isinstance(self.about, Candidate) else self.about,
             problem=typed["wording"],
@@ -195,9 +195,9 @@ class ListForm(ProblemForm):
             listed[row.key] = row.put_on_list(about, by, "" if number else first)
         for number, pick in enumerate(proposed):
             words = first if first and not number else pick.problem
-            actions.add_item(assessment=about, problem=words, raised=pick.origin, by=by)
+            add_item(assessment=about, problem=words, raised=pick.origin, by=by)
         for row in self.rows:
             if row.is_filled and not row.is_ticked:
                 row.decide(about, by, listed)
         if problem and not first:
-            actions.add_item(assessment=about, problem=problem, source=source or ItemSource.UNSTATED, by=by)
+            add_item(assessment=about, problem=problem, source=source or ItemSource.UNSTATED, by=by)

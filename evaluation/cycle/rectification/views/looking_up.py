@@ -15,16 +15,16 @@ from django.views.decorators.http import require_http_methods
 
 from documents.forms.answering import answer_form, posted
 from evaluation.base.core.texts import bare
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.requests import name_office
 from evaluation.cycle.opinion.actions import look_up as opinion_of
-from evaluation.cycle.opinion.actions.look_up import parts_of
+from evaluation.cycle.opinion.actions import parts_of
 from evaluation.cycle.opinion.errors import UnknownCode
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import TO_CARRY, deputy_in_office, last_look_up_day, later_copies
 from evaluation.cycle.plan.states import Participation, PlanState, Stage
 from evaluation.cycle.plan.steps import has_step
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions import alerts
 from evaluation.cycle.rectification.forms.steps import LookUpForm, PartsResolvedForm, ResolvedForm
 from evaluation.cycle.rectification.models import Dispute, Item
 from evaluation.cycle.rectification.papers.items import DEEDS
@@ -72,7 +72,7 @@ def confirm_resolved(request: HttpRequest) -> HttpResponse:
     @transaction.atomic
     def save(**typed: Any) -> None:
         for answer in typed.get("answers", [typed]):
-            actions.confirm_resolved(**answer, by=by)
+            alerts.confirm_resolved(**answer, by=by)
 
     progress = partial(_progress, request, opinion, code, form)
     return answer_form(

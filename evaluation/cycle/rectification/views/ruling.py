@@ -20,7 +20,7 @@ from evaluation.base.core.views import answer
 from evaluation.base.core.wording import join_sentences
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions import deciding, disputes, items
 from evaluation.cycle.rectification.actions.disputes import LONGEST_NOTE
 from evaluation.cycle.rectification.errors import DecidedAlready
 from evaluation.cycle.rectification.forms.steps import READERS
@@ -66,11 +66,11 @@ class RulingForm(forms.Form):
         for dispute in self.disputes:
             note = notes[f"note{dispute.pk}"]
             if upholds:
-                actions.uphold_item(dispute=dispute, reason=reason, passed_on=note, by=by, signing_off=signs)
+                disputes.uphold_item(dispute=dispute, reason=reason, passed_on=note, by=by, signing_off=signs)
             else:
-                actions.accept_dispute(dispute=dispute, reason=reason, passed_on=note, by=by, send_back=True)
+                disputes.accept_dispute(dispute=dispute, reason=reason, passed_on=note, by=by, send_back=True)
         if signs:
-            actions.sign_off_item(item=self.item, by=by)
+            items.sign_off_item(item=self.item, by=by)
 
 
 def _item(request: MemberRequest, code: str) -> Item:
@@ -109,7 +109,7 @@ def take_back_ruling(request: MemberRequest, code: str) -> HttpResponse:
     if last := ruled.last():
         with transaction.atomic():
             for dispute in ruled.filter(state=last.state, ruled_on=last.ruled_on, reason=last.reason):
-                actions.take_back_ruling(dispute=dispute, by=request.membership)
+                disputes.take_back_ruling(dispute=dispute, by=request.membership)
         messages.success(request, _("Decision taken back."))
     return redirect("item", code)
 
@@ -119,7 +119,7 @@ def take_back_decision(request: MemberRequest, code: str, number: int) -> HttpRe
     about = get_object_or_404(lists_visible_to(request.membership), code=code)
     DECIDE.permit(request.membership, about)
     if decision := about.problem_decisions.filter(pk=number).first():
-        reworded = actions.take_back_decision(decision=decision, by=request.membership)
+        reworded = deciding.take_back_decision(decision=decision, by=request.membership)
         messages.success(request, _("Decision taken back."))
         if reworded:
             stays = _("The measure of “%(item)s” was changed after the merge and stays as it is. Check both measures.")
@@ -129,7 +129,7 @@ def take_back_decision(request: MemberRequest, code: str, number: int) -> HttpRe
 
 @require_POST
 def take_back_approval(request: MemberRequest, code: str) -> HttpResponse:
-    item = actions.take_back_approval(item=_item(request, code), by=request.membership)
+    item = deciding.take_back_approval(item=_item(request, code), by=request.membership)
     messages.success(request, _("Decision taken back."))
     return redirect("list_of_items", item.assessment.code)
 
@@ -147,14 +147,14 @@ def unlist_item(request: MemberRequest, code: str) -> HttpResponse:
             messages.error(request, words)
             return redirect("item", item.code)
         whole = get_object_or_404(item.assessment.items, code=request.POST["part_of"].replace("\0", ""))
-        actions.decide_problem(
+        deciding.decide_problem(
             assessment=item.assessment, raised=item, problem=item.problem, part_of=whole, even_if_listed=True, by=by
         )
         messages.success(request, _("Merged into this item: %(problem)s") % {"problem": item.title})
         return redirect("item", whole.code)
     if "reason" in request.POST:
         reason = request.POST["reason"].replace("\0", "")
-        actions.decide_problem(
+        deciding.decide_problem(
             assessment=item.assessment,
             raised=item,
             problem=item.problem,
@@ -164,6 +164,6 @@ def unlist_item(request: MemberRequest, code: str) -> HttpResponse:
             by=by,
         )
     else:
-        actions.unlist_item(item=item, by=by)
+        deciding.unlist_item(item=item, by=by)
     messages.success(request, _("Taken off the list: %(problem)s") % {"problem": item.title})
     return redirect("list_of_items", item.assessment.code)

@@ -17,7 +17,7 @@ from evaluation.base.cases.models import Step
 from evaluation.base.core.forms.fields import TicksField
 from evaluation.base.core.views import do_each
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.items import sign_off_item
 from evaluation.cycle.rectification.queries import with_disputes
 from evaluation.cycle.rectification.transitions import HAND_IN, SIGN_OFF
 
@@ -46,7 +46,7 @@ def sign_off_items(request: MemberRequest) -> HttpResponse:
             messages.warning(request, _("Tick the items that you have checked."))
             return redirect("sign_off_items")
         with saving(request):
-            done = do_each(request, lambda item: actions.sign_off_item(item=item, by=by), chosen, chosen=len(codes))
+            done = do_each(request, lambda item: sign_off_item(item=item, by=by), chosen, chosen=len(codes))
         messages.success(request, _("Items signed off: %(count)s.") % {"count": done})
         return redirect("sign_off_items" if waiting.exists() else "list_items")
     unlock(request)

@@ -16,7 +16,7 @@ from evaluation.base.core.rounding import half_up
 from evaluation.base.core.transitions import allowed, may_record
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import memberships_of
+from evaluation.base.roster.queries.people import memberships_of
 from evaluation.base.roster.states import SUBJECT_ROLES, Role
 from evaluation.cycle.plan.models import ContentItem
 from evaluation.cycle.plan.on_paper import stages_on_paper
@@ -24,7 +24,7 @@ from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.queries import acting_reviewers
 from evaluation.cycle.plan.states import Participation, PlanState, Stage
 from evaluation.cycle.plan.todos import last_day
-from evaluation.cycle.report.actions.writing import length_refusal, questions_left
+from evaluation.cycle.report.actions import length_refusal, questions_left
 from evaluation.cycle.report.errors import OverLimit, QuestionsLeft, UnderMinimum
 from evaluation.cycle.report.hooks import OWN_RESULTS
 from evaluation.cycle.report.models import DutyReport, ReportOriginal, ReportReview, ReportVersion

@@ -10,7 +10,7 @@ from evaluation.base.core.models import Job
 from evaluation.base.roster.models import Membership
 from evaluation.base.table_reader.cells import squeezed
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.report.actions.batches import RETENTION
+from evaluation.cycle.report.actions import RETENTION
 from evaluation.cycle.report.matching import match_files
 from evaluation.cycle.report.models import ReportBatch, ReportFile
 from evaluation.cycle.report.owners import DOUBTS, candidate_of

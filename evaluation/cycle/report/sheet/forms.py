@@ -25,9 +25,7 @@ from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, KnownCell, TextCell
 from evaluation.cycle.plan.sheets.forms import Sheet, SheetRow
 from evaluation.cycle.report import actions
-from evaluation.cycle.report.actions.originals import keep_original
-from evaluation.cycle.report.actions.reviewing import handed_in
-from evaluation.cycle.report.actions.writing import wrong_length
+from evaluation.cycle.report.actions import handed_in, keep_original, wrong_length
 from evaluation.cycle.report.errors import OverLimit, UnderMinimum
 from evaluation.cycle.report.models import DutyReport, ReportFile
 from evaluation.cycle.report.sheet.entries import ReportEntry, report_entries

@@ -13,7 +13,7 @@ from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.report import actions
-from evaluation.cycle.report.actions.writing import read_report
+from evaluation.cycle.report.actions import read_report
 from evaluation.cycle.report.forms import OriginalForm
 from evaluation.cycle.report.transitions import ADD_ORIGINAL
 from evaluation.cycle.report.views.reading import page_of

@@ -8,7 +8,7 @@ from evaluation.base.core.tables import render_list
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
 from evaluation.cycle.report.compare import compare
-from evaluation.cycle.report.presenters import ReportPage
+from evaluation.cycle.report.presenters.report import ReportPage
 from evaluation.cycle.report.queries import visible_to
 from evaluation.cycle.report.tables import ReportsTable
 from evaluation.cycle.report.transitions import TAKE_FILES

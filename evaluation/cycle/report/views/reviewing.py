@@ -18,7 +18,7 @@ from evaluation.cycle.plan.todos import last_day
 from evaluation.cycle.report import actions
 from evaluation.cycle.report.forms import AcceptForm, ExtensionForm, RemarkForm, ReviewForm
 from evaluation.cycle.report.models import DutyReport
-from evaluation.cycle.report.presenters import ReportPage
+from evaluation.cycle.report.presenters.report import ReportPage
 from evaluation.cycle.report.transitions import EXTEND, RETURN
 from evaluation.cycle.report.views.reading import page_of
 

@@ -27,7 +27,7 @@ from evaluation.cycle.report.compare import passages
 from evaluation.cycle.report.errors import EditedElsewhere
 from evaluation.cycle.report.forms import DraftForm, HandInForm, PassagesForm
 from evaluation.cycle.report.helping import HELP
-from evaluation.cycle.report.presenters import ReportPage
+from evaluation.cycle.report.presenters.report import ReportPage
 from evaluation.cycle.report.transitions import SAVE, SUBMIT
 from evaluation.cycle.report.views.reading import page_of
 

@@ -6,7 +6,7 @@ from django.db.models import Q, prefetch_related_objects
 from django.utils.translation import gettext as _
 
 from evaluation.cycle.plan.ballots.poor_results import base_for_poor, good_grades, is_poor, poor_grades
-from evaluation.cycle.plan.ballots.share_words import threshold_words
+from evaluation.cycle.plan.ballots.words import threshold_words
 from evaluation.cycle.plan.kinds import PassMark
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.parameters import Rules

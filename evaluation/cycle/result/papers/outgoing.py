@@ -11,8 +11,8 @@ from documents.vocabulary import PEOPLE
 from evaluation.cycle.meeting.count.corrections import with_aftermath
 from evaluation.cycle.meeting.count.standing_words import by_rank
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.meeting.papers import where
 from evaluation.cycle.meeting.papers.minutes import meeting_summary
+from evaluation.cycle.meeting.proceedings.paper_facts import where
 from evaluation.cycle.meeting.queries import agenda_of, rules_of
 from evaluation.cycle.opinion.papers import channels_of, usual_topics_of
 from evaluation.cycle.plan.papers.days import day_of

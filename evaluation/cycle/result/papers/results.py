@@ -48,11 +48,12 @@ from evaluation.cycle.meeting.count.recorded_words import (
 )
 from evaluation.cycle.meeting.count.standings import standing_of
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.meeting.papers import deputies_note, leftover_words, printing_words, standing_votes, where
-from evaluation.cycle.meeting.papers.count import reprint_words
+from evaluation.cycle.meeting.papers.count import leftover_words, printing_words, reprint_words
+from evaluation.cycle.meeting.papers.script import standing_votes
 from evaluation.cycle.meeting.presenters.officers import signers
 from evaluation.cycle.meeting.presenters.outcome import share
 from evaluation.cycle.meeting.proceedings.course import silent_at
+from evaluation.cycle.meeting.proceedings.paper_facts import deputies_note, where
 from evaluation.cycle.meeting.proceedings.spelling import correction_note, deputy_note, respelling
 from evaluation.cycle.meeting.queries import agenda_of, done_steps, poll_of, rules_of
 from evaluation.cycle.meeting.recorded import WAYS, graded, signers_of, tally_of
@@ -79,8 +80,7 @@ from evaluation.cycle.result.models import Objection, Result
 from evaluation.cycle.result.papers.handed_over import facts_to_keep, with_kept_facts
 from evaluation.cycle.result.papers.office_wording import in_office_words
 from evaluation.cycle.result.papers.raised import listed_words
-from evaluation.cycle.result.presenters.result import base_of
-from evaluation.cycle.result.presenters.standings import named_standings
+from evaluation.cycle.result.presenters.result import base_of, named_standings
 from evaluation.cycle.result.queries import (
     fed_back_on,
     last_day_to_object,

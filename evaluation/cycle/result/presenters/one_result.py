@@ -29,8 +29,7 @@ from evaluation.cycle.result.follow_up.presenters import FollowUp, follow_up_of
 from evaluation.cycle.result.grading.poor_results import is_poor_result, missed_pass_mark
 from evaluation.cycle.result.letters import letters_of
 from evaluation.cycle.result.models import TO_BE_READ, Handover, Objection, RemarkState, Result, VoterRemark
-from evaluation.cycle.result.presenters.result import Row, base_of, chart_of, rule_of, totals_of
-from evaluation.cycle.result.presenters.standings import named_standings
+from evaluation.cycle.result.presenters.result import Row, base_of, chart_of, named_standings, rule_of, totals_of
 from evaluation.cycle.result.presenters.tally import TallyNote, note_for
 from evaluation.cycle.result.queries import (
     has_letter,

@@ -1,5 +1,6 @@
-"""Results as pages and tables show them: figures, shares and a calm bar."""
+"""Results as pages and tables show them: figures, shares and a bar."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
@@ -7,18 +8,41 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from documents.grades import glossed
-from evaluation.base.core.drawings.patterns import ABSTAINED, INVALID, patterns_of
+from evaluation.base.core.drawings import ABSTAINED, INVALID, patterns_of
 from evaluation.cycle.meeting.count.standing_words import by_rank, headline, with_glosses
+from evaluation.cycle.meeting.count.standings import Standing
 from evaluation.cycle.meeting.presenters.outcome import share
-from evaluation.cycle.plan.ballots.share_words import base_words
+from evaluation.cycle.plan.ballots.words import base_words
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.wording import how_decided
 from evaluation.cycle.result.models import Result
-from evaluation.cycle.result.presenters.standings import named_standings, scores_chart
-from evaluation.cycle.result.queries import (
-    way_of_counting,
-)
+from evaluation.cycle.result.queries import way_of_counting
 from voting.count.rules import percent
+
+# -- Results with criteria, scores, ranks or seats, as pages show them.
+
+
+def named_standings(results: Iterable[Result]) -> list[tuple[str, Standing]]:
+    """Empty for results of one plain grade."""
+    return [(result.assessment.subject.name, result.standing) for result in results if result.standing]
+
+
+def scores_chart(named: list[tuple[str, Standing]]) -> dict[str, Any]:
+    """The best first; each bar is the score out of the highest possible."""
+    ranked = sorted(named, key=lambda pair: by_rank(pair[1]))
+    return {
+        "title": headline(named[0][1]) if len(named) == 1 else _("Scores, highest first"),
+        "head": _("Name"),
+        "rows": [(name, standing.per_mille) for name, standing in ranked],
+        "values": [standing.score for _name, standing in ranked],
+        "longest": 1000,
+        "patterns": patterns_of(2)[:1],
+        "column": pgettext("of a vote", "Score"),
+    }
+
+
+# -- Results as pages and tables show them: figures, shares and a calm bar.
+
 
 COMMON_BASES = frozenset(
     {"returned", "present", "due"}

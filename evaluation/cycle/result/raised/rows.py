@@ -16,7 +16,7 @@ from documents.statements.headings import POINT_NUMBER
 from evaluation.base.core.free_text.submissions import LONGEST
 from evaluation.base.core.templatetags.marks import highlighted
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.meeting.actions import add_remark, change_remark
+from evaluation.cycle.meeting.actions.run_sheet import add_remark, change_remark
 from evaluation.cycle.meeting.models import Remark
 from evaluation.cycle.meeting.states import RemarkKind
 from evaluation.cycle.opinion import actions

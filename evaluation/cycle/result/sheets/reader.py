@@ -9,8 +9,7 @@ from evaluation.base.table_reader.sheets import Sheet
 from evaluation.cycle.result.sheets.groups import ask_about_other_sheets, pass_over_other_sheets, without_other_halls
 from evaluation.cycle.result.sheets.questions import Expected
 from evaluation.cycle.result.sheets.score_file import ScoreSheets, has_score_sheet, read_score_sheets
-from evaluation.cycle.result.sheets.totals_file import TotalsList, read_totals
-from evaluation.cycle.result.sheets.totals_merging import with_entries_of_ballot, with_halls_added
+from evaluation.cycle.result.sheets.totals_file import TotalsList, read_totals, with_entries_of_ballot, with_halls_added
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,7 +1,4 @@
-"""Reads tables of totals: a row for each name, and a column for each grade, best first.
-
-The grades are whatever the header says, so each list of a file gets a layout of its own.
-"""
+"""Reads a file of vote totals, and joins its worksheets and halls."""
 
 import re
 from collections.abc import Sequence
@@ -16,6 +13,7 @@ from evaluation.base.table_reader.headers import plain_word, word_of
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.lists import Lists, SheetList
 from evaluation.base.table_reader.records import Reading, Record, drop_repeats
+from evaluation.base.table_reader.rows import SHEET
 from evaluation.base.table_reader.sheets import Sheet
 from evaluation.cycle.result.sheets.columns import (
     PASSED,
@@ -37,9 +35,18 @@ from evaluation.cycle.result.sheets.notes import (
     notes_of,
     stated_ballots,
 )
-from evaluation.cycle.result.sheets.questions import COUNTED, LEFT_OUT, UNKNOWN, Expected, ask, copies_among
-from evaluation.cycle.result.sheets.totals_halls import ADDED, APART, HALL_LABEL, SUM, added_up
+from evaluation.cycle.result.sheets.questions import (
+    COUNTED,
+    LEFT_OUT,
+    UNKNOWN,
+    Expected,
+    ask,
+    copies_among,
+    on_ballot,
+    place_of,
+)
 from evaluation.cycle.result.sheets.totals_header import (
+    BESIDE_GRADES,
     KNOWN,
     count_column,
     grade_in,
@@ -48,6 +55,36 @@ from evaluation.cycle.result.sheets.totals_header import (
     roles_in,
     turned,
 )
+
+# -- The votes of several halls side by side in one row, with the office's own sum beside them.
+
+
+ADDED, APART = "相加", "分别计"
+SUM = re.compile(r".{0,4}(?:[合总共累]计|汇总|总数|总票数)(?:票数?)?")
+HALL_LABEL = re.compile(r".*(?:场|票箱|投票[站点]\d*|组|团)|(?:会场|票箱|场次).{1,2}|第.+选区|[上下]午|线[上下]")
+THEIRS = "theirs"  # in a record: grade → the office's own sum
+
+
+def added_up(
+    stated: Record, halls: Sequence[Record], grades: Sequence[str], own: set[str], findings: Findings
+) -> Record:
+    """The row of sums, with what the halls give for the fields that they have columns of their `own` for."""
+    fields = [field for field in (*grades, *(column.field for column in BESIDE_GRADES)) if field in own]
+    sums = {field: sum(read_count(hall.values.get(field)) or 0 for hall in halls) for field in fields}
+    theirs = {field: figure for field in fields if (figure := read_count(stated.values.get(field))) is not None}
+    words = {column.field: column.words[0] for column in BESIDE_GRADES}
+    for field, figure in theirs.items():
+        if figure != sums[field]:
+            reason = _("The figures add up to %(added)s, but the total says %(stated)s. Check them on the sheet.")
+            reason %= {"added": sums[field], "stated": figure}
+            findings.warn("refused", stated.row, words.get(field, field), reason=reason)
+    return Record(stated.row, stated.values | sums | {THEIRS: theirs})
+
+
+# -- Reads tables of totals: a row for each name, and a column for each grade, best first.
+#
+# The grades are whatever the header says, so each list of a file gets a layout of its own.
+
 
 REORDERED, AS_WRITTEN = "按等次高低", "按表中顺序"
 _SUMMED = ("abstained", "invalid")  # 弃权 and 空白 may each have a column
@@ -266,3 +303,88 @@ def _check_sums(listed: SheetList, records: list[Record], places: list[int], fin
             if stated not in {None, added}:
                 reason = _("The figures add up to %(added)s, but the total says %(stated)s. Check them on the sheet.")
                 findings.warn("refused", row, header.word_at(place), reason=reason % {"added": added, "stated": stated})
+
+
+# -- Matches the rows of tables of totals with a ballot, and adds up those of several halls.
+
+
+_HALL = re.compile("场|票箱|投票[站点]|组|团|选区")
+
+
+def with_entries_of_ballot(lists: list[TotalsList], expected: Expected, findings: Findings) -> list[TotalsList]:
+    """Each record with a name and a criterion of the ballot. A table's sheet may name its criterion."""
+
+    def line_of(listed: TotalsList, record: Record) -> str:
+        return str(record.values["line"]) or (place_of(listed.row, findings) if expected.lines else "")
+
+    pairs = [(listed, record) for listed in lists for record in listed.records][::-1]
+    names = on_ballot(
+        {str(row.values["name"]): row.row for _list, row in pairs}, expected.subjects, "subject", findings
+    )
+    written = {line_of(listed, record): record.row for listed, record in pairs}
+    lines = {line: findings.sheet_of(row) for line, row in written.items() if findings.sheet_of(row) in expected.lines}
+    if expected.lines:
+        lines |= on_ballot(
+            {line: written[line] for line in written if line not in lines}, expected.lines, "line", findings
+        )
+    elif len(written) > 1:
+        findings.error("refused", 0, reason=_("The table has several criteria, but this meeting's ballot has none."))
+    else:
+        lines = dict.fromkeys(written, "")
+    matched = []
+    for listed in lists:
+        first: dict[tuple[object, ...], Record] = {}
+        for record in listed.records:
+            name, line = names.get(str(record.values["name"])), lines.get(line_of(listed, record))
+            if name is not None and line is not None:
+                own = Record(record.row, record.values | {"name": name, "line": line})
+                if (earlier := first.setdefault((name, line, record.values["hall"]), own)) is not own:
+                    findings.error("repeat_differing", own.row, "", field="name", name=name, first=earlier.row % SHEET)
+        matched.append(replace(listed, records=list(first.values())))
+    return matched
+
+
+def with_halls_added(lists: list[TotalsList], expected: Expected, findings: Findings) -> list[TotalsList]:
+    """A name in several halls or tables may be one count. Without a ballot, only tables of halls are asked about."""
+    rows: dict[tuple[object, ...], list[tuple[TotalsList, Record]]] = {}
+    for listed in lists:
+        for record in listed.records:
+            scale = () if expected.is_ballot else listed.grades
+            rows.setdefault((record.values["name"], record.values["line"], scale), []).append((listed, record))
+    repeated = [own for own in rows.values() if len({(each.row, row.values["hall"]) for each, row in own}) > 1]
+    if not repeated:
+        return lists
+    second = repeated[0][1][1]
+    is_hall = second.values["hall"] or _HALL.search(findings.sheet_of(second.row))
+    if not expected.is_ballot and not is_hall:
+        reason = _("%s stands in several tables. Each is counted by itself.") % second.values["name"]
+        findings.warn("refused", second.row, reason=reason)
+        return lists
+    reason = (
+        _("%s has figures for several halls or in several tables. Are they to be added up?") % second.values["name"]
+    )
+    choices = (ADDED,) if expected.is_ballot else (ADDED, APART)
+    if ask(findings, "halls", place_of(second.row, findings), choices, at=(second.row, ""), reason=reason) != ADDED:
+        return lists
+    added: dict[tuple[str, ...], TotalsList] = {}
+    for own in rows.values():
+        first, record = own[0]
+        grades = tuple(dict.fromkeys(grade for listed, _record in own for grade in listed.grades))
+        values = record.values | {field: _added(own, field) for field in (*grades, *(c.field for c in BESIDE_GRADES))}
+        words = {"invalid": "无效"} | {field: word for listed, _record in own for field, word in listed.words.items()}
+        listed = added.setdefault(grades, TotalsList(first.row, grades, [], words, None, None, 0))
+        listed.records.append(Record(record.row, values | {"verdict": None, "hall": "", THEIRS: None}))
+    return list(added.values())
+
+
+def _added(rows: list[tuple[TotalsList, Record]], field: str) -> int | None:
+    """Ballots and totals only where every hall states them. What a list states is shared by its halls."""
+    figures = [read_count(record.values.get(field)) for _listed, record in rows]
+    stated = {listed.row: {"issued": listed.issued, "returned": listed.returned}.get(field) for listed, _row in rows}
+    if field == "invalid":
+        figures += {listed.row: listed.void for listed, _record in rows if field not in listed.words}.values()
+    elif field in {"issued", "returned", "total"} and None in figures:
+        figures = list(stated.values())
+        if None in figures:
+            return None
+    return sum(filter(None, figures))

@@ -15,10 +15,9 @@ from evaluation.base.core.transitions import Facts, Logged, action
 from evaluation.base.core.wording import labelled
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.seats.holding import not_ended
-from evaluation.cycle.meeting.actions import create_meeting
-from evaluation.cycle.meeting.actions.change import beside_the_count, change_meeting
+from evaluation.cycle.meeting.actions.change import beside_the_count, change_meeting, hand_on_particulars
 from evaluation.cycle.meeting.actions.follow import take_back_vote
-from evaluation.cycle.meeting.actions.particulars import hand_on_particulars
+from evaluation.cycle.meeting.actions.prepare import create_meeting
 from evaluation.cycle.meeting.models import (
     DETAIL_NAMES,
     AgendaItem,
@@ -45,8 +44,8 @@ from evaluation.cycle.meeting.recorded import (
 from evaluation.cycle.meeting.requirements.own_rules import rules_at
 from evaluation.cycle.meeting.signals import about_to_begin, held_on_another_day
 from evaluation.cycle.meeting.states import MeetingState
-from evaluation.cycle.plan.actions import defer_assessment, set_delivery
-from evaluation.cycle.plan.actions.choose_deputies import report_in_year
+from evaluation.cycle.plan.actions.assessments import defer_assessment, set_delivery
+from evaluation.cycle.plan.actions.choosing import report_in_year
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import rules_of, schedule_of
 from evaluation.cycle.plan.relations import oneself

@@ -10,7 +10,7 @@ from documents.speaking import in_chinese
 from evaluation.cycle.meeting.count.corrections import figures_in
 from evaluation.cycle.meeting.count.standings import standing_of
 from evaluation.cycle.meeting.models import Fault, RecordedTally
-from evaluation.cycle.meeting.papers import standing_votes
+from evaluation.cycle.meeting.papers.script import standing_votes
 from evaluation.cycle.meeting.recorded import graded
 from evaluation.cycle.meeting.requirements.own_rules import rules_at
 from evaluation.cycle.result.hooks import GIVEN_OUT

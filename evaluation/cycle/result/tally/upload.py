@@ -20,8 +20,7 @@ from evaluation.cycle.result.sheets.questions import Expected, faulty_rows
 from evaluation.cycle.result.sheets.reader import read_count_file
 from evaluation.cycle.result.sheets.score_ballots import ScoredRow, by_ballot
 from evaluation.cycle.result.sheets.score_file import ScoreSheets, agrees
-from evaluation.cycle.result.sheets.totals_file import TotalsList
-from evaluation.cycle.result.sheets.totals_halls import THEIRS
+from evaluation.cycle.result.sheets.totals_file import THEIRS, TotalsList
 from evaluation.cycle.result.sheets.totals_header import read_count
 from evaluation.cycle.result.tally.cells import Cells
 from evaluation.cycle.result.tally.file_grading import grade_list, list_votes

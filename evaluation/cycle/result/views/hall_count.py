@@ -15,7 +15,7 @@ from evaluation.base.core.transitions import allowed
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.meeting.models import Meeting, RecordedTally
-from evaluation.cycle.meeting.papers import host_script
+from evaluation.cycle.meeting.papers.script import host_script
 from evaluation.cycle.meeting.precedent import propose_again
 from evaluation.cycle.meeting.queries import agenda_of, rules_of
 from evaluation.cycle.meeting.recorded import tally_of

@@ -7,7 +7,7 @@ from django.views.decorators.http import require_safe
 
 from documents.downloads import download
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.meeting.count.joint_file import joint_file
+from evaluation.cycle.meeting.count.joint import joint_file
 from evaluation.cycle.result.tally.transitions import with_readable_sheet
 
 

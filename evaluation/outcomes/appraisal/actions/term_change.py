@@ -7,7 +7,7 @@ from evaluation.base.core import jobs
 from evaluation.base.core.models import Job
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Congress, Membership, Term
-from evaluation.base.roster.queries import latest_term
+from evaluation.base.roster.queries.lists import latest_term
 from evaluation.base.roster.seats.terms import term_of_year
 from evaluation.outcomes.appraisal.models import FileKit
 from evaluation.outcomes.appraisal.queries import without_mandate

@@ -14,7 +14,7 @@ from evaluation.base.core.hooks import RENDER_FOR_OFFICE
 from evaluation.base.core.lists.name_order import name_key
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.office import facts_of_office
-from evaluation.base.roster.queries import mandates_visible_to
+from evaluation.base.roster.queries.visible import mandates_visible_to
 from evaluation.base.roster.seats.levels import one_each
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile as Page
 from evaluation.outcomes.appraisal.presenters.file_year import FileYear, Summary

@@ -13,8 +13,8 @@ from django.utils.translation import gettext as _
 from evaluation.base.core.wording import join_clauses
 from evaluation.base.roster.hooks import REPORTS_ELSEWHERE
 from evaluation.base.roster.models import Mandate, Membership, PriorReport, Term
-from evaluation.base.roster.queries.coverage import report_years
-from evaluation.base.roster.queries.reported import result_is_readable
+from evaluation.base.roster.queries.composition import report_years
+from evaluation.base.roster.queries.visible import result_is_readable
 from evaluation.base.roster.seats.holding import end_of, start_of
 from evaluation.base.roster.seats.reported import ReportElsewhere
 from evaluation.cycle.meeting.models import Meeting

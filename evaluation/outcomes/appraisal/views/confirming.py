@@ -20,7 +20,7 @@ from evaluation.base.core.transitions import Transition, allowed, may_record
 from evaluation.base.core.views import answer, check_form, only_for, only_who_may
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
-from evaluation.outcomes.appraisal import actions
+from evaluation.outcomes.appraisal.actions import appraising, checking
 from evaluation.outcomes.appraisal.actions.checking import is_check_known, usual_deadline
 from evaluation.outcomes.appraisal.forms.appraisals import (
     AskToCheckForm,
@@ -70,7 +70,7 @@ def edit_scheme(request: MemberRequest, code: str) -> HttpResponse:
     appraisal = _appraisal(request, code, EDIT_SCHEME)
     form = SchemeForm(posted(request), scheme=appraisal.scheme)
     return _step(
-        request, appraisal, actions.edit_scheme, form, "edit_scheme", _("Rules saved and scores recalculated.")
+        request, appraisal, appraising.edit_scheme, form, "edit_scheme", _("Rules saved and scores recalculated.")
     )
 
 
@@ -80,7 +80,7 @@ def decide_cases(request: MemberRequest, code: str) -> HttpResponse:
     appraisal = _appraisal(request, code, DECIDE)
     follow_records(appraisal)
     form = CasesForm(posted(request), appraisal=appraisal)
-    return _step(request, appraisal, actions.decide_cases, form, "decide_cases", _("Decision saved."))
+    return _step(request, appraisal, checking.decide_cases, form, "decide_cases", _("Decision saved."))
 
 
 @require_http_methods(["GET", "POST"])
@@ -92,7 +92,7 @@ def ask_to_check(request: MemberRequest, code: str) -> HttpResponse:
         posted(request), initial={"check_until": day if day == appraisal.check_until else proposed(day)}
     )
     return _step(
-        request, appraisal, actions.ask_to_check, form, "ask_to_check", _("Deputies have been asked to check.")
+        request, appraisal, checking.ask_to_check, form, "ask_to_check", _("Deputies have been asked to check.")
     )
 
 
@@ -104,7 +104,7 @@ def end_check(request: MemberRequest, code: str) -> HttpResponse:
         return redirect("appraisal", code)
 
     def end(*, ground: str, **arguments: Any) -> Appraisal:
-        return (actions.withdraw_check if ground == "untold" else actions.end_check)(**arguments)
+        return (checking.withdraw_check if ground == "untold" else checking.end_check)(**arguments)
 
     deputies = appraisal.deputy_appraisals.count()
     form = EndCheckForm(posted(request), deputies=deputies, is_known=is_check_known(appraisal))
@@ -115,7 +115,7 @@ def end_check(request: MemberRequest, code: str) -> HttpResponse:
 @only_who_may(REOPEN)
 def reopen_appraisal(request: MemberRequest, code: str) -> HttpResponse:
     appraisal, form = _appraisal(request, code, REOPEN), ReopenForm(posted(request))
-    return _step(request, appraisal, actions.reopen_appraisal, form, "reopen", _("Appraisal reopened."))
+    return _step(request, appraisal, appraising.reopen_appraisal, form, "reopen", _("Appraisal reopened."))
 
 
 @require_safe
@@ -125,8 +125,8 @@ def confirm_appraisal(request: MemberRequest, code: str) -> HttpResponse:
     appraisal, obstacle = _appraisal(request, code, FINALISE), None
     follow_records(appraisal)
     try:
-        actions.check_finalising(appraisal)
-        actions.check_complete(appraisal)
+        appraising.check_finalising(appraisal)
+        appraising.check_complete(appraisal)
     except Refusal as refusal:
         obstacle = str(refusal)
     context = {"page": AppraisalPage(appraisal), "obstacle": obstacle, "job": awaited_count(appraisal)}
@@ -194,7 +194,7 @@ def _on_row(
 def set_exemption(request: MemberRequest, code: str, number: int) -> HttpResponse:
     row = _row(request, code, number)
     check_form(request, EXEMPT, row)
-    do = partial(actions.set_exemption, row=row)
+    do = partial(checking.set_exemption, row=row)
     return _on_row(request, row, do, "exemption", ExemptionForm(request.POST), _("Decision saved."))
 
 
@@ -202,7 +202,7 @@ def set_exemption(request: MemberRequest, code: str, number: int) -> HttpRespons
 def object_to_appraisal(request: MemberRequest, code: str, number: int) -> HttpResponse:
     row = _row(request, code, number)
     check_form(request, OBJECT, row)
-    form, do = offer_recording(ObjectionForm(request.POST), request, OBJECT, row), actions.object_to_appraisal
+    form, do = offer_recording(ObjectionForm(request.POST), request, OBJECT, row), checking.object_to_appraisal
     return _on_row(request, row, partial(do, row=row), "objection", form, _("The objection is waiting for a reply."))
 
 
@@ -211,7 +211,7 @@ def object_to_appraisal(request: MemberRequest, code: str, number: int) -> HttpR
 def reply_to_appraisal_objection(request: MemberRequest, number: int) -> HttpResponse:
     objection = get_object_or_404(objections_visible_to(request.membership), pk=number)
     check_form(request, REPLY, objection)
-    row, do = _row(request, objection.appraisal.code, objection.mandate_id), actions.reply_to_objection
+    row, do = _row(request, objection.appraisal.code, objection.mandate_id), checking.reply_to_objection
     return _on_row(
         request,
         row,

@@ -20,12 +20,12 @@ from evaluation.base.core.transitions import allowed
 from evaluation.base.core.views import answer, only_for, only_who_may, year_asked
 from evaluation.base.roster.accounts.audiences import READ_APPRAISALS, READ_DUTY_FILES
 from evaluation.base.roster.importing.importer import Importer
-from evaluation.base.roster.queries import mandates_visible_to
+from evaluation.base.roster.queries.visible import mandates_visible_to
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.seats.terms import term_of_year
 from evaluation.base.roster.states import Role
 from evaluation.base.roster.views.table_imports import receive_table
-from evaluation.outcomes.appraisal import actions
+from evaluation.outcomes.appraisal.actions import appraising, term_change
 from evaluation.outcomes.appraisal.forms.appraisals import AllowanceForm, BeginForm, TableFileForm
 from evaluation.outcomes.appraisal.importers import EarlierResultsImporter, RatingsImporter
 from evaluation.outcomes.appraisal.models import Appraisal, FileKit
@@ -102,7 +102,7 @@ def appraisals(request: MemberRequest) -> HttpResponse:
     initial = {"year": year, "scheme": "halves", "term": request.GET.get("term")}
     return answer(
         request,
-        partial(actions.begin_appraisal, congress=by.congress),
+        partial(appraising.begin_appraisal, congress=by.congress),
         BeginForm(posted(request), congress=by.congress, initial=initial),
         template="appraisal/appraisals.html",
         facts=facts,
@@ -170,7 +170,7 @@ def take_ratings(request: MemberRequest, code: str) -> HttpResponse:
 @require_POST
 @only_who_may(WORK_OUT)
 def work_out_anew(request: MemberRequest, code: str) -> HttpResponse:
-    actions.work_out_anew(appraisal=_appraisal(request, code), by=request.membership)
+    appraising.work_out_anew(appraisal=_appraisal(request, code), by=request.membership)
     return redirect("confirm_appraisal" if "confirm" in request.POST else "appraisal", code)
 
 
@@ -178,7 +178,9 @@ def work_out_anew(request: MemberRequest, code: str) -> HttpResponse:
 @only_who_may(FINALISE)
 def finalise_appraisal(request: MemberRequest, code: str) -> HttpResponse:
     asked = _appraisal(request, code)
-    finalise = actions.finalise_appraisal if counts_quickly(asked.congress, asked.year) else actions.ask_to_finalise
+    finalise = (
+        appraising.finalise_appraisal if counts_quickly(asked.congress, asked.year) else appraising.ask_to_finalise
+    )
     with saving(request):
         finalise(appraisal=asked, by=request.membership)
     return redirect("appraisal", code)
@@ -208,7 +210,7 @@ def make_duty_files(request: MemberRequest) -> HttpResponse:
     """All duty files of the term with the number `term`."""
     congress, typed = request.membership.congress, request.POST.get("term", "")
     term = get_object_or_404(congress.terms, number=typed[:2]) if typed.isdecimal() else None
-    actions.ask_for_files(congress=congress, term=term, by=request.membership)
+    term_change.ask_for_files(congress=congress, term=term, by=request.membership)
     return redirect("term_change" if request.POST.get("from") == "term_change" else "appraisals")
 
 
@@ -233,7 +235,7 @@ def duty_files(request: MemberRequest) -> FileResponse:
 @require_POST
 @only_who_may(END_ACCOUNTS)
 def end_old_accounts(request: MemberRequest) -> HttpResponse:
-    ended = actions.end_old_accounts(congress=request.membership.congress, by=request.membership)
+    ended = term_change.end_old_accounts(congress=request.membership.congress, by=request.membership)
     messages.success(request, ngettext("%d role has ended.", "%d roles have ended.", ended) % ended)
     return redirect("by_elections" if request.GET.get("from") == "by_elections" else "term_change")
 

@@ -12,7 +12,7 @@ from evaluation.base.roster.actions.mistakes import withdraw_congress
 from evaluation.base.roster.errors import StillInUse
 from evaluation.base.roster.lower_offices import WORKS_HERE, level_below, place_of
 from evaluation.base.roster.models import Congress, Membership
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.relations import staff
 from evaluation.base.roster.states import Role
 from evaluation.outcomes.figures.returns.queries import lower_offices

@@ -17,7 +17,7 @@ from evaluation.base.roster.lower_offices import place_of
 from evaluation.base.roster.models import Congress
 from evaluation.base.roster.office import facts_of_office, signature_of
 from evaluation.base.roster.states import Level
-from evaluation.cycle.plan.ballots.share_words import share_words
+from evaluation.cycle.plan.ballots.words import share_words
 from evaluation.cycle.plan.papers.facts import round_of
 from evaluation.cycle.plan.papers.scheme import cited_title
 from evaluation.cycle.plan.parties import body_above, level_word

@@ -8,7 +8,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from documents.tables import Sheet, Value
-from evaluation.base.core.drawings.patterns import patterns_of
+from evaluation.base.core.drawings import patterns_of
 from evaluation.base.core.rounding import percent_text
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Deputy, Membership

@@ -17,7 +17,7 @@ from evaluation.base.core.wording import join_words
 from evaluation.base.roster.lower_offices import place_of
 from evaluation.base.roster.models import Congress
 from evaluation.base.roster.states import Level
-from evaluation.cycle.plan.ballots.share_words import share_words
+from evaluation.cycle.plan.ballots.words import share_words
 from evaluation.cycle.plan.parties import level_label
 from evaluation.outcomes.figures.county.account import Account, OfficeRow
 from evaluation.outcomes.figures.county.adding import (

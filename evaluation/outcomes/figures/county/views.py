@@ -32,7 +32,7 @@ from evaluation.cycle.archive.actions.sum_of_returns import file_sent_up, set_un
 from evaluation.cycle.archive.bundles.index import SENT_UP
 from evaluation.cycle.archive.errors import OwnCase, OwnReturnedResult
 from evaluation.cycle.archive.transitions import FILE_PAPER
-from evaluation.cycle.plan.actions import send_plan_down
+from evaluation.cycle.plan.actions.publishing import send_plan_down
 from evaluation.cycle.plan.from_above import can_go_down, plans_to_hand_down
 from evaluation.cycle.plan.queries import draft_fingerprint, lacks_approval, rules_of, taking_part
 from evaluation.cycle.plan.states import PlanState

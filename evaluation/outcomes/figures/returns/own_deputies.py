@@ -10,7 +10,7 @@ from django.db.models import Q, QuerySet
 from evaluation.base.roster.lower_offices import place_of
 from evaluation.base.roster.models import Congress, Mandate, Membership
 from evaluation.base.roster.queries.people import deputies_behind
-from evaluation.base.roster.queries.reported import result_is_readable
+from evaluation.base.roster.queries.visible import result_is_readable
 from evaluation.base.roster.seats.holding import holds_seat
 from evaluation.base.roster.seats.reported import Mandates, ReportElsewhere
 from evaluation.base.roster.states import Level

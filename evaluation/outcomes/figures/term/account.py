@@ -14,7 +14,7 @@ from evaluation.base.core.lists.name_order import name_key
 from evaluation.base.core.wording import join_clauses
 from evaluation.base.roster.models import Mandate, Membership, Term
 from evaluation.base.roster.presenters.composition import Line, Part, per_cent
-from evaluation.base.roster.queries import mandates_visible_to
+from evaluation.base.roster.queries.visible import mandates_visible_to
 from evaluation.base.roster.seats.levels import one_each
 from evaluation.base.roster.seats.reported import reported_years
 from evaluation.base.roster.states import Level

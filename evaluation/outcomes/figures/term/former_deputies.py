@@ -12,7 +12,7 @@ from evaluation.base.roster.actions.mandates import add_deputy, end_mandate
 from evaluation.base.roster.actions.mistakes import delete_deputy
 from evaluation.base.roster.errors import StillInUse
 from evaluation.base.roster.models import Congress, Constituency, Deputy, Mandate, Membership
-from evaluation.base.roster.saving.parts import constituencies_by_name
+from evaluation.base.roster.saving.rows import constituencies_by_name
 from evaluation.base.roster.states import LEFT_THAT_YEAR, Level
 from evaluation.base.table_reader.records import Reading
 from evaluation.work.duty.records.mandates import MandatesByName

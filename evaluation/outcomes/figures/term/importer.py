@@ -11,8 +11,15 @@ from evaluation.base.roster.importing.differences import Row
 from evaluation.base.roster.importing.importer import Saved
 from evaluation.base.roster.importing.replacing import CHANGED_BY_HAND, History, Replacement, ReplacingImporter
 from evaluation.base.roster.models import Membership, PriorReport, TableImport
-from evaluation.base.roster.saving.removals import Removal, removed_keys
-from evaluation.base.roster.saving.snapshots import changes, check_unchanged, left_by, restore, snapshot
+from evaluation.base.roster.saving.undoing import (
+    Removal,
+    changes,
+    check_unchanged,
+    left_by,
+    removed_keys,
+    restore,
+    snapshot,
+)
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.records import Reading, read_records
 from evaluation.outcomes.figures.term.actions import LISTED, import_reports, reports_in

@@ -16,7 +16,7 @@ from evaluation.base.core.rounding import half_up
 from evaluation.base.roster.importing.differences import ChangedTotal, Differences, Row
 from evaluation.base.roster.importing.replacing import CHANGED_BY_HAND, History
 from evaluation.base.roster.models import Congress
-from evaluation.base.roster.queries.names import names_by_mandate
+from evaluation.base.roster.queries.lists import names_by_mandate
 from evaluation.outcomes.points.counting import count
 from evaluation.outcomes.points.importing.own_totals import ScoredRow
 from evaluation.outcomes.points.ledger.entering import LedgerRow, Replaced

@@ -16,7 +16,7 @@ from django.utils.translation import pgettext
 
 from evaluation.base.core.wording import labelled
 from evaluation.base.roster.models import Mandate, Membership
-from evaluation.base.roster.queries import mandates_visible_to
+from evaluation.base.roster.queries.visible import mandates_visible_to
 from evaluation.base.roster.seats.levels import held_with, one_each
 from evaluation.base.roster.states import Role
 from evaluation.outcomes.points.counting import TWICE

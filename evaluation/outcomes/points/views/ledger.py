@@ -12,7 +12,7 @@ from django.views.decorators.http import require_POST, require_safe
 from evaluation.base.core.tables import render_list
 from evaluation.base.core.views import only_for, only_who_may, year_asked
 from evaluation.base.roster.models import Mandate, Membership, Term
-from evaluation.base.roster.queries import mandates_visible_to
+from evaluation.base.roster.queries.visible import mandates_visible_to
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.seats.terms import terms_in
 from evaluation.base.roster.states import Role

@@ -9,7 +9,7 @@ from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
 from django.views.decorators.http import require_safe
 
-from evaluation.base.core.drawings.qr import qr
+from evaluation.base.core.drawings import qr
 from evaluation.base.core.views import only_for
 from evaluation.base.roster.models import Mandate
 from evaluation.base.roster.queries.visible import of_visible_mandates

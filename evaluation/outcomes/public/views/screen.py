@@ -8,7 +8,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 from django.views.decorators.http import require_safe
 
-from evaluation.base.core.drawings.qr import qr
+from evaluation.base.core.drawings import qr
 from evaluation.base.roster.models import Congress, Mandate
 from evaluation.base.roster.requests import name_office, phones_reach, printed_address
 from evaluation.outcomes.public import queries

@@ -11,7 +11,7 @@ from evaluation.base.core import todos
 from evaluation.base.core.recording import check_event_day, happened_on, in_person, recordings_of, withdraw_recordings
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
-from evaluation.base.roster.actions import end_mandate, resume_mandate
+from evaluation.base.roster.actions.mandates import end_mandate, resume_mandate
 from evaluation.base.roster.models import Congress, Mandate, Membership
 from evaluation.base.roster.seats.holding import runs_on
 from evaluation.outcomes.succession import transitions

@@ -12,9 +12,10 @@ from django.utils.translation import gettext as _
 
 from evaluation.base.core.recording import check_event_day
 from evaluation.base.core.transitions import Facts, Logged, action
-from evaluation.base.roster.actions import add_deputy, open_term
+from evaluation.base.roster.actions.congress import open_term
+from evaluation.base.roster.actions.mandates import add_deputy
 from evaluation.base.roster.models import Congress, Deputy, Mandate, Membership, Term
-from evaluation.base.roster.saving import mark_namesakes
+from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.base.roster.seats.changes import SeatChange, changing_seats, release_seats
 from evaluation.base.roster.seats.holding import has_ended, holds_seat, seated
 from evaluation.base.roster.states import Level
@@ -22,7 +23,7 @@ from evaluation.outcomes.succession import transitions
 from evaluation.outcomes.succession.errors import HoldsASeat
 from evaluation.outcomes.succession.models import ByElection
 from evaluation.outcomes.succession.staffing import understaffed
-from evaluation.work.duty.actions import edit_activity
+from evaluation.work.duty.actions.activities import edit_activity
 from evaluation.work.duty.errors import NobodyInvited
 from evaluation.work.duty.models import Activity, Attendance
 from evaluation.work.duty.states import THERE, ActivityState, Presence

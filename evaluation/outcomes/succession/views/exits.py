@@ -19,7 +19,7 @@ from evaluation.base.core.recording import recording
 from evaluation.base.core.tables import looked_for, render_list
 from evaluation.base.core.views import answer, check_form, only_for, only_who_may
 from evaluation.base.roster.models import Mandate, Membership
-from evaluation.base.roster.queries import latest_term
+from evaluation.base.roster.queries.lists import latest_term
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.seats.holding import runs_on
 from evaluation.outcomes.appraisal.queries import appraisals_of

@@ -17,7 +17,8 @@ from evaluation.base.core.papers import send_office_paper
 from evaluation.base.core.tables import rows_as_excel, wants_excel
 from evaluation.base.core.views import answer, check_form, only_who_may
 from evaluation.base.roster.office import congress_itself
-from evaluation.base.roster.queries import latest_term, mandates_visible_to
+from evaluation.base.roster.queries.lists import latest_term
+from evaluation.base.roster.queries.visible import mandates_visible_to
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.seats.terms import term_before, term_on
 from evaluation.outcomes.succession import queries, transitions

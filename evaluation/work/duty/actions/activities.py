@@ -1,5 +1,6 @@
-"""Planning, editing and cancelling activities."""
+"""Plan activities, invite deputies to them, and publish the calendar."""
 
+import secrets
 from collections.abc import Collection
 from datetime import datetime, timedelta
 from typing import NotRequired, TypedDict, Unpack
@@ -9,8 +10,10 @@ from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext_noop
 
+from evaluation.base.core.actions import atomic_action
 from evaluation.base.core.errors import ChangedMeanwhile, ReasonMissing
 from evaluation.base.core.notices import announce
+from evaluation.base.core.recording import happened_on
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.errors import NoTerm
@@ -18,11 +21,15 @@ from evaluation.base.roster.models import Congress, DeputyGroup, Mandate, Member
 from evaluation.base.roster.seats.holding import seats_of
 from evaluation.base.roster.states import Role
 from evaluation.work.duty.attendance.seating import in_office, relist
-from evaluation.work.duty.errors import NobodyInvited
-from evaluation.work.duty.models import Activity, Attendance
-from evaluation.work.duty.queries import yet_to_reply
-from evaluation.work.duty.states import Answer, Presence
-from evaluation.work.duty.transitions import CANCEL, EDIT, PLAN, REMIND
+from evaluation.work.duty.attendance.sums import sum_up
+from evaluation.work.duty.errors import NobodyInvited, NothingPlanned, RepliedTooLate
+from evaluation.work.duty.models import Activity, Attendance, CalendarAddress, WorkPlan
+from evaluation.work.duty.queries import planned_in, yet_to_reply
+from evaluation.work.duty.states import ActivityState, Answer, Presence
+from evaluation.work.duty.transitions import ANSWER, CANCEL, DECIDE_LEAVE, EDIT, PLAN, PUBLISH, REMIND
+
+# -- Planning, editing and cancelling activities.
+
 
 NOON = 12
 PLANNED = gettext_noop("New activity: %(title)s, %(when)s, %(place)s")
@@ -130,3 +137,67 @@ def _write(activity: Activity, what: ActivityFields) -> None:
 def _when(activity: Activity) -> str:
     """Notices store it in this form and show it in each reader's language."""
     return f"{timezone.localtime(activity.begins_at):%Y-%m-%dT%H:%M}"
+
+
+# -- Replying to invitations and deciding leave requests.
+
+
+@action(ANSWER)
+def answer_invitation(*, attendance: Attendance, by: Membership, comes: bool, reason: str = "") -> Logged[Attendance]:
+    """Accept, or request leave with a reason. Raises AlreadyStarted, ReasonMissing, RepliedTooLate."""
+    day = timezone.localdate(attendance.activity.begins_at)
+    if happened_on(by) > day:
+        raise RepliedTooLate(day=date_format(day))
+    if not comes and not reason.strip():
+        raise ReasonMissing
+    attendance.answer = Answer.COMING if comes else Answer.LEAVE_ASKED
+    attendance.leave_reason = "" if comes else clean_text(reason, 200)
+    attendance.save(update_fields=["answer", "leave_reason"])
+    _recount(attendance)
+    return Logged(attendance, None)
+
+
+@action(DECIDE_LEAVE)
+def decide_leave(*, attendance: Attendance, by: Membership, granted: bool) -> Logged[Attendance]:
+    attendance.answer = Answer.EXCUSED if granted else Answer.NOT_EXCUSED
+    attendance.save(update_fields=["answer"])
+    _recount(attendance)
+    return Logged(attendance, None)
+
+
+def _recount(attendance: Attendance) -> None:
+    """Leave that is entered after the activity changes the year's totals."""
+    if attendance.activity.state == ActivityState.HELD:
+        sum_up(attendance.activity, [attendance.mandate_id])
+
+
+# -- Publishing the annual deputy work plan (代表法 art. 43).
+
+
+PUBLISHED = gettext_noop("The %(year)s deputy work plan has been published. Activities: %(count)s")
+
+
+@action(PUBLISH)
+def publish_work_plan(*, congress: Congress, year: int, by: Membership) -> Logged[WorkPlan]:
+    """Publish the year's activities to all deputies. Republishing updates the publication date.
+
+    Raises NothingPlanned.
+    """
+    count = planned_in(congress, year).count()
+    if not count:
+        raise NothingPlanned(year=year)
+    plan, _new = WorkPlan.objects.update_or_create(
+        congress=congress, year=year, defaults={"published_at": timezone.now(), "published_by": by}
+    )
+    announce(
+        congress_id=congress.pk, to=(), key=f"work_plan:{plan.pk}:{timezone.localdate()}", text=PUBLISHED,
+        facts={"year": year, "count": count}, link=reverse("work_plan", args=[year]), in_group=True,
+    )  # fmt: skip
+    return Logged(plan, {"year": year, "activities": count}, plan)
+
+
+@atomic_action
+def renew_calendar_address(*, by: Membership) -> CalendarAddress:
+    """Generate a new secret calendar URL, invalidating the previous one."""
+    made, _new = CalendarAddress.objects.update_or_create(member=by, defaults={"secret": secrets.token_urlsafe(24)})
+    return made

@@ -20,7 +20,7 @@ from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Mandate, Membership
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.seats.holding import seated, seats_of
 from evaluation.base.roster.states import Role
 from evaluation.base.table_reader.records import Reading, Record

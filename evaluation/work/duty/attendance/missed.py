@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Congress
-from evaluation.base.roster.queries.names import names_by_mandate
+from evaluation.base.roster.queries.lists import names_by_mandate
 from evaluation.base.table_reader.findings import Findings
 from evaluation.work.duty.attendance.near_days import Occasion, attended_that_day, days_near, kinds_alike, ledger_of
 

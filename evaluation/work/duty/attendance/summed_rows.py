@@ -15,7 +15,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Congress
-from evaluation.base.roster.queries.names import names_by_mandate
+from evaluation.base.roster.queries.lists import names_by_mandate
 from evaluation.base.table_reader.findings import Findings
 from evaluation.work.duty.attendance.near_days import Occasion, kinds_alike, ledger_of
 from evaluation.work.duty.kinds import SIGNED, Kind

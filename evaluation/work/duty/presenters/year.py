@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.base.core.rounding import half_up
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import groups_visible_to
+from evaluation.base.roster.queries.visible import groups_visible_to
 from evaluation.base.roster.states import Level
 from evaluation.work.duty.queries import SUMS_OF_YEARS, by_group, by_level, people_in
 

@@ -17,7 +17,7 @@ from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
-from evaluation.work.duty import actions
+from evaluation.work.duty.actions import activities as activities_actions
 from evaluation.work.duty.forms import ActivityForm
 from evaluation.work.duty.models import Activity, Attendance
 from evaluation.work.duty.presenters.activities import ActivityPage, InvitationPage, headline
@@ -75,7 +75,7 @@ def plan_activity(request: MemberRequest) -> HttpResponse:
     check_form(request, PLAN, by.congress)
     return answer(
         request,
-        partial(actions.plan_activity, congress=by.congress),
+        partial(activities_actions.plan_activity, congress=by.congress),
         ActivityForm(posted(request), member=by),
         template="duty/plan_activity.html",
         message=_("Activity planned. Everyone invited can see it in their calendar."),
@@ -89,7 +89,7 @@ def edit_activity(request: MemberRequest, code: str) -> HttpResponse:
     check_form(request, EDIT, found)
     return answer(
         request,
-        partial(actions.edit_activity, activity=found),
+        partial(activities_actions.edit_activity, activity=found),
         ActivityForm(posted(request), member=by, activity=found),
         template="duty/plan_activity.html",
         facts={"activity": found},
@@ -104,7 +104,7 @@ def cancel_activity(request: MemberRequest, code: str) -> HttpResponse:
     check_form(request, CANCEL, found)
     return answer(
         request,
-        partial(actions.cancel_activity, activity=found),
+        partial(activities_actions.cancel_activity, activity=found),
         ReasonForm(posted(request)),
         template="duty/cancel_activity.html",
         facts={"activity": found},
@@ -117,7 +117,7 @@ def cancel_activity(request: MemberRequest, code: str) -> HttpResponse:
 def remind_invited(request: MemberRequest, code: str) -> HttpResponse:
     found = activity_of(request.membership, code)
     REMIND.permit(request.membership, found)
-    actions.remind_invited(activity=found, by=request.membership)
+    activities_actions.remind_invited(activity=found, by=request.membership)
     messages.success(
         request, _("Deputies who have not replied have been reminded. No one gets more than one reminder a day.")
     )

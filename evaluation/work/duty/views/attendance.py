@@ -16,7 +16,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.forms.answering import posted
 from documents.forms.stale_pages import saving
-from evaluation.base.core.drawings.qr import qr
+from evaluation.base.core.drawings import qr
 from evaluation.base.core.tables import render_list
 from evaluation.base.core.transitions import Transition
 from evaluation.base.core.views import answer, check_form, only_for, year_asked
@@ -26,7 +26,8 @@ from evaluation.base.roster.seats.holding import seated
 from evaluation.base.roster.states import Role
 from evaluation.base.roster.templatetags.imports import MOST_SHOWN
 from evaluation.base.roster.views.table_imports import receive_table
-from evaluation.work.duty import actions
+from evaluation.work.duty.actions import activities
+from evaluation.work.duty.actions import attendance as attendance_actions
 from evaluation.work.duty.checklist import ChecklistForm
 from evaluation.work.duty.forms import AnswerForm, GridForm, LineForm, TableForm, WordsForm, marked
 from evaluation.work.duty.importers import AttendanceImporter, GridImporter
@@ -76,7 +77,7 @@ def _answer_as_invited(
 @require_POST
 def answer_invitation(request: MemberRequest, code: str) -> HttpResponse:
     form, message = AnswerForm(request.POST), _("Your reply has been saved.")
-    return _answer_as_invited(request, code, ANSWER, actions.answer_invitation, form, message)
+    return _answer_as_invited(request, code, ANSWER, activities.answer_invitation, form, message)
 
 
 @require_POST
@@ -86,14 +87,14 @@ def decide_leave(request: MemberRequest, code: str, number: int) -> HttpResponse
     asking = get_object_or_404(Attendance, activity=found, pk=number)
     DECIDE_LEAVE.permit(request.membership, asking)
     with saving(request):
-        actions.decide_leave(attendance=asking, by=request.membership, granted=request.POST.get("granted") == "yes")
+        activities.decide_leave(attendance=asking, by=request.membership, granted=request.POST.get("granted") == "yes")
     return redirect("activity", code)
 
 
 @require_POST
 def object_to_attendance(request: MemberRequest, code: str) -> HttpResponse:
     form, message = WordsForm(request.POST), _("The office will check and reply to you.")
-    return _answer_as_invited(request, code, OBJECT_TO_LIST, actions.object_to_attendance, form, message)
+    return _answer_as_invited(request, code, OBJECT_TO_LIST, attendance_actions.object_to_attendance, form, message)
 
 
 @require_POST
@@ -101,7 +102,9 @@ def resolve_objection(request: MemberRequest, code: str, number: int) -> HttpRes
     objected = get_object_or_404(Attendance, activity=activity_of(request.membership, code), pk=number)
     RESOLVE_OBJECTION.permit(request.membership, objected)
     with saving(request):
-        actions.resolve_objection(attendance=objected, by=request.membership, there=request.POST.get("there") == "yes")
+        attendance_actions.resolve_objection(
+            attendance=objected, by=request.membership, there=request.POST.get("there") == "yes"
+        )
     return redirect("activity", code)
 
 
@@ -115,7 +118,7 @@ def attendance(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_POST
 def record_sentence(request: MemberRequest, code: str) -> HttpResponse:
-    return _attendance_form(request, code, actions.record_sentence, "line", LineForm(request.POST))
+    return _attendance_form(request, code, attendance_actions.record_sentence, "line", LineForm(request.POST))
 
 
 @require_POST
@@ -155,7 +158,7 @@ def tick_attendance(request: MemberRequest, code: str) -> HttpResponse:
     form = ChecklistForm(posted(request), people)
 
     def save(*, by: Membership, rest: str, **_marks: object) -> None:
-        actions.record_attendance(activity=activity, by=by, marks=marked(request.POST), rest=rest)
+        attendance_actions.record_attendance(activity=activity, by=by, marks=marked(request.POST), rest=rest)
 
     return answer(
         request,
@@ -176,7 +179,7 @@ def sign_in_desk(request: MemberRequest, code: str) -> HttpResponse:
     if request.method == "POST":
         serving = Mandate.objects.filter(seated(timezone.localdate(found.begins_at)), term__congress=by.congress_id)
         chosen = get_object_or_404(serving, pk=request.POST.get("mandate") or 0)
-        actions.sign_in_at_desk(activity=found, mandate=chosen.pk, by=by)
+        attendance_actions.sign_in_at_desk(activity=found, mandate=chosen.pk, by=by)
         messages.success(request, _("%(name)s has checked in.") % {"name": chosen.deputy.distinct_name})
         return redirect("sign_in_desk", code)
     arrived = set(found.attendances.filter(presence__in=THERE).values_list("mandate__deputy", flat=True))
@@ -203,7 +206,7 @@ def present_here(request: MemberRequest, code: str) -> HttpResponse:
     found = get_object_or_404(Activity, congress=request.membership.congress_id, code=code)
     SIGN_IN.permit(request.membership, found)
     if request.method == "POST":
-        actions.sign_in(activity=found, by=request.membership)
+        attendance_actions.sign_in(activity=found, by=request.membership)
         messages.success(request, _("You have checked in."))
     own = found.attendances.filter(mandate__deputy=request.membership.deputy_id, presence__in=THERE)
     return render(request, "duty/present_here.html", {"activity": found, "signed": own.exists()})

@@ -10,9 +10,9 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.calendar import MEDIA_TYPE, Event, to_ics
-from evaluation.base.core.drawings.qr import qr
+from evaluation.base.core.drawings import qr
 from evaluation.base.roster.requests import MemberRequest, printed_address
-from evaluation.work.duty.actions import renew_calendar_address
+from evaluation.work.duty.actions.activities import renew_calendar_address
 from evaluation.work.duty.feeds import has_feed
 from evaluation.work.duty.models import Activity, CalendarAddress
 from evaluation.work.duty.queries import activities_visible_to

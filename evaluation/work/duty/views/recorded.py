@@ -18,7 +18,9 @@ from evaluation.base.core.views import answer, check_form, only_for
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
-from evaluation.work.duty import actions
+from evaluation.work.duty.actions.activities import answer_invitation, decide_leave
+from evaluation.work.duty.actions.attendance import object_to_attendance
+from evaluation.work.duty.actions.records import object_to_record, withdraw_record
 from evaluation.work.duty.forms import RecordedReplyForm, WordsForm
 from evaluation.work.duty.models import Attendance
 from evaluation.work.duty.queries import people_of
@@ -51,9 +53,9 @@ def record_reply(request: MemberRequest, code: str, number: int) -> HttpResponse
 
 @transaction.atomic
 def _reply(*, attendance: Attendance, by: Membership, reply: str, reason: str) -> None:
-    actions.answer_invitation(attendance=attendance, by=by, comes=reply == RecordedReplyForm.COMES, reason=reason)
+    answer_invitation(attendance=attendance, by=by, comes=reply == RecordedReplyForm.COMES, reason=reason)
     if reply == RecordedReplyForm.EXCUSED:
-        actions.decide_leave(attendance=attendance, by=in_person(by), granted=True)
+        decide_leave(attendance=attendance, by=in_person(by), granted=True)
 
 
 @require_http_methods(["GET", "POST"])
@@ -63,7 +65,7 @@ def record_attendance_objection(request: MemberRequest, code: str, number: int) 
     check_form(request, OBJECT_TO_LIST, attendance)
     return answer(
         request,
-        partial(actions.object_to_attendance, attendance=attendance),
+        partial(object_to_attendance, attendance=attendance),
         offer_recording(WordsForm(posted(request)), request, OBJECT_TO_LIST, attendance),
         template=PAGE,
         facts=_context(attendance, _("Record an objection")),
@@ -92,7 +94,7 @@ def record_for_claimant(request: MemberRequest, code: str, name: str) -> HttpRes
     back = reverse("record", args=[code])
     return answer(
         request,
-        partial(actions.object_to_record if objects else actions.withdraw_record, record=record),
+        partial(object_to_record if objects else withdraw_record, record=record),
         offer_recording((WordsForm if objects else forms.Form)(posted(request)), request, transition, record),
         template=PAGE,
         facts={"heading": heading, "deputy": record.mandate.deputy, "subject": record, "back": back},

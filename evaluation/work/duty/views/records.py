@@ -22,7 +22,7 @@ from evaluation.base.core.views import answer, check_form, do_each, year_asked
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
-from evaluation.work.duty import actions
+from evaluation.work.duty.actions import records as records_actions
 from evaluation.work.duty.forms import CountForm, RecordForm, RefuseForm, RulesForm, WordsForm
 from evaluation.work.duty.models import DutyRules, Month, Photo, Record, WorkPlan
 from evaluation.work.duty.presenters.records import MyDuty, RecordPage
@@ -57,7 +57,7 @@ def add_record(request: MemberRequest) -> HttpResponse:
     )
     return answer(
         request,
-        actions.add_record,
+        records_actions.add_record,
         RecordForm(posted(request), request.FILES or None, member=by),
         template="duty/add_record.html",
         facts={"own": own},
@@ -86,16 +86,16 @@ def photo(request: MemberRequest, code: str, number: int) -> FileResponse:
 def count_record(request: MemberRequest, code: str) -> HttpResponse:
     """Approve an entry at the first or second check, depending on its state."""
     found = record_of(request.membership, code)
-    do = actions.check_record if found.state == RecordState.CLAIMED else actions.verify_record
+    do = records_actions.check_record if found.state == RecordState.CLAIMED else records_actions.verify_record
     return _step(request, found, do, "count", CountForm(request.POST), _("Entry approved."))
 
 
 @require_POST
 def refuse_record(request: MemberRequest, code: str) -> HttpResponse:
     found = record_of(request.membership, code)
-    do = actions.refuse_record if found.state == RecordState.CLAIMED else actions.reject_record
+    do = records_actions.refuse_record if found.state == RecordState.CLAIMED else records_actions.reject_record
     if "strike" in request.POST:
-        do = actions.strike_record
+        do = records_actions.strike_record
     return _step(request, found, do, "refuse", RefuseForm(request.POST), _("The deputy will see your reason."))
 
 
@@ -103,12 +103,12 @@ def refuse_record(request: MemberRequest, code: str) -> HttpResponse:
 def object_to_record(request: MemberRequest, code: str) -> HttpResponse:
     found = record_of(request.membership, code)
     message = _("Someone else in the office will review it.")
-    return _step(request, found, actions.object_to_record, "objection", WordsForm(request.POST), message)
+    return _step(request, found, records_actions.object_to_record, "objection", WordsForm(request.POST), message)
 
 
 @require_POST
 def withdraw_record(request: MemberRequest, code: str) -> HttpResponse:
-    actions.withdraw_record(record=record_of(request.membership, code), by=request.membership)
+    records_actions.withdraw_record(record=record_of(request.membership, code), by=request.membership)
     messages.success(request, _("Entry withdrawn."))
     return redirect("my_duty")
 
@@ -131,7 +131,7 @@ def record_rules(request: MemberRequest) -> HttpResponse:
     known = DutyRules.objects.filter(congress=congress).first() or DutyRules()
     return answer(
         request,
-        partial(actions.set_rules, congress=congress),
+        partial(records_actions.set_rules, congress=congress),
         RulesForm(posted(request), rules=known),
         template="duty/record_rules.html",
         message=_("Entry rules saved."),
@@ -190,5 +190,5 @@ def _waiting(by: Membership) -> QuerySet[Record]:
 
 
 def _approve(record: Record, *, by: Membership) -> None:
-    do = actions.check_record if record.state == RecordState.CLAIMED else actions.verify_record
+    do = records_actions.check_record if record.state == RecordState.CLAIMED else records_actions.verify_record
     do(record=record, by=by)

@@ -15,7 +15,8 @@ from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.seats.terms import terms_in
 from evaluation.base.roster.states import Role
-from evaluation.work.duty import actions, papers
+from evaluation.work.duty import papers
+from evaluation.work.duty.actions import activities
 from evaluation.work.duty.models import WorkPlan
 from evaluation.work.duty.presenters.year import Participation
 from evaluation.work.duty.queries import people_in, planned_in
@@ -55,7 +56,7 @@ def _work_plan_page(request: MemberRequest, year: int, refusal: EditConflict | N
 def publish_work_plan(request: MemberRequest, year: int) -> HttpResponse:
     try:
         with saving(request):
-            actions.publish_work_plan(congress=request.membership.congress, year=year, by=request.membership)
+            activities.publish_work_plan(congress=request.membership.congress, year=year, by=request.membership)
     except EditConflict as conflict:
         page = _work_plan_page(request, year, conflict)
         page.status_code = conflict.status

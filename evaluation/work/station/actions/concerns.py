@@ -44,7 +44,7 @@ from evaluation.work.station.transitions import (
     TAKE_UP,
 )
 from evaluation.work.station.wording import ENDED_AT_STATION
-from evaluation.work.suggestion.actions import submit, write
+from evaluation.work.suggestion.actions.raisers import submit, write
 from evaluation.work.suggestion.models import Suggestion
 
 if TYPE_CHECKING:

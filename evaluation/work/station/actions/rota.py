@@ -16,9 +16,10 @@ from evaluation.base.core.calendar import SHANGHAI, is_working_day, working_days
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Mandate, Membership
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.seats.holding import holds_seat
-from evaluation.work.duty.actions import plan_activity, record_attendance
+from evaluation.work.duty.actions.activities import plan_activity
+from evaluation.work.duty.actions.attendance import record_attendance
 from evaluation.work.duty.kinds import Kind
 from evaluation.work.duty.models import Activity
 from evaluation.work.duty.states import ActivityState, Presence

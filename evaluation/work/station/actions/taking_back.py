@@ -7,8 +7,9 @@ from evaluation.base.cases.taking_back import changes_of, step_to_take_back, tak
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import system_membership
-from evaluation.work.duty.actions import cancel_activity, delete_activity
+from evaluation.base.roster.queries.people import system_membership
+from evaluation.work.duty.actions.activities import cancel_activity
+from evaluation.work.duty.actions.taking_back import delete_activity
 from evaluation.work.duty.errors import DeputiesReplied
 from evaluation.work.duty.states import ActivityState
 from evaluation.work.station.concerns.earlier_steps import derived_changes

@@ -18,7 +18,7 @@ from evaluation.base.core.tables import render_list
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.work.station import actions
+from evaluation.work.station.actions import concerns as concerns_actions
 from evaluation.work.station.models import Concern
 from evaluation.work.station.presenters import ConcernPage
 from evaluation.work.station.queries import concerns_visible_to
@@ -83,7 +83,7 @@ def move_concern(request: MemberRequest, code: str, name: str) -> HttpResponse:
 def new_slip(request: MemberRequest, code: str) -> HttpResponse:
     found = concern_of(request.membership, code)
     NEW_SLIP.permit(request.membership, found)
-    return show_slip(request, actions.new_slip(concern=found, by=request.membership))
+    return show_slip(request, concerns_actions.new_slip(concern=found, by=request.membership))
 
 
 @require_safe

@@ -11,7 +11,7 @@ from evaluation.base.core.tables import render_list
 from evaluation.base.core.transitions import allowed
 from evaluation.base.core.views import answer, year_so_far
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.work.station import actions
+from evaluation.work.station.actions.stations import declare_equipment
 from evaluation.work.station.forms import EquipmentForm
 from evaluation.work.station.queries import stations_visible_to
 from evaluation.work.station.ratings.figures import rated
@@ -39,7 +39,7 @@ def station_stars(request: MemberRequest, code: str) -> HttpResponse:
     facts = {"rating": rating, **years, "scheme": scheme(), "says": allowed(request.membership, EQUIP, found)}
     return answer(
         request,
-        partial(actions.declare_equipment, station=found, year=year),
+        partial(declare_equipment, station=found, year=year),
         EquipmentForm(posted(request), initial={"lines": rating.equipment}),
         template="station/station_stars.html",
         facts=facts,

@@ -10,16 +10,16 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.forms.answering import posted
 from documents.pictures.poster import Poster, draw_poster
-from evaluation.base.core.drawings.pictures import as_picture
-from evaluation.base.core.drawings.qr import qr
+from evaluation.base.core.drawings import as_picture, qr
 from evaluation.base.core.forms.recording import offer_recording
 from evaluation.base.core.tables import render_list
 from evaluation.base.core.views import answer, check_form
-from evaluation.base.roster.accounts.links import grouped
+from evaluation.base.roster.accounts.credentials import grouped
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.office import organiser_of
 from evaluation.base.roster.requests import MemberRequest, printed_address
-from evaluation.work.station import actions
+from evaluation.work.station.actions import concerns, rota
+from evaluation.work.station.actions import stations as stations_actions
 from evaluation.work.station.forms import DeskForm, PastReceptionForm, RotaForm, RulesForm, StationForm
 from evaluation.work.station.models import Station
 from evaluation.work.station.presenters import Rota, StationPage
@@ -53,7 +53,7 @@ def add_station(request: MemberRequest) -> HttpResponse:
     check_form(request, ADD, by.congress)
     return answer(
         request,
-        partial(actions.add_station, congress=by.congress),
+        partial(stations_actions.add_station, congress=by.congress),
         StationForm(posted(request), by=by),
         template=FORM,
         facts={"title": _("Add a station"), "button": _("Add station")},
@@ -73,7 +73,7 @@ def edit_station(request: MemberRequest, code: str) -> HttpResponse:
     check_form(request, EDIT, found)
     return answer(
         request,
-        partial(actions.edit_station, station=found),
+        partial(stations_actions.edit_station, station=found),
         StationForm(posted(request), by=by, station=found),
         template=FORM,
         facts={"title": _("Edit station"), "button": _("Save station"), "station": found},
@@ -87,7 +87,7 @@ def plan_rota(request: MemberRequest, code: str) -> HttpResponse:
     check_form(request, PLAN_ROTA, found)
     return answer(
         request,
-        partial(actions.plan_rota, station=found),
+        partial(rota.plan_rota, station=found),
         RotaForm(posted(request)),
         template=FORM,
         facts={"title": _("Schedule reception days"), "button": _("Schedule these days"), "station": found},
@@ -103,7 +103,7 @@ def record_reception(request: MemberRequest, code: str) -> HttpResponse:
     check_form(request, PLAN_ROTA, station)
     return answer(
         request,
-        partial(actions.record_reception, station=station),
+        partial(rota.record_reception, station=station),
         PastReceptionForm(posted(request), station=station),
         template=FORM,
         facts={"title": _("Record a past reception"), "button": _("Record reception"), "station": station},
@@ -116,7 +116,7 @@ def record_reception(request: MemberRequest, code: str) -> HttpResponse:
 def announce_rota(request: MemberRequest, code: str) -> HttpResponse:
     found = station_of(request.membership, code)
     ANNOUNCE.permit(request.membership, found)
-    actions.announce_rota(station=found, by=request.membership)
+    rota.announce_rota(station=found, by=request.membership)
     return redirect("station", code)
 
 
@@ -124,7 +124,7 @@ def announce_rota(request: MemberRequest, code: str) -> HttpResponse:
 def close_day(request: MemberRequest, code: str) -> HttpResponse:
     found = station_of(request.membership, code)
     CLOSE_DAY.permit(request.membership, found)
-    actions.close_day(station=found, by=request.membership)
+    rota.close_day(station=found, by=request.membership)
     return redirect("station", code)
 
 
@@ -135,7 +135,7 @@ def hear(request: MemberRequest, code: str) -> HttpResponse:
     check_form(request, HEAR, found)
     return answer(
         request,
-        partial(actions.hear, station=found),
+        partial(concerns.hear, station=found),
         offer_recording(DeskForm(posted(request), request.FILES or None, station=found), request, HEAR, found),
         template="station/hear.html",
         facts={"station": found},
@@ -143,7 +143,7 @@ def hear(request: MemberRequest, code: str) -> HttpResponse:
     )
 
 
-def show_slip(request: MemberRequest, slip: actions.Slip) -> HttpResponse:
+def show_slip(request: MemberRequest, slip: concerns.Slip) -> HttpResponse:
     """Render the voter's printable receipt. The look-up code cannot be shown again."""
     address = printed_address(request, reverse("slip", args=[slip.code]))
     facts = {"concern": slip.concern, "code": grouped(slip.code), "address": address, "picture": qr(address)}
@@ -183,7 +183,7 @@ def station_rules(request: MemberRequest) -> HttpResponse:
     lines = [(LIMIT_WORDS[name], getattr(rules, name), rules.source_of(name)) for name in LIMITS]
     return answer(
         request,
-        partial(actions.set_rules, congress=by.congress),
+        partial(stations_actions.set_rules, congress=by.congress),
         RulesForm(posted(request), rules=rules),
         template="station/rules.html",
         facts={"lines": lines, "sets": SET_RULES.role_may(by)},

@@ -14,11 +14,11 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.calendar import MEDIA_TYPE, Event, to_ics
 from documents.forms.answering import answer_form, posted
-from evaluation.base.core.drawings.qr import qr
-from evaluation.base.roster.accounts.links import grouped
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.core.drawings import qr
+from evaluation.base.roster.accounts.credentials import grouped
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.requests import MemberRequest, name_office
-from evaluation.work.station import actions
+from evaluation.work.station.actions import concerns
 from evaluation.work.station.forms import HearForm, ReopenForm
 from evaluation.work.station.models import Station
 from evaluation.work.station.presenters import Rota, SlipPage, names_of
@@ -47,7 +47,7 @@ def meet(request: HttpRequest, code: str) -> HttpResponse:
 
     def hear(**typed: Any) -> HttpResponse:
         by = system_membership(station.congress)
-        slip = actions.hear(station=station, by=by, channel=Channel.WEB, sender=sender_of(request), **typed)
+        slip = concerns.hear(station=station, by=by, channel=Channel.WEB, sender=sender_of(request), **typed)
         address = request.build_absolute_uri(reverse("slip", args=[slip.code]))
         facts = {"concern": slip.concern, "code": grouped(slip.code), "address": address, "picture": qr(address)}
         return render(request, "station/sent.html", facts)
@@ -89,9 +89,9 @@ def slip(request: HttpRequest, code: str) -> HttpResponse:
     def reply(words: str) -> None:
         by = system_membership(concern.congress)
         if request.POST.get("solved") == "yes":
-            actions.confirm_solved(concern=concern, by=by, words=words)
+            concerns.confirm_solved(concern=concern, by=by, words=words)
         else:
-            actions.reopen(concern=concern, by=by, words=words)
+            concerns.reopen(concern=concern, by=by, words=words)
 
     return answer_form(
         request,

@@ -18,19 +18,19 @@ from evaluation.base.core.recording import about_rows, happened_at, recording
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Department, Mandate, Membership
-from evaluation.base.roster.saving.removals import Removal
+from evaluation.base.roster.saving.undoing import Removal
 from evaluation.work.duty.kinds import Kind, Part
 from evaluation.work.duty.models import Record
 from evaluation.work.duty.records import adding as records
+from evaluation.work.suggestion.actions.common import update_search_index
 from evaluation.work.suggestion.actions.importing import save_files, tell_listed
 from evaluation.work.suggestion.actions.office import hand_over, take_back
 from evaluation.work.suggestion.actions.outcomes import reply_values
 from evaluation.work.suggestion.actions.raisers import go_on, source
-from evaluation.work.suggestion.actions.searching import update_search_index
-from evaluation.work.suggestion.actions.undoing import worked_with
+from evaluation.work.suggestion.actions.taking_back import worked_with
 from evaluation.work.suggestion.deadlines import reply_due
 from evaluation.work.suggestion.errors import NumberTaken
-from evaluation.work.suggestion.history.changes import record_sources
+from evaluation.work.suggestion.history import record_sources
 from evaluation.work.suggestion.intake.checking import ListedSuggestion
 from evaluation.work.suggestion.intake.corrections import Correction
 from evaluation.work.suggestion.intake.outcomes import Outcome

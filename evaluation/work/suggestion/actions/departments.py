@@ -17,10 +17,17 @@ from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.wording import stored_day
 from evaluation.base.roster.models import Membership
-from evaluation.work.suggestion.actions.days import check_ahead, check_later, next_turn
-from evaluation.work.suggestion.actions.notifications import notify, occasion, office, signers
+from evaluation.work.suggestion.actions.common import (
+    check_ahead,
+    check_later,
+    next_turn,
+    notify,
+    occasion,
+    office,
+    signers,
+    update_search_index,
+)
 from evaluation.work.suggestion.actions.numbering import required_reason
-from evaluation.work.suggestion.actions.searching import update_search_index
 from evaluation.work.suggestion.deadlines import reply_deadline, reply_due, restart_clock, return_due
 from evaluation.work.suggestion.errors import DayNeeded, TooLateToReturn
 from evaluation.work.suggestion.models import Reply, Suggestion

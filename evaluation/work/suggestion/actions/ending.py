@@ -9,7 +9,7 @@ from evaluation.base.cases.signals import ended_unanswered
 from evaluation.base.cases.states import Outcome
 from evaluation.base.core.recording import happened_on
 from evaluation.base.roster.models import Membership
-from evaluation.work.suggestion.actions.notifications import notify, occasion, signers
+from evaluation.work.suggestion.actions.common import notify, occasion, signers
 from evaluation.work.suggestion.deadlines import restart_clock
 from evaluation.work.suggestion.models import Signer, Suggestion
 from evaluation.work.suggestion.states import State

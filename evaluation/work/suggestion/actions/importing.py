@@ -34,14 +34,14 @@ from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Congress, Department, Deputy, Membership
-from evaluation.base.roster.saving.removals import Removal
+from evaluation.base.roster.saving.undoing import Removal
 from evaluation.work.duty.kinds import Kind, Part
 from evaluation.work.duty.models import Record
 from evaluation.work.duty.records import adding as records
-from evaluation.work.suggestion.actions.marks import credit_key_signers
+from evaluation.work.suggestion.actions.office import credit_key_signers
 from evaluation.work.suggestion.actions.outcomes import check_outcomes_untouched, save_outcomes, undo_outcomes
 from evaluation.work.suggestion.actions.raisers import source
-from evaluation.work.suggestion.actions.undoing import worked_with
+from evaluation.work.suggestion.actions.taking_back import worked_with
 from evaluation.work.suggestion.errors import NumberTaken, StillReferredTo
 from evaluation.work.suggestion.intake.checking import ListedSuggestion
 from evaluation.work.suggestion.intake.outcomes import Outcome

@@ -12,8 +12,8 @@ from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Department, Membership
 from evaluation.work.duty.kinds import Kind as DutyKind
 from evaluation.work.duty.records import adding as records
+from evaluation.work.suggestion.actions.common import departments, notify, occasion, signers
 from evaluation.work.suggestion.actions.ending import end_unanswered
-from evaluation.work.suggestion.actions.notifications import departments, notify, occasion, signers
 from evaluation.work.suggestion.actions.numbering import on_record, required_reason, take_number
 from evaluation.work.suggestion.actions.raisers import is_supported, source
 from evaluation.work.suggestion.models import Handling, Suggestion

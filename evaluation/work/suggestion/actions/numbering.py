@@ -9,8 +9,8 @@ from evaluation.base.core.texts import clean_text
 from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.work.duty.kinds import Kind, Part
 from evaluation.work.duty.records import adding as records
+from evaluation.work.suggestion.actions.common import update_search_index
 from evaluation.work.suggestion.actions.raisers import source
-from evaluation.work.suggestion.actions.searching import update_search_index
 from evaluation.work.suggestion.errors import NumberTaken
 from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.privacy import title_on_record

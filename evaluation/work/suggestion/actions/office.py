@@ -1,54 +1,85 @@
-"""The office's actions: check, number, assign and follow up suggestions."""
+"""The office's actions on suggestions."""
 
 from collections.abc import Collection
+from contextlib import suppress
 from datetime import date
 
+from django.db.models import Count, F, Min, Q, QuerySet
 from django.utils import timezone
 from django.utils.formats import date_format
 
+from documents.errors import Refusal
 from evaluation.base.cases.promises import end_open_promise
 from evaluation.base.cases.states import Outcome
-from evaluation.base.core.recording import (
-    happened_on,
-)
+from evaluation.base.core import todos
+from evaluation.base.core.recording import happened_on
+from evaluation.base.core.references import refer
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.wording import join_words, stored_day
-from evaluation.base.roster.models import Department, Membership
-from evaluation.work.duty.kinds import Kind
-from evaluation.work.suggestion.actions.days import check_delayed, check_later
+from evaluation.base.roster.models import Congress, Department, Membership
+from evaluation.base.roster.queries.people import system_membership
+from evaluation.work.duty.kinds import Kind, Part
+from evaluation.work.duty.records import adding as records
+from evaluation.work.suggestion.actions.common import (
+    check_delayed,
+    check_later,
+    departments,
+    notify,
+    occasion,
+    signers,
+    update_search_index,
+)
 from evaluation.work.suggestion.actions.ending import end_unanswered
-from evaluation.work.suggestion.actions.notifications import departments, notify, occasion, signers
 from evaluation.work.suggestion.actions.numbering import on_record, required_reason, take_number
-from evaluation.work.suggestion.actions.raisers import go_on
-from evaluation.work.suggestion.actions.searching import update_search_index
-from evaluation.work.suggestion.deadlines import longest, reply_deadline, restart_clock
-from evaluation.work.suggestion.errors import LongerThanAllowed, NobodyRated, NoMoreTime
-from evaluation.work.suggestion.models import Handling, Rating, Suggestion
-from evaluation.work.suggestion.queries import open_promise, rules_of
-from evaluation.work.suggestion.states import State
+from evaluation.work.suggestion.actions.raisers import go_on, source
+from evaluation.work.suggestion.deadlines import longest, ratings_awaited_until, reply_deadline, restart_clock
+from evaluation.work.suggestion.errors import (
+    LongerThanAllowed,
+    MergingWouldDisclose,
+    NobodyRated,
+    NoMoreTime,
+    NotTogether,
+)
+from evaluation.work.suggestion.models import Handling, LocalRules, Rating, Signer, Suggestion
+from evaluation.work.suggestion.privacy import title_on_record
+from evaluation.work.suggestion.queries import RuleBook, open_promise, rules_of, signers_of
+from evaluation.work.suggestion.rules import Rules
+from evaluation.work.suggestion.schemes import rules_data
+from evaluation.work.suggestion.states import UNDER_WAY, State
 from evaluation.work.suggestion.transitions import (
     ACCEPT,
     ASK_FOR_TIME,
     CLOSE_RATING,
+    CONFINE,
     EXPLAIN,
     EXTEND,
     HAND_OVER,
     HANDLE_AGAIN,
+    MERGE,
+    NAME_KEY,
+    PUBLISH,
     RETURN,
+    SET_RULES,
     TAKE_BACK,
     TREAT_AS_LETTER,
 )
 from evaluation.work.suggestion.wording import (
     A_LETTER,
     AGAIN,
+    CONFINED,
     EXPLAINED,
     FOR_YOU,
     HANDED_OVER,
+    KEY,
     LONGER,
+    OPENED,
     RETURNED,
     TAKEN_BACK,
+    TOGETHER,
 )
+
+# -- The office's actions: check, number, assign and follow up suggestions.
 
 
 @action(RETURN)
@@ -162,3 +193,114 @@ def explain(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Su
     notify(suggestion, signers(suggestion), EXPLAINED, once=occasion(suggestion, "explained"))
     end_open_promise(suggestion.pk, Outcome.ENDED, happened_on(by))
     return Logged(suggestion, {"words": required_reason(reason)})
+
+
+# -- Office actions outside the main workflow: merging, and marking as key, confidential or published.
+
+
+TAKES_OTHERS = (State.NUMBERED, State.HANDED_OVER, State.HANDLING)
+
+
+@action(MERGE)
+def merge(*, suggestion: Suggestion, by: Membership, into: int) -> Logged[Suggestion]:
+    """Merge into suggestion number `into` of the same session (并案). The signers receive and rate its reply.
+
+    Raises NotTogether, MergingWouldDisclose.
+    """
+    same = Suggestion.objects.filter(term=suggestion.term_id, kind=suggestion.kind, series=suggestion.series)
+    open_ones = same.exclude(pk=suggestion.pk).filter(state__in=TAKES_OTHERS)
+    main = open_ones.select_for_update(of=("self",), no_key=True).filter(number=into).first()
+    if main is None:
+        raise NotTogether(number=into)
+    known = set(main.signers.values_list("mandate", flat=True))
+    adds_readers = not known.issuperset(signer.mandate_id for signer in signers_of(suggestion))
+    if suggestion.is_confidential != main.is_confidential or (main.is_confidential and adds_readers):
+        raise MergingWouldDisclose(number=into)
+    Signer.objects.bulk_create(
+        Signer(suggestion=main, mandate=one.mandate, signed_at=one.signed_at, by_merger=True)
+        for one in signers_of(suggestion)
+        if one.mandate_id not in known
+    )
+    update_search_index(main)
+    suggestion.merged_into = main
+    suggestion.save(update_fields=["merged_into"])
+    suggestion.merged.update(merged_into=main)
+    notify(suggestion, signers(suggestion), TOGETHER, once=occasion(suggestion, "merged"), **refer("other", main))
+    return Logged(suggestion, {"words": f"第{main.number}号"})
+
+
+@action(NAME_KEY)
+def name_key(*, suggestion: Suggestion, by: Membership, supervision: str, supervisor: str) -> Logged[Suggestion]:
+    """Mark as a key suggestion (重点督办), name its supervisor and credit the signers' duty records."""
+    suggestion.supervision, suggestion.supervisor = supervision, clean_text(supervisor, 40)
+    suggestion.save(update_fields=["supervision", "supervisor"])
+    credit_key_signers(suggestion, happened_on(by))
+    people = {*signers(suggestion), *departments(suggestion)}
+    notify(suggestion, people, KEY, once=occasion(suggestion, "key"), name=suggestion.supervisor)
+    return Logged(suggestion, {"words": suggestion.supervisor})
+
+
+def credit_key_signers(suggestion: Suggestion, day: date) -> None:
+    for signer in signers_of(suggestion):
+        records.record(
+            mandate=signer.mandate, kind=Kind.KEY_SUGGESTION, day=day, title=title_on_record(suggestion),
+            source=f"{source(signer)}:key", part=Part.LEAD if signer.leads else Part.CO_SIGNER,
+        )  # fmt: skip
+
+
+@action(CONFINE)
+def confine(*, suggestion: Suggestion, by: Membership, is_confidential: bool) -> Logged[Suggestion]:
+    """Set or clear confidentiality. Signers and units are notified, so they know whether they can discuss it."""
+    if suggestion.is_confidential != is_confidential:
+        people = {*signers(suggestion), *departments(suggestion)}
+        text = CONFINED if is_confidential else OPENED
+        notify(suggestion, people, text, once=occasion(suggestion, "confined"))
+    suggestion.is_confidential = is_confidential
+    suggestion.save(update_fields=["is_confidential"])
+    sources = [source(signer) + key for signer in suggestion.signers.all() for key in ("", ":key")]
+    records.retitle(sources, title_on_record(suggestion))
+    return Logged(suggestion, {"confidential": is_confidential})
+
+
+@action(PUBLISH)
+def publish(*, suggestion: Suggestion, by: Membership) -> Logged[Suggestion]:
+    """Record that the reply has been published on the office's or the unit's public page."""
+    suggestion.published_on = happened_on(by)
+    suggestion.save(update_fields=["published_on"])
+    return Logged(suggestion)
+
+
+@action(SET_RULES)
+def set_rules(*, congress: Congress, by: Membership, rules: Rules, since: date | None = None) -> Logged[LocalRules]:
+    """Apply new rules from today. Earlier versions are kept for deadlines already running.
+
+    `since`: they have been in force from that earlier day, so they also replace the versions entered after it.
+    """
+    today = timezone.localdate()
+    first = min(since or today, today)
+    later = LocalRules.objects.filter(congress=congress, since__gt=first).values_list("since", flat=True)
+    for day in sorted({first, *later}):
+        new = LocalRules.objects.create(congress=congress, since=day, data=rules_data(rules), by=by)
+    if first < today:
+        running = Suggestion.objects.filter(congress=congress, state__in=UNDER_WAY, clock_from__gte=first)
+        todos.refresh(Suggestion, running.values_list("pk", flat=True))
+    return Logged(new, {"key": rules.key, "since": first.isoformat()}, new)
+
+
+# -- Joint suggestions go on without the ratings that did not come in time.
+
+
+def partly_rated() -> QuerySet[Suggestion]:
+    return Suggestion.objects.filter(state=State.ANSWERED, signers__ratings__turn=F("turn"))
+
+
+def close_overdue_ratings(congress: Congress) -> None:
+    book, today = RuleBook(congress.pk), timezone.localdate()
+    waiting = partly_rated().filter(congress=congress).defer("situation", "proposal")
+    rated = {"first": Min("signers__ratings__made_at"), "by_lead": Count("signers", Q(signers__leads=True))}
+    for suggestion in waiting.annotate(**rated):
+        rules = book.on(suggestion.clock_from)
+        until = ratings_awaited_until(suggestion, rules, timezone.localdate(vars(suggestion)["first"]))
+        if (until and until < today) or (rules.lead_decides and vars(suggestion)["by_lead"]):
+            with suppress(Refusal):  # it has moved on meanwhile
+                close_rating(suggestion=suggestion, by=system_membership(congress))

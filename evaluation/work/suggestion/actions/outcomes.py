@@ -19,10 +19,9 @@ from evaluation.base.core.models import Recording
 from evaluation.base.core.recording import backdate, happened_at, recording, withdraw_recordings
 from evaluation.base.core.texts import clean_text
 from evaluation.base.roster.models import Membership
-from evaluation.work.suggestion.actions.days import next_turn
+from evaluation.work.suggestion.actions.common import next_turn, update_search_index
 from evaluation.work.suggestion.actions.raisers import go_on
-from evaluation.work.suggestion.actions.searching import update_search_index
-from evaluation.work.suggestion.actions.undoing import worked_with
+from evaluation.work.suggestion.actions.taking_back import worked_with
 from evaluation.work.suggestion.deadlines import reply_due
 from evaluation.work.suggestion.intake.outcomes import Outcome
 from evaluation.work.suggestion.models import Rating, Reply, Suggestion

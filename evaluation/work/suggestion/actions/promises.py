@@ -13,8 +13,15 @@ from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.wording import stored_day
 from evaluation.base.roster.models import Membership
-from evaluation.work.suggestion.actions.days import check_later, next_turn
-from evaluation.work.suggestion.actions.notifications import departments, notify, occasion, office, signers
+from evaluation.work.suggestion.actions.common import (
+    check_later,
+    departments,
+    next_turn,
+    notify,
+    occasion,
+    office,
+    signers,
+)
 from evaluation.work.suggestion.actions.numbering import required_reason
 from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.transitions import KEEP_PROMISE, MOVE_PROMISE, POSTPONE, REFUSE_POSTPONEMENT

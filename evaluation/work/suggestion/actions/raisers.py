@@ -1,4 +1,4 @@
-"""Deputies' actions: write, sign, submit and rate."""
+"""Actions of the deputies who raise a suggestion, from writing it to rating the reply."""
 
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, NotRequired, TypedDict, Unpack
@@ -6,14 +6,19 @@ from typing import TYPE_CHECKING, NotRequired, TypedDict, Unpack
 from django.utils.translation import gettext as _
 
 from evaluation.base.cases.photos import save_photos
+from evaluation.base.core.actions import atomic_action
 from evaluation.base.core.errors import ChangedMeanwhile, NotTheOwner, ReasonMissing
 from evaluation.base.core.recording import (
+    Owner,
     acting_deputy_id,
     backdate,
     check_not_before,
+    continuing,
     entry_of,
     happened_at,
     happened_on,
+    recording,
+    recordings_of,
 )
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
@@ -21,10 +26,16 @@ from evaluation.base.roster.models import DeputyGroup, Mandate, Membership
 from evaluation.base.roster.seats.holding import has_ended
 from evaluation.base.roster.states import Role
 from evaluation.work.duty.records import adding as records
-from evaluation.work.suggestion.actions.days import check_delayed
+from evaluation.work.suggestion.actions.common import (
+    check_delayed,
+    delegation_leaders,
+    departments,
+    notify,
+    occasion,
+    signers,
+    update_search_index,
+)
 from evaluation.work.suggestion.actions.ending import end_unanswered
-from evaluation.work.suggestion.actions.notifications import delegation_leaders, departments, notify, occasion, signers
-from evaluation.work.suggestion.actions.searching import update_search_index
 from evaluation.work.suggestion.errors import OthersSigned, TooFewSigned
 from evaluation.work.suggestion.models import Rating, Signer, Suggestion
 from evaluation.work.suggestion.privacy import without_voters_numbers
@@ -36,6 +47,9 @@ from evaluation.work.suggestion.wording import TO_AGREE, TO_SIGN, WITHDRAWN
 
 if TYPE_CHECKING:
     from django.core.files.base import File
+
+
+# -- Deputies' actions: write, sign, submit and rate.
 
 
 class Text(TypedDict):
@@ -212,3 +226,30 @@ def _ask(suggestion: Suggestion, others: Sequence[Mandate], first: Mandate, by: 
     leaders = delegation_leaders(suggestion)
     notify(suggestion, leaders, TO_AGREE, once=f"agree:{suggestion.lock_version}", name=first.deputy.distinct_name)
     notify(suggestion, to, TO_SIGN, once=f"sign:{suggestion.lock_version}", name=first.deputy.distinct_name)
+
+
+# -- A suggestion that came on paper: its text, signatures and submission are recorded in one go.
+
+
+@atomic_action
+def record_paper(*, mandate: Mandate, by: Membership, **text: Unpack[Text]) -> Suggestion:
+    """`by` is a `recording(...)`. All `others` have signed the sheet, and so has the leader of a `delegation`."""
+    return _sign_and_submit(write(mandate=mandate, by=by, **text), by)
+
+
+@atomic_action
+def record_revised_paper(
+    *, suggestion: Suggestion, by: Membership, lock_version: int, **text: Unpack[Text]
+) -> Suggestion:
+    """The same for a suggestion that was returned and has come in again."""
+    return _sign_and_submit(edit(suggestion=suggestion, by=by, lock_version=lock_version, **text), by)
+
+
+def _sign_and_submit(draft: Suggestion, by: Membership) -> Suggestion:
+    """Each co-signer gets a recording of their own, so that each is told and can dispute it."""
+    sheet, day = recordings_of(draft).latest("pk"), happened_on(by)
+    for signer in draft.signers.filter(signed_at=None).select_related("mandate__deputy"):
+        sign(suggestion=draft, by=recording(by, on=day, owner=Owner.of_deputy(signer.mandate.deputy)))
+    if draft.delegation_id and draft.delegation_signed_at is None:
+        sign_as_delegation(suggestion=draft, by=recording(by, on=day))
+    return submit(suggestion=draft, by=continuing(by, sheet))

@@ -11,7 +11,7 @@ from evaluation.base.core.forms.photos import PhotosField
 from evaluation.base.core.lists.natural_order import Natural
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Department, Membership
-from evaluation.work.suggestion.actions.marks import TAKES_OTHERS
+from evaluation.work.suggestion.actions.office import TAKES_OTHERS
 from evaluation.work.suggestion.forms.fields import MOST_PHOTOS, area
 from evaluation.work.suggestion.hints.similar_titles import alike
 from evaluation.work.suggestion.models import Suggestion

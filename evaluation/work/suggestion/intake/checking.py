@@ -18,7 +18,7 @@ from evaluation.base.core.forms.scans import ScannedFile
 from evaluation.base.core.recording import event_day_error
 from evaluation.base.core.wording import join_clauses
 from evaluation.base.roster.models import Mandate
-from evaluation.base.roster.queries import deputies_behind
+from evaluation.base.roster.queries.people import deputies_behind
 from evaluation.base.roster.seats.holding import holds_seat
 from evaluation.base.table_reader.cells import squeezed
 from evaluation.base.table_reader.namesakes import answered, told_apart

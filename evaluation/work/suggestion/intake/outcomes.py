@@ -15,7 +15,7 @@ from evaluation.base.table_reader.days import read_date
 from evaluation.base.table_reader.layouts import Column, read_text
 from evaluation.base.table_reader.records import Reading, Record
 from evaluation.base.table_reader.rows import Line
-from evaluation.work.suggestion.replies.sheet import replies_layout
+from evaluation.work.suggestion.replies import replies_layout
 from evaluation.work.suggestion.rules import AnswerClass
 from evaluation.work.suggestion.states import Satisfaction
 

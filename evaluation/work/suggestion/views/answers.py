@@ -23,12 +23,12 @@ from evaluation.base.roster.errors import UnreadableTable
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.views.table_imports import receive_table
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions.departments import answer
 from evaluation.work.suggestion.forms.moves import AnswerForm
 from evaluation.work.suggestion.importers import PaperRepliesImporter, RepliesImporter, confirmation
 from evaluation.work.suggestion.queries import RuleBook
 from evaluation.work.suggestion.recording import reply_before_receipt
-from evaluation.work.suggestion.replies.sheet import answer_sheet
+from evaluation.work.suggestion.replies import answer_sheet
 from evaluation.work.suggestion.transitions import ANSWER
 
 A_PAGE = 20  # suggestions shown at once; more appear as these are answered
@@ -83,9 +83,7 @@ def _form(*posted: Any, by: Membership, **options: Any) -> AnswerForm:
 def _answered(form: AnswerForm) -> bool:
     if form.is_valid():
         try:
-            actions.answer(
-                suggestion=form.suggestion, by=take_recording(form.by, form.cleaned_data), **form.cleaned_data
-            )
+            answer(suggestion=form.suggestion, by=take_recording(form.by, form.cleaned_data), **form.cleaned_data)
         except Refusal as refusal:
             form.add_error(None, str(refusal))
     return not form.errors

@@ -19,7 +19,7 @@ from evaluation.base.core.lists.natural_order import Natural
 from evaluation.base.core.recording import Owner, entry_of, recording
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions import departments, office, raisers
 from evaluation.work.suggestion.forms.bulk import AcceptRowForm, RatingRowForm, RowForm, SharedForm
 from evaluation.work.suggestion.models import Rating, Signer, Suggestion
 from evaluation.work.suggestion.queries import listed
@@ -115,7 +115,7 @@ def accept_several(request: MemberRequest) -> HttpResponse:
     def accept(*, series: str, own_series: str, **arguments: Any) -> Suggestion:
         if not (series or own_series):
             raise Refusal(now=_("Enter the session."))
-        return actions.accept(series=series or own_series, **arguments)
+        return office.accept(series=series or own_series, **arguments)
 
     shared = SharedForm(request, day=_("Accepted on"), series="")
     step = AcceptRowForm, accept, "suggestion/accept_several.html"
@@ -137,7 +137,7 @@ def receive_several(request: MemberRequest) -> HttpResponse:
     # the signed list is seldom of today
     if DAY in shared.fields:
         shared.fields[DAY].initial, shared.no_day = None, _("Enter the day on which it was acknowledged.")
-    step = RowForm, actions.receive, "suggestion/receive_several.html"
+    step = RowForm, departments.receive, "suggestion/receive_several.html"
     return _answer(request, shared, _chosen(request, "chosen"), rows, step)
 
 
@@ -160,7 +160,7 @@ def rate_several(request: MemberRequest) -> HttpResponse:
             yield BulkRow(signer.pk, signer.suggestion, owner.name, owner)
 
     shared = SharedForm(request, day=_("Date on the feedback forms"))
-    step = RatingRowForm, actions.rate, "suggestion/rate_several.html"
+    step = RatingRowForm, raisers.rate, "suggestion/rate_several.html"
     return _answer(request, shared, _chosen(request, "process", "result", "reason"), rows, step)
 
 

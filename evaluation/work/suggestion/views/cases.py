@@ -18,7 +18,7 @@ from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions.raisers import edit, write
 from evaluation.work.suggestion.asks import overdue_at_units
 from evaluation.work.suggestion.forms.moves import ConfineForm, KeyForm, NewDayForm, UntilForm
 from evaluation.work.suggestion.forms.writing import SuggestionForm
@@ -85,7 +85,7 @@ def write_suggestion(request: MemberRequest) -> HttpResponse:
     mandate = get_object_or_404(mandates_of(by).order_by("pk")[:1])
     return answer(
         request,
-        partial(actions.write, mandate=mandate),
+        partial(write, mandate=mandate),
         SuggestionForm(posted(request), request.FILES or None, mandate=mandate),
         template="suggestion/write_suggestion.html",
         then=lambda new: redirect("suggestion", new.code),
@@ -115,7 +115,7 @@ def edit_suggestion(request: MemberRequest, code: str) -> HttpResponse:
     mandate = found.signers.select_related("mandate").get(leads=True).mandate
     return answer(
         request,
-        partial(actions.edit, suggestion=found),
+        partial(edit, suggestion=found),
         SuggestionForm(posted(request), request.FILES or None, mandate=mandate, suggestion=found),
         template="suggestion/write_suggestion.html",
         facts={"suggestion": found},

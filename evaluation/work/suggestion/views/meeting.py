@@ -20,7 +20,7 @@ from evaluation.base.core.recording import recording
 from evaluation.base.core.views import do_each
 from evaluation.base.roster.models import Department
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions.office import hand_over
 from evaluation.work.suggestion.forms.bulk import RowForm, SharedForm
 from evaluation.work.suggestion.hints.similar_titles import proposals
 from evaluation.work.suggestion.models import Suggestion
@@ -56,7 +56,7 @@ def hand_over_meeting(request: MemberRequest) -> HttpResponse:
                 raise Refusal(what=str(own_day.errors["day"][0]))
             day = own_day.cleaned_data["day"] or form.cleaned_data[DAY] or timezone.localdate()
             acting = by if day == timezone.localdate() else recording(by, on=day)
-            actions.hand_over(suggestion=one, lead=units[f"lead-{one.pk}"], others=others, by=acting)
+            hand_over(suggestion=one, lead=units[f"lead-{one.pk}"], others=others, by=acting)
 
         if done := do_each(request, assign, waiting.filter(pk__in=chosen), chosen=len(chosen)):
             messages.success(request, ngettext("%d suggestion assigned.", "%d suggestions assigned.", done) % done)

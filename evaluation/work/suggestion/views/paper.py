@@ -12,7 +12,7 @@ from documents.forms.answering import posted
 from evaluation.base.core.recording import recording
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions.raisers import record_paper, record_revised_paper
 from evaluation.work.suggestion.forms.paper import PaperForm
 from evaluation.work.suggestion.queries import returned_papers
 from evaluation.work.suggestion.transitions import EDIT, WRITE
@@ -26,7 +26,7 @@ def record_paper_suggestion(request: MemberRequest) -> HttpResponse:
     WRITE.permit_role(recording(by, on=timezone.localdate()))
     return answer(
         request,
-        actions.record_paper,
+        record_paper,
         PaperForm(posted(request), request.FILES or None, by=by),
         template=PAGE,
         facts=lambda: {"returned": returned_papers(by)},
@@ -42,7 +42,7 @@ def record_revised_suggestion(request: MemberRequest, code: str) -> HttpResponse
     check_form(request, EDIT, draft)
     return answer(
         request,
-        partial(actions.record_revised_paper, suggestion=draft),
+        partial(record_revised_paper, suggestion=draft),
         PaperForm(posted(request), request.FILES or None, by=by, suggestion=draft),
         template=PAGE,
         facts={"suggestion": draft},

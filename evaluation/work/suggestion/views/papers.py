@@ -13,7 +13,7 @@ from documents.facts.suggestions import AboutSuggestion
 from evaluation.base.core.lists.natural_order import Natural
 from evaluation.base.core.papers import send_office_paper
 from evaluation.base.roster.models import Deputy, Membership
-from evaluation.base.roster.queries import deputies_visible_to
+from evaluation.base.roster.queries.visible import deputies_visible_to
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
 from evaluation.work.suggestion.models import Suggestion

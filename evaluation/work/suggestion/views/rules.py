@@ -11,7 +11,7 @@ from django.views.decorators.http import require_http_methods
 from documents.forms.answering import posted
 from evaluation.base.core.views import answer
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions.office import set_rules
 from evaluation.work.suggestion.forms.rules import RulesForm
 from evaluation.work.suggestion.queries import RuleBook
 from evaluation.work.suggestion.rules import PERIODS, WAITING_DAYS
@@ -27,7 +27,7 @@ def handling_rules(request: MemberRequest) -> HttpResponse:
     if request.method == "POST":
         SET_RULES.permit(by, by.congress)
         if chosen := presets().get(request.POST.get("preset", "")):
-            actions.set_rules(congress=by.congress, by=by, rules=chosen)
+            set_rules(congress=by.congress, by=by, rules=chosen)
             messages.success(request, _("These rules apply to suggestions assigned from today."))
         return redirect("handling_rules")
     book = RuleBook(by.congress_id)
@@ -48,7 +48,7 @@ def change_rules(request: MemberRequest) -> HttpResponse:
     SET_RULES.permit_role(by)
     return answer(
         request,
-        partial(actions.set_rules, congress=by.congress),
+        partial(set_rules, congress=by.congress),
         RulesForm(posted(request), rules=RuleBook(by.congress_id).on()),
         template="suggestion/change_rules.html",
         message=_("The rules have been saved."),

@@ -12,7 +12,7 @@ from django_otp.plugins.otp_totp.models import TOTPDevice
 from pytest_django import Settings
 
 from evaluation.administration.account.second_factor import stop
-from evaluation.base.roster.actions import reset_password
+from evaluation.base.roster.actions.accounts import reset_password
 from evaluation.base.roster.models import Membership, PersonalLink, User
 from tests.people import PASSWORD, People
 

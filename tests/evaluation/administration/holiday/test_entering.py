@@ -15,9 +15,9 @@ from evaluation.administration.holiday.models import HolidayEntry
 from evaluation.base.core.calendar import holiday_on, is_known, is_working_day, last_day_as_told, working_days_from
 from evaluation.base.core.models import AuditEvent, Job, Notice, Todo
 from evaluation.base.roster.states import Role
-from evaluation.work.duty.actions import add_record
+from evaluation.work.duty.actions.records import add_record
 from evaluation.work.duty.models import Activity
-from evaluation.work.station.actions import plan_rota
+from evaluation.work.station.actions.rota import plan_rota
 from tests.factories import make_station
 from tests.people import join, make_user
 from workflows.jobs.run import run_due

@@ -23,9 +23,9 @@ from evaluation.base.core.append_only import unprotected
 from evaluation.base.core.chain import digest_of
 from evaluation.base.core.models import AuditEvent
 from evaluation.base.core.transitions import Transition
-from evaluation.base.roster.actions import set_user_active
+from evaluation.base.roster.actions.accounts import set_user_active
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import never_by_link
+from evaluation.base.roster.queries.people import never_by_link
 from evaluation.base.roster.states import Role
 from tests.factories import make_plan
 from tests.people import People, join, make_user

@@ -1,7 +1,7 @@
 """Small rosters, and how a test takes them over."""
 
-from evaluation.base.roster.actions import import_roster
-from evaluation.base.roster.comparing import Preview
+from evaluation.base.roster.actions.importing import import_roster
+from evaluation.base.roster.comparing.preview import Preview
 from evaluation.base.roster.importing.read_for import read_for
 from tests.people import People
 from tests.tables import DEPUTY_HEADER, Row, workbook

@@ -4,11 +4,12 @@ from datetime import date
 
 import pytest
 
-from evaluation.base.roster.actions import grant_leave, import_roster
+from evaluation.base.roster.actions.importing import import_roster
+from evaluation.base.roster.actions.mandates import grant_leave
 from evaluation.base.roster.coverage import propose
 from evaluation.base.roster.importing.read_for import read_for
 from evaluation.base.roster.models import Term
-from evaluation.base.roster.queries import coverage_candidates, report_years
+from evaluation.base.roster.queries.composition import coverage_candidates, report_years
 from tests.people import People
 from tests.tables import DEPUTY_HEADER, workbook
 

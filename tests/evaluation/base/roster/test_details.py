@@ -9,7 +9,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from openpyxl import load_workbook
 
-from evaluation.base.roster.actions import edit_deputy, undo_import
+from evaluation.base.roster.actions.importing import undo_import
+from evaluation.base.roster.actions.mandates import edit_deputy
 from evaluation.base.roster.models import Deputy, KnownColumn, RosterImport
 from evaluation.base.roster.models.deputy import EDITABLE
 from evaluation.base.table_reader.headers import FIELDS, plain_word

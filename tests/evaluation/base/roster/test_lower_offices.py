@@ -2,7 +2,7 @@
 
 from django.urls import reverse
 
-from evaluation.base.roster.actions import create_congress
+from evaluation.base.roster.actions.congress import create_congress
 from evaluation.base.roster.models import Congress
 from evaluation.base.roster.states import Level, Role
 from tests.people import join, make_user, sign_in

@@ -6,7 +6,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from evaluation.base.roster.actions import add_deputy
+from evaluation.base.roster.actions.mandates import add_deputy
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.states import Level
 from evaluation.cycle.opinion.actions import OpinionRow, import_opinions

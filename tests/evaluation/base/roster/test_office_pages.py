@@ -12,7 +12,8 @@ from django.test import Client
 from django.utils import timezone
 
 from evaluation.base.core.models import AuditEvent
-from evaluation.base.roster.actions import enrol_deputies, enrol_voters, grant_role
+from evaluation.base.roster.actions.accounts import grant_role
+from evaluation.base.roster.actions.enrol import enrol_deputies, enrol_voters
 from evaluation.base.roster.errors import NotAllowed, RoleIncomplete
 from evaluation.base.roster.models import Congress, Membership, PersonalLink, Term, User, VoterRep
 from evaluation.base.roster.states import ROLE_SENTENCES, GroupRole, Role

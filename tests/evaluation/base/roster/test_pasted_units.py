@@ -2,7 +2,7 @@
 
 import pytest
 
-from evaluation.base.roster.actions import Contact, add_departments
+from evaluation.base.roster.actions.enrol import Contact, add_departments
 from evaluation.base.roster.forms.departments import DepartmentsForm
 from evaluation.base.roster.states import Role
 from tests.people import join

@@ -10,7 +10,8 @@ from openpyxl import load_workbook
 from pytest_django import DjangoAssertNumQueries
 
 from evaluation.base.core.errors import ChangedMeanwhile
-from evaluation.base.roster.actions import choose_voters, import_roster
+from evaluation.base.roster.actions.importing import import_roster
+from evaluation.base.roster.actions.listed import choose_voters
 from evaluation.base.roster.errors import NotAllowed
 from evaluation.base.roster.importing.read_for import read_for
 from evaluation.base.roster.models import Deputy, Mandate, Membership, StandingMember, UploadedTable, VoterRep

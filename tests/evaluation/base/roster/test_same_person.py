@@ -5,10 +5,10 @@ from collections.abc import Callable
 import pytest
 from django.test import Client
 
-from evaluation.base.roster.actions import resolve_same_person
+from evaluation.base.roster.actions.listed import resolve_same_person
 from evaluation.base.roster.errors import LinkedElsewhere, NotAllowed
 from evaluation.base.roster.models import StandingMember, VoterRep
-from evaluation.base.roster.queries import open_pairs, pairs_of
+from evaluation.base.roster.queries.lists import open_pairs, pairs_of
 from tests.people import People
 
 SignedIn = Callable[[object], Client]

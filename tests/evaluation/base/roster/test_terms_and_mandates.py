@@ -6,16 +6,13 @@ from datetime import date, timedelta
 import pytest
 
 from evaluation.base.core.errors import ChangedMeanwhile
-from evaluation.base.roster.actions import (
+from evaluation.base.roster.actions.congress import close_term, correct_term, create_congress, open_term
+from evaluation.base.roster.actions.mandates import (
     add_deputy,
-    close_term,
-    correct_term,
-    create_congress,
     edit_deputy,
     end_mandate,
     grant_leave,
     move_mandate,
-    open_term,
     resume_mandate,
 )
 from evaluation.base.roster.errors import (
@@ -29,7 +26,7 @@ from evaluation.base.roster.errors import (
     TermOpen,
 )
 from evaluation.base.roster.models import Mandate
-from evaluation.base.roster.queries import running_term
+from evaluation.base.roster.queries.people import running_term
 from evaluation.base.roster.states import GroupRole, Level
 from tests.people import People
 

@@ -9,7 +9,7 @@ from django.urls import reverse
 from documents.statements.count import day_words
 from evaluation.base.core.recording import recording
 from evaluation.base.roster.models import Mandate
-from evaluation.cycle.archive.actions import upload_final
+from evaluation.cycle.archive.actions.final_versions import upload_final
 from evaluation.cycle.archive.catalogue import find
 from evaluation.cycle.archive.comparing.outdated import compare_copy
 from evaluation.cycle.archive.models import KeptCopy

@@ -8,7 +8,8 @@ from django.urls import reverse
 from documents.finals import check
 from documents.papers import render
 from evaluation.base.core.recording import recording
-from evaluation.cycle.archive.actions import file_papers, report_upward, seal_bundle
+from evaluation.cycle.archive.actions.filing import file_papers
+from evaluation.cycle.archive.actions.seal_bundle import report_upward, seal_bundle
 from evaluation.cycle.archive.bundles.data_tables import attendance_table
 from evaluation.cycle.archive.bundles.index import index_rows
 from evaluation.cycle.archive.models import Paper, Supplement
@@ -16,7 +17,8 @@ from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.meeting.papers.minutes import meeting_summary
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.states import Stage
-from evaluation.cycle.rectification import actions as rectification
+from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item, sign_off_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.papers.items import rectify_ledger, rectify_notice, rectify_report
 from evaluation.cycle.rectification.signers import OFFICE
 from evaluation.cycle.result.actions import answer_objection, raise_objection
@@ -80,13 +82,13 @@ def test_letters_have_the_figures_that_count_and_no_day_that_has_passed(poor, pe
 @pytest.mark.slow
 def test_rectification_papers_and_the_index_have_the_days_that_were_given(poor, people, signed_in):
     about, by, plan = poor.assessment, people.insider, poor.assessment.plan
-    item = rectification.add_item(assessment=about, problem="走访偏少", by=by)
+    item = add_item(assessment=about, problem="走访偏少", by=by)
     assert rectify_notice(about).plan_due is None
     assert reverse("measures_sheet", args=[plan.code]) in signed_in(by).get("/").text
     measure = {"item": item, "measure": "进站", "responsible": "唐小溪", "due_on": days_ago(-30)}
-    rectification.plan_item(**measure, lock_version=0, by=recording(by, on=days_ago(10)))
-    rectification.hand_in_item(item=item, text="已进站", by=recording(by, on=days_ago(9)))
-    rectification.sign_off_item(item=item, by=recording(by, on=days_ago(8), owner=OFFICE))
+    plan_item(**measure, lock_version=0, by=recording(by, on=days_ago(10)))
+    hand_in_item(item=item, text="已进站", by=recording(by, on=days_ago(9)))
+    sign_off_item(item=item, by=recording(by, on=days_ago(8), owner=OFFICE))
     assert (rectify_report(about).made_on, bool(rectify_ledger(plan).items[0].signer)) == (days_ago(8), True)
     record_talk(result=poor, day=days_ago(7), talked_by="尚书远", summary="家事", by=by)
     report_upward(plan=plan, reported_on=days_ago(0), document_number="青人〔2026〕81号", by=by)

@@ -12,7 +12,8 @@ from documents.statements.result import will_be_told
 from evaluation.base.core.forms.scans import ScannedFile
 from evaluation.base.core.recording import recording
 from evaluation.base.core.todos import refresh
-from evaluation.cycle.archive.actions import file_papers, report_upward, seal_bundle
+from evaluation.cycle.archive.actions.filing import file_papers
+from evaluation.cycle.archive.actions.seal_bundle import report_upward, seal_bundle
 from evaluation.cycle.archive.bundles.contents import bundle_entries
 from evaluation.cycle.archive.catalogue import find
 from evaluation.cycle.archive.papers.year import presidium_report, result_bulletin
@@ -20,7 +21,7 @@ from evaluation.cycle.archive.unfinished import unfinished
 from evaluation.cycle.meeting.models import AgendaItem, Meeting, Remark
 from evaluation.cycle.meeting.papers.minutes import meeting_record, meeting_summary
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.plan.actions import defer_assessment
+from evaluation.cycle.plan.actions.assessments import defer_assessment
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.papers.facts import round_of
 from evaluation.cycle.plan.states import Stage

@@ -2,18 +2,17 @@
 
 import pytest
 
-from evaluation.cycle.meeting.actions import (
-    AgreedOfficer,
+from evaluation.cycle.meeting.actions.add_vote import add_vote
+from evaluation.cycle.meeting.actions.practice import start_practice
+from evaluation.cycle.meeting.actions.vote import AgreedOfficer, agree_scrutineers
+from evaluation.cycle.meeting.actions.vote_steps import (
     OfficerPin,
     PaperCount,
-    add_vote,
-    agree_scrutineers,
     count_vote,
     end_trial_vote,
     end_vote,
     open_trial,
     open_vote,
-    start_practice,
 )
 from evaluation.cycle.meeting.errors import OthersNotCounted
 from evaluation.cycle.meeting.presenters.announcement import announcement_of

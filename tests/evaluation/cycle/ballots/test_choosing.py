@@ -3,9 +3,9 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.cycle.meeting.actions import set_agenda
+from evaluation.cycle.meeting.actions.prepare import set_agenda
 from evaluation.cycle.meeting.errors import BallotDoesNotFit
-from evaluation.cycle.plan.actions import create_plan
+from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.ballots.known_ballots import KNOWN_BALLOTS
 from evaluation.cycle.plan.ballots.known_rules import KNOWN
 from evaluation.cycle.plan.forms.ballot import BallotFields

@@ -3,11 +3,10 @@
 import pytest
 from django.utils import translation
 
-from evaluation.cycle.meeting import actions
+from evaluation.cycle.meeting.actions.run_sheet import add_remark, add_speech
 from evaluation.cycle.meeting.count.standing_words import counts_table, results_table
 from evaluation.cycle.result.models import Result
-from evaluation.cycle.result.presenters.result import rule_of
-from evaluation.cycle.result.presenters.standings import named_standings
+from evaluation.cycle.result.presenters.result import named_standings, rule_of
 from evaluation.cycle.result.queries import results_of
 from evaluation.cycle.single.taking_back import withdraw_meeting
 from tests.evaluation.cycle.ballots.counted import hold_with, record
@@ -35,8 +34,8 @@ def test_summaries_and_tables_gloss_their_grades(ranked):
 def test_a_withdrawal_keeps_all_that_was_said_and_in_chinese(ranked, people):
     by, summary = people.insider, results_of(ranked)[0].summary
     said = {"kind": "question", "text": "走访几次？", "raised_by": "林溪", "answer": "六次。"}
-    actions.add_remark(agenda_item=ranked.deputies.first(), by=by, **said)
-    actions.add_speech(meeting=ranked, kind="leadership", speaker="何清", by=by)
+    add_remark(agenda_item=ranked.deputies.first(), by=by, **said)
+    add_speech(meeting=ranked, kind="leadership", speaker="何清", by=by)
     with translation.override("en"):
         withdraw_meeting(meeting=ranked, reason="试办", by=by)
     lines = [text for _about, text in ranked.withdrawals.get().lines]

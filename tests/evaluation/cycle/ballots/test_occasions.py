@@ -9,8 +9,9 @@ from evaluation.base.roster.models import Congress
 from evaluation.base.roster.states import Level
 from evaluation.cycle.archive.bundles.index import index_rows
 from evaluation.cycle.archive.papers.year import presidium_report
-from evaluation.cycle.meeting.papers import host_script, meeting_notice
-from evaluation.cycle.plan.actions import revise_meeting_plan
+from evaluation.cycle.meeting.papers.hall import meeting_notice
+from evaluation.cycle.meeting.papers.script import host_script
+from evaluation.cycle.plan.actions.single_meetings import revise_meeting_plan
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.parties import session_presidium
 from evaluation.cycle.result.presenters.result import votes_sentence

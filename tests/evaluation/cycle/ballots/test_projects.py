@@ -10,13 +10,13 @@ from django.utils import timezone
 
 from documents.papers import render
 from documents.vocabulary import reword
-from evaluation.cycle.archive.actions import seal_bundle
+from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
 from evaluation.cycle.archive.errors import StillRunning
 from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.archive.unfinished import unfinished
 from evaluation.cycle.meeting.models import Meeting, RecordedTally
 from evaluation.cycle.meeting.papers.minutes import meeting_summary
-from evaluation.cycle.plan.actions import add_step
+from evaluation.cycle.plan.actions.editing import add_step
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.tally.actions import sheet_of
 from evaluation.cycle.single.forms import usual_title

@@ -9,12 +9,13 @@ from django.utils import timezone
 
 from documents.layout.word_file import build_word_file
 from documents.papers import render
-from evaluation.cycle.archive.actions import report_upward, seal_bundle
+from evaluation.cycle.archive.actions.seal_bundle import report_upward, seal_bundle
 from evaluation.cycle.archive.bundles.data_tables import results_table
 from evaluation.cycle.archive.models import OwnTemplate
 from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.meeting.recorded import tally_of
-from evaluation.cycle.plan.actions import add_step, revise_meeting_plan
+from evaluation.cycle.plan.actions.editing import add_step
+from evaluation.cycle.plan.actions.single_meetings import revise_meeting_plan
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.result.grading.poor_results import is_poor_result
 from evaluation.cycle.result.models import Result

@@ -8,10 +8,10 @@ import pytest
 from django.urls import reverse
 
 from evaluation.cycle.archive.papers.year import presidium_report
-from evaluation.cycle.meeting.actions import do_step
+from evaluation.cycle.meeting.actions.run_sheet import do_step
 from evaluation.cycle.meeting.errors import StepUnmet
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.meeting.papers import host_script
+from evaluation.cycle.meeting.papers.script import host_script
 from evaluation.cycle.meeting.presenters.outcome import outcomes_of, to_announce
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.result.actions import announce_results

@@ -9,24 +9,11 @@ from typing import TYPE_CHECKING, Any
 from django.utils import timezone
 
 from evaluation.base.roster.models import StandingMember, VoterRep
-from evaluation.cycle.meeting.actions import (
-    AgreedOfficer,
-    OfficerPin,
-    agree_scrutineers,
-    call_vote,
-    certify_vote,
-    count_vote,
-    create_meeting,
-    do_step,
-    end_vote,
-    fill_attendees,
-    make_ready,
-    open_vote,
-    set_agenda,
-    sign_in,
-    start_clock,
-    stop_clock,
-)
+from evaluation.cycle.meeting.actions.attendees import fill_attendees, sign_in
+from evaluation.cycle.meeting.actions.prepare import create_meeting, make_ready, set_agenda
+from evaluation.cycle.meeting.actions.run_sheet import do_step, start_clock, stop_clock
+from evaluation.cycle.meeting.actions.vote import AgreedOfficer, agree_scrutineers, call_vote
+from evaluation.cycle.meeting.actions.vote_steps import OfficerPin, certify_vote, count_vote, end_vote, open_vote
 from evaluation.cycle.meeting.queries import agenda_of, open_step, poll_of
 from tests.factories import make_assessment, make_plan
 from voting.actions.cast_ballot import cast_ballot

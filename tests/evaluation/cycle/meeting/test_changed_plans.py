@@ -12,7 +12,9 @@ from django.utils import timezone
 
 from documents.papers import render
 from evaluation.base.core.models import Todo
-from evaluation.base.roster import actions as roster
+from evaluation.base.roster.actions.congress import close_term
+from evaluation.base.roster.actions.importing import import_roster, store_table, undo_import
+from evaluation.base.roster.actions.mandates import edit_deputy, end_mandate, resume_mandate
 from evaluation.base.roster.importing.read_for import read_for
 from evaluation.base.roster.models import Constituency, Mandate, RosterImport, StandingMember, VoterRep
 from evaluation.base.roster.seats.holding import holds_seat, seated
@@ -24,15 +26,26 @@ from evaluation.cycle.archive.filing.register import content_of
 from evaluation.cycle.archive.filing.use import BEFORE_A_MEETING
 from evaluation.cycle.archive.letters.issuing import make_draft
 from evaluation.cycle.archive.receivers.paper_ballot import paper_ballot
-from evaluation.cycle.meeting import actions
+from evaluation.cycle.meeting.actions.attendees import fill_attendees, record_leave
+from evaluation.cycle.meeting.actions.change import change_meeting, correct_name, settle_changes, withdraw_vote
 from evaluation.cycle.meeting.actions.follow import follow_seats
+from evaluation.cycle.meeting.actions.prepare import (
+    cancel_meeting,
+    create_meeting,
+    make_ready,
+    set_agenda,
+    set_hall_address,
+)
+from evaluation.cycle.meeting.actions.run_sheet import add_remark, close_meeting, start_clock
+from evaluation.cycle.meeting.actions.vote import call_vote
+from evaluation.cycle.meeting.actions.vote_steps import open_vote
 from evaluation.cycle.meeting.errors import OtherConstituency, ReportsInWriting, StepUnmet, VotingBegun
 from evaluation.cycle.meeting.presenters.changes import changes_of
 from evaluation.cycle.meeting.presenters.script import sentence
 from evaluation.cycle.meeting.proceedings.spelling import correction_note, deputy_note
 from evaluation.cycle.meeting.queries import agenda_of, open_step
 from evaluation.cycle.meeting.receivers.events import after_upgrade
-from evaluation.cycle.plan.actions import defer_assessment, replace_assessment
+from evaluation.cycle.plan.actions.assessments import defer_assessment, replace_assessment
 from evaluation.cycle.result.actions import announce_results, make_results
 from tests.tables import workbook
 from voting.actions.certify_poll import check_result
@@ -68,7 +81,7 @@ def on_ballot(here):
 
 def end(here, number=0, days=0):
     mandate = here.assessments[number].mandate
-    roster.end_mandate(mandate=mandate, ended_on=timezone.localdate() + days * DAY, reason="辞去代表职务", by=here.by)
+    end_mandate(mandate=mandate, ended_on=timezone.localdate() + days * DAY, reason="辞去代表职务", by=here.by)
     return mandate
 
 
@@ -101,7 +114,7 @@ def test_a_seat_is_held_until_the_day_before_its_end(people, days, held):
 
 def test_one_entry_takes_a_deputy_off_everything_and_one_brings_her_back(hall):
     here = hall().prepare()
-    actions.call_vote(meeting=here.meeting, by=here.by)
+    call_vote(meeting=here.meeting, by=here.by)
     leaving, staying = names(here)
     print_all(here)
     mandate = end(here)
@@ -110,7 +123,7 @@ def test_one_entry_takes_a_deputy_off_everything_and_one_brings_her_back(hall):
     assert not [kind for kind, text in papers(here, *HALL_PAPERS).items() if leaving in text]
     assert "ballot" in changes_of(here.meeting).papers
 
-    roster.resume_mandate(mandate=mandate, by=here.by)
+    resume_mandate(mandate=mandate, by=here.by)
     assert (participation(here), names(here), on_ballot(here)) == ("active", [leaving, staying], [leaving, staying])
     assert changes_of(here.fresh()) is None
 
@@ -120,7 +133,7 @@ def test_a_future_end_counts_on_the_day_of_the_meeting(hall, days, stays):
     here = hall().prepare()  # it meets tomorrow
     end(here, days=days)
     assert (len(names(here)) == 2, participation(here)) == (stays, "active")
-    actions.change_meeting(meeting=here.meeting, starts_at=timezone.now() + (3 if stays else 0) * DAY, by=here.by)
+    change_meeting(meeting=here.meeting, starts_at=timezone.now() + (3 if stays else 0) * DAY, by=here.by)
     assert (len(names(here)) == 2) is not stays
     with time_machine.travel(timezone.now() + days * DAY):
         follow_seats()
@@ -131,12 +144,12 @@ def test_an_import_its_undoing_and_the_end_of_the_term_count_too(hall, people):
     here = hall().prepare()
     both = names(here)
     table = workbook(("姓名", "代表层级", "终止时间"), (both[0], "镇", str(timezone.localdate())))
-    roster.import_roster(congress=people.town, parsed=read_for(people.town, table), by=here.by)
+    import_roster(congress=people.town, parsed=read_for(people.town, table), by=here.by)
     assert names(here) == both[1:]
-    roster.undo_import(done=RosterImport.objects.get(), by=here.by)
+    undo_import(done=RosterImport.objects.get(), by=here.by)
     assert names(here) == both
-    actions.call_vote(meeting=here.meeting, by=here.by)
-    roster.close_term(term=people.deputy_mandate.term, ended_on=timezone.localdate(), by=here.by)
+    call_vote(meeting=here.meeting, by=here.by)
+    close_term(term=people.deputy_mandate.term, ended_on=timezone.localdate(), by=here.by)
     assert (names(here), here.meeting.poll_code) == ([], "")
 
 
@@ -153,11 +166,11 @@ def test_a_member_whose_seat_ends_votes_no_more(hall, people):
     mandate = Mandate.objects.get(deputy=people.other_leader.deputy_id)
     member.deputy = mandate.deputy
     member.save()
-    actions.set_agenda(meeting=here.meeting, assessments=here.assessments, by=here.by)
-    actions.fill_attendees(meeting=here.meeting, by=here.by)
-    roster.end_mandate(mandate=mandate, ended_on=timezone.localdate(), reason="调离", by=here.by)
+    set_agenda(meeting=here.meeting, assessments=here.assessments, by=here.by)
+    fill_attendees(meeting=here.meeting, by=here.by)
+    end_mandate(mandate=mandate, ended_on=timezone.localdate(), reason="调离", by=here.by)
     assert len(here.voters) == 6
-    roster.resume_mandate(mandate=mandate, by=here.by)
+    resume_mandate(mandate=mandate, by=here.by)
     assert len(here.voters) == 7
 
 
@@ -169,7 +182,7 @@ def test_printed_ballots_are_withdrawn_and_printed_again_for_a_replacement(hall,
     assert "作废已印的票" in page(client, here)
     here.do("report:3")
     with pytest.raises(StepUnmet, match=coming.deputy.name):
-        actions.open_vote(meeting=here.meeting, first=here.keys[0], second=here.keys[1], by=here.by)
+        open_vote(meeting=here.meeting, first=here.keys[0], second=here.keys[1], by=here.by)
     client.post(reverse("withdraw_vote", args=[here.meeting.code]), {"reason": "名单有变"})
     assert Poll.objects.get(pk=old.pk).state == "void"
     here.call()
@@ -180,25 +193,25 @@ def test_the_agenda_can_be_changed_after_a_void_round(hall):
     here = hall().prepare().call().arrive().enrol()
     chief = identify_officer(poll=here.poll, officer_id=here.keys[0].officer_id, pin=here.keys[0].pin)
     void_poll(poll=here.poll, by=chief, second=here.keys[1].second, reason="名单有误")
-    actions.set_agenda(meeting=here.meeting, assessments=here.assessments[1:], by=here.by)
+    set_agenda(meeting=here.meeting, assessments=here.assessments[1:], by=here.by)
     assert on_ballot(here.call()) == names(here) == [str(here.assessments[1])]
 
 
 def test_a_deputy_who_leaves_during_the_vote_gets_no_result_and_a_later_end_changes_nothing(hall, client):
     here = hall("county").to_speeches().speak().hand_out().do("slips")
     leaving, staying = names(here)
-    actions.open_vote(meeting=here.meeting, first=here.keys[0], second=here.keys[1], by=here.by)
+    open_vote(meeting=here.meeting, first=here.keys[0], second=here.keys[1], by=here.by)
     defer_assessment(assessment=here.assessments[0], reason="另行述职", by=here.by)
     assert "也可以继续使用这批票" in page(client, here, "run_sheet")
     with pytest.raises(VotingBegun):
-        actions.withdraw_vote(meeting=here.meeting, reason="重印", by=here.by)
+        withdraw_vote(meeting=here.meeting, reason="重印", by=here.by)
     here.cast(*["00"] * 7).count().certify()
     end(here, 1)
     assert (names(here), participation(here, 1)) == ([staying], "active")
     assert [str(result.assessment) for result in make_results(meeting=here.meeting, by=here.by)] == [staying]
     announce_results(meeting=here.meeting, by=here.by)
     assert not Todo.objects.filter(role="deputy")
-    actions.close_meeting(meeting=here.meeting, by=here.by)
+    close_meeting(meeting=here.meeting, by=here.by)
     record = papers(here, "meeting_record")["meeting_record"]
     assert f"听取了{leaving}、{staying}的述职报告" in record
     assert f"| {leaving} |" not in record
@@ -211,11 +224,11 @@ def test_exactly_the_papers_that_carry_a_change_are_named(hall):
     changes = {"title": "秋季述职会"}, {"place": "石桥村礼堂"}, {"host_name": "林溪"}, {"starts_at": later}
     for change in (*changes, {"starts_at": later + 7 * DAY}):
         print_all(here)
-        actions.change_meeting(meeting=here.meeting, by=here.by, **change)
+        change_meeting(meeting=here.meeting, by=here.by, **change)
         after = papers(here)
         differing = {kind for kind in after if after[kind] != before[kind]}
         assert set(changes_of(here.meeting).papers) == differing, change
-        actions.settle_changes(meeting=here.meeting, by=here.by)
+        settle_changes(meeting=here.meeting, by=here.by)
         before = after
     assert changes_of(here.meeting) is None
 
@@ -228,25 +241,25 @@ def test_a_move_after_printing_says_whom_to_tell_and_what_the_slips_carry(hall, 
     text = page(client, here)
     assert all(words in text for words in ("通知名单上的全体人员", "已印的投票码仍然有效", "方案中的会议时间仍是"))
     assert not here.meeting.attendees.filter(presence="present")
-    actions.set_hall_address(meeting=here.meeting, address="http://127.0.0.1:8123", by=here.by)
+    set_hall_address(meeting=here.meeting, address="http://127.0.0.1:8123", by=here.by)
     for name in ("meeting", "run_sheet", "set_hall_address"):
         assert "二维码仍是旧地址" in page(client, here, name)
 
 
 def test_a_cancelled_meeting_gives_its_successor_no_number(hall):
     here = hall()
-    actions.cancel_meeting(meeting=here.meeting, reason="改期", by=here.by)
+    cancel_meeting(meeting=here.meeting, reason="改期", by=here.by)
     same = {name: getattr(here.meeting, name) for name in ("plan", "title", "place", "starts_at", "group")}
-    assert meeting_name(actions.create_meeting(**same, by=here.by)) == here.meeting.title
+    assert meeting_name(create_meeting(**same, by=here.by)) == here.meeting.title
 
 
 def test_corrected_names_have_one_spelling_and_a_note_while_the_book_stays(hall, client):
     here = hall("county").to_certified(*["00"] * 7)
     deputy, was = here.assessments[0].mandate.deputy, names(here)[0]
-    actions.add_remark(agenda_item=here.place(), kind="comment", text=f"{was}走访不多", raised_by="委员07", by=here.by)
+    add_remark(agenda_item=here.place(), kind="comment", text=f"{was}走访不多", raised_by="委员07", by=here.by)
     announce_results(meeting=here.meeting, by=here.by)
-    actions.close_meeting(meeting=here.meeting, by=here.by)
-    roster.edit_deputy(deputy=deputy, lock_version=deputy.lock_version, facts={"name": "周桂芬"}, by=here.by)
+    close_meeting(meeting=here.meeting, by=here.by)
+    edit_deputy(deputy=deputy, lock_version=deputy.lock_version, facts={"name": "周桂芬"}, by=here.by)
     page(client, here, "correct_name")
     for old, new in (("委员07", "路明"), ("何清", "何青"), ("何青", "何清")):  # a scrutineer; the chair, by mistake
         assert (
@@ -266,7 +279,7 @@ def test_corrected_names_have_one_spelling_and_a_note_while_the_book_stays(hall,
 def test_a_written_report_has_no_clock_and_is_on_the_ballot_by_the_rule(hall, client, rated):
     here = rule(hall().prepare(), written_on_ballot=rated)
     writer, speaker = names(here)
-    actions.call_vote(meeting=here.meeting, by=here.by)
+    call_vote(meeting=here.meeting, by=here.by)
     page(client, here, "set_deliveries")
     first, second = (assessment.code for assessment in here.assessments)
     typed = {f"delivery-{first}": "written", f"delivery-{second}": "oral"}
@@ -285,7 +298,7 @@ def test_a_written_report_has_no_clock_and_is_on_the_ballot_by_the_rule(hall, cl
     unrated = "" if rated else "，不参加本次测评"
     assert sentence(here.meeting, open_step(here.meeting)) == f"{writer}代表以书面形式述职{unrated}。"
     with pytest.raises(ReportsInWriting):
-        actions.start_clock(agenda_item=here.place(), by=here.by)
+        start_clock(agenda_item=here.place(), by=here.by)
 
 
 def test_the_minutes_say_only_what_happened(hall, client):
@@ -299,7 +312,7 @@ def test_the_minutes_say_only_what_happened(hall, client):
     client.post(reverse("do_step", args=[code]), {"step": "report:1", "kind": "comment", "text": "材料写得实在"})
     assert client.post(reverse("do_step", args=[code]), {"step": "report:2", "skip": "yes"}).status_code >= 400
     here.do("report:2", skipped="突发疾病")
-    actions.record_leave(attendee=here.voters[0], reason="另有会议", by=here.by)
+    record_leave(attendee=here.voters[0], reason="另有会议", by=here.by)
     here.hand_out().do("slips").vote(*["00"] * 6).certify()
     announce_results(meeting=here.meeting, by=here.by)
     here.do("leadership", skipped="领导外出").do("close")
@@ -316,7 +329,7 @@ def test_the_minutes_say_only_what_happened(hall, client):
 @pytest.mark.parametrize("share", [False, True])
 def test_attendance_is_held_against_the_minimum_or_the_share(hall, client, fewest, met, share):
     here = rule(hall().prepare(), **({"voters_share": "1/20"} if share else {"voters_minimum": fewest}))
-    actions.change_meeting(meeting=here.meeting, electorate=fewest * 20 - 19, by=here.by)
+    change_meeting(meeting=here.meeting, electorate=fewest * 20 - 19, by=here.by)
     here.arrive(missing=1).do("sign_in")
     assert f"到会不少于{fewest}人" in page(client, here, "run_sheet")
     if met:
@@ -331,7 +344,7 @@ def test_voters_rate_only_their_own_constituency_after_one_button(hall, people, 
     rows = [(f"选民{'甲乙丙丁戊己庚辛壬癸'[n]}", "第一代表小组", ("东山选区", "西河选区")[n % 2]) for n in range(10)]
     VoterRep.objects.update(is_active=False)
     parsed = read_for(people.town, workbook(("姓名", "代表小组", "所属选区"), *rows), name="选民名单.xlsx")
-    roster.import_roster(congress=people.town, parsed=parsed, by=here.by)
+    import_roster(congress=people.town, parsed=parsed, by=here.by)
     VoterRep.objects.update(group=people.first_group)
     for assessment, name in zip(here.assessments, ("东山选区", "西河选区"), strict=True):
         Mandate.objects.filter(pk=assessment.mandate_id).update(constituency=Constituency.objects.get(name=name))
@@ -339,13 +352,13 @@ def test_voters_rate_only_their_own_constituency_after_one_button(hall, people, 
     assert "方案对此没有限制" in page(client, here)
     rule(here, own_constituency_only=True)
     with pytest.raises(OtherConstituency):
-        actions.call_vote(meeting=here.meeting, by=here.by)
+        call_vote(meeting=here.meeting, by=here.by)
     client.post(reverse("split_meeting", args=[here.meeting.code]))
     sittings = list(here.plan.meetings.all())
     assert len(sittings) == 2
     for sitting in sittings:
-        actions.make_ready(meeting=sitting, by=here.by)
-        assert actions.call_vote(meeting=sitting, by=here.by).questions.count() == 1
+        make_ready(meeting=sitting, by=here.by)
+        assert call_vote(meeting=sitting, by=here.by).questions.count() == 1
         own = agenda_of(sitting).get().assessment.mandate.constituency
         assert [person.voter.constituency for person in sitting.attendees.filter(votes=True)] == [own] * 5
 
@@ -353,7 +366,7 @@ def test_voters_rate_only_their_own_constituency_after_one_button(hall, people, 
 @pytest.mark.parametrize(("typed", "imported"), [("2026-05-31", True), ("某日", False)])
 def test_what_is_typed_in_the_preview_arrives_with_the_import_button(people, client, typed, imported):
     data = workbook(("姓名", "代表层级", "备注"), ("路远", "镇", "已辞去代表职务"))
-    table = roster.store_table(congress=people.town, file_name="代表.xlsx", data=data, by=people.insider)
+    table = store_table(congress=people.town, file_name="代表.xlsx", data=data, by=people.insider)
     client.force_login(people.insider.user)
     url = reverse("preview_table", args=[table.pk])
     form = (
@@ -370,7 +383,7 @@ def test_what_is_printed_during_the_meeting_is_kept_beside_the_first_and_slips_a
     here = hall().prepare()
     print_all(here)
     here.call().arrive().do("sign_in", "quorum")
-    actions.correct_name(meeting=here.fresh(), was=here.meeting.host_name, now="林溪", by=here.by)
+    correct_name(meeting=here.fresh(), was=here.meeting.host_name, now="林溪", by=here.by)
     assert not outdated_among(here.plan, afresh=True), "they are history"
     print_all(here)
     filed = filed_papers(here.plan)
@@ -390,5 +403,5 @@ def test_a_constituencys_meeting_is_not_named_after_a_group(hall, people):
     here, group = hall(), people.deputy_mandate.group
     same = {name: getattr(here.meeting, name) for name in ("plan", "place", "starts_at")}
     held = [("东港选区述职会", group), ("东港选区述职会", None), ("述职会", group)]
-    names = [meeting_name(actions.create_meeting(**same, title=title, group=of, by=here.by)) for title, of in held]
+    names = [meeting_name(create_meeting(**same, title=title, group=of, by=here.by)) for title, of in held]
     assert names == ["东港选区述职会", "东港选区述职会2", f"{group.name}述职会"]

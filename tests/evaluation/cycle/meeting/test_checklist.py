@@ -8,8 +8,9 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.cycle.meeting.actions import call_vote, set_hall_address, turn_wall
-from evaluation.cycle.meeting.actions.prepare import missing_for
+from evaluation.cycle.meeting.actions.prepare import missing_for, set_hall_address
+from evaluation.cycle.meeting.actions.run_sheet import turn_wall
+from evaluation.cycle.meeting.actions.vote import call_vote
 from evaluation.cycle.meeting.presenters.checklist import HALL, PAPERS, PEOPLE, REPORTS, SLIPS, checklist_of
 from evaluation.cycle.report.models import DutyReport
 from evaluation.cycle.report.states import ReportState

@@ -3,7 +3,7 @@ from typing import Any
 
 import pytest
 
-from evaluation.cycle.meeting.actions import open_vote
+from evaluation.cycle.meeting.actions.vote_steps import open_vote
 from tests.evaluation.cycle.meeting.hall import Hall
 from tests.people import People, sign_in
 

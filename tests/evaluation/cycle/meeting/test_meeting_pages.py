@@ -7,7 +7,9 @@ from django.test import Client
 from django.urls import reverse
 from pytest_django import DjangoAssertNumQueries
 
-from evaluation.cycle.meeting.actions import PaperCount, end_vote, fill_attendees, open_vote, set_agenda, sign_in
+from evaluation.cycle.meeting.actions.attendees import fill_attendees, sign_in
+from evaluation.cycle.meeting.actions.prepare import set_agenda
+from evaluation.cycle.meeting.actions.vote_steps import PaperCount, end_vote, open_vote
 from evaluation.cycle.meeting.models import Meeting, Remark
 from evaluation.cycle.meeting.queries import agenda_of, attendance_of
 from evaluation.cycle.meeting.states import MeetingState

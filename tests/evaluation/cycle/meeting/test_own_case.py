@@ -13,10 +13,12 @@ import voting.actions
 from documents.errors import Refusal
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
-from evaluation.cycle.meeting import actions
-from evaluation.cycle.meeting.actions import AgreedOfficer, agree_scrutineers, set_agenda, sign_in
+from evaluation.cycle.meeting.actions.attendees import sign_in
+from evaluation.cycle.meeting.actions.prepare import set_agenda
 from evaluation.cycle.meeting.actions.roll import organiser
+from evaluation.cycle.meeting.actions.vote import AgreedOfficer, agree_scrutineers
 from evaluation.cycle.meeting.errors import BeingEvaluated, ScrutineersUnfit
+from tests.actions import actions_in
 from tests.evaluation.cycle.meeting.hall import PIN, Hall
 from tests.evaluation.cycle.meeting.views import Make, SignedIn, address
 from tests.people import join, make_user
@@ -38,10 +40,8 @@ def roles_of_the_evaluated(here: Hall) -> list[Membership]:
 
 def of_a_meeting() -> Iterator[tuple[str, Callable[..., object]]]:
     """Every action that is done to a meeting or to what belongs to one."""
-    for name in actions.__all__:
-        action = getattr(actions, name)
-        of_one = inspect.isfunction(action) and {"meeting", "attendee", "agenda_item", "remark"} & set(_needed(action))
-        if of_one:
+    for name, action in actions_in("evaluation.cycle.meeting.actions").items():
+        if {"meeting", "attendee", "agenda_item", "remark"} & set(_needed(action)):
             yield name, action
 
 

@@ -4,16 +4,10 @@ import pytest
 from django.apps import apps
 
 from evaluation.base.core.models import AuditEvent
-from evaluation.cycle.meeting.actions import (
-    add_remark,
-    call_vote,
-    close_meeting,
-    end_practice,
-    end_trial_vote,
-    open_trial,
-    start_clock,
-    start_practice,
-)
+from evaluation.cycle.meeting.actions.practice import end_practice, start_practice
+from evaluation.cycle.meeting.actions.run_sheet import add_remark, close_meeting, start_clock
+from evaluation.cycle.meeting.actions.vote import call_vote
+from evaluation.cycle.meeting.actions.vote_steps import end_trial_vote, open_trial
 from evaluation.cycle.meeting.errors import NotInPractice, PracticeOnly
 from evaluation.cycle.meeting.models import Meeting, Remark
 from evaluation.cycle.meeting.presenters.script import sentence

@@ -8,19 +8,17 @@ from django.utils import timezone
 
 from evaluation.base.core.errors import ReasonMissing
 from evaluation.base.roster.errors import NotAllowed
-from evaluation.cycle.meeting.actions import (
-    Invitee,
-    call_vote,
+from evaluation.cycle.meeting.actions.attendees import drop_attendee, fill_attendees, invite_attendees
+from evaluation.cycle.meeting.actions.prepare import (
     cancel_meeting,
     create_meeting,
-    drop_attendee,
-    fill_attendees,
-    invite_attendees,
     make_ready,
     reopen_meeting,
     set_agenda,
     set_hall_address,
 )
+from evaluation.cycle.meeting.actions.vote import call_vote
+from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.errors import BallotsInBox, NotReady, SlipsPrinted, VoteCalled, WrongAgenda, WrongState
 from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.plan.errors import NotUnderWay

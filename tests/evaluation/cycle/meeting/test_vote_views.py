@@ -6,11 +6,9 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from evaluation.cycle.meeting.actions import (
-    call_vote,
-    set_hall_address,
-    start_clock,
-)
+from evaluation.cycle.meeting.actions.prepare import set_hall_address
+from evaluation.cycle.meeting.actions.run_sheet import start_clock
+from evaluation.cycle.meeting.actions.vote import call_vote
 from tests.evaluation.cycle.meeting.hall import ORGANISER, PIN
 from tests.evaluation.cycle.meeting.views import Make, SignedIn, address
 from tests.people import People

@@ -6,7 +6,8 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from evaluation.cycle.meeting.actions import open_vote, turn_wall
+from evaluation.cycle.meeting.actions.run_sheet import turn_wall
+from evaluation.cycle.meeting.actions.vote_steps import open_vote
 from evaluation.cycle.meeting.live import Versions
 from evaluation.cycle.meeting.presenters.announcement import A_TABLE, pages_of
 from evaluation.cycle.meeting.presenters.outcome import outcome

@@ -3,7 +3,11 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.cycle.meeting import actions
+from evaluation.cycle.meeting.actions.attendees import invite_attendees, resolve_namesakes
+from evaluation.cycle.meeting.actions.run_sheet import add_remark, start_clock
+from evaluation.cycle.meeting.actions.vote_steps import open_vote
+from evaluation.cycle.meeting.actions.ways_back import dismiss_officer
+from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.errors import NotTakenBack
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.papers.minutes import meeting_record
@@ -22,9 +26,9 @@ def press(browser, page, name, meeting, *more, **data):
 def test_a_remark_a_clock_and_a_guest_are_taken_back_during_the_meeting(hall, signed_in):
     here = hall("county", 7).to_speeches()
     browser, before = signed_in(here.by), meeting_record(here.fresh())
-    remark = actions.add_remark(agenda_item=here.place(), kind="question", text="记错了人", by=here.by)
-    actions.start_clock(agenda_item=here.place(), by=here.by)
-    (guest,) = actions.invite_attendees(meeting=here.fresh(), people=[actions.Invitee("路过")], by=here.by)
+    remark = add_remark(agenda_item=here.place(), kind="question", text="记错了人", by=here.by)
+    start_clock(agenda_item=here.place(), by=here.by)
+    (guest,) = invite_attendees(meeting=here.fresh(), people=[Invitee("路过")], by=here.by)
     press(browser, "minutes", "remove_remark", here.meeting, 1, remark.pk)
     press(browser, "run_sheet", "reset_clock", here.meeting, 1)
     press(browser, "attendees", "drop_attendee", here.meeting, guest.code)
@@ -35,16 +39,16 @@ def test_an_officer_is_taken_off_until_the_vote_is_opened(hall, signed_in):
     here = hall("county", 7).to_speeches().speak()
     press(signed_in(here.by), "run_sheet", "dismiss_officer", here.meeting, here.keys[0].officer_id)
     assert here.open_kind == "scrutineers"
-    actions.dismiss_officer(meeting=here.fresh(), officer=here.keys[1].officer_id, by=here.by)
+    dismiss_officer(meeting=here.fresh(), officer=here.keys[1].officer_id, by=here.by)
     here.enrol().do("scrutineers").hand_out().do("slips")
-    actions.open_vote(meeting=here.fresh(), first=here.keys[0], second=here.keys[1], by=here.by)
+    open_vote(meeting=here.fresh(), first=here.keys[0], second=here.keys[1], by=here.by)
     with pytest.raises(NotTakenBack):
-        actions.dismiss_officer(meeting=here.fresh(), officer=here.keys[0].officer_id, by=here.by)
+        dismiss_officer(meeting=here.fresh(), officer=here.keys[0].officer_id, by=here.by)
 
 
 def test_the_answer_about_namesakes_is_changed_either_way(doubled, signed_in):  # noqa: F811
     browser, (voter, deputy) = signed_in(doubled.by), both(doubled)
-    actions.resolve_namesakes(attendee=voter, other=deputy, same=False, by=doubled.by)
+    resolve_namesakes(attendee=voter, other=deputy, same=False, by=doubled.by)
     press(browser, "attendees", "change_namesakes", doubled.meeting, voter.code, other=deputy.code)
     assert [(person.votes, person.reports) for person in both(doubled)] == [(True, True)]
     press(browser, "attendees", "change_namesakes", doubled.meeting, voter.code)

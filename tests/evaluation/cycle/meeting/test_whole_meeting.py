@@ -5,7 +5,7 @@ from collections.abc import Callable
 import pytest
 
 from evaluation.base.core.models import AuditEvent
-from evaluation.cycle.meeting.actions import do_step
+from evaluation.cycle.meeting.actions.run_sheet import do_step
 from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.result.actions import announce_results, keep_results_private
 from evaluation.cycle.result.states import ResultState

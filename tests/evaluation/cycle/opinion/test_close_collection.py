@@ -11,7 +11,7 @@ from django.urls import reverse
 from evaluation.base.core.errors import ReasonMissing
 from evaluation.base.roster.errors import NotAllowed, NotYourself
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.opinion.actions import (
     OpinionRow,
     add_opinion,

@@ -5,7 +5,8 @@ from datetime import date
 import pytest
 
 from evaluation.cycle.opinion.queries import last_heard
-from evaluation.cycle.plan.actions import defer_assessment, unpublish_plan
+from evaluation.cycle.plan.actions.assessments import defer_assessment
+from evaluation.cycle.plan.actions.publishing import unpublish_plan
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.rectification.problems.account import account_of
 from tests.factories import make_assessment, make_plan

@@ -8,7 +8,7 @@ from django.test import Client
 from django.urls import reverse
 
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion import actions
 from evaluation.cycle.opinion.models import Opinion

@@ -7,7 +7,7 @@ from django.utils import timezone
 from evaluation.base.core.models import AuditEvent
 from evaluation.base.roster.errors import NotAllowed, NotYourself
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.opinion.actions import (
     OpinionRow,
     add_opinion,
@@ -32,7 +32,7 @@ from evaluation.cycle.opinion.queries import collectable, summary, visible_to
 from evaluation.cycle.opinion.rules import FLOOD
 from evaluation.cycle.opinion.states import OpinionState
 from evaluation.cycle.plan.models import Assessment
-from evaluation.cycle.rectification.actions import confirm_resolved
+from evaluation.cycle.rectification.actions.alerts import confirm_resolved
 from tests.factories import group_opinions, make_assessment, make_plan, release_opinion, released
 from tests.people import People
 

@@ -11,12 +11,13 @@ from django.utils.timezone import localdate
 from openpyxl import Workbook
 
 from evaluation.base.roster.models import Membership, TableImport
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.opinion.actions import add_opinion, make_poster, post_opinion, set_aside_opinion
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import summary
 from evaluation.cycle.plan.models import Assessment
-from evaluation.cycle.rectification.actions import add_item, hand_in_item, plan_item, return_item
+from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item, return_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from tests.evaluation.cycle.opinion.screen import Screen
 from tests.factories import make_assessment, make_plan, released
 from tests.people import People

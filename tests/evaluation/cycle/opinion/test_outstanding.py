@@ -9,7 +9,7 @@ from django.urls import reverse
 from documents.errors import Refusal
 from evaluation.base.core.pages.asks import asked_of
 from evaluation.base.roster.models import Congress, Membership
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.archive.unfinished import unfinished
 from evaluation.cycle.opinion import actions
 from evaluation.cycle.opinion.models import Opinion

@@ -11,7 +11,7 @@ from documents.bundle.verify import verify
 from documents.errors import Refusal
 from evaluation.base.core.codes import private_code_digest
 from evaluation.base.roster.models import Mandate
-from evaluation.cycle.archive.actions import correct_bundle
+from evaluation.cycle.archive.actions.seal_bundle import correct_bundle
 from evaluation.cycle.archive.errors import NothingToCorrect
 from evaluation.cycle.archive.models import Bundle
 from evaluation.cycle.archive.unfinished import unfinished

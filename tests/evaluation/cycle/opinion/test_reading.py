@@ -10,7 +10,7 @@ from evaluation.cycle.opinion import actions
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import summary, waiting, wordings_beside
 from evaluation.cycle.opinion.states import Nature
-from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.result.papers.results import feedback_letter
 from evaluation.cycle.result.raised.gathering import passed_on
 from tests.evaluation.cycle.opinion.collation.test_collation import LAMPS, arrive

@@ -3,7 +3,7 @@ from datetime import date
 import pytest
 
 from evaluation.base.core.errors import ReasonMissing
-from evaluation.cycle.plan.actions import amend_plan
+from evaluation.cycle.plan.actions.editing import amend_plan
 from evaluation.cycle.plan.errors import FrozenRule, InvalidPlan, NothingAmended, NotUnderWay
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.presenters.plan import PlanPage

@@ -9,7 +9,8 @@ from django.utils import timezone
 
 from documents.papers import render
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.plan.actions import edit_plan, publish_plan, record_approval
+from evaluation.cycle.plan.actions.editing import edit_plan
+from evaluation.cycle.plan.actions.publishing import publish_plan, record_approval
 from evaluation.cycle.plan.errors import NotApproved, NotDecidedYet
 from evaluation.cycle.plan.models import Approval, Plan
 from evaluation.cycle.plan.papers.scheme import implementation_plan, issuing_notice

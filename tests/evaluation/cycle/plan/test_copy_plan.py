@@ -2,7 +2,9 @@ from datetime import date
 
 from django.utils import timezone
 
-from evaluation.cycle.plan.actions import amend_plan, copy_plan, create_plan, edit_plan, read_plan
+from evaluation.cycle.plan.actions.creating import copy_plan, create_plan
+from evaluation.cycle.plan.actions.editing import amend_plan, edit_plan
+from evaluation.cycle.plan.actions.read_plan import read_plan
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.scheme import implementation_plan
 from evaluation.cycle.plan.presenters.plan import PlanPage

@@ -4,7 +4,7 @@ import pytest
 
 from evaluation.base.core.models import AuditEvent
 from evaluation.base.roster.errors import NotAllowed
-from evaluation.cycle.plan.actions import create_plan
+from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.errors import UnknownScheme
 from evaluation.cycle.plan.queries import rules_of, schedule_of
 from evaluation.cycle.plan.states import PlanState

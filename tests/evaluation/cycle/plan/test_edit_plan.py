@@ -3,7 +3,7 @@ from datetime import date
 import pytest
 
 from evaluation.base.core.errors import ChangedMeanwhile
-from evaluation.cycle.plan.actions import edit_plan
+from evaluation.cycle.plan.actions.editing import edit_plan
 from evaluation.cycle.plan.errors import InvalidPlan, NotADraft
 from evaluation.cycle.plan.forms.parameter_fields import share_of
 from evaluation.cycle.plan.models import Plan

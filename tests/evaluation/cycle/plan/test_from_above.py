@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from documents.finals import lines_of_draft
 from evaluation.base.roster.models import Congress
-from evaluation.cycle.plan.actions import create_plan
+from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.from_above import issuer_above
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.parties import upward_addressee

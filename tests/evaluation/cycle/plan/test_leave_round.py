@@ -3,14 +3,13 @@ import pytest
 from evaluation.base.core.errors import ReasonMissing
 from evaluation.base.core.texts import TextTooLong
 from evaluation.base.roster.errors import NotAllowed
-from evaluation.cycle.plan.actions import (
-    cancel_plan,
+from evaluation.cycle.plan.actions.assessments import (
     defer_assessment,
-    finish_plan,
     name_reviewer,
     replace_assessment,
     withdraw_assessment,
 )
+from evaluation.cycle.plan.actions.ending import cancel_plan, finish_plan
 from evaluation.cycle.plan.errors import NotSealed, NotTakingPart, NotUnderWay, UnfitReviewer, WrongDeputies
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import taking_part

@@ -9,11 +9,13 @@ from django.urls import reverse
 
 from documents.finals import lines_of_draft
 from evaluation.base.core.calendar import is_working_day
-from evaluation.base.roster.actions import take_back_term
+from evaluation.base.roster.actions.congress import take_back_term
 from evaluation.base.roster.models import Mandate
 from evaluation.cycle.archive.models import UpwardReport
 from evaluation.cycle.archive.papers.year import addressee_of
-from evaluation.cycle.plan.actions import copy_plan, create_plan, defer_assessment, read_plan
+from evaluation.cycle.plan.actions.assessments import defer_assessment
+from evaluation.cycle.plan.actions.creating import copy_plan, create_plan
+from evaluation.cycle.plan.actions.read_plan import read_plan
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import rules_of, schedule_of
 from evaluation.cycle.plan.schemes.of_record import is_standing_rule, own_scheme

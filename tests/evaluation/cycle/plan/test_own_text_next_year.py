@@ -8,8 +8,10 @@ from django.utils import timezone
 
 from documents.finals import lines_of_draft
 from documents.layout.plain_text import text_as_word
-from evaluation.cycle.archive.actions import upload_final
-from evaluation.cycle.plan.actions import copy_plan, edit_plan, read_plan
+from evaluation.cycle.archive.actions.final_versions import upload_final
+from evaluation.cycle.plan.actions.creating import copy_plan
+from evaluation.cycle.plan.actions.editing import edit_plan
+from evaluation.cycle.plan.actions.read_plan import read_plan
 from evaluation.cycle.plan.models import Plan, SchemeText
 from evaluation.cycle.plan.queries import rules_of, schedule_of
 from tests.factories import make_assessment, make_plan

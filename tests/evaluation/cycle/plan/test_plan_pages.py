@@ -9,7 +9,9 @@ from django.test import Client
 from django.utils import timezone
 
 from evaluation.base.roster.models import Mandate, Membership, PriorReport
-from evaluation.cycle.plan.actions import choose_deputies, create_plan, record_approval
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.publishing import record_approval
 from evaluation.cycle.plan.forms.parameter_fields import fields_for
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.presenters.plan import PlanPage

@@ -4,8 +4,8 @@ from datetime import date, timedelta
 import pytest
 
 from evaluation.cycle.plan import validation
-from evaluation.cycle.plan.actions import create_plan, publish_plan
-from evaluation.cycle.plan.actions.publish_plan import digest
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.publishing import digest, publish_plan
 from evaluation.cycle.plan.errors import NobodyReports, NotADraft
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.parameters import Rules

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from evaluation.base.core.calendar import is_working_day
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.plan.actions import create_plan
+from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import schedule_of
 from evaluation.cycle.plan.schemes.rescheduling import FOLLOWS, around, reschedule

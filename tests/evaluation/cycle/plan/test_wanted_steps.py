@@ -7,10 +7,14 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.base.core.models import Todo
-from evaluation.cycle.plan.actions import create_meeting_plan, create_plan, edit_plan, read_plan
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.editing import edit_plan
+from evaluation.cycle.plan.actions.read_plan import read_plan
+from evaluation.cycle.plan.actions.single_meetings import create_meeting_plan
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import rules_of
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.items import plan_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.problems.account import account_of
 from evaluation.cycle.rectification.queries import left_open_before, open_items, overdue
 from evaluation.cycle.result.actions import feed_back
@@ -77,9 +81,9 @@ def test_without_objections_a_result_is_final_once_it_is_told(people, objections
 @pytest.mark.parametrize("sign_off", [True, False])
 def test_a_measure_is_followed_with_or_without_sign_off(people, sign_off):
     about, by = make_assessment(make_plan(people.town, sign_off=sign_off), people.deputy_mandate), people.insider
-    item = actions.add_item(assessment=about, problem="走访偏少", source="self", by=by)
+    item = add_item(assessment=about, problem="走访偏少", source="self", by=by)
     today = timezone.localdate()
-    actions.plan_item(item=item, measure="每月走访", responsible="本人", due_on=today, lock_version=0, by=by)
+    plan_item(item=item, measure="每月走访", responsible="本人", due_on=today, lock_version=0, by=by)
     next_year = make_plan(people.town, year=2027)
     followed = [
         Todo.objects.filter(kind__startswith="rectification.").exists(),

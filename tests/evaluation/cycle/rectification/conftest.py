@@ -1,9 +1,7 @@
 import pytest
 
 from evaluation.cycle.plan.models import Assessment
-from evaluation.cycle.rectification.actions import (
-    add_item,
-)
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.models import Item
 from tests.factories import make_assessment, make_plan
 from tests.people import People

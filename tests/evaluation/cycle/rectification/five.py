@@ -6,7 +6,8 @@ from django.utils import timezone
 
 from evaluation.base.core.codes import private_code_digest
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.rectification.actions import add_item, hand_in_item, plan_item, sign_off_item
+from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item, sign_off_item
+from evaluation.cycle.rectification.actions.lists import add_item
 
 ROAD, LAMPS, CLINIC, WATER, EXIT = FIVE = (
     "进村的路一下雨就积水",

@@ -20,7 +20,17 @@ from evaluation.cycle.archive.unfinished import unfinished
 from evaluation.cycle.meeting.models import AgendaItem, Meeting, Remark
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Assessment, Plan
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.alerts import confirm_resolved
+from evaluation.cycle.rectification.actions.deciding import (
+    approve_item,
+    decide_problem,
+    take_back_approval,
+    take_back_decision,
+    unlist_item,
+)
+from evaluation.cycle.rectification.actions.disputes import uphold_item
+from evaluation.cycle.rectification.actions.items import hand_in_item, sign_off_item
+from evaluation.cycle.rectification.actions.lists import add_item, close_list
 from evaluation.cycle.rectification.catalogue import rectification
 from evaluation.cycle.rectification.errors import NotReleased, StillOpen, Undecided, WorkBegun
 from evaluation.cycle.rectification.models import Decision, Dispute, Item, ListClosing
@@ -66,7 +76,7 @@ def upward():
 
 
 def says_no(people, note=""):
-    actions.confirm_resolved(code=CODES[ROAD], resolved=False, note=note, by=people.insider)
+    confirm_resolved(code=CODES[ROAD], resolved=False, note=note, by=people.insider)
     return Dispute.objects.last()
 
 
@@ -78,9 +88,9 @@ def test_a_list_with_an_undecided_problem_cannot_be_closed_singly_or_with_others
     assert asked("organiser") == {"decide_problems"}
     assert [line for line in unfinished(assessment.plan).going_on if "确定处理意见" in line], "whoever seals is told"
     with pytest.raises(Undecided, match="还有2个问题"):
-        actions.close_list(assessment=assessment, leave_open=True, by=office)
+        close_list(assessment=assessment, leave_open=True, by=office)
     for text in (WATER, EXIT):
-        actions.decide_problem(
+        decide_problem(
             assessment=assessment,
             raised=five[text],
             problem=text,
@@ -94,7 +104,7 @@ def test_a_list_with_an_undecided_problem_cannot_be_closed_singly_or_with_others
     late = Remark.objects.create(agenda_item=place, kind="question", text="何时通车？", is_problem=True, by=office)
     sign_in(office).post(reverse("close_lists"))
     assert not ListClosing.objects.exists()
-    actions.decide_problem(assessment=assessment, raised=late, problem="通车", part_of=Item.objects.first(), by=office)
+    decide_problem(assessment=assessment, raised=late, problem="通车", part_of=Item.objects.first(), by=office)
     sign_in(office).post(reverse("close_lists"))
     assert ListClosing.objects.exists()
     assert account_of(assessment).counts == ProblemCounts(solved=3, not_taken_up=2, merged=1)
@@ -123,12 +133,12 @@ def test_one_form_words_merges_and_declines_and_each_is_taken_back(assessment, f
     office.post(reverse("unlist_item", args=[Item.objects.get().code]))
     assert account_of(assessment).counts == ProblemCounts(undecided=5)
     with pytest.raises(WorkBegun):
-        actions.unlist_item(item=handed_in(listed(five[ROAD], people.insider), people.deputy), by=people.insider)
+        unlist_item(item=handed_in(listed(five[ROAD], people.insider), people.deputy), by=people.insider)
 
 
 def test_two_problems_in_the_same_words_are_one_item_that_both_voters_follow(assessment, five, people):
     for text in (ROAD, LAMPS):
-        actions.add_item(assessment=assessment, problem="设施失修", raised=five[text], by=people.insider)
+        add_item(assessment=assessment, problem="设施失修", raised=five[text], by=people.insider)
     assert account_of(assessment).counts == ProblemCounts(still_open=1, merged=1, undecided=3)
     assert "设施失修" in looked_up(LAMPS)
 
@@ -139,17 +149,17 @@ def test_the_notice_prints_only_what_the_office_approved(assessment, five, peopl
     assert "rectify_notice" not in {offer.kind for offer in rectification(assessment)}
     assert "approve_items" in asked("organiser")
     with pytest.raises(NotAllowed):
-        actions.approve_item(item=item, by=people.deputy)
+        approve_item(item=item, by=people.deputy)
     assert "晚于实施方案" in sign_in(people.insider).get(reverse("list_of_items", args=[assessment.code])).text
     with pytest.raises(ChangedMeanwhile):
-        actions.approve_item(item=item, lock_version=0, by=people.insider)
+        approve_item(item=item, lock_version=0, by=people.insider)
     day = timezone.localdate() + timedelta(days=200)
-    item = actions.approve_item(item=item, problem="通村公路积水", due_on=day, by=people.insider)
+    item = approve_item(item=item, problem="通村公路积水", due_on=day, by=people.insider)
     planned(item, people.deputy, days=400)
     listed(five[LAMPS], people.deputy)
     notice = rectify_notice(assessment)
     assert ([(row.problem, row.due_on) for row in notice.items], notice.report_due) == ([("通村公路积水", day)], day)
-    actions.take_back_approval(item=item, by=people.insider)
+    take_back_approval(item=item, by=people.insider)
     assert rectify_notice(assessment).items == ()
 
 
@@ -160,14 +170,14 @@ def test_what_the_office_records_for_a_deputy_is_approved(assessment, five, peop
 
 
 def test_a_declined_finding_of_the_deputy_returns_as_a_proposal(assessment, people):
-    own = actions.add_item(assessment=assessment, problem="学习不够", by=people.deputy)
+    own = add_item(assessment=assessment, problem="学习不够", by=people.deputy)
     with pytest.raises(Undecided):
-        actions.close_list(assessment=assessment, leave_open=True, by=people.insider)
-    decision = actions.decide_problem(
+        close_list(assessment=assessment, leave_open=True, by=people.insider)
+    decision = decide_problem(
         assessment=assessment, raised=own, problem="学习不够", reason="过于笼统", by=people.insider
     )
     assert account_of(assessment).counts == ProblemCounts(not_taken_up=1)
-    actions.take_back_decision(decision=decision, by=people.insider)
+    take_back_decision(decision=decision, by=people.insider)
     assert Item.objects.get().is_proposal
 
 
@@ -195,7 +205,7 @@ def test_not_resolved_comes_before_the_office_and_the_deputy_reads_only_what_it_
     assert (Item.objects.get().state, asked("deputy")) == ("under_way", {"carry_out"})
     office.post(reverse("take_back_ruling", args=[item.code]))
     assert (Item.objects.get().state, "rule_on_disputes" in asked("organiser")) == ("closed", True)
-    actions.confirm_resolved(code=CODES[ROAD], resolved=True, by=people.insider)
+    confirm_resolved(code=CODES[ROAD], resolved=True, by=people.insider)
     assert (account_of(assessment).counts.solved, "rule_on_disputes" in asked("organiser")) == (1, False)
 
 
@@ -205,8 +215,8 @@ def test_a_dispute_keeps_a_list_open_and_comes_back_after_its_closing(assessment
     solved(five[ROAD], people.insider)
     says_no(people)
     with pytest.raises(StillOpen):
-        actions.close_list(assessment=assessment, by=people.insider)
-    actions.close_list(assessment=assessment, leave_open=True, by=people.insider)
+        close_list(assessment=assessment, by=people.insider)
+    close_list(assessment=assessment, leave_open=True, by=people.insider)
     assert asked("organiser") == {"rule_on_disputes"}
 
 
@@ -256,8 +266,8 @@ def test_a_point_of_a_review_letter_is_offered_and_must_be_decided(assessment, p
     order, courtesy = account_of(assessment).undecided
     page = reverse("list_of_items", args=[assessment.code])
     assert "采砂" not in sign_in(people.deputy).get(page).text, "not before the result is told"
-    actions.add_item(assessment=assessment, problem="河道采砂监管不力", raised=order.origin, by=people.insider)
-    actions.decide_problem(
+    add_item(assessment=assessment, problem="河道采砂监管不力", raised=order.origin, by=people.insider)
+    decide_problem(
         assessment=assessment, raised=courtesy.origin, problem="再接再厉", is_problem=False, by=people.insider
     )
     assert (account_of(assessment).counts, Item.objects.get().source) == (ProblemCounts(still_open=1), "review")
@@ -288,13 +298,13 @@ def test_an_upgrade_brings_earlier_answers_and_deadlines_before_the_office(five,
 def test_only_an_answer_after_the_sign_off_disputes_it(assessment, five, people):
     item = planned(listed(five[ROAD], people.insider), people.insider)
     assert reverse("confirm_resolved") not in looked_up(ROAD)
-    item = actions.hand_in_item(item=item, text="已疏通", by=people.deputy)
+    item = hand_in_item(item=item, text="已疏通", by=people.deputy)
     assert reverse("confirm_resolved") in looked_up(ROAD)
-    actions.uphold_item(dispute=says_no(people), reason="现场已无积水", signing_off=True, by=people.insider)
-    actions.sign_off_item(item=item, by=people.insider)
+    uphold_item(dispute=says_no(people), reason="现场已无积水", signing_off=True, by=people.insider)
+    sign_off_item(item=item, by=people.insider)
     counts = account_of(assessment).counts
     assert (counts.solved, counts.disputed) == (1, 0)
-    actions.confirm_resolved(code=CODES[ROAD], resolved=False, by=people.insider)
+    confirm_resolved(code=CODES[ROAD], resolved=False, by=people.insider)
     assert account_of(assessment).counts.disputed == 1
 
 
@@ -310,5 +320,5 @@ def test_an_item_that_awaits_its_sign_off_is_not_overdue(five, people):
     item = planned(listed(five[ROAD], people.insider), people.insider, days=10)
     overdue = Item.objects.filter(standings(item.due_on + timedelta(days=1))["overdue"])
     assert overdue.exists()
-    actions.hand_in_item(item=item, text="已疏通", by=people.deputy)
+    hand_in_item(item=item, text="已疏通", by=people.deputy)
     assert not overdue.exists()

@@ -8,7 +8,10 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.alerts import confirm_resolved
+from evaluation.cycle.rectification.actions.disputes import accept_dispute, take_back_ruling, uphold_item
+from evaluation.cycle.rectification.actions.items import reopen_item, return_item, sign_off_item
+from evaluation.cycle.rectification.actions.lists import close_list
 from evaluation.cycle.rectification.models import Dispute
 from tests.evaluation.cycle.rectification.five import CODES, ROAD, handed_in, listed, raise_five, solved
 from tests.factories import make_result
@@ -27,7 +30,7 @@ def road(assessment):
 
 
 def says_no(people):
-    actions.confirm_resolved(code=CODES[ROAD], resolved=False, note=NOTE, by=people.insider)
+    confirm_resolved(code=CODES[ROAD], resolved=False, note=NOTE, by=people.insider)
     return Dispute.objects.last()
 
 
@@ -48,18 +51,18 @@ def read_by(browser, item):
 
 def test_no_page_of_the_deputy_changes_until_the_office_has_answered(road, people):
     item, deputy = solved(road, people.insider), sign_in(people.deputy)
-    actions.close_list(assessment=item.assessment, by=people.insider)
+    close_list(assessment=item.assessment, by=people.insider)
     before = read_by(deputy, item)
     dispute = says_no(people)
     assert read_by(deputy, item) == before
-    actions.uphold_item(dispute=dispute, reason=FOUND, passed_on="坡下还积水", by=people.insider)
+    uphold_item(dispute=dispute, reason=FOUND, passed_on="坡下还积水", by=people.insider)
     assert "坡下还积水" in str(read_by(deputy, item))
 
 
-@pytest.mark.parametrize("rule", [actions.accept_dispute, actions.uphold_item])
+@pytest.mark.parametrize("rule", [accept_dispute, uphold_item])
 def test_what_the_office_found_is_for_the_voter_and_the_office(road, people, rule):
     item = solved(road, people.insider)
-    actions.close_list(assessment=item.assessment, by=people.insider)
+    close_list(assessment=item.assessment, by=people.insider)
     rule(dispute=says_no(people), reason=FOUND, passed_on="陈桂英那里还积水，13912345678", by=people.insider)
     read = str(read_by(sign_in(people.deputy), item))
     assert [words for words in ("陈桂英", "现场核实", "13912345678", "那里还积水") if words in read] == ["那里还积水"]
@@ -70,10 +73,10 @@ def test_what_the_office_found_is_for_the_voter_and_the_office(road, people, rul
 def test_the_office_s_remarks_on_an_item_lose_what_its_voter_said_of_themselves(road, people):
     Opinion.objects.update(original=f"我叫卞采莲，{ROAD}")
     item, by = handed_in(listed(road, people.insider), people.deputy), people.insider
-    actions.accept_dispute(dispute=says_no(people), reason="属实", by=by)
-    actions.return_item(item=item, remarks="卞采莲、陈桂英不满意，请找王主任", by=by)
-    actions.sign_off_item(item=handed_in(item, people.deputy), remarks="已回访卞采莲", by=by)
-    actions.reopen_item(item=item, reason="陈桂英又来了", by=by)
+    accept_dispute(dispute=says_no(people), reason="属实", by=by)
+    return_item(item=item, remarks="卞采莲、陈桂英不满意，请找王主任", by=by)
+    sign_off_item(item=handed_in(item, people.deputy), remarks="已回访卞采莲", by=by)
+    reopen_item(item=item, reason="陈桂英又来了", by=by)
     read = str(read_by(sign_in(people.deputy), item))
     assert [name for name in ("卞采莲", "陈桂英", "王主任") if name in read] == ["王主任"]
 
@@ -102,7 +105,7 @@ def test_going_on_returns_a_submitted_item_to_the_deputy_and_can_be_taken_back(r
     assert (item.state, Dispute.objects.get().state) == ("returned", "accepted")
     assert "退回继续整改</button>" in page
     assert "陈桂英" not in str(read_by(sign_in(people.deputy), item))
-    actions.take_back_ruling(dispute=Dispute.objects.get(), by=people.insider)
+    take_back_ruling(dispute=Dispute.objects.get(), by=people.insider)
     item.refresh_from_db()
     assert (item.state, item.steps.count(), Dispute.objects.get().state) == ("handed_in", steps, "waiting")
 
@@ -117,9 +120,9 @@ def test_a_submitted_item_that_is_found_resolved_is_signed_off_with_the_answer(r
 
 def test_after_a_second_sign_off_the_voter_reads_the_ruling_as_past(road, people):
     item = solved(road, people.insider)
-    actions.accept_dispute(dispute=says_no(people), reason="属实", by=people.insider)
+    accept_dispute(dispute=says_no(people), reason="属实", by=people.insider)
     item.refresh_from_db()
-    actions.sign_off_item(item=handed_in(item, people.deputy), remarks="已回访", by=people.insider)
+    sign_off_item(item=handed_in(item, people.deputy), remarks="已回访", by=people.insider)
     page = Client().post(reverse("look_up"), {"code": CODES[ROAD]}).text
     assert ("经核实，继续整改" in page, "此后已继续整改，现已办结" in page) == (False, True)
     assert "当时的答复" in page

@@ -11,11 +11,7 @@ from evaluation.base.roster.models import User
 from evaluation.cycle.archive.actions.storing import store_paper
 from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.plan.steps import write_steps
-from evaluation.cycle.rectification.actions import (
-    add_item,
-    carry_over_items,
-    close_list,
-)
+from evaluation.cycle.rectification.actions.lists import add_item, carry_over_items, close_list
 from evaluation.cycle.rectification.catalogue import rectification
 from evaluation.cycle.rectification.errors import (
     StillOpen,

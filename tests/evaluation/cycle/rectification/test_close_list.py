@@ -19,7 +19,8 @@ from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.errors import NotUnderWay
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.states import PlanState
-from evaluation.cycle.rectification.actions import add_item, close_list, reopen_list, sign_off_item
+from evaluation.cycle.rectification.actions.items import sign_off_item
+from evaluation.cycle.rectification.actions.lists import add_item, close_list, reopen_list
 from evaluation.cycle.rectification.errors import ListClosed, ListOpen
 from evaluation.cycle.rectification.models import Item, ListClosing
 from evaluation.cycle.result.models import Result

@@ -7,7 +7,9 @@ from django.utils import timezone
 from evaluation.base.core.forms.scans import ScannedFile
 from evaluation.base.core.models import Recording, Scan, Todo
 from evaluation.base.core.recording import recording, recordings_of
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.deciding import decide_problem, take_back_decision
+from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.models import Decision, Dispute, Item
 from tests.evaluation.cycle.rectification.five import EXIT, LAMPS, ROAD, WATER, listed, raise_five
 from tests.evaluation.cycle.result.sheets import days_ago
@@ -19,7 +21,7 @@ pytestmark = pytest.mark.slow
 
 def plan(item, measure, days, by):
     item.refresh_from_db()
-    return actions.plan_item(
+    return plan_item(
         item=item, measure=measure, responsible="唐小溪", due_on=days_ago(-days), lock_version=item.lock_version, by=by
     )
 
@@ -27,13 +29,13 @@ def plan(item, measure, days, by):
 def decide(item, by, into=None):
     item = Item.objects.get(code=item.code)
     how = {"part_of": Item.objects.get(code=into.code)} if into else {"reason": "不属本级"}
-    return actions.decide_problem(
+    return decide_problem(
         assessment=item.assessment, raised=item, problem=item.problem, even_if_listed=True, by=by, **how
     )
 
 
 def take_back(decision, by):
-    actions.take_back_decision(decision=Decision.objects.get(pk=decision.pk), by=by)
+    take_back_decision(decision=Decision.objects.get(pk=decision.pk), by=by)
 
 
 def standing():
@@ -80,7 +82,7 @@ def test_both_items_are_as_they_were(three, people, is_merged):
 
 def test_a_proposal_returns_and_an_item_without_a_measure_has_none_again(assessment, five, people):
     whole = listed(five[LAMPS], people.insider)
-    own = plan(actions.add_item(assessment=assessment, problem="走访少", by=people.deputy), "走访", 9, people.deputy)
+    own = plan(add_item(assessment=assessment, problem="走访少", by=people.deputy), "走访", 9, people.deputy)
     before = standing()
     take_back(decide(own, people.insider, whole), people.insider)
     assert standing() == before
@@ -94,7 +96,7 @@ def test_its_scan_its_parts_and_a_voters_answer_return_with_it(five, three, peop
         6,
         recording(people.insider, on=days_ago(2), scans=[ScannedFile(name="方案.pdf", data=b"%PDF")]),
     )
-    actions.decide_problem(assessment=road.assessment, raised=five[EXIT], problem=EXIT, part_of=road, by=people.insider)
+    decide_problem(assessment=road.assessment, raised=five[EXIT], problem=EXIT, part_of=road, by=people.insider)
     dispute = Dispute.objects.create(item=road, opinion=five[ROAD], before_sign_off=True)
     before = standing()[ROAD]
     decision = decide(road, people.insider, lamps)
@@ -128,7 +130,7 @@ def test_what_was_planned_since_stays(three, people, since, left):
 def test_a_measure_that_was_reported_as_done_stays(three, people):
     lamps, road, _water = three
     decision = decide(road, people.insider, lamps)
-    actions.hand_in_item(item=lamps, text="已办好", by=people.deputy)
+    hand_in_item(item=lamps, text="已办好", by=people.deputy)
     take_back(decision, people.insider)
     assert (promised(lamps)[0], promised(road)[0]) == ("换灯；修路", "修路")
 
@@ -144,8 +146,8 @@ def test_declining_an_item_loses_none_that_had_joined_it(three, people):
 
 def test_a_problem_that_was_typed_again_is_not_listed_twice(assessment, people):
     typed = {"assessment": assessment, "problem": "走访少", "by": people.insider}
-    decision = decide(actions.add_item(**typed), people.insider)
-    again = actions.add_item(**typed)
+    decision = decide(add_item(**typed), people.insider)
+    again = add_item(**typed)
     take_back(decision, people.insider)
     assert list(Item.objects.all()) == [again]
 
@@ -175,7 +177,7 @@ def test_the_clerk_is_told_of_a_reworded_measure_that_stays(three, people, since
     if since:
         lamps = plan(lamps, since, 5, recording(people.insider, on=days_ago(1)))
     if is_done:
-        actions.hand_in_item(item=lamps, text="已办好", by=people.deputy)
+        hand_in_item(item=lamps, text="已办好", by=people.deputy)
     address = reverse("take_back_decision", args=[lamps.assessment.code, decision.pk])
     page = sign_in(people.insider).post(address, follow=True).text
     assert (f"“{lamps}”的整改措施在合并后改动过" in page) == is_told

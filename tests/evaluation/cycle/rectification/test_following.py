@@ -10,11 +10,14 @@ from django.utils import timezone
 from documents.papers import render
 from evaluation.base.core.models import Notice, Todo
 from evaluation.cycle.archive.papers.year import presidium_report
-from evaluation.cycle.opinion.actions.arrange_opinions import Placing, arrange_opinions
-from evaluation.cycle.opinion.actions.moderate_opinion import refer_opinion, reword_opinion, set_aside_opinion
+from evaluation.cycle.opinion.actions import Placing, arrange_opinions, refer_opinion, reword_opinion, set_aside_opinion
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.states import Nature
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.alerts import confirm_resolved
+from evaluation.cycle.rectification.actions.deciding import decide_problem
+from evaluation.cycle.rectification.actions.items import suggest_item
+from evaluation.cycle.rectification.actions.lists import add_item, close_list
+from evaluation.cycle.rectification.actions.mistakes import correct_item
 from evaluation.cycle.rectification.errors import Undecided
 from evaluation.cycle.rectification.models import Decision, Item
 from evaluation.cycle.rectification.papers.items import reasons_given
@@ -54,7 +57,7 @@ def outside(assessment, people):
 
 def declined(opinion, by, words=""):
     about = opinion.assessment
-    return actions.decide_problem(
+    return decide_problem(
         assessment=about, raised=opinion, problem=words or opinion.text, reason="已转", shares_reason=True, by=by
     )
 
@@ -67,8 +70,8 @@ def test_a_problem_has_one_wording_wherever_it_is_changed(assessment, five, peop
     by = people.insider
     declined(five[WATER], by)
     listed(five[ROAD], by)
-    actions.confirm_resolved(code=CODES[ROAD], resolved=False, by=by)
-    actions.add_item(assessment=assessment, problem="广场照明失修", raised=five[LAMPS], by=by)
+    confirm_resolved(code=CODES[ROAD], resolved=False, by=by)
+    add_item(assessment=assessment, problem="广场照明失修", raised=five[LAMPS], by=by)
     assert Opinion.objects.get(pk=five[LAMPS].pk).text == "广场照明失修"
     for old, new in ((WATER, "水压不足"), (ROAD, "道路积水"), (LAMPS, "灯不亮")):
         reword_opinion(opinion=five[old], text=new, by=by)
@@ -102,9 +105,9 @@ def test_what_is_withdrawn_leaves_and_its_item_comes_before_the_office(assessmen
     assert correct in sign_in(by).get(reverse("list_of_items", args=[assessment.code])).text
     assert ROAD in sign_in(by).get(correct).text
     with pytest.raises(Undecided, match="4"):
-        actions.close_list(assessment=assessment, by=by)
+        close_list(assessment=assessment, by=by)
     item.refresh_from_db()
-    actions.correct_item(item=item, problem="道路排水不畅", lock_version=item.lock_version, by=by)
+    correct_item(item=item, problem="道路排水不畅", lock_version=item.lock_version, by=by)
     assert not asked.exists()
 
 
@@ -116,7 +119,7 @@ def test_a_decision_returns_with_its_source(assessment, five, people):
 
 
 def test_the_draft_of_a_suggestion_follows_too(five, people):
-    draft = actions.suggest_item(item=listed(five[ROAD], people.insider), title=ROAD, proposal="修", by=people.deputy)
+    draft = suggest_item(item=listed(five[ROAD], people.insider), title=ROAD, proposal="修", by=people.deputy)
     reword_opinion(opinion=five[ROAD], text="道路积水", by=people.insider)
     draft.refresh_from_db()
     assert (draft.title, draft.situation) == ("道路积水", "道路积水")
@@ -136,9 +139,7 @@ def test_a_ballot_comment_is_masked_worded_and_withheld_again(assessment, five, 
     written.refresh_from_db()
     assert (written.text, written.original) == ("打×××总没人接", SIGNED)
     assert [words for words in ("孙建平", "13700002009") if words in outside(assessment, people)] == []
-    actions.decide_problem(
-        assessment=assessment, raised=written, problem=written.text, part_of=listed(five[ROAD], by), by=by
-    )
+    decide_problem(assessment=assessment, raised=written, problem=written.text, part_of=listed(five[ROAD], by), by=by)
     sort_remarks(result=result, passed_on=[], problems=[], by=by)
     assert "没人接" not in outside(assessment, people)
     assert account_of(assessment).counts.merged == 0
@@ -158,9 +159,9 @@ def test_the_office_is_asked_for_words_without_a_mask(assessment, five, people):
 
 def test_the_letter_uses_the_offices_wording(assessment, five, people):
     written = assessment.voter_remarks.create(text="总找不到人", state="passed_on", is_problem=True)
-    item = actions.add_item(assessment=assessment, problem="联系选民不够", raised=written, by=people.insider)
+    item = add_item(assessment=assessment, problem="联系选民不够", raised=written, by=people.insider)
     declined(five[WATER], people.insider, "供水压力不足")
-    actions.decide_problem(assessment=assessment, raised=five[ROAD], problem=ROAD, part_of=item, by=people.insider)
+    decide_problem(assessment=assessment, raised=five[ROAD], problem=ROAD, part_of=item, by=people.insider)
     letter = text_of(feedback_letter(Result.objects.get()))
     counts = [letter.count(words) for words in ("联系选民不够", "供水压力不足", LAMPS, "总找不到人", WATER, ROAD)]
     assert counts == [1, 1, 1, 0, 0, 1]
@@ -182,14 +183,14 @@ def test_an_upgrade_finds_the_words_that_were_copied(assessment, five, people):
 
 def test_one_voters_word_is_not_given_to_the_deputy_as_that_of_all(five, people):
     item = solved(five[ROAD], people.insider)
-    actions.confirm_resolved(code=CODES[ROAD], resolved=True, by=people.insider)
+    confirm_resolved(code=CODES[ROAD], resolved=True, by=people.insider)
     assert "一位反映问题的选民表示" in sign_in(people.deputy).get(reverse("item", args=[item.code])).text
 
 
 def test_a_paper_says_so_where_it_gives_only_some_of_the_reasons(assessment, five, people):
     declined(five[WATER], people.insider)
     assert reasons_given([account_of(assessment)]).startswith("未列入整改的问题")
-    actions.decide_problem(assessment=assessment, raised=five[ROAD], problem=ROAD, reason="不属实", by=people.insider)
+    decide_problem(assessment=assessment, raised=five[ROAD], problem=ROAD, reason="不属实", by=people.insider)
     assert reasons_given([account_of(assessment)]).startswith("部分未列入整改的问题")
 
 
@@ -197,6 +198,6 @@ def test_a_paper_says_so_where_it_gives_only_some_of_the_reasons(assessment, fiv
 def test_two_problems_in_the_same_words_are_one_item_and_each_voter_keeps_their_own(assessment, five, people, order):
     opinions = list(Opinion.objects.filter(text__in=[LAMPS, ROAD]))
     for opinion in opinions[::order]:
-        actions.add_item(assessment=assessment, problem=LAMPS, raised=opinion, by=people.insider)
+        add_item(assessment=assessment, problem=LAMPS, raised=opinion, by=people.insider)
     assert (Item.objects.get().problem, len(account_of(assessment).undecided)) == (LAMPS, 3)
     assert {Opinion.objects.get(pk=opinion.pk).text for opinion in opinions} == {LAMPS, ROAD}

@@ -7,11 +7,15 @@ from documents.statements.problems import what_follows
 from evaluation.base.core.codes import private_code_digest
 from evaluation.base.core.recording import recording
 from evaluation.base.roster.accounts.demo_accounts import LOOK_UP_CODE
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.archive.unfinished import going_on, unfinished
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.alerts import confirm_resolved, escalate_item
+from evaluation.cycle.rectification.actions.deciding import decide_problem
+from evaluation.cycle.rectification.actions.disputes import accept_dispute, uphold_item
+from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item, sign_off_item
+from evaluation.cycle.rectification.actions.lists import add_item, carry_over_items, close_list
 from evaluation.cycle.rectification.models import Dispute
 from evaluation.cycle.rectification.papers.items import rectify_ledger, rectify_report
 from evaluation.cycle.rectification.presenters.item import history_of
@@ -29,9 +33,9 @@ pytestmark = [pytest.mark.pages, pytest.mark.slow]
 
 def _planned(town, problem, raised=None):
     by = recording(town.by, on=days_ago(19))
-    item = actions.add_item(assessment=town.tang, problem=problem, raised=raised, by=town.by)
+    item = add_item(assessment=town.tang, problem=problem, raised=raised, by=town.by)
     measure = {"measure": f"解决{problem}", "responsible": "唐小溪", "due_on": days_ago(16), "lock_version": 0}
-    return actions.plan_item(item=item, **measure, by=by)
+    return plan_item(item=item, **measure, by=by)
 
 
 def test_each_part_of_a_split_opinion_has_its_outcome_and_its_answer(people, signed_in, client):
@@ -43,9 +47,9 @@ def test_each_part_of_a_split_opinion_has_its_outcome_and_its_answer(people, sig
     town.meets()
     tea, *others = Opinion.objects.order_by("pk")
     reason = {"problem": tea.text, "reason": "属市场行情", "shares_reason": True}
-    actions.decide_problem(assessment=town.tang, raised=tea, **reason, by=town.by)
+    decide_problem(assessment=town.tang, raised=tea, **reason, by=town.by)
     for part in others:
-        actions.hand_in_item(item=_planned(town, part.text, part), text="已修", by=recording(town.by, on=days_ago(0)))
+        hand_in_item(item=_planned(town, part.text, part), text="已修", by=recording(town.by, on=days_ago(0)))
     page = client.post(reverse("look_up"), {"code": code}).text
     assert page.index("属市场行情") < page.index("解决路不平") < page.index("解决灯不亮") < page.index('name="note3"')
     answers = {"code": code, "resolved3": "no", "note2": "修得好"}
@@ -59,8 +63,8 @@ def test_each_part_of_a_split_opinion_has_its_outcome_and_its_answer(people, sig
 @pytest.mark.parametrize(("done", "is_told"), [(1, False), (0, True)])
 def test_work_that_was_only_entered_late_is_not_called_overdue(people, signed_in, done, is_told):
     town = Town(people, signed_in).meets()
-    item = actions.escalate_item(item=_planned(town, "路不平"), by=system_membership(people.town))
-    actions.hand_in_item(item=item, text="已修", by=recording(town.by, on=days_ago(done)))
+    item = escalate_item(item=_planned(town, "路不平"), by=system_membership(people.town))
+    hand_in_item(item=item, text="已修", by=recording(town.by, on=days_ago(done)))
     assert any("逾期" in event["what"] for event in history_of(item, outside=True)) is is_told
 
 
@@ -70,15 +74,15 @@ def dispute(people, signed_in):
     code = posted(town, "路不平", "problem").private_code
     town.sheet().enter("passes_all", "on").press()
     item = _planned(town.meets(), "路不平", Opinion.objects.get())
-    actions.hand_in_item(item=item, text="已修", by=recording(town.by, on=days_ago(3)))
-    actions.sign_off_item(item=item, by=recording(town.by, on=days_ago(2), owner=OFFICE))
-    actions.confirm_resolved(code=code, resolved=False, by=system_membership(people.town))
+    hand_in_item(item=item, text="已修", by=recording(town.by, on=days_ago(3)))
+    sign_off_item(item=item, by=recording(town.by, on=days_ago(2), owner=OFFICE))
+    confirm_resolved(code=code, resolved=False, by=system_membership(people.town))
     return Dispute.objects.get()
 
 
 def test_a_voter_can_be_found_right_after_sealing(dispute, people):
     Plan.objects.update(state="sealed")
-    actions.accept_dispute(dispute=dispute, reason="确未修好", by=people.insider)
+    accept_dispute(dispute=dispute, reason="确未修好", by=people.insider)
     assert Dispute.objects.get().item.is_open
 
 
@@ -90,13 +94,13 @@ def test_an_unanswered_dispute_is_handed_over(dispute, people):
 def test_the_ledger_bears_no_day_from_before_its_dispute(dispute, people):
     plan = dispute.item.assessment.plan
     assert rectify_ledger(plan).made_on is None
-    actions.uphold_item(dispute=dispute, reason="已修好", by=people.insider)
+    uphold_item(dispute=dispute, reason="已修好", by=people.insider)
     assert rectify_ledger(plan).made_on == days_ago(0)
 
 
 def test_sealing_names_a_dispute_about_a_closed_list(dispute, people):
     about = dispute.item.assessment
-    actions.close_list(assessment=about, leave_open=True, by=people.insider)
+    close_list(assessment=about, leave_open=True, by=people.insider)
     assert f"{RULE.title}：唐小溪" in unfinished(about.plan).going_on
     assert (going_on(about.plan), going_on(about.plan, people.deputy)) == ([f"{RULE.title}：唐小溪"], [])
 
@@ -117,7 +121,7 @@ def test_the_term_shows_a_dispute_until_it_is_answered_and_not_to_its_deputy(dis
         return [words for year in years.values() for _year, words, _code in year.problems]
 
     assert (shown(people.insider), shown(people.deputy)) == (["路不平：群众反映未解决"], [])
-    actions.uphold_item(dispute=dispute, reason="已修好", by=people.insider)
+    uphold_item(dispute=dispute, reason="已修好", by=people.insider)
     assert shown(people.insider) == []
 
 
@@ -127,8 +131,8 @@ def test_a_carried_item_stands_once_with_all_its_steps(people, signed_in, client
     town.sheet().enter("passes_all", "on").press()
     _planned(town.meets(), "路不平", Opinion.objects.get())
     following = make_assessment(make_plan(people.town, year=town.plan.year + 1), people.deputy_mandate)
-    (carried,) = actions.carry_over_items(assessments=[following], by=people.insider)
-    actions.hand_in_item(item=carried, text="已修", by=recording(town.by, on=days_ago(0)))
+    (carried,) = carry_over_items(assessments=[following], by=people.insider)
+    hand_in_item(item=carried, text="已修", by=recording(town.by, on=days_ago(0)))
     (section,) = client.post(reverse("look_up"), {"code": code}).context["parts"][0]["items"]
     first, *_between, last = (step["note"] for step in section["steps"])
     assert (section["item"], first[:5], last) == (carried, "解决路不平", "已修")
@@ -148,7 +152,7 @@ def test_parts_lose_their_numbers_and_show_no_detail_that_the_office_added(peopl
 def test_sealing_does_not_tell_a_deputy_of_a_dispute_about_their_own_item(dispute, people, is_closed):
     about = dispute.item.assessment
     if is_closed:
-        actions.close_list(assessment=about, leave_open=True, by=people.insider)
+        close_list(assessment=about, leave_open=True, by=people.insider)
     line = f"{RULE.title}：唐小溪"
     assert [line in unfinished(about.plan, reader=by).going_on for by in (people.insider, people.deputy)] == [
         True,

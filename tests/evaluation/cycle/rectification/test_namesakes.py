@@ -7,7 +7,7 @@ from evaluation.base.core.recording import recording
 from evaluation.base.roster.models import Deputy, Mandate
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.subjects import subject_name
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.items import plan_item
 from tests.evaluation.cycle.result.sheets import days_ago
 from tests.people import sign_in
 from workflows.overview.results_table import results_table
@@ -39,9 +39,7 @@ def test_queries_and_the_export_name_the_deputy_as_the_page_does(assessment, peo
 @pytest.mark.parametrize("is_recorded", [True, False])
 def test_the_history_of_an_item_has_the_post_of_its_term(item, people, is_recorded):
     by = recording(people.insider, on=days_ago(0)) if is_recorded else people.deputy
-    actions.plan_item(
-        item=item, measure="走访", responsible="本人", due_on=days_ago(-9), lock_version=item.lock_version, by=by
-    )
+    plan_item(item=item, measure="走访", responsible="本人", due_on=days_ago(-9), lock_version=item.lock_version, by=by)
     promote(people)
     page = sign_in(people.insider).get(reverse("item", args=[item.code])).text
     assert "· 唐小溪（小学教师）" in page

@@ -11,7 +11,7 @@ from documents.facts import DISCONTINUED
 from evaluation.base.core.models import Recording, Scan
 from evaluation.base.roster.models import Mandate
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.catalogue import rectification
 from evaluation.cycle.rectification.models import Item, ListClosing
 from evaluation.cycle.rectification.papers.items import rectify_ledger, rectify_notice, rectify_plan, rectify_report

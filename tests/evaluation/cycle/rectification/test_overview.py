@@ -14,7 +14,8 @@ from django.utils import timezone
 from PIL import Image
 
 from documents.statements.problems import ProblemCounts
-from evaluation.cycle.rectification.actions import add_item, confirm_resolved
+from evaluation.cycle.rectification.actions.alerts import confirm_resolved
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.overview import Standing, chart_of
 from evaluation.outcomes.figures.statistics import all_parts

@@ -8,7 +8,9 @@ import time_machine
 from django.apps import apps
 from django.utils import timezone
 
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.deciding import approve_item, take_back_approval
+from evaluation.cycle.rectification.actions.items import plan_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.papers.items import rectify_notice
 from evaluation.cycle.rectification.papers.paper_days import paper_days
@@ -23,7 +25,7 @@ def proposed(assessment, people):
     five = raise_five(assessment)
     item, _other = (listed(five[words], people.insider) for words in (LAMPS, WATER))
     day = timezone.localdate() + timedelta(60)
-    return actions.plan_item(
+    return plan_item(
         item=item, measure="报修", responsible="唐小溪", due_on=day, lock_version=item.lock_version, by=people.deputy
     )
 
@@ -31,11 +33,11 @@ def proposed(assessment, people):
 def test_approving_it_later_or_taking_that_back_moves_the_item_to_no_other_notice(proposed, assessment, people):
     today, before = timezone.localdate(), rectify_notice(assessment)
     with time_machine.travel(timezone.now() + timedelta(9)):
-        approved = actions.approve_item(item=proposed, by=people.insider)
+        approved = approve_item(item=proposed, by=people.insider)
         notice = rectify_notice(assessment)
         assert (len(paper_days(assessment).notices), len(notice.items), notice.made_on) == (1, 2, today)
         assert notice == before
-        actions.take_back_approval(item=approved, by=people.insider)
+        take_back_approval(item=approved, by=people.insider)
         assert len(rectify_notice(assessment).items) == 2
 
 
@@ -46,9 +48,9 @@ def test_the_report_holds_the_deputy_to_it_as_the_ledger_does(proposed, assessme
 
 def test_an_upgrade_tells_what_the_office_listed_from_what_a_deputy_brought_up(proposed, assessment, people):
     own, _waiting = (
-        actions.add_item(assessment=assessment, problem=words, by=people.deputy) for words in ("走访太少", "学习不够")
+        add_item(assessment=assessment, problem=words, by=people.deputy) for words in ("走访太少", "学习不够")
     )
-    actions.approve_item(item=own, by=people.insider)
+    approve_item(item=own, by=people.insider)
     Item.objects.update(is_of_office=False)
     import_module("evaluation.cycle.rectification.migrations.0011_listed_by_the_office").mark_of_office(apps, None)
     assert {item.problem for item in Item.objects.filter(is_of_office=True)} == {LAMPS, WATER}

@@ -14,7 +14,8 @@ from evaluation.cycle.opinion.actions import add_opinion
 from evaluation.cycle.opinion.errors import YearOver
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Assessment, Plan
-from evaluation.cycle.rectification.actions import add_item, carry_over_items, confirm_resolved
+from evaluation.cycle.rectification.actions.alerts import confirm_resolved
+from evaluation.cycle.rectification.actions.lists import add_item, carry_over_items
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.problems.raised import candidates
 from tests.factories import group_opinions, make_assessment, make_plan, make_result, released

@@ -11,12 +11,10 @@ from PIL import ExifTags, Image
 from evaluation.base.core.errors import ChangedMeanwhile
 from evaluation.base.core.models import AuditEvent, Notice
 from evaluation.base.roster.errors import NotAllowed, NotYourself
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.plan.models import Assessment
-from evaluation.cycle.rectification.actions import (
-    add_item,
-    close_list,
-    escalate_item,
+from evaluation.cycle.rectification.actions.alerts import escalate_item
+from evaluation.cycle.rectification.actions.items import (
     hand_in_item,
     plan_item,
     reopen_item,
@@ -24,6 +22,7 @@ from evaluation.cycle.rectification.actions import (
     return_item,
     sign_off_item,
 )
+from evaluation.cycle.rectification.actions.lists import add_item, close_list
 from evaluation.cycle.rectification.days import early_deadline
 from evaluation.cycle.rectification.errors import BadEvidence, DayPassed, NotNow, NotRectified, WordsNeeded
 from evaluation.cycle.rectification.models import Item

@@ -14,7 +14,10 @@ from evaluation.base.roster.models import Mandate
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import Stage, SubjectKind
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.alerts import confirm_resolved
+from evaluation.cycle.rectification.actions.deciding import decide_problem
+from evaluation.cycle.rectification.actions.items import reopen_item, return_item, sign_off_item
+from evaluation.cycle.rectification.actions.lists import add_item, reopen_list
 from evaluation.cycle.rectification.models import Dispute, Item, ListClosing
 from evaluation.cycle.rectification.papers.items import rectify_plan, rectify_report
 from evaluation.cycle.rectification.problems.account import account_of
@@ -192,7 +195,7 @@ def test_disputes_are_settled_with_the_day_of_the_answer_in_view(assessment, fiv
     by = people.insider
     solved(five[ROAD], by), solved(five[LAMPS], by), handed_in(listed(five[CLINIC], by), by)
     for problem in (ROAD, LAMPS, CLINIC):
-        actions.confirm_resolved(code=CODES[problem], resolved=False, note="还是老样子", by=by)
+        confirm_resolved(code=CODES[problem], resolved=False, note="还是老样子", by=by)
     assert set(Dispute.objects.values_list("answered_on", flat=True)) == {days_ago(0)}
     Dispute.objects.update(answered_on=days_ago(6))
     tab = sheet(clerk, "progress", assessment.plan).enter("verdict", "signed_off")
@@ -214,7 +217,7 @@ def test_the_last_sign_off_closes_the_list(assessment, item, people, clerk):
     handed_in(item, people.insider)
     assert sheet(clerk, "progress", assessment.plan).enter("verdict", "signed_off").press().status == 302
     assert ListClosing.objects.get().assessment == assessment
-    actions.reopen_list(assessment=assessment, reason="误点", by=people.insider)
+    reopen_list(assessment=assessment, reason="误点", by=people.insider)
     assert sheet(clerk, "progress", assessment.plan).press().status == 302
     assert ListClosing.objects.filter(reopened_at=None).count() == 1
 
@@ -227,8 +230,8 @@ def test_queries_do_not_grow_with_rows(assessment, people, clerk, name):
         for subject in names:
             about = told(plan.assessments.create(kind=SubjectKind.NAME, name=subject, order=9))
             Opinion.objects.create(assessment=about, text=ROAD, heard_on=days_ago(0), is_problem=True, state="kept")
-            actions.add_item(assessment=about, problem=WATER, by=people.insider)
-            handed_in(actions.add_item(assessment=about, problem=LAMPS, by=people.insider), people.insider)
+            add_item(assessment=about, problem=WATER, by=people.insider)
+            handed_in(add_item(assessment=about, problem=LAMPS, by=people.insider), people.insider)
         with CaptureQueriesContext(connection) as queries:
             clerk.get(reverse(f"{name}_sheet", args=[plan.code]))
         counts.append(len(queries))
@@ -264,7 +267,7 @@ def test_work_that_goes_on_after_its_deadline_leads_to_a_new_one(assessment, fiv
     road, _clinic = solved(five[ROAD], by), handed_in(listed(five[CLINIC], by), by)
     Item.objects.update(due_on=days_ago(1))
     planned(listed(five[LAMPS], by), by)
-    actions.confirm_resolved(code=CODES[ROAD], resolved=False, by=by)
+    confirm_resolved(code=CODES[ROAD], resolved=False, by=by)
     tab = fill(sheet(clerk, "progress", assessment.plan), ROAD, verdict="继续整改", finding="属实")
     assert fill(fill(tab, CLINIC, verdict="销号"), LAMPS, text="已报修").press().status == 302
     address = reverse("item", args=[road.code])
@@ -275,8 +278,8 @@ def test_work_that_goes_on_after_its_deadline_leads_to_a_new_one(assessment, fiv
 
 def test_a_refuted_claim_is_not_the_latest_news_of_its_row(assessment, five, people, clerk):
     by = people.insider
-    actions.reopen_item(item=solved(five[LAMPS], by), reason="三盏不亮", by=by)
-    actions.return_item(item=handed_in(listed(five[ROAD], by), by), remarks="仍有积水", by=by)
+    reopen_item(item=solved(five[LAMPS], by), reason="三盏不亮", by=by)
+    return_item(item=handed_in(listed(five[ROAD], by), by), remarks="仍有积水", by=by)
     page = clerk.get(reverse("progress_sheet", args=[assessment.plan.code])).text
     assert [words in page for words in ("恢复整改 · 三盏不亮", "退回 · 仍有积水", "已办好")] == [True, True, False]
 
@@ -287,7 +290,7 @@ def test_an_item_sealed_as_done_tells_the_office_where_a_complaint_goes(assessme
     assert why not in clerk.get(early).text
     ListClosing.objects.create(assessment=assessment, turn=1, closed_by=people.insider, closed_at=timezone.now())
     Plan.objects.update(state="finished")
-    actions.sign_off_item(item=late, by=people.insider)
+    sign_off_item(item=late, by=people.insider)
     assert why in clerk.get(early).text
     assert why not in clerk.get(reverse("item", args=[late.code])).text + signed_in(people.deputy).get(early).text
     assert "添加联络站" in clerk.get(reverse("stations")).text
@@ -315,14 +318,14 @@ def test_a_proposal_that_is_merged_brings_its_measure_along(assessment, five, pe
     if on_sheet:
         fill(sheet(clerk, "measures", assessment.plan), ROAD, problem=LAMPS).press()
     else:
-        actions.decide_problem(assessment=assessment, raised=part, problem=ROAD, part_of=whole, by=people.insider)
+        decide_problem(assessment=assessment, raised=part, problem=ROAD, part_of=whole, by=people.insider)
     whole.refresh_from_db()
     assert (whole.measure, whole.due_on) == ("换灯；联系办理" if own else "联系办理", days_ago(-20))
 
 
 def test_a_listed_item_is_merged_from_its_own_page_with_its_measure(five, people, clerk):
     part, whole = planned(listed(five[ROAD], people.insider), people.deputy), listed(five[LAMPS], people.insider)
-    actions.decide_problem(assessment=part.assessment, raised=five[EXIT], problem=EXIT, part_of=part, by=people.insider)
+    decide_problem(assessment=part.assessment, raised=five[EXIT], problem=EXIT, part_of=part, by=people.insider)
     Tab(clerk, reverse("item", args=[part.code]), "part_of").enter("part_of", whole.code).press()
     assert {decision.problem for decision in whole.parts.all()} == {ROAD, EXIT}
     assert list(Item.objects.values_list("problem", "measure")) == [(LAMPS, "联系办理")]
@@ -331,7 +334,7 @@ def test_a_listed_item_is_merged_from_its_own_page_with_its_measure(five, people
 def test_a_merge_makes_no_later_plan_and_puts_no_deadline_off(assessment, five, people):
     then = recording(people.insider, on=days_ago(3))
     whole, part = (planned(listed(five[text], then), then, days) for text, days in ((LAMPS, 40), (ROAD, 5)))
-    actions.decide_problem(
+    decide_problem(
         assessment=assessment, raised=part, problem=ROAD, part_of=whole, even_if_listed=True, by=people.insider
     )
     assert Item.objects.get().due_on == days_ago(-5)

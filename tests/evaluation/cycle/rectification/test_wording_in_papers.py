@@ -21,7 +21,11 @@ from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.papers.facts import round_of
 from evaluation.cycle.plan.steps import write_steps
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.alerts import confirm_resolved
+from evaluation.cycle.rectification.actions.deciding import decide_problem
+from evaluation.cycle.rectification.actions.disputes import accept_dispute, uphold_item
+from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item, return_item, sign_off_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.errors import VoterUnanswered
 from evaluation.cycle.rectification.models import Decision, Dispute, Item
 from evaluation.cycle.rectification.papers.items import rectify_ledger, rectify_notice, rectify_report
@@ -71,8 +75,8 @@ def test_the_annex_says_which_problems_are_not_outstanding(assessment, five, peo
     item = solved(five[ROAD], by)
     assert "注：" not in text_of(presidium_report(assessment.plan))
     for text in (LAMPS, CLINIC, WATER):
-        actions.decide_problem(assessment=assessment, raised=five[text], problem=text, part_of=item, by=by)
-    actions.decide_problem(assessment=assessment, raised=five[EXIT], problem=EXIT, reason="不属本级", by=by)
+        decide_problem(assessment=assessment, raised=five[text], problem=text, part_of=item, by=by)
+    decide_problem(assessment=assessment, raised=five[EXIT], problem=EXIT, reason="不属本级", by=by)
     note = f"{assessment.subject.name}未列入整改1项。"
     assert note in text_of(presidium_report(assessment.plan)).partition("办结数")[2]
 
@@ -97,12 +101,12 @@ def test_the_levels_are_those_of_the_deputies_who_report(people):
 def test_a_claim_that_was_rejected_is_not_reported_as_progress(assessment, five, people):
     by = people.insider
     item = solved(five[ROAD], by)
-    actions.confirm_resolved(code=CODES[ROAD], resolved=False, note="我家门口还积水", by=by)
-    actions.accept_dispute(dispute=Dispute.objects.get(), reason="属实", by=by)
+    confirm_resolved(code=CODES[ROAD], resolved=False, note="我家门口还积水", by=by)
+    accept_dispute(dispute=Dispute.objects.get(), reason="属实", by=by)
     report = text_of(rectify_report(assessment))
     assert "整改情况：销号后群众提出异议，已恢复整改。办理结果：正在整改" in report
     assert [words for words in ("已办好", "我家门口") if words in report] == []
-    actions.return_item(item=handed_in(item, by, "已清沟"), remarks="还差一段", by=by)
+    return_item(item=handed_in(item, by, "已清沟"), remarks="还差一段", by=by)
     assert "已恢复整改；已清沟；申请销号后被退回。办理结果：继续整改" in text_of(rectify_report(assessment))
 
 
@@ -110,11 +114,11 @@ def test_a_claim_that_was_rejected_is_not_reported_as_progress(assessment, five,
 def test_a_voter_who_objects_before_the_sign_off_is_answered_before_it(five, people):
     by = people.insider
     item = handed_in(listed(five[ROAD], by), by)
-    actions.confirm_resolved(code=CODES[ROAD], resolved=False, by=by)
+    confirm_resolved(code=CODES[ROAD], resolved=False, by=by)
     with pytest.raises(VoterUnanswered):
-        actions.sign_off_item(item=item, by=by)
-    actions.accept_dispute(dispute=Dispute.objects.get(), reason="已再次清沟", by=by)
-    assert actions.sign_off_item(item=item, by=by).state == "closed"
+        sign_off_item(item=item, by=by)
+    accept_dispute(dispute=Dispute.objects.get(), reason="已再次清沟", by=by)
+    assert sign_off_item(item=item, by=by).state == "closed"
 
 
 def test_a_leader_who_comments_on_one_deputy_is_named(assessment, people):
@@ -156,9 +160,9 @@ def test_without_rectification_the_office_still_finds_where_it_decides_problems(
 @pytest.mark.slow
 def test_a_returned_claim_gives_way_to_the_next_and_the_ledger_says_what_was_done(assessment, five, people):
     by = people.insider
-    item = actions.return_item(item=handed_in(listed(five[ROAD], by), by), remarks="还没动工", by=by)
+    item = return_item(item=handed_in(listed(five[ROAD], by), by), remarks="还没动工", by=by)
     first = item.steps.get(action="rectification.hand_in_item").words.rstrip("。")
-    actions.sign_off_item(item=actions.hand_in_item(item=item, text="边沟已疏通。", by=by), by=by)
+    sign_off_item(item=hand_in_item(item=item, text="边沟已疏通。", by=by), by=by)
     item.evidence.create(name="边沟.jpg", file="evidence/边沟.jpg")
     report, ledger = text_of(rectify_report(assessment)), text_of(rectify_ledger(assessment.plan))
     assert (first in report, "照片1张" in report, "边沟已疏通（已销号）" in ledger) == (False, True, True)
@@ -201,8 +205,8 @@ def test_the_table_of_comments_quotes_a_ballot_whatever_became_of_its_problem(as
     meeting = Meeting.objects.create(plan=assessment.plan, title="评议会", starts_at=timezone.now())
     AgendaItem.objects.create(meeting=meeting, assessment=assessment, order=1)
     remark = assessment.voter_remarks.create(text="平时联系太少，要改", state="passed_on", is_problem=True)
-    item = actions.add_item(assessment=assessment, problem="服务群众不够", raised=five[ROAD], by=people.insider)
-    actions.decide_problem(assessment=assessment, raised=remark, problem=remark.text, part_of=item, by=people.insider)
+    item = add_item(assessment=assessment, problem="服务群众不够", raised=five[ROAD], by=people.insider)
+    decide_problem(assessment=assessment, raised=remark, problem=remark.text, part_of=item, by=people.insider)
     table = text_of(comment_summary(meeting))
     assert (remark.text in table, item.problem in table, "经过整理" in table) == (True, False, False)
     assessment.voter_remarks.update(original="从来见不到人")
@@ -235,15 +239,15 @@ def test_the_ledger_names_a_deadline_that_was_moved_after_it_had_passed(item, pe
         with time_machine.travel(timezone.now() + timedelta(days=days)):
             due = timezone.localdate() + timedelta(days=90 * bool(item.measure))
             typed = {"measure": "走访", "responsible": "本人", "due_on": due, "lock_version": item.lock_version}
-            item = actions.plan_item(item=item, by=recording(people.insider, on=timezone.localdate()), **typed)
+            item = plan_item(item=item, by=recording(people.insider, on=timezone.localdate()), **typed)
     assert ("到期后延期" in text_of(rectify_ledger(item.assessment.plan))) == bool(days_after)
 
 
 @pytest.mark.slow
 def test_a_sign_off_that_was_upheld_is_told_in_every_paper(assessment, five, people):
     solved(five[ROAD], people.insider)
-    actions.confirm_resolved(code=CODES[ROAD], resolved=False, by=people.insider)
-    actions.uphold_item(dispute=Dispute.objects.get(), reason="已无积水", by=people.insider)
+    confirm_resolved(code=CODES[ROAD], resolved=False, by=people.insider)
+    uphold_item(dispute=Dispute.objects.get(), reason="已无积水", by=people.insider)
     for paper in (rectify_report(assessment), rectify_ledger(assessment.plan), presidium_report(assessment.plan)):
         assert "群众有异议，经核实维持销号" in text_of(paper)
     assert "已办结0项，办结后群众有异议1项。" in text_of(rectify_report(assessment))
@@ -253,9 +257,9 @@ def test_a_sign_off_that_was_upheld_is_told_in_every_paper(assessment, five, peo
 def test_work_that_was_finished_after_a_dispute_has_both_accounts(assessment, five, people):
     by = people.insider
     item = solved(five[ROAD], by)
-    actions.confirm_resolved(code=CODES[ROAD], resolved=False, by=by)
-    actions.accept_dispute(dispute=Dispute.objects.get(), reason="属实", by=by)
-    actions.return_item(item=handed_in(item, by, "已清沟"), remarks="还差一段", by=by)
-    actions.sign_off_item(item=handed_in(item, by, "补清一段"), by=by)
+    confirm_resolved(code=CODES[ROAD], resolved=False, by=by)
+    accept_dispute(dispute=Dispute.objects.get(), reason="属实", by=by)
+    return_item(item=handed_in(item, by, "已清沟"), remarks="还差一段", by=by)
+    sign_off_item(item=handed_in(item, by, "补清一段"), by=by)
     for paper in (rectify_report(assessment), rectify_ledger(assessment.plan)):
         assert paper.items[0].progress == "已办好；销号后群众提出异议，已恢复整改；补清一段"

@@ -11,7 +11,9 @@ from django.utils import timezone
 
 from evaluation.administration.account.own_data import sheets_of
 from evaluation.base.core.recording import recording
-from evaluation.cycle.archive.actions import destroy_material, file_papers, seal_bundle
+from evaluation.cycle.archive.actions.destroying import destroy_material
+from evaluation.cycle.archive.actions.filing import file_papers
+from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
 from evaluation.cycle.archive.bundles.retention import retained_material
 from evaluation.cycle.archive.models import Supplement
 from evaluation.cycle.report import actions

@@ -7,7 +7,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.plan.actions import cancel_plan, defer_assessment
+from evaluation.cycle.plan.actions.assessments import defer_assessment
+from evaluation.cycle.plan.actions.ending import cancel_plan
 from evaluation.cycle.report.actions import accept_report, save_draft, submit_report
 from evaluation.cycle.report.compare import compare
 from evaluation.cycle.report.models import DutyReport

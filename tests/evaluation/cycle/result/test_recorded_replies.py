@@ -11,7 +11,7 @@ from django.utils import timezone
 from evaluation.base.core.errors import DayTooEarly
 from evaluation.base.core.models import Recording
 from evaluation.base.core.recording import recording
-from evaluation.cycle.archive.actions import file_papers
+from evaluation.cycle.archive.actions.filing import file_papers
 from evaluation.cycle.archive.models import Paper
 from evaluation.cycle.result.actions import acknowledge_result, answer_objection, feed_back, raise_objection
 from evaluation.cycle.result.errors import LateObjection, WrongState

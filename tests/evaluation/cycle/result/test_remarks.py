@@ -10,7 +10,7 @@ from django.urls import reverse
 from documents.papers import render
 from evaluation.base.core.models import Todo
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.meeting.actions import open_vote
+from evaluation.cycle.meeting.actions.vote_steps import open_vote
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.result.actions import acknowledge_result, announce_results, sort_remarks
 from evaluation.cycle.result.models import Result, VoterRemark

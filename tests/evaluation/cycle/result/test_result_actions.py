@@ -9,10 +9,10 @@ import time_machine
 
 from evaluation.base.roster.errors import NotAllowed, NotYourself
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.meeting.actions import call_vote
 from evaluation.cycle.meeting.actions.roll import organiser
+from evaluation.cycle.meeting.actions.vote import call_vote
 from evaluation.cycle.meeting.presenters.outcome import outcomes_of
-from evaluation.cycle.plan.actions import amend_plan
+from evaluation.cycle.plan.actions.editing import amend_plan
 from evaluation.cycle.result.actions import (
     acknowledge_result,
     announce_results,

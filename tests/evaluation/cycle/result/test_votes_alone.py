@@ -7,7 +7,7 @@ from django.test import Client
 from django.urls import reverse
 
 from documents.papers import render
-from evaluation.cycle.meeting.papers import host_script
+from evaluation.cycle.meeting.papers.script import host_script
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.papers.results import feedback_letter, result_sheet
 from tests.evaluation.cycle.meeting.hall import Hall

@@ -1,7 +1,7 @@
 """Reviews to start from."""
 
-from evaluation.cycle.plan.actions import publish_plan, record_approval
 from evaluation.cycle.plan.actions.bare_names import TypedName
+from evaluation.cycle.plan.actions.publishing import publish_plan, record_approval
 from evaluation.cycle.result.tally.actions import record_held_meeting
 from evaluation.cycle.review.actions import start_review
 from tests.evaluation.cycle.result.sheets import days_ago, signed_sheet

@@ -5,9 +5,12 @@ from dataclasses import replace
 import pytest
 from django.urls import reverse
 
-from evaluation.cycle.archive.actions import file_papers, seal_bundle, type_sections
-from evaluation.cycle.plan.actions import add_assessment, add_step, edit_plan
+from evaluation.cycle.archive.actions.filing import file_papers
+from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
+from evaluation.cycle.archive.actions.wording import type_sections
+from evaluation.cycle.plan.actions.assessments import add_assessment
 from evaluation.cycle.plan.actions.bare_names import TypedName
+from evaluation.cycle.plan.actions.editing import add_step, edit_plan
 from evaluation.cycle.plan.steps import has_step
 from evaluation.cycle.result.tally.actions import record_tally
 from evaluation.cycle.review.actions import record_step, remove_step, start_review

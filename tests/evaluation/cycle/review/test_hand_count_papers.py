@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from documents.papers import render
 from evaluation.cycle.archive.papers.year import result_bulletin
-from evaluation.cycle.meeting.actions import invite_attendees
+from evaluation.cycle.meeting.actions.attendees import invite_attendees
 from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.forms.changes import AfterwardsForm
 from evaluation.cycle.meeting.models import Meeting

@@ -10,16 +10,16 @@ from documents.papers import render
 from documents.statements.count import day_words
 from evaluation.base.core.recording import recording
 from evaluation.base.roster.models import Congress
-from evaluation.cycle.archive.actions import issue_letter
+from evaluation.cycle.archive.actions.issue_letter import issue_letter
 from evaluation.cycle.archive.bundles.data_tables import attendance_table, results_table
 from evaluation.cycle.archive.bundles.index import index_rows
 from evaluation.cycle.archive.catalogue import find
 from evaluation.cycle.archive.forms.upward import UpwardEntryForm
 from evaluation.cycle.archive.letters.issuing import dispatch_sheet, framed
 from evaluation.cycle.archive.models import Letter
-from evaluation.cycle.plan.actions import record_paper_stages
+from evaluation.cycle.plan.actions.editing import record_paper_stages
 from evaluation.cycle.plan.queries import due_on
-from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.report.actions import submit_report
 from evaluation.cycle.result.papers.results import feedback_letter
 from evaluation.cycle.result.queries import last_day_to_object, measures_due

@@ -15,7 +15,7 @@ from evaluation.base.core.models import Todo
 from evaluation.cycle.archive.bundles.writing import write_to
 from evaluation.cycle.archive.models import Bundle
 from evaluation.cycle.archive.papers.year import presidium_report
-from evaluation.cycle.meeting.actions import change_meeting
+from evaluation.cycle.meeting.actions.change import change_meeting
 from evaluation.cycle.meeting.errors import RatingOutOfOrder
 from evaluation.cycle.meeting.presenters.script import sentence
 from evaluation.cycle.meeting.requirements.rating_order import out_of_order

@@ -5,11 +5,13 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.papers import render
-from evaluation.cycle.archive.actions import file_papers, issue_letter, seal_bundle
+from evaluation.cycle.archive.actions.filing import file_papers
+from evaluation.cycle.archive.actions.issue_letter import issue_letter
+from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
 from evaluation.cycle.archive.bundles.of_record import papers
 from evaluation.cycle.archive.filing.register import content_of
 from evaluation.cycle.archive.papers.year import presidium_report, result_bulletin
-from evaluation.cycle.meeting.actions import create_meeting, set_agenda
+from evaluation.cycle.meeting.actions.prepare import create_meeting, set_agenda
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.result.actions import write_letter
 from evaluation.cycle.result.tally.actions import record_tally

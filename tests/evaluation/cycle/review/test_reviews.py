@@ -10,9 +10,9 @@ from evaluation.base.core.errors import DayTooEarly
 from evaluation.base.core.models import Todo
 from evaluation.base.core.recording import recording
 from evaluation.base.core.transitions import allowed
-from evaluation.base.roster.actions import end_role
+from evaluation.base.roster.actions.accounts import end_role
 from evaluation.base.roster.states import Role
-from evaluation.cycle.archive.actions import seal_bundle
+from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
 from evaluation.cycle.archive.catalogue import entries
 from evaluation.cycle.opinion.actions import add_opinion
 from evaluation.cycle.plan.actions.bare_names import TypedName
@@ -21,7 +21,7 @@ from evaluation.cycle.plan.forms.subjects import subjects_in
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import running_plan, schedule_of
 from evaluation.cycle.plan.schemes.shipped import review_presets
-from evaluation.cycle.rectification.actions import add_item, close_list
+from evaluation.cycle.rectification.actions.lists import add_item, close_list
 from evaluation.cycle.report.actions import save_draft, submit_report
 from evaluation.cycle.result.actions import write_letter
 from evaluation.cycle.result.tally.actions import record_tally

@@ -7,15 +7,17 @@ from django.urls import reverse
 from documents.vocabulary import DEPUTY
 from evaluation.base.core.forms.scans import ScannedFile
 from evaluation.base.core.recording import recording
-from evaluation.cycle.archive import actions
+from evaluation.cycle.archive.actions.filing import file_papers
+from evaluation.cycle.archive.actions.seal_bundle import correct_bundle, seal_bundle
 from evaluation.cycle.archive.bundles.contents import bundle_entries
 from evaluation.cycle.archive.bundles.index import index_rows
 from evaluation.cycle.archive.catalogue import find
 from evaluation.cycle.archive.receivers.upgrading import follow_release
-from evaluation.cycle.plan.actions import add_step, record_paper_stages
+from evaluation.cycle.plan.actions.editing import add_step, record_paper_stages
 from evaluation.cycle.plan.errors import StepNotOffered
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.rectification.actions import add_item, plan_item
+from evaluation.cycle.rectification.actions.items import plan_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.papers.items import rectify_notice
 from evaluation.cycle.report.actions import save_draft, submit_report
 from evaluation.cycle.result.tally.actions import correct_tally, record_tally
@@ -51,11 +53,11 @@ def test_a_further_rating_is_sealed_with_its_review(insider, signed_in, by_earli
             with pytest.raises(StepNotOffered):
                 add_step(plan=meeting.plan, name=name, by=insider)
     key = f"meeting_record-{meeting.code}"
-    actions.file_papers(plan=plan, by=insider, pdf=False)
+    file_papers(plan=plan, by=insider, pdf=False)
     address = reverse("final_version", args=[meeting.plan.code, key])
     clerk.post(address, {"uploads": SimpleUploadedFile("记录.pdf", PDF)})
     assert clerk.get(reverse("paper", args=[meeting.plan.code, key])).content == PDF
-    assert PDF in files_in(actions.seal_bundle(plan=plan, by=insider)).values()
+    assert PDF in files_in(seal_bundle(plan=plan, by=insider)).values()
     if by_earlier_release:
         Plan.objects.filter(pk=meeting.plan_id).update(state="running")
         follow_release()
@@ -64,7 +66,7 @@ def test_a_further_rating_is_sealed_with_its_review(insider, signed_in, by_earli
     assert ("一并封存" in page, reverse("archive", args=[plan.code]) in page) == (True, True)
     sheet, first = announced(meeting.plan.assessments.all(), 16, 2), plan.bundles.get()
     correct_tally(meeting=meeting, corrects=tally.pk, sheet=sheet, reason="录错", by=insider)
-    second = actions.correct_bundle(bundle=first, reason="再次测评的票数录错", by=insider)
+    second = correct_bundle(bundle=first, reason="再次测评的票数录错", by=insider)
     assert (second.corrects, second.sha256 == first.sha256) == (first, False)
 
 
@@ -76,7 +78,7 @@ def test_open_rectification_holds_up_no_review(insider, signed_in):
     add_item(assessment=about, problem="渠道失修", by=insider)
     assert "review.archive" in asked(plan)
     assert reverse("seal_bundle", args=[plan.code]) in signed_in(insider).get(reverse("archive", args=[plan.code])).text
-    actions.seal_bundle(plan=plan, by=insider)
+    seal_bundle(plan=plan, by=insider)
     assert asked(plan) == {"rectification.plan_items", "review.report_upward"}
 
 
@@ -91,7 +93,7 @@ def test_the_pages_name_the_rating_that_sealing_waits_for(insider, signed_in):
         assert ("不再测评" in page, reverse("review_subject", args=[about.code]) in page) == (True, True)
     record_paper_stages(plan=plan, on_paper={"rating_again": days_ago(1)}, by=insider)
     assert "review.archive" in asked(plan)
-    assert actions.seal_bundle(plan=plan, by=insider)
+    assert seal_bundle(plan=plan, by=insider)
 
 
 @pytest.mark.parametrize("scheme", ["department", "official", "special_report"])
@@ -123,5 +125,5 @@ def test_papers_made_afterwards_bear_no_day_that_makes_them_false(insider):
     measure = {"measure": "清淤", "responsible": "江晚舟", "due_on": days_ago(-30), "lock_version": 0}
     plan_item(item=item, **measure, by=recording(insider, on=days_ago(5)))
     assert rectify_notice(item.assessment).made_on is None
-    filed = {paper.kind for paper in actions.file_papers(plan=plan, by=insider, pdf=False)}
+    filed = {paper.kind for paper in file_papers(plan=plan, by=insider, pdf=False)}
     assert not filed & {"issuing_notice", "mobilisation_notice", "rectify_notice"}

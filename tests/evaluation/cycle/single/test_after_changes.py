@@ -7,14 +7,16 @@ import time_machine
 from django.urls import reverse
 
 from evaluation.base.core.models import Todo
-from evaluation.base.roster.actions import end_mandate
+from evaluation.base.roster.actions.mandates import end_mandate
 from evaluation.base.roster.models import Mandate, Term
-from evaluation.cycle.archive.actions import seal_bundle
 from evaluation.cycle.archive.actions.filing import file_papers
+from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
 from evaluation.cycle.archive.filing.register import content_of
 from evaluation.cycle.archive.models import KeptCopy
 from evaluation.cycle.archive.papers.year import presidium_report
-from evaluation.cycle.plan import actions
+from evaluation.cycle.plan.actions.assessments import add_assessment
+from evaluation.cycle.plan.actions.editing import add_step, record_paper_stages
+from evaluation.cycle.plan.actions.single_meetings import join_year
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.presenters.result import votes_sentence
@@ -56,7 +58,7 @@ def test_sealing_asks_about_a_print_that_was_outdated_before_its_meeting(people,
     if worker_ran:
         run_comparisons()
     count(meeting, by, announced_at_meeting=True, notified_on=day(0))
-    actions.add_step(plan=meeting.plan, name="archive", by=by)
+    add_step(plan=meeting.plan, name="archive", by=by)
     agenda, script = (KeptCopy.objects.get(kind=kind) for kind in ("agenda", "host_script"))
     sealing, address = reverse("seal_bundle", args=[meeting.plan.code]), reverse("kept_copy", args=[agenda.code])
     assert address in clerk.get(reverse("archive", args=[meeting.plan.code])).text
@@ -89,7 +91,7 @@ def test_prints_with_a_former_spelling_are_answered_as_used_and_stay_in_the_arch
     clerk.post(reverse("take_back_acceptance", args=[ballot.code]))
     assert warned() == five
     clerk.post(address, {"used": "all"})
-    actions.add_step(plan=meeting.plan, name="archive", by=by)
+    add_step(plan=meeting.plan, name="archive", by=by)
     assert not warned()
     assert not clerk.get(reverse("seal_bundle", args=[meeting.plan.code])).context["outdated"]
     bundle = seal_bundle(plan=meeting.plan, by=by, cut_off=True)
@@ -103,7 +105,7 @@ def test_a_print_that_was_right_at_its_meeting_is_not_asked_about(people, clerk)
     pack(clerk, meeting)
     count(meeting, people.insider, announced_at_meeting=True, notified_on=day(0))
     run_comparisons()
-    actions.add_step(plan=meeting.plan, name="archive", by=people.insider)
+    add_step(plan=meeting.plan, name="archive", by=people.insider)
     assert not clerk.get(reverse("seal_bundle", args=[meeting.plan.code])).context["outdated"]
 
 
@@ -123,11 +125,11 @@ def test_a_re_elected_deputy_has_reported_in_the_year_of_the_change(people, cler
 @pytest.fixture
 def joined(people, clerk, year):
     by = people.insider
-    actions.add_assessment(plan=year, mandate=people.leader_mandate, by=by)
+    add_assessment(plan=year, mandate=people.leader_mandate, by=by)
     count(hold(clerk, year=year.code, reporting=name(people.leader_mandate)), by)
     meeting = hold(clerk, title="补充评议会", reporting=name(people.deputy_mandate), day=day(0))
     count(meeting, by, announced_at_meeting=True, notified_on=day(0))
-    actions.join_year(plan=meeting.plan, year=year, by=by)
+    join_year(plan=meeting.plan, year=year, by=by)
     return Plan.objects.get(pk=meeting.plan_id)
 
 
@@ -162,13 +164,13 @@ def test_the_bulletin_names_only_public_results_of_a_joined_meeting(people, cler
     count(hold(clerk, year=year.code, reporting=name(people.deputy_mandate)), by, **told)
     meeting = hold(clerk, title="补充评议会", reporting="柳承安", day=day(0), announce=announce)
     count(meeting, by, **(told if is_named else {}))
-    actions.join_year(plan=meeting.plan, year=year, by=by)
+    join_year(plan=meeting.plan, year=year, by=by)
     bulletin = words_in(clerk.get(reverse("paper", args=[year.code, "bulletin"])))
     assert ("全年共2名代表述职" in bulletin, "柳承安" in bulletin) == (True, is_named)
 
 
 def test_a_low_turnout_asks_for_the_decision_and_not_for_the_meeting(people, clerk, year, signed_in):
-    actions.record_paper_stages(plan=year, on_paper={"drafting": days_ago(2), "review": days_ago(1)}, by=people.insider)
+    record_paper_stages(plan=year, on_paper={"drafting": days_ago(2), "review": days_ago(1)}, by=people.insider)
     meeting = with_quorum(hold(clerk, year=year.code, reporting=name(people.deputy_mandate)), "scheme")
     record(clerk, meeting, 14, (14,), due=30)
     assert asked(year) & {"cycle.meeting", "cycle.count", "result.decide_shortfalls"} == {"result.decide_shortfalls"}

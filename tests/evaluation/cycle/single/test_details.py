@@ -8,7 +8,10 @@ from django.urls import reverse
 from evaluation.base.core.models import AuditEvent
 from evaluation.cycle.archive.comparing.outdated import comparisons
 from evaluation.cycle.archive.receivers.stale_drafts import compare_papers
-from evaluation.cycle.meeting import actions
+from evaluation.cycle.meeting.actions.change import change_meeting
+from evaluation.cycle.meeting.actions.practice import start_practice
+from evaluation.cycle.meeting.actions.prepare import create_meeting
+from evaluation.cycle.meeting.actions.run_sheet import close_meeting
 from evaluation.cycle.meeting.errors import PartOfTheCount
 from evaluation.cycle.meeting.models import DETAIL_NAMES, Meeting, details_of
 from evaluation.cycle.meeting.queries import poll_of
@@ -62,17 +65,17 @@ def test_the_tally_page_stores_them_and_a_correction_starts_from_them(clerk):
 
 def test_a_practice_has_them(hall):
     here = hall().prepare()
-    actions.change_meeting(meeting=here.meeting, by=here.by, **TYPED)
-    actions.start_practice(meeting=here.meeting, by=here.by)
+    change_meeting(meeting=here.meeting, by=here.by, **TYPED)
+    start_practice(meeting=here.meeting, by=here.by)
     assert details_of(Meeting.with_practice.get(practice_of=here.meeting)) == TYPED
 
 
 def test_no_other_column_is_set_as_a_detail(clerk, people):
     meeting = hold(clerk)
     with pytest.raises(TypeError, match="state"):
-        actions.change_meeting(meeting=meeting, by=people.insider, state="closed")
+        change_meeting(meeting=meeting, by=people.insider, state="closed")
     with pytest.raises(TypeError, match="state"):
-        actions.create_meeting(
+        create_meeting(
             plan=meeting.plan, title="会", place="", starts_at=meeting.starts_at, by=people.insider, state="closed"
         )
 
@@ -134,7 +137,7 @@ def test_the_name_of_the_minute_taker_can_be_corrected(clerk):
 def test_after_a_vote_by_phone_they_change_too_but_nothing_that_the_count_rests_on(hall, signed_in):
     here = hall("county").to_certified(*["00"] * 7)
     announce_results(meeting=here.meeting, by=here.by)
-    meeting = actions.close_meeting(meeting=here.meeting, by=here.by)
+    meeting = close_meeting(meeting=here.meeting, by=here.by)
     client, address = signed_in(here.by), reverse("change_meeting", args=[meeting.code])
     for route in ("meeting", "minutes"):
         assert f'href="{address}"' in client.get(reverse(route, args=[meeting.code])).text
@@ -144,7 +147,7 @@ def test_after_a_vote_by_phone_they_change_too_but_nothing_that_the_count_rests_
     assert ("更正" in minutes, meeting.changes.exists(), shown_in_form(client.get(address))) == (False, False, TYPED)
     for change in ({"title": "秋季述职会"}, {"starts_at": meeting.starts_at + timedelta(days=1)}, {"electorate": 900}):
         with pytest.raises(PartOfTheCount):
-            actions.change_meeting(meeting=meeting, by=here.by, **change)
+            change_meeting(meeting=meeting, by=here.by, **change)
 
 
 @pytest.mark.parametrize(("announce", "status"), [("private", 422), ("on_the_spot", 302)])

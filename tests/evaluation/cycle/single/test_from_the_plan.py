@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 
 from evaluation.base.roster.models import Deputy, VoterRep
-from evaluation.base.roster.saving.namesakes import mark_namesakes
+from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.states import PlanState

@@ -8,7 +8,7 @@ import pypdf
 import pytest
 from django.urls import reverse
 
-from evaluation.base.roster import actions
+from evaluation.base.roster.actions.mandates import add_deputy
 from evaluation.cycle.archive.comparing.outdated import compare_copy
 from evaluation.cycle.archive.models import KeptCopy, LetterNumber
 from evaluation.cycle.archive.style import house_style
@@ -101,7 +101,7 @@ def test_bad_input_is_refused_at_its_field_and_nothing_is_saved(clerk, people, w
 def test_a_missing_font_and_an_unknown_character_are_named(clerk, people, monkeypatch):
     monkeypatch.setattr(house_style, "chinese_fonts", lambda: frozenset({"方正小标宋简体", "黑体", "楷体_GB2312"}))
     monkeypatch.setattr(house_style, "latin_fonts", lambda: frozenset({"Times New Roman"}))
-    actions.add_deputy(congress=people.town, name="陈㛃", level="town", by=people.insider)
+    add_deputy(congress=people.town, name="陈㛃", level="town", by=people.insider)
     set_style(clerk, **OWN, name_order="strokes")
     page = clerk.get(reverse("house_style"))
     assert "缺少以下字体：“方正仿宋简体”<" in page.text

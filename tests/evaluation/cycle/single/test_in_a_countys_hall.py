@@ -8,7 +8,8 @@ from openpyxl import load_workbook
 
 from evaluation.base.core.models import Todo
 from evaluation.cycle.meeting.queries import agenda_of
-from evaluation.cycle.plan.actions import add_step, drop_step, set_delivery
+from evaluation.cycle.plan.actions.assessments import set_delivery
+from evaluation.cycle.plan.actions.editing import add_step, drop_step
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.presenters.result import votes_sentence

@@ -5,18 +5,24 @@ from django.urls import reverse
 
 from evaluation.base.core.models import Todo
 from evaluation.base.roster.models import Deputy
-from evaluation.base.roster.saving.namesakes import mark_namesakes
-from evaluation.cycle.archive.actions import report_upward
+from evaluation.base.roster.saving.rows import mark_namesakes
+from evaluation.cycle.archive.actions.seal_bundle import report_upward
 from evaluation.cycle.archive.unfinished import without_letter
-from evaluation.cycle.meeting.actions import withdraw_vote
+from evaluation.cycle.meeting.actions.change import withdraw_vote
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.presenters.checklist import checklist_of
 from evaluation.cycle.meeting.queries import poll_of, rules_of
 from evaluation.cycle.opinion.actions import make_poster
-from evaluation.cycle.plan import actions
+from evaluation.cycle.plan.actions.assessments import add_assessment, defer_assessment, remove_assessment
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.editing import add_step, amend_plan, drop_step, edit_plan, record_paper_stages
+from evaluation.cycle.plan.actions.ending import cancel_plan
+from evaluation.cycle.plan.actions.publishing import unpublish_plan
+from evaluation.cycle.plan.actions.single_meetings import join_year, leave_year
 from evaluation.cycle.plan.errors import FrozenRule, InUse, StepInUse, VoteFixesRules
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import visible_to
 from evaluation.cycle.result.tally.actions import record_tally
@@ -36,8 +42,8 @@ THREE = ["好", "中", "差"]
 @pytest.fixture
 def year(people):
     by = people.insider
-    draft = actions.create_plan(congress=people.town, scheme="town", year=days_ago(3).year, by=by)
-    actions.choose_deputies(plan=draft, mandates=[people.deputy_mandate], by=by)
+    draft = create_plan(congress=people.town, scheme="town", year=days_ago(3).year, by=by)
+    choose_deputies(plan=draft, mandates=[people.deputy_mandate], by=by)
     return publish(plan=draft, reason="其余代表明年述职", by=by)
 
 
@@ -57,7 +63,7 @@ def count(meeting, by, **changed):
 def amend(plan, by, **values):
     plan.refresh_from_db()
     parameters = {key: {"value": value} for key, value in values.items()}
-    return actions.amend_plan(plan=plan, lock_version=plan.lock_version, reason="有误", parameters=parameters, by=by)
+    return amend_plan(plan=plan, lock_version=plan.lock_version, reason="有误", parameters=parameters, by=by)
 
 
 def test_a_meeting_of_the_year_takes_its_rules_and_counts_in_it(people, clerk, year):
@@ -78,7 +84,7 @@ def test_a_meeting_of_the_year_takes_its_rules_and_counts_in_it(people, clerk, y
 
 
 def test_calling_off_a_meeting_of_the_year_leaves_the_year_running(people, clerk, year):
-    actions.record_paper_stages(plan=year, on_paper={"drafting": days_ago(2), "review": days_ago(1)}, by=people.insider)
+    record_paper_stages(plan=year, on_paper={"drafting": days_ago(2), "review": days_ago(1)}, by=people.insider)
     meeting = hold(clerk, year=year.code, reporting=name(people.deputy_mandate))
     clerk.post(reverse("call_off_meeting", args=[meeting.code]), {"reason": "改期"})
     assert (Meeting.objects.get().state, Plan.objects.get().state) == ("cancelled", "running")
@@ -102,8 +108,8 @@ def test_a_deputy_is_added_during_the_meeting_until_ballots_are_printed(people, 
 
 def test_a_deferred_deputy_is_heard_after_the_round_has_voted(people, clerk, year):
     by = people.insider
-    late = actions.add_assessment(plan=year, mandate=people.leader_mandate, by=by)
-    actions.defer_assessment(assessment=late, reason="住院", by=by)
+    late = add_assessment(plan=year, mandate=people.leader_mandate, by=by)
+    defer_assessment(assessment=late, reason="住院", by=by)
     count(hold(clerk, year=year.code, reporting=name(people.deputy_mandate)), by)
     count(hold(clerk, year=year.code, reporting=name(people.leader_mandate)), by)
     assert Result.objects.filter(assessment=late).exists()
@@ -140,7 +146,7 @@ def test_a_held_meeting_joins_the_year_and_keeps_result_rule_and_privacy(people,
     assert not asked(year) & todos
     assert "柳承安" in clerk.get(reverse("year_of", args=[year.code])).text
     assert "全年共2名代表述职" in words_in(clerk.get(reverse("paper", args=[year.code, "upward"])))
-    actions.leave_year(plan=meeting.plan, by=by)
+    leave_year(plan=meeting.plan, by=by)
     assert (asked(year), year.assessments.get().participation) == (todos, "active")
 
 
@@ -152,15 +158,15 @@ def test_the_page_of_the_report_upward_names_a_meeting_until_it_is_joined(people
     assert link not in clerk.get(address).text
     count(meeting, by)
     assert link in clerk.get(address).text
-    actions.join_year(plan=meeting.plan, year=year, by=by)
+    join_year(plan=meeting.plan, year=year, by=by)
     assert link not in clerk.get(address).text
 
 
 def test_sealing_names_whose_feedback_letter_the_archive_will_lack(people, clerk):
     by, openly = people.insider, {"announce": {"value": "on_the_spot"}}
-    draft = actions.create_plan(congress=people.town, scheme="town", year=days_ago(3).year, by=by)
-    draft = actions.edit_plan(plan=draft, lock_version=draft.lock_version, parameters=openly, by=by)
-    actions.choose_deputies(plan=draft, mandates=[people.deputy_mandate], by=by)
+    draft = create_plan(congress=people.town, scheme="town", year=days_ago(3).year, by=by)
+    draft = edit_plan(plan=draft, lock_version=draft.lock_version, parameters=openly, by=by)
+    choose_deputies(plan=draft, mandates=[people.deputy_mandate], by=by)
     year = publish(plan=draft, reason="其余代表明年述职", by=by)
     count(hold_in(clerk, year, people), by, announced_at_meeting=True, notified_on=day(0))
     letter = reverse("paper", args=[year.code, f"feedback_letter-{year.assessments.get().code}"])
@@ -178,8 +184,8 @@ def test_the_year_asks_again_when_a_joined_meeting_is_cancelled(people, clerk, y
     meeting = hold(clerk, reporting=name(people.deputy_mandate), day=day(0))
     count(meeting, people.insider)
     todos = asked(year)
-    actions.join_year(plan=meeting.plan, year=year, by=people.insider)
-    actions.cancel_plan(plan=meeting.plan, reason="试办", by=people.insider)
+    join_year(plan=meeting.plan, year=year, by=people.insider)
+    cancel_plan(plan=meeting.plan, reason="试办", by=people.insider)
     assert (asked(year), year.assessments.get().participation) == (todos, "active")
 
 
@@ -187,7 +193,7 @@ def test_the_rule_of_a_joined_meeting_is_corrected_by_entering_its_tally_again(p
     by, deputy = people.insider, name(people.deputy_mandate)
     meeting = hold(clerk, reporting=deputy, day=day(0))
     count(meeting, by)
-    actions.join_year(plan=meeting.plan, year=year, by=by)
+    join_year(plan=meeting.plan, year=year, by=by)
     withdraw_tally(meeting=meeting, reason="漏设评定办法", by=by)
     assert year.assessments.get().participation == "active"
     count(revise(clerk, meeting, reporting=deputy, day=day(0), rule="majority"), by)
@@ -205,41 +211,41 @@ def test_a_meeting_that_is_still_to_come_takes_the_rules_of_the_year_it_joins(pe
 def test_a_publication_is_taken_back_until_work_begins(people, clerk, year):
     by = people.insider
     todos = asked(year)
-    draft = actions.unpublish_plan(plan=year, reason="名单未定", by=by)
+    draft = unpublish_plan(plan=year, reason="名单未定", by=by)
     assert (draft.state, asked(year)) == ("draft", set())
     publish(plan=draft, reason="其余代表明年述职", by=by)
     assert asked(year) == todos
     hold(clerk, year=year.code, reporting=name(people.deputy_mandate))
     with pytest.raises(InUse):
-        actions.unpublish_plan(plan=year, reason="名单未定", by=by)
+        unpublish_plan(plan=year, reason="名单未定", by=by)
 
 
 def test_an_optional_step_is_dropped_until_it_has_entries(people, clerk):
     by, meeting = people.insider, hold(clerk, reporting="柳承安", day=day(0))
     count(meeting, by, announced_at_meeting=True, notified_on=day(0))
     plan = meeting.plan
-    actions.add_step(plan=plan, name="rectification", by=by)
+    add_step(plan=plan, name="rectification", by=by)
     assert reverse("drop_step", args=[plan.code]) in clerk.get(reverse("single_meeting", args=[meeting.code])).text
     clerk.post(reverse("drop_step", args=[plan.code]), {"step": "rectification"})
     assert asked(plan) == set()
-    actions.add_step(plan=plan, name="rectification", by=by)
+    add_step(plan=plan, name="rectification", by=by)
     add_item(assessment=plan.assessments.get(), problem="走访不够", by=by)
     with pytest.raises(StepInUse):
-        actions.drop_step(plan=plan, name="rectification", by=by)
+        drop_step(plan=plan, name="rectification", by=by)
 
 
 def test_nobody_prepares_the_meeting_of_a_group_whose_only_deputy_is_deferred(people, year):
     by = people.insider
-    actions.add_assessment(plan=year, name="柳承安", by=by)
-    actions.record_paper_stages(plan=year, on_paper={"drafting": days_ago(2), "review": days_ago(1)}, by=by)
+    add_assessment(plan=year, name="柳承安", by=by)
+    record_paper_stages(plan=year, on_paper={"drafting": days_ago(2), "review": days_ago(1)}, by=by)
     of_group = Todo.objects.filter(kind="cycle.ready", group=people.first_group)
     assert of_group.exists()
-    actions.defer_assessment(assessment=year.assessments.get(mandate=people.deputy_mandate), reason="住院", by=by)
+    defer_assessment(assessment=year.assessments.get(mandate=people.deputy_mandate), reason="住院", by=by)
     assert not of_group.exists()
 
 
 def test_reports_reviewed_on_paper_are_not_missed_at_the_meeting(people, clerk, year):
-    actions.record_paper_stages(plan=year, on_paper={"drafting": days_ago(2), "review": days_ago(1)}, by=people.insider)
+    record_paper_stages(plan=year, on_paper={"drafting": days_ago(2), "review": days_ago(1)}, by=people.insider)
     meeting = hold(clerk, year=year.code, reporting=name(people.deputy_mandate))
     reports = checklist_of(meeting).items[1]
     assert (reports.done, reports.missing) == (True, [])
@@ -263,15 +269,15 @@ def test_the_line_of_the_year_shows_real_days_and_an_open_poster(people, clerk, 
 def test_the_launch_has_the_day_that_the_office_stated_or_none(people, year, stated):
     day = stated and days_ago(stated)
     if day:
-        actions.record_paper_stages(plan=year, on_paper={"deployment": day}, by=people.insider)
+        record_paper_stages(plan=year, on_paper={"deployment": day}, by=people.insider)
     launch = Year(Plan.objects.get(), people.insider).stages[0]
     assert (launch["state"], launch["when"]) == ("done", day)
 
 
 def test_a_leader_who_was_added_by_mistake_reviews_the_group_again(people, year):
-    added = actions.add_assessment(plan=year, mandate=people.leader_mandate, by=people.insider)
+    added = add_assessment(plan=year, mandate=people.leader_mandate, by=people.insider)
     assert year.assessments.get(mandate=people.deputy_mandate).reviewer is None
-    actions.remove_assessment(assessment=added, by=people.insider)
+    remove_assessment(assessment=added, by=people.insider)
     assert year.assessments.get().reviewer == people.colleague
 
 
@@ -280,7 +286,7 @@ def test_a_namesake_is_known_by_the_post_that_the_page_proposes(people, clerk, y
     for mandate, post in ((people.deputy_mandate, "西岭村医"), (people.other_mandate, "东坪村会计")):
         Deputy.objects.filter(pk=mandate.deputy_id).update(name="张伟", employer_title=post)
     mark_namesakes(people.town)
-    actions.add_assessment(plan=year, mandate=people.other_mandate, by=people.insider)
+    add_assessment(plan=year, mandate=people.other_mandate, by=people.insider)
     refused = clerk.post(reverse("hold_meeting"), answers(year=year.code, reporting="张伟"))
     assert "张伟（东坪村会计）、张伟（西岭村医）" in refused.text
     meeting = hold(clerk, year=year.code, reporting=f"柳承安\n{typed}")

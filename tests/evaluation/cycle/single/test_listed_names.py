@@ -4,7 +4,8 @@ import pytest
 from django.urls import reverse
 
 from evaluation.base.roster.models import Deputy
-from evaluation.cycle.plan import actions
+from evaluation.cycle.plan.actions.assessments import remove_assessment, withdraw_assessment
+from evaluation.cycle.plan.actions.editing import record_paper_stages
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.report.models import DutyReport
 from evaluation.cycle.single.counts import withdraw_tally
@@ -88,9 +89,9 @@ def test_what_was_entered_for_the_listed_deputy_is_kept_and_the_way_out_works(pe
     meeting = revise(clerk, meeting, reporting="唐小溪", day=day(0))
     typed = Assessment.objects.get(name="唐小梅")
     if is_counted:
-        actions.withdraw_assessment(assessment=typed, reason="姓名有误", by=by)
+        withdraw_assessment(assessment=typed, reason="姓名有误", by=by)
     else:
-        actions.remove_assessment(assessment=typed, by=by)
+        remove_assessment(assessment=typed, by=by)
     count(meeting, by)
     assert (year.assessments.get(participation="active"), DutyReport.objects.get(assessment=listed).draft) == (
         listed,
@@ -100,7 +101,7 @@ def test_what_was_entered_for_the_listed_deputy_is_kept_and_the_way_out_works(pe
 
 def test_a_report_on_paper_stays_so_after_the_tally(people, clerk, year):
     open_report(assessment=year.assessments.get(), by=people.insider)
-    actions.record_paper_stages(plan=year, on_paper={"drafting": days_ago(2), "review": days_ago(1)}, by=people.insider)
+    record_paper_stages(plan=year, on_paper={"drafting": days_ago(2), "review": days_ago(1)}, by=people.insider)
     DutyReport.objects.update(due_on=days_ago(2))
     count(hold(clerk, year=year.code, reporting="唐小溪", day=day(0)), people.insider)
     page = clerk.get(reverse("year_of", args=[year.code])).text

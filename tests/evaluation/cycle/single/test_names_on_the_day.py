@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from evaluation.base.roster.actions import open_term
+from evaluation.base.roster.actions.congress import open_term
 from evaluation.base.roster.models import Deputy, Mandate
 from evaluation.cycle.meeting.actions.follow import follow_seats
 from evaluation.cycle.meeting.queries import agenda_of

@@ -9,10 +9,11 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.templates import default_file
-from evaluation.cycle.archive.actions import take_template
-from evaluation.cycle.meeting.actions import Invitee, invite_attendees
+from evaluation.cycle.archive.actions.wording import take_template
+from evaluation.cycle.meeting.actions.attendees import invite_attendees
+from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.meeting.papers import name_cards, sign_in_sheet
+from evaluation.cycle.meeting.papers.hall import name_cards, sign_in_sheet
 from evaluation.cycle.meeting.papers.minutes import invitation, meeting_summary
 from evaluation.cycle.meeting.queries import poll_of
 from evaluation.cycle.plan.models import Plan

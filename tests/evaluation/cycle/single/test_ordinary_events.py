@@ -3,11 +3,11 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.cycle.meeting.actions import set_entitled
+from evaluation.cycle.meeting.actions.attendees import set_entitled
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.presenters.changes import changes_of
 from evaluation.cycle.meeting.queries import agenda_of, attendance_of, open_step, poll_of
-from evaluation.cycle.plan.actions import defer_assessment, rejoin_round
+from evaluation.cycle.plan.actions.assessments import defer_assessment, rejoin_round
 from evaluation.cycle.single.actions import prepare_phones
 from evaluation.cycle.single.taking_back import delete_meeting
 from tests.evaluation.cycle.ballots.counted import add_vote, hold_with, page_text, record, standings

@@ -3,8 +3,9 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.cycle.plan.actions import add_step, create_plan
 from evaluation.cycle.plan.actions.bare_names import add_name
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.editing import add_step
 from evaluation.cycle.plan.relations import cases_of
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.presenters.one_result import ResultPage

@@ -5,7 +5,8 @@ from django.urls import reverse
 
 from documents.strokes import stroke_key, unknown_characters
 from evaluation.base.core.lists.name_order import name_key
-from evaluation.base.roster import actions
+from evaluation.base.roster.actions.congress import set_office
+from evaluation.base.roster.actions.mandates import add_deputy, edit_deputy
 from evaluation.base.roster.models import Deputy
 from tests.evaluation.cycle.single.typed import answers, hold, paper
 
@@ -59,16 +60,16 @@ def test_the_one_page_asks_about_a_character_that_it_cannot_place(clerk):
 def test_pages_follow_the_office_and_a_corrected_name(clerk, people):
     by, town = people.insider, people.town
     for name in ("陈石", "王宁", "丁一宁"):
-        actions.add_deputy(congress=town, name=name, level="town", by=by)
+        add_deputy(congress=town, name=name, level="town", by=by)
 
     def listed(query):
         text = clerk.get(reverse("deputies") + query).text
         return sorted(("陈石", "王宁", "丁一宁"), key=text.index)
 
     assert listed("?sort=name") == ["陈石", "丁一宁", "王宁"]
-    actions.set_office(congress=town, name_order="strokes", by=by)
+    set_office(congress=town, name_order="strokes", by=by)
     assert listed("") == listed("?sort=name") == listed("?sort=-name")[::-1] == ["丁一宁", "王宁", "陈石"]
     assert clerk.get(reverse("hold_meeting")).context["form"]["by_strokes"].value()
     deputy = Deputy.objects.get(name="陈石")
-    actions.edit_deputy(deputy=deputy, lock_version=deputy.lock_version, facts={"name": "丁石"}, by=by)
+    edit_deputy(deputy=deputy, lock_version=deputy.lock_version, facts={"name": "丁石"}, by=by)
     assert Deputy.objects.filter(congress=town).order_by(name_key()).first() == deputy

@@ -9,11 +9,12 @@ from evaluation.base.core.errors import NotAllowed
 from evaluation.base.core.models import Notice, Todo
 from evaluation.cycle.archive.bundles.contents import bundle_entries
 from evaluation.cycle.archive.bundles.index import index_rows
-from evaluation.cycle.meeting.actions import cancel_meeting
+from evaluation.cycle.meeting.actions.prepare import cancel_meeting
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.plan.actions import cancel_plan, create_plan
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.ending import cancel_plan
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.rectification.actions import carry_over_items
+from evaluation.cycle.rectification.actions.lists import carry_over_items
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.result.actions import answer_objection, raise_objection
 from evaluation.cycle.result.models import Result

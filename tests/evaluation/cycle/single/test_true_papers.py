@@ -8,9 +8,11 @@ from django.urls import reverse
 from documents.papers import render
 from evaluation.base.roster.models import Term
 from evaluation.cycle.archive.papers.year import presidium_report, result_bulletin
-from evaluation.cycle.meeting.actions import do_step
-from evaluation.cycle.meeting.papers import blank_result_sheet, host_script, sign_in_sheet
+from evaluation.cycle.meeting.actions.run_sheet import do_step
+from evaluation.cycle.meeting.papers.count import blank_result_sheet
+from evaluation.cycle.meeting.papers.hall import sign_in_sheet
 from evaluation.cycle.meeting.papers.minutes import meeting_record, meeting_summary
+from evaluation.cycle.meeting.papers.script import host_script
 from evaluation.cycle.meeting.presenters.script import sentence
 from evaluation.cycle.meeting.queries import open_step
 from evaluation.cycle.meeting.steps import Step

@@ -7,18 +7,14 @@ import pytest
 from django.urls import reverse
 
 from documents.tables import Sheet, to_xlsx
-from evaluation.base.roster.actions import close_term, open_term
+from evaluation.base.roster.actions.congress import close_term, open_term
 from evaluation.base.roster.models import Mandate
 from evaluation.base.roster.states import Level
 from evaluation.base.table_reader.records import read_records
 from evaluation.cycle.rectification.models import Item
-from evaluation.outcomes.appraisal.actions import (
-    begin_appraisal,
-    end_old_accounts,
-    finalise_appraisal,
-    take_earlier_years,
-    take_ratings,
-)
+from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal, finalise_appraisal
+from evaluation.outcomes.appraisal.actions.spreadsheets import take_earlier_years, take_ratings
+from evaluation.outcomes.appraisal.actions.term_change import end_old_accounts
 from evaluation.outcomes.appraisal.errors import AlreadyFinal, BadTable, Incomplete
 from evaluation.outcomes.appraisal.models import Appraisal, DeputyAppraisal, YearOutcome
 from evaluation.outcomes.appraisal.presenters.term_change import TermChange

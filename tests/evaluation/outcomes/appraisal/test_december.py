@@ -11,14 +11,14 @@ from documents.papers import render
 from evaluation.base.core.errors import ReasonMissing
 from evaluation.base.roster.models import Membership, TableImport
 from evaluation.base.table_reader.cells import squeezed
-from evaluation.outcomes.appraisal.actions import (
+from evaluation.outcomes.appraisal.actions.appraising import finalise_appraisal
+from evaluation.outcomes.appraisal.actions.checking import (
     ask_to_check,
     end_check,
-    finalise_appraisal,
     set_exemption,
+    usual_deadline,
     withdraw_check,
 )
-from evaluation.outcomes.appraisal.actions.checking import usual_deadline
 from evaluation.outcomes.appraisal.errors import CheckKnown, CheckTooShort, DeputiesChecking
 from evaluation.outcomes.appraisal.models import Appraisal
 from evaluation.outcomes.appraisal.papers.duty_files import duty_file

@@ -14,7 +14,8 @@ from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.report.from_records import paragraphs_by_item
 from evaluation.cycle.report.queries import deeds_of
-from evaluation.outcomes.appraisal.actions import ask_for_files, begin_appraisal, finalise_appraisal
+from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal, finalise_appraisal
+from evaluation.outcomes.appraisal.actions.term_change import ask_for_files
 from evaluation.outcomes.appraisal.models import FileKit, YearOutcome
 from evaluation.outcomes.appraisal.papers.duty_files import duty_file
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile

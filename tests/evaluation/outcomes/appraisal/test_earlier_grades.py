@@ -3,7 +3,7 @@
 import pytest
 
 from evaluation.base.roster.wording import reason_of
-from evaluation.outcomes.appraisal.actions import take_earlier_years
+from evaluation.outcomes.appraisal.actions.spreadsheets import take_earlier_years
 from evaluation.outcomes.appraisal.importers import EarlierResultsImporter
 from evaluation.outcomes.appraisal.models import YearOutcome
 

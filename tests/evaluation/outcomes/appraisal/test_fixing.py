@@ -12,19 +12,18 @@ from django.utils import timezone
 
 from evaluation.base.core.errors import ReasonMissing
 from evaluation.base.core.models import Notice, Todo
-from evaluation.base.roster.actions import add_deputy, close_term, open_term
+from evaluation.base.roster.actions.congress import close_term, open_term
+from evaluation.base.roster.actions.mandates import add_deputy
 from evaluation.base.roster.models import Mandate
 from evaluation.base.table_reader.records import read_records
-from evaluation.outcomes.appraisal.actions import (
-    ask_to_check,
+from evaluation.outcomes.appraisal.actions.appraising import (
     begin_appraisal,
     edit_scheme,
-    end_check,
     finalise_appraisal,
     reopen_appraisal,
-    set_exemption,
-    take_ratings,
 )
+from evaluation.outcomes.appraisal.actions.checking import ask_to_check, end_check, set_exemption
+from evaluation.outcomes.appraisal.actions.spreadsheets import take_ratings
 from evaluation.outcomes.appraisal.errors import (
     AppraisalExists,
     BuiltOn,

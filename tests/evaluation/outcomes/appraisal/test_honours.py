@@ -11,7 +11,9 @@ from django.utils import timezone
 from evaluation.base.roster.models import Mandate, PriorReport, Term
 from evaluation.base.table_reader.records import read_records
 from evaluation.cycle.plan.models import Plan
-from evaluation.outcomes.appraisal.actions import decide_cases, reopen_appraisal, set_exemption, take_ratings
+from evaluation.outcomes.appraisal.actions.appraising import reopen_appraisal
+from evaluation.outcomes.appraisal.actions.checking import decide_cases, set_exemption
+from evaluation.outcomes.appraisal.actions.spreadsheets import take_ratings
 from evaluation.outcomes.appraisal.errors import Undecided
 from evaluation.outcomes.appraisal.forms.scheme import SchemeForm
 from evaluation.outcomes.appraisal.models import Appraisal

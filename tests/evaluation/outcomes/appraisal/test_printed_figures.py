@@ -7,7 +7,8 @@ import pytest
 from django.urls import reverse
 
 from evaluation.base.table_reader.records import read_records
-from evaluation.outcomes.appraisal.actions import begin_appraisal, edit_scheme, finalise_appraisal, take_ratings
+from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal, edit_scheme, finalise_appraisal
+from evaluation.outcomes.appraisal.actions.spreadsheets import take_ratings
 from evaluation.outcomes.appraisal.forms.scheme import SchemeForm
 from evaluation.outcomes.appraisal.papers.results import appraisal_bulletin, appraisal_sheet
 from evaluation.outcomes.appraisal.rules import RECORDS, Source

@@ -10,7 +10,12 @@ import pytest
 from django.urls import reverse
 
 from evaluation.base.roster.models import Deputy, Mandate
-from evaluation.outcomes.appraisal.actions import begin_appraisal, edit_scheme, finalise_appraisal, reopen_appraisal
+from evaluation.outcomes.appraisal.actions.appraising import (
+    begin_appraisal,
+    edit_scheme,
+    finalise_appraisal,
+    reopen_appraisal,
+)
 from evaluation.outcomes.appraisal.rules import RESULT, Source
 from evaluation.outcomes.points.rules import Band
 from evaluation.outcomes.points.schemes import presets as tables

@@ -8,7 +8,7 @@ import pytest
 import time_machine
 from django.db.models import Sum
 
-from evaluation.base.roster.actions import correct_first_day, end_mandate, resume_mandate
+from evaluation.base.roster.actions.mandates import correct_first_day, end_mandate, resume_mandate
 from evaluation.base.roster.models import Mandate, Term
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
 from evaluation.outcomes.points.ledger.posting import count_year

@@ -12,12 +12,12 @@ from django.utils import timezone
 
 from documents.papers import render
 from evaluation.base.roster.models import Deputy, Membership
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.outcomes.figures.papers import annual_figures
 from evaluation.outcomes.figures.statistics import CHAPTERS, all_parts
-from evaluation.work.duty.actions import record_sentence
-from evaluation.work.station.actions import answer, confirm_solved, hear
-from evaluation.work.suggestion.actions import submit
+from evaluation.work.duty.actions.attendance import record_sentence
+from evaluation.work.station.actions.concerns import answer, confirm_solved, hear
+from evaluation.work.suggestion.actions.raisers import submit
 from tests.factories import hand_over, make_activity, make_department, make_station, make_suggestion
 from tests.golden.reading_back import lines_of
 from tests.people import People

@@ -9,7 +9,7 @@ from evaluation.outcomes.points.actions import adopt_table, draw_up_table
 from evaluation.outcomes.points.ledger.posting import count_year
 from evaluation.outcomes.points.models import YearScore
 from evaluation.outcomes.points.schemes import presets
-from evaluation.work.duty.actions import add_record
+from evaluation.work.duty.actions.records import add_record
 from evaluation.work.duty.models import Record
 from evaluation.work.duty.records.adding import month_of
 from tests.tables import workbook

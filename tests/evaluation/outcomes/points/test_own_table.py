@@ -17,7 +17,7 @@ from evaluation.outcomes.points.reach import dead_lines
 from evaluation.outcomes.points.rules import Band, Line, band_of
 from evaluation.outcomes.points.schemes import presets, table_data, table_from
 from evaluation.outcomes.public.queries import deeds_of
-from evaluation.work.duty.actions import add_record, check_record, verify_record
+from evaluation.work.duty.actions.records import add_record, check_record, verify_record
 from evaluation.work.duty.models import Activity, Attendance
 from evaluation.work.duty.records.adding import record
 from tests.evaluation.outcomes.points.office import adopt, as_shown, enter, points

@@ -8,9 +8,9 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.base.roster.actions import correct_term, take_back_term
+from evaluation.base.roster.actions.congress import correct_term, take_back_term
 from evaluation.base.roster.models import Mandate, Term
-from evaluation.base.roster.queries import composition_of
+from evaluation.base.roster.queries.composition import composition_of
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.seats.re_election import with_re_election
 from evaluation.outcomes.appraisal.papers.duty_files import all_files, duty_file

@@ -17,9 +17,12 @@ from evaluation.outcomes.public.actions import approve_suggestion, switch_parts
 from evaluation.outcomes.public.errors import NotPublishable
 from evaluation.outcomes.public.queries import awaiting_approval, promises_of, suggestions_of
 from evaluation.outcomes.public.states import Part
-from evaluation.work.station.actions import hear
+from evaluation.work.station.actions.concerns import hear
 from evaluation.work.station.models import Concern
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions.departments import answer
+from evaluation.work.suggestion.actions.office import confine
+from evaluation.work.suggestion.actions.promises import postpone
+from evaluation.work.suggestion.actions.raisers import rate, submit
 from tests.factories import hand_over, make_department, make_station, make_suggestion
 
 VOTER = "我是502室刘大海，低保户，患尿毒症。"
@@ -27,7 +30,7 @@ VOTER = "我是502室刘大海，低保户，患尿毒症。"
 
 def handled(people, unit, **text):
     draft = make_suggestion(people.deputy, **text)
-    return hand_over(actions.submit(suggestion=draft, by=people.deputy), people.insider, unit, number=draft.pk)
+    return hand_over(submit(suggestion=draft, by=people.deputy), people.insider, unit, number=draft.pk)
 
 
 def in_public(people, suggestion) -> str:
@@ -66,7 +69,7 @@ def test_a_suggestion_and_each_reply_wait_for_the_preview(people, signed_in) -> 
 
     due = timezone.localdate() + timedelta(days=9)
     reply = {"text": "已走访居民周小梅。", "contact": "路平", "answer_class": "planned", "promise": "加装扶手"}
-    actions.answer(suggestion=suggestion, by=unit, due_on=due, **reply)
+    answer(suggestion=suggestion, by=unit, due_on=due, **reply)
     assert [words for words in ("已走访", "加装扶手") if words in in_public(people, suggestion)] == []
     assert list(awaiting_approval(people.town.pk)) == [suggestion]
     assert office.post(url, typed | {"with_replies": "on"}).status_code == 409  # that preview had no reply in it
@@ -75,8 +78,8 @@ def test_a_suggestion_and_each_reply_wait_for_the_preview(people, signed_in) -> 
     assert "已走访居民×××。" in shown
     assert [words for words in ("周小梅", "低保户") if words in shown] == []
 
-    actions.rate(suggestion=suggestion, by=people.deputy, process="satisfied", result="satisfied")
-    moved = actions.postpone(suggestion=suggestion, by=people.insider, reason="缺料", due_on=due + timedelta(days=1))
+    rate(suggestion=suggestion, by=people.deputy, process="satisfied", result="satisfied")
+    moved = postpone(suggestion=suggestion, by=people.insider, reason="缺料", due_on=due + timedelta(days=1))
     assert promises_of(people.town).get().due_on == due + timedelta(days=1)
     assert moved.published_on == timezone.localdate()
     office.post(url, {"withhold": "1", "others": "楼前"})
@@ -90,7 +93,7 @@ def test_an_upgrade_keeps_public_what_holds_no_words_of_a_voter(people) -> None:
     unit = make_department(people.insider)
     switch_parts(congress=people.town, by=people.insider, parts=[Part.SUGGESTIONS])
     own, voters, secret = handled(people, unit), handled(people, unit, from_voters=True), handled(people, unit)
-    actions.confine(suggestion=secret, by=people.insider, is_confidential=True)
+    confine(suggestion=secret, by=people.insider, is_confidential=True)
     migration = import_module("evaluation.outcomes.public.migrations.0003_keep_public_suggestions")
     migration.keep_public(apps, SimpleNamespace(connection=connection))
     assert list(suggestions_of(people.town)) == [own]

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from evaluation.base.roster.models import Constituency, Deputy, Mandate
 from evaluation.base.roster.public_names import public_name_of
-from evaluation.base.roster.saving import mark_namesakes
+from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.cycle.opinion.actions import make_poster
 from evaluation.outcomes.public.states import Part
 from evaluation.work.station.models import Station

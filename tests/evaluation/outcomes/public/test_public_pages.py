@@ -18,11 +18,11 @@ from evaluation.base.roster.models import Deputy, Membership
 from evaluation.outcomes.public.actions import approve_suggestion, save_profile, switch_parts, write_article
 from evaluation.outcomes.public.obligations import obligations_of
 from evaluation.outcomes.public.states import OF_TERM, Part
-from evaluation.work.duty.actions import publish_work_plan
+from evaluation.work.duty.actions.activities import publish_work_plan
 from evaluation.work.duty.models import Activity
 from evaluation.work.duty.states import ActivityState
-from evaluation.work.station.actions import announce_rota, plan_rota
-from evaluation.work.suggestion import actions as suggesting
+from evaluation.work.station.actions.rota import announce_rota, plan_rota
+from evaluation.work.suggestion.actions import departments, raisers
 from evaluation.work.suggestion.models import Suggestion
 from tests.documents.test_photographs import photograph
 from tests.factories import (
@@ -56,8 +56,8 @@ def addresses(people: People) -> dict[str, str]:
     planned = make_activity(by, days=3)
     publish_work_plan(congress=people.town, year=timezone.localdate(planned.begins_at).year, by=by)
     suggestion = make_suggestion(people.deputy, situation="请联系村民13912345678，路灯坏了七盏。")
-    suggestion = hand_over(suggesting.submit(suggestion=suggestion, by=people.deputy), by, roads)
-    suggesting.answer(
+    suggestion = hand_over(raisers.submit(suggestion=suggestion, by=people.deputy), by, roads)
+    departments.answer(
         suggestion=suggestion, by=roads, text="将更换，电话13912345678。", contact="路平 0710-5550101",
         answer_class="planned", promise="更换七盏路灯", due_on=timezone.localdate(),
     )  # fmt: skip

@@ -13,7 +13,7 @@ from evaluation.outcomes.public.actions import save_profile, switch_parts, withd
 from evaluation.outcomes.public.articles import blocks_of
 from evaluation.outcomes.public.models import Article, Picture, Profile
 from evaluation.outcomes.public.states import Part
-from evaluation.work.duty.actions import add_record
+from evaluation.work.duty.actions.records import add_record
 from tests.documents.test_photographs import photograph
 from tests.factories import make_station
 from tests.people import sign_in

@@ -16,8 +16,10 @@ from evaluation.base.core.wording import format_message
 from evaluation.base.roster.models import Department
 from evaluation.outcomes.public.actions import approve_suggestion, switch_parts, write_article
 from evaluation.outcomes.public.states import Part
-from evaluation.work.station.actions import announce_rota, plan_rota
-from evaluation.work.suggestion import actions
+from evaluation.work.station.actions.rota import announce_rota, plan_rota
+from evaluation.work.suggestion.actions.departments import answer
+from evaluation.work.suggestion.actions.office import handle_again
+from evaluation.work.suggestion.actions.raisers import rate, submit
 from evaluation.work.suggestion.papers.suggestions import hand_over_files
 from tests.factories import hand_over, make_department, make_station, make_suggestion
 from workflows.notices.mail import message
@@ -35,12 +37,12 @@ def test_feeds_calendars_and_posters_carry_any_typed_text(people, signed_in) -> 
         congress=people.town, by=by, kind="news", title=TYPED, text=TYPED, dated_on=None, in_force=True, is_public=True,
         **blank,
     )  # fmt: skip
-    suggestion = actions.submit(suggestion=make_suggestion(people.deputy, title=TYPED), by=people.deputy)
+    suggestion = submit(suggestion=make_suggestion(people.deputy, title=TYPED), by=people.deputy)
     hand_over(suggestion, by, unit)
-    actions.answer(suggestion=suggestion, by=unit, text=TYPED, contact="路平")
-    actions.rate(suggestion=suggestion, by=people.deputy, process="not", result="not", reason="没修")
-    actions.handle_again(suggestion=suggestion, by=by, reason="重办")
-    actions.answer(suggestion=suggestion, by=unit, text=TYPED, contact="路平")
+    answer(suggestion=suggestion, by=unit, text=TYPED, contact="路平")
+    rate(suggestion=suggestion, by=people.deputy, process="not", result="not", reason="没修")
+    handle_again(suggestion=suggestion, by=by, reason="重办")
+    answer(suggestion=suggestion, by=unit, text=TYPED, contact="路平")
     approve_suggestion(suggestion=suggestion, by=by)
     station = make_station(by, people.deputy_mandate, name=TYPED)
     day = {"first": timezone.localdate(), "begins": time(9), "ends": time(23, 59)}
@@ -81,7 +83,7 @@ def test_each_unit_gets_one_safe_folder(people) -> None:
     for name in ("..", "..\\..\\局", "局", "监管局:食品科|A*?", "CON"):
         unit = make_department(people.insider)
         Department.objects.filter(pk=unit.department_id).update(name=name)
-        submitted = actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+        submitted = submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
         suggestions.append(hand_over(submitted, people.insider, unit, number=submitted.pk))
     names = zipfile.ZipFile(io.BytesIO(hand_over_files(people.town, suggestions))).namelist()
     assert {name.rpartition("/")[0] for name in names} == {"_", "局（1）", "局（2）", "监管局_食品科_A", "_CON"}

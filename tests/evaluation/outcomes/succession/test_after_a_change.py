@@ -6,11 +6,13 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.base.roster import actions
+from evaluation.base.roster.actions.congress import take_back_term
+from evaluation.base.roster.actions.enrol import enrol_deputies
+from evaluation.base.roster.actions.mandates import end_mandate
 from evaluation.base.roster.models import Deputy, User
 from evaluation.outcomes.succession.actions.seats import record_by_election
 from evaluation.outcomes.succession.presenters.checklist import Checklist
-from evaluation.work.suggestion.actions import submit
+from evaluation.work.suggestion.actions.raisers import submit
 from tests.evaluation.outcomes.succession.test_days_in_office import _mid_january, activity_on, change  # noqa: F401 - a fixture
 from tests.factories import make_station, make_suggestion
 from tests.people import make_deputy, sign_in
@@ -35,8 +37,8 @@ def test_a_deputy_of_two_terms_in_a_year_is_listed_with_each_term(people):
 @pytest.mark.slow
 def test_a_term_that_is_taken_back_takes_its_unused_accounts_along(people):
     term = change(people, date(2027, 1, 8))
-    actions.enrol_deputies(congress=people.town, by=people.administrator)
-    actions.take_back_term(term=term, by=people.insider)
+    enrol_deputies(congress=people.town, by=people.administrator)
+    take_back_term(term=term, by=people.insider)
     assert [model.objects.filter(name="路新").count() for model in (Deputy, User)] == [0, 0]
     assert sign_in(people.administrator).get(reverse("event_log")).status_code == 200
 
@@ -44,11 +46,11 @@ def test_a_term_that_is_taken_back_takes_its_unused_accounts_along(people):
 @pytest.mark.slow
 def test_an_account_that_was_used_serves_again_when_the_term_is_entered_anew(people):
     term = change(people, date(2027, 1, 8))
-    actions.enrol_deputies(congress=people.town, by=people.administrator)
+    enrol_deputies(congress=people.town, by=people.administrator)
     User.objects.filter(name="路新").update(last_login=timezone.now())
-    actions.take_back_term(term=term, by=people.insider)
+    take_back_term(term=term, by=people.insider)
     change(people, date(2027, 1, 9))
-    actions.enrol_deputies(congress=people.town, by=people.administrator)
+    enrol_deputies(congress=people.town, by=people.administrator)
     assert User.objects.get(name="路新").memberships.get(ended_at=None).deputy.distinct_name == "路新"
 
 
@@ -56,7 +58,7 @@ def test_an_account_that_was_used_serves_again_when_the_term_is_entered_anew(peo
 def test_the_station_step_is_open_until_the_successor_has_a_station(people):
     by, station = people.insider, make_station(people.insider, people.deputy_mandate)
     gone = make_deputy(people.town, people.term, "钱远行")
-    actions.end_mandate(mandate=gone, ended_on=date(2027, 1, 5), reason="调离", by=by)
+    end_mandate(mandate=gone, ended_on=date(2027, 1, 5), reason="调离", by=by)
     held = record_by_election(mandate=gone, name="路新", elected_on=date(2027, 1, 12), by=by)
     assert not Checklist(by).of_people(is_ready=True)[-1].is_done
     assert "尚未进站：路新" in sign_in(by).get(reverse("by_elections")).text

@@ -9,7 +9,7 @@ import time_machine
 from django.urls import reverse
 
 from evaluation.base.core.errors import DayInFuture, DayTooEarly
-from evaluation.base.roster.actions import add_deputy, end_mandate, resume_mandate
+from evaluation.base.roster.actions.mandates import add_deputy, end_mandate, resume_mandate
 from evaluation.base.roster.errors import TermBackwards
 from evaluation.base.roster.models import Deputy, Mandate, Term
 from evaluation.outcomes.figures.statistics import all_parts
@@ -18,11 +18,13 @@ from evaluation.outcomes.succession import errors
 from evaluation.outcomes.succession.actions.seats import change_term, record_by_election, take_back_by_election
 from evaluation.outcomes.succession.presenters.checklist import Checklist
 from evaluation.outcomes.succession.queries import vacancies
-from evaluation.work.duty.actions import add_record
-from evaluation.work.station.actions import edit_station, hear, plan_rota
+from evaluation.work.duty.actions.records import add_record
+from evaluation.work.station.actions.concerns import hear
+from evaluation.work.station.actions.rota import plan_rota
+from evaluation.work.station.actions.stations import edit_station
 from evaluation.work.station.queries import coming
 from evaluation.work.station.ratings.figures import shares_of
-from evaluation.work.suggestion.actions import submit
+from evaluation.work.suggestion.actions.raisers import submit
 from tests.evaluation.base.roster.taking import take
 from tests.factories import hand_over, make_activity, make_department, make_station, make_suggestion
 from tests.people import make_deputy

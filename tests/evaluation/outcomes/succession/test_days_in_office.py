@@ -12,13 +12,17 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.base.core.errors import DayInFuture, DayTooEarly
-from evaluation.base.roster import actions
+from evaluation.base.roster.actions.congress import close_term, correct_term, open_term, reopen_term, take_back_term
+from evaluation.base.roster.actions.importing import undo_import
+from evaluation.base.roster.actions.mandates import correct_first_day, end_mandate, grant_leave, resume_mandate
+from evaluation.base.roster.actions.mistakes import delete_deputy
 from evaluation.base.roster.errors import MandateEnded, TableErrors, TermInUse, TermNotLast
 from evaluation.base.roster.models import Deputy, Mandate, Membership, RosterImport, Term
 from evaluation.base.roster.seats.holding import holds_seat, seated, seats_of
-from evaluation.cycle.plan.actions import choose_deputies, create_plan
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.selection.proposal import eligible
-from evaluation.outcomes.appraisal.actions import begin_appraisal
+from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal
 from evaluation.outcomes.appraisal.actions.term_change import end_old_accounts
 from evaluation.outcomes.figures.statistics import all_parts
 from evaluation.outcomes.points.actions import adopt_table, draw_up_table
@@ -29,14 +33,16 @@ from evaluation.outcomes.points.models import Entry, YearScore
 from evaluation.outcomes.points.schemes import presets
 from evaluation.outcomes.public.queries import deputies_of
 from evaluation.outcomes.succession.actions.seats import change_term, record_by_election, restaff_stations
-from evaluation.work.duty.actions import add_record, edit_activity, plan_activity, record_attendance, record_sentence
+from evaluation.work.duty.actions.activities import edit_activity, plan_activity
+from evaluation.work.duty.actions.attendance import record_attendance, record_sentence
+from evaluation.work.duty.actions.records import add_record
 from evaluation.work.duty.errors import NobodyInvited
 from evaluation.work.duty.models import Activity, DutyYear
 from evaluation.work.duty.queries import verified
-from evaluation.work.station.actions import plan_rota
+from evaluation.work.station.actions.rota import plan_rota
 from evaluation.work.station.errors import NobodyAssigned
 from evaluation.work.station.queries import coming
-from evaluation.work.suggestion.actions import submit
+from evaluation.work.suggestion.actions.raisers import submit
 from tests.evaluation.base.roster.taking import take
 from tests.factories import hand_over, make_department, make_station, make_suggestion
 from tests.tables import workbook
@@ -119,12 +125,12 @@ def test_the_old_term_is_worked_in_until_a_change_entered_ahead(people):
     by, mandate = people.insider, Mandate.objects.get(pk=people.leader_mandate.pk)
     choose_deputies(plan=create_plan(congress=people.town, scheme="town", year=2027, by=by), mandates=[mandate], by=by)
     with time_machine.travel("2027-08-30T10:00:00+08:00"):
-        actions.end_mandate(mandate=mandate, ended_on=date(2027, 1, 10), reason="调离", by=by)
+        end_mandate(mandate=mandate, ended_on=date(2027, 1, 10), reason="调离", by=by)
     with time_machine.travel("2027-08-31T10:00:00+08:00"):
-        assert actions.resume_mandate(mandate=mandate, by=by).ended_on == date(2027, 8, 31)
-        assert actions.grant_leave(mandate=mandate, reason="病假", by=by).leave_reason
+        assert resume_mandate(mandate=mandate, by=by).ended_on == date(2027, 8, 31)
+        assert grant_leave(mandate=mandate, reason="病假", by=by).leave_reason
     with time_machine.travel("2027-09-01T10:00:00+08:00"), pytest.raises(MandateEnded):
-        actions.end_mandate(mandate=mandate, ended_on=date(2027, 1, 10), reason="调离", by=by)
+        end_mandate(mandate=mandate, ended_on=date(2027, 1, 10), reason="调离", by=by)
 
 
 @pytest.mark.slow
@@ -133,7 +139,7 @@ def test_a_list_stored_with_the_wrong_term_is_put_right_by_saving_the_start_date
     activity = activity_on(people, date(2027, 1, 10), "present")
     moved = details(date(2026, 12, 8))
     Activity.objects.filter(pk=activity.pk).update(begins_at=moved["begins_at"], ends_at=moved["ends_at"])
-    actions.correct_term(term=new, started_on=new.started_on, by=people.insider)
+    correct_term(term=new, started_on=new.started_on, by=people.insider)
     assert (listed(activity), DutyYear.objects.get(mandate=people.deputy_mandate, year=2026).came) == (OLD, 1)
 
 
@@ -153,7 +159,7 @@ def test_points_that_were_only_counted_do_not_hold_a_term(people):
     new = change(people, date(2027, 1, 8))
     count_year(people.town, 2027)
     assert Entry.objects.filter(mandate__term=new).exists()
-    actions.take_back_term(term=new, by=by)
+    take_back_term(term=new, by=by)
     assert list(YearScore.objects.order_by("mandate").values_list("mandate", "points")) == before
     with pytest.raises(DatabaseError, match="never changed"), transaction.atomic():
         Entry.objects.all().delete()
@@ -169,9 +175,9 @@ def test_what_was_only_calculated_holds_no_mandate_until_it_is_sealed(people, wa
     if way_back != "term":
         begin_appraisal(congress=people.town, year=2027, scheme="halves", term=new, by=by)
     take_back = {
-        "term": partial(actions.take_back_term, term=new),
-        "import": partial(actions.undo_import, done=RosterImport.objects.latest("pk")),
-        "deputy": partial(actions.delete_deputy, deputy=Deputy.objects.get(name="路新"), reason="误录"),
+        "term": partial(take_back_term, term=new),
+        "import": partial(undo_import, done=RosterImport.objects.latest("pk")),
+        "deputy": partial(delete_deputy, deputy=Deputy.objects.get(name="路新"), reason="误录"),
     }[way_back]
     with transaction.atomic():
         seal(people.town)
@@ -212,7 +218,7 @@ def test_a_change_of_term_moves_either_way_with_what_follows(people):
     activities = [activity_on(people, date(2026, 12, day), "present") for day in (25, 26, 27)]
     record = add_record(mandate=people.deputy_mandate, kind="visit_voters", day=date(2026, 12, 27), title="走访", by=by)
     before = stored(people)
-    actions.correct_term(term=new, started_on=date(2026, 12, 26), by=by)
+    correct_term(term=new, started_on=date(2026, 12, 26), by=by)
     record.refresh_from_db()
     assert set(Mandate.objects.filter(term=people.term).values_list("ended_on", "term__ended_on")) == {
         (date(2026, 12, 25),) * 2
@@ -224,9 +230,9 @@ def test_a_change_of_term_moves_either_way_with_what_follows(people):
         .values_list("mandate__deputy__name", "invited", "came")
     )
     assert list(totals) == [("唐小溪", 2, 2), ("路新", 0, 0)]  # nobody has said whether 路新 came
-    actions.correct_term(term=new, started_on=date(2027, 1, 11), by=by)
+    correct_term(term=new, started_on=date(2027, 1, 11), by=by)
     assert Term.objects.get(pk=people.term.pk).ended_on == date(2027, 1, 10)
-    actions.correct_term(term=new, started_on=date(2027, 1, 8), by=by)
+    correct_term(term=new, started_on=date(2027, 1, 8), by=by)
     assert ([listed(activity) for activity in activities], stored(people)) == ([OLD] * 3, before)
 
 
@@ -253,8 +259,8 @@ def test_a_gap_that_was_stored_is_shown_and_closed(people, signed_in):
 
 
 def test_a_term_opened_later_begins_where_the_last_one_ends(people):
-    actions.close_term(term=people.term, ended_on=date(2027, 1, 2), by=people.insider)
-    actions.open_term(congress=people.town, number=16, started_on=date(2027, 1, 8), by=people.insider)
+    close_term(term=people.term, ended_on=date(2027, 1, 2), by=people.insider)
+    open_term(congress=people.town, number=16, started_on=date(2027, 1, 8), by=people.insider)
     assert listed(activity_on(people, date(2027, 1, 7))) == OLD
 
 
@@ -264,7 +270,7 @@ def test_a_change_of_term_is_taken_back_with_its_roster_roles_and_turns(people, 
     plan_rota(
         station=station, first=date(2027, 2, 2), every="week", times=2, people=1, begins=time(9), ends=time(11), by=by
     )
-    actions.end_mandate(mandate=people.other_mandate, ended_on=date(2027, 1, 7), reason="调离", by=by)
+    end_mandate(mandate=people.other_mandate, ended_on=date(2027, 1, 7), reason="调离", by=by)
     end_old_accounts(congress=people.town, by=by)
     activities = [activity_on(people, date(2027, 1, 10), "present"), activity_on(people, date(2027, 2, 1))]
     activities += [day.activity for day in coming(station)]
@@ -282,7 +288,7 @@ def test_a_change_of_term_is_taken_back_with_its_roster_roles_and_turns(people, 
 
 def test_the_only_term_keeps_its_roster(people):
     with pytest.raises(TermInUse, match="唯一"):
-        actions.take_back_term(term=people.term, by=people.insider)
+        take_back_term(term=people.term, by=people.insider)
 
 
 @pytest.mark.slow
@@ -291,8 +297,8 @@ def test_a_term_with_work_of_its_own_stays(people):
     activity_on(people, date(2027, 1, 10), "present")
     before = stored(people)
     with pytest.raises(TermInUse):
-        actions.take_back_term(term=new, by=people.insider)
-    for way_back in (actions.take_back_term, actions.reopen_term):
+        take_back_term(term=new, by=people.insider)
+    for way_back in (take_back_term, reopen_term):
         with pytest.raises(TermNotLast):
             way_back(term=people.term, by=people.insider)
     assert stored(people) == before
@@ -302,7 +308,7 @@ def test_a_term_with_work_of_its_own_stays(people):
 def test_a_closed_term_is_reopened(people, signed_in):
     activity_on(people, date(2027, 1, 10), "present")
     before = stored(people)
-    actions.close_term(term=people.term, ended_on=date(2027, 1, 2), by=people.insider)
+    close_term(term=people.term, ended_on=date(2027, 1, 2), by=people.insider)
     assert stored(people) != before
     signed_in(people.insider).post(reverse("reopen_term", args=[15]))
     assert stored(people) == before
@@ -342,12 +348,12 @@ def test_absences_before_a_corrected_first_day_count_nowhere(people, signed_in):
 
 def test_a_by_election_follows_its_successors_first_day(people):
     by = people.insider
-    vacancy = actions.end_mandate(mandate=people.deputy_mandate, ended_on=date(2026, 12, 10), reason="调离", by=by)
+    vacancy = end_mandate(mandate=people.deputy_mandate, ended_on=date(2026, 12, 10), reason="调离", by=by)
     held = record_by_election(mandate=vacancy, name="路新", elected_on=date(2026, 12, 20), by=by)
     for refusal, day in ((DayTooEarly, date(2026, 12, 9)), (DayInFuture, date(2027, 1, 15))):
         with pytest.raises(refusal):
-            actions.correct_first_day(mandate=held.successor, started_on=day, by=by)
-    actions.correct_first_day(mandate=held.successor, started_on=date(2026, 12, 10), by=by)
+            correct_first_day(mandate=held.successor, started_on=day, by=by)
+    correct_first_day(mandate=held.successor, started_on=date(2026, 12, 10), by=by)
     held.refresh_from_db()
     assert held.elected_on == date(2026, 12, 10)
 
@@ -374,7 +380,7 @@ def test_an_import_corrects_a_first_day_and_can_be_undone(people):
         take(people, workbook(HEAD, ("唐小溪", "女", "13900000000", "乡镇级", "2027年1月15日补选")))
     take(people, workbook(HEAD, ("唐小溪", "女", "13900000000", "乡镇级", "2026年8月补选")))
     assert listed(activity) == OLD - {"唐小溪"}
-    actions.undo_import(done=RosterImport.objects.get(), by=people.insider)
+    undo_import(done=RosterImport.objects.get(), by=people.insider)
     assert listed(activity) == OLD
 
 

@@ -16,7 +16,7 @@ from evaluation.base.core.errors import DayInFuture, NotAllowed
 from evaluation.base.core.forms.recording import DAY
 from evaluation.base.core.models import AuditEvent, Notice, Scan, Todo
 from evaluation.base.core.recording import recording
-from evaluation.base.roster.actions import resume_mandate
+from evaluation.base.roster.actions.mandates import resume_mandate
 from evaluation.base.roster.models import Congress, Mandate, Term
 from evaluation.base.roster.states import Role
 from evaluation.cycle.result.models import Talk

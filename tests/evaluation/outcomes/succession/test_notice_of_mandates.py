@@ -8,7 +8,8 @@ import time_machine
 from django.urls import reverse
 
 from evaluation.base.core.recording import recording
-from evaluation.base.roster.actions import end_mandate, open_term
+from evaluation.base.roster.actions.congress import open_term
+from evaluation.base.roster.actions.mandates import end_mandate
 from evaluation.base.roster.models import Mandate, StandingMember
 from evaluation.base.roster.seats.holding import seated
 from evaluation.outcomes.succession.actions import exits

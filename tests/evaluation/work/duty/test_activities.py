@@ -12,18 +12,18 @@ from evaluation.base.core.errors import ChangedMeanwhile, NotAllowed, NotYoursel
 from evaluation.base.core.models import AuditEvent, Notice, Todo
 from evaluation.base.core.pages.asks import asked_of
 from evaluation.base.roster.models import Membership
-from evaluation.work.duty.actions import (
+from evaluation.work.duty.actions.activities import (
     answer_invitation,
     cancel_activity,
     decide_leave,
     edit_activity,
+    half_days,
     plan_activity,
     publish_work_plan,
-    record_sentence,
     remind_invited,
     renew_calendar_address,
 )
-from evaluation.work.duty.actions.activities import half_days
+from evaluation.work.duty.actions.attendance import record_sentence
 from evaluation.work.duty.errors import AlreadyStarted, NothingPlanned, NotNow
 from evaluation.work.duty.forms import ActivityForm
 from evaluation.work.duty.models import Activity, Attendance

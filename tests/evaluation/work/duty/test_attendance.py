@@ -15,9 +15,9 @@ from evaluation.base.core.pages.asks import asked_of
 from evaluation.base.core.recording import recording
 from evaluation.base.core.transitions import who_may
 from evaluation.base.roster.models import Mandate
-from evaluation.base.roster.queries import system_membership
-from evaluation.work.duty.actions import (
-    answer_invitation,
+from evaluation.base.roster.queries.people import system_membership
+from evaluation.work.duty.actions.activities import answer_invitation
+from evaluation.work.duty.actions.attendance import (
     object_to_attendance,
     record_attendance,
     record_sentence,

@@ -9,7 +9,8 @@ from django.utils import timezone
 
 from evaluation.base.core.calendar import working_days_from
 from evaluation.base.core.models import Notice, Todo
-from evaluation.work.duty.actions import add_record, record_attendance, refuse_record
+from evaluation.work.duty.actions.attendance import record_attendance
+from evaluation.work.duty.actions.records import add_record, refuse_record
 from evaluation.work.duty.attendance.text import ABSENT, Mark
 from evaluation.work.duty.models import Record
 from evaluation.work.duty.queries import verified

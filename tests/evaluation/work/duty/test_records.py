@@ -14,7 +14,7 @@ from evaluation.base.core.forms.photos import NoPhotograph
 from evaluation.base.core.models import Notice, Todo
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.states import Role
-from evaluation.work.duty.actions import (
+from evaluation.work.duty.actions.records import (
     add_record,
     check_record,
     object_to_record,
@@ -214,7 +214,7 @@ def test_approving_in_bulk_says_what_was_left_out(people: People, monkeypatch: p
             refuse_record(record=record, reason=Reason.OWN_JOB, by=by)
         return check_record(record=record, by=by)
 
-    monkeypatch.setattr("evaluation.work.duty.actions.check_record", check)
+    monkeypatch.setattr("evaluation.work.duty.actions.records.check_record", check)
     ticked = {"record": [decided.pk, refused.pk, waiting.pk]}
     page = sign_in(people.colleague).post(reverse("check_records", args=[waiting.month.code]), ticked, follow=True)
     about_refused, about_decided, success = map(str, page.context["messages"])

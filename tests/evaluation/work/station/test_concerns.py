@@ -16,14 +16,14 @@ from evaluation.base.cases.feedback import VoterFeedback, voter_feedback
 from evaluation.base.core.errors import NotAllowed
 from evaluation.base.core.pages.asks import asked_of
 from evaluation.base.roster.models import Mandate, Membership
-from evaluation.base.roster.queries import system_membership
-from evaluation.work.station import actions
+from evaluation.base.roster.queries.people import system_membership
+from evaluation.work.station.actions import concerns
 from evaluation.work.station.actions.concerns import LOOK_TWICE, TOO_MANY
 from evaluation.work.station.errors import NameTaken, NotNow, TooMany, UnknownSlip
 from evaluation.work.station.models import Concern, Station
 from evaluation.work.station.queries import RuleBook, concern_of_slip, concerns_visible_to, due_on
 from evaluation.work.station.states import State
-from evaluation.work.suggestion.actions import submit
+from evaluation.work.suggestion.actions.raisers import submit
 from evaluation.work.suggestion.models import Suggestion
 from tests.documents.test_photographs import photograph
 from tests.factories import make_department, make_station
@@ -38,16 +38,16 @@ def station(people: People) -> Station:
     return make_station(people.insider, people.deputy_mandate)
 
 
-def heard(station: Station, by: Membership, text: str = SAID, **facts: Any) -> actions.Slip:
-    return actions.hear(station=station, by=by, text=text, **facts)
+def heard(station: Station, by: Membership, text: str = SAID, **facts: Any) -> concerns.Slip:
+    return concerns.hear(station=station, by=by, text=text, **facts)
 
 
 def test_a_slip_leads_to_the_concern_and_the_voter_has_the_last_word(people: People, station: Station) -> None:
     slip = heard(station, people.insider)
     assert (slip.concern.number, slip.concern.title) == (1, "柳湾村路灯坏了三盏")
-    actions.answer(concern=slip.concern, words="已更换。", by=people.insider)
+    concerns.answer(concern=slip.concern, words="已更换。", by=people.insider)
     with pytest.raises(NotAllowed):
-        actions.confirm_solved(concern=slip.concern, by=people.insider)
+        concerns.confirm_solved(concern=slip.concern, by=people.insider)
     client = Client()
     page = reverse("slip", args=[slip.code])
     assert "已更换。" in client.get(page).content.decode()
@@ -55,7 +55,7 @@ def test_a_slip_leads_to_the_concern_and_the_voter_has_the_last_word(people: Peo
     again = concern_of_slip(slip.code)
     assert again.state == State.HEARD
     assert list(again.steps.values_list("words", flat=True)) == ["已更换。", "还有一盏不亮"]
-    actions.answer(concern=again, words="全部修好。", by=people.insider)
+    concerns.answer(concern=again, words="全部修好。", by=people.insider)
     client.post(page, {"solved": "yes"})
     assert concern_of_slip(slip.code).state == State.SOLVED
     late = client.post(page, {"solved": "no", "words": "又灭了一盏"})
@@ -72,7 +72,7 @@ def test_one_page_takes_every_code(people: People, station: Station) -> None:
 
 def test_a_new_slip_closes_the_lost_one(people: People, station: Station) -> None:
     lost = heard(station, people.insider)
-    found = actions.new_slip(concern=lost.concern, by=people.insider)
+    found = concerns.new_slip(concern=lost.concern, by=people.insider)
     assert concern_of_slip(found.code) == lost.concern
     with pytest.raises(UnknownSlip):
         concern_of_slip(lost.code)
@@ -84,28 +84,28 @@ def test_a_department_answers_what_was_passed_on(people: People, station: Statio
         concern = heard(station, people.insider).concern
         rules = RuleBook(people.town.pk).on()
         assert str(due_on(concern, rules)) == "2026-03-05"
-        concern = actions.pass_on(concern=concern, department=roads.department, by=people.insider)
+        concern = concerns.pass_on(concern=concern, department=roads.department, by=people.insider)
         assert str(due_on(concern, rules)) == "2026-03-23"
-        concern = actions.lengthen(concern=concern, words="要等配件", by=roads)
+        concern = concerns.lengthen(concern=concern, words="要等配件", by=roads)
         assert str(due_on(concern, rules)) == "2026-04-14"  # Qingming is no working day
         with pytest.raises(NotNow):
-            actions.lengthen(concern=concern, words="再等等", by=roads)
+            concerns.lengthen(concern=concern, words="再等等", by=roads)
         assert not concerns_visible_to(schools).exists()
-        assert actions.answer(concern=concern, words="已更换。", by=roads).state == State.ANSWERED
+        assert concerns.answer(concern=concern, words="已更换。", by=roads).state == State.ANSWERED
 
 
 def test_a_deputy_makes_a_suggestion_of_it(people: People, station: Station) -> None:
     concern = heard(station, people.insider).concern
     facts = {"title": "关于修复路灯的建议", "proposal": "请更换。"}
     with pytest.raises(NotAllowed):
-        actions.take_up(concern=concern, by=people.other_deputy, **facts)
-    actions.take_up(concern=concern, by=people.deputy, **facts)
+        concerns.take_up(concern=concern, by=people.other_deputy, **facts)
+    concerns.take_up(concern=concern, by=people.deputy, **facts)
     suggestion = Suggestion.objects.get(concerns=concern)
     assert suggestion.situation == "见石桥村代表联络站第1号群众意见。"
     submit(suggestion=suggestion, by=people.deputy)
-    slip = actions.new_slip(concern=concern, by=people.insider)
+    slip = concerns.new_slip(concern=concern, by=people.insider)
     assert "提交" in Client().get(reverse("slip", args=[slip.code])).content.decode()
-    actions.reopen(concern=slip.concern, words="路还是黑的", by=system_membership(people.town))
+    concerns.reopen(concern=slip.concern, words="路还是黑的", by=system_membership(people.town))
     assert voter_feedback(suggestion) == [VoterFeedback(is_solved=False, words="路还是黑的", is_reissued=True)]
 
 
@@ -113,7 +113,7 @@ def test_deputy_whose_mandate_has_ended_makes_no_suggestion_of_it(people: People
     concern = heard(station, people.insider).concern
     Mandate.objects.update(ended_on=concern.made_on)
     with pytest.raises(NotAllowed):
-        actions.take_up(concern=concern, title="关于修复路灯的建议", proposal="请更换。", by=people.deputy)
+        concerns.take_up(concern=concern, title="关于修复路灯的建议", proposal="请更换。", by=people.deputy)
 
 
 def test_second_station_of_the_same_name_is_refused(people: People, station: Station) -> None:
@@ -175,7 +175,7 @@ def test_however_many_wait_the_office_is_asked_once(people: People, station: Sta
 def test_a_deputy_is_asked_to_answer_who_wrote_to_them(people: People, station: Station) -> None:
     concern = heard(station, people.insider, to=people.deputy_mandate).concern
     assert [todo.subject_id for todo in todos_of(people.deputy)] == [concern.pk]
-    actions.answer(concern=concern, by=people.deputy, words="下周来看。")
+    concerns.answer(concern=concern, by=people.deputy, words="下周来看。")
     assert not todos_of(people.deputy).exists()
 
 

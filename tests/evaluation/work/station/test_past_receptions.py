@@ -15,9 +15,10 @@ from evaluation.outcomes.appraisal.papers.duty_files import duty_file
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile as Page
 from evaluation.outcomes.figures.statistics import _stations
 from evaluation.outcomes.points.queries import attendance_in
-from evaluation.work.duty.actions import plan_activity, record_attendance, record_sentence
+from evaluation.work.duty.actions.activities import plan_activity
+from evaluation.work.duty.actions.attendance import record_attendance, record_sentence
 from evaluation.work.duty.models import DutyYear, Month, Record
-from evaluation.work.station import actions
+from evaluation.work.station.actions.rota import record_reception
 from evaluation.work.station.errors import ReceptionNotRecorded
 from evaluation.work.station.ratings.figures import shares_of
 from evaluation.work.station.ratings.stars import Share
@@ -60,7 +61,7 @@ def test_a_past_day_is_entered_with_who_came_and_only_once(people):
 def test_no_reception_is_entered_ahead_or_outside_the_mandate(people, day):
     station = make_station(people.insider, people.deputy_mandate)
     with pytest.raises(ReceptionNotRecorded):
-        actions.record_reception(station=station, by=people.insider, day=day, deputies=[people.deputy_mandate], **HOURS)
+        record_reception(station=station, by=people.insider, day=day, deputies=[people.deputy_mandate], **HOURS)
 
 
 def test_station_duty_in_lists_and_ledgers_counts_once_a_day(people):
@@ -91,7 +92,7 @@ def test_a_deputy_of_two_stations_counts_for_the_one_that_is_named(people):
 def test_a_deputy_added_afterwards_counts_like_one_entered_at_first(people):
     first, added = people.deputy_mandate, people.other_mandate
     station, day = make_station(people.insider, first, added), date(2026, 5, 15)
-    activity = actions.record_reception(station=station, by=people.insider, day=day, deputies=[first], **HOURS).activity
+    activity = record_reception(station=station, by=people.insider, day=day, deputies=[first], **HOURS).activity
     record_sentence(activity=activity, by=people.insider, line=f"{added.deputy.name}到会")
     for mandate in (first, added):
         paper = duty_file(Page(mandate, people.insider))
@@ -106,7 +107,7 @@ def test_a_deputy_added_afterwards_counts_like_one_entered_at_first(people):
 def test_totals_stored_without_the_uninvited_are_brought_up_to_date(people):
     first, added = people.deputy_mandate, people.other_mandate
     station, day = make_station(people.insider, first, added), date(2026, 5, 15)
-    activity = actions.record_reception(station=station, by=people.insider, day=day, deputies=[first], **HOURS).activity
+    activity = record_reception(station=station, by=people.insider, day=day, deputies=[first], **HOURS).activity
     record_sentence(activity=activity, by=people.insider, line=f"{added.deputy.name}到会")
     added.duty_years.update(invited=0, came=0)
     for _twice in range(2):

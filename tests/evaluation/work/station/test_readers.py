@@ -23,7 +23,8 @@ from evaluation.outcomes.public.actions import save_profile, switch_parts
 from evaluation.outcomes.public.queries import receptions_of
 from evaluation.outcomes.public.states import Part
 from evaluation.work.duty.queries import invitations_of
-from evaluation.work.station import actions, transitions
+from evaluation.work.station import transitions
+from evaluation.work.station.actions import concerns, rota
 from evaluation.work.station.models import Concern, Station, StationYear
 from evaluation.work.station.presenters import Rota, StationPage
 from evaluation.work.station.queries import concerns_visible_to
@@ -55,7 +56,7 @@ def test_nobody_reads_or_handles_a_complaint_about_themselves_or_a_letter_to_ano
         (f"{name}代表，您好。", people.deputy_mandate, {first, keeper}),
     ]
     for text, to, expected in cases:
-        concern = actions.hear(station=station, by=people.insider, text=text, to=to).concern
+        concern = concerns.hear(station=station, by=people.insider, text=text, to=to).concern
         assert {by for by in (first, second, keeper) if concern in concerns_visible_to(by)} == expected, text
         assert {by for by in (first, second, keeper) if allowed(by, transitions.ANSWER, concern)} == expected, text
         assert {by for by in (first, second, keeper) if allowed(by, transitions.NEW_SLIP, concern)} == expected & {
@@ -67,16 +68,16 @@ def test_nobody_reads_or_handles_a_complaint_about_themselves_or_a_letter_to_ano
     assert [ask.about for ask in asked_of(people.insider) if ask.url.startswith("/concerns/")] == [station.name] * 2
 
     as_clerk = join(first.user, people.town, Role.ORGANISER)
-    actions.answer(concern=concern, by=keeper, words="已转告。")
+    concerns.answer(concern=concern, by=keeper, words="已转告。")
     with pytest.raises(Refusal):
-        actions.confirm_solved(concern=concern, by=recording(as_clerk, on=timezone.localdate()))
+        concerns.confirm_solved(concern=concern, by=recording(as_clerk, on=timezone.localdate()))
 
 
 @pytest.mark.slow
 def test_the_number_and_the_note_reach_only_their_readers(people, station, signed_in) -> None:
     unit = make_department(people.insider)
-    slip = actions.hear(station=station, by=people.insider, text="我患尿毒症。", phone="13900001111")
-    actions.pass_on(concern=slip.concern, by=people.insider, department=unit.department, words="请注意口径")
+    slip = concerns.hear(station=station, by=people.insider, text="我患尿毒症。", phone="13900001111")
+    concerns.pass_on(concern=slip.concern, by=people.insider, department=unit.department, words="请注意口径")
     url = reverse("concern", args=[slip.concern.code])
     pages = {by: signed_in(by).get(url).text for by in (people.insider, station.keeper, people.presidium, unit)}
     assert {by for by, page in pages.items() if "13900001111" in page} == {people.insider, station.keeper}
@@ -97,13 +98,13 @@ def test_an_answer_with_a_reissued_code_or_recorded_by_the_office_is_marked_and_
     people, station, signed_in
 ) -> None:
     by = people.insider
-    own, reissued, recorded = (actions.hear(station=station, by=by, text="路灯坏了。") for _ in range(3))
+    own, reissued, recorded = (concerns.hear(station=station, by=by, text="路灯坏了。") for _ in range(3))
     for slip in own, reissued, recorded:
-        actions.answer(concern=slip.concern, by=by, words="已修好。")
-    reissued = actions.new_slip(concern=reissued.concern, by=by)
+        concerns.answer(concern=slip.concern, by=by, words="已修好。")
+    reissued = concerns.new_slip(concern=reissued.concern, by=by)
     for slip in own, reissued:
         Client().post(reverse("slip", args=[slip.code]), {"solved": "yes", "words": "谢谢"})
-    actions.new_slip(concern=own.concern, by=by)  # afterwards, so it changes nothing
+    concerns.new_slip(concern=own.concern, by=by)  # afterwards, so it changes nothing
     sums = StationYear.objects.values_list("solved", "solved_indirectly")
     assert sums.get() == (1, 1)
     StationYear.objects.update(solved=2, solved_indirectly=0)  # as an earlier release counted
@@ -111,7 +112,7 @@ def test_an_answer_with_a_reissued_code_or_recorded_by_the_office_is_marked_and_
     migration.count_apart(apps, SimpleNamespace(connection=connection))
     assert sums.get() == (1, 1)
 
-    actions.confirm_solved(concern=recorded.concern, by=recording(by, on=timezone.localdate()))
+    concerns.confirm_solved(concern=recorded.concern, by=recording(by, on=timezone.localdate()))
     assert [figure["value"] for figure in StationPage(station, by).figures[-2:]] == [1, 2]
     pages = [signed_in(by).get(reverse("concern", args=[slip.concern.code])).text for slip in (own, reissued)]
     assert [("凭换发的查询码" in page, "谢谢" in page) for page in pages] == [(False, True), (True, True)]
@@ -126,9 +127,9 @@ def test_concerns_lists_rotas_and_photographs_end_with_the_mandate(people, days,
     by, mandate, today = people.insider, people.deputy_mandate, timezone.localdate()
     station = make_station(by, mandate)
     hours = {"begins": time(0), "ends": time(23, 59, 59)}
-    actions.plan_rota(station=station, by=by, first=today, every="month", times=2, people=1, **hours)
-    actions.announce_rota(station=station, by=by)
-    actions.hear(station=station, by=by, text="路灯坏了。")
+    rota.plan_rota(station=station, by=by, first=today, every="month", times=2, people=1, **hours)
+    rota.announce_rota(station=station, by=by)
+    concerns.hear(station=station, by=by, text="路灯坏了。")
     switch_parts(congress=people.town, by=by, parts=Part.values)
     photo = SimpleUploadedFile("me.jpg", photograph((30, 20)))
     save_profile(deputy=mandate.deputy, by=by, words="", shows_post=False, photo=photo)
@@ -144,9 +145,9 @@ def test_concerns_lists_rotas_and_photographs_end_with_the_mandate(people, days,
     list(portrait)  # closes the file
 
 
-@pytest.mark.parametrize("end", [actions.set_aside, actions.refer])
+@pytest.mark.parametrize("end", [concerns.set_aside, concerns.refer])
 def test_the_office_is_told_of_what_a_deputy_ends_and_can_reopen_it(people, station, signed_in, end) -> None:
-    concern = actions.hear(station=station, by=people.insider, text="那个戴眼镜的占地。").concern
+    concern = concerns.hear(station=station, by=people.insider, text="那个戴眼镜的占地。").concern
     concern = end(concern=concern, by=people.deputy, words="不属实")
     url, restore = reverse("concern", args=[concern.code]), reverse("move_concern", args=[concern.code, "restore"])
     office = signed_in(people.insider)
@@ -159,7 +160,7 @@ def test_the_office_is_told_of_what_a_deputy_ends_and_can_reopen_it(people, stat
 
 def test_a_named_organiser_leaves_it_to_a_colleague_or_is_marked(people, station, signed_in) -> None:
     clerk = join(make_user("shiwen", "施文"), people.town, Role.ORGANISER)
-    slip = actions.hear(station=station, by=people.insider, text="施主任压件不办。", phone="13900001111")
+    slip = concerns.hear(station=station, by=people.insider, text="施主任压件不办。", phone="13900001111")
     url = reverse("concern", args=[slip.concern.code])
     page = signed_in(clerk).get(url).text
     assert ("请回避" in page, "13900001111" in page) == (True, False)
@@ -167,17 +168,17 @@ def test_a_named_organiser_leaves_it_to_a_colleague_or_is_marked(people, station
 
     organisers(people.town.pk).exclude(pk=clerk.pk).update(ended_at=timezone.now())
     assert "没有其他人可以接办" in signed_in(clerk).get(url).text
-    actions.set_aside(concern=slip.concern, by=clerk, words="不属实")
+    concerns.set_aside(concern=slip.concern, by=clerk, words="不属实")
     assert "经办人是意见中提到的人" in Client().get(reverse("slip", args=[slip.code])).text
 
 
 @pytest.mark.slow
 def test_a_number_in_the_text_is_masked_and_a_unit_reads_no_more_after_a_take_up(people, station, signed_in) -> None:
     by, unit = people.insider, make_department(people.insider)
-    slip = actions.hear(station=station, by=by, text="楼道灯坏了，电话13900001111。")
-    actions.answer(concern=slip.concern, by=by, words="已修好。")
+    slip = concerns.hear(station=station, by=by, text="楼道灯坏了，电话13900001111。")
+    concerns.answer(concern=slip.concern, by=by, words="已修好。")
     Client().post(reverse("slip", args=[slip.code]), {"solved": "no", "words": "请打13900002222"})
-    actions.pass_on(concern=slip.concern, by=by, department=unit.department)
+    concerns.pass_on(concern=slip.concern, by=by, department=unit.department)
     url = reverse("concern", args=[slip.concern.code])
     for reader, reads in (by, True), (unit, False), (people.presidium, False):
         page = signed_in(reader).get(url).text
@@ -187,6 +188,6 @@ def test_a_number_in_the_text_is_masked_and_a_unit_reads_no_more_after_a_take_up
     migration.mask_titles(apps, SimpleNamespace(connection=connection))
     assert Concern.objects.get().title == slip.concern.title == "楼道灯坏了，电话×××"
 
-    actions.take_up(concern=slip.concern, by=people.deputy, title="关于楼道照明的建议", proposal="统一检修。")
+    concerns.take_up(concern=slip.concern, by=people.deputy, title="关于楼道照明的建议", proposal="统一检修。")
     assert not concerns_visible_to(unit).exists()
     assert "由谁答复" not in Client().get(reverse("slip", args=[slip.code])).text

@@ -12,11 +12,10 @@ from django.utils import timezone
 
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.states import Role
-from evaluation.work.duty.actions import sign_in
+from evaluation.work.duty.actions.attendance import sign_in
 from evaluation.work.duty.kinds import Kind
 from evaluation.work.duty.queries import verified
-from evaluation.work.station import actions
-from evaluation.work.station.actions.rota import days_of
+from evaluation.work.station.actions.rota import announce_rota, days_of, plan_rota
 from evaluation.work.station.errors import NobodyAssigned, NothingToAnnounce
 from evaluation.work.station.models import Station
 from tests.factories import make_station
@@ -33,7 +32,7 @@ def station(people: People) -> Station:
 def plan(station: Station, by: Membership, **facts: Any) -> None:
     usual: dict[str, Any] = {"first": timezone.localdate(), "every": "month", "times": 3, "people": 2}
     # at seven in the morning it is still yesterday in Greenwich
-    actions.plan_rota(station=station, by=by, begins=time(7), ends=time(11), **(usual | facts))
+    plan_rota(station=station, by=by, begins=time(7), ends=time(11), **(usual | facts))
 
 
 def names(station: Station) -> list[set[str]]:
@@ -64,12 +63,12 @@ def test_a_day_is_public_only_when_it_is_announced(people: People, station: Stat
     page, calendar = reverse("meet", args=[station.code]), reverse("rota_file", args=[station.code])
     assert Client().get(page).context["rota"].rows == []
     assert b"VEVENT" not in Client().get(calendar).content
-    actions.announce_rota(station=station, by=people.insider)
+    announce_rota(station=station, by=people.insider)
     _reception, day, names_there = Client().get(page).context["rota"].rows[0]
     assert (day, "唐小溪" in names_there) == (timezone.localdate(), True)
     assert Client().get(calendar).content.count(b"BEGIN:VEVENT") == 3
     with pytest.raises(NothingToAnnounce):
-        actions.announce_rota(station=station, by=people.insider)
+        announce_rota(station=station, by=people.insider)
 
 
 @pytest.mark.slow

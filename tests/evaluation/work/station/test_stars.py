@@ -12,9 +12,10 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import system_membership
-from evaluation.work.duty.actions import sign_in
-from evaluation.work.station import actions
+from evaluation.base.roster.queries.people import system_membership
+from evaluation.work.duty.actions.attendance import sign_in
+from evaluation.work.station.actions.concerns import answer, confirm_solved, hear, reopen, set_aside, take_up
+from evaluation.work.station.actions.rota import announce_rota, plan_rota
 from evaluation.work.station.concerns.sums import SUMS, sum_up
 from evaluation.work.station.models import Concern, Station
 from evaluation.work.station.ratings.figures import rated, shares_of
@@ -40,14 +41,14 @@ def station(people: People) -> Station:
     by, station = people.insider, make_station(people.insider, people.deputy_mandate, people.other_mandate)
     with time_machine.travel("2026-03-02 09:00+08:00"):
         facts: Any = {"every": "month", "times": 2, "begins": time(9), "ends": time(11), "people": 1}
-        actions.plan_rota(station=station, by=by, first=date(2026, 3, 16), **facts)
-        actions.announce_rota(station=station, by=by)
+        plan_rota(station=station, by=by, first=date(2026, 3, 16), **facts)
+        announce_rota(station=station, by=by)
     with time_machine.travel("2026-03-16 09:00+08:00"):
         sign_in(activity=station.receptions.all()[0].activity, by=people.deputy)
-        quick, slow = (actions.hear(station=station, by=by, text=text).concern for text in ("路灯", "水管"))
-        actions.answer(concern=quick, by=by, words="已更换。")
+        quick, slow = (hear(station=station, by=by, text=text).concern for text in ("路灯", "水管"))
+        answer(concern=quick, by=by, words="已更换。")
     with time_machine.travel("2026-04-20 09:00+08:00"):
-        actions.answer(concern=slow, by=by, words="已修好。")
+        answer(concern=slow, by=by, words="已修好。")
     return station
 
 
@@ -67,12 +68,12 @@ def test_the_sums_of_a_year_follow_what_happens_later(people: People, station: S
     by, voter = people.insider, system_membership(people.town)
     slow, quick = station.concerns.all()
     with time_machine.travel("2026-12-01 09:00+08:00"):
-        spam, taken, _waits = (actions.hear(station=station, by=by, text=text).concern for text in "甲乙丙")
-        actions.take_up(concern=taken, by=people.deputy, title="关于路灯的建议", proposal="请更换。")
+        spam, taken, _waits = (hear(station=station, by=by, text=text).concern for text in "甲乙丙")
+        take_up(concern=taken, by=people.deputy, title="关于路灯的建议", proposal="请更换。")
     with time_machine.travel("2027-01-05 09:00+08:00"):
-        actions.set_aside(concern=spam, by=by, words="广告")
-        actions.confirm_solved(concern=quick, by=voter)
-        actions.reopen(concern=slow, by=voter)
+        set_aside(concern=spam, by=by, words="广告")
+        confirm_solved(concern=quick, by=voter)
+        reopen(concern=slow, by=voter)
     with time_machine.travel("2027-03-01 09:00+08:00"):  # one is overdue for the first time, one for the second
         shares = shares_of([station], 2026)[station.pk]
     lines = "heard", "in_time", "solved", "suggestions"

@@ -13,12 +13,13 @@ from evaluation.base.cases.models import CaseText
 from evaluation.base.core.free_text.search import pairs_of
 from evaluation.base.roster.states import Role
 from evaluation.work.duty.models import Record
-from evaluation.work.station import actions
+from evaluation.work.station.actions.concerns import hear, pass_on, take_up
 from evaluation.work.station.models import Concern
 from evaluation.work.station.navigation import search
 from evaluation.work.station.queries import concerns_visible_to, words_of
 from evaluation.work.station.tables import ConcernsTable
-from evaluation.work.suggestion import actions as suggestions
+from evaluation.work.suggestion.actions.office import accept, hand_over, merge
+from evaluation.work.suggestion.actions.raisers import submit
 from evaluation.work.suggestion.models import Signer, Suggestion
 from evaluation.work.suggestion.navigation import search as search_suggestions
 from tests.factories import make_department, make_station, make_suggestion
@@ -61,8 +62,8 @@ def test_only_those_who_read_a_number_find_a_concern_by_it(people, station, is_e
     by, unit = people.insider, make_department(people.insider)
     named = join(make_user("shiwen", "施文"), people.town, Role.ORGANISER)
     text = "施主任不管502室漏水，电话13900001111，身份证11010119900307123X，邮箱liu@example.org。"
-    concern = actions.hear(station=station, by=by, text=text, phone="13900002222").concern
-    actions.pass_on(concern=concern, by=by, department=unit.department)
+    concern = hear(station=station, by=by, text=text, phone="13900002222").concern
+    pass_on(concern=concern, by=by, department=unit.department)
     if is_earlier:
         CaseText.objects.update(pairs=pairs_of(text, *words_of(station)))
         migrate()
@@ -76,11 +77,9 @@ def test_only_those_who_read_a_number_find_a_concern_by_it(people, station, is_e
 
 @pytest.mark.slow
 def test_a_number_in_the_voters_answer_does_not_reach_the_suggestion(people, station, signed_in):
-    slip = actions.hear(station=station, by=people.insider, text="路灯坏了。")
-    draft = actions.take_up(concern=slip.concern, by=people.deputy, title="关于路灯的建议", proposal="检修。")
-    suggestions.accept(
-        suggestion=suggestions.submit(suggestion=draft, by=people.deputy), series="闭会", number=1, by=people.insider
-    )
+    slip = hear(station=station, by=people.insider, text="路灯坏了。")
+    draft = take_up(concern=slip.concern, by=people.deputy, title="关于路灯的建议", proposal="检修。")
+    accept(suggestion=submit(suggestion=draft, by=people.deputy), series="闭会", number=1, by=people.insider)
     Client().post(reverse("slip", args=[slip.code]), {"solved": "no", "words": "还没修，请打13900002222"})
     assert "还没修，请打×××" in signed_in(people.presidium).get(reverse("suggestion", args=[draft.code])).text
 
@@ -115,18 +114,16 @@ def test_a_title_loses_what_the_form_proposed_and_keeps_the_deputys_own(title, w
 @pytest.mark.slow
 def test_an_upgrade_cleans_a_taken_up_concern_and_all_copies(people, station):
     by, unit = people.insider, make_department(people.insider)
-    taken, reopened = (actions.hear(station=station, by=by, text=text).concern for text in (WORDS, "路灯坏了。"))
+    taken, reopened = (hear(station=station, by=by, text=text).concern for text in (WORDS, "路灯坏了。"))
     title = "关于我是502室刘大海，低保户，患尿毒症的建议"
     for concern in taken, reopened:
-        actions.pass_on(concern=concern, by=by, department=unit.department)
-    draft = actions.take_up(concern=taken, by=people.deputy, title=title, situation=WORDS, proposal="增设门诊。")
+        pass_on(concern=concern, by=by, department=unit.department)
+    draft = take_up(concern=taken, by=people.deputy, title=title, situation=WORDS, proposal="增设门诊。")
     Suggestion.objects.update(situation=WORDS)  # with the number, as an earlier release stored it
-    suggestions.accept(
-        suggestion=suggestions.submit(suggestion=draft, by=people.deputy), series="闭会", number=1, by=by
-    )
-    actions.take_up(concern=reopened, by=people.deputy, title="关于照明的建议", proposal="检修。")
+    accept(suggestion=submit(suggestion=draft, by=people.deputy), series="闭会", number=1, by=by)
+    take_up(concern=reopened, by=people.deputy, title="关于照明的建议", proposal="检修。")
     Concern.objects.filter(pk=reopened.pk).update(state="heard")
-    actions.pass_on(concern=reopened, by=by, department=unit.department)
+    pass_on(concern=reopened, by=by, department=unit.department)
     Concern.objects.update(department=unit.department, passed_to=unit.department.name)
     assert search_suggestions(people.other_deputy, "尿毒症").exists()
 
@@ -144,17 +141,15 @@ def test_an_upgrade_cleans_a_taken_up_concern_and_all_copies(people, station):
 def test_the_author_of_a_confidential_suggestion_that_was_merged_earlier_is_not_searched(people):
     by, name = people.insider, people.other_deputy.deputy.name
     main, secret = (
-        suggestions.accept(
-            suggestion=suggestions.submit(suggestion=make_suggestion(author), by=author), series="闭会", number=n, by=by
-        )
+        accept(suggestion=submit(suggestion=make_suggestion(author), by=author), series="闭会", number=n, by=by)
         for n, author in enumerate((people.deputy, people.other_deputy), 1)
     )
-    suggestions.merge(suggestion=secret, into=1, by=by)
+    merge(suggestion=secret, into=1, by=by)
     Suggestion.objects.filter(pk=secret.pk).update(is_confidential=True)
     assert Signer.objects.filter(suggestion=main).count() == 2
     assert search_suggestions(people.presidium, name).exists()
     migrate()
     assert not search_suggestions(people.presidium, name).exists()
-    suggestions.hand_over(suggestion=main, lead=make_department(by).department, by=by)  # indexes it anew
+    hand_over(suggestion=main, lead=make_department(by).department, by=by)  # indexes it anew
     assert not search_suggestions(people.presidium, name).exists()
     assert search_suggestions(people.presidium, people.deputy.deputy.name).exists()

@@ -15,9 +15,10 @@ from evaluation.base.core.models import Notice, Todo
 from evaluation.base.roster.models import Membership, TableImport
 from evaluation.base.table_reader.records import read_records
 from evaluation.outcomes.public.models import Approval
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions.office import publish
+from evaluation.work.suggestion.actions.raisers import submit
 from evaluation.work.suggestion.models import Suggestion
-from evaluation.work.suggestion.replies.sheet import replies_layout
+from evaluation.work.suggestion.replies import replies_layout
 from tests.factories import hand_over, make_department, make_suggestion
 from tests.people import People
 from tests.replacing import import_file
@@ -29,7 +30,7 @@ def test_a_table_of_answers_is_taken_over_whole_or_not_at_all(
 ) -> None:
     roads = make_department(people.insider)
     for number in (1, 2, 3):
-        one = actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+        one = submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
         hand_over(one, people.insider, roads, number=number)
     client, address = signed_in(roads), reverse("answer_by_table")
     book = load_workbook(BytesIO(client.get(address).content))
@@ -70,7 +71,7 @@ def import_replies(client: Client, suggestions: list[Suggestion]) -> str:
 def assigned(people: People, signed_in: Callable[[Membership], Client]) -> tuple[Client, list[Suggestion]]:
     roads = make_department(people.insider)
     for number in (1, 2):
-        submitted = actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+        submitted = submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
         hand_over(submitted, people.insider, roads, number=number)
     Suggestion.objects.update(clock_from=localdate() - timedelta(days=9))
     return signed_in(roads), list(Suggestion.objects.order_by("pk"))
@@ -104,7 +105,7 @@ def test_no_reply_is_undone_when_something_rests_on_one(assigned, people: People
     client, suggestions = assigned
     undo = import_replies(client, suggestions)
     if later == "published":
-        actions.publish(suggestion=suggestions[1], by=people.insider)
+        publish(suggestion=suggestions[1], by=people.insider)
     else:
         Approval.objects.create(suggestion=suggestions[1], is_public=True, version=0, seen_turn=1, turn=1)
     assert client.post(undo).status_code == 409

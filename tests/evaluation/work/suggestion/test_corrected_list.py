@@ -13,7 +13,7 @@ from evaluation.base.core.recording import recording
 from evaluation.base.roster.models import Department
 from evaluation.work.duty.models import Record
 from evaluation.work.duty.records.adding import record
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions import departments, office, taking_back
 from evaluation.work.suggestion.figures.yearly import IN_TIME
 from evaluation.work.suggestion.importers import SuggestionsImporter
 from evaluation.work.suggestion.models import Handling, Rating, Reply, Signer, Suggestion
@@ -49,7 +49,7 @@ def titles():
 def test_a_suggestion_that_has_gone_on_is_corrected_but_not_deleted(people, clerk):
     upload(clerk, LAMPS, BUS, CANAL).add()
     for suggestion in Suggestion.objects.filter(number__lt=3):
-        actions.name_key(suggestion=suggestion, by=people.insider, supervision="chair", supervisor="何清")
+        office.name_key(suggestion=suggestion, by=people.insider, supervision="chair", supervisor="何清")
     preview = upload(clerk, (1, "关于路灯的建议", *LAMPS[2:]))
     assert preview.changes == [("删除", "第3号"), ("修改", "第1号"), ("保持不变", "第2号")]
     assert clerk.get(preview.url).text.partition('id="changes"')[2].partition("</th>")[0].endswith(">编号")
@@ -206,7 +206,7 @@ def test_an_imported_second_reply_can_be_taken_back_step_by_step_and_sent_again(
     overview(clerk, *UNSATISFIED).add()
     overview(clerk, *SATISFIED).add()
     for _step in ("rating", "reply"):
-        actions.take_back_step(suggestion=Suggestion.objects.get(), by=people.insider, reason="看错了行")
+        taking_back.take_back_step(suggestion=Suggestion.objects.get(), by=people.insider, reason="看错了行")
     assert (rounds(), Promise.objects.get().outcome) == ((["B"], ["not"]), "open")
     overview(clerk, *SATISFIED).add()
     assert rounds() == BOTH
@@ -225,7 +225,7 @@ def send(clerk, cells=None, **sent):
 
 
 def receive(people):
-    actions.receive(suggestion=Suggestion.objects.get(), by=recording(people.insider, on=date(2026, 2, 3)))
+    departments.receive(suggestion=Suggestion.objects.get(), by=recording(people.insider, on=date(2026, 2, 3)))
 
 
 def entries():
@@ -271,7 +271,7 @@ def test_another_unit_after_the_receipt_recalls_and_reassigns(people, clerk, cel
     send(clerk, UNANSWERED | {"交办日期": assigned_on}).add()
     if not assigned_on:
         by, lead = recording(people.insider, on=date(2026, 2, 2)), Department.objects.get()
-        actions.hand_over(suggestion=Suggestion.objects.get(), by=by, lead=lead)
+        office.hand_over(suggestion=Suggestion.objects.get(), by=by, lead=lead)
     receive(people)
     before, cells = everything(), cells | {"承办单位": "教育局", "交办日期": assigned_on}
     preview = send(clerk, cells)
@@ -287,9 +287,9 @@ def test_another_unit_after_the_receipt_recalls_and_reassigns(people, clerk, cel
 
 def test_a_list_does_not_undo_a_reassignment_by_hand(people, clerk):
     send(clerk, UNANSWERED).add()
-    actions.take_back(suggestion=Suggestion.objects.get(), by=people.insider, reason="不属其职责")
+    office.take_back(suggestion=Suggestion.objects.get(), by=people.insider, reason="不属其职责")
     lead = make_department(people.insider, "市政局").department
-    actions.hand_over(suggestion=Suggestion.objects.get(), by=people.insider, lead=lead)
+    office.hand_over(suggestion=Suggestion.objects.get(), by=people.insider, lead=lead)
     assert send(clerk, UNANSWERED).changes == [("保持不变", "第1号")]
 
 
@@ -364,7 +364,7 @@ def test_a_correction_is_not_undone_under_a_later_step(people, clerk):
 
 def test_no_row_takes_the_number_of_a_suggestion_that_stays(people, clerk):
     upload(clerk, LAMPS, BUS).add()
-    actions.name_key(suggestion=Suggestion.objects.get(number=1), by=people.insider, supervision="chair", supervisor="")
+    office.name_key(suggestion=Suggestion.objects.get(number=1), by=people.insider, supervision="chair", supervisor="")
     assert not upload(clerk, (1, *BUS[1:])).page.replacement.is_ready
 
 
@@ -380,7 +380,7 @@ def test_what_was_planned_and_is_solved_later_keeps_its_punctual_reply(people, c
     if way == "replace":
         undo(clerk, done)
     for _step in ("rating", "reply") if way == "add" else ():
-        actions.take_back_step(suggestion=Suggestion.objects.get(), by=people.insider, reason="看错了行")
+        taking_back.take_back_step(suggestion=Suggestion.objects.get(), by=people.insider, reason="看错了行")
     assert (Suggestion.objects.get().state, rounds()) == before
 
 

@@ -7,7 +7,9 @@ from django.test import Client
 from django.urls import reverse
 
 from evaluation.base.roster.models import Membership
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions.departments import answer
+from evaluation.work.suggestion.actions.office import accept
+from evaluation.work.suggestion.actions.raisers import submit
 from evaluation.work.suggestion.hints.checks import reminders
 from evaluation.work.suggestion.hints.similar_titles import proposals
 from evaluation.work.suggestion.models import Suggestion
@@ -26,20 +28,20 @@ def roads(people: People) -> Membership:
 @pytest.fixture
 def handled(people: People, roads: Membership) -> Suggestion:
     lamps = make_suggestion(people.deputy, title="关于修复柳湾村路灯的建议")
-    return hand_over(actions.submit(suggestion=lamps, by=people.deputy), people.insider, roads)
+    return hand_over(submit(suggestion=lamps, by=people.deputy), people.insider, roads)
 
 
 def accepted(people: People, title: str, number: int, wished: str = "") -> Suggestion:
     new = make_suggestion(people.other_deputy, title=title, wished=wished)
-    new = actions.submit(suggestion=new, by=people.other_deputy)
-    return actions.accept(suggestion=new, series="十五届人大三次会议", number=number, by=people.insider)
+    new = submit(suggestion=new, by=people.other_deputy)
+    return accept(suggestion=new, series="十五届人大三次会议", number=number, by=people.insider)
 
 
 @pytest.mark.slow
 def test_a_writer_sees_what_was_asked_and_answered_before(
     people: People, handled: Suggestion, roads: Membership, signed_in: SignedIn
 ) -> None:
-    actions.answer(suggestion=handled, by=roads, text="已更换七盏。", contact="路平", answer_class="solved")
+    answer(suggestion=handled, by=roads, text="已更换七盏。", contact="路平", answer_class="solved")
     draft = make_suggestion(people.other_deputy, title="关于修复河湾村路灯的建议")
     page = signed_in(people.other_deputy).get(reverse("suggestion", args=[draft.code])).context["page"]
     assert page.asked_before == [(handled, "已更换七盏。")]

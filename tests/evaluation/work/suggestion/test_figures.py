@@ -14,7 +14,7 @@ from documents.papers import render
 from evaluation.base.cases.models import Case, Promise
 from evaluation.base.cases.states import Outcome
 from evaluation.base.roster.models import Department, Membership
-from evaluation.work.suggestion.actions import submit
+from evaluation.work.suggestion.actions.raisers import submit
 from evaluation.work.suggestion.figures.yearly import Figures, system_of
 from evaluation.work.suggestion.models import Handling, Rating, Reply, Signer, Suggestion
 from evaluation.work.suggestion.papers.yearly_report import handling_report

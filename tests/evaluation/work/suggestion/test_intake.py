@@ -18,7 +18,9 @@ from evaluation.base.core.models import Job, Notice, Recording, Scan, Todo
 from evaluation.base.core.recording import recording, recordings_of
 from evaluation.base.roster.models import Department, TableImport
 from evaluation.work.duty.models import Record
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions.departments import receive
+from evaluation.work.suggestion.actions.office import accept, hand_over, take_back
+from evaluation.work.suggestion.actions.raisers import record_paper, submit
 from evaluation.work.suggestion.figures import particulars
 from evaluation.work.suggestion.figures.yearly import JOINTLY
 from evaluation.work.suggestion.importers import SuggestionsImporter
@@ -136,14 +138,14 @@ def test_a_namesake_is_accepted_as_the_roster_prints_them(people, clerk):
 def test_an_import_stores_what_the_single_steps_store(people, clerk):
     confirm(clerk, upload(clerk, LAMPS, accepted_on="2026-01-15", handed_over_on="2026-02-02"))
     imported = Suggestion.objects.get()
-    by_hand = actions.record_paper(
+    by_hand = record_paper(
         mandate=people.deputy_mandate, by=recording(people.insider, on=RAISED), title=LAMPS[2], situation="",
         proposal="", wished="", others=[people.leader_mandate],
     )  # fmt: skip
-    actions.accept(suggestion=by_hand, by=recording(people.insider, on=date(2026, 1, 15)), series=SERIES, number=14)
+    accept(suggestion=by_hand, by=recording(people.insider, on=date(2026, 1, 15)), series=SERIES, number=14)
     lead, *others = Department.objects.all()
     by = recording(people.insider, on=date(2026, 2, 2))
-    assert stored(imported) == stored(actions.hand_over(suggestion=by_hand, by=by, lead=lead, others=others))
+    assert stored(imported) == stored(hand_over(suggestion=by_hand, by=by, lead=lead, others=others))
     assert (imported.number, Todo.objects.filter(kind="suggestion.receive").count()) == (12, 2)
 
 
@@ -207,7 +209,7 @@ def test_an_import_is_not_doubled_and_is_undone_until_somebody_works_with_it(peo
         == 200
     )
     confirm(clerk, upload(clerk, LAMPS, BUS, handed_over_on="2026-02-02"))
-    actions.take_back(suggestion=Suggestion.objects.get(number=13), by=people.insider, reason="交错了")
+    take_back(suggestion=Suggestion.objects.get(number=13), by=people.insider, reason="交错了")
     assert clerk.post(reverse("undo_table_import", args=[TableImport.objects.first().pk])).status_code == 409
     assert Suggestion.objects.count() == 2
 
@@ -262,13 +264,13 @@ def test_one_account_takes_a_session_to_its_ratings_each_step_on_its_day(people,
 @pytest.mark.slow
 def test_several_are_accepted_and_a_unit_acknowledges_its_own(people, clerk):
     with time_machine.travel("2026-01-12 09:00+08:00"):
-        first, second = (actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy) for _ in "12")
+        first, second = (submit(suggestion=make_suggestion(people.deputy), by=people.deputy) for _ in "12")
     typed = {"series": SERIES, "recorded_on": "2026-01-15", f"{first.pk}-number": 7, f"{second.pk}-number": 7}
     page = clerk.post(reverse("accept_several"), typed | {f"{first.pk}-chosen": "on", f"{second.pk}-chosen": "on"})
     assert [(row.key, bool(row.error)) for row in page.context["rows"]] == [(second.pk, True)]
     assert Suggestion.objects.values_list("number", "accepted_on").get(pk=first.pk) == (7, date(2026, 1, 15))
     roads, schools = make_department(people.insider), make_department(people.insider, "教育局", "文晓")
-    actions.hand_over(suggestion=first, by=people.insider, lead=roads.department)
+    hand_over(suggestion=first, by=people.insider, lead=roads.department)
     for unit, state in ((schools, "handed_over"), (roads, "handling")):
         sign_in(unit).post(reverse("receive_several"), {f"{first.pk}-chosen": "on"})
         assert Suggestion.objects.get(pk=first.pk).state == state
@@ -277,7 +279,7 @@ def test_several_are_accepted_and_a_unit_acknowledges_its_own(people, clerk):
 @pytest.mark.slow
 def test_rules_entered_in_december_can_have_been_in_force_since_january(people, clerk):
     confirm(clerk, upload(clerk, BUS, handed_over_on="2026-02-02"))
-    actions.receive(suggestion=Suggestion.objects.get(), by=recording(people.insider, on=date(2026, 2, 3)))
+    receive(suggestion=Suggestion.objects.get(), by=recording(people.insider, on=date(2026, 2, 3)))
     clerk.post(reverse("handling_rules"), {"preset": "shanghai"})
     assert Todo.objects.get(kind="suggestion.answer").due_on == date(2026, 5, 2)
     own = {"name": "本地办法", "basis": "第三条", "reply_months": 2, "since": "2026-01-01"}
@@ -348,7 +350,7 @@ def test_the_office_states_the_day_of_a_receipt(people, clerk):
 @pytest.mark.parametrize(("received_on", "is_told"), [(date(2026, 12, 26), True), (date(2026, 5, 2), False)])
 def test_a_reply_dated_before_its_receipt_is_saved_and_pointed_out(people, clerk, several, received_on, is_told):
     confirm(clerk, upload(clerk, BUS, handed_over_on="2026-02-02"))
-    bus = actions.receive(suggestion=Suggestion.objects.get(), by=recording(people.insider, on=received_on))
+    bus = receive(suggestion=Suggestion.objects.get(), by=recording(people.insider, on=received_on))
     letter = {"text": "已增加。", "answer_class": "solved", "contact": "文晓", "recorded_on": "2026-05-02"}
     page = reverse("answer_several") if several else reverse("move_suggestion", args=[bus.code, "answer"])
     sent = {f"{bus.pk}-{name}": value for name, value in letter.items()} if several else letter
@@ -359,7 +361,7 @@ def test_a_reply_dated_before_its_receipt_is_saved_and_pointed_out(people, clerk
 @pytest.mark.slow
 def test_the_preview_of_replies_points_out_one_dated_before_its_receipt(people, clerk):
     confirm(clerk, upload(clerk, BUS, handed_over_on="2026-02-02"))
-    bus = actions.receive(suggestion=Suggestion.objects.get(), by=recording(people.insider, on=date(2026, 12, 26)))
+    bus = receive(suggestion=Suggestion.objects.get(), by=recording(people.insider, on=date(2026, 12, 26)))
     head = ("识别码", "答复", "答复类别", "联系人和电话", "答复日期")
     sent = SimpleUploadedFile("答复.xlsx", workbook(head, (bus.code, "暂难办理", "C", "文晓", "2026-05-10")))
     assert "答复日期早于签收日期" in clerk.post(reverse("answer_by_table"), {"file": sent}, follow=True).text

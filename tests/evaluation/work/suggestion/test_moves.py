@@ -11,7 +11,7 @@ from django.utils.timezone import localdate
 from evaluation.base.core import tables
 from evaluation.base.core.pages.moves import possible
 from evaluation.base.roster.models import Department, Membership
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions import departments, office, raisers
 from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.queries import visible_to
 from evaluation.work.suggestion.views.moves import MOVES
@@ -38,7 +38,7 @@ def power(people: People) -> Membership:
 @pytest.fixture
 @replayed
 def handled(people: People, roads: Membership, power: Membership) -> Suggestion:
-    suggestion = actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+    suggestion = raisers.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
     return hand_over(suggestion, people.insider, roads, power)
 
 
@@ -67,8 +67,8 @@ def test_a_department_sees_only_what_it_handles(
 
 
 def test_what_is_confidential_is_read_by_those_who_handle_it(people: People, roads: Membership) -> None:
-    suggestion = actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
-    actions.accept(suggestion=suggestion, series="闭会期间", number=1, is_confidential=True, by=people.insider)
+    suggestion = raisers.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+    office.accept(suggestion=suggestion, series="闭会期间", number=1, is_confidential=True, by=people.insider)
     seen = {who for who in ("deputy", "other_deputy", "presidium") if _sees(getattr(people, who), suggestion)}
     assert seen == {"deputy"}
 
@@ -108,7 +108,7 @@ def test_list_that_is_not_counted_to_its_end_says_so_and_can_be_read_to_its_end(
     monkeypatch.setattr(tables.Table, "per_page", 1)
     monkeypatch.setattr(tables.Table, "counted_ahead", 1)
     for _each in range(3):
-        actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+        raisers.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
     client = signed_in(people.insider)
     pages = [client.get(reverse("suggestions"), {"q": "路灯", "page": number}) for number in ("1", "2", "3", "9" * 30)]
     assert ["共2条以上" in page.text for page in pages] == [True, False, False, False]
@@ -133,7 +133,7 @@ def test_departments_come_from_a_pasted_table(people: People, signed_in: SignedI
 def test_promises_are_listed_for_whoever_sees_their_suggestion(
     people: People, handled: Suggestion, roads: Membership, signed_in: SignedIn
 ) -> None:
-    actions.answer(
+    departments.answer(
         suggestion=handled, by=roads, text="将更换。", contact="路平", answer_class="planned", promise="更换七盏路灯",
         due_on=localdate() + timedelta(days=30),
     )  # fmt: skip
@@ -149,7 +149,7 @@ def test_promises_are_listed_for_whoever_sees_their_suggestion(
 @pytest.mark.slow
 def test_a_department_answers_several_at_once(people: People, roads: Membership, signed_in: SignedIn) -> None:
     one, other, left = (
-        hand_over(actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy), people.insider, roads,
+        hand_over(raisers.submit(suggestion=make_suggestion(people.deputy), by=people.deputy), people.insider, roads,
                   number=number)
         for number in (1, 2, 3)
     )  # fmt: skip
@@ -173,8 +173,8 @@ def test_a_department_answers_several_at_once(people: People, roads: Membership,
 def test_a_reply_to_a_suggestion_that_was_taken_back_is_shown_again(
     people: People, roads: Membership, signed_in: SignedIn
 ) -> None:
-    one = hand_over(actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy), people.insider, roads)
-    actions.take_back(suggestion=one, reason="交错了", by=people.insider)
+    one = hand_over(raisers.submit(suggestion=make_suggestion(people.deputy), by=people.deputy), people.insider, roads)
+    office.take_back(suggestion=one, reason="交错了", by=people.insider)
     page = signed_in(roads).post(reverse("answer_several"), {f"{one.pk}-text": "七盏路灯已更换。"})
     assert page.status_code == 409
     assert "七盏路灯已更换。" in page.text

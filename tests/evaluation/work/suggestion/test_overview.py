@@ -16,7 +16,10 @@ from evaluation.base.roster.wording import reason_of
 from evaluation.base.table_reader.records import read_records
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
 from evaluation.outcomes.appraisal.presenters.term_change import TermChange
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions.office import set_rules
+from evaluation.work.suggestion.actions.promises import keep_promise
+from evaluation.work.suggestion.actions.raisers import rate
+from evaluation.work.suggestion.actions.taking_back import take_back_step
 from evaluation.work.suggestion.deadlines import reply_due
 from evaluation.work.suggestion.figures.units import sum_of, unit_figures
 from evaluation.work.suggestion.figures.yearly import Figures
@@ -134,7 +137,7 @@ def test_an_overview_adds_to_the_list_of_the_spring_and_each_step_can_be_taken_b
     confirm(clerk, upload(clerk, ROWS))
     confirm(clerk, upload(clerk, [*ROWS[:3], (*ROWS[3][:-1], "满意")]))
     assert (states()[3], Reply.objects.count(), Rating.objects.count()) == ("solved", 4, 4)
-    actions.take_back_step(suggestion=Suggestion.objects.get(number=3), by=people.insider, reason="看错了行")
+    take_back_step(suggestion=Suggestion.objects.get(number=3), by=people.insider, reason="看错了行")
     assert (states()[2], Rating.objects.count()) == ("answered", 3)
 
 
@@ -180,9 +183,9 @@ def test_further_raisers_in_rows_of_their_own_join_the_suggestion_above(above):
 @pytest.mark.parametrize("lead_decides", [True, False])
 def test_the_lead_s_rating_closes_a_joint_suggestion_at_once_or_after_a_day(people, clerk, clock, lead_decides):
     rules = replace(presets()["plain"], lead_decides=lead_decides)
-    actions.set_rules(congress=people.town, by=people.insider, rules=rules, since=date(2026, 1, 1))
+    set_rules(congress=people.town, by=people.insider, rules=rules, since=date(2026, 1, 1))
     confirm(clerk, upload(clerk, [ROWS[0][:-1]]))
-    rated = actions.rate(suggestion=Suggestion.objects.get(), by=people.deputy, process="satisfied", result="satisfied")
+    rated = rate(suggestion=Suggestion.objects.get(), by=people.deputy, process="satisfied", result="satisfied")
     assert ("2026年12月22日" in clerk.get(reverse("suggestion", args=[rated.code])).text) != lead_decides
     for day, state in ((22, "solved" if lead_decides else "answered"), (23, "solved")):
         clock.move_to(f"2026-12-{day} 09:00+08:00")
@@ -197,8 +200,8 @@ def test_a_unit_says_when_it_kept_its_promise(people, clerk):
     confirm(clerk, upload(clerk, [(*ROWS[1][:9], "11月25日", "满意")]))
     kept = {"suggestion": Suggestion.objects.get(), "by": unit, "text": "已完工"}
     with pytest.raises(DayTooEarly):
-        actions.keep_promise(**kept, done_on=date(2026, 5, 1))
-    actions.keep_promise(**kept, done_on=date(2026, 11, 20))
+        keep_promise(**kept, done_on=date(2026, 5, 1))
+    keep_promise(**kept, done_on=date(2026, 11, 20))
     assert Promise.objects.get().settled_on == date(2026, 11, 20)
 
 

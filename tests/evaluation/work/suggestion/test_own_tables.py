@@ -10,16 +10,17 @@ from django.urls import reverse
 from documents.errors import Refusal
 from evaluation.base.core.pages.asks import asked_of
 from evaluation.base.table_reader.records import read_records
-from evaluation.work.station import actions as station
+from evaluation.work.station.actions.concerns import hear, take_up
 from evaluation.work.station.queries import due_on
 from evaluation.work.station.rules import Rules
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions.office import accept
+from evaluation.work.suggestion.actions.promises import keep_promise, postpone
+from evaluation.work.suggestion.actions.raisers import rate, submit
 from evaluation.work.suggestion.importers import RepliesImporter
 from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.papers.yearly_report import busiest, handling_report
 from evaluation.work.suggestion.presenters import SuggestionPage
-from evaluation.work.suggestion.replies.matching import WaitingSuggestions
-from evaluation.work.suggestion.replies.sheet import replies_layout
+from evaluation.work.suggestion.replies import WaitingSuggestions, replies_layout
 from evaluation.work.suggestion.views import meeting
 from tests.evaluation.work.suggestion.test_promises import (
     DAY,
@@ -63,7 +64,7 @@ def test_replies_come_in_by_number_and_are_tried_once_for_a_preview(people, road
     assert dict(page.rows[0][1])["标题"] == f"{suggestion.number} {suggestion.title}"
     client.post(preview, {"confirm": page.digest})
     assert suggestion.replies.get().text == "已办。"
-    actions.rate(suggestion=suggestion, by=people.deputy, **GOOD)
+    rate(suggestion=suggestion, by=people.deputy, **GOOD)
     assert f"第{suggestion.number}号建议此后已有办理记录" in client.get(preview).text
     assert "Replies" not in client.get(reverse("answer_by_table"))["Content-Disposition"]
 
@@ -104,7 +105,7 @@ def test_the_office_sees_overdue_replies_and_promises(people, roads, days):
 @pytest.mark.slow
 def test_the_report_numbers_a_missed_promise_and_prints_nothing_assumed(people, roads):
     suggestion = promised(people, roads)
-    actions.postpone(suggestion=suggestion, by=people.insider, reason="雨季", due_on=DUE + 9 * DAY)
+    postpone(suggestion=suggestion, by=people.insider, reason="雨季", due_on=DUE + 9 * DAY)
     with on(DUE + 10 * DAY):
         report = handling_report(people.town, 2026)
     assert report.late[0].title.startswith(f"第{suggestion.number}号")
@@ -121,7 +122,7 @@ def test_units_with_the_same_number_are_named_together(counts, named):
 
 @pytest.mark.slow
 def test_a_kept_promise_shows_as_kept_with_the_earlier_rating(people, roads):
-    kept = actions.keep_promise(suggestion=promised(people, roads), by=roads, text="已更换")
+    kept = keep_promise(suggestion=promised(people, roads), by=roads, text="已更换")
     page = SuggestionPage(kept, people.insider)
     assert [stage["state"] for stage in page.stages] == [*["done"] * 5, "now"]
     assert len(page.earlier_ratings) == 1
@@ -134,7 +135,7 @@ def test_the_button_says_all_only_if_all_are_on_the_page(people, roads, monkeypa
     monkeypatch.setattr(meeting, "A_TABLE", 1)
     shown = []
     for number in (1, 2, 3):
-        actions.accept(suggestion=submitted(people.deputy), by=people.insider, series="一次会议", number=number)
+        accept(suggestion=submitted(people.deputy), by=people.insider, series="一次会议", number=number)
         page = sign_in(people.insider).get(reverse("hand_over_meeting"))
         shown.append((len(page.context["lines"]), "全部交办<" in page.text))
     assert shown == [(1, True), (2, True), (1, False)]
@@ -144,13 +145,13 @@ def test_the_button_says_all_only_if_all_are_on_the_page(people, roads, monkeypa
 def test_a_concern_keeps_a_deadline_until_its_suggestion_is_submitted(people, roads):
     desk = make_station(people.insider)
     desk.deputies.add(people.deputy_mandate)
-    concern = station.hear(station=desk, by=people.insider, text="村口的路灯不亮了").concern
-    draft = station.take_up(concern=concern, by=people.deputy, title="关于路灯的建议", proposal="更换路灯")
+    concern = hear(station=desk, by=people.insider, text="村口的路灯不亮了").concern
+    draft = take_up(concern=concern, by=people.deputy, title="关于路灯的建议", proposal="更换路灯")
     concern.refresh_from_db()
     last = due_on(concern, Rules())
     for days in (-1, 0, 1):
         with on(last + timedelta(days)):
             assert ("催办已转为建议但尚未提交的群众意见" in titles(people.insider)) == (days > 0)
-    actions.submit(suggestion=draft, by=people.deputy)
+    submit(suggestion=draft, by=people.deputy)
     concern.refresh_from_db()
     assert due_on(concern, Rules()) is None

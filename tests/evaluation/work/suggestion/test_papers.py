@@ -11,7 +11,7 @@ from django.test import Client
 from django.urls import reverse
 
 from evaluation.base.roster.models import Membership
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions import departments, office, raisers
 from tests.factories import department_of, hand_over, make_department, make_suggestion
 from tests.golden.reading_back import lines_of
 from tests.people import People
@@ -23,10 +23,10 @@ def test_an_answer_names_its_promise_and_the_list_its_last_day(
 ) -> None:
     with time_machine.travel("2026-03-02 09:00+08:00"):
         roads, power = make_department(people.insider), make_department(people.insider, "供电所", "电安")
-        waits = actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
-        actions.accept(suggestion=waits, series="十五届人大三次会议", number=7, by=people.insider)
+        waits = raisers.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+        office.accept(suggestion=waits, series="十五届人大三次会议", number=7, by=people.insider)
         lead, other = department_of(roads), department_of(power)
-        actions.hand_over(suggestion=waits, lead=lead, others=[other], by=people.insider)
+        office.hand_over(suggestion=waits, lead=lead, others=[other], by=people.insider)
         client = signed_in(people.insider)
         listed = lines_of(client.get(reverse("hand_over_list")).content)
         assert any("唐小溪 | 交通运输局 | 供电所 | 2026年6月2日" in line for line in listed)
@@ -39,8 +39,8 @@ def test_an_answer_names_its_promise_and_the_list_its_last_day(
         reminder = reverse("suggestion_paper", args=[waits.code, "reminder"])
         assert any("答复期限为2026年6月2日。" in line for line in lines_of(client.get(reminder).content))
         assert signed_in(people.deputy).get(reminder).status_code == 403, "the office signs it"
-        actions.receive(suggestion=waits, by=roads)
-        actions.answer(
+        departments.receive(suggestion=waits, by=roads)
+        departments.answer(
             suggestion=waits, by=roads, text="已到现场查看。\n\n将更换线路。", contact="路平", answer_class="planned",
             promise="更换七盏路灯", due_on=date(2026, 5, 29),
         )  # fmt: skip
@@ -55,7 +55,7 @@ def test_an_answer_names_its_promise_and_the_list_its_last_day(
 
 @pytest.mark.slow
 def test_what_is_not_numbered_is_on_no_list(people: People, signed_in: Callable[[Membership], Client]) -> None:
-    actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
-    received = actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+    raisers.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+    received = raisers.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
     hand_over(received, people.insider, make_department(people.insider))
     assert "共0件" in "".join(lines_of(signed_in(people.insider).get(reverse("hand_over_list")).content))

@@ -12,7 +12,8 @@ from django.utils.timezone import localdate
 from PIL import Image
 
 from evaluation.base.roster.models import Membership
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions.departments import answer
+from evaluation.work.suggestion.actions.raisers import rate, submit
 from evaluation.work.suggestion.models import Suggestion
 from tests.factories import hand_over, make_department
 from tests.people import People
@@ -38,12 +39,12 @@ def test_photographs_stand_with_the_suggestion_and_with_the_kept_promise(
     assert not Suggestion.objects.exists()
     deputy.post(reverse("write_suggestion"), text | {"photos": photograph()})
     one = Suggestion.objects.get()
-    one = hand_over(actions.submit(suggestion=one, by=people.deputy), people.insider, roads)
-    one = actions.answer(
+    one = hand_over(submit(suggestion=one, by=people.deputy), people.insider, roads)
+    one = answer(
         suggestion=one, by=roads, text="将更换。", contact="路平", answer_class="planned", promise="更换七盏路灯",
         due_on=localdate() + timedelta(days=9),
     )  # fmt: skip
-    actions.rate(suggestion=one, by=people.deputy, process="satisfied", result="satisfied")
+    rate(suggestion=one, by=people.deputy, process="satisfied", result="satisfied")
     done = {"text": "已更换。", "photos": photograph()}
     assert signed_in(roads).post(reverse("move_suggestion", args=[one.code, "keep"]), done).status_code == 302
 

@@ -20,7 +20,7 @@ from evaluation.outcomes.points.ledger.posting import count_year
 from evaluation.outcomes.points.models import Entry
 from evaluation.outcomes.points.schemes import presets
 from evaluation.work.duty.models import Record
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions import departments, office, raisers
 from evaluation.work.suggestion.errors import MergingWouldDisclose
 from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.presenters import SuggestionPage, public_history
@@ -32,8 +32,8 @@ SECRET = "关于某局账目的建议"
 
 
 def accepted(people, author, number, *, is_confidential=False, **text):
-    submitted = actions.submit(suggestion=make_suggestion(author, **text), by=author)
-    return actions.accept(
+    submitted = raisers.submit(suggestion=make_suggestion(author, **text), by=author)
+    return office.accept(
         suggestion=submitted, by=people.insider, series="三次会议", number=number, is_confidential=is_confidential
     )
 
@@ -45,8 +45,8 @@ def test_a_title_that_becomes_confidential_is_left_in_no_record_notice_or_ledger
     adopt_table(table=table, year=year, basis="主任会议", by=by)
     suggestion = accepted(people, people.deputy, 7, title=SECRET)
     count_year(people.town, year)
-    actions.confine(suggestion=suggestion, by=by, is_confidential=True)
-    actions.name_key(suggestion=suggestion, by=by, supervision="chair", supervisor="主席")
+    office.confine(suggestion=suggestion, by=by, is_confidential=True)
+    office.name_key(suggestion=suggestion, by=by, supervision="chair", supervisor="主席")
     Call.objects.bulk_create((Call(notice=notice) for notice in Notice.objects.all()), ignore_conflicts=True)
 
     assert set(Record.objects.values_list("title", flat=True)) == {"三次会议第7号建议"}
@@ -61,7 +61,7 @@ def test_a_title_that_becomes_confidential_is_left_in_no_record_notice_or_ledger
     assert SECRET in signed_in(by).get(reverse("list_calls")).text
     assert SECRET in message(Notice.objects.filter(user=people.deputy.user)[0], "deputy@example.org").subject
 
-    actions.confine(suggestion=suggestion, by=by, is_confidential=False)
+    office.confine(suggestion=suggestion, by=by, is_confidential=False)
     assert set(Record.objects.values_list("title", flat=True)) == {SECRET}
 
 
@@ -74,14 +74,14 @@ def test_merging_lets_nobody_read_more(people, signed_in) -> None:
     )
     for suggestion, into in (secret, 1), (main, 3), (second, 3):
         with pytest.raises(MergingWouldDisclose):
-            actions.merge(suggestion=suggestion, by=by, into=into)
+            office.merge(suggestion=suggestion, by=by, into=into)
 
-    actions.merge(suggestion=merged, by=by, into=1)
+    office.merge(suggestion=merged, by=by, into=1)
     unit = make_department(by)
-    actions.hand_over(suggestion=main, by=by, lead=unit.department)
-    actions.receive(suggestion=main, by=unit)
-    actions.answer(suggestion=main, by=unit, text="已查账", contact="路平")
-    actions.confine(suggestion=main, by=by, is_confidential=True)
+    office.hand_over(suggestion=main, by=by, lead=unit.department)
+    departments.receive(suggestion=main, by=unit)
+    departments.answer(suggestion=main, by=unit, text="已查账", contact="路平")
+    office.confine(suggestion=main, by=by, is_confidential=True)
     leader = signed_in(people.colleague)
     page = leader.get(reverse("suggestion", args=[merged.code])).text
     assert SECRET not in page
@@ -98,12 +98,12 @@ def test_merging_lets_nobody_read_more(people, signed_in) -> None:
 @pytest.mark.slow
 def test_notes_between_office_and_unit_reach_neither_other_deputies_nor_the_voter(people, signed_in) -> None:
     by, unit = people.insider, make_department(people.insider)
-    suggestion = hand_over(actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy), by, unit)
-    actions.answer(suggestion=suggestion, by=unit, text="已修", contact="路平")
-    actions.rate(suggestion=suggestion, by=people.deputy, process="not", result="not", reason="没修")
+    suggestion = hand_over(raisers.submit(suggestion=make_suggestion(people.deputy), by=people.deputy), by, unit)
+    departments.answer(suggestion=suggestion, by=unit, text="已修", contact="路平")
+    raisers.rate(suggestion=suggestion, by=people.deputy, process="not", result="not", reason="没修")
     form = signed_in(by).get(reverse("move_suggestion", args=[suggestion.code, "again"])).context["form"]
     assert "承办单位" in form["reason"].help_text
-    suggestion = actions.handle_again(suggestion=suggestion, by=by, reason="注意口径")
+    suggestion = office.handle_again(suggestion=suggestion, by=by, reason="注意口径")
     assert "注意口径" in str(SuggestionPage(suggestion, unit).steps)
     assert "注意口径" not in str([SuggestionPage(suggestion, people.other_deputy).steps, public_history(suggestion)])
 
@@ -128,7 +128,7 @@ def test_an_upgrade_removes_the_stored_copies(people, signed_in) -> None:
     ("situation", "warned"), [("住3栋502室，电话138 0000 0002。", True), ("镇上不能透析。", False)]
 )
 def test_the_office_is_warned_of_a_voters_details_on_accepting(people, signed_in, situation, warned) -> None:
-    suggestion = actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+    suggestion = raisers.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
     Suggestion.objects.update(from_voters=True, situation=situation)
     page = signed_in(people.insider).get(reverse("move_suggestion", args=[suggestion.code, "accept"]))
     assert "来自群众意见" in page.text

@@ -20,14 +20,15 @@ from evaluation.base.cases.promises import PromiseCounts, count_promises
 from evaluation.base.core.errors import NotAllowed
 from evaluation.base.core.models import Notice, Todo
 from evaluation.base.core.recording import recording
-from evaluation.work.station import actions as station
 from evaluation.work.station import queries as station_queries
+from evaluation.work.station.actions.concerns import hear, lengthen, pass_on, take_up
+from evaluation.work.station.actions.stations import set_rules
 from evaluation.work.station.models import StationYear
 from evaluation.work.station.presenters import ConcernPage
 from evaluation.work.station.ratings.figures import shares_of
 from evaluation.work.station.rules import Rules as StationRules
-from evaluation.work.suggestion import actions
-from evaluation.work.suggestion.actions.days import check_ahead
+from evaluation.work.suggestion.actions import departments, office, promises, raisers
+from evaluation.work.suggestion.actions.common import check_ahead
 from evaluation.work.suggestion.deadlines import due_on
 from evaluation.work.suggestion.errors import DayPast, NotLater, PromiseNotDue, TooLateToReturn
 from evaluation.work.suggestion.figures.units import unit_figures
@@ -64,7 +65,7 @@ def roads(people):
 
 
 def submitted(deputy, **text):
-    return actions.submit(suggestion=make_suggestion(deputy, **text), by=deputy)
+    return raisers.submit(suggestion=make_suggestion(deputy, **text), by=deputy)
 
 
 def handled(people, unit):
@@ -73,14 +74,14 @@ def handled(people, unit):
 
 
 def reply(suggestion, unit, answer_class="solved", due=None):
-    return actions.answer(
+    return departments.answer(
         suggestion=suggestion, by=unit, text="答复如下。", contact="路平", answer_class=answer_class,
         promise="更换路灯" if due else "", due_on=due, document_number="交函〔2026〕31号",
     )  # fmt: skip
 
 
 def promised(people, unit, due=DUE):
-    return actions.rate(suggestion=reply(handled(people, unit), unit, "planned", due), by=people.deputy, **GOOD)
+    return raisers.rate(suggestion=reply(handled(people, unit), unit, "planned", due), by=people.deputy, **GOOD)
 
 
 def counts():
@@ -108,7 +109,7 @@ def test_a_promise_kept_after_its_day_stays_late(people, roads, day, standing):
     with on(day):
         assert counts() == (PromiseCounts(overdue=1) if day > DUE else PromiseCounts(not_due=1))
     with on(DUE + 30 * DAY):  # entered long afterwards
-        actions.keep_promise(suggestion=suggestion, by=recording(people.insider, on=day), text="已更换")
+        promises.keep_promise(suggestion=suggestion, by=recording(people.insider, on=day), text="已更换")
         assert counts() == PromiseCounts(**{standing: 1})
 
 
@@ -117,26 +118,26 @@ def test_only_the_office_postpones_and_the_reply_stays_as_issued(people, roads):
     suggestion, later = promised(people, roads), date(2031, 12, 31)
     issued = render(suggestion_reply(suggestion))
     with on(DUE + DAY):
-        actions.move_promise(suggestion=suggestion, by=roads, reason="缺料", due_on=later)
+        promises.move_promise(suggestion=suggestion, by=roads, reason="缺料", due_on=later)
         assert Todo.objects.get(kind="suggestion.keep").due_on == DUE
         assert Todo.objects.get(kind="suggestion.postpone").role == "organiser"
         with pytest.raises(NotAllowed):
-            actions.postpone(suggestion=suggestion, by=roads, reason="缺料", due_on=later)
-        actions.refuse_postponement(suggestion=suggestion, by=people.insider, reason="太久")
+            promises.postpone(suggestion=suggestion, by=roads, reason="缺料", due_on=later)
+        promises.refuse_postponement(suggestion=suggestion, by=people.insider, reason="太久")
         assert not Todo.objects.filter(kind="suggestion.postpone").exists()
-        actions.postpone(suggestion=suggestion, by=people.insider, reason="缺料", due_on=date(2026, 7, 1))
+        promises.postpone(suggestion=suggestion, by=people.insider, reason="缺料", due_on=date(2026, 7, 1))
         assert Todo.objects.get(kind="suggestion.keep").due_on == date(2026, 7, 1)
         assert Notice.objects.filter(user=people.deputy.user_id, text__contains="agreed to postpone").exists()
         with pytest.raises(NotLater):
-            actions.postpone(suggestion=suggestion, by=people.insider, reason="缺料", due_on=date(2026, 7, 1))
+            promises.postpone(suggestion=suggestion, by=people.insider, reason="缺料", due_on=date(2026, 7, 1))
         assert counts() == PromiseCounts(overdue=1)
-        actions.handle_again(suggestion=suggestion, by=people.insider, reason="久拖不办")
-        actions.take_back(suggestion=suggestion, by=people.insider, reason="改由供电所办理")
+        office.handle_again(suggestion=suggestion, by=people.insider, reason="久拖不办")
+        office.take_back(suggestion=suggestion, by=people.insider, reason="改由供电所办理")
         power = make_department(people.insider, "供电所", "电安")
-        suggestion = actions.hand_over(suggestion=suggestion, by=people.insider, lead=power.department)
+        suggestion = office.hand_over(suggestion=suggestion, by=people.insider, lead=power.department)
     with on(date(2027, 1, 5)):
         assert render(suggestion_reply(suggestion)) == issued
-        reply(actions.receive(suggestion=suggestion, by=power), power)
+        reply(departments.receive(suggestion=suggestion, by=power), power)
         assert render(suggestion_reply(suggestion, turn=1)) == issued
 
 
@@ -146,16 +147,16 @@ def test_the_raiser_objects_once_the_promise_is_missed(people, roads):
     page = reverse("suggestion", args=[suggestion.code])
     for day in (DUE - DAY, DUE):
         with on(day), pytest.raises(PromiseNotDue):
-            actions.reopen(suggestion=suggestion, by=people.deputy, reason="还没动工")
+            raisers.reopen(suggestion=suggestion, by=people.deputy, reason="还没动工")
     with on(DUE + DAY):
         text = sign_in(people.deputy).get(page).text
         assert "对逾期或延期提出异议" in text
         assert "逾期未落实" in text
         assert "未到期" not in text
         with pytest.raises(PromiseNotDue):
-            actions.reopen(suggestion=suggestion, by=recording(people.insider, on=DUE), reason="还没动工")
-        assert actions.reopen(suggestion=suggestion, by=people.deputy, reason="还没动工").state == "not_satisfied"
-        actions.handle_again(suggestion=suggestion, by=people.insider, reason="请尽快")
+            raisers.reopen(suggestion=suggestion, by=recording(people.insider, on=DUE), reason="还没动工")
+        assert raisers.reopen(suggestion=suggestion, by=people.deputy, reason="还没动工").state == "not_satisfied"
+        office.handle_again(suggestion=suggestion, by=people.insider, reason="请尽快")
         assert deadline(suggestion) == date(2026, 8, 30), "further handling has a deadline under the usual rules"
 
 
@@ -163,15 +164,15 @@ def test_the_raiser_objects_once_the_promise_is_missed(people, roads):
 def test_a_promise_can_be_kept_before_the_reply_is_rated(people, roads):
     suggestion = reply(handled(people, roads), roads, "planned", DUE)
     assert Todo.objects.get(kind="suggestion.keep").due_on == DUE
-    actions.keep_promise(suggestion=suggestion, by=roads, text="已更换")
-    assert actions.rate(suggestion=suggestion, by=people.deputy, **GOOD).state == "solved"
+    promises.keep_promise(suggestion=suggestion, by=roads, text="已更换")
+    assert raisers.rate(suggestion=suggestion, by=people.deputy, **GOOD).state == "solved"
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("answer_class", "state"), [("solved", "solved"), ("not_now", "closed"), ("", "closed")])
 def test_resolved_is_said_only_of_what_was_done(people, roads, answer_class, state):
     suggestion = reply(handled(people, roads), roads, answer_class)
-    assert actions.rate(suggestion=suggestion, by=people.deputy, **GOOD).state == state
+    assert raisers.rate(suggestion=suggestion, by=people.deputy, **GOOD).state == state
 
 
 def test_a_category_counts_as_done_if_its_words_say_so():
@@ -184,18 +185,18 @@ def test_a_category_counts_as_done_if_its_words_say_so():
 @pytest.mark.slow
 def test_an_extension_must_give_more_time_and_stays_with_its_unit(people, roads):
     suggestion = submitted(people.deputy)
-    actions.accept(suggestion=suggestion, by=people.insider, series="闭会期间", number=1)
-    actions.hand_over(suggestion=suggestion, by=people.insider, lead=roads.department)
+    office.accept(suggestion=suggestion, by=people.insider, series="闭会期间", number=1)
+    office.hand_over(suggestion=suggestion, by=people.insider, lead=roads.department)
     last = date(2026, 6, 2)
     for until in (START, last - DAY, last):
         with pytest.raises(NotLater):
-            actions.extend(suggestion=suggestion, by=people.insider, until=until)
-    actions.extend(suggestion=suggestion, by=people.insider, until=last + DAY)
-    actions.give_back(suggestion=suggestion, by=roads, reason="不归我们")
+            office.extend(suggestion=suggestion, by=people.insider, until=until)
+    office.extend(suggestion=suggestion, by=people.insider, until=last + DAY)
+    departments.give_back(suggestion=suggestion, by=roads, reason="不归我们")
     with on(date(2026, 5, 21)):
-        actions.hand_over(suggestion=suggestion, by=people.insider, lead=roads.department)
+        office.hand_over(suggestion=suggestion, by=people.insider, lead=roads.department)
         assert deadline(suggestion) == date(2026, 8, 21)
-        actions.extend(suggestion=suggestion, by=people.insider, until=date(2026, 9, 1))
+        office.extend(suggestion=suggestion, by=people.insider, until=date(2026, 9, 1))
 
 
 @pytest.mark.slow
@@ -203,25 +204,25 @@ def test_an_extension_must_give_more_time_and_stays_with_its_unit(people, roads)
 def test_time_asked_for_after_the_deadline_leaves_the_reply_late(people, roads, asked_on, in_time):
     suggestion = handled(people, roads)
     with on(asked_on):
-        actions.ask_for_time(suggestion=suggestion, by=roads, until=date(2026, 8, 1), reason="需要立项")
+        departments.ask_for_time(suggestion=suggestion, by=roads, until=date(2026, 8, 1), reason="需要立项")
     with on(date(2026, 6, 9)):
-        actions.extend(suggestion=suggestion, by=people.insider, until=date(2026, 8, 1))
+        office.extend(suggestion=suggestion, by=people.insider, until=date(2026, 8, 1))
         reply(suggestion, roads)
     assert [(unit.replied, unit.in_time) for unit in unit_figures(Figures(people.town, 2026))] == [(1, in_time)]
 
 
 @pytest.mark.slow
 def test_each_closing_is_told(people, roads):
-    suggestion = actions.rate(suggestion=reply(handled(people, roads), roads), by=people.deputy, **BAD)
-    actions.explain(suggestion=suggestion, by=people.insider, reason="须待电网改造")
-    actions.reopen(suggestion=suggestion, by=people.deputy, reason="不同意")
-    actions.explain(suggestion=suggestion, by=people.insider, reason="确实不能办")
+    suggestion = raisers.rate(suggestion=reply(handled(people, roads), roads), by=people.deputy, **BAD)
+    office.explain(suggestion=suggestion, by=people.insider, reason="须待电网改造")
+    raisers.reopen(suggestion=suggestion, by=people.deputy, reason="不同意")
+    office.explain(suggestion=suggestion, by=people.insider, reason="确实不能办")
     assert Notice.objects.filter(user=people.deputy.user_id, text__contains="given an explanation").count() == 2
 
 
 def merged_into(main, people, suggestion):
-    actions.accept(suggestion=suggestion, by=people.insider, series=main.series, number=900)
-    return actions.merge(suggestion=suggestion, by=people.insider, into=main.number)
+    office.accept(suggestion=suggestion, by=people.insider, series=main.series, number=900)
+    return office.merge(suggestion=suggestion, by=people.insider, into=main.number)
 
 
 @pytest.mark.slow
@@ -229,7 +230,7 @@ def test_a_merger_makes_no_co_signer_and_ends_with_the_withdrawal(people, roads)
     main = handled(people, roads)
     other = merged_into(main, people, submitted(people.other_deputy))
     assert "联名" not in "".join(handling_report(people.town, 2026).received)
-    actions.withdraw(suggestion=main, by=people.deputy)
+    raisers.withdraw(suggestion=main, by=people.deputy)
     other.refresh_from_db()
     assert (other.state, other.merged_into) == ("numbered", None)
     assert Todo.objects.get(kind="suggestion.hand_over").subject_id == other.pk
@@ -238,8 +239,8 @@ def test_a_merger_makes_no_co_signer_and_ends_with_the_withdrawal(people, roads)
 
 def taken_up(people):
     desk = make_station(people.insider, people.deputy_mandate)
-    concern = station.hear(station=desk, by=people.insider, text="路灯不亮").concern
-    return concern, station.take_up(concern=concern, by=people.deputy, title="关于路灯的建议", proposal="请修。")
+    concern = hear(station=desk, by=people.insider, text="路灯不亮").concern
+    return concern, take_up(concern=concern, by=people.deputy, title="关于路灯的建议", proposal="请修。")
 
 
 @pytest.mark.parametrize("ending", ["draft withdrawn", "withdrawn", "letter"])
@@ -247,8 +248,8 @@ def test_a_concern_goes_back_to_its_station_when_its_suggestion_ends(people, end
     concern, suggestion = taken_up(people)
     with on(DUE):
         if ending != "draft withdrawn":
-            actions.submit(suggestion=suggestion, by=people.deputy)
-        end, by = (actions.treat_as_letter, people.insider) if ending == "letter" else (actions.withdraw, people.deputy)
+            raisers.submit(suggestion=suggestion, by=people.deputy)
+        end, by = (office.treat_as_letter, people.insider) if ending == "letter" else (raisers.withdraw, people.deputy)
         end(suggestion=suggestion, by=by, reason="不再提出")
     concern.refresh_from_db()
     assert (concern.state, concern.clock_from) == ("heard", START if ending == "draft withdrawn" else DUE)
@@ -260,7 +261,7 @@ def test_a_concern_goes_back_to_its_station_when_its_suggestion_ends(people, end
 def test_a_voter_follows_a_merged_suggestion_to_its_reply(people, roads):
     _concern, suggestion = taken_up(people)
     main = handled(people, roads)
-    suggestion = merged_into(main, people, actions.submit(suggestion=suggestion, by=people.deputy))
+    suggestion = merged_into(main, people, raisers.submit(suggestion=suggestion, by=people.deputy))
     reply(main, roads)
     assert "答复如下。" in [event["note"] for event in public_history(suggestion)]
 
@@ -268,19 +269,19 @@ def test_a_voter_follows_a_merged_suggestion_to_its_reply(people, roads):
 @pytest.mark.parametrize(("day", "late"), [(date(2026, 3, 4), 0), (date(2026, 3, 5), 0), (date(2026, 3, 6), 1)])
 def test_a_concern_is_late_by_the_rules_of_its_own_day(people, day, late):
     desk = make_station(people.insider, people.deputy_mandate)
-    concern = station.hear(station=desk, by=people.insider, text="路灯不亮").concern
+    concern = hear(station=desk, by=people.insider, text="路灯不亮").concern
     with on(START + DAY):
-        station.set_rules(congress=people.town, by=people.insider, rules=StationRules(sort_days=30))
+        set_rules(congress=people.town, by=people.insider, rules=StationRules(sort_days=30))
     with on(day):
         assert shares_of([desk], 2026)[desk.pk]["in_time"].of == late
-        assert station.pass_on(concern=concern, by=people.insider, passed_to="村委会").was_late == bool(late)
+        assert pass_on(concern=concern, by=people.insider, passed_to="村委会").was_late == bool(late)
 
 
 def test_a_concern_extended_after_its_deadline_stays_late(people):
-    concern = station.hear(station=make_station(people.insider), by=people.insider, text="路灯不亮").concern
-    concern = station.pass_on(concern=concern, by=people.insider, passed_to="村委会")
+    concern = hear(station=make_station(people.insider), by=people.insider, text="路灯不亮").concern
+    concern = pass_on(concern=concern, by=people.insider, passed_to="村委会")
     with on(station_queries.due_on(concern, StationRules()) + DAY):
-        assert station.lengthen(concern=concern, by=people.insider, words="需要勘察").was_late
+        assert lengthen(concern=concern, by=people.insider, words="需要勘察").was_late
 
 
 def live(people, units, chance):
@@ -291,19 +292,19 @@ def live(people, units, chance):
         suggestion, day = promised(people, unit, due), due + offset * DAY
         with on(day):
             for further in range(chance.randrange(3)):
-                actions.postpone(
+                promises.postpone(
                     suggestion=suggestion, by=people.insider, reason="缺料", due_on=due + (20 + further) * DAY
                 )
             if fate in {"replaced", "explained"}:
                 Suggestion.objects.filter(pk=suggestion.pk).update(state="not_satisfied")
             if fate == "kept":
-                actions.keep_promise(suggestion=suggestion, by=unit, text="已更换")
+                promises.keep_promise(suggestion=suggestion, by=unit, text="已更换")
             elif fate == "withdrawn":
-                actions.withdraw(suggestion=suggestion, by=people.deputy)
+                raisers.withdraw(suggestion=suggestion, by=people.deputy)
             elif fate == "explained":
-                actions.explain(suggestion=suggestion, by=people.insider, reason="不能办")
+                office.explain(suggestion=suggestion, by=people.insider, reason="不能办")
             elif fate == "replaced":
-                actions.handle_again(suggestion=suggestion, by=people.insider, reason="请再办")
+                office.handle_again(suggestion=suggestion, by=people.insider, reason="请再办")
                 reply(suggestion, unit, "planned", day + 60 * DAY)
                 diary.append((unit.department.name, day + 60 * DAY, "open", None))
         diary.append((unit.department.name, due, fate, day))
@@ -344,13 +345,13 @@ def test_promise_figures_agree_with_a_naive_second_count(people, roads):
 @pytest.mark.slow
 def test_the_upgrade_restores_what_earlier_releases_did_not_keep(people, roads):
     late, unsolved = promised(people, roads), reply(handled(people, roads), roads, "not_now")
-    actions.rate(suggestion=unsolved, by=people.deputy, **GOOD)
+    raisers.rate(suggestion=unsolved, by=people.deputy, **GOOD)
     main = handled(people, roads)
     other = merged_into(main, people, submitted(people.other_deputy))
     concern, draft = taken_up(people)
     with on(DUE + DAY):
-        actions.postpone(suggestion=late, by=people.insider, reason="缺料", due_on=DUE + 9 * DAY)
-        actions.keep_promise(suggestion=late, by=roads, text="已更换")
+        promises.postpone(suggestion=late, by=people.insider, reason="缺料", due_on=DUE + 9 * DAY)
+        promises.keep_promise(suggestion=late, by=roads, text="已更换")
 
     def kept():
         return [list(model.objects.order_by("pk").values()) for model in (Promise, Reply, Signer)]
@@ -373,11 +374,11 @@ def test_the_upgrade_restores_what_earlier_releases_did_not_keep(people, roads):
 
 @pytest.mark.parametrize("day", [10, 11, 12])
 def test_a_unit_returns_a_suggestion_until_the_last_day(people, roads, day):
-    actions.set_rules(congress=people.town, by=people.insider, rules=presets()["shanghai"])
-    suggestion = actions.accept(suggestion=submitted(people.deputy), series="闭会期间", number=1, by=people.insider)
-    actions.hand_over(suggestion=suggestion, lead=department_of(roads), by=people.insider)
+    office.set_rules(congress=people.town, by=people.insider, rules=presets()["shanghai"])
+    suggestion = office.accept(suggestion=submitted(people.deputy), series="闭会期间", number=1, by=people.insider)
+    office.hand_over(suggestion=suggestion, lead=department_of(roads), by=people.insider)
     with on(date(2026, 3, day)), pytest.raises(TooLateToReturn) if day > 11 else nullcontext():
-        assert actions.give_back(suggestion=suggestion, by=roads, reason="不属本局职责").state == "numbered"
+        assert departments.give_back(suggestion=suggestion, by=roads, reason="不属本局职责").state == "numbered"
 
 
 @pytest.mark.slow
@@ -399,7 +400,7 @@ def test_a_day_that_is_named_may_be_today_but_not_yesterday(people):
 
 def test_page_and_list_call_a_concern_late_after_its_last_day(people, settings):
     settings.PASSWORD_MAX_AGE_DAYS = 0
-    concern = station.hear(station=make_station(people.insider), by=people.insider, text="路灯不亮").concern
+    concern = hear(station=make_station(people.insider), by=people.insider, text="路灯不亮").concern
     for after in (-1, 0, 1):
         with on(date(2026, 3, 5) + after * DAY):
             assert (ConcernPage(concern, people.insider).mark == "late") is (after > 0)

@@ -10,7 +10,8 @@ from django.urls import reverse
 
 from evaluation.base.cases.deadlines import months_after
 from evaluation.base.roster.models import Membership
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions.office import set_rules
+from evaluation.work.suggestion.actions.raisers import submit
 from evaluation.work.suggestion.deadlines import due_on, longest, return_due
 from evaluation.work.suggestion.forms.rules import RulesForm
 from evaluation.work.suggestion.models import Suggestion
@@ -64,10 +65,10 @@ def test_rules_are_kept_as_they_are(place: str) -> None:
 
 def test_new_rules_change_no_deadline_that_runs(people: People) -> None:
     with time_machine.travel("2026-03-02 09:00+08:00"):
-        suggestion = actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+        suggestion = submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
         suggestion = hand_over(suggestion, people.insider, make_department(people.insider))
     with time_machine.travel("2026-03-03 09:00+08:00"):
-        actions.set_rules(congress=people.town, by=people.insider, rules=presets()["shanghai"])
+        set_rules(congress=people.town, by=people.insider, rules=presets()["shanghai"])
         assert RuleBook(people.town.pk).on().key == "shanghai"
         assert rules_of(suggestion).key == "plain"
 

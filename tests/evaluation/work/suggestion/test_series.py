@@ -7,8 +7,9 @@ import time_machine
 from django.urls import reverse
 
 from evaluation.base.core.calendar import SHANGHAI
-from evaluation.work.duty.actions import plan_activity
-from evaluation.work.suggestion import actions
+from evaluation.work.duty.actions.activities import plan_activity
+from evaluation.work.suggestion.actions.office import accept
+from evaluation.work.suggestion.actions.raisers import submit
 from evaluation.work.suggestion.forms.moves import AcceptForm
 from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.papers.yearly_report import handling_report
@@ -26,9 +27,9 @@ def december():
 
 def raised(people, day, series="", number=1):
     with time_machine.travel(f"2026-{day} 07:00+08:00"):
-        suggestion = actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+        suggestion = submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
     if series:
-        actions.accept(suggestion=suggestion, by=people.insider, series=series, number=number)
+        accept(suggestion=suggestion, by=people.insider, series=series, number=number)
     return suggestion
 
 

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from documents.errors import Refusal
 from evaluation.base.core.installation.demonstration import advice_for_an_office, is_demonstration
-from evaluation.base.roster.accounts.passwords import initial_password
+from evaluation.base.roster.accounts.credentials import initial_password
 from evaluation.base.roster.actions.setting_up import set_up_congress
 from evaluation.base.roster.models import Congress
 from evaluation.base.roster.states import Level

@@ -7,14 +7,14 @@ from django.core.management.base import BaseCommand, CommandError
 from django.utils.translation import gettext as _
 
 from documents.errors import Refusal
-from evaluation.base.roster.actions import import_roster
-from evaluation.base.roster.comparing import Preview, preview_of
+from evaluation.base.roster.actions.importing import import_roster
+from evaluation.base.roster.comparing.preview import Preview, preview_of
 from evaluation.base.roster.comparing.steps import ANSWER
 from evaluation.base.roster.importing.read_for import read_for
 from evaluation.base.roster.models import Congress
 from evaluation.base.roster.parsing import KINDS
 from evaluation.base.roster.presenters.preview_data import preview_data, refused
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 
 
 class Command(BaseCommand):

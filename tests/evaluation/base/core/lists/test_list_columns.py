@@ -10,7 +10,8 @@ from django.urls import reverse
 from evaluation.base.core.lists import long_exports as long_lists
 from evaluation.base.core.lists.columns import FileColumn, save_columns
 from evaluation.base.core.models import Job, ListColumns
-from evaluation.work.suggestion import actions
+from evaluation.work.suggestion.actions.departments import answer, give_opinion
+from evaluation.work.suggestion.actions.raisers import rate, submit
 from evaluation.work.suggestion.figures.particulars import HEADINGS
 from tests.factories import hand_over, make_department, make_plan, make_suggestion
 from tests.people import sign_in
@@ -88,11 +89,11 @@ def test_a_list_without_a_table_can_be_shaped_too(people):
 @pytest.mark.slow
 def test_only_the_office_gets_the_particulars_of_suggestions_also_from_a_worker(people, monkeypatch):
     roads, power = make_department(people.insider), make_department(people.insider, "供电所", "田亮")
-    suggestion = actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+    suggestion = submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
     hand_over(suggestion, people.insider, roads, power)
-    actions.give_opinion(suggestion=suggestion, by=power, text="同意。")
-    actions.answer(suggestion=suggestion, by=roads, text="已经修好。", contact="路平", answer_class="solved")
-    actions.rate(suggestion=suggestion, by=people.deputy, process="satisfied", result="satisfied")
+    give_opinion(suggestion=suggestion, by=power, text="同意。")
+    answer(suggestion=suggestion, by=roads, text="已经修好。", contact="路平", answer_class="solved")
+    rate(suggestion=suggestion, by=people.deputy, process="satisfied", result="satisfied")
     save_columns(people.town.pk, SUGGESTIONS, [FileColumn(name, name) for name in ("number", *HEADINGS)])
     asked = {"format": "xlsx", "columns": "chosen", "show": "all"}
     clerk = sign_in(people.insider)

@@ -8,7 +8,7 @@ from django.urls import reverse
 from documents.numerals import chinese_number
 from evaluation.base.core.lists.natural_order import Natural, natural_key, numbered_in_order
 from evaluation.base.roster.models import Constituency
-from evaluation.base.roster.saving.parts import groups_by_name
+from evaluation.base.roster.saving.rows import groups_by_name
 from tests.people import make_deputy, sign_in
 
 IN_ORDER = [

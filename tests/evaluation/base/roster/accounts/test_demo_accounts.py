@@ -7,9 +7,10 @@ from django.urls import reverse
 
 from evaluation.base.core.installation.demonstration import MARKER, Progress, mark_as_finished, save_progress
 from evaluation.base.roster.accounts.demo_accounts import PASSWORD
-from evaluation.base.roster.actions import change_password, create_user, set_office
+from evaluation.base.roster.actions.accounts import change_password, create_user
+from evaluation.base.roster.actions.congress import set_office
 from evaluation.base.roster.models import Congress
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from tests.demonstration import made_up_town
 
 pytestmark = pytest.mark.django_db

@@ -9,7 +9,7 @@ from django.test import Client
 from django.utils import timezone
 
 from evaluation.base.core.models import AuditEvent
-from evaluation.base.roster.actions import grant_role, make_personal_link, revoke_personal_link
+from evaluation.base.roster.actions.accounts import grant_role, make_personal_link, revoke_personal_link
 from evaluation.base.roster.errors import NotAllowed
 from evaluation.base.roster.models import Deputy, Mandate, Membership, PersonalLink
 from evaluation.base.roster.states import Role

@@ -4,11 +4,14 @@ import pytest
 from django.urls import reverse
 
 from evaluation.base.core.errors import NotYourself
-from evaluation.base.roster.actions import edit_deputy, edit_listed_person, enrol_deputies, import_roster
+from evaluation.base.roster.actions.enrol import enrol_deputies
+from evaluation.base.roster.actions.importing import import_roster
+from evaluation.base.roster.actions.listed import edit_listed_person
+from evaluation.base.roster.actions.mandates import edit_deputy
 from evaluation.base.roster.importing.read_for import read_for
 from evaluation.base.roster.models import Deputy, User, VoterRep
 from evaluation.base.roster.states import Role
-from evaluation.cycle.meeting.actions.names import correct_name
+from evaluation.cycle.meeting.actions.change import correct_name
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.actions.tie_names import tie_names
 from evaluation.cycle.result.models import Result

@@ -1,5 +1,5 @@
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.base.roster.states import Role
 from tests.people import People
 

@@ -8,9 +8,9 @@ from django.urls import reverse
 from openpyxl import load_workbook
 
 from evaluation.administration.account.own_data import sheets_of
-from evaluation.base.roster.actions import correct_term, take_back_term
+from evaluation.base.roster.actions.congress import correct_term, take_back_term
 from evaluation.base.roster.models import Deputy, Mandate, Term
-from evaluation.base.roster.queries import composition_of
+from evaluation.base.roster.queries.composition import composition_of
 from evaluation.outcomes.appraisal.papers.duty_files import duty_file
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
 from evaluation.outcomes.succession.actions.seats import change_term

@@ -7,7 +7,7 @@ import pytest
 from django.urls import reverse
 from openpyxl import load_workbook
 
-from evaluation.base.roster.actions import end_mandate
+from evaluation.base.roster.actions.mandates import end_mandate
 from evaluation.base.roster.models import Deputy, Mandate
 from evaluation.outcomes.succession.actions.seats import change_term
 from tests.evaluation.base.roster.importing.test_re_election import BARE, EAST, HEADER, WEST

@@ -8,9 +8,10 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from evaluation.base.core.models import AuditEvent
-from evaluation.base.roster.actions import close_term, import_roster
-from evaluation.base.roster.comparing import Preview, preview_of
+from evaluation.base.roster.actions.congress import close_term
+from evaluation.base.roster.actions.importing import import_roster
 from evaluation.base.roster.comparing.deputies import compare
+from evaluation.base.roster.comparing.preview import Preview, preview_of
 from evaluation.base.roster.errors import (
     NotAllowed,
     NoTerm,

@@ -6,8 +6,8 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from evaluation.base.roster.actions import import_roster
-from evaluation.base.roster.comparing import preview_of
+from evaluation.base.roster.actions.importing import import_roster
+from evaluation.base.roster.comparing.preview import preview_of
 from evaluation.base.roster.importing.read_for import read_for
 from evaluation.base.roster.models import Mandate
 from evaluation.base.roster.parsing.identity import Marks

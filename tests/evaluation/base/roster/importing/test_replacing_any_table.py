@@ -18,7 +18,7 @@ from evaluation.base.roster.hooks import IMPORTERS
 from evaluation.base.roster.importing.replacing import ReplacingImporter
 from evaluation.base.roster.models import PriorReport
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.outcomes.appraisal.actions import begin_appraisal
+from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal
 from evaluation.outcomes.appraisal.models import Rating, YearOutcome
 from evaluation.outcomes.points.ledger.posting import count_year
 from evaluation.outcomes.points.models import YearScore

@@ -7,7 +7,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from evaluation.base.roster.models import TableImport
-from evaluation.outcomes.appraisal.actions import begin_appraisal, finalise_appraisal
+from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal, finalise_appraisal
 from evaluation.outcomes.appraisal.models import Rating, YearOutcome
 from evaluation.work.duty.models import DutyYear
 from tests.factories import make_activity

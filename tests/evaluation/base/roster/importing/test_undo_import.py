@@ -3,7 +3,9 @@
 import pytest
 from django.utils import timezone
 
-from evaluation.base.roster.actions import end_role, enrol_deputies, undo_import
+from evaluation.base.roster.actions.accounts import end_role
+from evaluation.base.roster.actions.enrol import enrol_deputies
+from evaluation.base.roster.actions.importing import undo_import
 from evaluation.base.roster.errors import (
     ImportInUse,
 )

@@ -4,7 +4,7 @@ from dataclasses import asdict
 
 import pytest
 
-from evaluation.base.roster.comparing import preview_of
+from evaluation.base.roster.comparing.preview import preview_of
 from evaluation.base.roster.parsing import ReadOptions, read_table
 from evaluation.base.roster.presenters.preview_data import preview_data
 from tests.evaluation.base.roster.awful import Truth, awful

@@ -13,12 +13,15 @@ from documents import zipping
 from documents.bundle import read_index
 from documents.finals import lines_of_draft
 from evaluation.base.core.models import Todo
-from evaluation.cycle.archive import actions
+from evaluation.cycle.archive.actions.filing import file_paper, file_papers
+from evaluation.cycle.archive.actions.final_versions import upload_final
+from evaluation.cycle.archive.actions.seal_bundle import correct_bundle, report_upward
+from evaluation.cycle.archive.actions.supplements import file_supplement
 from evaluation.cycle.archive.bundles.of_record import papers
 from evaluation.cycle.archive.errors import NothingToCorrect
 from evaluation.cycle.archive.filing.register import pending_papers
 from evaluation.cycle.archive.models import Bundle, KeptCopy, Paper
-from evaluation.cycle.plan.actions import add_step
+from evaluation.cycle.plan.actions.editing import add_step
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.result.actions import answer_objection, raise_objection
 from evaluation.cycle.result.errors import LateObjection
@@ -76,7 +79,7 @@ def test_sealing_names_who_can_still_object_and_they_can(clerk, meeting, people)
     assert asked("outcome.answer") == 1
     answer_objection(result=result, answer="经复核无误", by=people.insider)
     assert asked("outcome.answer") == 0
-    correction = actions.correct_bundle(bundle=Bundle.objects.get(), reason="补入异议", by=people.insider)
+    correction = correct_bundle(bundle=Bundle.objects.get(), reason="补入异议", by=people.insider)
     assert "经复核无误" in text_of(files_of(correction), "异议")
 
 
@@ -86,7 +89,7 @@ def test_a_tally_of_a_finished_meeting_is_corrected_in_a_bundle_that_differs(
 ):
     by = people.insider
     sealed(by)
-    actions.report_upward(plan=meeting.plan, by=by)
+    report_upward(plan=meeting.plan, by=by)
     if by_earlier_release:
         Paper.objects.update(edition="earlier")
         KeptCopy.objects.update(edition="earlier")
@@ -99,7 +102,7 @@ def test_a_tally_of_a_finished_meeting_is_corrected_in_a_bundle_that_differs(
     )
     assert "封存更正卷" in clerk.get("/", follow=True).text
     first = Bundle.objects.get()
-    before, after = files_of(first), files_of(actions.correct_bundle(bundle=first, reason="票数录错", by=by))
+    before, after = files_of(first), files_of(correct_bundle(bundle=first, reason="票数录错", by=by))
     assert first.sha256.encode() in after["manifest.json"]
     assert before["测评结果.csv"] != after["测评结果.csv"]
     assert ("录错" in text_of(before, "报告单"), "录错" in text_of(after, "报告单")) == (False, True)
@@ -108,12 +111,12 @@ def test_a_tally_of_a_finished_meeting_is_corrected_in_a_bundle_that_differs(
 
 def test_a_minute_taker_named_after_sealing_can_be_filed_and_corrects_no_figure(clerk, meeting, people):
     sealed(people.insider)
-    actions.report_upward(plan=meeting.plan, by=people.insider)
+    report_upward(plan=meeting.plan, by=people.insider)
     address = reverse("correct_tally", args=[meeting.code])
     typed = {name: "" if value is None else value for name, value in clerk.get(address).context["form"].initial.items()}
     confirming(clerk, address, typed | {"minute_taker": "纪录"})
     assert asked("archive.seal_correction") == 0
-    correction = actions.correct_bundle(bundle=Bundle.objects.get(), reason="补记录人", by=people.insider)
+    correction = correct_bundle(bundle=Bundle.objects.get(), reason="补记录人", by=people.insider)
     minutes = text_of(files_of(correction), "会议记录")
     assert ("记录人：纪录" in minutes, "更正" in minutes) == (True, False)
 
@@ -126,7 +129,7 @@ def test_a_row_that_is_dropped_after_sealing_leaves_no_paper_in_the_correction(c
     typed = {name: value for name, value in typed.items() if not name.startswith(second)}
     confirming(clerk, address, typed | {f"{second}-row": "not_rated", "reason": "未到会"})
     first = Bundle.objects.get()
-    after = files_of(actions.correct_bundle(bundle=first, reason="未到会", by=people.insider))
+    after = files_of(correct_bundle(bundle=first, reason="未到会", by=people.insider))
     assert (len(named(files_of(first), "石晚晴")), len(named(after, "石晚晴"))) == (1, 0)
 
 
@@ -135,7 +138,7 @@ def test_a_file_with_the_same_parts_is_filed_once(meeting, people, name, uploade
     def filed(content, *, compress):
         data = zipping.pack([("第1页", content)], compress=compress)
         facts = {"kind": "county_report", "file_name": name, "uploaded": uploaded}
-        return actions.file_paper(plan=Plan.objects.get(), data=data, by=people.insider, **facts)
+        return file_paper(plan=Plan.objects.get(), data=data, by=people.insider, **facts)
 
     first = filed(b"one", compress=False)
     assert filed(b"one", compress=True) == first
@@ -148,15 +151,15 @@ def test_a_file_with_the_same_parts_is_filed_once(meeting, people, name, uploade
 def test_papers_that_another_release_packed_differently_are_not_filed_again(meeting, people, monkeypatch):
     with monkeypatch.context() as earlier_release:
         earlier_release.setattr(zipping, "ZIP_DEFLATED", zipfile.ZIP_STORED)
-        filed = actions.file_papers(plan=Plan.objects.get(), by=people.insider, pdf=False)
+        filed = file_papers(plan=Plan.objects.get(), by=people.insider, pdf=False)
     assert filed
-    assert actions.file_papers(plan=Plan.objects.get(), by=people.insider, pdf=False) == []
+    assert file_papers(plan=Plan.objects.get(), by=people.insider, pdf=False) == []
 
 
 def test_a_correction_that_would_not_differ_is_refused(meeting, people):
     sealed(people.insider)
     with time_machine.travel(timezone.now() + timedelta(days=3)), pytest.raises(NothingToCorrect):
-        actions.correct_bundle(bundle=Bundle.objects.get(), reason="票数录错", by=people.insider)
+        correct_bundle(bundle=Bundle.objects.get(), reason="票数录错", by=people.insider)
 
 
 def test_the_bundle_holds_no_notice_or_bulletin_that_nobody_printed(meeting, people):
@@ -172,7 +175,7 @@ def test_the_index_gives_each_file_and_its_version(clerk, people):
     pack(clerk, held)
     count(clerk, held)
     key = f"meeting_record-{held.code}"
-    actions.upload_final(congress=people.town, plan=held.plan, key=key, files=[("记录.pdf", PDF)], by=people.insider)
+    upload_final(congress=people.town, plan=held.plan, key=key, files=[("记录.pdf", PDF)], by=people.insider)
     texts, _index = sealed(people.insider)
     with Bundle.objects.get().file.open("rb") as file:
         index = read_index(file)
@@ -184,13 +187,13 @@ def test_the_index_gives_each_file_and_its_version(clerk, people):
 def test_a_report_that_was_never_sent_and_a_wrong_supplement_are_taken_back(clerk, meeting, people):
     by, page = people.insider, reverse("archive", args=[meeting.plan.code])
     sealed(by)
-    actions.report_upward(plan=meeting.plan, by=by)
-    supplement = actions.file_supplement(plan=meeting.plan, reason="上报件", by=by)
+    report_upward(plan=meeting.plan, by=by)
+    supplement = file_supplement(plan=meeting.plan, reason="上报件", by=by)
     assert "封错了" in take_back(clerk, "archive.withdraw_supplement", supplement, page, "封错了")
     assert len(pending_papers(meeting.plan)) == 1
     take_back(clerk, "archive.take_back_upward", meeting.plan, page)
     assert (Plan.objects.get().state, pending_papers(meeting.plan)) == ("sealed", [])
-    actions.report_upward(plan=meeting.plan, by=by)
+    report_upward(plan=meeting.plan, by=by)
     assert Plan.objects.get().state == "finished"
 
 
@@ -204,13 +207,13 @@ def test_a_correction_holds_the_present_text_of_every_outdated_print(clerk, meet
         clerk.get(address)
     sealed(by)
     if reported:
-        actions.report_upward(plan=plan, by=by)
+        report_upward(plan=plan, by=by)
     correct(clerk, meeting, 9)
     present = [clerk.get(address, {} if reprinted else {"as": "draft"}).content for address in addresses]
     listed = {copy.key for copy in clerk.get(reverse("archive", args=[plan.code])).context["outdated"]}
     assert listed - {"upward"} == (set() if reprinted else set(keys))
     first = Bundle.objects.get()
-    correction = actions.correct_bundle(bundle=first, reason="票数录错", by=by)
+    correction = correct_bundle(bundle=first, reason="票数录错", by=by)
     files = files_of(correction)
     assert [data in files.values() for data in present] == [True] * len(keys)
     assert len(named(files, "通报")) == (1 if reprinted else 2)
@@ -223,7 +226,7 @@ def test_a_correction_holds_the_present_text_of_every_outdated_print(clerk, meet
 
 def test_a_name_is_corrected_after_sealing_and_the_minutes_are_closed(clerk, meeting, people):
     sealed(people.insider)
-    actions.report_upward(plan=meeting.plan, by=people.insider)
+    report_upward(plan=meeting.plan, by=people.insider)
     minutes = reverse("minutes", args=[meeting.code])
     page = clerk.get(reverse("single_meeting", args=[meeting.code])).text
     assert "补记提问" not in page
@@ -231,7 +234,7 @@ def test_a_name_is_corrected_after_sealing_and_the_minutes_are_closed(clerk, mee
     assert {link: status for link in links if (status := clerk.get(link).status_code) >= 400} == {}
     assert "存入发言记录" not in clerk.get(minutes, {"about": 1}).text
     confirming(clerk, reverse("correct_name", args=[meeting.code]), {"was": "石晚晴", "now": "石晚青"})
-    correction = actions.correct_bundle(bundle=Bundle.objects.get(), reason="姓名录错", by=people.insider)
+    correction = correct_bundle(bundle=Bundle.objects.get(), reason="姓名录错", by=people.insider)
     assert "石晚青" in text_of(files_of(correction), "报告单")
 
 
@@ -241,5 +244,5 @@ def test_an_outdated_print_of_an_earlier_release_gets_its_present_text(clerk, me
     correct(clerk, meeting, 9)
     Paper.objects.update(edition="earlier")
     Bundle.objects.update(changed_by=[])  # as after a correction that lacked it
-    actions.file_papers(plan=Plan.objects.get(), by=people.insider, pdf=False)
+    file_papers(plan=Plan.objects.get(), by=people.insider, pdf=False)
     assert [paper.kind for paper in pending_papers(meeting.plan)] == ["result_bulletin"]

@@ -22,15 +22,9 @@ from evaluation.administration.log.models import LogSeal
 from evaluation.base.core.errors import ReasonMissing
 from evaluation.base.core.models import AuditEvent, Job
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries import system_membership
-from evaluation.cycle.archive.actions import (
-    ask_for_papers,
-    correct_bundle,
-    file_paper,
-    file_papers,
-    report_upward,
-    seal_bundle,
-)
+from evaluation.base.roster.queries.people import system_membership
+from evaluation.cycle.archive.actions.filing import file_paper, file_papers
+from evaluation.cycle.archive.actions.seal_bundle import ask_for_papers, correct_bundle, report_upward, seal_bundle
 from evaluation.cycle.archive.bundles.contents import bundle_entries
 from evaluation.cycle.archive.catalogue import entries
 from evaluation.cycle.archive.errors import (
@@ -45,11 +39,11 @@ from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.archive.unfinished import going_on, unfinished
 from evaluation.cycle.meeting.models import AgendaItem, Meeting, Remark
 from evaluation.cycle.meeting.states import RemarkKind
-from evaluation.cycle.plan.actions import finish_plan
+from evaluation.cycle.plan.actions.ending import finish_plan
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.plan.steps import write_steps
-from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.result.models import Result
 from tests.factories import make_assessment
 from tests.golden.reading_back import lines_of

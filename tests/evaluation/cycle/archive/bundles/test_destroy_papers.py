@@ -15,10 +15,8 @@ from openpyxl import load_workbook
 from documents.bundle import RETAINED
 from evaluation.base.core.errors import ReasonMissing
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.archive.actions import (
-    destroy_material,
-    file_papers,
-)
+from evaluation.cycle.archive.actions.destroying import destroy_material
+from evaluation.cycle.archive.actions.filing import file_papers
 from evaluation.cycle.archive.bundles.retention import RetainedMaterial
 from evaluation.cycle.archive.errors import (
     TooEarly,

@@ -14,13 +14,17 @@ from documents.bundle.__main__ import main
 from evaluation.base.core.forms.scans import ScannedFile
 from evaluation.base.core.models import Job, Scan
 from evaluation.base.core.recording import recording
-from evaluation.cycle.archive.actions import destroy_material, file_papers, file_supplement, report_upward, seal_bundle
+from evaluation.cycle.archive.actions.destroying import destroy_material
+from evaluation.cycle.archive.actions.filing import file_papers
+from evaluation.cycle.archive.actions.seal_bundle import report_upward, seal_bundle
+from evaluation.cycle.archive.actions.supplements import file_supplement
 from evaluation.cycle.archive.bundles.writing import sealed_index
 from evaluation.cycle.archive.errors import NothingToSupplement
 from evaluation.cycle.archive.filing.register import prune_papers
 from evaluation.cycle.archive.models import FinalVersion, Supplement
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.rectification import actions as rectification
+from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item, report_progress, sign_off_item
+from evaluation.cycle.rectification.actions.lists import add_item, carry_over_items
 from evaluation.cycle.rectification.models import Evidence
 from evaluation.cycle.report.actions import accept_report, submit_report
 from evaluation.cycle.result.actions import answer_objection, raise_objection
@@ -34,9 +38,9 @@ pytestmark = pytest.mark.slow
 
 
 def planned(about, people, problem):
-    item = rectification.add_item(assessment=about, problem=problem, by=people.insider)
+    item = add_item(assessment=about, problem=problem, by=people.insider)
     measure = {"measure": "每月走访", "responsible": "唐小溪", "due_on": timezone.localdate() + timedelta(days=90)}
-    return rectification.plan_item(item=item, lock_version=0, by=people.deputy, **measure)
+    return plan_item(item=item, lock_version=0, by=people.deputy, **measure)
 
 
 def on_paper(people):
@@ -44,8 +48,8 @@ def on_paper(people):
 
 
 def settle(item, people):
-    rectification.hand_in_item(item=item, text="已走访十户", by=on_paper(people))
-    rectification.sign_off_item(item=item, by=people.insider)
+    hand_in_item(item=item, text="已走访十户", by=on_paper(people))
+    sign_off_item(item=item, by=people.insider)
     for job in Job.objects.filter(kind="archive.supplement_rectification", state="waiting"):
         run(job.pk)
 
@@ -146,14 +150,14 @@ def test_carrying_an_item_over_seals_no_paper_a_second_time(finished, people, is
     planned(finished, people, "走访偏少")
     other = make_assessment(plan, people.leader_mandate)
     make_result(other, ("优秀", 28), state="fed_back", notified_at=timezone.now())
-    rectification.add_item(assessment=other, problem="学习不够", by=by)
+    add_item(assessment=other, problem="学习不够", by=by)
     file_papers(plan=plan, by=by, pdf=False)
     seal_bundle(plan=plan, by=by, cut_off=True)
     if is_over:
         Plan.objects.update(state="finished")
         prune_papers(plan)
     following = make_assessment(make_plan(people.town, year=plan.year + 1), people.deputy_mandate)
-    rectification.carry_over_items(assessments=[following], by=by)
+    carry_over_items(assessments=[following], by=by)
     job = Job.objects.get(kind="archive.supplement_rectification")
     run(job.pk)
     job.refresh_from_db()
@@ -163,7 +167,7 @@ def test_carrying_an_item_over_seals_no_paper_a_second_time(finished, people, is
 def test_a_supplement_marks_the_print_that_the_work_has_overtaken(finished, people):
     plan, item = finished.plan, planned(finished, people, "走访偏少")
     seal_bundle(plan=plan, by=people.insider)
-    rectification.report_progress(item=item, text="已走访两户", by=people.deputy)
+    report_progress(item=item, text="已走访两户", by=people.deputy)
     sign_in(people.insider).get(reverse("paper", args=[plan.code, f"rectify_report-{finished.code}"]))
     settle(item, people)
     files = files_in(Supplement.objects.get())

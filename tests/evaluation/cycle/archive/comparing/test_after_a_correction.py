@@ -5,11 +5,11 @@ from django.urls import reverse
 from django.utils.formats import date_format
 
 from documents.statements.upward import methods, parts
-from evaluation.cycle.archive import actions
+from evaluation.cycle.archive.actions.seal_bundle import correct_upward, report_upward
 from evaluation.cycle.archive.bundles.index import archive_index
 from evaluation.cycle.archive.comparing.outdated import outdated_among
 from evaluation.cycle.archive.papers.year import presidium_report
-from evaluation.cycle.meeting.actions import create_meeting, set_agenda
+from evaluation.cycle.meeting.actions.prepare import create_meeting, set_agenda
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.recorded import tally_of
 from evaluation.cycle.plan.models import Plan
@@ -51,13 +51,13 @@ def test_a_corrected_report_is_asked_for_on_the_desk_and_keeps_the_first_day(abo
     by, clerk, code = people.insider, signed_in(people.insider), about.plan.code
     record_held_meeting(plan=about.plan, sheet=_sheet(about), by=by)
     sealed(by)
-    actions.report_upward(plan=Plan.objects.get(), reported_on=days_ago(10), by=by)
+    report_upward(plan=Plan.objects.get(), reported_on=days_ago(10), by=by)
     _correct(about, by, best=3)
     sent = about.plan.copies_kept.get(key="upward")
     task = clerk.get(reverse("year_of", args=[code])).context["desk"].next
     assert task.url == reverse("kept_copy", args=[sent.code])
 
-    actions.correct_upward(plan=Plan.objects.get(), addressee="", reported_on=days_ago(0), refile=True, by=by)
+    correct_upward(plan=Plan.objects.get(), addressee="", reported_on=days_ago(0), refile=True, by=by)
     page = clerk.get(reverse("archive", args=[code])).text
     assert f"原报告日期为{date_format(days_ago(10))}" in page
     assert clerk.get(reverse("year_of", args=[code])).context["desk"].next.url == reverse("archive", args=[code])

@@ -5,13 +5,17 @@ from django.urls import reverse
 
 from documents.finals import lines_of_draft
 from evaluation.base.core.recording import recording
-from evaluation.cycle.archive import actions
+from evaluation.cycle.archive.actions import copies
+from evaluation.cycle.archive.actions.final_versions import upload_final, withdraw_final
+from evaluation.cycle.archive.actions.issue_letter import withdraw_letter
+from evaluation.cycle.archive.actions.seal_bundle import report_upward, seal_bundle
 from evaluation.cycle.archive.bundles.index import archive_index
 from evaluation.cycle.archive.filing.register import content_of
 from evaluation.cycle.archive.models import KeptCopy, Supplement, UpwardReport
 from evaluation.cycle.archive.receivers.upgrading import follow_release
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.rectification import actions as rectification
+from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item, sign_off_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.signers import OFFICE
 from tests.evaluation.cycle.archive.comparing.test_kept_copies import (
     NAMES,
@@ -45,7 +49,7 @@ def meeting(clerk):
 
 def upload(by, meeting, data=PDF):
     key = f"meeting_record-{meeting.code}"
-    actions.upload_final(congress=by.congress, plan=meeting.plan, key=key, files=[("记录.pdf", data)], by=by)
+    upload_final(congress=by.congress, plan=meeting.plan, key=key, files=[("记录.pdf", data)], by=by)
 
 
 @pytest.mark.parametrize("by_earlier_release", [False, True])
@@ -74,7 +78,7 @@ def test_a_new_final_version_ends_it_and_withdrawing_that_brings_it_back(clerk, 
     upload(by, meeting, PDF + b"2")
     assert not clerk.get(page).context["outdated"]
     key = f"meeting_record-{meeting.code}"
-    actions.withdraw_final(congress=by.congress, plan=meeting.plan, key=key, reason="误传", by=by)
+    withdraw_final(congress=by.congress, plan=meeting.plan, key=key, reason="误传", by=by)
     assert len(clerk.get(page).context["outdated"]) == 1
     upload(by, meeting, PDF + b"3")
     assert remarks(sealed(by)[1], "记录") == ["定稿", "定稿，已另有新稿"]
@@ -84,8 +88,8 @@ def test_a_correction_names_the_letter_that_it_replaces(clerk, meeting, people):
     by, plan = people.insider, Plan.objects.get()
     first = issue(by)
     type(first).objects.update(copied_to="镇人民政府")
-    actions.report_upward(plan=plan, by=by, addressee="临江区人大常委会", document_number=str(first.number))
-    actions.withdraw_letter(congress=people.town, plan=plan, key="upward", reason="票数有误", by=by)
+    report_upward(plan=plan, by=by, addressee="临江区人大常委会", document_number=str(first.number))
+    withdraw_letter(congress=people.town, plan=plan, key="upward", reason="票数有误", by=by)
     letter, archive = reverse("letter", args=[plan.code, "upward"]), reverse("archive", args=[plan.code])
     assert clerk.get(letter).context["form"].initial["copied_to"] == "镇人民政府"
     assert ("已撤回" in clerk.get(archive).text, letter in clerk.get(archive).text) == (True, True)
@@ -110,31 +114,31 @@ def test_the_index_and_the_sheet_name_the_body_that_signed(meeting, people):
 
 def test_progress_after_a_report_does_not_make_it_false(finished, people):
     by, plan, today = people.insider, finished.plan, day(0)
-    item = rectification.add_item(assessment=finished, problem="走访偏少", by=by)
+    item = add_item(assessment=finished, problem="走访偏少", by=by)
     issue(by)
     measure = {"measure": "进站", "responsible": "唐小溪", "due_on": day(30), "lock_version": 0}
-    rectification.plan_item(item=item, **measure, by=recording(by, on=today))
-    rectification.hand_in_item(item=item, text="已进站", by=recording(by, on=today))
-    rectification.sign_off_item(item=item, by=recording(by, on=today, owner=OFFICE))
+    plan_item(item=item, **measure, by=recording(by, on=today))
+    hand_in_item(item=item, text="已进站", by=recording(by, on=today))
+    sign_off_item(item=item, by=recording(by, on=today, owner=OFFICE))
     run_comparisons()
     assert not asked()
-    actions.seal_bundle(plan=plan, by=by, cut_off=True)
-    actions.copies.compare_copies(KeptCopy.objects.all())
+    seal_bundle(plan=plan, by=by, cut_off=True)
+    copies.compare_copies(KeptCopy.objects.all())
     assert not asked()
 
 
 @pytest.mark.parametrize("goes_on", [True, False])
 def test_a_report_that_was_only_downloaded_is_overtaken_by_progress(finished, people, clerk, goes_on):
     by = people.insider
-    item = rectification.add_item(assessment=finished, problem="走访偏少", by=by)
+    item = add_item(assessment=finished, problem="走访偏少", by=by)
     measure = {"measure": "进站", "responsible": "唐小溪", "due_on": day(30), "lock_version": 0}
-    rectification.plan_item(item=item, **measure, by=recording(by, on=day(0)))
+    plan_item(item=item, **measure, by=recording(by, on=day(0)))
     clerk.get(reverse("paper", args=[finished.plan.code, "upward"]))
     if goes_on:
-        rectification.hand_in_item(item=item, text="已进站", by=recording(by, on=day(0)))
-        rectification.sign_off_item(item=item, by=recording(by, on=day(0), owner=OFFICE))
+        hand_in_item(item=item, text="已进站", by=recording(by, on=day(0)))
+        sign_off_item(item=item, by=recording(by, on=day(0), owner=OFFICE))
     sealed(by)
-    actions.copies.compare_copies(KeptCopy.objects.all())
+    copies.compare_copies(KeptCopy.objects.all())
     assert bool(KeptCopy.objects.get().outdated_digest) is goes_on
     assert finished.plan.papers.filter(kind="presidium_report").count() == 1 + goes_on
     names = [row.file_name for row in archive_index(finished.plan).rows if "工作报告" in row.file_name]
@@ -142,7 +146,7 @@ def test_a_report_that_was_only_downloaded_is_overtaken_by_progress(finished, pe
 
 
 def test_a_report_that_is_sent_after_sealing_becomes_a_supplement(finished, people, clerk):
-    actions.seal_bundle(plan=finished.plan, by=people.insider, cut_off=True)
+    seal_bundle(plan=finished.plan, by=people.insider, cut_off=True)
     typed = {"addressee": "云岭县人大常委会", "reported_on": day(0)}
     confirming(clerk, reverse("report_upward", args=[finished.plan.code]), typed)
     assert (UpwardReport.objects.get().paper.pending, Supplement.objects.count()) == (False, 1)

@@ -12,7 +12,11 @@ from django.urls import reverse
 from documents.finals import lines_of_draft
 from evaluation.base.core.models import Job, Todo
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.archive import actions
+from evaluation.cycle.archive.actions.destroying import destroy_material
+from evaluation.cycle.archive.actions.filing import file_papers
+from evaluation.cycle.archive.actions.final_versions import upload_final
+from evaluation.cycle.archive.actions.issue_letter import issue_letter, withdraw_letter
+from evaluation.cycle.archive.actions.seal_bundle import correct_upward, report_upward, seal_bundle
 from evaluation.cycle.archive.bundles.data_tables import attendance_table
 from evaluation.cycle.archive.bundles.index import index_rows
 from evaluation.cycle.archive.bundles.of_record import papers
@@ -20,7 +24,7 @@ from evaluation.cycle.archive.filing.register import content_of
 from evaluation.cycle.archive.models import FinalVersion, KeptCopy, Kit, Paper
 from evaluation.cycle.archive.receivers.upgrading import follow_release
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.plan.actions import add_step
+from evaluation.cycle.plan.actions.editing import add_step
 from evaluation.cycle.plan.models import Plan
 from tests.evaluation.cycle.archive.kept import run_comparisons
 from tests.evaluation.cycle.ballots.counted import codes, record
@@ -60,7 +64,7 @@ def correct(clerk, meeting, best):
 
 
 def issue(by, number=1, plan=None):
-    return actions.issue_letter(
+    return issue_letter(
         congress=by.congress, plan=plan or Plan.objects.get(), key="upward", code="青人", year=2026, number=number,
         sheet={"signed_by": "何清", "signed_on": day(0)}, by=by,
     )  # fmt: skip
@@ -69,8 +73,8 @@ def issue(by, number=1, plan=None):
 def sealed(by):
     """The text of each Word file in the bundle, and the index."""
     plan = Plan.objects.get()
-    actions.file_papers(plan=plan, by=by, pdf=False)
-    with actions.seal_bundle(plan=plan, by=by, cut_off=True).file.open("rb") as file, zipfile.ZipFile(file) as bundle:
+    file_papers(plan=plan, by=by, pdf=False)
+    with seal_bundle(plan=plan, by=by, cut_off=True).file.open("rb") as file, zipfile.ZipFile(file) as bundle:
         names = [name for name in bundle.namelist() if name.endswith(".docx")]
         texts = {name.rpartition("/")[2]: "\n".join(lines_of_draft(bundle.read(name))) for name in names}
     return texts, list(index_rows(plan))
@@ -162,7 +166,7 @@ def test_a_kit_is_kept_and_destroyed_with_its_papers(clerk, meeting, people, mon
         "meeting_notice", "agenda", "host_script", "sign_in_sheet", "ballot",
     }  # fmt: skip
     with time_machine.travel(date(2099, 1, 1)):
-        actions.destroy_material(
+        destroy_material(
             plan=meeting.plan, retention_class="notice", reason="期满", witness=people.presidium, by=people.insider
         )
     assert set(KeptCopy.objects.values_list("kind", flat=True)) == {"ballot", "tally_sheet"}
@@ -171,7 +175,7 @@ def test_a_kit_is_kept_and_destroyed_with_its_papers(clerk, meeting, people, mon
 
 def test_a_report_that_was_sent_is_to_do_until_the_office_gives_a_reason(clerk, meeting, people):
     count(clerk, meeting)
-    actions.report_upward(plan=Plan.objects.get(), by=people.insider, addressee="临江区人大常委会")
+    report_upward(plan=Plan.objects.get(), by=people.insider, addressee="临江区人大常委会")
     run_comparisons()
     assert not asked()
     correct(clerk, meeting, 9)
@@ -204,7 +208,7 @@ def test_a_correction_ends_the_to_do_and_both_letters_are_archived(clerk, meetin
     count(clerk, meeting)
     first = content_of(issue(people.insider).paper)
     correct(clerk, meeting, 9)
-    actions.withdraw_letter(congress=people.town, plan=meeting.plan, key="upward", reason="票数有误", by=people.insider)
+    withdraw_letter(congress=people.town, plan=meeting.plan, key="upward", reason="票数有误", by=people.insider)
     assert asked() == 1, "the correction has not gone out"
     second = content_of(issue(people.insider, 2).paper)
     assert not asked()
@@ -215,7 +219,7 @@ def test_a_correction_ends_the_to_do_and_both_letters_are_archived(clerk, meetin
 
 def test_a_report_that_is_sent_again_leaves_the_first_in_the_archive(clerk, meeting, people):
     count(clerk, meeting)
-    actions.report_upward(plan=Plan.objects.get(), by=people.insider, addressee="临江区人大常委会")
+    report_upward(plan=Plan.objects.get(), by=people.insider, addressee="临江区人大常委会")
     correct(clerk, meeting, 9)
     address = f"{reverse('correct_upward', args=[meeting.plan.code])}?correct=1"
     assert address in clerk.get(reverse("kept_copy", args=[KeptCopy.objects.get().code])).text
@@ -227,8 +231,8 @@ def test_a_report_that_is_sent_again_leaves_the_first_in_the_archive(clerk, meet
 def test_a_report_that_is_only_filed_anew_is_archived_once(clerk, meeting, people):
     count(clerk, meeting)
     plan, by = Plan.objects.get(), people.insider
-    actions.report_upward(plan=plan, by=by, addressee="临江区人大常伟会")
-    actions.correct_upward(plan=plan, addressee="临江区人大常委会", reported_on=day(0), refile=True, by=by)
+    report_upward(plan=plan, by=by, addressee="临江区人大常伟会")
+    correct_upward(plan=plan, addressee="临江区人大常委会", reported_on=day(0), refile=True, by=by)
     (report,) = named(sealed(by)[0], "工作报告")
     assert ("常伟会" in report, asked()) == (False, 0)
 
@@ -247,9 +251,7 @@ def test_another_releases_wording_is_no_change_of_facts(clerk, meeting, people, 
     count(clerk, meeting)
     issue(people.insider)
     key = f"meeting_record-{meeting.code}"
-    actions.upload_final(
-        congress=people.town, plan=meeting.plan, key=key, files=[("a.pdf", b"%PDF-1")], by=people.insider
-    )
+    upload_final(congress=people.town, plan=meeting.plan, key=key, files=[("a.pdf", b"%PDF-1")], by=people.insider)
     paper(clerk, meeting, "result_sheet")
     KeptCopy.objects.filter(is_sent=True).delete()  # it kept none
     KeptCopy.objects.update(edition="earlier", lines=["旧版措辞"])
@@ -279,7 +281,7 @@ def test_a_print_beside_a_final_version_is_marked(clerk, meeting, people, correc
     if corrected:
         correct(clerk, meeting, 9)
     key, by = f"result_sheet-{meeting.code}", people.insider
-    actions.upload_final(congress=people.town, plan=meeting.plan, key=key, files=[("a.pdf", b"%PDF-1")], by=by)
+    upload_final(congress=people.town, plan=meeting.plan, key=key, files=[("a.pdf", b"%PDF-1")], by=by)
     texts, index = sealed(by)
     assert remarks(index, "报告单") == expected
     assert len(set(named(texts, "测评结果报告单"))) == 1 + corrected

@@ -8,14 +8,15 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.base.core.models import Todo
-from evaluation.cycle.archive import actions
+from evaluation.cycle.archive.actions.seal_bundle import report_upward
 from evaluation.cycle.archive.models import KeptCopy, Letter
 from evaluation.cycle.meeting.models import Meeting, Remark
 from evaluation.cycle.meeting.papers.minutes import meeting_record, meeting_summary
 from evaluation.cycle.meeting.presenters.meeting import facts_of
 from evaluation.cycle.meeting.recorded import tally_of
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.rectification import actions as rectification
+from evaluation.cycle.rectification.actions.lists import add_item
+from evaluation.cycle.rectification.actions.mistakes import delete_item
 from evaluation.cycle.rectification.queries import measures_due_on
 from evaluation.cycle.result.actions import acknowledge_result
 from evaluation.cycle.result.models import Result
@@ -98,13 +99,13 @@ def test_a_letter_signed_before_its_meeting_or_its_draft_is_questioned(about, cl
 @pytest.mark.parametrize("added_later", [False, True])
 def test_a_problem_deleted_after_sealing_outdates_what_was_archived(about, people, clerk, added_later):
     by, page = people.insider, reverse("archive", args=[about.plan.code])
-    item = rectification.add_item(assessment=about, problem="走访偏少", by=by)
+    item = add_item(assessment=about, problem="走访偏少", by=by)
     clerk.get(reverse("paper", args=[about.plan.code, "ledger"]))
     sealed(by)
-    actions.report_upward(plan=Plan.objects.get(), by=by)
+    report_upward(plan=Plan.objects.get(), by=by)
     if added_later:
         type(item).objects.update(made_at=timezone.now() + timedelta(seconds=1))
-    rectification.delete_item(item=item, by=by)
+    delete_item(item=item, by=by)
     run_comparisons()
     outdated = set(KeptCopy.objects.exclude(outdated_digest="").values_list("key", flat=True))
     assert outdated == {"ledger", "upward"}

@@ -12,18 +12,14 @@ from django.urls import reverse
 from evaluation.base.core.models import Job
 from evaluation.base.roster.errors import NotAllowed
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.archive.actions import (
-    file_paper,
-    file_papers,
-    store_kit,
-)
 from evaluation.cycle.archive.actions.copies import keep_printed
+from evaluation.cycle.archive.actions.filing import file_paper, file_papers, store_kit
 from evaluation.cycle.archive.bundles.index import index_rows
 from evaluation.cycle.archive.bundles.of_record import papers
 from evaluation.cycle.archive.catalogue import entries
 from evaluation.cycle.archive.letters.issuing import make_draft
 from evaluation.cycle.archive.models import Kit
-from evaluation.cycle.meeting.actions import create_meeting, set_agenda
+from evaluation.cycle.meeting.actions.prepare import create_meeting, set_agenda
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.models import Assessment, Plan
 from tests.people import People

@@ -10,8 +10,10 @@ from django.utils import timezone
 
 from documents.finals import Upload
 from documents.papers import render
-from evaluation.cycle.archive.actions import file_papers, seal_bundle, take_template, withdraw_final
-from evaluation.cycle.archive.actions.final_versions import store_final
+from evaluation.cycle.archive.actions.filing import file_papers
+from evaluation.cycle.archive.actions.final_versions import store_final, withdraw_final
+from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
+from evaluation.cycle.archive.actions.wording import take_template
 from evaluation.cycle.archive.bundles.contents import supplement_entries
 from evaluation.cycle.archive.errors import FinalIssued, FinishedPaper
 from evaluation.cycle.archive.filing.register import content_of
@@ -20,7 +22,7 @@ from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.meeting.models import AgendaItem, Meeting
 from evaluation.cycle.plan.models import Plan, SchemeText
 from evaluation.cycle.result.models import Result
-from evaluation.work.suggestion.actions import submit
+from evaluation.work.suggestion.actions.raisers import submit
 from evaluation.work.suggestion.models import Suggestion
 from tests.documents.test_photographs import photograph
 from tests.documents.test_stored_pictures import has_position

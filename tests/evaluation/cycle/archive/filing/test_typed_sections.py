@@ -5,7 +5,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.papers import render
-from evaluation.cycle.archive.actions import correct_upward, report_upward, type_sections
+from evaluation.cycle.archive.actions.seal_bundle import correct_upward, report_upward
+from evaluation.cycle.archive.actions.wording import type_sections
 from evaluation.cycle.archive.catalogue import find
 from evaluation.cycle.archive.errors import NoSuchSection
 from evaluation.cycle.archive.filing.register import content_of

@@ -8,7 +8,7 @@ import pytest
 from documents.statements.count import day_words
 from documents.templates import default_file
 from evaluation.base.core.recording import recording
-from evaluation.cycle.archive.actions import take_template
+from evaluation.cycle.archive.actions.wording import take_template
 from evaluation.cycle.archive.letters.issuing import framed
 from evaluation.cycle.archive.models import Letter
 from evaluation.cycle.archive.style.templating import render_own

@@ -10,13 +10,15 @@ from django.urls import reverse
 
 from documents.errors import Refusal
 from documents.facts import Form
-from evaluation.cycle.archive.actions import file_papers, issue_letter, withdraw_letter
+from evaluation.cycle.archive.actions.filing import file_papers
+from evaluation.cycle.archive.actions.issue_letter import issue_letter, withdraw_letter
 from evaluation.cycle.archive.bundles.index import index_rows
 from evaluation.cycle.archive.errors import GapUnexplained, LetterIssued, NumberTaken
 from evaluation.cycle.archive.letters.issuing import proposed_number
 from evaluation.cycle.archive.models import LetterNumber, Paper
 from evaluation.cycle.plan.models import Plan
-from evaluation.work.suggestion import actions as suggestions
+from evaluation.work.suggestion.actions.departments import answer
+from evaluation.work.suggestion.actions.raisers import submit
 from tests.evaluation.cycle.plan.selection.test_choose_deputies import SignedIn
 from tests.factories import hand_over, make_assessment, make_department, make_plan, make_suggestion
 from tests.golden.reading_back import lines_of
@@ -122,7 +124,7 @@ def test_a_withdrawn_letter_keeps_its_number_and_is_issued_anew(plan: Plan, peop
 
 @pytest.mark.slow
 def test_letters_about_suggestions_need_no_plan_and_take_the_same_numbers(people: People, office: Client) -> None:
-    one = suggestions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+    one = submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
     roads = make_department(people.insider)
     one = hand_over(one, people.insider, roads)
     notice = f"hand_over-{one.clock_from:%Y%m%d}"
@@ -134,7 +136,7 @@ def test_letters_about_suggestions_need_no_plan_and_take_the_same_numbers(people
         assert letter in links
         assert office.get(letter).status_code == 200
         assert office.post(issue, FORM | {"number": number}).status_code == 302
-    suggestions.answer(suggestion=one, by=roads, text="已更换。", contact="路平", answer_class="solved")
+    answer(suggestion=one, by=roads, text="已更换。", contact="路平", answer_class="solved")
     for key, number in letters.items():
         for kind in ("paper", "letter_sheet"):
             lines = lines_of(office.get(reverse(kind, args=["suggestions", key])).content)

@@ -12,7 +12,7 @@ from documents.papers import NAMES
 from documents.templates import InvalidTemplate, default_file
 from evaluation.base.roster.errors import NotAllowed
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.archive.actions import give_up_template, take_template
+from evaluation.cycle.archive.actions.wording import give_up_template, take_template
 from evaluation.cycle.archive.models import OwnTemplate
 from evaluation.cycle.archive.style.templating import OF_REVIEWS_ONLY, render_own
 from evaluation.cycle.plan.papers.scheme import mobilisation_notice

@@ -9,7 +9,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from documents.templates import default_file
-from evaluation.cycle.archive.actions import take_template
+from evaluation.cycle.archive.actions.wording import take_template
 from evaluation.cycle.archive.models import OwnTemplate
 from evaluation.cycle.archive.style.previews import is_made_up
 from evaluation.cycle.single.pack import pack_of

@@ -6,19 +6,19 @@ import pytest
 from django.urls import reverse
 
 from evaluation.base.core.models import AuditEvent
-from evaluation.base.roster.actions import resolve_same_person
+from evaluation.base.roster.actions.listed import resolve_same_person
 from evaluation.base.roster.models import Constituency, Mandate, StandingMember, VoterRep
-from evaluation.cycle.meeting.actions import (
-    Invitee,
-    call_vote,
+from evaluation.cycle.meeting.actions.attendees import (
     drop_attendee,
     fill_attendees,
     invite_attendees,
     resolve_namesakes,
-    set_agenda,
     set_entitled,
-    start_practice,
 )
+from evaluation.cycle.meeting.actions.practice import start_practice
+from evaluation.cycle.meeting.actions.prepare import set_agenda
+from evaluation.cycle.meeting.actions.vote import call_vote
+from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.errors import NamesakesOpen, NotReady, OnTheAgenda, SlipsPrinted
 from evaluation.cycle.meeting.models import Attendee
 from evaluation.cycle.meeting.proceedings.paper_facts import guests_words

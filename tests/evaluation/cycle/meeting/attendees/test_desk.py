@@ -6,14 +6,8 @@ import pytest
 
 from evaluation.base.core.errors import ReasonMissing
 from evaluation.base.roster.errors import NotAllowed
-from evaluation.cycle.meeting.actions import (
-    SheetRow,
-    call_vote,
-    record_leave,
-    sign_in,
-    take_back_sign_in,
-    type_in_sheet,
-)
+from evaluation.cycle.meeting.actions.attendees import SheetRow, record_leave, sign_in, take_back_sign_in, type_in_sheet
+from evaluation.cycle.meeting.actions.vote import call_vote
 from evaluation.cycle.meeting.errors import AlreadySignedIn, HasVoted, SheetErrors, StepUnmet, WrongState
 from evaluation.cycle.meeting.models import Attendee
 from evaluation.cycle.meeting.queries import attendance_of, find_attendees

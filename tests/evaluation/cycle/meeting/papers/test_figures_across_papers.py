@@ -13,18 +13,19 @@ from openpyxl import load_workbook
 from documents.facts import Paper
 from documents.papers import render
 from evaluation.base.roster.models import StandingMember
-from evaluation.cycle.meeting import papers
-from evaluation.cycle.meeting.actions import (
-    Invitee,
+from evaluation.cycle.meeting.actions.attendees import (
     fill_attendees,
     invite_attendees,
-    make_ready,
     record_leave,
     resolve_namesakes,
-    set_agenda,
     sign_in,
 )
+from evaluation.cycle.meeting.actions.prepare import make_ready, set_agenda
+from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.papers.count import ballot
+from evaluation.cycle.meeting.papers.hall import meeting_notice, sign_in_sheet
+from evaluation.cycle.meeting.papers.script import host_script
 from evaluation.cycle.meeting.queries import unresolved_namesakes
 from evaluation.cycle.plan.papers.scheme import implementation_plan
 from evaluation.cycle.result.actions import announce_results
@@ -77,7 +78,7 @@ def everywhere(here: Hall, browser: Client) -> dict[str, tuple[object, object]]:
     voted = turnout(here.poll)
     return {
         "desk": figures(desk, r"应到</dt><dd>(\d+)</dd>.*?实到</dt><dd>(\d+)</dd>"),
-        "host's words": figures(text_of(papers.host_script(here.meeting)), r"应到主席团成员(\d+)人，实到(\d+)人"),
+        "host's words": figures(text_of(host_script(here.meeting)), r"应到主席团成员(\d+)人，实到(\d+)人"),
         "list of meetings": (table.cell(2, 6).value, table.cell(2, 7).value),
         "vote": (voted.due, voted.present),
     }
@@ -87,12 +88,12 @@ def test_every_page_and_paper_says_the_same_before_the_meeting(awkward: Hall, si
     browser = signed_in(awkward.by)
     for name in ("meeting", "attendees"):
         assert ALL in browser.get(address(name, awkward)).content.decode(), name
-    sheet = text_of(papers.sign_in_sheet(awkward.meeting))
+    sheet = text_of(sign_in_sheet(awkward.meeting))
     assert "应到：9人" in sheet
     assert f"另有{OTHERS}" in sheet
-    assert "主席团成员9人" in text_of(papers.meeting_notice(awkward.meeting))
-    assert "应到主席团成员9人" in text_of(papers.host_script(awkward.meeting))
-    assert papers.host_script(awkward.meeting).guests == "镇长钱列席、镇长孙列席、有关人员1人"
+    assert "主席团成员9人" in text_of(meeting_notice(awkward.meeting))
+    assert "应到主席团成员9人" in text_of(host_script(awkward.meeting))
+    assert host_script(awkward.meeting).guests == "镇长钱列席、镇长孙列席、有关人员1人"
 
 
 def test_the_hall_says_what_the_result_sheet_says(awkward: Hall, signed_in: SignedIn) -> None:
@@ -143,7 +144,7 @@ def test_what_a_member_who_reports_does_with_the_own_line_is_read_out_and_printe
     awkward.meeting = Meeting.objects.get(pk=awkward.meeting.pk)
     here = awkward.call(12).arrive().do("sign_in", "quorum").enrol().do("scrutineers", "box").speak()
     assert words in signed_in(here.by).get(address("run_sheet", here)).content.decode()
-    for paper in (papers.ballot(here.meeting), papers.host_script(here.meeting)):
+    for paper in (ballot(here.meeting), host_script(here.meeting)):
         assert words in text_of(paper)
     assert [question.recused for question in here.poll.questions.all()] == [0, recused]
     assert here.poll.vote_rules.recused_count == (rule == "blank")
@@ -157,7 +158,7 @@ def test_a_chairman_who_chairs_neither_greets_nor_calls_on_himself(awkward: Hall
     meeting = awkward.meeting
     meeting.attendees.update(title="委员")
     meeting.attendees.create(name="高远航", title="主任")
-    assert papers.host_script(meeting).leader == "主任高远航"
+    assert host_script(meeting).leader == "主任高远航"
     meeting.host_name = "高远航"
-    script = text_of(papers.host_script(meeting))
+    script = text_of(host_script(meeting))
     assert ("高远航同志讲话" in script, "主任、各位副主任" in script) == (False, False)

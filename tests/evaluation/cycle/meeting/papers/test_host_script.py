@@ -4,8 +4,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from evaluation.cycle.meeting.actions import create_meeting
-from evaluation.cycle.meeting.papers import host_script
+from evaluation.cycle.meeting.actions.prepare import create_meeting
+from evaluation.cycle.meeting.papers.script import host_script
 from tests.factories import make_plan
 from tests.people import People
 from tests.voting.hall import ORGANISER, make_poll

@@ -6,7 +6,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from evaluation.cycle.meeting.actions import word_host
+from evaluation.cycle.meeting.actions.run_sheet import word_host
 from evaluation.cycle.meeting.errors import UnknownPlaceholder
 from evaluation.cycle.meeting.presenters.script import sentence
 from evaluation.cycle.meeting.queries import host_words

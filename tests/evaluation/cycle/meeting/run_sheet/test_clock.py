@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 import time_machine
 
-from evaluation.cycle.meeting.actions import do_step, pause_clock, start_clock, stop_clock
+from evaluation.cycle.meeting.actions.run_sheet import do_step, pause_clock, start_clock, stop_clock
 from evaluation.cycle.meeting.errors import ClockBusy, ClockWrong, WrongState
 from evaluation.cycle.meeting.states import ClockState
 from tests.evaluation.cycle.meeting.hall import Hall

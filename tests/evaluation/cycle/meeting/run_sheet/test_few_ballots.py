@@ -8,8 +8,7 @@ from django.urls import reverse
 
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.archive.papers.year_results import year_results
-from evaluation.cycle.meeting.actions import open_vote
-from evaluation.cycle.meeting.actions.vote_steps import PaperCount, count_vote, end_vote
+from evaluation.cycle.meeting.actions.vote_steps import PaperCount, count_vote, end_vote, open_vote
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.papers.minutes import meeting_record
 from evaluation.cycle.result.actions import announce_results

@@ -5,7 +5,7 @@ import re
 import pytest
 from django.urls import reverse
 
-from evaluation.cycle.meeting.actions import end_vote, open_vote
+from evaluation.cycle.meeting.actions.vote_steps import end_vote, open_vote
 from tests.evaluation.cycle.meeting.hall import PIN
 from tests.evaluation.cycle.meeting.views import Make, SignedIn, address
 from tests.people import People

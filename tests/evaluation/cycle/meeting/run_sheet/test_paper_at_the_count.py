@@ -3,14 +3,8 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.cycle.meeting.actions import (
-    AgreedOfficer,
-    PaperCount,
-    agree_scrutineers,
-    count_vote,
-    end_vote,
-    open_vote,
-)
+from evaluation.cycle.meeting.actions.vote import AgreedOfficer, agree_scrutineers
+from evaluation.cycle.meeting.actions.vote_steps import PaperCount, count_vote, end_vote, open_vote
 from evaluation.cycle.meeting.errors import StepUnmet
 from tests.evaluation.cycle.meeting.hall import PIN, Hall
 from tests.evaluation.cycle.meeting.views import Make, SignedIn, address

@@ -7,24 +7,11 @@ import pytest
 from django.utils import timezone
 
 from evaluation.base.roster.errors import NotAllowed
-from evaluation.cycle.meeting.actions import (
-    AgreedOfficer,
-    OfficerPin,
-    PaperCount,
-    add_remark,
-    agree_scrutineers,
-    call_vote,
-    change_remark,
-    close_meeting,
-    create_meeting,
-    do_step,
-    end_vote,
-    open_vote,
-    record_leave,
-    set_agenda,
-    sign_in,
-    undo_step,
-)
+from evaluation.cycle.meeting.actions.attendees import record_leave, sign_in
+from evaluation.cycle.meeting.actions.prepare import create_meeting, set_agenda
+from evaluation.cycle.meeting.actions.run_sheet import add_remark, change_remark, close_meeting, do_step, undo_step
+from evaluation.cycle.meeting.actions.vote import AgreedOfficer, agree_scrutineers, call_vote
+from evaluation.cycle.meeting.actions.vote_steps import OfficerPin, PaperCount, end_vote, open_vote
 from evaluation.cycle.meeting.errors import (
     CannotUndo,
     EmptyRemark,
@@ -36,8 +23,9 @@ from evaluation.cycle.meeting.errors import (
     WrongAgenda,
 )
 from evaluation.cycle.meeting.models import Attendee, Remark
-from evaluation.cycle.meeting.papers import host_script, where
+from evaluation.cycle.meeting.papers.script import host_script
 from evaluation.cycle.meeting.presenters.acting import acting_at
+from evaluation.cycle.meeting.proceedings.paper_facts import where
 from evaluation.cycle.meeting.queries import attendance_of, steps_for
 from evaluation.cycle.meeting.run_sheet.checks import checks_for
 from evaluation.cycle.meeting.states import MeetingState, Presence, RemarkKind

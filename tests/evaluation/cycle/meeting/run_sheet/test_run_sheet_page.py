@@ -9,14 +9,10 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.cycle.meeting.actions import (
-    end_vote,
-    hand_out_slips,
-    open_vote,
-    start_clock,
-    start_practice,
-    stop_clock,
-)
+from evaluation.cycle.meeting.actions.practice import start_practice
+from evaluation.cycle.meeting.actions.roll import hand_out_slips
+from evaluation.cycle.meeting.actions.run_sheet import start_clock, stop_clock
+from evaluation.cycle.meeting.actions.vote_steps import end_vote, open_vote
 from evaluation.cycle.meeting.models import Attendee, Meeting
 from evaluation.cycle.meeting.states import MeetingState
 from tests.evaluation.cycle.meeting.hall import ORGANISER, Hall

@@ -5,10 +5,12 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.papers import render
-from evaluation.cycle.meeting.actions import add_speech, create_meeting, set_agenda
+from evaluation.cycle.meeting.actions.prepare import create_meeting, set_agenda
+from evaluation.cycle.meeting.actions.run_sheet import add_speech
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.meeting.papers import agenda, host_script
+from evaluation.cycle.meeting.papers.hall import agenda
 from evaluation.cycle.meeting.papers.minutes import meeting_record, meeting_summary
+from evaluation.cycle.meeting.papers.script import host_script
 from evaluation.cycle.meeting.queries import steps_for
 from tests.evaluation.cycle.ballots.counted import record
 from tests.evaluation.cycle.review.reviews import running_review

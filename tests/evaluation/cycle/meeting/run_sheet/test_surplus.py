@@ -7,13 +7,8 @@ from django.test import Client
 from django.urls import reverse
 
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.meeting.actions import (
-    PaperCount,
-    count_vote,
-    end_vote,
-    open_vote,
-    take_back_slip,
-)
+from evaluation.cycle.meeting.actions.roll import take_back_slip
+from evaluation.cycle.meeting.actions.vote_steps import PaperCount, count_vote, end_vote, open_vote
 from evaluation.cycle.meeting.errors import StepUnmet
 from evaluation.cycle.meeting.queries import early_discrepancies_of
 from tests.evaluation.cycle.meeting.hall import PIN, Hall

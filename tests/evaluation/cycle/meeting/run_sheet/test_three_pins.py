@@ -3,15 +3,9 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.cycle.meeting.actions import (
-    AgreedOfficer,
-    OfficerPin,
-    agree_scrutineers,
-    call_vote,
-    count_released_vote,
-    end_vote,
-    set_hall_address,
-)
+from evaluation.cycle.meeting.actions.prepare import set_hall_address
+from evaluation.cycle.meeting.actions.vote import AgreedOfficer, agree_scrutineers, call_vote
+from evaluation.cycle.meeting.actions.vote_steps import OfficerPin, count_released_vote, end_vote
 from tests.evaluation.cycle.meeting.hall import ORGANISER, Hall
 from tests.evaluation.cycle.meeting.views import Make, SignedIn, address
 from voting.actions.enrol_officer import choose_first_pins, choose_pin, identify_officer

@@ -4,13 +4,17 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from evaluation.cycle.meeting.actions import call_vote, cancel_meeting, open_vote, record_leave, start_practice
+from evaluation.cycle.meeting.actions.attendees import record_leave
+from evaluation.cycle.meeting.actions.practice import start_practice
+from evaluation.cycle.meeting.actions.prepare import cancel_meeting
 from evaluation.cycle.meeting.actions.roll import organiser
+from evaluation.cycle.meeting.actions.vote import call_vote
+from evaluation.cycle.meeting.actions.vote_steps import open_vote
 from evaluation.cycle.meeting.errors import BallotsInBox
 from evaluation.cycle.meeting.presenters.script import sentence
 from evaluation.cycle.meeting.queries import poll_of
 from evaluation.cycle.meeting.steps import SCRUTINEERS, Step
-from evaluation.cycle.plan.actions import cancel_plan
+from evaluation.cycle.plan.actions.ending import cancel_plan
 from evaluation.cycle.plan.errors import VoteOpen
 from evaluation.cycle.result.actions import announce_results
 from evaluation.cycle.result.models import Result

@@ -6,7 +6,7 @@ import pytest
 from django.utils.translation import override
 
 from evaluation.cycle.plan.ballots.known_rules import KNOWN
-from evaluation.cycle.plan.ballots.share_words import share_words, threshold_words
+from evaluation.cycle.plan.ballots.words import share_words, threshold_words
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.schemes.shipped import presets
 from evaluation.cycle.plan.wording import rule_words

@@ -6,7 +6,7 @@ import pytest
 from django.test import Client
 
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.plan.actions import edit_plan
+from evaluation.cycle.plan.actions.editing import edit_plan
 from evaluation.cycle.plan.ballots.known_rules import KNOWN
 from evaluation.cycle.plan.errors import InvalidPlan
 from evaluation.cycle.plan.models import Plan

@@ -2,7 +2,7 @@
 
 import pytest
 
-from evaluation.cycle.plan import actions
+from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.parties import upward_addressee
 from evaluation.cycle.plan.queries import rules_of
 
@@ -18,6 +18,6 @@ def test_a_new_plan_proposes_only_bodies_that_the_office_has(people, name, expec
     office = people.town
     office.name, office.parent, office.short_name, office.higher_body = name, None, "", ""
     office.save()
-    plan = actions.create_plan(congress=office, scheme="town", year=2026, by=people.insider)
+    plan = create_plan(congress=office, scheme="town", year=2026, by=people.insider)
     rules = rules_of(plan)
     assert (rules.approved_by, rules.report_to, rules.reporting_level, upward_addressee(plan)) == expected

@@ -16,7 +16,8 @@ from evaluation.cycle.archive.catalogue import entries
 from evaluation.cycle.archive.letters.issuing import framed
 from evaluation.cycle.archive.models import Letter
 from evaluation.cycle.archive.papers.year import presidium_report
-from evaluation.cycle.plan.actions import add_step, copy_plan
+from evaluation.cycle.plan.actions.creating import copy_plan
+from evaluation.cycle.plan.actions.editing import add_step
 from evaluation.cycle.plan.models import Plan, SchemeText
 from evaluation.cycle.plan.papers.facts import round_of
 from evaluation.cycle.plan.papers.scheme import implementation_plan

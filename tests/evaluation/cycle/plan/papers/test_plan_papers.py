@@ -12,7 +12,7 @@ from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.papers.days import span_words
 from evaluation.cycle.plan.papers.facts import round_of
 from evaluation.cycle.plan.papers.scheme import deferral, implementation_plan, mobilisation_notice
-from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.papers.items import open_items_before, rectify_notice, rectify_plan, rectify_report
 from evaluation.cycle.report.actions import save_draft
 from evaluation.cycle.report.papers import duty_report

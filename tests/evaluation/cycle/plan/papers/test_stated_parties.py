@@ -13,8 +13,10 @@ from evaluation.base.roster.office import committee_of, deputies_level, facts_of
 from evaluation.base.roster.states import Role
 from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.meeting.papers.minutes import meeting_summary
-from evaluation.cycle.plan.actions import copy_plan, edit_plan, record_approval
 from evaluation.cycle.plan.actions.bare_names import TypedName
+from evaluation.cycle.plan.actions.creating import copy_plan
+from evaluation.cycle.plan.actions.editing import edit_plan
+from evaluation.cycle.plan.actions.publishing import record_approval
 from evaluation.cycle.plan.models import Plan, SchemeText
 from evaluation.cycle.plan.papers.facts import round_of
 from evaluation.cycle.plan.papers.scheme import implementation_plan, mobilisation_notice

@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.cycle.plan.actions import read_plan
+from evaluation.cycle.plan.actions.read_plan import read_plan
 from evaluation.cycle.plan.presenters.choosing import Choosing
 from tests.evaluation.cycle.plan.schemes.test_scheme_of_record import TEXT
 from tests.people import make_deputy

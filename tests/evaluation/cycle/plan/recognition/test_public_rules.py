@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.cycle.plan.actions import read_plan
+from evaluation.cycle.plan.actions.read_plan import read_plan
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.recognition import clean, recognise
 from tests.evaluation.cycle.plan.recognition.test_read_plan import typed

@@ -11,8 +11,9 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.plan.actions import choose_deputies, create_plan
-from evaluation.cycle.plan.actions.publish_plan import check_complete
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.publishing import check_complete
 from evaluation.cycle.plan.errors import NotConfirmed
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.presenters.sources import days_with_source, items_with_source

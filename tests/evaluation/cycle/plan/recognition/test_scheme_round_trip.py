@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from documents.statements.plan import use_of_results
-from evaluation.cycle.plan.actions import read_plan
+from evaluation.cycle.plan.actions.read_plan import read_plan
 from evaluation.cycle.plan.forms.confirming import ConfirmForm
 from evaluation.cycle.plan.forms.drawing_up import ScheduleForm
 from evaluation.cycle.plan.papers.scheme import implementation_plan

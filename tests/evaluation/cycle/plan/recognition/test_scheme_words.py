@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.cycle.plan.actions import read_plan
+from evaluation.cycle.plan.actions.read_plan import read_plan
 from evaluation.cycle.plan.errors import NoScheme
 from evaluation.cycle.plan.forms.confirming import ConfirmForm
 from evaluation.cycle.plan.recognition import clean

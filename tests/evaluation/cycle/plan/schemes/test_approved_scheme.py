@@ -4,7 +4,9 @@ from datetime import date
 
 import pytest
 
-from evaluation.cycle.plan.actions import choose_deputies, edit_plan, read_plan
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.editing import edit_plan
+from evaluation.cycle.plan.actions.read_plan import read_plan
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.recognition import clean, recognise
 from tests.evaluation.cycle.plan.ballots.test_rule_editor import SATISFIED, Editor, graded

@@ -9,7 +9,8 @@ import pytest
 from django.test import Client
 
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.plan.actions import create_plan, edit_plan
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.editing import edit_plan
 from evaluation.cycle.plan.forms.rules import RulesForm
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.scheme import implementation_plan

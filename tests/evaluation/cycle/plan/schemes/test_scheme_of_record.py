@@ -8,7 +8,11 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.papers import render
-from evaluation.cycle.plan.actions import amend_plan, choose_deputies, copy_plan, edit_plan, read_plan, set_delivery
+from evaluation.cycle.plan.actions.assessments import set_delivery
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import copy_plan
+from evaluation.cycle.plan.actions.editing import amend_plan, edit_plan
+from evaluation.cycle.plan.actions.read_plan import read_plan
 from evaluation.cycle.plan.ballots.poor_results import is_poor
 from evaluation.cycle.plan.models import Assessment, Plan, SchemeText
 from evaluation.cycle.plan.papers.scheme import deferral, implementation_plan, issuing_notice, mobilisation_notice

@@ -10,12 +10,15 @@ from django.utils import timezone
 from documents.errors import Refusal
 from evaluation.base.core.errors import ChangedMeanwhile
 from evaluation.base.core.models import AuditEvent
-from evaluation.base.roster.actions import move_mandate, undo_import
+from evaluation.base.roster.actions.importing import undo_import
+from evaluation.base.roster.actions.mandates import move_mandate
 from evaluation.base.roster.models import Constituency, Deputy, Mandate, RosterImport
-from evaluation.base.roster.saving import mark_namesakes
+from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.base.roster.seats.reported import reported_years
-from evaluation.cycle.plan.actions import create_meeting_plan, publish_plan, tie_names, untie_name
 from evaluation.cycle.plan.actions.bare_names import add_name
+from evaluation.cycle.plan.actions.publishing import publish_plan
+from evaluation.cycle.plan.actions.single_meetings import create_meeting_plan
+from evaluation.cycle.plan.actions.tie_names import tie_names, untie_name
 from evaluation.cycle.plan.errors import NotTied, ReportsTwice, WrongDeputies, WrongTies
 from evaluation.cycle.plan.forms.ties import TiesForm
 from evaluation.cycle.plan.models import Assessment

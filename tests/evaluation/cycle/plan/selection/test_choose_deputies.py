@@ -6,7 +6,9 @@ from django.test import Client
 
 from evaluation.base.roster.models import Membership, PriorReport
 from evaluation.base.roster.states import Level
-from evaluation.cycle.plan.actions import choose_deputies, create_plan, edit_plan
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.editing import edit_plan
 from evaluation.cycle.plan.errors import NotADraft, WrongDeputies
 from evaluation.cycle.plan.models import Plan
 from tests.factories import make_assessment, make_plan, make_result

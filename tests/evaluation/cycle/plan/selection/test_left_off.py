@@ -8,9 +8,11 @@ from django.test import Client
 from django.utils import timezone
 
 from evaluation.base.core.models import AuditEvent
-from evaluation.base.roster.actions import grant_leave
+from evaluation.base.roster.actions.mandates import grant_leave
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.plan.actions import choose_deputies, create_plan, record_approval
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.publishing import record_approval
 from evaluation.cycle.plan.errors import LeftOffWithoutReason
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import draft_fingerprint, list_fingerprint

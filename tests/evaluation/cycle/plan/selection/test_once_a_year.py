@@ -7,14 +7,10 @@ from django.db import IntegrityError
 from django.test import Client
 
 from evaluation.base.roster.models import Mandate, Membership
-from evaluation.cycle.plan.actions import (
-    cancel_plan,
-    choose_deputies,
-    create_plan,
-    defer_assessment,
-    rejoin_round,
-    replace_assessment,
-)
+from evaluation.cycle.plan.actions.assessments import defer_assessment, rejoin_round, replace_assessment
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.ending import cancel_plan
 from evaluation.cycle.plan.errors import ReportsTwice, WrongDeputies
 from evaluation.cycle.plan.models import Plan
 from tests.factories import publish

@@ -9,15 +9,11 @@ from django.utils import timezone
 
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.states import Role
-from evaluation.cycle.plan.actions import (
-    cancel_plan,
-    choose_deputies,
-    create_plan,
-    defer_assessment,
-    edit_plan,
-    name_reviewer,
-    rejoin_round,
-)
+from evaluation.cycle.plan.actions.assessments import defer_assessment, name_reviewer, rejoin_round
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.editing import edit_plan
+from evaluation.cycle.plan.actions.ending import cancel_plan
 from evaluation.cycle.plan.errors import NobodyReviews, UnfitReviewer
 from evaluation.cycle.plan.models import Plan
 from tests.factories import publish

@@ -12,7 +12,10 @@ from evaluation.base.core.models import Todo
 from evaluation.base.core.todos import refresh
 from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.plan.models import Assessment
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.deciding import decide_problem
+from evaluation.cycle.rectification.actions.disputes import accept_dispute
+from evaluation.cycle.rectification.actions.items import finish_item, plan_item
+from evaluation.cycle.rectification.actions.lists import add_item, carry_over_items
 from evaluation.cycle.rectification.models import Dispute
 from evaluation.cycle.result.papers.outgoing import news_brief
 from evaluation.cycle.result.papers.raised import opinion_summary
@@ -43,8 +46,8 @@ def here(town):
 
 
 def measured(here, words, measure):
-    item = actions.add_item(assessment=here.tang, problem=words, raised=here.origins[words], by=here.by)
-    return actions.plan_item(item=item, measure=measure, responsible=TANG, due_on=None, lock_version=0, by=here.by)
+    item = add_item(assessment=here.tang, problem=words, raised=here.origins[words], by=here.by)
+    return plan_item(item=item, measure=measure, responsible=TANG, due_on=None, lock_version=0, by=here.by)
 
 
 def text_of(paper):
@@ -60,16 +63,14 @@ def test_the_brief_the_report_and_the_year_count_the_same(here):
 
 
 def test_the_office_reads_who_was_told_what_was_done_and_whether_it_is_mended(here, people, signed_in):
-    actions.finish_item(item=measured(here, "路灯不亮", "换灯泡"), text="", by=here.by)
+    finish_item(item=measured(here, "路灯不亮", "换灯泡"), text="", by=here.by)
     measured(here, "路不平", "填坑")
     here.telling().enter("day", str(days_ago(5))).press()
     here.sheet((TANG, "桥太窄", "问题", "会上")).press()
-    actions.decide_problem(
-        assessment=here.tang, raised=here.origins["常停水"], problem="常停水", reason="已修好", by=here.by
-    )
+    decide_problem(assessment=here.tang, raised=here.origins["常停水"], problem="常停水", reason="已修好", by=here.by)
     later = make_assessment(make_plan(people.town, year=here.plan.year + 1, sign_off=False), people.deputy_mandate)
-    (carried,) = actions.carry_over_items(assessments=[later], by=here.by)
-    actions.finish_item(item=carried, text="", by=here.by)
+    (carried,) = carry_over_items(assessments=[later], by=here.by)
+    finish_item(item=carried, text="", by=here.by)
     address, clerk = reverse("moderate_opinions", args=[here.tang.code]), signed_in(here.by)
     assert f'<a href="{address}">' in clerk.get(reverse("list_opinions"), {"q": "路灯"}).text
     with CaptureQueriesContext(connection) as queries:
@@ -93,10 +94,10 @@ def test_the_office_reads_who_was_told_what_was_done_and_whether_it_is_mended(he
 
 
 def test_the_report_says_that_a_voter_had_an_item_reopened(here):
-    item = actions.finish_item(item=measured(here, "路灯不亮", "换灯泡"), text="", by=here.by)
+    item = finish_item(item=measured(here, "路灯不亮", "换灯泡"), text="", by=here.by)
     dispute = Dispute.objects.create(item=item, opinion=here.opinion, note="还是黑的")
     assert "恢复整改" not in text_of(presidium_report(here.plan))
-    actions.accept_dispute(dispute=dispute, reason="属实", by=here.by)
+    accept_dispute(dispute=dispute, reason="属实", by=here.by)
     assert "有1项曾在办结后因群众反映未解决，经核实恢复整改。" in text_of(presidium_report(here.plan))
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from evaluation.cycle.meeting.actions import add_remark
+from evaluation.cycle.meeting.actions.run_sheet import add_remark
 from evaluation.cycle.opinion import actions
 from evaluation.cycle.opinion.errors import NotStanding
 from evaluation.cycle.opinion.queries import summary

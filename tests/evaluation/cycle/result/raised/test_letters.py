@@ -26,10 +26,11 @@ from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.archive.receivers.upgrading import follow_release
 from evaluation.cycle.archive.unfinished import still_heard
 from evaluation.cycle.opinion.queries import summary
-from evaluation.cycle.plan.actions import copy_plan
+from evaluation.cycle.plan.actions.creating import copy_plan
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.queries import rules_of
-from evaluation.cycle.rectification.actions import add_item, plan_item
+from evaluation.cycle.rectification.actions.items import plan_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.rectification.adding import add_stage
 from evaluation.cycle.result.actions import write_letter
 from evaluation.cycle.result.grading.from_count import time_to_plan_from

@@ -8,7 +8,7 @@ from django.utils import timezone
 from documents.errors import Refusal
 from evaluation.base.core.models import AuditEvent
 from evaluation.base.roster.models import Deputy
-from evaluation.base.roster.queries import system_membership
+from evaluation.base.roster.queries.people import system_membership
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.papers.minutes import meeting_record
 from evaluation.cycle.opinion import actions

@@ -10,7 +10,8 @@ from evaluation.base.roster.models import Mandate
 from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.opinion.closing import close_all
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.rectification import actions
+from evaluation.cycle.rectification.actions.items import plan_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.papers.outgoing import news_brief
 from evaluation.cycle.result.papers.raised import opinion_summary
@@ -38,8 +39,8 @@ def text_of(paper):
 
 
 def measured(town, raised):
-    item = actions.add_item(assessment=town.tang, problem=raised.wording, raised=raised.origin, by=town.by)
-    actions.plan_item(item=item, measure="改", responsible=TANG, due_on=None, lock_version=0, by=town.by)
+    item = add_item(assessment=town.tang, problem=raised.wording, raised=raised.origin, by=town.by)
+    plan_item(item=item, measure="改", responsible=TANG, due_on=None, lock_version=0, by=town.by)
 
 
 def next_report(town):

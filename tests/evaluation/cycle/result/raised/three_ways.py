@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from evaluation.cycle.meeting.actions import add_remark
+from evaluation.cycle.meeting.actions.run_sheet import add_remark
 from evaluation.cycle.opinion import actions
 from evaluation.cycle.result.raised.gathering import everything_raised
 from tests.evaluation.cycle.result.test_remarks import told

@@ -5,7 +5,7 @@ import re
 import pytest
 from django.urls import reverse
 
-from evaluation.cycle.meeting.actions import set_agenda
+from evaluation.cycle.meeting.actions.prepare import set_agenda
 from evaluation.cycle.meeting.models import RecordedTally
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.single.counts import withdraw_tally

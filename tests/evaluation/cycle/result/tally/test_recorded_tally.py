@@ -13,9 +13,10 @@ from django.utils import timezone
 from documents.papers import render
 from evaluation.base.core.errors import ChangedMeanwhile, NotYourself
 from evaluation.base.core.models import Notice, Scan
-from evaluation.base.roster.actions import end_mandate
-from evaluation.cycle.meeting.actions import correct_name, open_vote
+from evaluation.base.roster.actions.mandates import end_mandate
+from evaluation.cycle.meeting.actions.change import correct_name
 from evaluation.cycle.meeting.actions.follow import follow_seats
+from evaluation.cycle.meeting.actions.vote_steps import open_vote
 from evaluation.cycle.meeting.errors import BeingEvaluated
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.papers.minutes import meeting_record

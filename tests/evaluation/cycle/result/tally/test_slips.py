@@ -8,7 +8,8 @@ from django.urls import reverse
 from evaluation.base.core.errors import NotYourself
 from evaluation.base.core.models import AuditEvent
 from evaluation.base.core.recording import recording
-from evaluation.cycle.archive.actions import issue_letter, report_upward
+from evaluation.cycle.archive.actions.issue_letter import issue_letter
+from evaluation.cycle.archive.actions.seal_bundle import report_upward
 from evaluation.cycle.archive.bundles.contents import bundle_entries
 from evaluation.cycle.meeting.models import Fault, Meeting
 from evaluation.cycle.meeting.papers.minutes import meeting_summary

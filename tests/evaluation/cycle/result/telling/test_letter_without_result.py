@@ -11,7 +11,7 @@ from documents.statements.count import day_words
 from evaluation.base.core.models import Todo
 from evaluation.base.core.todos import refresh
 from evaluation.base.roster.models import Mandate
-from evaluation.cycle.archive.actions import file_papers
+from evaluation.cycle.archive.actions.filing import file_papers
 from evaluation.cycle.archive.catalogue import find
 from evaluation.cycle.archive.readers import may_read
 from evaluation.cycle.archive.unfinished import without_letter

@@ -14,7 +14,10 @@ from openpyxl import load_workbook
 
 from evaluation.base.roster.actions.setting_up import set_up_congress
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.plan.actions import choose_deputies, confirm_scheme, create_plan, record_approval
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.publishing import record_approval
+from evaluation.cycle.plan.actions.read_plan import confirm_scheme
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.schemes.shipped import presets
 from evaluation.cycle.result.tally.actions import correct_tally, record_tally

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from evaluation.base.roster.models import Deputy, Mandate, PriorReport, Term
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.cycle.result.tally.actions import record_tally
 from evaluation.outcomes.figures.county.account import account_of
 from evaluation.outcomes.figures.county.stated import state_figures

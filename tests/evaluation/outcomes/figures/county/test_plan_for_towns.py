@@ -10,15 +10,10 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.base.core.models import Todo
-from evaluation.cycle.plan.actions import (
-    choose_deputies,
-    create_plan,
-    edit_plan,
-    publish_plan,
-    record_approval,
-    send_plan_down,
-    unpublish_plan,
-)
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.actions.editing import edit_plan
+from evaluation.cycle.plan.actions.publishing import publish_plan, record_approval, send_plan_down, unpublish_plan
 from evaluation.cycle.plan.errors import NotForTowns
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import rules_of, schedule_of, taking_part

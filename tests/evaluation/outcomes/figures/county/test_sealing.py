@@ -16,22 +16,18 @@ from documents.finals import lines_of_draft
 from documents.layout.plain_text import text_as_word
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.states import Role
-from evaluation.cycle.archive.actions import (
-    correct_bundle,
-    file_paper,
-    file_papers,
-    file_supplement,
-    filing,
-    seal_bundle,
-    upload_final,
-    withdraw_final,
-)
+from evaluation.cycle.archive.actions import filing
+from evaluation.cycle.archive.actions.filing import file_paper, file_papers
+from evaluation.cycle.archive.actions.final_versions import upload_final, withdraw_final
+from evaluation.cycle.archive.actions.seal_bundle import correct_bundle, seal_bundle
+from evaluation.cycle.archive.actions.supplements import file_supplement
 from evaluation.cycle.archive.bundles.index import index_rows
 from evaluation.cycle.archive.bundles.writing import sealed_index
 from evaluation.cycle.archive.errors import NothingToCorrect, NothingToSupplement, Sealed
 from evaluation.cycle.archive.models import Supplement
 from evaluation.cycle.archive.queries import bundles_visible_to
-from evaluation.cycle.plan.actions import copy_plan, unpublish_plan
+from evaluation.cycle.plan.actions.creating import copy_plan
+from evaluation.cycle.plan.actions.publishing import unpublish_plan
 from evaluation.cycle.plan.errors import InUse
 from evaluation.cycle.plan.models import Plan, SchemeText
 from evaluation.cycle.plan.states import PlanState

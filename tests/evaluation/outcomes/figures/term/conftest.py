@@ -6,7 +6,7 @@ import pytest
 
 from evaluation.base.roster.models import Mandate
 from evaluation.base.roster.states import Level
-from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.outcomes.succession.actions.seats import change_term
 from tests.evaluation.outcomes.figures.term.office import LIST, new_term, send
 from tests.factories import make_assessment, make_plan, make_result

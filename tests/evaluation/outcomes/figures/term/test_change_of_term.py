@@ -10,14 +10,14 @@ from django.utils import timezone
 from documents.facts.upward import Coverage
 from documents.papers import render
 from evaluation.base.roster.models import Constituency, Deputy, Mandate, Term
-from evaluation.base.roster.saving import mark_namesakes
+from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.base.roster.states import Level
 from evaluation.cycle.archive.papers.year import presidium_report
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.scheme import implementation_plan, mobilisation_notice
 from evaluation.cycle.plan.selection.reporting_again import reporting_again
-from evaluation.cycle.rectification.actions import add_item, carry_over_items
+from evaluation.cycle.rectification.actions.lists import add_item, carry_over_items
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.queries import has_left_office
 from evaluation.outcomes.appraisal.models import YearOutcome

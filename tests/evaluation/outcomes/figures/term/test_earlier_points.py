@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from evaluation.base.roster.actions.table_imports import remember
 from evaluation.base.roster.models import KnownAnswer, Mandate, TableImport
-from evaluation.outcomes.appraisal.actions import begin_appraisal, finalise_appraisal
+from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal, finalise_appraisal
 from evaluation.outcomes.appraisal.forms.scheme import SchemeForm
 from evaluation.outcomes.points.importers import BalancesImporter
 from evaluation.outcomes.points.ledger.posting import count_year

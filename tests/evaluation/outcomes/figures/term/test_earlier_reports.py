@@ -10,8 +10,8 @@ from django.urls import reverse
 
 from documents.forms.fields import TermNumberField
 from evaluation.base.core.models import Todo
-from evaluation.base.roster.actions import import_roster
-from evaluation.base.roster.comparing import preview_of
+from evaluation.base.roster.actions.importing import import_roster
+from evaluation.base.roster.comparing.preview import preview_of
 from evaluation.base.roster.importing.read_for import read_for
 from evaluation.base.roster.models import Deputy, PriorReport
 from evaluation.base.roster.states import Level
@@ -21,7 +21,7 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.presenters.choosing import Choosing
 from evaluation.cycle.plan.selection.proposal import proposal
 from evaluation.cycle.plan.states import PlanState
-from evaluation.outcomes.appraisal.actions import outcomes_in
+from evaluation.outcomes.appraisal.actions.spreadsheets import outcomes_in
 from evaluation.outcomes.appraisal.presenters.file_year import Summary
 from evaluation.outcomes.appraisal.presenters.term_change import TermChange
 from evaluation.outcomes.appraisal.sheets.columns import EARLIER_RESULTS

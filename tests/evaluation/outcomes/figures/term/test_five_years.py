@@ -10,11 +10,11 @@ from django.urls import reverse
 from docx import Document
 from openpyxl import load_workbook
 
-from evaluation.base.roster.actions import end_mandate
+from evaluation.base.roster.actions.mandates import end_mandate
 from evaluation.base.roster.models import Deputy, Mandate, Term
 from evaluation.base.roster.states import Level
 from evaluation.cycle.plan.states import Participation
-from evaluation.cycle.rectification.actions import add_item
+from evaluation.cycle.rectification.actions.lists import add_item
 from evaluation.outcomes.appraisal.models import YearOutcome
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
 from evaluation.outcomes.succession.actions.seats import change_term

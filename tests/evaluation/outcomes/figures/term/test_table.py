@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from documents.speaking import in_chinese
 from evaluation.base.roster.models import Constituency, Mandate
-from evaluation.base.roster.saving import mark_namesakes
+from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
 from evaluation.outcomes.appraisal.presenters.file_year import FileYear
 from evaluation.outcomes.figures.term.account import TermAccount

@@ -11,13 +11,15 @@ from evaluation.base.roster.models import TableImport
 from evaluation.base.table_reader.namesakes import Namesake
 from evaluation.base.table_reader.records import read_records
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile
-from evaluation.outcomes.points.actions import enter_points, ledgers, publish_quarter
+from evaluation.outcomes.points import actions
+from evaluation.outcomes.points.actions import enter_points, publish_quarter
 from evaluation.outcomes.points.importers import LedgerImporter
 from evaluation.outcomes.points.ledger import entering
 from evaluation.outcomes.points.ledger.sealing import broken_seal, seal
 from evaluation.outcomes.points.models import Entry
 from evaluation.outcomes.points.presenters.deputy import DeputyPage
-from evaluation.work.duty.actions import record_sentence, strike_record
+from evaluation.work.duty.actions.attendance import record_sentence
+from evaluation.work.duty.actions.records import strike_record
 from evaluation.work.duty.actions.taking_back import delete_record
 from evaluation.work.duty.attendance.grid import grid_layout
 from evaluation.work.duty.attendance.near_days import SAME
@@ -130,7 +132,7 @@ def test_a_published_quarter_is_named_and_keeps_its_points(people, clerk):
 
 def test_a_long_replacement_takes_effect_all_at_once(people, clerk, monkeypatch):
     ledger(clerk, FIRST).add()
-    for module in (entering, ledgers):
+    for module in (entering, actions):
         monkeypatch.setattr(module, "AT_ONCE", 2)
     ledger(clerk, CORRECTED).answer("以台账为准").replace()
     assert points(people) == 18

@@ -6,10 +6,11 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from evaluation.base.roster.actions import end_mandate, resume_mandate
+from evaluation.base.roster.actions.mandates import end_mandate, resume_mandate
 from evaluation.base.roster.models import TableImport
-from evaluation.outcomes.appraisal.actions import begin_appraisal, finalise_appraisal
-from evaluation.outcomes.points.actions import ledgers, publish_quarter
+from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal, finalise_appraisal
+from evaluation.outcomes.points import actions
+from evaluation.outcomes.points.actions import publish_quarter
 from evaluation.outcomes.points.ledger import entering
 from evaluation.outcomes.points.ledger.sealing import broken_seal, seal
 from evaluation.outcomes.points.models import Entry, LedgerImport, YearScore
@@ -112,7 +113,7 @@ def test_points_that_differ_from_the_table_are_pointed_out(clerk):
 
 @pytest.mark.slow
 def test_a_long_ledger_counts_only_once_a_job_has_entered_all_of_it(people, clerk, monkeypatch):
-    for module in (entering, ledgers):
+    for module in (entering, actions):
         monkeypatch.setattr(module, "AT_ONCE", 2)
     confirm(clerk, upload(clerk, HEADING, *receptions(1, 2, 3, 4, 5)))
     assert clerk.get(reverse("points"), {"year": 2025}).context["job"].of == 5

@@ -20,7 +20,8 @@ from evaluation.outcomes.points.models import YearScore
 from evaluation.outcomes.points.rules import Heading, Line
 from evaluation.outcomes.points.schemes import presets
 from evaluation.outcomes.public.queries import deeds_of
-from evaluation.work.duty.actions import add_record, check_record, plan_activity, verify_record
+from evaluation.work.duty.actions.activities import plan_activity
+from evaluation.work.duty.actions.records import add_record, check_record, verify_record
 from evaluation.work.duty.attendance.grid import grid_layout
 from evaluation.work.duty.models import Activity, Attendance, DutyYear, Record
 from evaluation.work.duty.queries import start_of

@@ -1,1 +1,0 @@
-"""QR codes, fill patterns and other SVG drawings."""

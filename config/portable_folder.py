@@ -23,8 +23,16 @@ from config.places import ROOT
 
 START: Final = ROOT / "deploy"
 PRODUCT: Final = (
-    "config", "workflows", "evaluation", "voting", "documents", "docs", "manage.py", "LICENSE", "README.md",
-)  # fmt: skip
+    "config",
+    "workflows",
+    "evaluation",
+    "voting",
+    "documents",
+    "docs",
+    "manage.py",
+    "LICENSE",
+    "README.md",
+)
 VERSIONS: Final = ("3.11", "3.12", "3.13", "3.14")
 WINDOWS_PATHS: Final = "python311.zip\n.\n..\\app\nimport site\n"
 """Where Python looks for modules there; the last line makes it read `Lib/site-packages`, too."""

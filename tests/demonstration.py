@@ -14,9 +14,15 @@ def made_up_town(settings, folder):
     settings.DATA_DIR = folder
     mark_as_demonstration()
     user, _new = set_up_congress(
-        code="qinghe", name="青禾镇人大", level="town", term=15, since=timezone.localdate().replace(month=1, day=1),
-        username="qinghe-organiser", user_name="何清", password=PASSWORD,
-    )  # fmt: skip
+        code="qinghe",
+        name="青禾镇人大",
+        level="town",
+        term=15,
+        since=timezone.localdate().replace(month=1, day=1),
+        username="qinghe-organiser",
+        user_name="何清",
+        password=PASSWORD,
+    )
     organiser = user.memberships.get(role="organiser")
     change_password(user=user, password=PASSWORD, by=organiser)
     note_made_up(*office_entry(organiser.congress))

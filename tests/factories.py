@@ -105,9 +105,17 @@ def make_activity(by: Membership, kind: str = "training", groups: Sequence[Deput
     """An activity of three hours, for every deputy or these groups; it begins `hours=2` or `days=-30` from now."""
     begins = timezone.now() + timedelta(**away)
     return plan_activity(
-        congress=by.congress, by=by, kind=kind, title="代表履职培训", place="代表之家", begins_at=begins,
-        ends_at=begins + timedelta(hours=3), notes="", in_plan=True, groups=groups,
-    )  # fmt: skip
+        congress=by.congress,
+        by=by,
+        kind=kind,
+        title="代表履职培训",
+        place="代表之家",
+        begins_at=begins,
+        ends_at=begins + timedelta(hours=3),
+        notes="",
+        in_plan=True,
+        groups=groups,
+    )
 
 
 def make_department(by: Membership, name: str = "交通运输局", person: str = "路平") -> Membership:
@@ -124,9 +132,11 @@ def make_suggestion(by: Membership, *others: Mandate, **text: Any) -> Suggestion
     """A draft of the deputy `by`, who asks others to sign it."""
     mandate = Mandate.objects.get(deputy=by.deputy_id)
     words = {
-        "title": "关于修复柳湾村路灯的建议", "situation": "柳湾村主路十二盏路灯坏了七盏，夜间行人不便。",
-        "proposal": "请在冬季来临前更换，并确定以后由谁维护。", "wished": "",
-    }  # fmt: skip
+        "title": "关于修复柳湾村路灯的建议",
+        "situation": "柳湾村主路十二盏路灯坏了七盏，夜间行人不便。",
+        "proposal": "请在冬季来临前更换，并确定以后由谁维护。",
+        "wished": "",
+    }
     return raisers.write(mandate=mandate, by=by, **(words | text), others=others)
 
 
@@ -140,9 +150,15 @@ def hand_over(suggestion: Suggestion, by: Membership, *departments: Membership, 
 
 def make_station(by: Membership, *deputies: Mandate, name: str = "石桥村代表联络站") -> Station:
     return add_station(
-        congress=by.congress, by=by, name=name, address="石桥村委会一楼", phone="0710-5550188", hours="工作日",
-        keeper=None, deputies=deputies,
-    )  # fmt: skip
+        congress=by.congress,
+        by=by,
+        name=name,
+        address="石桥村委会一楼",
+        phone="0710-5550188",
+        hours="工作日",
+        keeper=None,
+        deputies=deputies,
+    )
 
 
 def add_suggestion(case: Case, term: Term, **facts: Any) -> Suggestion:

@@ -63,9 +63,15 @@ def word_file(rows):
 
 
 FORMATS = (
-    xlsx, xlsx, delimited, web_page, single_file_page, word_file,
-    lambda rows: delimited(rows, ";", "gb18030"), lambda rows: delimited(rows, "\t", "utf-16"),
-)  # fmt: skip
+    xlsx,
+    xlsx,
+    delimited,
+    web_page,
+    single_file_page,
+    word_file,
+    lambda rows: delimited(rows, ";", "gb18030"),
+    lambda rows: delimited(rows, "\t", "utf-16"),
+)
 _DAYS = (
     "{0.year}年{0.month}月{0.day}号",
     "{0:%Y%m%d}",

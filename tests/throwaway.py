@@ -162,8 +162,10 @@ class Storage(Server):
         with (self.folder / "log").open("wb") as log:
             self.process = subprocess.Popen(
                 [*guard(), program, "server", f"-dir={self.folder}", "-ip=127.0.0.1", "-ip.bind=127.0.0.1", *flags],
-                stdout=log, stderr=log, cwd=self.folder,
-            )  # fmt: skip
+                stdout=log,
+                stderr=log,
+                cwd=self.folder,
+            )
         wait_until_answers(self.port, self.process)
 
     def url(self, bucket: str) -> str:
@@ -217,8 +219,11 @@ class Postgres(Server):
         if not data.exists():
             subprocess.run(
                 [initdb, "-N", "-D", str(data), "-U", "postgres", "-A", "trust", "-E", "UTF8", "--locale=C.UTF-8"],
-                check=True, stdout=subprocess.DEVNULL, user=owner, cwd=self.folder,
-            )  # fmt: skip
+                check=True,
+                stdout=subprocess.DEVNULL,
+                user=owner,
+                cwd=self.folder,
+            )
         options = {"port": str(self.port), "listen_addresses": "127.0.0.1", "max_connections": "200"}
         options |= PATIENCE | {"unix_socket_directories": str(self.folder)} | self.settings
         flags = [part for name, value in options.items() for part in ("-c", f"{name}={value}")]

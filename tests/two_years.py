@@ -117,9 +117,17 @@ class TwoYears:
         self.go_to(day)
         kind, begins = "session" if day.month == 3 else "research", timezone.now() - timedelta(hours=8)
         activity = plan_activity(
-            congress=self.congress, by=self.clerk, kind=kind, title="活动", place="代表之家", notes="", in_plan=True,
-            begins_at=begins, ends_at=begins + timedelta(hours=2), groups=[],
-        )  # fmt: skip
+            congress=self.congress,
+            by=self.clerk,
+            kind=kind,
+            title="活动",
+            place="代表之家",
+            notes="",
+            in_plan=True,
+            begins_at=begins,
+            ends_at=begins + timedelta(hours=2),
+            groups=[],
+        )
         marks = {}
         for seat in self.serving(day):
             what = self.chance.choices([kind, "leave", "absent"], [7, 2, 1])[0]

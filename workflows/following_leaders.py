@@ -18,11 +18,21 @@ from evaluation.work.duty.todos import FIRST
 # in the order of the locks. A delegation's draft waits for its next leader, because the office may not read drafts
 SUBJECTS = ("plan.assessment", "duty.month", "plan.plan")
 OF_A_ROLE = frozenset({"roster.grant_role", "roster.end_role"})
-OF_THE_ROSTER = frozenset({
-    "roster.open_term", "roster.close_term", "roster.correct_term", "roster.reopen_term", "roster.take_back_term",
-    "roster.import_roster", "roster.undo_import", "roster.move_mandate", "roster.resume_mandate",
-    "roster.enrol_deputies", "appraisal.end_old_accounts",
-})  # fmt: skip
+OF_THE_ROSTER = frozenset(
+    {
+        "roster.open_term",
+        "roster.close_term",
+        "roster.correct_term",
+        "roster.reopen_term",
+        "roster.take_back_term",
+        "roster.import_roster",
+        "roster.undo_import",
+        "roster.move_mandate",
+        "roster.resume_mandate",
+        "roster.enrol_deputies",
+        "appraisal.end_old_accounts",
+    }
+)
 
 
 def on_roster_event(by: Membership, action: str, targets: Sequence[Model], **_kwargs: object) -> None:

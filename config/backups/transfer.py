@@ -24,8 +24,15 @@ from evaluation.base.core.models import Job, LastRun
 AT_ONCE = 500  # rows in one statement
 # Filled before any congress or account exists: by migrations, the sweep and visitors. The source's rows replace them.
 REPLACEABLE: tuple[type[Model], ...] = (
-    Permission, ContentType, Job, LastRun, Session, AccessAttempt, AccessAttemptExpiration, AccessFailureLog,
-)  # fmt: skip
+    Permission,
+    ContentType,
+    Job,
+    LastRun,
+    Session,
+    AccessAttempt,
+    AccessAttemptExpiration,
+    AccessFailureLog,
+)
 
 
 @dataclass(frozen=True)

@@ -40,9 +40,13 @@ def _element(local: date | datetime, today: date, *, late: bool, language: str |
     return format_html(
         '<time datetime="{}" title="{}"{}><span class="friendly"><span class="nowrap">{}</span>'
         '<span class="nowrap">{}</span></span><span class="exact">{}</span></time>',
-        local.isoformat(), words.exact + clock, LATE if late else "", words.short + clock, words.distance,
+        local.isoformat(),
         words.exact + clock,
-    )  # fmt: skip
+        LATE if late else "",
+        words.short + clock,
+        words.distance,
+        words.exact + clock,
+    )
 
 
 class Words(NamedTuple):

@@ -137,15 +137,23 @@ def _convert_to_pdf(
 ) -> None:
     process = start_group(
         [
-            *isolated(), program, new_profile(folder), "--headless", "--norestore",
-            "--convert-to", f"pdf:writer_pdf_Export:{options}", "--outdir", str(folder), *map(str, sources),
+            *isolated(),
+            program,
+            new_profile(folder),
+            "--headless",
+            "--norestore",
+            "--convert-to",
+            f"pdf:writer_pdf_Export:{options}",
+            "--outdir",
+            str(folder),
+            *map(str, sources),
         ],
         cwd=folder,
         env={**minimal_environment(folder), "FONTCONFIG_FILE": str(folder / "fonts.conf")},
         stdin=subprocess.DEVNULL,
         stdout=subprocess.DEVNULL,
         stderr=subprocess.DEVNULL,
-    )  # fmt: skip
+    )
     deadline = monotonic() + _START_SECONDS + _SECONDS_PER_FILE * len(sources)
     try:
         while not _has_ended(process):
@@ -197,10 +205,24 @@ def to_docx(data: bytes, kind: str) -> bytes:
         source = folder / f"source.{kind}"
         source.write_bytes(data)
         command = [
-            sys.executable, "-m", "documents.sandbox.limits", str(OFFICE_MEMORY), str(OFFICE_SECONDS),
-            *isolated(), program, new_profile(folder), "--headless", "--norestore", "--nolockcheck", "--nodefault",
-            "--convert-to", "docx:MS Word 2007 XML", "--outdir", str(folder / "result"), str(source),
-        ]  # fmt: skip
+            sys.executable,
+            "-m",
+            "documents.sandbox.limits",
+            str(OFFICE_MEMORY),
+            str(OFFICE_SECONDS),
+            *isolated(),
+            program,
+            new_profile(folder),
+            "--headless",
+            "--norestore",
+            "--nolockcheck",
+            "--nodefault",
+            "--convert-to",
+            "docx:MS Word 2007 XML",
+            "--outdir",
+            str(folder / "result"),
+            str(source),
+        ]
         run(command, stdin=b"", seconds=_DOCX_TIMEOUT, home=folder)
         result = folder / "result" / "source.docx"
         if not result.is_file():

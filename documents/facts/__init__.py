@@ -308,4 +308,4 @@ __all__ = [
     "kind_of",
     "lines_of",
     "slots_of",
-]  # fmt: skip
+]

@@ -330,13 +330,43 @@ class PresidiumReport(OfYear):
     def without_progress(self) -> "PresidiumReport":
         """What became of the problems, the talks, the roster and the archive. The problems that it names stay."""
         return replace(
-            self, problems=0, closed=0, kinds=0, carried=0, ended=0, disputed=0, upheld=0, merged=0, not_taken_up=0,
-            undecided=0, still_open=(), reasons="", none_raised=False, talks=0, letters=0, archived=False,
-            table_note="", opinions_apart=0, opinions_waiting=0, measured=0, planned=0, self_found=0,
-            measures_due=None, measures=(), coverage=None, planned_on=None, brought=0, earlier=None, reopened=0,
-            overdue=0, unplanned=0, problems_raised=0, problems_referred=0, problems_set_aside=0,
+            self,
+            problems=0,
+            closed=0,
+            kinds=0,
+            carried=0,
+            ended=0,
+            disputed=0,
+            upheld=0,
+            merged=0,
+            not_taken_up=0,
+            undecided=0,
+            still_open=(),
+            reasons="",
+            none_raised=False,
+            talks=0,
+            letters=0,
+            archived=False,
+            table_note="",
+            opinions_apart=0,
+            opinions_waiting=0,
+            measured=0,
+            planned=0,
+            self_found=0,
+            measures_due=None,
+            measures=(),
+            coverage=None,
+            planned_on=None,
+            brought=0,
+            earlier=None,
+            reopened=0,
+            overdue=0,
+            unplanned=0,
+            problems_raised=0,
+            problems_referred=0,
+            problems_set_aside=0,
             stated=replace(self.stated, levels=(), problems=None),
-        )  # fmt: skip
+        )
 
     @property
     def opening(self) -> Annotated[str, P("会议概况", "meetings, voters and ballots, in words")]:
@@ -383,9 +413,16 @@ class PresidiumReport(OfYear):
         if self.measured == self.problems:  # all of them are open, and one sentence says so
             counts = ProblemCounts(measured=self.measured)
         return problems_accounted(
-            counts, kinds=self.kinds, still_open=self.still_open, has_list=self.has_list, self_found=self.self_found,
-            measures_due=self.measures_due, brought=self.brought, reopened=self.reopened, overdue=self.overdue,
-        )  # fmt: skip
+            counts,
+            kinds=self.kinds,
+            still_open=self.still_open,
+            has_list=self.has_list,
+            self_found=self.self_found,
+            measures_due=self.measures_due,
+            brought=self.brought,
+            reopened=self.reopened,
+            overdue=self.overdue,
+        )
 
     @property
     def all_reviewed(self) -> Annotated[bool, P("全部审核", "every duty report was accepted")]:

@@ -14,9 +14,13 @@ ALIKE: Final = 0.5
 HIDDEN, COMMENT, STRUCK = "【隐藏文字】", "【批注】", "【删除线】"
 # what stands before a line that is not of the running text, by its kind
 LABELS: Final = {
-    "word_art": "【艺术字】", "headers": "【页眉页脚】", "hidden_text": HIDDEN, "hidden_elsewhere": HIDDEN,
-    "struck_text": STRUCK, "comments": COMMENT,
-}  # fmt: skip
+    "word_art": "【艺术字】",
+    "headers": "【页眉页脚】",
+    "hidden_text": HIDDEN,
+    "hidden_elsewhere": HIDDEN,
+    "struck_text": STRUCK,
+    "comments": COMMENT,
+}
 _TOKEN: Final = re.compile(r"\d+(?:\.\d+)?|[A-Za-z]+|.", re.DOTALL)
 
 

@@ -88,7 +88,7 @@ STYLES = (
     Style("Digest", "摘要数字", SONG, SIZE_SMALL_5, f'{_lines(SIZE_SMALL_5)}<w:jc w:val="left"/>'),
     Style("Marker", "重复与条件", BODY, SIZE_5, "<w:keepNext/>", '<w:color w:val="808080"/>'),
     Style("PageNumber", "公文页码", SONG, SIZE_4, '<w:spacing w:line="280" w:lineRule="exact"/>'),
-)  # fmt: skip
+)
 
 
 def _fonts(font: Font, house: HouseStyle, latin: str = "") -> str:

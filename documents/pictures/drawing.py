@@ -59,14 +59,29 @@ class Drawing:
         self.rect(x1, y - thick / 2, x2 - x1, thick, colour)
 
     def text(
-        self, x: float, y: float, words: str, size: float, *, bold: bool = False, song: bool = False,
-        colour: str = INK, anchor: str = "start",
-    ) -> None:  # fmt: skip
+        self,
+        x: float,
+        y: float,
+        words: str,
+        size: float,
+        *,
+        bold: bool = False,
+        song: bool = False,
+        colour: str = INK,
+        anchor: str = "start",
+    ) -> None:
         """One line on the baseline `y`."""
         self.add(
-            "text", _text(words), x=x, y=y, font_size=size, fill=colour, text_anchor=anchor,
-            font_family=SONG if song else SANS, font_weight=700 if bold else 400,
-        )  # fmt: skip
+            "text",
+            _text(words),
+            x=x,
+            y=y,
+            font_size=size,
+            fill=colour,
+            text_anchor=anchor,
+            font_family=SONG if song else SANS,
+            font_weight=700 if bold else 400,
+        )
 
     def letterhead(self, words: str, middle: float, y: float, size: float, width: float) -> None:
         """A name set wide; each sign has its place, because LibreOffice knows no letter spacing."""

@@ -34,28 +34,50 @@ def duty_year() -> tuple[Paper, ...]:
         *_appraisal(),
         WorkPlan(round=ROUND, made_on=date(2026, 1, 12), activities=activities),
         PointsSheet(
-            round=ROUND, made_on=date(2026, 7, 10), quarter="第二季度", until=date(2026, 6, 30), rows=points,
+            round=ROUND,
+            made_on=date(2026, 7, 10),
+            quarter="第二季度",
+            until=date(2026, 6, 30),
+            rows=points,
             digest=" ".join(["9f2c9f2c"] * 8),
         ),
         TermSheet(
-            round=ROUND, made_on=date(2026, 12, 18), term="第五届", years=("2025年", "2026年"), serving=2, covered=1,
-            share="50%", by_year=("2025年1人（50%）", "2026年1人（50%）"),
+            round=ROUND,
+            made_on=date(2026, 12, 18),
+            term="第五届",
+            years=("2025年", "2026年"),
+            serving=2,
+            covered=1,
+            share="50%",
+            by_year=("2025年1人（50%）", "2026年1人（50%）"),
             rows=(
                 TermRow(
-                    name="沈望舒", group="第一小组", cells=("已述职*", "—"), standing="已述职1次",
+                    name="沈望舒",
+                    group="第一小组",
+                    cells=("已述职*", "—"),
+                    standing="已述职1次",
                     problems="联系选民不够经常（2025年）",
                 ),
                 TermRow(name="江听澜", group="第二小组", cells=("—", "延期述职"), standing="本届未述职"),
             ),
         ),
         DutyFile(
-            round=ROUND, made_on=date(2026, 12, 18), deputy="沈望舒", sex="女", born="1979年3月", party="中共党员",
-            post="河湾小学校长", mandate="第五届人大代表", constituency="第2选区", group="第一小组", years=years,
+            round=ROUND,
+            made_on=date(2026, 12, 18),
+            deputy="沈望舒",
+            sex="女",
+            born="1979年3月",
+            party="中共党员",
+            post="河湾小学校长",
+            mandate="第五届人大代表",
+            constituency="第2选区",
+            group="第一小组",
+            years=years,
             proposals=("2025年：关于增开农村校车的建议", "2026年：关于河湾村饮水工程的建议"),
             honours=("2025年：履职先进个人",),
             done=(DoneRow(day=date(2026, 6, 10), kind="视察", title="视察农村饮水安全工程"),),
         ),
-    )  # fmt: skip
+    )
 
 
 def _appraisal() -> tuple[Paper, ...]:

@@ -22,11 +22,21 @@ def county_report(shared: Round, level: str) -> CountyReport:
     votes = tuple(zip(shared.grades, _VOTES[len(shared.grades)], strict=True))
     better = shared.grades[: len(votes) // 2]
     figures = YearSum(
-        received=2, missing=("桐湾乡",), meetings=Figure(3), voters=Figure(85), reported=Figure(8),
-        levels=((f"{level}人大代表", 2), ("乡镇人大代表", 6)), orally=7, in_writing=1, coverage=Share(18, 24, "75%"),
-        complete=("柳岸街道",), withheld=2, raised=Figure(10), solved=Share(7, 10, "70%"),
+        received=2,
+        missing=("桐湾乡",),
+        meetings=Figure(3),
+        voters=Figure(85),
+        reported=Figure(8),
+        levels=((f"{level}人大代表", 2), ("乡镇人大代表", 6)),
+        orally=7,
+        in_writing=1,
+        coverage=Share(18, 24, "75%"),
+        complete=("柳岸街道",),
+        withheld=2,
+        raised=Figure(10),
+        solved=Share(7, 10, "70%"),
         scales=(ScaleSum(votes=votes, abstained=1, deputies=6, better=better, share="88.7%"),),
-    )  # fmt: skip
+    )
     return CountyReport(
         round=replace(shared, organiser=f"{level}人大常委会", work_office=f"{level}人大常委会代表工委"),
         made_on=date(2026, 12, 20),

@@ -14,14 +14,26 @@ PROJECTS = ("村道照明", "老年食堂", "河道清淤")
 def outgoing(shared: Round, title: str, day: date, place: str) -> tuple[Paper, ...]:
     meeting: dict[str, Any] = {"made_on": day, "on": day, "place": place}
     deciding = replace(
-        shared, subjects="matter", deputies="候选项目", decides=True, other_ballot=True,
-        ballot_form=BallotForm("choose", seats=2), marking="赞成的打“√”，其余留空。",
-    )  # fmt: skip
+        shared,
+        subjects="matter",
+        deputies="候选项目",
+        decides=True,
+        other_ballot=True,
+        ballot_form=BallotForm("choose", seats=2),
+        marking="赞成的打“√”，其余留空。",
+    )
     covering = shared.issuer if shared.organiser.endswith("主席团") else f"{shared.issuer}办公室"
     decision = meeting | {"round": deciding, "title": "民生实事项目票决会"}
     return (
         NewsBrief(
-            **meeting, round=shared, title=title, present=30, heard=3, rated=3, remarks=2, answered=True,
+            **meeting,
+            round=shared,
+            title=title,
+            present=30,
+            heard=3,
+            rated=3,
+            remarks=2,
+            answered=True,
             grades=((shared.grades[0], 3),) if shared.announced else (),
             speeches=(SpeechRow("leadership", "祝溪", "他要求把会上提出的问题一件一件办好。"),),
         ),
@@ -29,7 +41,10 @@ def outgoing(shared: Round, title: str, day: date, place: str) -> tuple[Paper, .
         DecisionNotice(**decision, chosen=PROJECTS[:2]),
         CoverLetter(
             round=replace(shared, subjects="department", meeting_name="专题会议", issuer=covering),
-            made_on=day, met_on=day, deputy="供水公司",
-            enclosure=f"{shared.organiser}关于供水公司的评议意见", plan_due=date(2026, 12, 28),
+            made_on=day,
+            met_on=day,
+            deputy="供水公司",
+            enclosure=f"{shared.organiser}关于供水公司的评议意见",
+            plan_due=date(2026, 12, 28),
         ),
-    )  # fmt: skip
+    )

@@ -6,8 +6,13 @@ from documents.numerals import chinese_number
 
 LARGEST: Final = 9_999
 DIGITS: Final = "〇一二三四五六七八九"
-COUNTING: Final = ("chineseCounting", "chineseCountingThousand", "japaneseCounting", "taiwaneseCounting",
-                   "taiwaneseCountingThousand")  # fmt: skip
+COUNTING: Final = (
+    "chineseCounting",
+    "chineseCountingThousand",
+    "japaneseCounting",
+    "taiwaneseCounting",
+    "taiwaneseCountingThousand",
+)
 SERIES: Final = {
     "decimalEnclosedCircle": "①②③④⑤⑥⑦⑧⑨⑩⑪⑫⑬⑭⑮⑯⑰⑱⑲⑳",
     "decimalEnclosedCircleChinese": "①②③④⑤⑥⑦⑧⑨⑩",

@@ -24,9 +24,13 @@ DESTINATIONS: Final = {
     **dict.fromkeys(("listtable", "listoverridetable", "revtbl", "xe", "tc", "nonesttables", "pn"), SKIPPED),
     **dict.fromkeys(("ftnsep", "ftnsepc", "aftnsep", "aftnsepc", "annotation", "template"), SKIPPED),
     **{edge + page: "headers" for edge in ("header", "footer") for page in ("", "l", "r", "f")},
-    "footnote": "footnotes", "shptxt": "text_boxes", "fldinst": CODE, "fonttbl": FONTS,
-    "listtext": LABEL, "pntext": LABEL,
-}  # fmt: skip
+    "footnote": "footnotes",
+    "shptxt": "text_boxes",
+    "fldinst": CODE,
+    "fonttbl": FONTS,
+    "listtext": LABEL,
+    "pntext": LABEL,
+}
 COUNTED_APART: Final = ("text_boxes", "footnotes")
 SIGNS: Final = {
     "tab": "\t", "line": "\n", "page": "\n", "emdash": "—", "endash": "–", "bullet": "•", "emspace": " ",

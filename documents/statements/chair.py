@@ -26,9 +26,24 @@ if TYPE_CHECKING:
     from documents.facts.words import Words
 
 StepKind = Literal[
-    "sign_in", "quorum", "scrutineers", "box", "report", "questions", "slips", "open_vote", "close_vote", "count",
-    "certify", "announce", "private", "leadership", "close", "investigation", "pledge",
-]  # fmt: skip
+    "sign_in",
+    "quorum",
+    "scrutineers",
+    "box",
+    "report",
+    "questions",
+    "slips",
+    "open_vote",
+    "close_vote",
+    "count",
+    "certify",
+    "announce",
+    "private",
+    "leadership",
+    "close",
+    "investigation",
+    "pledge",
+]
 Voting = Literal["paper", "phone", "both", "undecided"]
 # an office words these about deputies
 ABOUT_SUBJECTS = frozenset({"report", "questions", "slips", "announce", "private", "close"})

@@ -9,9 +9,20 @@ from documents.templates.placeholders import SHAPES, SPACE, W, instruction, pare
 TITLE, SIGNATURE, SIGNATURE_DATE = "Title", "公文署名", "公文日期"  # Word shows its own style Title as 标题
 GAP = "@@gap@@"  # where the rendered text and its indent are inserted
 _AFTER_INDENT = (  # elements that must follow w:ind in w:pPr
-    "contextualSpacing", "mirrorIndents", "suppressOverlap", "jc", "textDirection", "textAlignment",
-    "textboxTightWrap", "outlineLvl", "divId", "cnfStyle", "rPr", "sectPr", "pPrChange",
-)  # fmt: skip
+    "contextualSpacing",
+    "mirrorIndents",
+    "suppressOverlap",
+    "jc",
+    "textDirection",
+    "textAlignment",
+    "textboxTightWrap",
+    "outlineLvl",
+    "divId",
+    "cnfStyle",
+    "rPr",
+    "sectPr",
+    "pPrChange",
+)
 _TAGS = re.compile(r"<(?!\?)[^>]*>")
 
 

@@ -11,11 +11,16 @@ from documents.templates.errors import ErrorKind, Location, TemplateError
 _CLASSES: dict[str, Any] = {
     each.__name__: each
     for each in (
-        Template, TemplateError, Location, Page,
-        variables.Attribute, variables.Counter, variables.Itself,
+        Template,
+        TemplateError,
+        Location,
+        Page,
+        variables.Attribute,
+        variables.Counter,
+        variables.Itself,
         *(node for node in vars(nodes).values() if isinstance(node, type) and is_dataclass(node)),
     )
-}  # fmt: skip
+}
 
 
 def to_data(value: Any) -> object:

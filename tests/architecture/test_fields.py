@@ -31,9 +31,19 @@ OWN_RULES = (
 )
 BY_HAND = re.compile(r"""\stype=["']?(?:number|date|time|datetime-local)\b|\smaxlength\b""")
 REPLACED = {
-    "IntegerField", "DecimalField", "FloatField", "DateField", "TimeField", "DateTimeField", "FileField", "ImageField",
-    "NumberInput", "DateInput", "TimeInput", "DateTimeInput",
-}  # fmt: skip
+    "IntegerField",
+    "DecimalField",
+    "FloatField",
+    "DateField",
+    "TimeField",
+    "DateTimeField",
+    "FileField",
+    "ImageField",
+    "NumberInput",
+    "DateInput",
+    "TimeInput",
+    "DateTimeInput",
+}
 LABELLED_WHEN_MADE = ("notified", "for_all")
 SHARED = {
     forms.IntegerField: fields.NumberField,

@@ -43,9 +43,14 @@ def play(deputies, folder):
         paper_work, file_papers=timed(paper_work.file_papers), seal_bundle=timed(paper_work.seal_bundle)
     ):
         plan = play_year(
-            "town", year=2026, seed=1, out=folder, tables=(None, None), password="Qingfeng-2026-yu",
+            "town",
+            year=2026,
+            seed=1,
+            out=folder,
+            tables=(None, None),
+            password="Qingfeng-2026-yu",
             on_progress=lambda *_progress: None,
-        ).plan  # fmt: skip
+        ).plan
     return plan.assessments.count(), plan.papers.count(), sum(spent), peak_kilobytes() / 1024
 
 

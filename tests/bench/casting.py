@@ -44,9 +44,12 @@ STEPS = ("close", "count", "book")
 
 def environment(url: str, folder: Path) -> dict[str, str]:
     return os.environ | {
-        "DATABASE_URL": url, "DATA_DIR": str(folder), "SECRET_KEY": "of the bench", "ALLOWED_HOSTS": "*",
+        "DATABASE_URL": url,
+        "DATA_DIR": str(folder),
+        "SECRET_KEY": "of the bench",
+        "ALLOWED_HOSTS": "*",
         "DJANGO_SETTINGS_MODULE": "config.settings",
-    }  # fmt: skip
+    }
 
 
 def hand(env: dict[str, str], *action: str) -> dict[str, Any]:
@@ -71,11 +74,27 @@ def pgbench(server: Postgres, poll: int, script: str, seconds: int) -> tuple[flo
         before = cpu_of([server.process.pid])
         done = subprocess.run(
             [
-                Postgres.program("pgbench"), "-n", "-M", "prepared", "-c", str(CLIENTS), "-j", "2", "-T", str(seconds),
-                "-D", "drawn=0", "-f", file.name, *where, "postgres",
+                Postgres.program("pgbench"),
+                "-n",
+                "-M",
+                "prepared",
+                "-c",
+                str(CLIENTS),
+                "-j",
+                "2",
+                "-T",
+                str(seconds),
+                "-D",
+                "drawn=0",
+                "-f",
+                file.name,
+                *where,
+                "postgres",
             ],
-            check=True, capture_output=True, text=True,
-        )  # fmt: skip
+            check=True,
+            capture_output=True,
+            text=True,
+        )
     found = re.search(r"tps = ([\d.]+)", done.stdout)
     assert found, done.stdout
     rate = float(found.group(1))
@@ -109,9 +128,12 @@ def product_statement(told: dict[str, Any]) -> str:
     """The product's own statement for one ballot, on tables of the same shape, with an envelope's length of bytes."""
     sql = str(told["sql"]).replace(told["slip_table"], "limit_slip").replace(told["box_table"], "limit_envelope")
     values = [
-        "lpad((:slip)::text, 64, '0')", str(told["poll"]), f"'{told['public_key']}'",
-        "gen_random_uuid()", f"repeat('ab', {told['sealed_length']})",
-    ]  # fmt: skip
+        "lpad((:slip)::text, 64, '0')",
+        str(told["poll"]),
+        f"'{told['public_key']}'",
+        "gen_random_uuid()",
+        f"repeat('ab', {told['sealed_length']})",
+    ]
     for value in values:
         sql = sql.replace("%s", f"ARRAY[{value}]", 1)
     return f"{NEXT_SLIP}{' '.join(sql.split())};\n"
@@ -152,11 +174,26 @@ def cast_over_http(
         before = cpu_of(pids)
         done = subprocess.run(
             [
-                program("wrk"), "-t", "1", "-c", str(clients), "-d", "300s", "--timeout", "60s",
-                "-s", str(Path(__file__).with_name("crowd.lua")), f"http://127.0.0.1:{port}", "--", file.name, *paths,
+                program("wrk"),
+                "-t",
+                "1",
+                "-c",
+                str(clients),
+                "-d",
+                "300s",
+                "--timeout",
+                "60s",
+                "-s",
+                str(Path(__file__).with_name("crowd.lua")),
+                f"http://127.0.0.1:{port}",
+                "--",
+                file.name,
+                *paths,
             ],
-            check=True, capture_output=True, text=True,
-        )  # fmt: skip
+            check=True,
+            capture_output=True,
+            text=True,
+        )
     cpu = (cpu_of(pids) - before) * 1000 / len(bodies)
     told = json.loads(done.stdout.splitlines()[-1])
     missing = len(bodies) * len(paths) - told["heard"]
@@ -173,13 +210,29 @@ def program(name: str) -> str:
 def serve(env: dict[str, str], port: int, *, niceness: int = 0) -> subprocess.Popen[bytes]:
     process = subprocess.Popen(
         [
-            "nice", "-n", str(niceness), str(Path(sys.executable).parent / "granian"),
-            "--interface", "wsgi", "--host", "127.0.0.1", "--port", str(port),
-            "--workers", "2", "--blocking-threads", "8", "--no-ws", "--http", "1",
-            "--log-level", "error", "config.wsgi:application",
+            "nice",
+            "-n",
+            str(niceness),
+            str(Path(sys.executable).parent / "granian"),
+            "--interface",
+            "wsgi",
+            "--host",
+            "127.0.0.1",
+            "--port",
+            str(port),
+            "--workers",
+            "2",
+            "--blocking-threads",
+            "8",
+            "--no-ws",
+            "--http",
+            "1",
+            "--log-level",
+            "error",
+            "config.wsgi:application",
         ],
         env=env,
-    )  # fmt: skip
+    )
     wait_until_answers(port, process)
     return process
 

@@ -100,9 +100,11 @@ def _fill(congress: "Congress", term: "Term", by: "Membership", deputies: int) -
     term.started_on = date(this_year - 4, 1, 1)
     term.save()
     before = Term.objects.create(
-        congress=congress, number=term.number - 1, started_on=date(this_year - 9, 1, 1),
+        congress=congress,
+        number=term.number - 1,
+        started_on=date(this_year - 9, 1, 1),
         ended_on=date(this_year - 5, 12, 31),
-    )  # fmt: skip
+    )
     groups = DeputyGroup.objects.bulk_create(
         DeputyGroup(congress=congress, name=f"代表小组{n}", order=n + 10) for n in range(deputies // IN_A_GROUP + 1)
     )
@@ -129,11 +131,16 @@ def _year(cursor: object, congress: "Congress", term: "Term", by: "Membership", 
     starts = [first + length * n for n in range(ACTIVITIES)]
     Activity.objects.bulk_create(
         Activity(
-            congress=congress, kind=("training", "inspection", "group_activity", "session")[n % 4], title=f"活动{n}",
-            begins_at=start, ends_at=start + timedelta(hours=2), state="held", made_by=by,
+            congress=congress,
+            kind=("training", "inspection", "group_activity", "session")[n % 4],
+            title=f"活动{n}",
+            begins_at=start,
+            ends_at=start + timedelta(hours=2),
+            state="held",
+            made_by=by,
         )
         for n, start in enumerate(starts)
-    )  # fmt: skip
+    )
     Month.objects.bulk_create(
         Month(congress=congress, first_day=date(year, n, 1)) for n in range(1, 13) if date(year, n, 1) <= now.date()
     )

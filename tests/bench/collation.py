@@ -40,12 +40,15 @@ def main() -> int:
         texts = islice(cycle(text for path in TUNED_ON for text, _label in labelled(path)), OPINIONS)
         first, *_others = Opinion.objects.bulk_create(
             Opinion(
-                assessment=about, channel="visit", heard_on=date(2026, 11, 8), state="unread",
+                assessment=about,
+                channel="visit",
+                heard_on=date(2026, 11, 8),
+                state="unread",
                 is_problem=number % 4 > 0,
                 text=f"{text}（{number}）" + "，电话13912345678" * (number % 10 == 9),
             )
             for number, text in enumerate(texts)
-        )  # fmt: skip
+        )
         sys.stdout.write(f"the first opening: {milliseconds_of(lambda: Screen(browser, about)):.0f} ms\n")
         screen = Screen(browser, about)
         quick, fields = within([(people.insider, screen.address)]), screen.fields()

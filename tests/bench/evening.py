@@ -74,12 +74,27 @@ def main() -> int:
             before = cpu_of([pages.pid])
             polls = subprocess.Popen(
                 [
-                    "nice", "-n", "5", program("wrk"),
-                    "-t", "1", "-c", str(2 * HALLS), "-d", f"{SECONDS}s", "--timeout", "60s",
-                    "-s", str(Path(__file__).with_name("polls.lua")), f"http://127.0.0.1:{port}", "--", str(addresses),
+                    "nice",
+                    "-n",
+                    "5",
+                    program("wrk"),
+                    "-t",
+                    "1",
+                    "-c",
+                    str(2 * HALLS),
+                    "-d",
+                    f"{SECONDS}s",
+                    "--timeout",
+                    "60s",
+                    "-s",
+                    str(Path(__file__).with_name("polls.lua")),
+                    f"http://127.0.0.1:{port}",
+                    "--",
+                    str(addresses),
                 ],
-                stdout=subprocess.PIPE, text=True,
-            )  # fmt: skip
+                stdout=subprocess.PIPE,
+                text=True,
+            )
             time.sleep(1)  # all of them are there
             busy = vote.cast(CASTS, clients=PHONES)
             told = json.loads(polls.communicate()[0].splitlines()[-1])

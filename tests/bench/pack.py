@@ -51,9 +51,11 @@ def seconds_for_packs() -> tuple[dict[tuple[int, int], list[float]], list[float]
 def main() -> int:
     with tempfile.TemporaryDirectory() as folder:
         os.environ |= {
-            "DJANGO_SETTINGS_MODULE": "config.settings", "DATA_DIR": folder, "CELERY_BROKER_URL": "memory://",
+            "DJANGO_SETTINGS_MODULE": "config.settings",
+            "DATA_DIR": folder,
+            "CELERY_BROKER_URL": "memory://",
             "DATABASE_URL": f"sqlite:///{Path(folder) / 'db.sqlite3'}",
-        }  # fmt: skip
+        }
         django.setup()
         from django.core.management import call_command  # noqa: PLC0415 - after django.setup()
 

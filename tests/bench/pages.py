@@ -79,9 +79,11 @@ def measured(visits: Sequence[Callable[[], Any]], status: int = 200) -> list[Cos
 def set_up(folder: Path, database: str = "") -> None:
     """The product on the database of this address, of DATABASE_URL, or on one in the folder."""
     os.environ |= {
-        "DJANGO_SETTINGS_MODULE": "config.settings", "DATA_DIR": str(folder), "CELERY_BROKER_URL": "memory://",
+        "DJANGO_SETTINGS_MODULE": "config.settings",
+        "DATA_DIR": str(folder),
+        "CELERY_BROKER_URL": "memory://",
         "DATABASE_URL": database or os.environ.get("DATABASE_URL") or f"sqlite:///{folder / 'db.sqlite3'}",
-    }  # fmt: skip
+    }
     django.setup()
     from django.core.management import call_command  # noqa: PLC0415 - after django.setup()
 

@@ -53,9 +53,11 @@ def duty_file(who: "Membership") -> str:
 
     from evaluation.base.roster.models import Mandate  # noqa: PLC0415
 
-    own = Mandate.objects.filter(deputy=who.deputy_id) if who.deputy_id else Mandate.objects.filter(
-        deputy__congress=who.congress_id
-    )  # fmt: skip
+    own = (
+        Mandate.objects.filter(deputy=who.deputy_id)
+        if who.deputy_id
+        else Mandate.objects.filter(deputy__congress=who.congress_id)
+    )
     return reverse("duty_file", args=[own.earliest("pk").pk])
 
 

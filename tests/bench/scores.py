@@ -34,14 +34,18 @@ def measure() -> None:
     kinds = {
         "12 grades": (12, GRADES, BallotSpec(), lambda: "".join(dice.choices("012", k=12))),
         "criteria": (
-            SUBJECTS, GRADES, BallotSpec(kind="criteria", criteria=criteria),
+            SUBJECTS,
+            GRADES,
+            BallotSpec(kind="criteria", criteria=criteria),
             lambda: "".join(dice.choices("012", k=size)),
         ),
         "scores": (
-            SUBJECTS, (), BallotSpec(kind="score", criteria=criteria, trim=5),
+            SUBJECTS,
+            (),
+            BallotSpec(kind="score", criteria=criteria, trim=5),
             lambda: score_marks(dice.choices(range(21), k=size)),
         ),
-    }  # fmt: skip
+    }
     rooms, bodies, casts = {}, {}, {name: [] for name in kinds}
     for name, (subjects, grades, ballot, marks) in kinds.items():
         room = Hall(make_poll(voters=VOTERS, questions=subjects, grades=grades, ballot=ballot)).enrol()

@@ -31,9 +31,13 @@ def ours(count: int) -> int:
     from voting.slips.sheet import Wording, stream  # noqa: PLC0415
 
     wording = Wording(
-        title=TITLE, lead="用手机扫一扫，投票", steps=("1. 扫左边的码。", "2. 选等次，核对后投出。"),
-        typing="打开 http://192.168.1.5:8000/v/ 输入下面的字母：", scan=PREFIX, foot="每人一张",
-    )  # fmt: skip
+        title=TITLE,
+        lead="用手机扫一扫，投票",
+        steps=("1. 扫左边的码。", "2. 选等次，核对后投出。"),
+        typing="打开 http://192.168.1.5:8000/v/ 输入下面的字母：",
+        scan=PREFIX,
+        foot="每人一张",
+    )
     return sum(len(part) for part in stream(wording, (new_secret() for _ in range(count))))
 
 

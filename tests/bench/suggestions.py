@@ -67,13 +67,20 @@ def fill(people: Any) -> None:
         with transaction.atomic():
             made = [
                 add_suggestion(
-                    case, people.term, state=chance.choice(states), series=f"{year}年会议", number=n + 1,
-                    accepted_on=date(year, 3, 1), clock_from=today - timedelta(days=n % 90), turn=1,
-                    field="农业农村", situation="".join(chance.choices(WORDS, k=160)),
+                    case,
+                    people.term,
+                    state=chance.choice(states),
+                    series=f"{year}年会议",
+                    number=n + 1,
+                    accepted_on=date(year, 3, 1),
+                    clock_from=today - timedelta(days=n % 90),
+                    turn=1,
+                    field="农业农村",
+                    situation="".join(chance.choices(WORDS, k=160)),
                     proposal="".join(chance.choices(WORDS, k=80)),
                 )
                 for n, case in enumerate(cases)
-            ]  # fmt: skip
+            ]
             CaseText.objects.bulk_create(
                 CaseText(case=one, pairs=pairs_of(one.title, one.situation, one.proposal, word_of(one.congress_id)))
                 for one in made

@@ -126,12 +126,14 @@ def ledger_lines(rows: int, *, corrected: bool) -> list[list[object]]:
     """Of every ten rows a correction deletes one, and gives one another day and one another quantity."""
     return [
         [
-            name(n % 500), date(2025, 1, 1) + timedelta(n % 363 + (corrected and n // 7 % 10 == 1)), "走访选民",
+            name(n % 500),
+            date(2025, 1, 1) + timedelta(n % 363 + (corrected and n // 7 % 10 == 1)),
+            "走访选民",
             n % 3 + 1 + (corrected and n // 7 % 10 == 2),
         ]
         for n in range(rows)
         if not corrected or n // 7 % 10
-    ]  # fmt: skip
+    ]
 
 
 def import_ledger(folder: Path, button: str) -> int:
@@ -173,9 +175,11 @@ def replace_ledger(rows: int) -> tuple[float, float]:
     """Seconds, and the most megabytes: the server's own peak, or server and sandbox as seen ten times a second."""
     with tempfile.TemporaryDirectory() as folder:
         environment = os.environ | {
-            "DJANGO_SETTINGS_MODULE": "config.settings", "DATA_DIR": folder, "CELERY_BROKER_URL": "memory://",
+            "DJANGO_SETTINGS_MODULE": "config.settings",
+            "DATA_DIR": folder,
+            "CELERY_BROKER_URL": "memory://",
             "DATABASE_URL": f"sqlite:///{folder}/db.sqlite3",
-        }  # fmt: skip
+        }
         for button in ("confirm", "replace"):
             lines = ledger_lines(rows, corrected=button == "replace")
             Path(folder, f"{button}.xlsx").write_bytes(xlsx([["姓名", "日期", "项目", "数量"], *lines]))

@@ -85,9 +85,14 @@ def main() -> int:
 
         names.DEPUTIES_A_GROUP = A_GROUP
         plan = play_year(
-            "town", year=2026, seed=1, out=folder, tables=(None, None), password="Qingfeng-2026-yu",
+            "town",
+            year=2026,
+            seed=1,
+            out=folder,
+            tables=(None, None),
+            password="Qingfeng-2026-yu",
             on_progress=lambda *_progress: None,
-        ).plan  # fmt: skip
+        ).plan
         for paper in plan.papers.all():  # a server keeps a PDF beside each
             paper.pk = None
             paper.save()

@@ -29,10 +29,13 @@ from workflows.jobs.runners.pruning import NIGHT
 
 SERVERS = Path(__file__).parents[2] / "deploy" / "servers"
 RUNNING = {
-    "duty-pages": programs.Web().command(), "duty-vote": programs.Web(port=8001).command(),
-    "duty-worker": programs.worker(), "duty-sender": programs.worker(), "duty-beat": programs.beat(),
+    "duty-pages": programs.Web().command(),
+    "duty-vote": programs.Web(port=8001).command(),
+    "duty-worker": programs.worker(),
+    "duty-sender": programs.worker(),
+    "duty-beat": programs.beat(),
     "duty-sweeper": programs.worker(),
-}  # fmt: skip
+}
 
 
 def started_by(unit: str) -> list[str]:

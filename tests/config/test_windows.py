@@ -38,8 +38,12 @@ def test_a_small_vote_runs_to_its_end() -> None:
     environment = {name: value for name, value in os.environ.items() if not name.startswith("PYTEST_")} | WINDOWS
     done = subprocess.run(
         [*command, "tests/voting/test_whole_vote.py"],
-        cwd=ROOT, env=environment, capture_output=True, text=True, check=False,
-    )  # fmt: skip
+        cwd=ROOT,
+        env=environment,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
     assert done.returncode == 0, done.stdout
 
 

@@ -43,9 +43,13 @@ def item(people):
     make_result(about, ("优秀", 28), grade="优秀", state="acknowledged", notified_at=timezone.now())
     item = add_item(assessment=about, problem="走访外出务工的家庭偏少", by=people.insider)
     return plan_item(
-        item=item, measure="每月走访。\r\n春节集中走访。", responsible="唐小溪", lock_version=item.lock_version,
-        due_on=timezone.localdate() + timedelta(days=20), by=people.insider,
-    )  # fmt: skip
+        item=item,
+        measure="每月走访。\r\n春节集中走访。",
+        responsible="唐小溪",
+        lock_version=item.lock_version,
+        due_on=timezone.localdate() + timedelta(days=20),
+        by=people.insider,
+    )
 
 
 def test_a_measure_is_changed_without_reporting_progress(people, item, desk):

@@ -73,9 +73,15 @@ def _clean(settings: LazySettings, tmp_path: Path) -> Iterator[None]:
 def organiser(live_server: object) -> Membership:
     """Of an office that was founded a moment ago and is empty."""
     user, _new = set_up_congress(
-        code="yunlan", name="云岚县人大常委会", level=Level.COUNTY, term=15, since=date(2026, 1, 10),
-        username="heqing", user_name="何清", password=PASSWORD,
-    )  # fmt: skip
+        code="yunlan",
+        name="云岚县人大常委会",
+        level=Level.COUNTY,
+        term=15,
+        since=date(2026, 1, 10),
+        username="heqing",
+        user_name="何清",
+        password=PASSWORD,
+    )
     User.objects.update(must_change_password=False)
     return memberships_of(user).get(role=Role.ORGANISER)
 

@@ -23,9 +23,15 @@ def test_a_voter_is_heard_until_it_is_solved(people: People, phone: Opens, desk:
     station = make_station(people.insider, people.deputy_mandate)
     Station.objects.update(keeper=keeper)
     plan_rota(
-        station=station, by=people.insider, first=timezone.localdate(), every="month", times=2, begins=time(0),
-        ends=time(23, 59), people=1,
-    )  # fmt: skip
+        station=station,
+        by=people.insider,
+        first=timezone.localdate(),
+        every="month",
+        times=2,
+        begins=time(0),
+        ends=time(23, 59),
+        people=1,
+    )
     announce_rota(station=station, by=people.insider)
     switch_parts(congress=people.town, by=people.insider, parts=Part.values)
 

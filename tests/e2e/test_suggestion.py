@@ -62,10 +62,12 @@ def test_the_hand_over_meeting_settles_a_table(people: People, desk: Opens, phon
     earlier, *_others = (
         accept(
             suggestion=submit(suggestion=make_suggestion(people.deputy, title=title), by=people.deputy),
-            series="十五届人大三次会议", number=number, by=people.insider,
+            series="十五届人大三次会议",
+            number=number,
+            by=people.insider,
         )
         for number, title in enumerate(titles, 1)
-    )  # fmt: skip
+    )
     hand_over_one(suggestion=earlier, lead=department_of(roads), by=people.insider)
 
     # when the organiser opens the table, the department is proposed with the reason

@@ -35,9 +35,11 @@ def room(people: People) -> Hall:
     poll.hall_address = "http://192.168.1.5:8000"
     poll.save()
     Meeting.objects.create(
-        plan=make_plan(people.town), title=poll.title, starts_at=timezone.now() + timedelta(days=1),
+        plan=make_plan(people.town),
+        title=poll.title,
+        starts_at=timezone.now() + timedelta(days=1),
         poll_code=poll.code,
-    )  # fmt: skip
+    )
     return Hall(poll).enrol()
 
 

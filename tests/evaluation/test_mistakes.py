@@ -104,9 +104,14 @@ def test_an_unlikely_tally_is_saved_once_each_doubt_is_confirmed(people, clerk):
     about, address = make_assessment(plan, people.deputy_mandate), reverse("record_held_meeting")
     (first, last), one_day = schedule_of(plan)["meeting"], timedelta(days=1)
     ReportVersion.objects.create(
-        report=DutyReport.objects.create(assessment=about), number=1, words_low=0, words_high=0, submitted=True,
-        saved_by=people.deputy, saved_at=f"{first}T04:00:00Z",
-    )  # fmt: skip
+        report=DutyReport.objects.create(assessment=about),
+        number=1,
+        words_low=0,
+        words_high=0,
+        submitted=True,
+        saved_by=people.deputy,
+        saved_at=f"{first}T04:00:00Z",
+    )
     sheet = typed({about: (16, 13)}) | {"confirmed": [], "scrutineers": "唐小溪"}
     for day, count in ((first, 1), (last, 1), (last + one_day, 2), (first - one_day, 3)):
         page = clerk.post(address, sheet | {"held_on": day})

@@ -79,9 +79,13 @@ def test_a_paper_suggestion_is_one_form_and_is_handled_on_its_real_days(people, 
     assert "/do/receive/" in get(people.insider, "suggestion", case.code).text
     move("receive", "2026-03-11")
     departments.answer(
-        suggestion=case, text="将更换", contact="路平", promise="更换", due_on=date(2026, 6, 1),
+        suggestion=case,
+        text="将更换",
+        contact="路平",
+        promise="更换",
+        due_on=date(2026, 6, 1),
         by=recording(people.insider, on=date(2026, 4, 1)),
-    )  # fmt: skip
+    )
     for place in range(3):
         move("rate", "2026-04-05", recorded_for=place, process="satisfied", result="satisfied")
     move("keep", "2026-05-20", text="已更换")

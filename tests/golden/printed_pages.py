@@ -14,9 +14,13 @@ from documents.samples import sample
 POSTS = ("青禾镇东湾村党支部书记、村委会主任", "镇卫生院院长", "青禾镇云溪生态农业专业合作社理事长兼总经理", "")
 NAMED = ("reporting", "rows", "results", "people")
 ISSUED = Letter(
-    number="青人发〔2026〕3号", masthead="青禾镇人大主席团文件", signer="周明远", printed_by="青禾镇人大办公室",
-    printed_on=date(2026, 11, 30), copied_to="镇党委，镇政府",
-)  # fmt: skip
+    number="青人发〔2026〕3号",
+    masthead="青禾镇人大主席团文件",
+    signer="周明远",
+    printed_by="青禾镇人大办公室",
+    printed_on=date(2026, 11, 30),
+    copied_to="镇党委，镇政府",
+)
 
 
 def name(number: int) -> str:

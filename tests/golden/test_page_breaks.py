@@ -18,9 +18,17 @@ from tests.once import once
 from tests.tools import need
 
 MAIN = (
-    "meeting_notice", "agenda", "sign_in_sheet", "ballot", "tally_sheet", "result_sheet", "meeting_summary",
-    "result_bulletin", "presidium_report", "duty_file",
-)  # fmt: skip
+    "meeting_notice",
+    "agenda",
+    "sign_in_sheet",
+    "ballot",
+    "tally_sheet",
+    "result_sheet",
+    "meeting_summary",
+    "result_bulletin",
+    "presidium_report",
+    "duty_file",
+)
 COUNTS = range(1, 26)
 # a signature, a date, 版记, a table's heading, the number of an empty row, and what stands under a form
 NO_TEXT = re.compile(r"\d+|.*(主席团|委员会|印发|\d日|\d分|盖章）)|(抄送|校验码|序号|请本人|填写说明|总?监票人).*")

@@ -30,33 +30,52 @@ CHOICES = {
     "period": ["since_elected", "year", "since_last_year", "none"],
     "coverage": [
         {"every_years": years, "once_a_term": once, "share_a_year": share}
-        for years in (0, 1, 3) for once in (True, False) for share in ("", "1/3") if years != 1 or not (once or share)
+        for years in (0, 1, 3)
+        for once in (True, False)
+        for share in ("", "1/3")
+        if years != 1 or not (once or share)
     ],
-    "word_limit": [0, 2500], "word_minimum": [0, 800], "minutes_limit": [0, 8],
-    "oral_share": ["", "1/2"], "written_on_ballot": [True, False],
+    "word_limit": [0, 2500],
+    "word_minimum": [0, 800],
+    "minutes_limit": [0, 8],
+    "oral_share": ["", "1/2"],
+    "written_on_ballot": [True, False],
     "meeting_name": ["述职评议会", "代表述职大会", "述职评议大会"],
     "invited": ["", "部分各级人大代表"],
-    "voters_about": [0, 40], "voters_minimum": [0, 20], "voters_share": ["", "1/50"],
-    "own_constituency_only": [True, False], "leadership_remarks": [True, False],
-    "blank_is": ["abstain", "invalid"], "void_scope": ["row", "ballot"], "own_line": ["filled", "blank", "recused"],
+    "voters_about": [0, 40],
+    "voters_minimum": [0, 20],
+    "voters_share": ["", "1/50"],
+    "own_constituency_only": [True, False],
+    "leadership_remarks": [True, False],
+    "blank_is": ["abstain", "invalid"],
+    "void_scope": ["row", "ballot"],
+    "own_line": ["filled", "blank", "recused"],
     "quorum": [
         {"op": op, "share": share, "base": base}
-        for op, share in ((">", "1/2"), (">=", "2/3")) for base in ("due", "members")
+        for op, share in ((">", "1/2"), (">=", "2/3"))
+        for base in ("due", "members")
     ],
-    "announce": ["on_the_spot", "private"], "published_later": [True, False],
-    "after_poor": [[], ["talk"], ["report_again"], ["talk", "report_again"]], "poor_grades": ["lowest", "two_lowest"],
+    "announce": ["on_the_spot", "private"],
+    "published_later": [True, False],
+    "after_poor": [[], ["talk"], ["report_again"], ["talk", "report_again"]],
+    "poor_grades": ["lowest", "two_lowest"],
     "poor_votes": [
-        {"op": ">", "share": "1/2", "base": "returned"}, {"op": ">=", "share": "1/3", "base": "present"},
-        {"op": "<=", "share": "1/2", "base": "present"}, {"op": "<", "share": "3/5", "base": "returned"},
+        {"op": ">", "share": "1/2", "base": "returned"},
+        {"op": ">=", "share": "1/3", "base": "present"},
+        {"op": "<=", "share": "1/2", "base": "present"},
+        {"op": "<", "share": "3/5", "base": "returned"},
     ],
     "reviewed_by": ["office", "group_leader", "person"],
     "channels": [["visit", "forum"], ["visit", "station", "web"], ["telephone"]],
     "use_of_result": ["", "评选优秀代表的重要依据"],
-    "objections": [True, False], "objection_days": [0, 5, 10], "sign_off": [True, False], "measures_days": [0, 15],
+    "objections": [True, False],
+    "objection_days": [0, 5, 10],
+    "sign_off": [True, False],
+    "measures_days": [0, 15],
     "approved_by": ["chairs", "committee", "presidium", "nobody"],
     "report_to": ["committee", "presidium", "higher", "own_congress"],
     "report_to_name": ["", "", "", "临江市人大常委会", "县委组织部"],
-}  # fmt: skip
+}
 GROUPS = (
     {},
     {},
@@ -150,8 +169,10 @@ def assert_reads_back(plan, values):
     text = clean("\n".join(lines_of(render(implementation_plan(plan)))))
     scheme, facts = scheme_in(text, plan.congress.level), read(text).rules
     assert [key for key, fact in facts.items() if not fact.is_certain] == [], text
-    stated = {key: facts[key].value if key == "published_later" and key in facts else entry["value"]
-              for key, entry in scheme.parameters.items()}  # fmt: skip
+    stated = {
+        key: facts[key].value if key == "published_later" and key in facts else entry["value"]
+        for key, entry in scheme.parameters.items()
+    }
     assert {
         key: (stated[key], value) for key, value in in_effect(values, plan).items() if stated[key] != value
     } == {}, text

@@ -218,9 +218,11 @@ class Reader:
         lines = [line for key, line in box.rows[name].items() if self.has_sums or key == self.criterion]
         parts: dict[str, Box] = {part.name: part for part in record.boxes}
         known = {
-            "名次": record.place(box, name), "合计": box.heads.returned, "有效评分票数": box.heads.valid,
+            "名次": record.place(box, name),
+            "合计": box.heads.returned,
+            "有效评分票数": box.heads.valid,
             "无效": box.heads.invalid * (len(lines) if self.has_sums else 1),
-        }  # fmt: skip
+        }
         if column in known:
             return known[column]
         if column == "再次投票得票":

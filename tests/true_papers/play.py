@@ -59,9 +59,19 @@ FOR_THE_HALL = (
 )
 OF_THE_PLAN = ("implementation_plan", "issuing_notice", "mobilisation_notice", "work_plan")
 AFTERWARDS = (
-    "tally_sheet", "result_sheet", "zero_report", "meeting_record", "meeting_summary", "comment_summary",
-    "feedback_letter", "result_bulletin", "presidium_report", "news_brief", "decision_notice", "cover_letter",
-)  # fmt: skip
+    "tally_sheet",
+    "result_sheet",
+    "zero_report",
+    "meeting_record",
+    "meeting_summary",
+    "comment_summary",
+    "feedback_letter",
+    "result_bulletin",
+    "presidium_report",
+    "news_brief",
+    "decision_notice",
+    "cover_letter",
+)
 REVIEWS = {"department": "department", "official": "official", "matter": "special_report"}
 
 
@@ -141,12 +151,22 @@ class Office:
         record, case = self.record, self.case
         scale = {"scale": "own", "own_scale": "、".join(record.grades)} if case.ballot in {"grade", "criteria"} else {}
         return answers(
-            title=record.title, day=HELD_ON, place=facts.PLACE, host_name=facts.HOST, subjects=case.subject,
-            reporting="\n".join(names), voters="、".join(self._voters()) if case.has_poll else len(self._voters()),
-            rule="majority" if record.has_rule else "votes", announce=self._announce(), evaluators=case.voters,
-            objections="on", sign_off="on",
-            voting_by={"phone": "phone", "mixed": "both"}.get(case.way, "paper"), **scale, **self._ballot(),
-        )  # fmt: skip
+            title=record.title,
+            day=HELD_ON,
+            place=facts.PLACE,
+            host_name=facts.HOST,
+            subjects=case.subject,
+            reporting="\n".join(names),
+            voters="、".join(self._voters()) if case.has_poll else len(self._voters()),
+            rule="majority" if record.has_rule else "votes",
+            announce=self._announce(),
+            evaluators=case.voters,
+            objections="on",
+            sign_off="on",
+            voting_by={"phone": "phone", "mixed": "both"}.get(case.way, "paper"),
+            **scale,
+            **self._ballot(),
+        )
 
     def _publish(self) -> Plan:
         record, case, by = self.record, self.case, self.by
@@ -187,9 +207,13 @@ class Office:
 
     def _convene(self, plan: Plan, names: list[str]) -> None:
         meeting = create_meeting(
-            plan=plan, title=self.record.title, place=facts.PLACE, host_name=facts.HOST,
-            starts_at=datetime.combine(HELD_ON, time(9), SHANGHAI), by=self.by,
-        )  # fmt: skip
+            plan=plan,
+            title=self.record.title,
+            place=facts.PLACE,
+            host_name=facts.HOST,
+            starts_at=datetime.combine(HELD_ON, time(9), SHANGHAI),
+            by=self.by,
+        )
         set_agenda(meeting=meeting, assessments=self._listed(names), by=self.by)
         invite_attendees(meeting=meeting, people=[Invitee(name, votes=True) for name in self._voters()], by=self.by)
         if self.case.has_guest:
@@ -249,12 +273,17 @@ class Office:
         record, heads = self.record, box.heads
         codes = {about.subject.name: about.code for about in meeting.plan.assessments.all()}
         sheet = {
-            "title": meeting.title, "held_on": HELD_ON, "held_at": "09:00", "place": facts.PLACE,
-            "host_name": facts.HOST, "chief": facts.CHIEF, "scrutineers": facts.SCRUTINEER,
+            "title": meeting.title,
+            "held_on": HELD_ON,
+            "held_at": "09:00",
+            "place": facts.PLACE,
+            "host_name": facts.HOST,
+            "chief": facts.CHIEF,
+            "scrutineers": facts.SCRUTINEER,
             "tellers": "、".join(facts.TELLERS),
             "notified": "at_meeting" if self.case.told == "announced" else "not_yet",
             **{name: getattr(heads, name) for name in heads.__slots__},
-        }  # fmt: skip
+        }
         if record.absent and self.case.business == "single":
             sheet[f"{codes[record.absent]}-row"] = "not_rated"
         if is_typed and self.case.ballot == "score":

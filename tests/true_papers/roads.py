@@ -220,19 +220,30 @@ class Afterwards:
         rows = tuple(TotalsRow(row[:-1], blank=row[-1], invalid=vote.invalid) for row in vote.rows.values())
         heads = dict.fromkeys(("present", "issued", "returned"), vote.present)
         return SignedSheet(
-            title=title, held_on=vote.day, held_at=HOUR, place=PLACE, host_name=HOST,
+            title=title,
+            held_on=vote.day,
+            held_at=HOUR,
+            place=PLACE,
+            host_name=HOST,
             deputies=tuple(RatedDeputy(self.about(name, plan), "oral") for name in vote.rows),
             totals=SheetTotals(due=vote.present + 2, **heads, invalid=vote.invalid, rows=rows),
-            scrutineers=("简如一", "郑无私"), times_typed=self.times_typed,
-            announced_at_meeting=is_announced, notified_on=vote.day if is_announced else None,
-        )  # fmt: skip
+            scrutineers=("简如一", "郑无私"),
+            times_typed=self.times_typed,
+            announced_at_meeting=is_announced,
+            notified_on=vote.day if is_announced else None,
+        )
 
     def _convene(self, vote: Vote) -> Meeting:
         group, listed = self.groups.get(vote.group), [self.about(name) for name in vote.rows]
         meeting = create_meeting(
-            plan=self.plan, title=proposed_title(self.plan, group), place=PLACE, host_name=HOST, group=group,
-            starts_at=datetime.combine(vote.day, HOUR, SHANGHAI), by=self.clerk,
-        )  # fmt: skip
+            plan=self.plan,
+            title=proposed_title(self.plan, group),
+            place=PLACE,
+            host_name=HOST,
+            group=group,
+            starts_at=datetime.combine(vote.day, HOUR, SHANGHAI),
+            by=self.clerk,
+        )
         set_agenda(meeting=meeting, assessments=listed, by=self.clerk)
         return meeting
 
@@ -264,9 +275,13 @@ class Afterwards:
             listed += [add_item(assessment=about, problem=own, source="self", by=by) for own in subject.found]
             for item in listed:
                 planned = plan_item(
-                    item=item, measure="每月跟进一次", responsible=subject.name, due_on=story.measures_due,
-                    lock_version=item.lock_version, by=self.as_subject(about, day),
-                )  # fmt: skip
+                    item=item,
+                    measure="每月跟进一次",
+                    responsible=subject.name,
+                    due_on=story.measures_due,
+                    lock_version=item.lock_version,
+                    by=self.as_subject(about, day),
+                )
                 if planned.awaits_approval:
                     approve_item(item=planned, by=in_person(by))
 
@@ -281,20 +296,31 @@ class Afterwards:
 
     def _rate_again(self, vote: Vote) -> None:
         meeting = rate_again(
-            plan=self.plan, subjects=[self.about(name) for name in vote.rows], place=PLACE, host_name=HOST,
-            starts_at=datetime.combine(vote.day, HOUR, SHANGHAI), by=self.clerk,
-        )  # fmt: skip
+            plan=self.plan,
+            subjects=[self.about(name) for name in vote.rows],
+            place=PLACE,
+            host_name=HOST,
+            starts_at=datetime.combine(vote.day, HOUR, SHANGHAI),
+            by=self.clerk,
+        )
         self.count(meeting, vote)
 
     def _decide(self) -> None:
         """The run-off is entered with the day that its form proposes."""
         (vote,), run_off = self.story.votes, self.story.further
         outline = Outline(
-            title="民生实事项目票决会", starts_at=datetime.combine(vote.day, HOUR, SHANGHAI), place=PLACE,
-            host_name=HOST, subjects="matter", reporting=tuple(map(TypedName, vote.rows)), voter_count=vote.present + 2,
-            scale=CHOSEN_OR_NOT, ballot=ChosenBallot(BallotSpec(kind="choose", seats=3)), evaluators="deputies",
+            title="民生实事项目票决会",
+            starts_at=datetime.combine(vote.day, HOUR, SHANGHAI),
+            place=PLACE,
+            host_name=HOST,
+            subjects="matter",
+            reporting=tuple(map(TypedName, vote.rows)),
+            voter_count=vote.present + 2,
+            scale=CHOSEN_OR_NOT,
+            ballot=ChosenBallot(BallotSpec(kind="choose", seats=3)),
+            evaluators="deputies",
             held_by="session",
-        )  # fmt: skip
+        )
         meeting = hold_meeting(congress=self.congress, outline=outline, by=self.clerk)
         self.plan = meeting.plan
         self.count(meeting, vote)

@@ -99,9 +99,12 @@ def years(known, clock):
         stored_words_are_understood()
         look_around()
         ways_back.take(
-            ways_back.delete_a_draft, ways_back.delete_a_meeting, ways_back.add_a_deputy,
-            ways_back.undo_a_change_of_term, ways_back.withdraw_a_sealed_meeting,
-        )  # fmt: skip
+            ways_back.delete_a_draft,
+            ways_back.delete_a_meeting,
+            ways_back.add_a_deputy,
+            ways_back.undo_a_change_of_term,
+            ways_back.withdraw_a_sealed_meeting,
+        )
     the_years_go_on(clock, said)
 
 

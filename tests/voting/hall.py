@@ -90,9 +90,12 @@ class Hall:
         """The slow way, which leaves a trace of each person: for tests of secrecy."""
         for voter in self.poll.roll.filter(may_vote=True)[: slips + paper]:
             update_roll(
-                poll=self.poll, by=self.scrutineer, entry_id=voter.pk,
-                attendance=Attendance.PRESENT, drawn=True,
-            )  # fmt: skip
+                poll=self.poll,
+                by=self.scrutineer,
+                entry_id=voter.pk,
+                attendance=Attendance.PRESENT,
+                drawn=True,
+            )
         return self
 
     def open(self) -> Hall:

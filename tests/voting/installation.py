@@ -37,8 +37,12 @@ class Installation:
         with self.errors.open("ab") as errors:
             process = subprocess.Popen(
                 [sys.executable, "-m", "tests.voting.vote_process", *action],
-                stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=errors, text=True, env=self.environment,
-            )  # fmt: skip
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+                stderr=errors,
+                text=True,
+                env=self.environment,
+            )
         self.started.append(process)
         return process
 
@@ -75,9 +79,11 @@ class Web:
         with self.log.open("wb") as out:
             self.process = subprocess.Popen(
                 [*command[:-1], "--log-level", "debug", command[-1]],
-                stdout=out, stderr=out, start_new_session=True,
+                stdout=out,
+                stderr=out,
+                start_new_session=True,
                 env={**installation.environment, "DJANGO_SETTINGS_MODULE": settings},
-            )  # fmt: skip
+            )
         try:
             wait_until_answers(self.port, self.process, seconds=TIMEOUT)
         except RuntimeError:

@@ -51,8 +51,17 @@ def test_after_moving_each_way_holds_k_ballots_or_none(cast: int, paper: int, k:
 
 def test_the_list_keeps_that_somebody_drew_not_which_way() -> None:
     assert {field.name for field in RollEntry._meta.get_fields()} == {
-        "id", "poll", "order", "name", "kind", "group", "ref", "may_vote", "attendance", "drawn",
-    }  # fmt: skip
+        "id",
+        "poll",
+        "order",
+        "name",
+        "kind",
+        "group",
+        "ref",
+        "may_vote",
+        "attendance",
+        "drawn",
+    }
 
 
 def test_nothing_tells_how_many_took_paper_while_people_draw(hall: Make) -> None:

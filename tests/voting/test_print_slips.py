@@ -87,16 +87,18 @@ def test_printing_freezes_questions_rules_and_entitled(hall: Callable[..., Hall]
         lambda: room.poll.questions.filter(number=1).update(title="代表甲改名"),
         lambda: room.poll.roll.filter(order=1).update(may_vote=False),
         lambda: room.poll.roll.filter(order=2).update(name="换人"),
-        lambda: type(room.poll).objects.filter(pk=room.poll.pk).update(
-            rules={**room.poll.rules, "blank_is": "invalid"}
+        lambda: (
+            type(room.poll).objects.filter(pk=room.poll.pk).update(rules={**room.poll.rules, "blank_is": "invalid"})
         ),
-        lambda: type(room.poll).objects.filter(pk=room.poll.pk).update(
-            rules={**room.poll.rules, "secrecy": "no_receipt"}
+        lambda: (
+            type(room.poll).objects.filter(pk=room.poll.pk).update(rules={**room.poll.rules, "secrecy": "no_receipt"})
         ),
-        lambda: type(room.poll).objects.filter(pk=room.poll.pk).update(
-            rules={**room.poll.rules, "grades": ["好", "中", "差"]}
+        lambda: (
+            type(room.poll)
+            .objects.filter(pk=room.poll.pk)
+            .update(rules={**room.poll.rules, "grades": ["好", "中", "差"]})
         ),
-    ):  # fmt: skip
+    ):
         with transaction.atomic():
             change()  # type: ignore[no-untyped-call]
             with pytest.raises(FrozenDataChanged):
@@ -110,9 +112,12 @@ def test_attendance_and_drawing_stay_live(hall: Callable[..., Hall]) -> None:
     late = room.poll.roll.filter(may_vote=True, attendance=Attendance.ABSENT).first()
     assert late is not None
     update_roll(
-        poll=room.poll, by=room.scrutineer, entry_id=late.pk,
-        attendance=Attendance.PRESENT, drawn=True,
-    )  # fmt: skip
+        poll=room.poll,
+        by=room.scrutineer,
+        entry_id=late.pk,
+        attendance=Attendance.PRESENT,
+        drawn=True,
+    )
     room.close()
     with pytest.raises(WrongState):
         update_roll(poll=room.poll, by=room.scrutineer, entry_id=late.pk, attendance=Attendance.LEFT)
@@ -234,7 +239,11 @@ def test_only_an_organiser_prepares_and_may_revise(hall: Callable[..., Hall]) ->
     with pytest.raises(WrongRole):
         prepare_poll(title="", questions=[], roll=[], rules=VoteRules(grades=GRADES), by=room.host)
     revise_poll(
-        poll=room.poll, by=ORGANISER, title="改过的", questions=[QuestionSpec(1, "一")],
-        roll=[RollSpec(f"人{n}") for n in range(9)], rules=VoteRules(grades=GRADES, k=9),
-    )  # fmt: skip
+        poll=room.poll,
+        by=ORGANISER,
+        title="改过的",
+        questions=[QuestionSpec(1, "一")],
+        roll=[RollSpec(f"人{n}") for n in range(9)],
+        rules=VoteRules(grades=GRADES, k=9),
+    )
     assert (room.poll.title, room.poll.roll.count(), room.poll.questions.count()) == ("改过的", 9, 1)

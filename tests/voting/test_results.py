@@ -117,8 +117,11 @@ def test_each_discrepancy_has_its_message(hall: Callable[..., Hall]) -> None:
     room.poll.refresh_from_db()
     broken = tally(room.poll).discrepancies
     assert [b.rule for b in broken] == [
-        "issued<=present", "present<=due", "grades+abstain+invalid=returned", "envelopes=spent",
-    ]  # fmt: skip
+        "issued<=present",
+        "present<=due",
+        "grades+abstain+invalid=returned",
+        "envelopes=spent",
+    ]
     assert len(set(describe(broken))) == 4
 
 

@@ -69,8 +69,14 @@ def test_every_state_can_be_reached_and_only_void_has_no_way_out_but_a_new_round
 def test_important_actions_need_two_people() -> None:
     two = {name for name, r in CHART.items() if r.needs_two}
     assert two == {
-        "print_more_slips", "open_poll", "move_paper", "close_poll", "release_box", "certify_poll", "void_poll",
-    }  # fmt: skip
+        "print_more_slips",
+        "open_poll",
+        "move_paper",
+        "close_poll",
+        "release_box",
+        "certify_poll",
+        "void_poll",
+    }
 
 
 class Walker:

@@ -192,12 +192,19 @@ def test_duplicate_keys_are_rejected(files: tuple[bytes, bytes]) -> None:
 @pytest.mark.parametrize(
     "raw",
     [
-        b"", b"[" * 200_000, b'{"format":' * 200_000, b'{"format": "ballot-book/1"}', b"\xef\xbb\xbf{}", b"1" * 5_000,
-        b"null", b'{"format": "ballot-book/1", "scale": ["a"], "questions": [NaN]}', "{}".encode("utf-16"),
+        b"",
+        b"[" * 200_000,
+        b'{"format":' * 200_000,
+        b'{"format": "ballot-book/1"}',
+        b"\xef\xbb\xbf{}",
+        b"1" * 5_000,
+        b"null",
+        b'{"format": "ballot-book/1", "scale": ["a"], "questions": [NaN]}',
+        "{}".encode("utf-16"),
         b'{"format": "ballot-book/1", "scale": ["a"], "questions": {"\\ud800": 1}}',
     ],
     ids=lambda raw: str(raw[:20]),
-)  # fmt: skip
+)
 def test_an_invalid_file_gives_one_error(raw: bytes, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     place = tmp_path / "book.json"
     place.write_bytes(raw)
@@ -283,6 +290,9 @@ def test_the_verifier_runs_alone_with_the_standard_library(files: tuple[bytes, b
     (tmp_path / "totals.json").write_bytes(files[1])
     done = subprocess.run(
         [sys.executable, "-I", "-S", str(alone), "book.json", "--sheet", "totals.json"],
-        cwd=tmp_path, check=False, capture_output=True, text=True,
-    )  # fmt: skip
+        cwd=tmp_path,
+        check=False,
+        capture_output=True,
+        text=True,
+    )
     assert done.returncode == 0, done.stdout + done.stderr

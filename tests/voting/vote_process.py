@@ -158,9 +158,15 @@ def finish(code: str) -> None:
 
 
 COMMANDS: dict[str, Callable[..., None]] = {
-    "serve": serve, "migrate": migrate, "collect": collect, "prepare": prepare, "cast": cast, "end": end,
-    "close": close, "finish": finish,
-}  # fmt: skip
+    "serve": serve,
+    "migrate": migrate,
+    "collect": collect,
+    "prepare": prepare,
+    "cast": cast,
+    "end": end,
+    "close": close,
+    "finish": finish,
+}
 
 if __name__ == "__main__":
     COMMANDS[sys.argv[1]](*sys.argv[2:])

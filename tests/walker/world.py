@@ -429,9 +429,14 @@ class World(Cycle):
         mandate = Mandate.objects.get(deputy=self.people.other_leader.deputy_id)
         made = self.deputy_appraisal.appraisal.objections.create(mandate=mandate, words="漏记")
         Recording.objects.create(
-            congress=self.people.town, action="appraisal.object", target_type="appraisal.appraisalobjection",
-            target_id=made.pk, happened_on=self.today, entered_by=self.by, deputy=mandate.deputy,
-        )  # fmt: skip
+            congress=self.people.town,
+            action="appraisal.object",
+            target_type="appraisal.appraisalobjection",
+            target_id=made.pk,
+            happened_on=self.today,
+            entered_by=self.by,
+            deputy=mandate.deputy,
+        )
         return made
 
     @cached_property
@@ -481,10 +486,14 @@ class World(Cycle):
     @cached_property
     def recording(self) -> Recording:
         return Recording.objects.create(
-            congress=self.people.town, action="report.submit_report", target_type="report.dutyreport",
-            target_id=0, happened_on=timezone.localdate(),
-            entered_by=self.by, deputy=self.mandate.deputy,
-        )  # fmt: skip
+            congress=self.people.town,
+            action="report.submit_report",
+            target_type="report.dutyreport",
+            target_id=0,
+            happened_on=timezone.localdate(),
+            entered_by=self.by,
+            deputy=self.mandate.deputy,
+        )
 
     @cached_property
     def fed_back_on_paper(self) -> Result:

@@ -15,8 +15,13 @@ VOTERS = 6
 PATIENCE = 900  # seconds; under qemu the first page takes minutes
 STEP_FORMS = ("run/short/", "run/names/", "run/officers/", "run/step/", "results/announce/")
 ANSWERS = {
-    "count": VOTERS, "officer0": "简票", "no_relative": "on", "pin1": "482917", "pin2": "739154", "destroyed": "on",
-}  # fmt: skip
+    "count": VOTERS,
+    "officer0": "简票",
+    "no_relative": "on",
+    "pin1": "482917",
+    "pin2": "739154",
+    "destroyed": "on",
+}
 
 
 class Visitor:

@@ -17,9 +17,13 @@ class Wine:
         self.work, self.prefix = work, work / "wine"
         self.drive = self.prefix / "drive_c"
         self.environment = {
-            "PATH": os.environ["PATH"], "HOME": str(work), "LANG": "C.UTF-8", "WINEPREFIX": str(self.prefix),
-            "WINEDEBUG": "-all", "WINEDLLOVERRIDES": f"{LEFT_OUT}=",
-        }  # fmt: skip
+            "PATH": os.environ["PATH"],
+            "HOME": str(work),
+            "LANG": "C.UTF-8",
+            "WINEPREFIX": str(self.prefix),
+            "WINEDEBUG": "-all",
+            "WINEDLLOVERRIDES": f"{LEFT_OUT}=",
+        }
 
     def install(self):
         library = self.drive / "windows" / "system32" / "bcryptprimitives.dll"
@@ -35,9 +39,13 @@ class Wine:
     def start(self, folder, *command, **settings):
         """With pipes: Python under Wine cannot write to a file as its output."""
         return subprocess.Popen(
-            ["wine", *command], cwd=folder, env=self.environment | settings,
-            stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-        )  # fmt: skip
+            ["wine", *command],
+            cwd=folder,
+            env=self.environment | settings,
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+        )
 
     def shut_down(self):
         subprocess.run(["wineserver", "--kill"], env=self.environment, check=False)

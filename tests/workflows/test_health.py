@@ -66,9 +66,12 @@ def test_figures_are_for_the_machine_itself() -> None:
 
 
 def test_who_looks_after_the_program_reads_it_in_sentences(
-    people: People, signed_in: Callable[[Membership], Client], settings: Settings, tmp_path: Path,
+    people: People,
+    signed_in: Callable[[Membership], Client],
+    settings: Settings,
+    tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
-) -> None:  # fmt: skip
+) -> None:
     settings.DATA_DIR = tmp_path
     monkeypatch.setattr(health, "STARTED", 0)
     browser = signed_in(people.administrator)

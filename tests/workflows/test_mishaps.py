@@ -264,10 +264,14 @@ def test_a_year_says_what_happened_and_always_has_a_next_step(scheme, seed, keys
         globals()[key](output, world)
     assert not re.search("评议中反映的问题|选区内", output.text("")), "findings of one's own, and places nobody entered"
     traces = {
-        Mishap.RESIGNED: "资格终止", Mishap.WRITTEN: "以书面形式述职",
-        Mishap.MOVED: incidents.OTHER_PLACE, Mishap.TALLY_BY_HAND: "人工计票", Mishap.NAME_CORRECTED: "姓名更正",
-        Mishap.FINAL_VERSION: incidents.ADDED_SENTENCE, Mishap.RECTIFICATION_NEXT_YEAR: "尚未办结",
-    }  # fmt: skip
+        Mishap.RESIGNED: "资格终止",
+        Mishap.WRITTEN: "以书面形式述职",
+        Mishap.MOVED: incidents.OTHER_PLACE,
+        Mishap.TALLY_BY_HAND: "人工计票",
+        Mishap.NAME_CORRECTED: "姓名更正",
+        Mishap.FINAL_VERSION: incidents.ADDED_SENTENCE,
+        Mishap.RECTIFICATION_NEXT_YEAR: "尚未办结",
+    }
     assert [key for key, words in traces.items() if key not in keys and words in output.text("")] == []
 
 

@@ -25,9 +25,13 @@ def end_casting(*, poll: Poll, by: Actor, paper_issued: int = 0, paper_returned:
     _save_paper_counts(poll, cast, paper_issued, paper_returned)
     unused = poll.credentials.filter(status=SlipStatus.USABLE).update(status=SlipStatus.UNUSED)
     log_event(
-        poll, by, "end_casting",
-        unused=unused, paper_issued=paper_issued, paper_returned=paper_returned,
-    )  # fmt: skip
+        poll,
+        by,
+        "end_casting",
+        unused=unused,
+        paper_issued=paper_issued,
+        paper_returned=paper_returned,
+    )
 
 
 @action

@@ -58,7 +58,12 @@ def open_poll(*, poll: Poll, by: Actor, second: SecondOfficer) -> ZeroReport:
     set_box_key(poll, keys.create(poll.code, slips, cards=poll.key_cards.split()))
     poll.credentials.filter(status=SlipStatus.WAITING).update(status=SlipStatus.USABLE)
     log_event(
-        poll, by, "open_poll", second=second,
-        envelopes=report.envelopes, ballots=report.ballots, slips_ready=report.slips_ready,
-    )  # fmt: skip
+        poll,
+        by,
+        "open_poll",
+        second=second,
+        envelopes=report.envelopes,
+        ballots=report.ballots,
+        slips_ready=report.slips_ready,
+    )
     return report

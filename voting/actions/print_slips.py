@@ -71,9 +71,16 @@ def _print(
         batch, secrets = make_batch(poll, count, SlipStatus.WAITING)
         printed = PrintedSlips(batch.pk, count, secrets)
     log_event(
-        poll, by, name, second=second,
-        slips=count, paper=paper, batch=printed.batch_id, frozen=poll.frozen_sha256, reason=reason,
-    )  # fmt: skip
+        poll,
+        by,
+        name,
+        second=second,
+        slips=count,
+        paper=paper,
+        batch=printed.batch_id,
+        frozen=poll.frozen_sha256,
+        reason=reason,
+    )
     return printed
 
 

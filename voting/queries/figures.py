@@ -139,10 +139,16 @@ def printings(poll: Poll) -> list[Printing]:
         state = "void" if batch and batch.voided else "confirmed" if batch is None or batch.confirmed else "waiting"
         rows.append(
             Printing(
-                event.at, event.name, facts["slips"], facts["paper"], state,
-                witness=event.second, reason=facts["reason"], batch=batch.pk if batch else 0,
+                event.at,
+                event.name,
+                facts["slips"],
+                facts["paper"],
+                state,
+                witness=event.second,
+                reason=facts["reason"],
+                batch=batch.pk if batch else 0,
             )
-        )  # fmt: skip
+        )
     return rows
 
 

@@ -58,9 +58,14 @@ def tally(poll: Poll, ballots: Ballots | None = None) -> Tallied:
     counts |= book.count_grouped(_grouped(poll, ballots), rules.codes_on_line)
     channels = tuple(ChannelFigures(c.channel, c.issued, c.returned, c.valid, c.invalid) for c in poll.channels.all())
     discrepancies = reconcile(
-        due=poll.due, present=poll.present, channels=channels, questions=counts, printed=poll.printed_figures,
-        box_errors=poll.box_errors, k=rules.k,
-    )  # fmt: skip
+        due=poll.due,
+        present=poll.present,
+        channels=channels,
+        questions=counts,
+        printed=poll.printed_figures,
+        box_errors=poll.box_errors,
+        k=rules.k,
+    )
     in_favour = sum(counted.grades[0] for counted in counts.values())
     discrepancies += excess_choices(rules.ballot, in_favour, total_of(channels).valid)
     return Tallied(counts, channels, tuple(discrepancies))

@@ -75,8 +75,12 @@ def _excel_of(poll: Poll) -> HttpResponse:
     if channels:
         rows.append((_("Total"), *_columns(total_of(channels))))
     heading = [
-        pgettext("vote", "Channel"), _("Issued"), pgettext("vote", "Returned"), _("Valid"), _("Invalid"),
-    ]  # fmt: skip
+        pgettext("vote", "Channel"),
+        _("Issued"),
+        pgettext("vote", "Returned"),
+        _("Valid"),
+        _("Invalid"),
+    ]
     workbook = to_xlsx(
         [
             Sheet(_("Ballots by channel"), heading, rows),

@@ -17,9 +17,7 @@ STUCK = (Job.State.FAILED, Job.State.UNCERTAIN)
 RESOLVED_FROM = "resolved_from"  # among a job's facts: its state when somebody took it as done
 
 office = staff(*OFFICE_ROLES)
-of_stuck_job = partial(
-    Transition, rows=Job.objects.all, who=office, needs=[Condition(Q(state__in=STUCK), NotStuck)]
-)  # fmt: skip
+of_stuck_job = partial(Transition, rows=Job.objects.all, who=office, needs=[Condition(Q(state__in=STUCK), NotStuck)])
 
 MAKE_CALL = Transition(
     "notices.make_call",

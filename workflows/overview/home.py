@@ -296,11 +296,14 @@ class HomePage:
         items = escalated_to(who).values_list("code", "problem", "due_on", subject_name("assessment__"))
         return [
             TodoLine(
-                _("Follow up overdue rectification"), reverse("item", args=[code]), who,
-                f"{name} · {problem}", due_on,
+                _("Follow up overdue rectification"),
+                reverse("item", args=[code]),
+                who,
+                f"{name} · {problem}",
+                due_on,
             )
             for code, problem, due_on, name in items
-        ]  # fmt: skip
+        ]
 
     def _overdue_items(self, who: Membership) -> list[TodoLine]:
         """One line for the office, of those that have no line as escalated."""
@@ -317,12 +320,15 @@ class HomePage:
         page = reverse("add_opinion")
         return [
             TodoLine(
-                _("Record people's opinions of the deputies"), page, who,
-                self.of_year(collection.plan.year), collection.due_on,
+                _("Record people's opinions of the deputies"),
+                page,
+                who,
+                self.of_year(collection.plan.year),
+                collection.due_on,
                 links=tuple((a.subject.name, f"{page}?assessment={a.pk}") for a in collection.about),
             )
             for collection in collections_of(who, self.today)
-        ]  # fmt: skip
+        ]
 
     def _unpublished(self, who: Membership) -> list[TodoLine]:
         """One line for a plan, however many of its results wait. A year has it among the tasks of its desk."""
@@ -342,25 +348,36 @@ class HomePage:
     def _tasks(self, who: Membership) -> list[TodoLine]:
         return [
             TodoLine(
-                task.title, task.url, who, self.of_year(desk.plan.year, task.about), task.due_on,
-                desk=desk, turn=task.turn,
+                task.title,
+                task.url,
+                who,
+                self.of_year(desk.plan.year, task.about),
+                task.due_on,
+                desk=desk,
+                turn=task.turn,
             )
-            for desk in self._desks.values() if desk.who == who
+            for desk in self._desks.values()
+            if desk.who == who
             for task in desk.tasks
-        ]  # fmt: skip
+        ]
 
     def _todos(self, who: Membership) -> list[TodoLine]:
         years = {period_of(year.plan): year.plan.year for year in self.years}
         subjects = {period_of(plan): plan.subjects for plan in self.plans}
         return [
             TodoLine(
-                reword(str(line.title), subjects.get(line.todo.period, DEPUTY)), line.url, who,
-                self.of_year(years.get(line.todo.period), line.about), line.todo.due_on,
-                desk=desk, turn=desk.turn_of(line.todo.kind) if desk else (),
+                reword(str(line.title), subjects.get(line.todo.period, DEPUTY)),
+                line.url,
+                who,
+                self.of_year(years.get(line.todo.period), line.about),
+                line.todo.due_on,
+                desk=desk,
+                turn=desk.turn_of(line.todo.kind) if desk else (),
             )
-            for asked, line in self._listed if asked == who.pk
+            for asked, line in self._listed
+            if asked == who.pk
             for desk in [None if line.todo.kind in PRIVATE else self._desks.get((asked, line.todo.period))]
-        ]  # fmt: skip
+        ]
 
 
 def _plans(*, congresses: frozenset[int], reminds: Expression, awaited: Q) -> QuerySet[Plan]:

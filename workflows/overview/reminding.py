@@ -98,6 +98,11 @@ def _reminder(line: Line, user_id: int) -> Notice:
     facts = serialise({"step": line.title, "about": line.about, "date": todo.due_on or today})
     facts |= refer_to_subject("about", todo.subject_type, todo.subject_id)
     return Notice(
-        congress_id=todo.congress_id, user_id=user_id, about=f"please:{todo.pk}:{today}", text=PLEASE, facts=facts,
-        link=line.url, due_on=todo.due_on,
-    )  # fmt: skip
+        congress_id=todo.congress_id,
+        user_id=user_id,
+        about=f"please:{todo.pk}:{today}",
+        text=PLEASE,
+        facts=facts,
+        link=line.url,
+        due_on=todo.due_on,
+    )

@@ -36,9 +36,14 @@ def results_table(plan: Plan, reader: Membership) -> "Table":
     results = {pk: values for pk, *values in readable.values_list("assessment", *figures)}
     deputies = seen.annotate(reads_items=Q(pk__in=lists_visible_to(reader).filter(plan__in=plans).values("pk")))
     listed = deputies.order_by(F("plan__part_of").asc(nulls_first=True), "plan", "order", "pk").values_list(
-        "pk", subject_name(), "group__name", "participation", "participation_reason",
-        "report__accepted__words_low", "reads_items",
-    )  # fmt: skip
+        "pk",
+        subject_name(),
+        "group__name",
+        "participation",
+        "participation_reason",
+        "report__accepted__words_low",
+        "reads_items",
+    )
     accounts = accounts_of(lists_visible_to(reader).filter(plan__in=plans))
     heading = [
         _("Name"),

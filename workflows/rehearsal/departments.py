@@ -132,9 +132,15 @@ def deliver(world: World, todo: OpenTodo) -> None:
     code, number = proposed_number(world.congress, today.year)
     sheet: Sheet = {"drafted_by": by.user.name, "drafted_on": today, "signed_by": "祝溪", "signed_on": today}
     issue_letter(
-        congress=world.congress, plan=todo.plan, key=f"feedback_letter-{about.code}", sheet=sheet,
-        code=code or "云人常发", year=today.year, number=number, by=by,
-    )  # fmt: skip
+        congress=world.congress,
+        plan=todo.plan,
+        key=f"feedback_letter-{about.code}",
+        sheet=sheet,
+        code=code or "云人常发",
+        year=today.year,
+        number=number,
+        by=by,
+    )
     _record(world, todo, Step.LETTER)
 
 

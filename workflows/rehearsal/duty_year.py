@@ -134,9 +134,17 @@ def _add_deeds(world: "World", deputy: "Membership", chance: Random) -> None:
 def _plan(world: "World", one: Planned, first: date) -> "Activity":
     begins = datetime.combine(first + timedelta(days=one.after), one.begins, SHANGHAI)
     return plan_activity(
-        congress=world.congress, by=world.organiser, kind=one.kind, title=one.title, place=one.place, notes="",
-        begins_at=begins, ends_at=begins + timedelta(days=one.days - 1, hours=one.hours), in_plan=True, groups=[],
-    )  # fmt: skip
+        congress=world.congress,
+        by=world.organiser,
+        kind=one.kind,
+        title=one.title,
+        place=one.place,
+        notes="",
+        begins_at=begins,
+        ends_at=begins + timedelta(days=one.days - 1, hours=one.hours),
+        in_plan=True,
+        groups=[],
+    )
 
 
 def _mark(chance: Random) -> Mark:

@@ -44,6 +44,12 @@ def _made_up(world: World, office: str) -> Contents:
         levels.append(LevelFigures(level, seats, reported, reported, 0, chance.randint(2 * reported, seats)))
         totals.append(UnnamedTotal(office, level, reported, tuple((grade, marks.count(grade)) for grade in scale), 0))
     return Contents(
-        office, _year(world), meetings, meetings * _VOTERS, tuple(levels), unnamed=tuple(totals),
-        problems_raised=raised, problems_solved=chance.randint(raised // 2, raised),
-    )  # fmt: skip
+        office,
+        _year(world),
+        meetings,
+        meetings * _VOTERS,
+        tuple(levels),
+        unnamed=tuple(totals),
+        problems_raised=raised,
+        problems_solved=chance.randint(raised // 2, raised),
+    )

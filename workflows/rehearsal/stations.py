@@ -35,9 +35,15 @@ def open_stations(world: "World") -> None:
     by, mandates = world.organiser, list(mandates_visible_to(world.organiser).filter(ended_on=None)[:12])
     for number, (name, address) in enumerate(STATIONS):
         station = add_station(
-            congress=world.congress, by=by, name=name, address=address, phone=f"0300-555012{number}",
-            hours="工作日9:00—17:00", keeper=None, deputies=mandates[number::2],
-        )  # fmt: skip
+            congress=world.congress,
+            by=by,
+            name=name,
+            address=address,
+            phone=f"0300-555012{number}",
+            hours="工作日9:00—17:00",
+            keeper=None,
+            deputies=mandates[number::2],
+        )
         first = world.clock.today + timedelta(days=3 + 7 * number)
         plan_rota(station=station, by=by, first=first, every="month", times=6, begins=time(9), ends=time(11), people=2)
         announce_rota(station=station, by=by)
@@ -60,8 +66,16 @@ def publish(world: "World") -> None:
     for suggestion in awaiting_approval(world.congress.pk):
         approve_suggestion(suggestion=suggestion, by=world.organiser, hidden=Preview(suggestion).proposed)
     write_article(
-        congress=world.congress, by=world.organiser, kind="notice", title="关于公布代表联络站接待安排的公告",
+        congress=world.congress,
+        by=world.organiser,
+        kind="notice",
+        title="关于公布代表联络站接待安排的公告",
         text="代表联络站接待日和进站代表名单已经公布，欢迎群众到站反映意见，也可以扫描站内海报上的二维码提交。",
-        issuer=world.congress.name, index_number="000014349/2026-00001", document_number="", in_force=True, fulfils="",
-        dated_on=world.clock.today, is_public=True,
-    )  # fmt: skip
+        issuer=world.congress.name,
+        index_number="000014349/2026-00001",
+        document_number="",
+        in_force=True,
+        fulfils="",
+        dated_on=world.clock.today,
+        is_public=True,
+    )

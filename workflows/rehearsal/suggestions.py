@@ -105,9 +105,14 @@ def raise_suggestions(world: "World", *, with_late: bool = True) -> None:
 def _submit(one: Raised, deputy: "Membership") -> "Suggestion":
     (mandate,) = mandates_visible_to(deputy)[:1]
     suggestion = write(
-        mandate=mandate, by=deputy, title=one.title, situation=one.situation, proposal=one.proposal, wished="",
+        mandate=mandate,
+        by=deputy,
+        title=one.title,
+        situation=one.situation,
+        proposal=one.proposal,
+        wished="",
         others=(),
-    )  # fmt: skip
+    )
     return submit(suggestion=suggestion, by=deputy)
 
 
@@ -124,14 +129,18 @@ def _moves(
         lambda it: hand_over(suggestion=it, by=office, lead=lead),
         lambda it: receive(suggestion=it, by=department),
         lambda it: answer(
-            suggestion=it, by=department, text=REPLIES[raised.reply], contact=department.user.name,
-            answer_class=raised.reply, promise="按计划完成施工" if plans else "",
+            suggestion=it,
+            by=department,
+            text=REPLIES[raised.reply],
+            contact=department.user.name,
+            answer_class=raised.reply,
+            promise="按计划完成施工" if plans else "",
             due_on=it.clock_from + timedelta(days=90) if plans else None,
         ),
         lambda it: rate(suggestion=it, by=deputy, **good),
         lambda it: keep_promise(suggestion=it, by=department, text="施工已完成，欢迎到现场查看。"),
         lambda it: rate(suggestion=it, by=deputy, **good),
-    ]  # fmt: skip
+    ]
 
 
 @contextmanager

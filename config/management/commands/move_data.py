@@ -57,9 +57,15 @@ class Command(BaseCommand):
         if str(settings.DATABASES["default"]["NAME"]) == str(file):
             raise CommandError("Source and target are the same database. Set DATABASE_URL to the new one.")
         connections.databases[SOURCE] = {
-            **connections.databases["default"], "ENGINE": "django.db.backends.sqlite3", "NAME": str(file),
-            "OPTIONS": {"timeout": 20}, "HOST": "", "PORT": "", "USER": "", "PASSWORD": "",
-        }  # fmt: skip
+            **connections.databases["default"],
+            "ENGINE": "django.db.backends.sqlite3",
+            "NAME": str(file),
+            "OPTIONS": {"timeout": 20},
+            "HOST": "",
+            "PORT": "",
+            "USER": "",
+            "PASSWORD": "",
+        }
         with only_program(folder, otherwise="The laptop's site still runs on this folder. Stop it first (Ctrl-C)."):
             try:
                 refuse_unknown_data(MigrationLoader(connections[SOURCE]))

@@ -75,9 +75,11 @@ class Command(BaseCommand):
         parser.add_argument("--certificate", default=os.environ.get("CERTIFICATE", ""), help="PEM file, for https")
         parser.add_argument("--key", default=os.environ.get("CERTIFICATE_KEY", ""), help="PEM file, PKCS#8")
         parser.add_argument(
-            "--without-demo", action="store_true", default=bool(os.environ.get("DEMO")) and not env.bool("DEMO"),
+            "--without-demo",
+            action="store_true",
+            default=bool(os.environ.get("DEMO")) and not env.bool("DEMO"),
             help="start without demonstration data, for an office's own use (DEMO=no)",
-        )  # fmt: skip
+        )
         parser.add_argument(
             "--browser", action="store_true", help="open the site in a browser, also if it runs already"
         )

@@ -16,9 +16,21 @@ _LINES = frozenset(["br", "p", "div", "li", "h1", "h2", "h3", "h4", "h5", "h6", 
 _ROW = re.compile(r"<(?:tr|row|w:tr)(?=[\s>])", re.IGNORECASE)
 _WORDS = re.compile(r">\s{0,80}[^<&\s]")
 _UNSEEN = frozenset(
-    ["script", "style", "title", "xml", "comment", "documentproperties", "o:documentproperties", "worksheetoptions",
-     "excelworkbook", "officedocumentsettings", "w:bindata", "select"]
-)  # fmt: skip
+    [
+        "script",
+        "style",
+        "title",
+        "xml",
+        "comment",
+        "documentproperties",
+        "o:documentproperties",
+        "worksheetoptions",
+        "excelworkbook",
+        "officedocumentsettings",
+        "w:bindata",
+        "select",
+    ]
+)
 
 
 def pages_in(data: bytes) -> list[str]:

@@ -20,9 +20,18 @@ from documents.sandbox.tables.xlsx import read_xlsx
 _ONE_FILE_PAGE = re.compile(rb"(?im)\A[^<]{0,2000}?^content-type:\s*multipart/related")
 # what the standard library and olefile raise for a damaged file
 _DAMAGED = (
-    zipfile.BadZipFile, zlib.error, ExpatError, struct.error, ValueError, LookupError, OSError, EOFError,
-    NotImplementedError, OverflowError, AssertionError,
-)  # fmt: skip
+    zipfile.BadZipFile,
+    zlib.error,
+    ExpatError,
+    struct.error,
+    ValueError,
+    LookupError,
+    OSError,
+    EOFError,
+    NotImplementedError,
+    OverflowError,
+    AssertionError,
+)
 
 
 def open_table(data: bytes, most_rows: int = MOST_ROWS) -> dict[str, object]:

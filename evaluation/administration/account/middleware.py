@@ -32,11 +32,21 @@ SENT_ANEW = {FIELD, "looked", "cancel_to", "csrfmiddlewaretoken"}
 # views that give access to an account or extend its rights, and downloads started by a button
 NEEDS_PASSWORD = frozenset(
     {
-        "create_user", "reset_password", "make_personal_links", "grant_role", "create_congress",
-        "second_factor", "stop_second_factor", "my_data", "erase_user", "save_event_log", "back_up", "backup_key",
+        "create_user",
+        "reset_password",
+        "make_personal_links",
+        "grant_role",
+        "create_congress",
+        "second_factor",
+        "stop_second_factor",
+        "my_data",
+        "erase_user",
+        "save_event_log",
+        "back_up",
+        "backup_key",
         "officers",  # in the place of two scrutineers with new PINs one person alone could certify a vote
     }
-)  # fmt: skip
+)
 AT_A_MEETING = frozenset({"agree_scrutineers", "name_officers"})
 WITHOUT_CODE = frozenset({"sign_out", "ask_code"})
 WITHOUT_FACTOR = WITHOUT_CODE | {"second_factor", "change_password", "switch_membership"}

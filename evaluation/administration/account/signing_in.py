@@ -32,9 +32,14 @@ def begun(sender: object, request: HttpRequest, user: User, **_facts: Any) -> No
         return
     if (mine := memberships_of(user).first()) is not None:
         announce(
-            congress_id=mine.congress_id, to=[user.pk], key=f"new-device:{_now()}", text=NEW_DEVICE,
-            facts={"device": devices.named(request)}, link="/account/", outward=False,
-        )  # fmt: skip
+            congress_id=mine.congress_id,
+            to=[user.pk],
+            key=f"new-device:{_now()}",
+            text=NEW_DEVICE,
+            facts={"device": devices.named(request)},
+            link="/account/",
+            outward=False,
+        )
 
 
 def is_fresh(request: HttpRequest, minutes: int = 0) -> bool:

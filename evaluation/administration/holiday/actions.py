@@ -31,9 +31,12 @@ def enter_holidays(*, year: int, text: str, by: Membership) -> HolidayEntry:
         raise YearClosed(year=year)
     days = read_notice(text, year).arrangement
     entry = HolidayEntry.objects.create(
-        year=year, text=text, entered_by=by,
-        days_off=sorted(map(str, days.days_off)), worked=sorted(map(str, days.worked)),
-    )  # fmt: skip
+        year=year,
+        text=text,
+        entered_by=by,
+        days_off=sorted(map(str, days.days_off)),
+        worked=sorted(map(str, days.worked)),
+    )
     log_event(by, ENTER.name, entry, year=year, days_off=len(days.days_off), worked=len(days.worked))
     _follow(f"entry:{entry.pk}")
     transaction.on_commit(entered.reload)

@@ -18,9 +18,13 @@ from evaluation.base.core.undoing.taking_back import delete_files
 UNDONE = "cases.undone"  # the action of a step that was taken back
 # these stand in nobody's way
 PASSED_OVER = (
-    UNDONE, "suggestion.take_back_step", "suggestion.undone_answer", "suggestion.undo_answer",
-    "station.take_back_step", "station.new_slip",
-)  # fmt: skip
+    UNDONE,
+    "suggestion.take_back_step",
+    "suggestion.undone_answer",
+    "suggestion.undo_answer",
+    "station.take_back_step",
+    "station.new_slip",
+)
 
 
 def standing_steps() -> QuerySet[Step]:

@@ -43,9 +43,12 @@ def enqueue(
 ) -> Job:
     """Create a job in the caller's transaction, unless one with this key exists."""
     values = {
-        "kind": kind, "congress_id": congress_id, "facts": dict(facts or {}), "due_at": due_at or timezone.now(),
+        "kind": kind,
+        "congress_id": congress_id,
+        "facts": dict(facts or {}),
+        "due_at": due_at or timezone.now(),
         "of": of,
-    }  # fmt: skip
+    }
     job, created = Job.objects.get_or_create(key=key, defaults=values)
     if created and job.due_at <= timezone.now():
         wake_worker_after_commit(job)

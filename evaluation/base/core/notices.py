@@ -33,9 +33,11 @@ def announce(
     notices = send([Notice(user_id=user, **shared) for user in sorted(to)], outward=outward)
     if in_group:
         jobs.enqueue(
-            kind="notices.to_groups", key=f"groups:{key}", congress_id=congress_id,
+            kind="notices.to_groups",
+            key=f"groups:{key}",
+            congress_id=congress_id,
             facts={"text": text, "link": link, **{f"fact.{name}": fact for name, fact in stored.items()}},
-        )  # fmt: skip
+        )
     return notices
 
 
@@ -48,11 +50,13 @@ def send(wanted: Sequence[Notice], *, outward: bool = True) -> list[Notice]:
     first = {notice.about: notice for notice in reversed(notices)} if outward else {}
     deliveries = (
         Job(
-            kind="notices.deliver", key=f"deliver:{about}:{notice.pk}", congress_id=notice.congress_id,
+            kind="notices.deliver",
+            key=f"deliver:{about}:{notice.pk}",
+            congress_id=notice.congress_id,
             facts={"about": about, "since": notice.pk},
         )
         for about, notice in first.items()
-    )  # fmt: skip
+    )
     for job in Job.objects.bulk_create(deliveries):
         jobs.wake_worker_after_commit(job)
     return notices

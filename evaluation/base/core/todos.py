@@ -66,11 +66,20 @@ class Kind:
         """One to-do, not saved. `part` tells several of one kind about one subject apart."""
         subject = about._meta.label_lower  # noqa: SLF001 - Django documents it
         return Todo(
-            key=f"{self.name}:{subject}:{about.pk}{part and f':{part}'}", kind=self.name,
-            subject_type=subject, subject_id=about.pk, period=period, congress_id=congress_id,
-            role=who.role, group_id=who.group_id, deputy_id=who.deputy_id, member_id=who.member_id,
-            department_id=who.department_id, due_on=due_on, expires_on=expires_on,
-        )  # fmt: skip
+            key=f"{self.name}:{subject}:{about.pk}{part and f':{part}'}",
+            kind=self.name,
+            subject_type=subject,
+            subject_id=about.pk,
+            period=period,
+            congress_id=congress_id,
+            role=who.role,
+            group_id=who.group_id,
+            deputy_id=who.deputy_id,
+            member_id=who.member_id,
+            department_id=who.department_id,
+            due_on=due_on,
+            expires_on=expires_on,
+        )
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,9 +14,14 @@ _ABOVE_A_STREET = re.compile(r".+?(?:常务委员会|常委会)|.+?[区市县旗
 def facts_of_office(congress: Congress, year: int) -> Office:
     """What the papers of an office have in common, whatever they are about."""
     return Office(
-        congress=congress.name, organiser=organiser_of(congress), issuer=signature_of(congress),
-        work_office=staff_office_of(congress), year=year, contact=congress.contact, phone=congress.phone,
-    )  # fmt: skip
+        congress=congress.name,
+        organiser=organiser_of(congress),
+        issuer=signature_of(congress),
+        work_office=staff_office_of(congress),
+        year=year,
+        contact=congress.contact,
+        phone=congress.phone,
+    )
 
 
 def organiser_of(congress: Congress) -> str:

@@ -83,9 +83,11 @@ of_table = partial(Transition, rows=UploadedTable.objects.select_related("congre
 of_list = partial(OfList, rows=Congress.objects.all, who=staff(*OFFICE_ROLES, congress="pk"))
 of_mandate = partial(Transition, rows=mandates, who=staff(*OFFICE_ROLES, congress="deputy__congress"))
 of_term = partial(
-    Transition, rows=Term.objects.select_related("congress").all, who=staff(*OFFICE_ROLES),
+    Transition,
+    rows=Term.objects.select_related("congress").all,
+    who=staff(*OFFICE_ROLES),
     needs=[Condition(Q(ended_on=None), TermClosed)],
-)  # fmt: skip
+)
 of_running = partial(OfRunning, rows=mandates, who=staff(*OFFICE_ROLES, congress="deputy__congress"))
 
 CREATE_CONGRESS = of_accounts("roster.create_congress", back=Correction("roster.withdraw_congress"))

@@ -61,9 +61,12 @@ class Lists:
         for number, (sheet, lists) in enumerate(zip(sheets, on_sheets, strict=True)):
             for across, cells, header in lists:
                 placed = replace(
-                    header, titles=(squeezed(sheet.name), file_name), first_row=first_row + across * SHEET,
-                    hidden=sheet.hidden, struck=sheet.struck,
-                )  # fmt: skip
+                    header,
+                    titles=(squeezed(sheet.name), file_name),
+                    first_row=first_row + across * SHEET,
+                    hidden=sheet.hidden,
+                    struck=sheet.struck,
+                )
                 self.all.append(SheetList(number, cells, placed))
             first_row += SHEET * max((across + 1 for across, _cells, _header in lists), default=0)
         self._year, self.of_other_years = year, self._headed_otherwise(year) if year else set()

@@ -26,10 +26,18 @@ OF_A_MEETING = frozenset({"meeting.change_meeting", "meeting.correct_name"})
 OF_WORDS = OF_A_MEETING | frozenset(
     f"result.{name}"
     for name in (
-        "announce_results", "withdraw_announcement", "feed_back", "take_back_feedback", "withdraw_feedback",
-        "raise_objection", "take_back_objection", "withdraw_objection", "answer_objection", "withdraw_answer",
+        "announce_results",
+        "withdraw_announcement",
+        "feed_back",
+        "take_back_feedback",
+        "withdraw_feedback",
+        "raise_objection",
+        "take_back_objection",
+        "withdraw_objection",
+        "answer_objection",
+        "withdraw_answer",
     )
-)  # fmt: skip
+)
 
 
 def plans_visible_to(by: Membership) -> QuerySet[Plan]:

@@ -632,9 +632,12 @@ def carry_over_opinions(*, assessments: Sequence[Assessment], by: Membership) ->
     done = set(Opinion.objects.filter(CARRIED, assessment__in=assessments).values_list("assessment", flat=True))
     coming = {about.subject.deputy_id: about for about in assessments if about.pk not in done}
     earlier = Assessment.objects.filter(
-        plan__congress=plan.congress_id, plan__year__lt=plan.year, plan__state__in=IN_FORCE,
-        plan__subjects=plan.subjects, mandate__deputy__in=coming,
-    )  # fmt: skip
+        plan__congress=plan.congress_id,
+        plan__year__lt=plan.year,
+        plan__state__in=IN_FORCE,
+        plan__subjects=plan.subjects,
+        mandate__deputy__in=coming,
+    )
     last = dict(earlier.order_by("plan__year", "pk").values_list("mandate__deputy", "pk"))
     left = Opinion.objects.filter(TO_CARRY, assessment__in=last.values())
     copies = Opinion.objects.bulk_create(

@@ -51,9 +51,11 @@ class OpinionForm(forms.Form):
     heard_on = DayField(label=_("Date"))
     place = forms.CharField(label=_("Place"), required=False, max_length=80)
     text = LongTextField(
-        label=_("Opinion"), longest=LONGEST, widget=forms.Textarea(attrs={"rows": 5}),
+        label=_("Opinion"),
+        longest=LONGEST,
+        widget=forms.Textarea(attrs={"rows": 5}),
         help_text=join_sentences(_("Use the person's own words. Do not record who said it."), READERS),
-    )  # fmt: skip
+    )
     tags = forms.CharField(
         label=_("Topics"),
         required=False,

@@ -115,9 +115,13 @@ class OpinionsImporter(ReplacingImporter):
             if (about := homes.get(written.deputy)) and written.heard_on:
                 with suppress(Refusal):  # `check` has named the row
                     opinion = Opinion(
-                        assessment=about, channel=written.channel, heard_on=written.heard_on, place=written.place,
-                        text=clean_text(written.text, LONGEST_CELL), is_problem=written.is_problem,
-                    )  # fmt: skip
+                        assessment=about,
+                        channel=written.channel,
+                        heard_on=written.heard_on,
+                        place=written.place,
+                        text=clean_text(written.text, LONGEST_CELL),
+                        is_problem=written.is_problem,
+                    )
                     listed.append(_row(opinion, names[about.pk], written.row))
         return stored, listed
 

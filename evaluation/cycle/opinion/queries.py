@@ -347,8 +347,9 @@ def later_copies() -> QuerySet[Opinion]:
     return Opinion.objects.filter(
         CARRIED,
         assessment__mandate__deputy=OuterRef("assessment__mandate__deputy"),
-        assessment__plan__year__gt=OuterRef("assessment__plan__year"), assessment__plan__state__in=IN_FORCE,
-    )  # fmt: skip
+        assessment__plan__year__gt=OuterRef("assessment__plan__year"),
+        assessment__plan__state__in=IN_FORCE,
+    )
 
 
 def put_off_in_archive() -> Q:

@@ -34,9 +34,13 @@ BELONGS: tuple[tuple[tuple[Kind, ...], tuple[str, ...]], ...] = (
     ((Kind.HONOUR,), ("模范", "勤勉")),
 )  # fmt: skip
 UNITS = {
-    Kind.OPINION_COLLECTED: "条", Kind.SUGGESTION: "件", Kind.KEY_SUGGESTION: "件", Kind.MOTION: "件",
-    Kind.STUDY_NOTE: "篇", Kind.HONOUR: "项",
-}  # fmt: skip
+    Kind.OPINION_COLLECTED: "条",
+    Kind.SUGGESTION: "件",
+    Kind.KEY_SUGGESTION: "件",
+    Kind.MOTION: "件",
+    Kind.STUDY_NOTE: "篇",
+    Kind.HONOUR: "项",
+}
 # kind → what follows the day, and what stands before the number in a total.
 # Absences and reprimands are not offered, nor is what the record does not say the nature of.
 TOOK_PART = "我参加了{name}（{title}）", "参加{name}"

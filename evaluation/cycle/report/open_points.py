@@ -24,9 +24,10 @@ def day_in_words(day: date | None) -> str:
 def promises(assessment: Assessment) -> Iterator[str]:
     """What departments promised in earlier years in answer to the deputy's suggestions."""
     earlier = Promise.objects.filter(
-        outcome=Outcome.OPEN, made_at__lt=start_of(date(assessment.plan.year, 1, 1)),
+        outcome=Outcome.OPEN,
+        made_at__lt=start_of(date(assessment.plan.year, 1, 1)),
         case__suggestion__state=State.PROMISED,
         case__suggestion__signers__mandate__deputy=assessment.subject.deputy_id or 0,
-    )  # fmt: skip
+    )
     for one in earlier.select_related("case__suggestion").order_by("due_on", "pk").distinct():
         yield f"建议“{one.case.suggestion.title}”：承办单位承诺{one.text}{day_in_words(one.due_on)}。"

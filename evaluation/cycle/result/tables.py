@@ -183,10 +183,15 @@ def _columns_after_name(first: Result) -> Iterator[tuple[str, Column]]:
 def _line(number: int, result: Result) -> dict[str, object]:
     row = Row(result)
     line: dict[str, object] = {
-        "number": number, "name": row.name, "code": result.assessment.code, "abstained": result.abstained,
-        "invalid": result.invalid_rows, "grade": result.grade, "state": result.get_state_display(),
+        "number": number,
+        "name": row.name,
+        "code": result.assessment.code,
+        "abstained": result.abstained,
+        "invalid": result.invalid_rows,
+        "grade": result.grade,
+        "state": result.get_state_display(),
         "counted": way_of_counting(result),
-    }  # fmt: skip
+    }
     for index, (_grade, count, share) in enumerate(row.cells):
         line |= {f"votes{index}": (count, share), f"share{index}": percent_of(share)}
     return line | {f"total{index}": figure for index, (_label, figure) in enumerate(totals_of(result))}

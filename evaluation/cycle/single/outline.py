@@ -20,12 +20,29 @@ from evaluation.cycle.plan.states import SubjectKind
 from voting.count.rules import Threshold
 
 AS_IN_THE_PLAN = (
-    "announce", "evaluators", "minutes_limit", "leadership_remarks", "ballot_remarks", "blank_is", "void_scope",
-    "voters_name", "held_by", "objections", "sign_off",
-)  # fmt: skip
+    "announce",
+    "evaluators",
+    "minutes_limit",
+    "leadership_remarks",
+    "ballot_remarks",
+    "blank_is",
+    "void_scope",
+    "voters_name",
+    "held_by",
+    "objections",
+    "sign_off",
+)
 NOT_ON_SLIPS = (
-    "starts_at", "place", "voters_name", "held_by", "objections", "sign_off", "guests", "written", *DETAIL_NAMES,
-)  # fmt: skip
+    "starts_at",
+    "place",
+    "voters_name",
+    "held_by",
+    "objections",
+    "sign_off",
+    "guests",
+    "written",
+    *DETAIL_NAMES,
+)
 NO_QUORUM = {"op": ">=", "share": "0", "base": "due"}
 
 
@@ -83,9 +100,12 @@ class Outline(Details):
     def _lawful_ballot(self) -> ChosenBallot:
         at_session = is_session(self.title, held_by=self.held_by, evaluators=self.evaluators, is_weighted=False)
         spec = lawful_ballot(
-            self.ballot.spec, subjects=self.subjects, evaluators=self.evaluators, at_session=at_session,
+            self.ballot.spec,
+            subjects=self.subjects,
+            evaluators=self.evaluators,
+            at_session=at_session,
             is_weighted=any(group.weight for group in self.ballot.groups),
-        )  # fmt: skip
+        )
         return replace(self.ballot, spec=spec)
 
     @property

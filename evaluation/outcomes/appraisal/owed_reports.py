@@ -20,8 +20,10 @@ def owing_a_report(appraisal: Appraisal, mandates: QuerySet[Mandate]) -> set[int
     ended_with_term = Q(participation=Participation.WITHDRAWN, mandate__ended_on=F("mandate__term__ended_on"))
     listed = Assessment.objects.filter(
         Q(participation=Participation.ACTIVE) | ended_with_term,
-        plan__year=appraisal.year, plan__state__in=IN_FORCE, mandate__in=mandates,
-    )  # fmt: skip
+        plan__year=appraisal.year,
+        plan__state__in=IN_FORCE,
+        mandate__in=mandates,
+    )
     due = set(listed.values_list("mandate", flat=True)) | _out_of_time(appraisal, reported)
     return {mandate for mandate in due if mandate and appraisal.year not in reported.get(mandate, ())}
 

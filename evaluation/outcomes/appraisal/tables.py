@@ -69,9 +69,11 @@ class DeputyAppraisalsTable(Table):
     looks = "cards brief named"
     notes_no_result = True  # False where that is said once for all
     name = Column(
-        _("Deputy"), accessor="mandate__distinct_name", order_by="mandate__deputy__pinyin",
+        _("Deputy"),
+        accessor="mandate__distinct_name",
+        order_by="mandate__deputy__pinyin",
         linkify=("deputy_appraisal", [A("appraisal__code"), A("mandate_id")]),
-    )  # fmt: skip
+    )
     group = Column(_("Group"), accessor="mandate__group__name", visible=False)
     total = NumberColumn(_("Total score"), order_by="total")
     band = Column(_("Band"))

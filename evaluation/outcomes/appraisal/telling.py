@@ -38,9 +38,12 @@ def tell_deputies(
         congress=appraisal.congress_id, role=Role.DEPUTY, deputy__in=whom, ended_at=None
     )
     announce(
-        congress_id=appraisal.congress_id, to=accounts.values_list("user", flat=True),
-        key=f"appraisal:{appraisal.pk}:{key}", text=text, due_on=until,
+        congress_id=appraisal.congress_id,
+        to=accounts.values_list("user", flat=True),
+        key=f"appraisal:{appraisal.pk}:{key}",
+        text=text,
+        due_on=until,
         link="" if reason else reverse("own_appraisal", args=[appraisal.code]),
         facts={"year": appraisal.year, **({"date": until} if until else {}), **({"reason": reason} if reason else {})},
         outward=text in {CHECK, REPLIED},
-    )  # fmt: skip
+    )

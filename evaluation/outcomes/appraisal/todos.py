@@ -33,7 +33,9 @@ def _label(pk: int, name: str) -> tuple[str, str]:
 todos.derive(
     AppraisalObjection,
     Subject(
-        AppraisalObjection.objects.select_related("appraisal").all, objection_todos,
-        shown=("id", "mandate__deputy__name"), label=_label,
+        AppraisalObjection.objects.select_related("appraisal").all,
+        objection_todos,
+        shown=("id", "mandate__deputy__name"),
+        label=_label,
     ),
-)  # fmt: skip
+)

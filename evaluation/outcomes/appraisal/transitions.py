@@ -62,23 +62,33 @@ REOPEN = of_appraisal(
 OFFICE = staff(Role.ORGANISER, congress="appraisal__congress")
 WAITING = AppraisalObjection.objects.filter(appraisal=OuterRef("appraisal"), mandate=OuterRef("mandate"), reply="")
 of_row = partial(
-    Transition, rows=DeputyAppraisal.objects.select_related("appraisal__congress", "mandate__deputy").all,
+    Transition,
+    rows=DeputyAppraisal.objects.select_related("appraisal__congress", "mandate__deputy").all,
     locks=["appraisal"],
-)  # fmt: skip
+)
 
 EXEMPT = of_row(
-    "appraisal.set_exemption", who=OFFICE, never=oneself,
-    needs=[Condition(Q(appraisal__state=AppraisalState.OPEN), AlreadyFinal)], back=REPEAT,
-)  # fmt: skip
+    "appraisal.set_exemption",
+    who=OFFICE,
+    never=oneself,
+    needs=[Condition(Q(appraisal__state=AppraisalState.OPEN), AlreadyFinal)],
+    back=REPEAT,
+)
 OBJECT = of_row(
-    "appraisal.object", who=own, needs=[Condition(SHOWN, NotShown), Condition(~Q(Exists(WAITING)), ObjectionWaiting)],
+    "appraisal.object",
+    who=own,
+    needs=[Condition(SHOWN, NotShown), Condition(~Q(Exists(WAITING)), ObjectionWaiting)],
     recorded=Recordable(recorder, lambda row: [Owner.of_deputy(row.mandate.deputy)], objections_visible_to),
     back=Undo("appraisal.withdraw_objection"),
-)  # fmt: skip
+)
 REPLY = Transition(
-    "appraisal.reply_to_objection", rows=AppraisalObjection.objects.select_related("appraisal", "mandate__deputy").all,
-    who=OFFICE, never=oneself, needs=[Condition(Q(reply=""), RepliedBefore)], back=Undo("appraisal.take_back_reply"),
-)  # fmt: skip
+    "appraisal.reply_to_objection",
+    rows=AppraisalObjection.objects.select_related("appraisal", "mandate__deputy").all,
+    who=OFFICE,
+    never=oneself,
+    needs=[Condition(Q(reply=""), RepliedBefore)],
+    back=Undo("appraisal.take_back_reply"),
+)
 
 
 def objector(by: Membership) -> Q:
@@ -107,7 +117,10 @@ _later = AppraisalObjection.objects.filter(
     appraisal=OuterRef("appraisal"), mandate=OuterRef("mandate"), pk__gt=OuterRef("pk")
 )
 TAKE_BACK_REPLY = Transition(
-    "appraisal.take_back_reply", rows=REPLY.rows, who=OFFICE, never=oneself,
+    "appraisal.take_back_reply",
+    rows=REPLY.rows,
+    who=OFFICE,
+    never=oneself,
     needs=[Condition(~Q(reply="") & ~Q(Exists(_later)), NotTheLatestReply)],
     back=Correction("appraisal.reply_to_objection"),
-)  # fmt: skip
+)

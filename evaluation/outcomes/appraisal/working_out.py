@@ -135,9 +135,11 @@ def work_out(appraisal: Appraisal) -> None:
         if counted and scheme.weighs(RECORDS):
             of[RECORDS] = _for_whole_year(earned, given, mandate, year) if scheme.by_service else earned
         row = DeputyAppraisal(
-            appraisal=appraisal, mandate_id=mandate.pk, veto=max((score.veto for score in counted), default=""),
+            appraisal=appraisal,
+            mandate_id=mandate.pk,
+            veto=max((score.veto for score in counted), default=""),
             exempt=_why_exempt(scheme, months_served(mandate, year), decided.get(mandate.pk)),
-        )  # fmt: skip
+        )
         if RESULT not in of and not row.exempt:
             of |= _in_place_of_result(row, average, was_due=any(each.pk in owing for each in own))
         rows.append(_appraised(row, scheme, of, earlier.get(mandate.pk, [])))

@@ -145,13 +145,18 @@ def enter_points(
     if (item := next((item for item in rules.lines if item.code == line and not item.granted), None)) is None:
         raise NoSuchItem(year=day.year)
     row = LedgerRow(
-        mandate_on(mandate, day).pk, day.isoformat(), *meaning_of(rules, item, role), str(quantity),
+        mandate_on(mandate, day).pk,
+        day.isoformat(),
+        *meaning_of(rules, item, role),
+        str(quantity),
         clean_text(title, 120) or item.title,
-    )  # fmt: skip
+    )
     record, made = Record.objects.get_or_create(
-        **row.columns, source=None, state=RecordState.VERIFIED,
+        **row.columns,
+        source=None,
+        state=RecordState.VERIFIED,
         defaults={"congress": congress, "month": month_of(congress, day)},
-    )  # fmt: skip
+    )
     count_again(congress, [day.year], f"entered:{record.pk}")
     return Logged(record, {"kind": record.kind} if made else None, record)
 
@@ -178,9 +183,12 @@ def import_ledger(
         count_again(congress, years, imported.source)
     else:
         jobs.enqueue(
-            kind="points.import", key=f"points:{imported.source}", congress_id=congress.pk, of=len(rows),
+            kind="points.import",
+            key=f"points:{imported.source}",
+            congress_id=congress.pk,
+            of=len(rows),
             facts={"import": imported.pk},
-        )  # fmt: skip
+        )
     return Logged(imported, {"rows": len(rows)} | ({"replaced": _size_of(replaces)} if replaces else {}))
 
 
@@ -347,10 +355,14 @@ def take_back_publication(*, quarter: Quarter, by: Membership, reason: str) -> L
 def _tell_deputies(quarter: Quarter, once: str, reason: str) -> None:
     deputies = Membership.objects.filter(congress=quarter.congress_id, role=Role.DEPUTY, ended_at=None)
     announce(
-        congress_id=quarter.congress_id, to=deputies.values_list("user", flat=True), text=WITHDRAWN, outward=False,
-        key=f"points:{quarter.pk}:{once}", facts={"quarter": quarter.number, "year": quarter.year, "reason": reason},
+        congress_id=quarter.congress_id,
+        to=deputies.values_list("user", flat=True),
+        text=WITHDRAWN,
+        outward=False,
+        key=f"points:{quarter.pk}:{once}",
+        facts={"quarter": quarter.number, "year": quarter.year, "reason": reason},
         link=f"{reverse('points')}?year={quarter.year}",
-    )  # fmt: skip
+    )
 
 
 def count_without_withdrawn(by: Membership, action: str, targets: Sequence[Model], **_kwargs: object) -> None:

@@ -472,9 +472,14 @@ class BalancesImporter(LedgerImporter):
             return None
         begins, ends = span_of(mandate, first, last)
         return LedgerRow(
-            mandate.pk, (ends if until else begins).isoformat(), Kind.OTHER.value, OPENING_ITEM,
-            ALL_SO_FAR if until else "", str(record.values["points"]), OPENING.title,
-        )  # fmt: skip
+            mandate.pk,
+            (ends if until else begins).isoformat(),
+            Kind.OTHER.value,
+            OPENING_ITEM,
+            ALL_SO_FAR if until else "",
+            str(record.values["points"]),
+            OPENING.title,
+        )
 
 
 def _role_in(item: str) -> str:

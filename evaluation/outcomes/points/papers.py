@@ -37,10 +37,14 @@ def points_sheet(quarter: Quarter) -> PointsSheet:
         digest=" ".join(wrap(quarter.seal.digest, 8)) if quarter.seal else "",  # spaces allow line breaks
         rows=tuple(
             PointsRow(
-                name=line.mandate.distinct_name, group=line.mandate.group.name if line.mandate.group else "",
-                invited=line.invited, present=line.came, excused=line.excused, points=number(line.points),
+                name=line.mandate.distinct_name,
+                group=line.mandate.group.name if line.mandate.group else "",
+                invited=line.invited,
+                present=line.came,
+                excused=line.excused,
+                points=number(line.points),
                 band="，".join(filter(None, (line.band, f"第{line.rank}名" if line.rank else ""))),
             )
             for line in lines
         ),
-    )  # fmt: skip
+    )

@@ -60,11 +60,17 @@ PUBLISH = of_quarter("points.publish_quarter", to=QuarterState.PUBLISHED, back=U
 
 # -- mistakes
 TAKE_BACK_ADOPTION = of_table(
-    "points.take_back_adoption", within={TableState.ADOPTED}, not_now=NotInThatState, to=TableState.DRAFT,
+    "points.take_back_adoption",
+    within={TableState.ADOPTED},
+    not_now=NotInThatState,
+    to=TableState.DRAFT,
     back=Correction("points.adopt_table"),
-)  # fmt: skip
+)
 WITHDRAW_QUARTER = of_quarter("points.withdraw_quarter", back=Correction("points.show_quarter"))
 TAKE_BACK_PUBLICATION = of_quarter(
-    "points.take_back_publication", within={QuarterState.PUBLISHED}, not_now=NotInThatState, to=QuarterState.SHOWN,
+    "points.take_back_publication",
+    within={QuarterState.PUBLISHED},
+    not_now=NotInThatState,
+    to=QuarterState.SHOWN,
     back=Correction("points.ask_to_publish"),
-)  # fmt: skip
+)

@@ -57,8 +57,11 @@ def as_inline_html(article: Article) -> str:
         '<!doctype html>\n<html lang="zh-Hans"><head><meta charset="utf-8"><title>{title}</title></head><body>\n'
         '<section style="max-width:677px;margin:0 auto">\n<h1 style="{style}">{title}</h1>\n{body}\n{source}\n'
         "</section></body></html>\n",
-        title=article.title, style=TITLE, body=body, source=source,
-    )  # fmt: skip
+        title=article.title,
+        style=TITLE,
+        body=body,
+        source=source,
+    )
 
 
 def _inline(block: Block) -> str:
@@ -68,5 +71,8 @@ def _inline(block: Block) -> str:
         data = b64encode(image.read()).decode()
     return format_html(
         '<p style="{0}"><img src="data:image/jpeg;base64,{1}" alt="{2}" style="{3}">{2}</p>',
-        CAPTION, data, block.text, IMAGE,
-    )  # fmt: skip
+        CAPTION,
+        data,
+        block.text,
+        IMAGE,
+    )

@@ -30,13 +30,18 @@ class ArticleForm(forms.Form):
     kind = forms.ChoiceField(label=_("Kind"), choices=Kind.choices, widget=forms.RadioSelect, initial=Kind.NEWS)
     title = forms.CharField(label=_("Title"), max_length=120)
     column = forms.CharField(
-        label=_("News column"), max_length=20, required=False, widget=forms.TextInput(attrs={"list": "columns"}),
+        label=_("News column"),
+        max_length=20,
+        required=False,
+        widget=forms.TextInput(attrs={"list": "columns"}),
         help_text=_("Choose one that you have used or enter a new one, for example “代表风采”."),
-    )  # fmt: skip
+    )
     text = LongTextField(
-        label=_("Text"), widget=forms.Textarea(attrs={"rows": 12}), longest=50_000,
+        label=_("Text"),
+        widget=forms.Textarea(attrs={"rows": 12}),
+        longest=50_000,
         help_text=_("Write “[图1]” or “[图1 caption]” where the first photo goes. Otherwise photos follow the text."),
-    )  # fmt: skip
+    )
     photos = PhotosField(most=9)
     removed = forms.TypedMultipleChoiceField(
         label=_("Remove these photos"), coerce=int, required=False, widget=forms.CheckboxSelectMultiple
@@ -45,8 +50,9 @@ class ArticleForm(forms.Form):
     document_number = forms.CharField(label=_("Document number"), max_length=40, required=False)
     index_number = forms.CharField(label=_("Index number"), max_length=40, required=False)
     dated_on = DayField(
-        label=_("Document date"), required=False,
-    )  # fmt: skip
+        label=_("Document date"),
+        required=False,
+    )
     in_force = forms.BooleanField(label=pgettext_lazy("document", "In force"), required=False, initial=True)
     fulfils = forms.ChoiceField(label=_("Required annual publication:"), choices=REPORTS, required=False)
     is_public = forms.BooleanField(label=_("Publish for everyone"), required=False)
@@ -66,17 +72,21 @@ class ArticleForm(forms.Form):
 
 class ProfileForm(forms.Form):
     photo = PhotoField(
-        label=_("Photo"), required=False, widget=forms.FileInput(attrs={"accept": "image/*"}),
+        label=_("Photo"),
+        required=False,
+        widget=forms.FileInput(attrs={"accept": "image/*"}),
         help_text=_("Photos are resized on upload. Location and all other data added by the phone are removed."),
-    )  # fmt: skip
+    )
     words = LongTextField(label=_("About me"), longest=300, required=False, widget=forms.Textarea(attrs={"rows": 3}))
     shows_post = forms.BooleanField(label=_("Show my employer and job title"), required=False)
     phone = forms.CharField(
-        label=_("Phone number for voters"), max_length=30, required=False,
+        label=_("Phone number for voters"),
+        max_length=30,
+        required=False,
         widget=forms.TextInput(attrs={"type": "tel"}),
         validators=[RegexValidator(r"^[+(（]?\d[\d ()（）转-]{4,}$", _("Enter one number, for example 0710-5550101."))],
         help_text=_("Anybody may read it, on your contact card and the public pages. Leave it empty to show none."),
-    )  # fmt: skip
+    )
 
     def __init__(self, *args: Any, profile: Profile | None, **options: Any) -> None:
         initial = {name: getattr(profile, name) for name in ("words", "shows_post", "phone")} if profile else {}
@@ -90,9 +100,12 @@ class ApprovalForm(forms.Form):
         label=_("Mask these passages"), required=False, widget=forms.CheckboxSelectMultiple
     )
     others = LongTextField(
-        label=_("Other words to mask"), required=False, longest=5000, widget=forms.Textarea(attrs={"rows": 3}),
+        label=_("Other words to mask"),
+        required=False,
+        longest=5000,
+        widget=forms.Textarea(attrs={"rows": 3}),
         help_text=_("Copy them from the preview, one passage a line."),
-    )  # fmt: skip
+    )
     with_replies = forms.BooleanField(label=_("Also publish new replies and promises"), required=False, initial=True)
     seen = forms.CharField(widget=forms.HiddenInput)
 

@@ -55,11 +55,14 @@ OBLIGATIONS = (
     Obligation("duty", _("What deputies do"), "代表法第五十八条", Part.DUTY),
     Obligation("plan", _("Annual deputy work plan"), "代表法第四十三条", Part.PLAN, _plan, of_towns=False),
     Obligation(
-        "suggestions", _("Report on how suggestions were handled"), "代表法第五十一条、地方组织法第四十二条", Part.NEWS,
+        "suggestions",
+        _("Report on how suggestions were handled"),
+        "代表法第五十一条、地方组织法第四十二条",
+        Part.NEWS,
         _report,
     ),
     Obligation("rota", _("Station reception days"), "", Part.STATIONS, _rota),
-)  # fmt: skip
+)
 REPORTS = [("", "—"), ("suggestions", OBLIGATIONS[3].title)]  # choices for `Article.fulfils`
 
 

@@ -83,9 +83,12 @@ def _poor_results(mandates: QuerySet[Mandate]) -> Iterator[Sign]:
 def _absences(mandates: QuerySet[Mandate]) -> Iterator[Sign]:
     """A request for leave that nobody has decided is not yet an absence without approval."""
     missed = Attendance.objects.filter(
-        mandate__in=mandates.filter(level=F("term__congress__level")), invited=True, presence=Presence.ABSENT,
-        activity__kind=Kind.SESSION, activity__state=ActivityState.HELD,
-    ).exclude(answer__in=(Answer.EXCUSED, Answer.LEAVE_ASKED))  # fmt: skip
+        mandate__in=mandates.filter(level=F("term__congress__level")),
+        invited=True,
+        presence=Presence.ABSENT,
+        activity__kind=Kind.SESSION,
+        activity__state=ActivityState.HELD,
+    ).exclude(answer__in=(Answer.EXCUSED, Answer.LEAVE_ASKED))
     sessions = defaultdict(list)
     rows = missed.order_by("activity__begins_at").values_list("mandate", "activity__begins_at", "activity__title")
     for mandate, begins_at, title in rows:

@@ -46,9 +46,11 @@ def _in_chinese(words: str) -> str:
 
 class GroundsForm(forms.Form):
     used = forms.MultipleChoiceField(
-        label=_("Grounds in use"), widget=forms.CheckboxSelectMultiple, required=False,
+        label=_("Grounds in use"),
+        widget=forms.CheckboxSelectMultiple,
+        required=False,
         help_text=_("The number of poor years in a row is set in the rules of the annual appraisal."),
-    )  # fmt: skip
+    )
     text = forms.CharField(label=_("Add a ground of your own"), max_length=100, required=False)
     source = forms.CharField(
         label=_("Its source"), max_length=150, required=False, help_text=_("The name and article of your rules.")
@@ -106,9 +108,11 @@ class StepForm(forms.Form):
         for name, label in LABELS[kind].items():
             rows = forms.Textarea(attrs={"rows": 8 if kind == ExitState.TALKED else 3})
             self.fields[name] = LongTextField(
-                label=str(label), required=name in REQUIRED[kind], longest=LONGEST if name == "text" else 120,
+                label=str(label),
+                required=name in REQUIRED[kind],
+                longest=LONGEST if name == "text" else 120,
                 widget=rows if name == "text" else None,
-            )  # fmt: skip
+            )
 
 
 class CorrectStepForm(StepForm):
@@ -182,10 +186,13 @@ class TeamsForm(forms.Form):
         for team in teams:
             proposed = join_words(mandate.deputy.distinct_name for mandate in team.proposed)
             self.fields[f"station_{team.station.pk}"] = LongTextField(
-                label=team.station.name, required=False, longest=LONGEST, widget=forms.Textarea(attrs={"rows": 2}),
+                label=team.station.name,
+                required=False,
+                longest=LONGEST,
+                widget=forms.Textarea(attrs={"rows": 2}),
                 initial="、".join(mandate.deputy.distinct_name for mandate in (*team.serving, *team.proposed)),
                 help_text=gettext("Proposed: %(names)s") % {"names": proposed} if proposed else "",
-            )  # fmt: skip
+            )
 
     def clean(self) -> dict[str, Any]:
         teams = {}

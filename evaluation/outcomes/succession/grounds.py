@@ -56,7 +56,8 @@ class Grounds:
 def _usual(poor_years: int) -> list[Ground]:
     return [
         Ground(
-            POOR_YEARS, f"届内连续{poor_years}年考核不合格",
+            POOR_YEARS,
+            f"届内连续{poor_years}年考核不合格",
             "参照重庆市荣昌区做法（届内连续两年低于60分），《公民导刊》2020年第7期",
         ),
         Ground(APPRAISAL, "年度考核确定为应当约谈", "本单位的年度考核办法"),
@@ -64,4 +65,4 @@ def _usual(poor_years: int) -> list[Ground]:
         Ground("health", "因身体等原因长期不能正常履职", "参照重庆市荣昌区古昌镇做法，《公民导刊》2020年第7期"),
         Ground("own_wish", "本人提出辞职", "《中华人民共和国全国人民代表大会和地方各级人民代表大会选举法》第五十五条"),
         *(Ground(key, text, f"{LAW}第六十二条（属于代表资格终止的情形）") for key, text in BY_LAW.items()),
-    ]  # fmt: skip
+    ]

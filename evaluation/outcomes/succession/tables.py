@@ -13,9 +13,11 @@ class ExitCasesTable(Table):
     title = _("Talks and resignations")
     search = by_name("mandate__deputy__")
     name = Column(
-        _("Deputy"), accessor="mandate__distinct_name", order_by="mandate__deputy__pinyin",
+        _("Deputy"),
+        accessor="mandate__distinct_name",
+        order_by="mandate__deputy__pinyin",
         linkify=("exit_case", [A("code")]),
-    )  # fmt: skip
+    )
     term = NumberColumn(_("Term number"), accessor="mandate__term__number")
     grounds = Column(_("Grounds for the case"))
     state = StateColumn(_("Status"), marks=dict.fromkeys([*ENDING, ExitState.CLOSED], "done"))

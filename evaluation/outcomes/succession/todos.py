@@ -21,9 +21,14 @@ from evaluation.outcomes.succession.models import ExitCase
 from evaluation.outcomes.succession.states import UNDER_WAY
 
 STEPS = (
-    transitions.RECORD_TALK, transitions.DECIDE, transitions.ADVISE, transitions.RESIGN, transitions.ACCEPT,
-    transitions.CLOSE, transitions.END_BY_LAW,
-)  # fmt: skip
+    transitions.RECORD_TALK,
+    transitions.DECIDE,
+    transitions.ADVISE,
+    transitions.RESIGN,
+    transitions.ACCEPT,
+    transitions.CLOSE,
+    transitions.END_BY_LAW,
+)
 LOOK = Kind(
     "succession.look", _("See who needs a talk after the appraisal"), "appraisal_flags", (transitions.OPEN_CASE.name,)
 )
@@ -32,10 +37,17 @@ GO_ON = Kind(
 )
 # what changes these to-dos without being about their rows
 ELSEWHERE = {
-    "roster.close_term", "roster.end_mandate", "roster.resume_mandate", "roster.import_roster", "roster.undo_import",
-    "roster.reopen_term", "roster.take_back_term",
-    transitions.SET_GROUNDS.name, transitions.OPEN_CASE.name, transitions.DELETE_CASE.name,
-}  # fmt: skip
+    "roster.close_term",
+    "roster.end_mandate",
+    "roster.resume_mandate",
+    "roster.import_roster",
+    "roster.undo_import",
+    "roster.reopen_term",
+    "roster.take_back_term",
+    transitions.SET_GROUNDS.name,
+    transitions.OPEN_CASE.name,
+    transitions.DELETE_CASE.name,
+}
 
 
 def flag_todos(appraisals: Sequence[Appraisal]) -> Iterator[Todo]:

@@ -84,9 +84,13 @@ ACCEPT = step(
     back=Undo("succession.take_back_step"),
 )
 END_BY_LAW = step(
-    "succession.record_end_by_law", within=UNDER_WAY, to=ENDED, locks=["mandate"],
-    needs=[Condition(Q(ends_by_law=True), errors.NoGroundInLaw)], back=Undo("succession.take_back_step"),
-)  # fmt: skip
+    "succession.record_end_by_law",
+    within=UNDER_WAY,
+    to=ENDED,
+    locks=["mandate"],
+    needs=[Condition(Q(ends_by_law=True), errors.NoGroundInLaw)],
+    back=Undo("succession.take_back_step"),
+)
 CLOSE = step("succession.close_case", within=UNDER_WAY, to=CLOSED, back=Undo("succession.take_back_step"))
 DELETE_CASE = Transition(
     "succession.delete_case",
@@ -98,9 +102,11 @@ DELETE_CASE = Transition(
 )
 
 of_step = partial(
-    Transition, rows=lambda: ExitStep.objects.select_related("case__mandate__term"), who=office("case__mandate__"),
+    Transition,
+    rows=lambda: ExitStep.objects.select_related("case__mandate__term"),
+    who=office("case__mandate__"),
     locks=["case"],
-)  # fmt: skip
+)
 CORRECT_STEP = of_step("succession.correct_step", recorded=_with_scans("case__mandate__"), back=REPEAT)
 TAKE_BACK_STEP = of_step(
     "succession.take_back_step",

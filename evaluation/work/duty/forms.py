@@ -46,9 +46,12 @@ class ActivityForm(forms.Form):
     ends_at = DayAndTimeField(label=_("Ends (after two hours if left blank)"), required=False)
     place = forms.CharField(label=_("Place"), max_length=120)
     groups = forms.ModelMultipleChoiceField(
-        DeputyGroup.objects.none(), label=_("Who it is for"), required=False, widget=forms.CheckboxSelectMultiple,
+        DeputyGroup.objects.none(),
+        label=_("Who it is for"),
+        required=False,
+        widget=forms.CheckboxSelectMultiple,
         help_text=_("Leave blank to invite all deputies."),
-    )  # fmt: skip
+    )
     notes = LongTextField(label=_("Joining instructions"), required=False, widget=forms.Textarea(attrs={"rows": 2}))
     in_plan = forms.BooleanField(label=_("Included in the annual work plan"), required=False, initial=True)
 
@@ -93,9 +96,13 @@ class RecordForm(forms.Form):
         help_text=_("Leave as 1 unless you collected opinions."),
     )
     own_points = DecimalNumberField(
-        label=_("Own score"), min_value=0, max_value=999, decimal_places=2, required=False,
+        label=_("Own score"),
+        min_value=0,
+        max_value=999,
+        decimal_places=2,
+        required=False,
         help_text=_("The checkers see it. What counts is the points table's score for the checked entry."),
-    )  # fmt: skip
+    )
     photos = PhotosField(most=9)
 
     def __init__(self, *args: Any, member: Membership, **options: Any) -> None:
@@ -177,9 +184,11 @@ class RulesForm(DeclaredRulesForm):
     """The office's settings for checks and reminders. They have one source together."""
 
     basis = forms.CharField(
-        label=_("Rule source"), max_length=200, required=False,
+        label=_("Rule source"),
+        max_length=200,
+        required=False,
         help_text=_("For example, “代表履职积分管理办法第八条”."),
-    )  # fmt: skip
+    )
 
     def __init__(self, *args: Any, rules: DutyRules | None = None, **options: Any) -> None:
         super().__init__(*args, rules=rules or DutyRules(), **options)
@@ -213,9 +222,10 @@ class RecordedReplyForm(forms.Form):
 
     COMES, ASKS, EXCUSED = "comes", "asks", "excused"
     reply = forms.ChoiceField(
-        label=_("Answer"), widget=forms.RadioSelect,
+        label=_("Answer"),
+        widget=forms.RadioSelect,
         choices=[(COMES, _("Attending")), (ASKS, _("Leave requested")), (EXCUSED, _("Leave requested and granted"))],
-    )  # fmt: skip
+    )
     reason = ReasonField(label=_("Reason for leave"), required=False)
 
 

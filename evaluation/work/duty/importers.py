@@ -248,18 +248,29 @@ class GridImporter(ReplacingImporter):
         }
         count_list(record_attendance(activity=activity, by=self.by, marks=marks))
         return {
-            "activity": activity.pk, "is_new": column.activity is None, "state": state, "dropped": dropped,
+            "activity": activity.pk,
+            "is_new": column.activity is None,
+            "state": state,
+            "dropped": dropped,
             "rows": changes(before, snapshot(activity.attendances.all(), CHANGED)),
-        }  # fmt: skip
+        }
 
     def _plan(self, column: GridActivity) -> Activity:
         """By name, so that nobody is told of it as news. A grid gives no hour."""
         title, begins_at, ends_at = _planned(column)
         return plan_activity(
-            congress=self.by.congress, by=self.by, kind=column.kind, title=title, begins_at=begins_at, ends_at=ends_at,
-            notes="据年度考勤表补录，表中没有具体时间。", in_plan=False, groups=(), place="",
+            congress=self.by.congress,
+            by=self.by,
+            kind=column.kind,
+            title=title,
+            begins_at=begins_at,
+            ends_at=ends_at,
+            notes="据年度考勤表补录，表中没有具体时间。",
+            in_plan=False,
+            groups=(),
+            place="",
             mandates=[Mandate(pk=pk) for pk in column.marks],
-        )  # fmt: skip
+        )
 
     def _changed(self, done: TableImport) -> list[tuple[Activity, dict[str, Any]]]:
         """Those that have not been deleted since."""

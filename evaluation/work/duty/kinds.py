@@ -60,24 +60,59 @@ class Part(TextChoices):
 
 # Kinds that the office or a group can plan as activities.
 ACTIVITIES = (
-    Kind.SESSION, Kind.COMMITTEE_SESSION, Kind.TRAINING, Kind.INSPECTION, Kind.RESEARCH, Kind.LAW_CHECK,
-    Kind.GROUP_ACTIVITY, Kind.SUGGESTION_FOLLOW_UP, Kind.FORUM, Kind.STATION_DUTY, Kind.VISIT_VOTERS,
-    Kind.THEMED_ACTIVITY, Kind.VOLUNTEERING, Kind.VISIT_NEEDY, Kind.OTHER,
-)  # fmt: skip
+    Kind.SESSION,
+    Kind.COMMITTEE_SESSION,
+    Kind.TRAINING,
+    Kind.INSPECTION,
+    Kind.RESEARCH,
+    Kind.LAW_CHECK,
+    Kind.GROUP_ACTIVITY,
+    Kind.SUGGESTION_FOLLOW_UP,
+    Kind.FORUM,
+    Kind.STATION_DUTY,
+    Kind.VISIT_VOTERS,
+    Kind.THEMED_ACTIVITY,
+    Kind.VOLUNTEERING,
+    Kind.VISIT_NEEDY,
+    Kind.OTHER,
+)
 # How an office's files name them. The first that fits holds: a 小组视察 is an inspection.
 ACTIVITY_WORDS = {
     Kind.COMMITTEE_SESSION: "常委会(?:第.*次)?会议|列席.*(?:常委会|主席团)|主席团会议",
-    Kind.TRAINING: "培训", Kind.LAW_CHECK: "执法检查", Kind.SUGGESTION_FOLLOW_UP: "督办|建议办理",
-    Kind.INSPECTION: "视察", Kind.RESEARCH: "调研", Kind.FORUM: "座谈|听证", Kind.STATION_DUTY: "进站|接待",
-    Kind.VISIT_VOTERS: "走访", Kind.VISIT_NEEDY: "慰问", Kind.VOLUNTEERING: "志愿", Kind.THEMED_ACTIVITY: "主题",
-    Kind.GROUP_ACTIVITY: "小组活动", Kind.SESSION: "人代会|人民代表大会|届(?:人大)?第?.{1,3}次会议",
-}  # fmt: skip
+    Kind.TRAINING: "培训",
+    Kind.LAW_CHECK: "执法检查",
+    Kind.SUGGESTION_FOLLOW_UP: "督办|建议办理",
+    Kind.INSPECTION: "视察",
+    Kind.RESEARCH: "调研",
+    Kind.FORUM: "座谈|听证",
+    Kind.STATION_DUTY: "进站|接待",
+    Kind.VISIT_VOTERS: "走访",
+    Kind.VISIT_NEEDY: "慰问",
+    Kind.VOLUNTEERING: "志愿",
+    Kind.THEMED_ACTIVITY: "主题",
+    Kind.GROUP_ACTIVITY: "小组活动",
+    Kind.SESSION: "人代会|人民代表大会|届(?:人大)?第?.{1,3}次会议",
+}
 # Kinds that deputies enter themselves, because the office would not know about them.
 CLAIMS = (
-    Kind.VISIT_VOTERS, Kind.OPINION_COLLECTED, Kind.STATION_DUTY, Kind.THEMED_ACTIVITY, Kind.REPORT_TO_VOTERS,
-    Kind.VISIT_NEEDY, Kind.HELP_SCHOOLING, Kind.VOLUNTEERING, Kind.DONATION, Kind.RESEARCH, Kind.GROUP_ACTIVITY,
-    Kind.LECTURE, Kind.STUDY_NOTE, Kind.WRITTEN_SPEECH, Kind.FORUM_SPEECH, Kind.HONOUR, Kind.OTHER,
-)  # fmt: skip
+    Kind.VISIT_VOTERS,
+    Kind.OPINION_COLLECTED,
+    Kind.STATION_DUTY,
+    Kind.THEMED_ACTIVITY,
+    Kind.REPORT_TO_VOTERS,
+    Kind.VISIT_NEEDY,
+    Kind.HELP_SCHOOLING,
+    Kind.VOLUNTEERING,
+    Kind.DONATION,
+    Kind.RESEARCH,
+    Kind.GROUP_ACTIVITY,
+    Kind.LECTURE,
+    Kind.STUDY_NOTE,
+    Kind.WRITTEN_SPEECH,
+    Kind.FORUM_SPEECH,
+    Kind.HONOUR,
+    Kind.OTHER,
+)
 SIGNED = (Kind.MOTION, Kind.SUGGESTION, Kind.KEY_SUGGESTION)  # their records say who led and who co-signed
 WITH_OPINIONS = (Kind.VISIT_VOTERS, Kind.OPINION_COLLECTED)  # the office, too, enters a number of opinions with these
 REVIEWS = (Kind.SESSION, Kind.COMMITTEE_SESSION)  # speaking at these counts as a deliberation speech (审议发言)

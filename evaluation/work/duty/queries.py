@@ -73,16 +73,37 @@ def verified(congress: Congress, first: date, last: date, mandates: Collection[i
 def facts_of(records: QuerySet[Record]) -> Iterator[Fact]:
     """One visit with five opinions is one visit: the form asks for the number of opinions, not of occasions."""
     rows = records.values_list(
-        "pk", "mandate_id", "kind", "day", "title", "quantity", "part", "origin", "item", "role", "amount",
+        "pk",
+        "mandate_id",
+        "kind",
+        "day",
+        "title",
+        "quantity",
+        "part",
+        "origin",
+        "item",
+        "role",
+        "amount",
         "checked_points",
-    )  # fmt: skip
+    )
     for pk, mandate, kind, day, title, quantity, part, origin, item, role, amount, checked in rows.iterator():
         asked_for_opinions = origin == Origin.SELF or (origin == Origin.OFFICE and kind in WITH_OPINIONS)
         opinions = quantity if asked_for_opinions and kind != Kind.OPINION_COLLECTED else 0
         yield Fact(
-            f"record:{pk}", mandate, kind, day, title, quantity=1 if opinions else quantity, part=part,
-            opinions=opinions, origin=origin, item=item, role=role, amount=amount, checked_points=checked,
-        )  # fmt: skip
+            f"record:{pk}",
+            mandate,
+            kind,
+            day,
+            title,
+            quantity=1 if opinions else quantity,
+            part=part,
+            opinions=opinions,
+            origin=origin,
+            item=item,
+            role=role,
+            amount=amount,
+            checked_points=checked,
+        )
 
 
 def _attended(congress: Congress, first: date, last: date, of: dict[str, Collection[int]]) -> Iterator[Fact]:
@@ -93,9 +114,17 @@ def _attended(congress: Congress, first: date, last: date, of: dict[str, Collect
         activity__begins_at__lt=start_of(last + timedelta(days=1)),
         **of,
     ).values_list(
-        "pk", "mandate_id", "invited", "answer", "presence", "spoke",
-        "activity__kind", "activity__begins_at", "activity__title", "activity__half_days",
-    )  # fmt: skip
+        "pk",
+        "mandate_id",
+        "invited",
+        "answer",
+        "presence",
+        "spoke",
+        "activity__kind",
+        "activity__begins_at",
+        "activity__title",
+        "activity__half_days",
+    )
     day_of = cache(timezone.localdate)  # activities are few, attendances are millions
     for pk, mandate, invited, answer, presence, spoke, kind, begins_at, title, half_days in found.iterator():
         for what, counts in kinds_of(kind, invited=invited, answer=answer, presence=presence, spoke=spoke):

@@ -97,9 +97,13 @@ SIGN_IN = of_held("duty.sign_in", within={PLANNED}, who=deputy_of_congress, back
 # Attendance changes log no audit events, because there are millions of rows.
 ANSWER = BeforeStart("duty.answer_invitation", rows=attendances, who=own, recorded=recording.FOR_INVITED, back=REPEAT)
 DECIDE_LEAVE = Transition(
-    "duty.decide_leave", rows=attendances, who=of_activity(holder), never=oneself,
-    needs=[Condition(Q(answer=Answer.LEAVE_ASKED), NoLeaveAsked)], back=Undo("duty.take_back_leave_decision"),
-)  # fmt: skip
+    "duty.decide_leave",
+    rows=attendances,
+    who=of_activity(holder),
+    never=oneself,
+    needs=[Condition(Q(answer=Answer.LEAVE_ASKED), NoLeaveAsked)],
+    back=Undo("duty.take_back_leave_decision"),
+)
 
 OBJECT_TO_LIST = Transition(
     "duty.object_to_attendance",
@@ -110,9 +114,13 @@ OBJECT_TO_LIST = Transition(
     back=Correction("duty.resolve_objection"),
 )
 RESOLVE_OBJECTION = Transition(
-    "duty.resolve_objection", rows=attendances, who=of_activity(holder), never=oneself,
-    needs=[Condition(~Q(objection=""), NothingObjected)], back=Correction("duty.record_attendance"),
-)  # fmt: skip
+    "duty.resolve_objection",
+    rows=attendances,
+    who=of_activity(holder),
+    never=oneself,
+    needs=[Condition(~Q(objection=""), NothingObjected)],
+    back=Correction("duty.record_attendance"),
+)
 
 
 def records() -> QuerySet[Record]:
@@ -166,10 +174,14 @@ REFUSE = of_record(
     back=Undo("duty.take_back_decision"),
 )
 COUNT_AT_ONCE = of_record(  # where the office has decided that one check is enough
-    "duty.count_after_one_check", who=checker, never=oneself, within={CHECKED}, to=VERIFIED,
+    "duty.count_after_one_check",
+    who=checker,
+    never=oneself,
+    within={CHECKED},
+    to=VERIFIED,
     needs=[Condition(Q(congress__duty_rules__one_check=True), SecondPerson)],
     back=Correction("duty.take_back_decision"),
-)  # fmt: skip
+)
 VERIFY = second_look(
     "duty.verify_record", within={CHECKED, DISPUTED}, to=VERIFIED, back=Undo("duty.take_back_decision")
 )
@@ -185,9 +197,14 @@ STRIKE = of_record(
     back=Undo("duty.take_back_decision"),
 )
 OBJECT = of_record(
-    "duty.object_to_record", who=own, within={VERIFIED, NOT_COUNTED}, to=DISPUTED, recorded=recording.FOR_CLAIMANT,
-    needs=[Condition(~Q(Exists(OBJECTIONS)), ObjectedBefore)], back=Undo("duty.take_back_decision"),
-)  # fmt: skip
+    "duty.object_to_record",
+    who=own,
+    within={VERIFIED, NOT_COUNTED},
+    to=DISPUTED,
+    recorded=recording.FOR_CLAIMANT,
+    needs=[Condition(~Q(Exists(OBJECTIONS)), ObjectedBefore)],
+    back=Undo("duty.take_back_decision"),
+)
 
 # -- mistakes
 DELETE_ACTIVITY = of_held(
@@ -204,10 +221,13 @@ RESTORE_ACTIVITY = of_held(
 )
 REOPEN_ACTIVITY = of_held("duty.reopen_activity", within={HELD}, to=PLANNED, back=Correction("duty.record_attendance"))
 TAKE_BACK_LEAVE_DECISION = Transition(
-    "duty.take_back_leave_decision", rows=attendances, who=of_activity(holder), never=oneself,
+    "duty.take_back_leave_decision",
+    rows=attendances,
+    who=of_activity(holder),
+    never=oneself,
     needs=[Condition(Q(answer__in=[Answer.EXCUSED, Answer.NOT_EXCUSED]) & ~Q(leave_reason=""), NoLeaveAsked)],
     back=Correction("duty.decide_leave"),
-)  # fmt: skip
+)
 WITHDRAW_WORK_PLAN = Transition(
     "duty.withdraw_work_plan",
     rows=WorkPlan.objects.all,
@@ -216,7 +236,10 @@ WITHDRAW_WORK_PLAN = Transition(
 )
 _typed_by_office = Q(origin__in=[Origin.OFFICE, Origin.LEDGER]) & ~Q(state=WITHDRAWN) & ~Q(Exists(OBJECTIONS))
 DELETE_RECORD = of_record(
-    "duty.delete_record", who=rechecker, never=oneself, needs=[Condition(_typed_by_office, NotTheOfficesEntry)],
+    "duty.delete_record",
+    who=rechecker,
+    never=oneself,
+    needs=[Condition(_typed_by_office, NotTheOfficesEntry)],
     back=Correction("duty.add_record"),
-)  # fmt: skip
+)
 TAKE_BACK_DECISION = of_record("duty.take_back_decision", who=decision_taker, back=REDO)

@@ -65,9 +65,14 @@ def add_text(
         former.update(is_current=False)
         todos.refresh(Text, replaced)
     added = Text(
-        congress=congress, shelf=shelf, title=name, history=parsed.history, dated_on=parsed.dated_on,
-        is_shared=is_shared, read_by=read_by,
-    )  # fmt: skip
+        congress=congress,
+        shelf=shelf,
+        title=name,
+        history=parsed.history,
+        dated_on=parsed.dated_on,
+        is_shared=is_shared,
+        read_by=read_by,
+    )
     if file:
         file = without_position(file)
         added.file_name = (file.name or "")[-120:]

@@ -16,25 +16,33 @@ from evaluation.work.library.states import Shelf
 class TextForm(forms.Form):
     shelf = forms.ChoiceField(label=_("Category"), choices=Shelf.choices, widget=forms.RadioSelect)
     file = UploadField(
-        label=_("File"), required=False,
+        label=_("File"),
+        required=False,
         help_text=_("Word, a saved web page, Markdown or plain text. Templates are kept as files."),
-    )  # fmt: skip
+    )
     text = LongTextField(
-        label=_("Or paste the text"), required=False, widget=forms.Textarea(attrs={"rows": 8}), longest=WHOLE_TEXT,
-        help_text=_("Copy it from the official website, title first. Chapters (第一章) and articles (第一条) are "
-                    "detected automatically."),
-    )  # fmt: skip
+        label=_("Or paste the text"),
+        required=False,
+        widget=forms.Textarea(attrs={"rows": 8}),
+        longest=WHOLE_TEXT,
+        help_text=_(
+            "Copy it from the official website, title first. Chapters (第一章) and articles (第一条) are "
+            "detected automatically."
+        ),
+    )
     title = forms.CharField(
         label=_("Title"), max_length=150, required=False, help_text=_("Leave blank to take the title from the text.")
     )
     replaces = forms.BooleanField(
-        label=_("Replace the document with the same title"), required=False,
+        label=_("Replace the document with the same title"),
+        required=False,
         help_text=_("It stays readable as an earlier version. Without this, both are listed."),
-    )  # fmt: skip
+    )
     read_by = DayField(
-        label=_("Reading deadline for all deputies"), required=False,
+        label=_("Reading deadline for all deputies"),
+        required=False,
         help_text=_("It will appear in their to-dos and go on their duty record once read."),
-    )  # fmt: skip
+    )
     is_shared = forms.BooleanField(label=_("Share with lower-level congresses"), required=False)
 
     def clean(self) -> dict[str, Any]:

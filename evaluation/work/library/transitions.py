@@ -64,9 +64,13 @@ def _reader_or_recorder(by: Membership) -> Q:
     if by.role != Role.ORGANISER:
         return own(by)
     recorded = Recording.objects.filter(
-        congress=by.congress_id, action=READ.name, target_type="library.text", target_id=OuterRef("text"),
-        deputy=OuterRef("mandate__deputy"), withdrawn_at=None,
-    )  # fmt: skip
+        congress=by.congress_id,
+        action=READ.name,
+        target_type="library.text",
+        target_id=OuterRef("text"),
+        deputy=OuterRef("mandate__deputy"),
+        withdrawn_at=None,
+    )
     return Q(Exists(recorded)) & ~oneself(by)
 
 

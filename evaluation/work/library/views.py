@@ -60,10 +60,14 @@ def text(request: MemberRequest, code: str) -> HttpResponse:
     by, found = request.membership, text_of(request.membership, code)
     versions = texts_visible_to(by).filter(congress=found.congress_id, title=found.title)
     facts = {
-        "text": found, "articles": found.articles.all(), "versions": versions.exclude(pk=found.pk),
-        "reads": READ.role_may(by), "read": found.readings.filter(mandate__deputy=by.deputy_id or 0).first(),
-        "removes": allowed(by, REMOVE, found) and not found.readings.exists(), "leads": by.role in LEADING,
-    }  # fmt: skip
+        "text": found,
+        "articles": found.articles.all(),
+        "versions": versions.exclude(pk=found.pk),
+        "reads": READ.role_may(by),
+        "read": found.readings.filter(mandate__deputy=by.deputy_id or 0).first(),
+        "removes": allowed(by, REMOVE, found) and not found.readings.exists(),
+        "leads": by.role in LEADING,
+    }
     return render(request, "library/text.html", facts)
 
 

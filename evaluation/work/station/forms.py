@@ -40,13 +40,17 @@ class StationForm(forms.Form):
     phone = forms.CharField(label=_("Phone"), max_length=40, required=False)
     hours = forms.CharField(label=_("Opening hours"), max_length=80, required=False)
     keeper = forms.ModelChoiceField(
-        Membership.objects.none(), label=_("Liaison officer"), required=False,
+        Membership.objects.none(),
+        label=_("Liaison officer"),
+        required=False,
         help_text=_("Choose someone with the “Station liaison officer” role. If left blank, the office does the work."),
-    )  # fmt: skip
+    )
     names = LongTextField(
-        label=_("Deputies"), required=False, widget=forms.Textarea(attrs={"rows": 3}),
+        label=_("Deputies"),
+        required=False,
+        widget=forms.Textarea(attrs={"rows": 3}),
         help_text=_("Enter names as they appear on the roster, separated by spaces or 、."),
-    )  # fmt: skip
+    )
     group = forms.ModelChoiceField(
         DeputyGroup.objects.none(), label=_("Also add everyone in this group"), required=False
     )
@@ -131,14 +135,17 @@ class RotaForm(_HoursForm):
     field_order = ("first", "every", "times")
     first = DayField(label=_("Start date"))
     every = forms.ChoiceField(
-        label=_("Repeats"), initial=Interval.MONTH, widget=forms.RadioSelect,
+        label=_("Repeats"),
+        initial=Interval.MONTH,
+        widget=forms.RadioSelect,
         choices=[
-            (Interval.WEEK, _("every week")), (Interval.TWO_WEEKS, _("every two weeks")),
+            (Interval.WEEK, _("every week")),
+            (Interval.TWO_WEEKS, _("every two weeks")),
             (Interval.MONTH, _("every month on the same date")),
             (Interval.TWO_MONTHS, _("every two months on the same date")),
         ],
         help_text=_("Dates that fall on a public holiday move to the next working day."),
-    )  # fmt: skip
+    )
     times = NumberField(label=_("Number of receptions"), min_value=1, max_value=53, initial=12)
     people = NumberField(
         label=_("Deputies per reception"), min_value=1, max_value=20, initial=2, help_text=_("They take turns.")
@@ -154,18 +161,22 @@ class HearForm(forms.Form):
     """The concern form for both the desk and the public page. Users only have to fill in the text."""
 
     text = LongTextField(
-        label=_("What is it about?"), longest=LONGEST, widget=forms.Textarea(attrs={"rows": 5}),
+        label=_("What is it about?"),
+        longest=LONGEST,
+        widget=forms.Textarea(attrs={"rows": 5}),
         help_text=_(
             "Say what, where and since when. You do not need to give your name. Read by the station, the congress "
             "office and its leaders, and the unit that is asked to reply. It is not published."
         ),
-    )  # fmt: skip
+    )
     photos = PhotosField(most=3)
     phone = forms.CharField(
-        label=_("Phone number, if you want a call back"), max_length=40, required=False,
+        label=_("Phone number, if you want a call back"),
+        max_length=40,
+        required=False,
         widget=forms.TextInput(attrs={"inputmode": "tel"}),
         help_text=_("Only the station and the congress office can see this. It is not shown to the unit."),
-    )  # fmt: skip
+    )
     to = forms.ModelChoiceField(
         Mandate.objects.none(),
         label=_("For a particular deputy"),
@@ -188,9 +199,12 @@ class HearForm(forms.Form):
 
 class DeskForm(HearForm):
     channel = forms.ChoiceField(
-        label=_("How it was raised"), required=False, initial=Channel.DESK, widget=forms.RadioSelect,
+        label=_("How it was raised"),
+        required=False,
+        initial=Channel.DESK,
+        widget=forms.RadioSelect,
         choices=[(channel.value, channel.label) for channel in Channel if channel != Channel.WEB],
-    )  # fmt: skip
+    )
 
     def clean_channel(self) -> str:
         return str(self.cleaned_data["channel"] or Channel.DESK)
@@ -215,9 +229,11 @@ class UnresolvedForm(MoveForm):
 class PassOnForm(MoveForm):
     department = forms.ModelChoiceField(Department.objects.none(), label=_("Handling unit"), required=False)
     passed_to = forms.CharField(
-        label=_("Or another organisation"), max_length=60, required=False,
+        label=_("Or another organisation"),
+        max_length=60,
+        required=False,
         help_text=_("For example, a village committee or subdistrict office. You record its reply here."),
-    )  # fmt: skip
+    )
     words = forms.CharField(
         label=_("Further details"),
         max_length=500,
@@ -243,16 +259,21 @@ class PassOnForm(MoveForm):
 class TakeUpForm(MoveForm):
     title = forms.CharField(label=_("Title"), max_length=100)
     situation = LongTextField(
-        label=_("Background and problem"), longest=10_000, required=False, widget=forms.Textarea(attrs={"rows": 5}),
+        label=_("Background and problem"),
+        longest=10_000,
+        required=False,
+        widget=forms.Textarea(attrs={"rows": 5}),
         help_text=_(
             "Use your own words, without the voter's name, address or circumstances. Once the suggestion is "
             "accepted, all deputies and the handling unit can read it. The voter's phone number is replaced with ×××."
         ),
-    )  # fmt: skip
+    )
     proposal = LongTextField(
-        label=_("What you suggest"), longest=10_000, widget=forms.Textarea(attrs={"rows": 4}),
+        label=_("What you suggest"),
+        longest=10_000,
+        widget=forms.Textarea(attrs={"rows": 4}),
         help_text=_("You can change anything before you submit it."),
-    )  # fmt: skip
+    )
 
 
 class RulesForm(PeriodsForm):
@@ -272,13 +293,18 @@ class RulesForm(PeriodsForm):
 
 class EquipmentForm(forms.Form):
     lines = forms.MultipleChoiceField(
-        label=_("The station has"), required=False, widget=forms.CheckboxSelectMultiple,
+        label=_("The station has"),
+        required=False,
+        widget=forms.CheckboxSelectMultiple,
         choices=[(line.code, line.title) for line in scheme().lines if line.declared],
-    )  # fmt: skip
+    )
 
 
 class ReopenForm(forms.Form):
     words = LongTextField(
-        label=_("What still needs doing?"), longest=500, required=False, widget=forms.Textarea({"rows": 3}),
+        label=_("What still needs doing?"),
+        longest=500,
+        required=False,
+        widget=forms.Textarea({"rows": 3}),
         help_text=_("Read by the station, the congress office and those who handle it. It is not published."),
-    )  # fmt: skip
+    )

@@ -115,9 +115,14 @@ CONFIRM = of(
 )
 # a voter can contradict a “resolved” that came through the office, but not their own
 REOPEN = of(
-    "station.reopen", who=staff(), within={ANSWERED, TAKEN_UP, SOLVED}, to=HEARD, recorded=recording.FOR_VOTER,
-    needs=[Condition(~Q(state=SOLVED) | INDIRECT, NotNow)], back=Correction("station.answer"),
-)  # fmt: skip
+    "station.reopen",
+    who=staff(),
+    within={ANSWERED, TAKEN_UP, SOLVED},
+    to=HEARD,
+    recorded=recording.FOR_VOTER,
+    needs=[Condition(~Q(state=SOLVED) | INDIRECT, NotNow)],
+    back=Correction("station.answer"),
+)
 
 
 def days_ahead() -> QuerySet[Reception]:
@@ -142,7 +147,10 @@ REMOVE_DAYS = of_desk(
     back=Correction("station.plan_rota"),
 )
 DELETE = Transition(
-    "station.delete_station", rows=stations, who=office, back=Correction("station.add_station"),
+    "station.delete_station",
+    rows=stations,
+    who=office,
+    back=Correction("station.add_station"),
     needs=[Condition(~Q(Exists(Concern.objects.filter(station=OuterRef("pk")))), StationInUse)],
-)  # fmt: skip
+)
 NEEDED_TO_DELETE_ACTIVITY["not_announced"] = Condition(Q(reception__announced_on=None), AlreadyAnnounced)

@@ -21,9 +21,16 @@ ON_DUTY_RECORDS = {"accept", "register", "decide", "name_key", "confine", "take_
 ON_SIGNERS = {"edit", "sign", "submit", "take_name_off"}
 ON_UNITS = {"hand_over", "take_back", "give_back", "give_opinion", "register", "advise", "decide"}
 ON_PROMISES = {
-    "answer", "keep_promise", "move_promise", "postpone", "refuse_postponement", "explain", "withdraw",
-    "treat_as_letter", "take_name_off",
-}  # fmt: skip
+    "answer",
+    "keep_promise",
+    "move_promise",
+    "postpone",
+    "refuse_postponement",
+    "explain",
+    "withdraw",
+    "treat_as_letter",
+    "take_name_off",
+}
 
 
 def record_sources(suggestion: Suggestion) -> list[str]:

@@ -15,10 +15,18 @@ from evaluation.work.suggestion.wording import PUBLIC_STEPS
 NOTES = frozenset(
     f"suggestion.{name}"
     for name in (
-        "return", "take_back", "give_back", "give_opinion", "record_contact", "ask_for_time", "handle_again", "rate",
-        "reopen", "take_back_step",
+        "return",
+        "take_back",
+        "give_back",
+        "give_opinion",
+        "record_contact",
+        "ask_for_time",
+        "handle_again",
+        "rate",
+        "reopen",
+        "take_back_step",
     )
-)  # fmt: skip
+)
 VOTER_READS = frozenset(PUBLIC_STEPS) - NOTES  # on the page of their look-up code
 
 # A signer whom the merging of a confidential suggestion added. Such a merger is now refused, but older ones exist.

@@ -66,9 +66,13 @@ def _are_alike(title: str, other: str) -> bool:
 
 # Column heading → `AnswerForm` field
 COLUMNS = {
-    "答复": "text", "答复类别": "answer_class", "承诺事项": "promise", "完成时限": "due_on", "联系人和电话": "contact",
+    "答复": "text",
+    "答复类别": "answer_class",
+    "承诺事项": "promise",
+    "完成时限": "due_on",
+    "联系人和电话": "contact",
     "发文字号": "document_number",
-}  # fmt: skip
+}
 CODE = "识别码"  # identifies the suggestion even if other cells are edited
 HEADINGS = (CODE, "编号", "标题", *COLUMNS)
 NUMBERS = r"^(?:建议)?(?:编号|案号)$|^建议号$"  # identify it in a table that has no codes
@@ -143,9 +147,14 @@ def replies_layout(classes: Iterable[AnswerClass] | None) -> Layout:
         Column("document_number", ("发文字号", "文号"), empty=""),
     )
     return Layout(
-        "replies", columns, people=False, content="text", begun_by=("answer_class", "promise", "due_on"),
-        unique=("code",), passed_over=NUMBERS,
-    )  # fmt: skip
+        "replies",
+        columns,
+        people=False,
+        content="text",
+        begun_by=("answer_class", "promise", "due_on"),
+        unique=("code",),
+        passed_over=NUMBERS,
+    )
 
 
 def paper_replies_layout(classes: Iterable[AnswerClass]) -> Layout:

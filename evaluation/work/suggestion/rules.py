@@ -69,6 +69,12 @@ def motion_signers(level: str) -> int:
 
 # the parameters that an office may set, in the order of the procedure
 PERIODS = (
-    "hand_over_days", "return_days", "co_opinion_months", "reply_months", "longer_months", "feedback_days",
-    "again_months", "motion_months",
-)  # fmt: skip
+    "hand_over_days",
+    "return_days",
+    "co_opinion_months",
+    "reply_months",
+    "longer_months",
+    "feedback_days",
+    "again_months",
+    "motion_months",
+)

@@ -37,7 +37,12 @@ def rules_data(rules: Rules) -> dict[str, Any]:
 def rules_from(data: Mapping[str, Any]) -> Rules:
     classes = tuple(AnswerClass(**one) for one in data.get("classes", ()))
     return Rules(
-        data["key"], data["name"], classes=classes, basis=data["basis"], fields=tuple(data.get("fields", FIELDS)),
-        delegation_motions=data.get("delegation_motions", False), lead_decides=data.get("lead_decides", False),
+        data["key"],
+        data["name"],
+        classes=classes,
+        basis=data["basis"],
+        fields=tuple(data.get("fields", FIELDS)),
+        delegation_motions=data.get("delegation_motions", False),
+        lead_decides=data.get("lead_decides", False),
         **data["periods"],
-    )  # fmt: skip
+    )

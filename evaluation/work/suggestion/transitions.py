@@ -100,9 +100,12 @@ WRITE = Transition(
 EDIT = by_first_signer("suggestion.edit", within={DRAFT}, back=REPEAT)
 SIGN = of("suggestion.sign", who=asked_to_sign, within={DRAFT}, recorded=recording.FOR_ASKED_SIGNER)
 SIGN_AS_DELEGATION = of(
-    "suggestion.sign_as_delegation", who=delegation_leader, within={DRAFT}, recorded=recording.FOR_DELEGATION,
+    "suggestion.sign_as_delegation",
+    who=delegation_leader,
+    within={DRAFT},
+    recorded=recording.FOR_DELEGATION,
     needs=[Condition(Q(delegation_signed_at=None), NotNow)],
-)  # fmt: skip
+)
 SUBMIT = by_first_signer(
     "suggestion.submit", within={DRAFT}, to=SUBMITTED, back=Undo("suggestion.take_back_step", "suggestion.return")
 )
@@ -116,30 +119,38 @@ WITHDRAW = of(
 # the final rating changes the state
 RATE = of("suggestion.rate", who=signer, within={ANSWERED}, recorded=recording.FOR_RATER)
 REOPEN = of(
-    "suggestion.reopen", who=signer, within={PROMISED, SOLVED, CLOSED, EXPLAINED}, to=NOT_SATISFIED,
-    needs=[not_waiting], recorded=recording.FOR_SIGNER,
-)  # fmt: skip
+    "suggestion.reopen",
+    who=signer,
+    within={PROMISED, SOLVED, CLOSED, EXPLAINED},
+    to=NOT_SATISFIED,
+    needs=[not_waiting],
+    recorded=recording.FOR_SIGNER,
+)
 
 # -- the office of the congress
 RETURN = by_office("suggestion.return", within={SUBMITTED}, to=DRAFT, back=Correction("suggestion.submit"))
 TREAT_AS_LETTER = by_office("suggestion.treat_as_letter", within={SUBMITTED}, to=LETTER)
 ACCEPT = by_office(
-    "suggestion.accept", within={SUBMITTED}, to=NUMBERED,
+    "suggestion.accept",
+    within={SUBMITTED},
+    to=NUMBERED,
     needs=[Condition(Q(kind=Kind.SUGGESTION), NotNow)],
-)  # fmt: skip
+)
 HAND_OVER = by_office("suggestion.hand_over", within={NUMBERED}, to=HANDED_OVER)
 TAKE_BACK = by_office("suggestion.take_back", within={HANDED_OVER, HANDLING}, to=NUMBERED)
 EXTEND = by_office(
-    "suggestion.extend", within={HANDED_OVER, HANDLING},
+    "suggestion.extend",
+    within={HANDED_OVER, HANDLING},
     needs=[Condition(Q(extended_to=None), NoMoreTime)],
-)  # fmt: skip
+)
 MERGE = by_office("suggestion.merge", within={NUMBERED}, to=MERGED)
 NAME_KEY = by_office("suggestion.name_key", within={NUMBERED, HANDED_OVER, HANDLING, NOT_SATISFIED, PROMISED})
 CONFINE = of("suggestion.confine", who=office, within=set(ACCEPTED))
 PUBLISH = by_office(
-    "suggestion.publish", within={ANSWERED, NOT_SATISFIED, PROMISED, SOLVED, CLOSED, EXPLAINED},
+    "suggestion.publish",
+    within={ANSWERED, NOT_SATISFIED, PROMISED, SOLVED, CLOSED, EXPLAINED},
     needs=[Condition(Q(is_confidential=False, published_on=None), NotNow)],
-)  # fmt: skip
+)
 CLOSE_RATING = by_office("suggestion.close_rating", within={ANSWERED})
 HANDLE_AGAIN = by_office("suggestion.handle_again", within={NOT_SATISFIED, PROMISED}, to=HANDLING, needs=[not_waiting])
 POSTPONE = by_office("suggestion.postpone", within=FOLLOWING_PROMISE, needs=[has_promise])
@@ -179,9 +190,10 @@ GIVE_OPINION = of(
     recorded=recording.FOR_SUPPORTING_UNIT,
 )
 ASK_FOR_TIME = by_lead_unit(
-    "suggestion.ask_for_time", within={HANDLING},
+    "suggestion.ask_for_time",
+    within={HANDLING},
     needs=[Condition(Q(extended_to=None, longer_until=None), NoMoreTime)],
-)  # fmt: skip
+)
 ANSWER = by_lead_unit("suggestion.answer", within={HANDLING}, to=ANSWERED)
 KEEP_PROMISE = by_lead_unit("suggestion.keep_promise", within=FOLLOWING_PROMISE, to=ANSWERED, needs=[has_promise])
 MOVE_PROMISE = by_lead_unit("suggestion.move_promise", within=FOLLOWING_PROMISE, needs=[has_promise])
@@ -189,6 +201,10 @@ MOVE_PROMISE = by_lead_unit("suggestion.move_promise", within=FOLLOWING_PROMISE,
 # -- mistakes: a step that was taken back is simply done again
 TAKE_BACK_STEP = of("suggestion.take_back_step", who=step_taker, needs=[has_step(DERIVABLE)], back=REDO)
 DELETE = Transition(
-    "suggestion.delete", rows=suggestions, who=deleter, within={DRAFT, SUBMITTED}, not_now=NotNow,
+    "suggestion.delete",
+    rows=suggestions,
+    who=deleter,
+    within={DRAFT, SUBMITTED},
+    not_now=NotNow,
     back=Correction("suggestion.write"),
-)  # fmt: skip
+)

@@ -49,11 +49,25 @@ STEPS = {
 PUBLIC_STEPS = tuple(
     f"suggestion.{name}"
     for name in (
-        "submit", "withdraw", "treat_as_letter", "accept", "merge", "hand_over", "receive", "extend", "answer",
-        "handle_again", "explain", "keep_promise", "move_promise", "postpone", "refuse_postponement", "reopen",
+        "submit",
+        "withdraw",
+        "treat_as_letter",
+        "accept",
+        "merge",
+        "hand_over",
+        "receive",
+        "extend",
+        "answer",
+        "handle_again",
+        "explain",
+        "keep_promise",
+        "move_promise",
+        "postpone",
+        "refuse_postponement",
+        "reopen",
         "release",
     )
-)  # fmt: skip
+)
 MARKS: dict[str, str] = {
     State.DRAFT: "later",
     State.SUBMITTED: "now",

@@ -113,16 +113,23 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
 def _record(people: People, title: str) -> Record:
     photo = ContentFile(photograph((8, 6)), name="a.jpg")
     return add_record(
-        mandate=people.deputy_mandate, by=people.deputy, kind="visit_voters", title=title, day=localdate(),
+        mandate=people.deputy_mandate,
+        by=people.deputy,
+        kind="visit_voters",
+        title=title,
+        day=localdate(),
         photos=[photo],
-    )  # fmt: skip
+    )
 
 
 def posted(people: People) -> dict[str, dict[str, Any]]:
     planned = {
-        "kind": "training", "title": "代表履职培训", "place": "代表之家",
-        "begins_at": "2027-01-08T09:00", "ends_at": "2027-01-08T12:00",
-    }  # fmt: skip
+        "kind": "training",
+        "title": "代表履职培训",
+        "place": "代表之家",
+        "begins_at": "2027-01-08T09:00",
+        "ends_at": "2027-01-08T12:00",
+    }
     return {
         "plan_activity": planned,
         "edit_activity": planned | {"lock_version": 0},

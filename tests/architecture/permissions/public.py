@@ -72,9 +72,18 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     deputy = people.deputy_mandate
     save_profile(deputy=deputy.deputy, by=people.deputy, words="", shows_post=False, photo=photo)
     names = (
-        "public_home", "public_deputies", "public_plan", "public_suggestions", "public_promises", "public_results",
-        "must_be_public", "news_feed", "suggestions_feed", "receptions_feed", "public_news",
-    )  # fmt: skip
+        "public_home",
+        "public_deputies",
+        "public_plan",
+        "public_suggestions",
+        "public_promises",
+        "public_results",
+        "must_be_public",
+        "news_feed",
+        "suggestions_feed",
+        "receptions_feed",
+        "public_news",
+    )
     return dict.fromkeys(names, here) | {
         "public_deputy": here | {"number": deputy.pk},
         "public_term": here | {"number": deputy.pk},
@@ -96,6 +105,10 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
 def posted(people: People) -> dict[str, dict[str, Any]]:
     agreed = {"words": "为柳湾村办实事"}
     return {
-        "public_site": {"parts": "news"}, "write_article": ARTICLE, "edit_article": ARTICLE, "public_page_of": agreed,
-        "my_public_page": agreed, "approve_suggestion": {"seen": "0.0"},
-    }  # fmt: skip
+        "public_site": {"parts": "news"},
+        "write_article": ARTICLE,
+        "edit_article": ARTICLE,
+        "public_page_of": agreed,
+        "my_public_page": agreed,
+        "approve_suggestion": {"seen": "0.0"},
+    }

@@ -57,9 +57,15 @@ slip               POST   409
 def arguments(people: People) -> dict[str, dict[str, Any]]:
     by, station = people.insider, make_station(people.insider, people.deputy_mandate)
     plan_rota(
-        station=station, by=by, first=timezone.localdate(), every="month", times=1, begins=time(0), ends=time(23, 59),
+        station=station,
+        by=by,
+        first=timezone.localdate(),
+        every="month",
+        times=1,
+        begins=time(0),
+        ends=time(23, 59),
         people=1,
-    )  # fmt: skip
+    )
     slip = hear(station=station, by=by, text="路灯坏了三盏。")
     photo = Photo(case=slip.concern)
     photo.image.save("x.jpg", ContentFile(b"x"))
@@ -94,18 +100,29 @@ def posted(people: People) -> dict[str, dict[str, Any]]:
         "add_station": station,
         "edit_station": station,
         "station_rules": {
-            "announce_days": 3, "receptions": 2, "sort_days": 2, "answer_days": 10, "longest_days": 20, "basis": "x",
+            "announce_days": 3,
+            "receptions": 2,
+            "sort_days": 2,
+            "answer_days": 10,
+            "longest_days": 20,
+            "basis": "x",
         },
         "plan_rota": {
-            "first": timezone.localdate(), "every": "month", "times": 2, "begins": "09:00", "ends": "11:00",
+            "first": timezone.localdate(),
+            "every": "month",
+            "times": 2,
+            "begins": "09:00",
+            "ends": "11:00",
             "people": 1,
         },
         "record_reception": {
-            "day": timezone.localdate() - timedelta(1), "begins": "09:00", "ends": "11:00",
+            "day": timezone.localdate() - timedelta(1),
+            "begins": "09:00",
+            "ends": "11:00",
             "deputies": people.deputy_mandate.pk,
         },
         "hear": said,
         "meet": said,
         "move_concern": {"words": "已更换。"},
         "slip": {"solved": "yes"},
-    }  # fmt: skip
+    }

@@ -64,9 +64,12 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     _batches[:] = [print_slips(poll=poll, by=ORGANISER, count=30).batch_id]
     plan = make_plan(people.town)
     meeting = Meeting.objects.create(
-        plan=plan, title="述职评议会", place="二楼会议室",
-        starts_at=timezone.now() + timedelta(days=1), poll_code=poll.code,
-    )  # fmt: skip
+        plan=plan,
+        title="述职评议会",
+        place="二楼会议室",
+        starts_at=timezone.now() + timedelta(days=1),
+        poll_code=poll.code,
+    )
     meeting.deputies.create(assessment=make_assessment(plan, people.deputy_mandate), order=1)
     names = {line.split()[0] for line in TABLE.splitlines() if line and not line.startswith("#")}
     return {name: {"code": poll.code} for name in names - {"find_vote", "phone_reached", "verifier_file"}}

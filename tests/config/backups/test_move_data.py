@@ -54,8 +54,10 @@ execute_from_command_line()
 
 def python(data: Path, *arguments: str, url: str = "", typed: str = "") -> subprocess.CompletedProcess[str]:
     environment = os.environ | {
-        "DATA_DIR": str(data), "DJANGO_SETTINGS_MODULE": "config.settings", "CELERY_BROKER_URL": "memory://",
-    }  # fmt: skip
+        "DATA_DIR": str(data),
+        "DJANGO_SETTINGS_MODULE": "config.settings",
+        "CELERY_BROKER_URL": "memory://",
+    }
     environment.pop("SECRET_KEY", None)
     environment.pop("DATABASE_URL", None)
     if url:

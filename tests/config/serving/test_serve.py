@@ -44,8 +44,12 @@ class Site:
             environment.pop(name, None)
         self.process = subprocess.Popen(
             [sys.executable, *program, "serve"],
-            env=environment, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-        )  # fmt: skip
+            env=environment,
+            cwd=ROOT,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+        )
         self.said = ""
 
     def wait_until_it_serves(self) -> None:

@@ -32,9 +32,15 @@ OPTIONAL |= {"public_site", "contact_cards", "exit_cases", "by_elections"}
 def clerk():
     """Of an office that was set up a moment ago."""
     user, _new = set_up_congress(
-        code="xiaohe", name="小河镇人大", level="town", term=15, since=date(2022, 1, 10),
-        username="xiaohe", user_name="何清", password=PASSWORD,
-    )  # fmt: skip
+        code="xiaohe",
+        name="小河镇人大",
+        level="town",
+        term=15,
+        since=date(2022, 1, 10),
+        username="xiaohe",
+        user_name="何清",
+        password=PASSWORD,
+    )
     user.must_change_password = False
     user.save()
     user.memberships.exclude(role="organiser").delete()

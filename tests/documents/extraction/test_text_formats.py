@@ -60,9 +60,12 @@ NUMBERED = {
     ),
 }
 PARTS = parts_of(
-    paragraph("述职报告", field("INCLUDEPICTURE https://example.org/a.png", "")), item("今年走访𠮷村12次。"), ROW,
-    more=NUMBERED, links=(("image", "https://example.org/a.png", "External"),),
-)  # fmt: skip
+    paragraph("述职报告", field("INCLUDEPICTURE https://example.org/a.png", "")),
+    item("今年走访𠮷村12次。"),
+    ROW,
+    more=NUMBERED,
+    links=(("image", "https://example.org/a.png", "External"),),
+)
 PAGE = (
     '<html><head><meta charset="gb2312"><title>网站</title><style>p{}</style></head><body><h1>述职<b>报告</b></h1>'
     "<!--[if mso]><xml>设置</xml><![endif]--><p><![if !supportLists]>一、<![endif]>今年\n走访&#134071;村12次。"
@@ -137,17 +140,46 @@ def test_the_command_and_final_versions_read_a_web_page_as_reports_do():
 def test_automatic_numbers_continue_and_restart_as_in_word():
     article = paragraph("条", properties='<w:pStyle w:val="Mine"/>')
     data = docx(
-        item("甲"), item("乙", 1, 1), item("丙", 1, 1), item("丁", 1, 2), item("戊", 4), item("己", 4, 1), item("庚", 5),
-        item("辛", 5), item("章", 2), article, item("章", 2), article, item("点", 3), item("无", 0), more=NUMBERED,
-    )  # fmt: skip
+        item("甲"),
+        item("乙", 1, 1),
+        item("丙", 1, 1),
+        item("丁", 1, 2),
+        item("戊", 4),
+        item("己", 4, 1),
+        item("庚", 5),
+        item("辛", 5),
+        item("章", 2),
+        article,
+        item("章", 2),
+        article,
+        item("点", 3),
+        item("无", 0),
+        more=NUMBERED,
+    )
     assert read_file(data)["paragraphs"] == [
-        "一、甲", "（一）乙", "（二）丙", "2.1 丁", "二、戊", "（一）己", "一、庚", "二、辛",
-        "第一章 章", "第一条 条", "第二章 章", "第二条 条", "• 点", "无",
-    ]  # fmt: skip
+        "一、甲",
+        "（一）乙",
+        "（二）丙",
+        "2.1 丁",
+        "二、戊",
+        "（一）己",
+        "一、庚",
+        "二、辛",
+        "第一章 章",
+        "第一条 条",
+        "第二章 章",
+        "第二条 条",
+        "• 点",
+        "无",
+    ]
     assert read_file(b'<ol start="3"><li>a<li><p>b</ol>')["paragraphs"] == ["3. a", "4. b"]
     assert [numeral(n, "chineseCountingThousand") for n in (10, 21, 101, 110, 1001)] == [
-        "十", "二十一", "一百零一", "一百一十", "一千零一",
-    ]  # fmt: skip
+        "十",
+        "二十一",
+        "一百零一",
+        "一百一十",
+        "一千零一",
+    ]
     assert [numeral(28, style) for style in ("lowerLetter", "upperRoman", "decimalEnclosedCircle")] == [
         "bb",
         "XXVIII",
@@ -170,9 +202,32 @@ def test_rich_text_is_refused_for_the_same_reasons_as_a_docx(data, code):
 
 
 SPLINTERS = (
-    b"{", b"}", b"\\", b"\\u-1", b"\\bin99", b"\\uc-1", b"\\'", b"<", b">", b"<![", b"<!--", b"&#", b"</td>", b"<li>", b'"',
-    b"\0", b"\xff", b"9" * 30, b"-", b"%9", b"\n", b"\\ansicpg1", "第十条".encode(), "\n第二章 ".encode(), b"#",
-)  # fmt: skip
+    b"{",
+    b"}",
+    b"\\",
+    b"\\u-1",
+    b"\\bin99",
+    b"\\uc-1",
+    b"\\'",
+    b"<",
+    b">",
+    b"<![",
+    b"<!--",
+    b"&#",
+    b"</td>",
+    b"<li>",
+    b'"',
+    b"\0",
+    b"\xff",
+    b"9" * 30,
+    b"-",
+    b"%9",
+    b"\n",
+    b"\\ansicpg1",
+    "第十条".encode(),
+    "\n第二章 ".encode(),
+    b"#",
+)
 
 
 def damaged(data, chance):

@@ -55,9 +55,7 @@ def test_what_a_list_repeats_gets_ids_of_its_own():
 
 def test_what_a_section_empties_still_ends_with_a_paragraph():
     rows = table(paragraph("{{#书面述职代表}}{{姓名}}"), paragraph("书面{{/书面述职代表}}"))
-    paper = filled(
-        table(NOTHING + BOOKMARK), paragraph(box(NOTHING)), rows, more={"header1": part("hdr", NOTHING)}
-    )  # fmt: skip
+    paper = filled(table(NOTHING + BOOKMARK), paragraph(box(NOTHING)), rows, more={"header1": part("hdr", NOTHING)})
     assert (len(select(paper, "//w:tc/w:p")), len(select(paper, "//w:txbxContent/w:p"))) == (1, 1)
     assert (len(select(paper, "//w:tbl")), len(select(paper, "/w:hdr/w:p", "header1"))) == (1, 1)
 

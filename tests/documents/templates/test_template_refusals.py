@@ -23,9 +23,10 @@ def test_a_condition_that_begins_in_a_link_is_refused() -> None:
     data = with_part(
         agenda("{{?当场宣布}}甲{{/当场宣布}}"),
         "word/document.xml",
-        lambda xml: xml.replace(b"<w:r>", b'<w:hyperlink w:anchor="x"><w:r>', 1)
-        .replace("甲{{/".encode(), "</w:t></w:r></w:hyperlink><w:r><w:t>甲{{/".encode(), 1),
-    )  # fmt: skip
+        lambda xml: xml.replace(b"<w:r>", b'<w:hyperlink w:anchor="x"><w:r>', 1).replace(
+            "甲{{/".encode(), "</w:t></w:r></w:hyperlink><w:r><w:t>甲{{/".encode(), 1
+        ),
+    )
     assert error_of(data)[0] is ErrorKind.CROSSED
 
 
@@ -84,9 +85,12 @@ def test_the_refusal_speaks_chinese_and_names_every_place() -> None:
 def test_tracked_changes_are_refused() -> None:
     data = default_file("agenda")
     changed = with_part(
-        data, "word/document.xml", lambda xml: re.sub(rb"<w:r>", b'<w:ins w:id="1" w:author="x"><w:r>', xml, count=1)
-        .replace(b"</w:r>", b"</w:r></w:ins>", 1)
-    )  # fmt: skip
+        data,
+        "word/document.xml",
+        lambda xml: re.sub(rb"<w:r>", b'<w:ins w:id="1" w:author="x"><w:r>', xml, count=1).replace(
+            b"</w:r>", b"</w:r></w:ins>", 1
+        ),
+    )
     assert error_of(changed)[0] is ErrorKind.TRACKED
 
 

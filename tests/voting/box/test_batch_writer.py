@@ -88,9 +88,13 @@ def test_each_ballot_of_a_mixed_batch_gets_its_own_answer(room: Hall) -> None:
     writer = CountingWriter()
     assert writer.write(make_ballot(room, room.slips[5]))
     ballots = [
-        make_ballot(room, room.slips[1]), make_ballot(room, room.slips[5]), make_ballot(other, other.slips[0]),
-        make_ballot(room, other.slips[1]), make_ballot(room, new_secret()), make_ballot(room, room.slips[0]),
-    ]  # fmt: skip
+        make_ballot(room, room.slips[1]),
+        make_ballot(room, room.slips[5]),
+        make_ballot(other, other.slips[0]),
+        make_ballot(room, other.slips[1]),
+        make_ballot(room, new_secret()),
+        make_ballot(room, room.slips[0]),
+    ]
     answers = write_at_once(writer, ballots)
     assert writer.sizes == [1, 6]
     assert [answer.result() for answer in answers] == [True, False, True, False, False, True]

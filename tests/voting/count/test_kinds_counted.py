@@ -24,9 +24,13 @@ from voting.specs import VoteRules
 
 FIVE = tuple(Criterion(name, 20) for name in "德能勤绩廉")
 GONGSHU = BallotSpec(
-    kind="score", criteria=tuple(Criterion(name, 100) for name in "甲乙丙丁"), averaged=True, trim=5,
-    void_all_full=True, void_all_same=True,
-)  # fmt: skip
+    kind="score",
+    criteria=tuple(Criterion(name, 100) for name in "甲乙丙丁"),
+    averaged=True,
+    trim=5,
+    void_all_full=True,
+    void_all_same=True,
+)
 
 
 def counted(rules, ballots):
@@ -49,9 +53,11 @@ def any_rules(dice, kind):
     else:
         grades, spec["choices"] = FOR_AGAINST if kind == "for_against" else CHOSEN_OR_NOT, dice.randint(0, 3)
     return VoteRules(
-        grades=grades, ballot=BallotSpec(kind=kind, **spec),
-        blank_is=dice.choice(["abstain", "invalid"]), void_scope=dice.choice(["row", "row", "ballot"]),
-    )  # fmt: skip
+        grades=grades,
+        ballot=BallotSpec(kind=kind, **spec),
+        blank_is=dice.choice(["abstain", "invalid"]),
+        void_scope=dice.choice(["row", "row", "ballot"]),
+    )
 
 
 def any_ballot(dice, rules):
@@ -122,9 +128,15 @@ def test_dropping_needs_one_ballot_more_than_it_drops(ballots, score):
 
 @pytest.mark.parametrize(
     ("scores", "codes"),
-    [([59, 40], (59, 40, 99)), ([60, 0], (60, 0, 60)), ([61, 0], (INVALID,) * 3), ([60, None], (INVALID,) * 3),
-     ([None, None], (ABSTAIN,) * 3), ([-1, 1000], (INVALID,) * 3)],
-)  # fmt: skip
+    [
+        ([59, 40], (59, 40, 99)),
+        ([60, 0], (60, 0, 60)),
+        ([61, 0], (INVALID,) * 3),
+        ([60, None], (INVALID,) * 3),
+        ([None, None], (ABSTAIN,) * 3),
+        ([-1, 1000], (INVALID,) * 3),
+    ],
+)
 def test_an_impossible_score_spoils_its_subject_and_no_other(scores, codes):
     assert VoteRules(**RULES["score"]).judge(score_marks([*scores, 1, 2])).codes == (*codes, 1, 2, 3)
 
@@ -149,8 +161,10 @@ def test_a_printed_score_never_hides_what_decided():
 def test_a_tie_is_open_only_where_it_crosses_the_line():
     votes = [9, 7, 7, 3]
     assert [fill_seats(votes, seats) for seats in (1, 2, 3)] == [
-        [True, False, False, False], [True, None, None, False], [True, True, True, False],
-    ]  # fmt: skip
+        [True, False, False, False],
+        [True, None, None, False],
+        [True, True, True, False],
+    ]
     assert fill_last([*votes, None], 2) == [False, None, None, True, False]
 
 

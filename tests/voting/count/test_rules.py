@@ -123,16 +123,26 @@ def test_each_base_has_one_meaning() -> None:
     """Of 31 due, 25 came and 20 voted: 15 marks, 3 blank lines and 2 invalid ones about this deputy."""
     counted = QuestionCount((10, 5), 3, 2)
     assert bases_of(counted, due=31, present=25, members=45) == {
-        "returned": 20, "valid": 18, "marks": 15, "present": 25, "due": 31, "members": 45,
-    }  # fmt: skip
+        "returned": 20,
+        "valid": 18,
+        "marks": 15,
+        "present": 25,
+        "due": 31,
+        "members": 45,
+    }
     assert bases_of(counted, due=31, present=25)["members"] == 31
 
 
 def test_who_is_recused_is_in_no_base() -> None:
     """One member reports and leaves the own line blank; whether a blank is an abstention or invalid."""
     assert bases_of(QuestionCount((10, 5), 3, 2), due=31, present=25, recused=1) == {
-        "returned": 19, "valid": 17, "marks": 15, "present": 24, "due": 30, "members": 30,
-    }  # fmt: skip
+        "returned": 19,
+        "valid": 17,
+        "marks": 15,
+        "present": 24,
+        "due": 30,
+        "members": 30,
+    }
     invalid = bases_of(QuestionCount((10, 5), 0, 5), due=31, present=25, recused=1, blank_is="invalid")
     assert (invalid["returned"], invalid["valid"]) == (19, 15)
 

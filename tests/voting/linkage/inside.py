@@ -87,11 +87,22 @@ def backup(place: Path) -> None:
         return
     subprocess.run(
         [
-            Postgres.program("pg_basebackup"), "-h", "127.0.0.1", "-p", str(connection.settings_dict["PORT"]),
-            "-U", "postgres", "-D", str(place / "backup"), "-X", "fetch", "-c", "fast",
+            Postgres.program("pg_basebackup"),
+            "-h",
+            "127.0.0.1",
+            "-p",
+            str(connection.settings_dict["PORT"]),
+            "-U",
+            "postgres",
+            "-D",
+            str(place / "backup"),
+            "-X",
+            "fetch",
+            "-c",
+            "fast",
         ],
         check=True,
-    )  # fmt: skip
+    )
 
 
 def collect(loot: Path) -> list[Path]:

@@ -215,6 +215,15 @@ class KeptKey(Leak):
 LEAKS: dict[str, type[Leak]] = {
     leak.name: leak
     for leak in (
-        Leak, SerialId, PhysicalOrder, Xmin, LogTime, CredentialOrder, Remarks, WayOnTheList, OpenStaging, KeptKey,
+        Leak,
+        SerialId,
+        PhysicalOrder,
+        Xmin,
+        LogTime,
+        CredentialOrder,
+        Remarks,
+        WayOnTheList,
+        OpenStaging,
+        KeptKey,
     )
-}  # fmt: skip
+}

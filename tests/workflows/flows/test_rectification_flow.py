@@ -163,11 +163,15 @@ def test_what_is_returned_while_the_rest_is_looked_at_is_asked_of_the_deputy_at_
         ]
         items = [
             plan_item(
-                item=item, measure="每月一次", responsible="唐小溪", due_on=date(2026, 12, 10 + n),
-                lock_version=item.lock_version, by=people.deputy,
+                item=item,
+                measure="每月一次",
+                responsible="唐小溪",
+                due_on=date(2026, 12, 10 + n),
+                lock_version=item.lock_version,
+                by=people.deputy,
             )
             for n, item in enumerate(items)
-        ]  # fmt: skip
+        ]
 
     def asked() -> tuple[list[str], list[str]]:
         day = date(2026, 12, 1)

@@ -37,11 +37,14 @@ def test_an_item_is_escalated_beside_one_whose_plan_is_broken(people: People, ca
     plans = [make_plan(people.town, year=year) for year in (2025, 2026)]
     _broken, sound = (
         Item.objects.create(
-            assessment=make_assessment(plan, people.deputy_mandate), source="question", problem="走访偏少",
-            state="under_way", due_on=localdate() - timedelta(days=60),
+            assessment=make_assessment(plan, people.deputy_mandate),
+            source="question",
+            problem="走访偏少",
+            state="under_way",
+            due_on=localdate() - timedelta(days=60),
         )
         for plan in plans
-    )  # fmt: skip
+    )
     plans[0].parameters = {}
     plans[0].save()
     assert escalate_overdue() == 1

@@ -64,8 +64,14 @@ def test_a_score_sheet_is_read_with_an_office_s_habits(run, written):
         run(written(table))
     first, second = run(written(table), *(f"--answer=value:remark:{text}:=照常计入" for text in "好3"))
     assert first == {
-        "name": "水利局", "counts": {}, "abstained": 1, "invalid": 2, "grade": None, "score": 97.25, "rank": 1,
-    }  # fmt: skip
+        "name": "水利局",
+        "counts": {},
+        "abstained": 1,
+        "invalid": 2,
+        "grade": None,
+        "score": 97.25,
+        "rank": 1,
+    }
     assert (second["score"], second["rank"]) == (0, 2)
     assert (run.warnings.count("counted as invalid"), run.warnings.count("the total says 99.00")) == (2, 1)
 
@@ -73,8 +79,11 @@ def test_a_score_sheet_is_read_with_an_office_s_habits(run, written):
 def test_equal_scores_share_a_rank_and_a_difference_that_rounding_hides_is_said(run):
     table = [["票号", "对象", "得分"], [1, "甲局", 90], [1, "乙局", 90], [1, "丙局", 80.004], [1, "丁局", 80]]
     assert [(row["rank"], row["chosen"]) for row in run(table, "--seats", "1")] == [
-        (1, None), (1, None), (3, False), (4, False),
-    ]  # fmt: skip
+        (1, None),
+        (1, None),
+        (3, False),
+        (4, False),
+    ]
     assert "80.004" in run.warnings
 
 

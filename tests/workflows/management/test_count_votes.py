@@ -87,8 +87,10 @@ def test_each_list_has_its_own_grades(count):
     own = [["项目名称", "甲", "乙", "丙"], ["农村饮水工程（一期）", 1, 2, 9]]
     rows = count(xlsx([*four, [], THREE, ["石晚晴", 9, 0, 0]], own), "--rule=majority")
     assert [(row["name"], len(row["counts"]), row["grade"]) for row in rows] == [
-        ("柳承安", 4, "称职"), ("石晚晴", 3, "满意"), ("农村饮水工程（一期）", 3, "丙"),
-    ]  # fmt: skip
+        ("柳承安", 4, "称职"),
+        ("石晚晴", 3, "满意"),
+        ("农村饮水工程（一期）", 3, "丙"),
+    ]
 
 
 @pytest.mark.parametrize(

@@ -23,9 +23,13 @@ State = Job.State
 @pytest.fixture
 def notice(people: People) -> Notice:
     return announce(
-        congress_id=people.town.pk, key="hello", text="Bring %(what)s", facts={"what": "the form"},
-        to=[people.deputy.user_id], link="/notices/",
-    )[0]  # fmt: skip
+        congress_id=people.town.pk,
+        key="hello",
+        text="Bring %(what)s",
+        facts={"what": "the form"},
+        to=[people.deputy.user_id],
+        link="/notices/",
+    )[0]
 
 
 def stuck(people: People, state: str) -> Job:

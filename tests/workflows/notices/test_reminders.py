@@ -38,9 +38,14 @@ def at(day: int, hour: int = 10, month: int = 11) -> time_machine.travel:
 
 def notify(people: People) -> list[Notice]:
     return announce(
-        congress_id=people.town.pk, key="hello", text="Meeting on %(day)s", facts={"day": DUE},
-        to=[people.deputy.user_id, people.other_deputy.user_id], link="/meeting/1/", in_group=True,
-    )  # fmt: skip
+        congress_id=people.town.pk,
+        key="hello",
+        text="Meeting on %(day)s",
+        facts={"day": DUE},
+        to=[people.deputy.user_id, people.other_deputy.user_id],
+        link="/meeting/1/",
+        in_group=True,
+    )
 
 
 def test_goes_by_mail_or_onto_the_list_of_calls(people: People) -> None:

@@ -46,8 +46,12 @@ def remind_deputies(work: Work) -> Ending | None:
     for congress in Congress.objects.filter(pk__in=living).exclude(pk__in=silent):
         deputies = Membership.objects.filter(congress=congress, role=Role.DEPUTY, ended_at=None)
         announce(
-            congress_id=congress.pk, to=deputies.values_list("user_id", flat=True), key=f"duty.add:{until:%Y-%m}",
-            text=ADD, facts={"date": until},
-            link=reverse("my_duty"), due_on=until,
-        )  # fmt: skip
+            congress_id=congress.pk,
+            to=deputies.values_list("user_id", flat=True),
+            key=f"duty.add:{until:%Y-%m}",
+            text=ADD,
+            facts={"date": until},
+            link=reverse("my_duty"),
+            due_on=until,
+        )
     return None

@@ -55,6 +55,10 @@ def _report_receptions(job_id: int) -> None:
         keepers = Q(pk__in={station.keeper_id for station in stations if station.keeper_id})
         readers = Membership.objects.filter(Q(role=Role.ORGANISER) | keepers, congress=congress_id, ended_at=None)
         announce(
-            congress_id=congress_id, to=readers.values_list("user", flat=True), key=f"holidays:{job_id}:{congress_id}",
-            text=ON_HOLIDAYS, facts={"count": len(stations)}, link=reverse("holidays"),
-        )  # fmt: skip
+            congress_id=congress_id,
+            to=readers.values_list("user", flat=True),
+            key=f"holidays:{job_id}:{congress_id}",
+            text=ON_HOLIDAYS,
+            facts={"count": len(stations)},
+            link=reverse("holidays"),
+        )

@@ -38,9 +38,14 @@ def make_list(work: Work) -> Ending | None:
         work.job.save(update_fields=["facts"])
         log_event(by, "account.export", by.user, address=urlsplit(work.facts["address"]).path)
         announce(
-            congress_id=by.congress_id, to=[by.user_id], key=work.job.key, text=READY, outward=False,
-            facts={"list": work.facts["title"]}, link=reverse("list_file", args=[work.job.pk]),
-        )  # fmt: skip
+            congress_id=by.congress_id,
+            to=[by.user_id],
+            key=work.job.key,
+            text=READY,
+            outward=False,
+            facts={"list": work.facts["title"]},
+            link=reverse("list_file", args=[work.job.pk]),
+        )
 
     return bring
 

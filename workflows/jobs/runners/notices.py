@@ -36,9 +36,11 @@ def deliver(work: Work) -> None:
         address = notice.user.email or (deputy.email if deputy else "")
         if address and mail.can_send():
             jobs.enqueue(
-                kind="notice.mail", key=f"mail:{notice.pk}", congress_id=notice.congress_id,
+                kind="notice.mail",
+                key=f"mail:{notice.pk}",
+                congress_id=notice.congress_id,
                 facts={"notice": notice.pk, "to": address},
-            )  # fmt: skip
+            )
         elif notice.user_id not in office:
             _list_for_a_call(notice, deputy)
 
@@ -85,9 +87,11 @@ def to_groups(work: Work) -> None:
     """One job a group chat, so that one that fails does not repeat the others."""
     for chat in GroupChat.objects.filter(congress=work.job.congress, is_active=True):
         jobs.enqueue(
-            kind="notice.group", key=f"{work.job.key}:{chat.pk}", congress_id=chat.congress_id,
+            kind="notice.group",
+            key=f"{work.job.key}:{chat.pk}",
+            congress_id=chat.congress_id,
             facts={**work.facts, "chat": chat.pk},
-        )  # fmt: skip
+        )
 
 
 @runner("notice.group", style=Style.EXTERNAL, attempts=SENDING_ATTEMPTS)
@@ -118,8 +122,12 @@ def report_health(_work: Work) -> Ending:
     def notify_administrators() -> None:
         for reader, name, problem, remedy in found:
             announce(
-                congress_id=reader.congress_id, to=[reader.user_id], key=f"health:{name}:{timezone.localdate()}",
-                text=UNWELL, facts={"problem": problem, "remedy": remedy}, link=reverse("health"),
-            )  # fmt: skip
+                congress_id=reader.congress_id,
+                to=[reader.user_id],
+                key=f"health:{name}:{timezone.localdate()}",
+                text=UNWELL,
+                facts={"problem": problem, "remedy": remedy},
+                link=reverse("health"),
+            )
 
     return notify_administrators

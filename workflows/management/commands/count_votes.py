@@ -96,9 +96,11 @@ class Command(BaseCommand):
         answers = {f"column:{plain_word(word)}": _READ_AS[meaning] for word, meaning in others.items()}
         expected = Expected(tuple(word for word in columns if "=" not in word), ranked=bool(options["seats"]))
         count = read_count_file(
-            _sheets(options["file"]), expected, answers | dict(options.get("answer") or ()),
+            _sheets(options["file"]),
+            expected,
+            answers | dict(options.get("answer") or ()),
             fewest_grades=1 if options["seats"] and not options["rule"] else 2,
-        )  # fmt: skip
+        )
         findings = count.findings
         rows = _scored(count.scores, options, findings) if count.scores else _graded(count.totals, options, findings)
         for warning in _in_words(findings, Severity.WARNING):

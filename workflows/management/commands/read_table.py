@@ -47,9 +47,16 @@ def layout_of(kind: str, rules: str | None = None) -> Layout:
     """The columns of a kind where no congress is known: ratings have the sources of every scheme."""
     sources = {source.key: source for scheme in schemes.presets().values() for source in scheme.handed_in}
     layouts = (
-        ATTENDANCE, ledger_layout(presets()[rules] if rules else None), OPINIONS, replies_layout(None),
-        EARLIER_RESULTS, ratings_layout(sources.values()), SUGGESTIONS, grid_layout(timezone.localdate().year), REPORTS,
-    )  # fmt: skip
+        ATTENDANCE,
+        ledger_layout(presets()[rules] if rules else None),
+        OPINIONS,
+        replies_layout(None),
+        EARLIER_RESULTS,
+        ratings_layout(sources.values()),
+        SUGGESTIONS,
+        grid_layout(timezone.localdate().year),
+        REPORTS,
+    )
     return next(layout for layout in layouts if layout.kind == kind)
 
 

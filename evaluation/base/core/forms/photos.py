@@ -74,10 +74,12 @@ class PhotosField(FilesField):
     def __init__(self, *, most: int, **options: Any) -> None:
         self.most = most
         usual: dict[str, Any] = {
-            "label": _("Photos"), "required": False, "widget": SeveralFiles(attrs={"accept": ACCEPTED}),
+            "label": _("Photos"),
+            "required": False,
+            "widget": SeveralFiles(attrs={"accept": ACCEPTED}),
             "help_text": _("Photos are resized on upload. Location and all other data added by the phone are removed."),
             "largest": LARGEST_FILE,
-        }  # fmt: skip
+        }
         super().__init__(**(usual | options))
 
     def clean(self, data: Any, initial: Any = None) -> list[Any]:

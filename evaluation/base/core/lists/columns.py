@@ -128,13 +128,18 @@ class ColumnsForm(forms.Form):
         about = {"column": label}
         self.fields[f"take-{key}"] = forms.BooleanField(label=label, required=False, initial=place is not None)
         self.fields[f"heading-{key}"] = forms.CharField(
-            label=_("Heading of “%(column)s”") % about, required=False, max_length=LONGEST_HEADING,
+            label=_("Heading of “%(column)s”") % about,
+            required=False,
+            max_length=LONGEST_HEADING,
             initial=column.heading,
-        )  # fmt: skip
+        )
         self.fields[f"place-{key}"] = DecimalNumberField(
-            label=_("Position of “%(column)s”") % about, required=False, min_value=0, max_value=LAST_PLACE,
+            label=_("Position of “%(column)s”") % about,
+            required=False,
+            min_value=0,
+            max_value=LAST_PLACE,
             initial=place,
-        )  # fmt: skip
+        )
 
     def rows(self) -> Iterator[list[forms.BoundField]]:
         for key in self.names:

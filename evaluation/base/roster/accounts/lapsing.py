@@ -77,9 +77,13 @@ def restore_roles_of_term(term: Term, by: Membership) -> None:
     singly = AuditEvent.objects.filter(congress=term.congress_id, action=ENDED, at__gte=closed_at).values("target_id")
     holders = Membership.objects.filter(deputy__in=term.mandates.filter(not_ended()).values("deputy")).values("user")
     roles = Membership.objects.filter(
-        ~lapsed(), congress=term.congress_id, role__in=(Role.DEPUTY, *WITH_A_SEAT), ended_at__gte=closed_at,
-        user__in=holders, user__is_active=True,
-    )  # fmt: skip
+        ~lapsed(),
+        congress=term.congress_id,
+        role__in=(Role.DEPUTY, *WITH_A_SEAT),
+        ended_at__gte=closed_at,
+        user__in=holders,
+        user__is_active=True,
+    )
     for role in list(roles.exclude(pk__in=singly)):
         _give_back(role, by)
 

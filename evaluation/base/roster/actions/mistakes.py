@@ -14,10 +14,18 @@ from evaluation.base.roster.states import Role
 from evaluation.base.roster.transitions import DELETE_DEPARTMENT, DELETE_DEPUTY, WITHDRAW_CONGRESS
 
 # what setting a congress up, and the jobs that run for every congress, leave behind
-OF_ANY_CONGRESS = frozenset({
-    "core.auditevent", "core.job", "core.notice", "core.todo", "duty.month", "log.logseal", "roster.membership",
-    "roster.term",
-})  # fmt: skip
+OF_ANY_CONGRESS = frozenset(
+    {
+        "core.auditevent",
+        "core.job",
+        "core.notice",
+        "core.todo",
+        "duty.month",
+        "log.logseal",
+        "roster.membership",
+        "roster.term",
+    }
+)
 
 
 @action(DELETE_DEPUTY)

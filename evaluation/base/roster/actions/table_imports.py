@@ -33,9 +33,13 @@ def keep_upload(importer: Importer, file_name: str, data: bytes) -> TableImport:
     waiting.filter(by=by, kind=importer.kind, target=importer.target).delete()
     waiting.filter(made_at__lt=timezone.now() - RETENTION).delete()
     return TableImport.objects.create(
-        congress_id=by.congress_id, by=by, kind=importer.kind, target=importer.target,
-        file_name=clean_text(file_name[-120:], 120), data=data,
-    )  # fmt: skip
+        congress_id=by.congress_id,
+        by=by,
+        kind=importer.kind,
+        target=importer.target,
+        file_name=clean_text(file_name[-120:], 120),
+        data=data,
+    )
 
 
 def remember(congress_id: int, memory: str, answers: Mapping[str, str], undone: Collection[str] = ()) -> None:
@@ -121,9 +125,11 @@ def _replace(importer: ReplacingImporter, table: TableImport, replacement: Repla
 def save_later(table: TableImport, digest: str, *, replacing: bool = False) -> None:
     """Leave the saving to a worker. `digest` stands for the preview that was confirmed."""
     jobs.enqueue(
-        kind=SAVE_TABLE, key=f"table:{table.pk}:{uuid4().hex[:12]}", congress_id=table.congress_id,
+        kind=SAVE_TABLE,
+        key=f"table:{table.pk}:{uuid4().hex[:12]}",
+        congress_id=table.congress_id,
         facts={"table": table.pk, "digest": digest, "language": translation.get_language(), "replacing": replacing},
-    )  # fmt: skip
+    )
 
 
 def saving_job(table: TableImport) -> Job | None:

@@ -29,10 +29,11 @@ class DeputyForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
         for name, mandate in self.mandates.items():
             about = {"number": mandate.term.in_words, "level": mandate.get_level_display()}
             self.fields[name] = DayField(
-                label=_("First day in office (%(level)s, term %(number)s)") % about, initial=start_of(mandate),
+                label=_("First day in office (%(level)s, term %(number)s)") % about,
+                initial=start_of(mandate),
                 help_text=_("After a by-election, the day of the election. Absences before it do not count."),
                 required=False,
-            )  # fmt: skip
+            )
 
     def clean(self) -> dict[str, Any]:
         """`first_days`: mandate → its corrected first day."""

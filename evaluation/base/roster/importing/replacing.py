@@ -173,9 +173,14 @@ class ReplacingImporter(Importer):
 
 
 def _proposed(
-    offered: list[TableImport], stored: list[Row], listed: list[Row], file_name: str, sure: int, sender: int,
+    offered: list[TableImport],
+    stored: list[Row],
+    listed: list[Row],
+    file_name: str,
+    sure: int,
+    sender: int,
     borrowed: dict[int, set[Hashable]],
-) -> set[int]:  # fmt: skip
+) -> set[int]:
     """Those that share a row with the file, and those named like it or like them. Another month's file is neither."""
     keys = {key for row in listed for key in (row.key, *row.alike[:sure])}
     shared = Counter(row.imported for row in stored if not keys.isdisjoint((row.key, *row.alike[:sure])))

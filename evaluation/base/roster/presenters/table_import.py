@@ -255,12 +255,18 @@ class ImportPage:
         key = f"cell:{finding.row}:{field}" if field else ""
         name = self.reading.cell(f"cell:{finding.row}:name")
         return CellLine(
-            finding.row, row_label(finding.row, self.reading.findings), finding.column, reason_of(finding), key,
-            self.reading.cell(key) if key else "", name=name if self.reading.layout.people else "",
-            leave=str(finding.facts.get("leave", "")), is_listed=bool(name),
+            finding.row,
+            row_label(finding.row, self.reading.findings),
+            finding.column,
+            reason_of(finding),
+            key,
+            self.reading.cell(key) if key else "",
+            name=name if self.reading.layout.people else "",
+            leave=str(finding.facts.get("leave", "")),
+            is_listed=bool(name),
             is_header=finding.code == "column_unsaid" or "for_column" in finding.facts,
             suggested=tuple(str(finding.facts.get("suggested", "")).splitlines()),
-        )  # fmt: skip
+        )
 
 
 def _once(findings: list[Finding], reading: Reading) -> list[Finding]:

@@ -68,9 +68,12 @@ def meetings_after(last_day: date, congress_id: int, number: int) -> list[tuple[
 def activities_after(last_day: date, congress_id: int, number: int) -> list[tuple[str, date]]:
     """The same of held activities whose lists name deputies of that term."""
     held = Mandate.objects.filter(
-        term__congress=congress_id, term__number=number, attendances__unseated=False,
-        attendances__activity__state="held", attendances__activity__begins_at__date__gt=last_day,
-    )  # fmt: skip
+        term__congress=congress_id,
+        term__number=number,
+        attendances__unseated=False,
+        attendances__activity__state="held",
+        attendances__activity__begins_at__date__gt=last_day,
+    )
     title, begins_at = "attendances__activity__title", "attendances__activity__begins_at"
     rows = held.order_by(begins_at).values_list(title, begins_at).distinct()
     return [(title, timezone.localdate(begins_at)) for title, begins_at in rows]

@@ -63,9 +63,14 @@ class SignIn(LoginView):
         response = super().form_valid(form)
         if role := usual_role(memberships_of(form.get_user())):
             response.set_signed_cookie(
-                OFFICE, str(role.congress_id), max_age=timedelta(days=180), path=self.request.path,
-                httponly=True, samesite="Lax", secure=self.request.is_secure(),
-            )  # fmt: skip
+                OFFICE,
+                str(role.congress_id),
+                max_age=timedelta(days=180),
+                path=self.request.path,
+                httponly=True,
+                samesite="Lax",
+                secure=self.request.is_secure(),
+            )
         return response
 
     def get_context_data(self, **facts: object) -> dict[str, object]:

@@ -125,9 +125,15 @@ def _name_of(plan: Plan, draft: Draft) -> str:
 def _store(plan: Plan, draft: Draft, name: str, by: Membership) -> Paper:
     entry = draft.entry
     paper = store_paper(
-        data=draft.data, file_name=name, by=by, plan=plan, kind=entry.kind, assessment=entry.assessment,
-        meeting_code=entry.meeting_code, written_on=draft.facts.made_on,
-    )  # fmt: skip
+        data=draft.data,
+        file_name=name,
+        by=by,
+        plan=plan,
+        kind=entry.kind,
+        assessment=entry.assessment,
+        meeting_code=entry.meeting_code,
+        written_on=draft.facts.made_on,
+    )
     _drop_drafts_beside(plan, entry, paper)
     return paper
 
@@ -150,9 +156,18 @@ def _add_copy(
 ) -> KeptCopy:
     about = f"（{entry.about}）" if entry.about else ""
     return KeptCopy.objects.create(
-        plan=plan, key=entry.key, kind=entry.kind, title=f"{entry.title}{about}"[:200], assessment=entry.assessment,
-        meeting_code=entry.meeting_code, paper=paper, lines=list(lines), edition=edition(), by=by, **flags,
-    )  # fmt: skip
+        plan=plan,
+        key=entry.key,
+        kind=entry.kind,
+        title=f"{entry.title}{about}"[:200],
+        assessment=entry.assessment,
+        meeting_code=entry.meeting_code,
+        paper=paper,
+        lines=list(lines),
+        edition=edition(),
+        by=by,
+        **flags,
+    )
 
 
 def follow_final(plan: Plan | None, key: str) -> None:

@@ -162,9 +162,14 @@ def _file_draft(plan: Plan, entry: Entry, known: Paper | None, by: Membership) -
         if known and known.file_name == scheme.name:
             return None
         return file_paper(
-            plan=plan, kind=entry.kind, file_name=scheme.name, data=scheme.data, written_on=entry.facts().made_on,
-            uploaded=True, by=by,
-        )  # fmt: skip
+            plan=plan,
+            kind=entry.kind,
+            file_name=scheme.name,
+            data=scheme.data,
+            written_on=entry.facts().made_on,
+            uploaded=True,
+            by=by,
+        )
     if known and _is_history(plan, known):
         return None
     draft = make_draft(plan.congress, entry)

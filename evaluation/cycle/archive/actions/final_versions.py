@@ -65,10 +65,18 @@ def store_final(
     draft_name, draft = draft_of(congress, plan, entry)
     last, letter = versions_of(congress, plan, key).last(), letter_of(congress, plan, key)
     final = FinalVersion.objects.create(
-        congress=congress, plan=plan, key=key, kind=entry.kind, number=last.number + 1 if last else 1,
-        title=title_about(entry.kind, draft, entry.about)[:300], draft_name=draft_name, draft_lines=lines,
-        edition=edition(), comparison=comparison, uploaded_by=by,
-    )  # fmt: skip
+        congress=congress,
+        plan=plan,
+        key=key,
+        kind=entry.kind,
+        number=last.number + 1 if last else 1,
+        title=title_about(entry.kind, draft, entry.about)[:300],
+        draft_name=draft_name,
+        draft_lines=lines,
+        edition=edition(),
+        comparison=comparison,
+        uploaded_by=by,
+    )
     about = {"assessment": entry.assessment, "meeting_code": entry.meeting_code} if plan else {}
     written_on = (letter.signed_on if letter else None) or entry.facts().made_on
     papers = []
@@ -76,10 +84,17 @@ def store_final(
         name = f"{stem_of(final)}{f'-{page:02d}' if len(upload.files) > 1 else ''}.{ending}"
         papers.append(
             store_paper(
-                data=data, file_name=name, by=by, plan=plan, kind=entry.kind, final=final, uploaded=True,
-                written_on=written_on, **about,
+                data=data,
+                file_name=name,
+                by=by,
+                plan=plan,
+                kind=entry.kind,
+                final=final,
+                uploaded=True,
+                written_on=written_on,
+                **about,
             )
-        )  # fmt: skip
+        )
     follow_final(plan, key)
     if plan and is_sealed(plan):
         file_supplement(plan=plan, papers=papers, reason=stem_of(final), by=by)

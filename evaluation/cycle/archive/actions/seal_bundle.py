@@ -166,9 +166,13 @@ def _file_report(report: UpwardReport, by: Membership) -> None:
         return
     name, data = draft_of(plan.congress, plan, entry)
     report.paper = file_paper(
-        plan=plan, kind=entry.kind, file_name=free_name(plan, entry, name), data=data, written_on=report.reported_on,
+        plan=plan,
+        kind=entry.kind,
+        file_name=free_name(plan, entry, name),
+        data=data,
+        written_on=report.reported_on,
         by=by,
-    )  # fmt: skip
+    )
     report.save(update_fields=["paper"])
     keep_sent(plan, entry, report.paper, by)
 

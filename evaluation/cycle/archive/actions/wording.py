@@ -48,9 +48,11 @@ def type_sections(*, plan: Plan, key: str, texts: Mapping[str, str | None], by: 
         if names := paper.names_barred_in(text):
             raise NamesBarred(section=section.name, names=join_words(names))
         stored.update_or_create(
-            plan=owner_of(plan, entry), key=key, section=name,
+            plan=owner_of(plan, entry),
+            key=key,
+            section=name,
             defaults={"kind": entry.kind, "text": text, "draft": section.draft},
-        )  # fmt: skip
+        )
     return Logged(plan, {"kind": entry.kind})
 
 

@@ -82,9 +82,11 @@ def perhaps_unused() -> QuerySet[KeptCopy]:
     # the script takes up the figures of the door and the vote, so there its own difference says nothing
     has_figures = begun.filter(Q(poll_code__gt="") | Q(attendees__presence=Presence.PRESENT))
     others = KeptCopy.objects.filter(
-        plan=OuterRef("plan"), meeting_code=OuterRef("meeting_code"), kind__in=("agenda", "ballot"),
+        plan=OuterRef("plan"),
+        meeting_code=OuterRef("meeting_code"),
+        kind__in=("agenda", "ballot"),
         outdated_digest__gt="",
-    )  # fmt: skip
+    )
     doubted = doubted.filter(~Q(kind="host_script") | ~Q(Exists(has_figures)) | Q(Exists(others)))
     doubted = doubted.exclude(accepted_digest=F("outdated_digest"))
     return doubted.annotate(is_perhaps_unused=Value(True))  # noqa: FBT003 - a constant column

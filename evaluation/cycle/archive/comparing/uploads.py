@@ -23,10 +23,17 @@ from evaluation.cycle.plan.subjects import subject_value
 # the papers that repeat figures or grades of a certified count
 CERTIFIED = frozenset(
     {
-        "zero_report", "tally_sheet", "result_sheet", "result_bulletin", "feedback_letter", "objection_answer",
-        "meeting_record", "meeting_summary", "presidium_report",
+        "zero_report",
+        "tally_sheet",
+        "result_sheet",
+        "result_bulletin",
+        "feedback_letter",
+        "objection_answer",
+        "meeting_record",
+        "meeting_summary",
+        "presidium_report",
     }
-)  # fmt: skip
+)
 TITLES = frozenset({kind.name for kind in KINDS.values()} | {"通知", "通报", "报告", "记录", "纪要"})
 
 

@@ -27,9 +27,12 @@ _BARE_CODE = RegexValidator(
     r"[\d〔〕\[\]【】]", _("Enter only the characters before the year, such as “青人发”."), inverse_match=True
 )
 _FONT_LABELS = (
-    _("Titles and mastheads"), _("Body text"), _("First-level headings"), _("Second-level headings"),
+    _("Titles and mastheads"),
+    _("Body text"),
+    _("First-level headings"),
+    _("Second-level headings"),
     _("Digits and Latin letters"),
-)  # fmt: skip
+)
 
 
 def _text(label: Any, longest: int, usual: str, *validators: RegexValidator, **attrs: str) -> forms.CharField:

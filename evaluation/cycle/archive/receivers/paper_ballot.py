@@ -20,9 +20,13 @@ def paper_ballot(poll: Poll) -> bytes | None:
         return None
     congress = meeting.plan.congress
     entry = Entry(
-        f"ballot-{meeting.code}", "ballot", meeting_name(meeting), partial(ballot, meeting),
-        meeting_code=meeting.code, subjects=vocabulary_of(meeting.plan),
-    )  # fmt: skip
+        f"ballot-{meeting.code}",
+        "ballot",
+        meeting_name(meeting),
+        partial(ballot, meeting),
+        meeting_code=meeting.code,
+        subjects=vocabulary_of(meeting.plan),
+    )
     draft = make_draft(congress, entry)
     if poll.printed_paper:  # before that it is only looked at
         keep_printed(meeting.plan, [draft], system_membership(congress))

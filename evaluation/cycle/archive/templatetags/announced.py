@@ -18,9 +18,13 @@ def already_announced(congress: Congress, names: str | Iterable[str]) -> dict[st
     """It goes by the issued text, since a change can be entered after the notice of its period. Scans are not read."""
     asked = [names] if isinstance(names, str) else list(dict.fromkeys(names))
     letters = Letter.objects.filter(
-        congress=congress, plan=None, withdrawn_because="", number__isnull=False,
-        paper__kind__in=("termination_notice", "acceptance_notice"), paper__file_name__endswith=".docx",
-    ).select_related("number", "paper")  # fmt: skip
+        congress=congress,
+        plan=None,
+        withdrawn_because="",
+        number__isnull=False,
+        paper__kind__in=("termination_notice", "acceptance_notice"),
+        paper__file_name__endswith=".docx",
+    ).select_related("number", "paper")
     found = []
     for letter in letters.order_by("-pk")[: _LATEST if asked else 0]:
         text = "".join(lines_of_draft(content_of(letter.paper))) if letter.paper else ""

@@ -49,11 +49,18 @@ class PaperPage(NamedTuple):
         letter = letter_of(congress, plan, entry.key)
         sealed = bool(sealed_plan_of(congress, plan, entry.key))
         context = {
-            **self._asdict(), "versions": versions, "final": final, "letter": letter, "sealed": sealed,
+            **self._asdict(),
+            "versions": versions,
+            "final": final,
+            "letter": letter,
+            "sealed": sealed,
             "can_be_issued": KINDS[entry.kind].letter and (plan is None or plan.state in OUT),
-            "kept_beside": entry.kind in KEPT_BESIDE, "certified": entry.kind in CERTIFIED,
-            "form": FinalVersionForm(), "withdrawal": WithdrawalForm(), **forms,
-        }  # fmt: skip
+            "kept_beside": entry.kind in KEPT_BESIDE,
+            "certified": entry.kind in CERTIFIED,
+            "form": FinalVersionForm(),
+            "withdrawal": WithdrawalForm(),
+            **forms,
+        }
         if final is None:
             return context
         can_withdraw = not sealed and not final.files.filter(letter__isnull=False).exists()

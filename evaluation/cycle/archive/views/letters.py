@@ -185,9 +185,16 @@ def issue_letter(request: MemberRequest, code: str, key: str) -> HttpResponse:
     def issue(*, by: Membership, code: str, year: int, number: int, between: str, **sheet: str | date | None) -> None:
         _keep_addressee(draft, sheet.pop("addressee", ""), by)
         issue_letter_actions.issue_letter(
-            congress=by.congress, plan=draft.plan, key=key, code=code, year=year, number=number, between=between,
-            sheet=sheet, by=by,
-        )  # fmt: skip
+            congress=by.congress,
+            plan=draft.plan,
+            key=key,
+            code=code,
+            year=year,
+            number=number,
+            between=between,
+            sheet=sheet,
+            by=by,
+        )
 
     message = _("Letter issued. Future downloads will be the filed copy.")
     form = IssueForm(request.POST, instance=draft.letter, asks=draft.lacks_addressee, form=draft.form)

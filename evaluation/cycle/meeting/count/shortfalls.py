@@ -113,9 +113,14 @@ def _of_marks(groups: Sequence[GroupCount], codes: Sequence[str], rules: Rules) 
             short = [count for count in marks if count < needed and (count or weighted)]
             if short and subject.ref in codes:
                 yield Shortfall(
-                    kind="marks", needed=needed, count=min(short), group=part.group.name, is_weighted=weighted,
-                    subject=subject.title, code=subject.ref,
-                )  # fmt: skip
+                    kind="marks",
+                    needed=needed,
+                    count=min(short),
+                    group=part.group.name,
+                    is_weighted=weighted,
+                    subject=subject.title,
+                    code=subject.ref,
+                )
 
 
 def shortfall_words(shortfall: Shortfall) -> str:

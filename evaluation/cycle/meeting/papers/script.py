@@ -71,9 +71,16 @@ def decision_rules(meeting: Meeting) -> DecisionRules:
     with in_chinese():
         rule = how_decided(rules_of(meeting))
     return DecisionRules(
-        round=script.round, made_on=script.made_on, title=script.title, on=script.on, place=script.place,
-        projects=tuple(row.name for row in script.rated), voting=script.voting, quorum=script.quorum, rule=rule,
-    )  # fmt: skip
+        round=script.round,
+        made_on=script.made_on,
+        title=script.title,
+        on=script.on,
+        place=script.place,
+        projects=tuple(row.name for row in script.rated),
+        voting=script.voting,
+        quorum=script.quorum,
+        rule=rule,
+    )
 
 
 def _is_undecided(meeting: Meeting) -> bool:

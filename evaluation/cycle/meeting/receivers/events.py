@@ -25,10 +25,18 @@ from evaluation.cycle.plan.parameters import OF_THE_BALLOT
 from evaluation.cycle.plan.states import Participation
 
 logger = logging.getLogger(__name__)
-SEATS = frozenset({
-    "roster.end_mandate", "roster.resume_mandate", "roster.close_term", "roster.import_roster", "roster.undo_import",
-    "roster.correct_term", "plan.publish_plan", "plan.restore_plan",
-})  # fmt: skip
+SEATS = frozenset(
+    {
+        "roster.end_mandate",
+        "roster.resume_mandate",
+        "roster.close_term",
+        "roster.import_roster",
+        "roster.undo_import",
+        "roster.correct_term",
+        "plan.publish_plan",
+        "plan.restore_plan",
+    }
+)
 ROUND = frozenset(
     {
         "plan.add_assessment",

@@ -42,11 +42,18 @@ class Collating:
     def run(self) -> str:
         """Return what to tell the user. Raises what the actions raise, and NoneTicked, GroupMissing, ReasonMissing."""
         steps: dict[str, Callable[[], str]] = {
-            "release": self._release, "release_all": self._release_all, "put_back": self._put_back,
-            "refer": self._refer, "set_aside": self._set_aside, "restore": self._restore,
-            "move": self._move, "new": self._new_group, "alone": self._stand_alone, "accept": self._accept,
+            "release": self._release,
+            "release_all": self._release_all,
+            "put_back": self._put_back,
+            "refer": self._refer,
+            "set_aside": self._set_aside,
+            "restore": self._restore,
+            "move": self._move,
+            "new": self._new_group,
+            "alone": self._stand_alone,
+            "accept": self._accept,
             **dict.fromkeys(DECIDED, self._set_nature),
-        }  # fmt: skip
+        }
         if self.uses_ticks and not self.chosen:
             raise NoneTicked
         if self.form.step == "reword" and any(map(self._is_unchecked, self.chosen)):

@@ -86,10 +86,14 @@ def list_opinions(request: MemberRequest) -> HttpResponse:
             one["unread"] = own_unread[one["pk"]]
     facts = {
         "sheets": [plan for plan in running if plan.pk in own_plans],
-        "about": named, "named": NAMED, "reviewed": reviewed, "is_narrowed": is_narrowed,
-        "is_open": bool(to_close) or collectable(by).exists(), "to_close": to_close,
+        "about": named,
+        "named": NAMED,
+        "reviewed": reviewed,
+        "is_narrowed": is_narrowed,
+        "is_open": bool(to_close) or collectable(by).exists(),
+        "to_close": to_close,
         "own": [one for one in named if by.deputy_id and one["mandate__deputy"] == by.deputy_id],
-    }  # fmt: skip
+    }
     return render_list(request, table, "opinion/list_opinions.html", facts)
 
 

@@ -167,9 +167,12 @@ def with_holder(plan: Plan, held_by: str) -> dict[str, Facts]:
 def _with_lawful_majority(plan: Plan, parameters: dict[str, Facts]) -> dict[str, Facts]:
     rules = Rules.of(parameters)
     spec = lawful_ballot(
-        rules.ballot, subjects=plan.subjects, evaluators=rules.evaluators, at_session=rules.held_by == "session",
+        rules.ballot,
+        subjects=plan.subjects,
+        evaluators=rules.evaluators,
+        at_session=rules.held_by == "session",
         is_weighted=any(group.weight for group in rules.voter_groups),
-    )  # fmt: skip
+    )
     return (
         parameters
         if spec == rules.ballot

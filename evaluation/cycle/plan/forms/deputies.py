@@ -148,6 +148,10 @@ class PublishForm(SeenForm, PaperStagesFields):
         rule = PARAMETERS["held_by"]
         choices = [(key, rule.choices[key]) for key in ("organiser", "session")]
         self.fields["held_by"] = forms.TypedChoiceField(
-            label=str(rule.label), choices=choices, initial="organiser", empty_value="organiser", required=False,
+            label=str(rule.label),
+            choices=choices,
+            initial="organiser",
+            empty_value="organiser",
+            required=False,
             widget=forms.RadioSelect,
-        )  # fmt: skip
+        )

@@ -13,11 +13,18 @@ from evaluation.cycle.plan.recognition.quantities import NUMBER, number
 
 # first and last day of the parts of a month; the last day of the month is 31 here
 _PARTS = {
-    "上旬": (1, 10), "初": (1, 10), "上中旬": (1, 20), "中旬": (11, 20), "中": (11, 20),
-    "中下旬": (11, 31), "下旬": (21, 31), "底": (21, 31), "末": (21, 31),
+    "上旬": (1, 10),
+    "初": (1, 10),
+    "上中旬": (1, 20),
+    "中旬": (11, 20),
+    "中": (11, 20),
+    "中下旬": (11, 31),
+    "下旬": (21, 31),
+    "底": (21, 31),
+    "末": (21, 31),
     **{f"第{sign}周": (7 * n + 1, 7 * n + 7) for signs in ("一二三四", "1234") for n, sign in enumerate(signs)},
     "最后一周": (25, 31),
-}  # fmt: skip
+}
 _QUARTERS = {"一": 1, "二": 4, "三": 7, "四": 10, "1": 1, "2": 4, "3": 7, "4": 10}
 _YEAR = r"(?:(?P<{0}y>20\d\d)年|(?P<{0}next>次年|明年|翌年|下一?年)|今年|本年|当年)?"
 _DAY = (

@@ -19,8 +19,15 @@ from evaluation.cycle.plan.states import Source, Stage
 A_YEAR = 2025  # in which days are read that any year can take over
 # kinds that may be empty if the text omits them; the others always need a value
 _MAY_BE_SILENT = {
-    Kind.TEXT, Kind.NUMBER, Kind.SHARE, Kind.SWITCH, Kind.SOME_OF, Kind.COVERAGE, Kind.GRADING, Kind.WARNINGS,
-}  # fmt: skip
+    Kind.TEXT,
+    Kind.NUMBER,
+    Kind.SHARE,
+    Kind.SWITCH,
+    Kind.SOME_OF,
+    Kind.COVERAGE,
+    Kind.GRADING,
+    Kind.WARNINGS,
+}
 _NEVER_ASSUMED = ("approved_by", "report_to")  # bodies that the shipped schemes name
 
 # rule → its value that makes results known to others, and the one that does not. People always say which applies

@@ -25,9 +25,17 @@ from evaluation.cycle.rectification.transitions import PLAN
 LINKS = ("opinion_id", "remark_id", "written_id", "point")
 _PLANNED = ("measure", "responsible", "due_on", "proposed_due_on", "state")
 _OF_ITEM = (
-    *_PLANNED, "code", "made_at", "source", "escalated_at", "lock_version", "is_proposal", "is_of_office",
-    "is_borrowed", "is_unconfirmed",
-)  # fmt: skip
+    *_PLANNED,
+    "code",
+    "made_at",
+    "source",
+    "escalated_at",
+    "lock_version",
+    "is_proposal",
+    "is_of_office",
+    "is_borrowed",
+    "is_unconfirmed",
+)
 _OF_STEP = ("at", "by_id", "action", "words", "due_on", "recording_id", "undone_action")
 
 

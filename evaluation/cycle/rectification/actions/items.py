@@ -97,9 +97,15 @@ def suggest_item(*, item: Item, title: str, proposal: str, by: Membership) -> Lo
     """
     mandate = cast("Mandate", item.assessment.mandate)  # SUGGEST needs one
     item.taken_up_as = write_suggestion(
-        mandate=mandate, by=by, title=title, situation=item.problem, proposal=proposal, wished="",
-        others=(), from_voters=True,
-    )  # fmt: skip
+        mandate=mandate,
+        by=by,
+        title=title,
+        situation=item.problem,
+        proposal=proposal,
+        wished="",
+        others=(),
+        from_voters=True,
+    )
     item.save(update_fields=["taken_up_as"])
     if entry_of(by):
         item.taken_up_as = submit_suggestion(suggestion=item.taken_up_as, by=by)

@@ -99,9 +99,13 @@ def add_item(
     made, links = known is None, link_to(raised) | taken_from(raised, problem, by_office=is_approved)
     is_proposal = not is_approved and rules_of(assessment.plan).sign_off
     item = known or Item.objects.create(
-        assessment=assessment, problem=problem.strip(), source=origin, is_proposal=is_proposal,
-        is_of_office=is_approved, **links,
-    )  # fmt: skip
+        assessment=assessment,
+        problem=problem.strip(),
+        source=origin,
+        is_proposal=is_proposal,
+        is_of_office=is_approved,
+        **links,
+    )
     if not made and is_unanswered:
         merged = {"outcome": Outcome.MERGED, "part_of": item, "problem": item.problem, **links}
         merged |= {"is_borrowed": True} if item.is_borrowed else {}

@@ -35,9 +35,14 @@ def record_talk(
         raise NoText
     _check_day(day, [result])
     talk = Talk.objects.create(
-        result=result, day=day, talked_by=talked_by.strip(), summary=summary.strip(), held=held, by=by,
+        result=result,
+        day=day,
+        talked_by=talked_by.strip(),
+        summary=summary.strip(),
+        held=held,
+        by=by,
         recording=recording_of(by),
-    )  # fmt: skip
+    )
     return Logged(talk, {}, talk)
 
 

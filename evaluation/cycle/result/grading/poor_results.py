@@ -21,9 +21,15 @@ from voting.count.rules import QuestionCount
 def is_poor_result(result: Result, rules: Rules) -> bool:
     counts = {} if result.grade else {row.grade: row.count for row in result.grades.all()}
     return is_poor(
-        rules, result.grade, counts, abstained=result.abstained, invalid=result.invalid_rows, due=result.due,
-        present=result.present, last=result.is_last,
-    )  # fmt: skip
+        rules,
+        result.grade,
+        counts,
+        abstained=result.abstained,
+        invalid=result.invalid_rows,
+        due=result.due,
+        present=result.present,
+        last=result.is_last,
+    )
 
 
 def missed_pass_mark(result: Result, rules: Rules) -> str:

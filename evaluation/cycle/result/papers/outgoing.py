@@ -117,10 +117,19 @@ def joint_brief(meetings: Sequence[Meeting]) -> NewsBrief:
         parts = [Counter(dict(getattr(brief, name))) for brief in briefs]
         sums[name] = tuple(sum(parts, Counter[str]()).items()) if all(parts) else ()
     return replace(
-        briefs[-1], **sums, **_raised(meetings), round=shared, title=shared.meeting_name, place="", host="",
-        on=briefs[0].on, last_on=briefs[-1].on, groups=len(holders) if all(holders) else 0,
-        answered=any(brief.answered for brief in briefs), all_told=all(brief.all_told for brief in briefs),
-    )  # fmt: skip
+        briefs[-1],
+        **sums,
+        **_raised(meetings),
+        round=shared,
+        title=shared.meeting_name,
+        place="",
+        host="",
+        on=briefs[0].on,
+        last_on=briefs[-1].on,
+        groups=len(holders) if all(holders) else 0,
+        answered=any(brief.answered for brief in briefs),
+        all_told=all(brief.all_told for brief in briefs),
+    )
 
 
 def cover_letter(result: Result) -> CoverLetter:

@@ -425,12 +425,22 @@ def unrated_letter(assessment: Assessment, *, to_tell_on: date | None = None) ->
     told = [Told(raised.key, raised.source, raised.nature, raised.title, raised.wording) for raised in entries]
     said = _said(told, in_office_words(assessment))
     letter = FeedbackLetter(
-        round=round_of(plan, [assessment]), made_on=day, met_on=None, counts="", grade="", comments="", written=True,
-        unrated=True, by_office=True, measures_due=plan_due if said["problems"] else None,
-        stage_ends=stage_ends if rules.stage_is_for_work else None, is_due_by_its_day=counts_from_letter(rules),
+        round=round_of(plan, [assessment]),
+        made_on=day,
+        met_on=None,
+        counts="",
+        grade="",
+        comments="",
+        written=True,
+        unrated=True,
+        by_office=True,
+        measures_due=plan_due if said["problems"] else None,
+        stage_ends=stage_ends if rules.stage_is_for_work else None,
+        is_due_by_its_day=counts_from_letter(rules),
         plan_days=rules.measures_days if counts_from_letter(rules) and day is None and plan_due != stage_ends else 0,
-        **about(assessment), **said,
-    )  # fmt: skip
+        **about(assessment),
+        **said,
+    )
     letter = _with_limit(letter, rules)
     return replace(letter, **letter.deadlines_on(day))
 

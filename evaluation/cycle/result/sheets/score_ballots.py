@@ -175,10 +175,14 @@ def with_gaps_filled(rows: list[ScoredRow], expected: Expected, findings: Findin
             findings.warn("refused", lacking[0].row, reason=reason % about)
         added += [
             replace(
-                row, subject=name, total=None, scores=dict.fromkeys(row.scores), stated=None,
+                row,
+                subject=name,
+                total=None,
+                scores=dict.fromkeys(row.scores),
+                stated=None,
                 is_invalid=answer == INVALID or row.remark == VOID,
             )
             for row in lacking
             if answer
-        ]  # fmt: skip
+        ]
     return rows + added

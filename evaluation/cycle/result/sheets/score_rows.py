@@ -68,10 +68,16 @@ class RowReader:
         box = (str(self._header.row), hall, "".join(line.sections), *parts)
         scores = {criterion.name: figures[own] for criterion, own in self._criteria}
         row = ScoredRow(
-            record.row, str(record.values["name"]), self._group(record), None,
-            str(record.values[self._fields["ballot"][0]]), scores, box=box, stated=figures.get(self._total),
+            record.row,
+            str(record.values["name"]),
+            self._group(record),
+            None,
+            str(record.values[self._fields["ballot"][0]]),
+            scores,
+            box=box,
+            stated=figures.get(self._total),
             remark=self._remark(record.row, line.cell_texts),
-        )  # fmt: skip
+        )
         if row.remark or (row.stated is None and all(score is None for score in scores.values())):
             return row
         total = self._total_of(record.row, figures)

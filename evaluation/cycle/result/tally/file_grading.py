@@ -54,9 +54,12 @@ def list_votes(listed: TotalsList, members: int, findings: Findings) -> list[Gra
     for record in (record for record in listed.records if record.row not in faulty):
         figures = cast("dict[str, int | None]", record.values)
         row = GradedRow(
-            str(record.values["name"]), {heading: figures[heading] or 0}, figures["abstained"] or 0,
-            (figures["invalid"] or 0) if "invalid" in listed.words else listed.void, None,
-        )  # fmt: skip
+            str(record.values["name"]),
+            {heading: figures[heading] or 0},
+            figures["abstained"] or 0,
+            (figures["invalid"] or 0) if "invalid" in listed.words else listed.void,
+            None,
+        )
         added = row.counts[heading] + row.abstained + row.invalid
         limits = (figures["returned"], listed.returned, figures["issued"], listed.issued, members)
         if added > (most := min(filter(None, limits), default=added)):

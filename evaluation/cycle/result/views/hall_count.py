@@ -47,9 +47,14 @@ def count_ballots(request: MemberRequest, code: str) -> HttpResponse:
         return redirect("record_tally", code)
     chosen = {name: value for name, value in request.GET.items() if name.endswith(("-row", "-voter"))}
     form = HallCountForm(
-        posted(request), initial=as_prepared(meeting) | chosen, plan=meeting.plan, deputies=deputies,
-        expected={about.pk for about in deputies}, voters=voters_among_rated(meeting), meeting=meeting,
-    )  # fmt: skip
+        posted(request),
+        initial=as_prepared(meeting) | chosen,
+        plan=meeting.plan,
+        deputies=deputies,
+        expected={about.pk for about in deputies},
+        voters=voters_among_rated(meeting),
+        meeting=meeting,
+    )
     if CHECK_ONLY in request.POST:
         return JsonResponse(check_so_far(form))
     propose_again(form, meeting.plan, deputies, only_officers=True)

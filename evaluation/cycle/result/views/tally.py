@@ -117,10 +117,16 @@ def record_tally(request: MemberRequest, code: str) -> HttpResponse:
     if deputies is None:
         return _choose(request, meeting.plan, offered, {"meeting": meeting})
     form = TallyForm(
-        posted(request), request.FILES or None, initial=as_prepared(meeting), plan=meeting.plan, deputies=deputies,
-        expected={assessment.pk for assessment in expected}, voters=voters_among_rated(meeting), meeting=meeting,
+        posted(request),
+        request.FILES or None,
+        initial=as_prepared(meeting),
+        plan=meeting.plan,
+        deputies=deputies,
+        expected={assessment.pk for assessment in expected},
+        voters=voters_among_rated(meeting),
+        meeting=meeting,
         read=figures_read(request, code),
-    )  # fmt: skip
+    )
     if CHECK_ONLY in request.POST:
         return JsonResponse(check_so_far(form))
     propose_again(form, meeting.plan, expected, only_officers=True)
@@ -150,12 +156,17 @@ def correct_tally(request: MemberRequest, code: str) -> HttpResponse:
     sheet, began, poor = sheet_of(tally), timezone.now(), rated_poorly(tally)
     expected = [*(deputy.assessment for deputy in sheet.deputies), *sheet.unrated]
     form = CorrectionForm(
-        posted(request), request.FILES or None, initial={**as_typed(sheet, rules_at(meeting)), "corrects": tally.pk},
+        posted(request),
+        request.FILES or None,
+        initial={**as_typed(sheet, rules_at(meeting)), "corrects": tally.pk},
         plan=meeting.plan,
         deputies=_rows(request, meeting.plan, expected, list(may_be_rated(meeting).order_by("order", "pk"))) or [],
-        expected={assessment.pk for assessment in expected}, voters=voters_among_rated(meeting), before=sheet,
-        meeting=meeting, read=figures_read(request, code),
-    )  # fmt: skip
+        expected={assessment.pk for assessment in expected},
+        voters=voters_among_rated(meeting),
+        before=sheet,
+        meeting=meeting,
+        read=figures_read(request, code),
+    )
     if not form.read:  # figures from a file are no stored ones: they replace only the entry that was shown
         vars(form)["versions"] = ("corrects",)
     if CHECK_ONLY in request.POST:

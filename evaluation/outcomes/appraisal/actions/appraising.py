@@ -151,11 +151,15 @@ def finalise_appraisal(*, appraisal: Appraisal, by: Membership, counted: bool = 
     found = list(appraisal.deputy_appraisals.all())
     outcomes = [
         YearOutcome(
-            mandate_id=one.mandate_id, year=appraisal.year, appraisal=appraisal, points=one.total,
-            band=one.band, is_poor=one.is_poor,
+            mandate_id=one.mandate_id,
+            year=appraisal.year,
+            appraisal=appraisal,
+            points=one.total,
+            band=one.band,
+            is_poor=one.is_poor,
         )
         for one in found
-    ]  # fmt: skip
+    ]
     values = ["appraisal", "points", "band", "is_poor"]  # overwrites any imported outcome for the same year
     YearOutcome.objects.bulk_create(
         outcomes, 1000, update_conflicts=True, unique_fields=["mandate", "year"], update_fields=values
@@ -176,9 +180,12 @@ def reopen_appraisal(*, appraisal: Appraisal, reason: str, by: Membership) -> Lo
     if later.exists():
         raise BuiltOn(year=appraisal.year + 1)
     reopening = Reopening.objects.create(
-        appraisal=appraisal, reason=clean_text(reason, 300), made_by=by, finalised_at=appraisal.finalised_at,
+        appraisal=appraisal,
+        reason=clean_text(reason, 300),
+        made_by=by,
+        finalised_at=appraisal.finalised_at,
         results={row.mandate_id: result_in_words(row) for row in appraisal.deputy_appraisals.all()},
-    )  # fmt: skip
+    )
     tell_deputies(appraisal, REOPENED, f"reopened:{reopening.pk}")
     appraisal.outcomes.all().delete()
     appraisal.finalised_at = appraisal.finalised_by = appraisal.check_until = appraisal.check_ended_on = None

@@ -98,11 +98,13 @@ def outcomes_in(reading: Reading, congress: Congress, *, ask: bool = False) -> l
             reading.findings.warn("refused", line.row, reading.word("band" if line.band else "points"), reason=reason)
         outcomes.append(
             YearOutcome(
-                mandate_id=mandate.pk, year=line.year, points=line.points,
+                mandate_id=mandate.pk,
+                year=line.year,
+                points=line.points,
                 band=line.band or (reached.title if reached else ""),
                 is_poor=is_poor,
             )
-        )  # fmt: skip
+        )
     return outcomes
 
 

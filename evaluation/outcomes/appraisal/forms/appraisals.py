@@ -40,9 +40,11 @@ class BeginForm(forms.Form):
             self.initial["scheme"] = AS_BEFORE
         if congress.terms.count() > 1:
             self.fields["term"] = TermField(
-                congress.terms.all(), label=_("Whose deputies"), required=False,
+                congress.terms.all(),
+                label=_("Whose deputies"),
+                required=False,
                 empty_label=_("The term that had most of the year"),
-            )  # fmt: skip
+            )
             self.order_fields(["year", "term"])
         table = table_of(congress, self.initial.get("year") or timezone.localdate().year)
         bands = table.rules.bands if table else ()
@@ -52,9 +54,12 @@ class BeginForm(forms.Form):
                 ("table", gettext("Those of our points table: %(bands)s") % {"bands": own}),
             ]
             self.fields["bands"] = forms.ChoiceField(
-                label=_("Bands and their lowest scores"), choices=choices, initial="scheme", required=False,
+                label=_("Bands and their lowest scores"),
+                choices=choices,
+                initial="scheme",
+                required=False,
                 widget=forms.RadioSelect,
-            )  # fmt: skip
+            )
 
     def clean(self) -> dict[str, Any]:
         data = super().clean() or {}

@@ -33,9 +33,12 @@ class CasesForm(forms.Form):
 
     def _ask(self, key: str, label: str, choices: dict[str, str], stored: str) -> None:
         self.fields[key] = forms.ChoiceField(
-            label=label, choices=choices, initial=stored if stored in choices else None, required=False,
+            label=label,
+            choices=choices,
+            initial=stored if stored in choices else None,
+            required=False,
             widget=forms.RadioSelect,
-        )  # fmt: skip
+        )
 
     @property
     def unreported(self) -> list[forms.BoundField]:

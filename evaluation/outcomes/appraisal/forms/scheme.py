@@ -23,33 +23,45 @@ _QUOTA = ("quota", "quota_unit", "quota_by")
 
 class SchemeForm(forms.Form):
     full_points = points_field(
-        _("Points that count as 100"), required=False, min_value=1,
+        _("Points that count as 100"),
+        required=False,
+        min_value=1,
         help_text=_("If blank, points alone count as they are. Beside other sources they count up to 100."),
-    )  # fmt: skip
+    )
     without_turn = forms.ChoiceField(
-        label=_("Deputies who had no turn to report"), widget=forms.RadioSelect,
+        label=_("Deputies who had no turn to report"),
+        widget=forms.RadioSelect,
         choices=[
             ("average", _("Get the average result of those who reported")),
             ("others", _("Are appraised by the other sources alone")),
         ],
-    )  # fmt: skip
+    )
     asks_if_due = tick(_("If a deputy was due to report and did not, the office decides how it counts"))
     quota = NumberField(
-        label=_("How many are commended"), min_value=1, max_value=9999, required=False,
+        label=_("How many are commended"),
+        min_value=1,
+        max_value=9999,
+        required=False,
         help_text=_("If blank, everybody in the highest band."),
-    )  # fmt: skip
+    )
     quota_unit = forms.ChoiceField(
-        label=_("That number is"), widget=forms.RadioSelect, required=False,
+        label=_("That number is"),
+        widget=forms.RadioSelect,
+        required=False,
         choices=[("people", _("A number of deputies")), ("percent", _("A percentage of those appraised, rounded"))],
-    )  # fmt: skip
+    )
     quota_by = forms.ChoiceField(
-        label=_("The best are found by"), widget=forms.RadioSelect, required=False,
+        label=_("The best are found by"),
+        widget=forms.RadioSelect,
+        required=False,
         choices=[("total", _("Total score")), ("points", _("Points alone"))],
-    )  # fmt: skip
+    )
     least_months = NumberField(
-        label=_("Months of service needed to be appraised"), min_value=0, max_value=12,
+        label=_("Months of service needed to be appraised"),
+        min_value=0,
+        max_value=12,
         help_text=_("Six is the system's suggestion. You can decide otherwise for any deputy."),
-    )  # fmt: skip
+    )
     by_service = tick(_("Convert the points of part of a year to a whole year"))
     poor_years = NumberField(label=_("Poor years in a row that call for a talk"), min_value=1, max_value=5)
     ranks = tick(_("Show ranks (名次)"))
@@ -64,9 +76,11 @@ class SchemeForm(forms.Form):
         for place, source in enumerate(self.sources):
             key_row(self, f"source-{place}", source.key or f"new source {len(self.sources) - place}")
             self.fields[f"source-{place}-title"] = forms.CharField(
-                label=COMES_FROM.get(source.key, _("Imported from a spreadsheet")), max_length=30, required=False,
+                label=COMES_FROM.get(source.key, _("Imported from a spreadsheet")),
+                max_length=30,
+                required=False,
                 initial=source.title,
-            )  # fmt: skip
+            )
             self.fields[f"source-{place}-weight"] = NumberField(
                 label=_("Weight"), min_value=0, max_value=100, required=False, initial=source.weight or None
             )

@@ -49,10 +49,15 @@ def duty_file(page: Page) -> DutyFile:
 def _row(year: FileYear) -> FileYearRow:
     invited, present, excused = (year.invited, year.came, year.excused) if year.invited else (None, None, None)
     return FileYearRow(
-        year=year.year, invited=invited, present=present, excused=excused, points=year.points,
-        band=year.with_honour(year.band), evaluation=_evaluation(year),
+        year=year.year,
+        invited=invited,
+        present=present,
+        excused=excused,
+        points=year.points,
+        band=year.with_honour(year.band),
+        evaluation=_evaluation(year),
         rectification=_text(year.rectification),
-    )  # fmt: skip
+    )
 
 
 def _evaluation(year: FileYear) -> str:

@@ -58,12 +58,14 @@ def _before_and_after(changes: list[tuple[DeputyAppraisal, list[str], list[str]]
 
 def _named(changes: list[tuple[DeputyAppraisal, list[str], list[str]]]) -> str:
     names = [
-        _("%(name)s (%(before)s → %(now)s)") % {
-            "name": row.mandate.distinct_name, "before": " ".join(filter(None, before)) or "—",
+        _("%(name)s (%(before)s → %(now)s)")
+        % {
+            "name": row.mandate.distinct_name,
+            "before": " ".join(filter(None, before)) or "—",
             "now": " ".join(filter(None, now)) or "—",
         }
         for row, before, now in changes[:MOST_CHANGES]
-    ]  # fmt: skip
+    ]
     return join_words(names) + "…" * (len(changes) > MOST_CHANGES)
 
 

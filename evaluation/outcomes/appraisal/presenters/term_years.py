@@ -164,9 +164,11 @@ class _Years:
             if is_told and (told := mandates[mandate].get(year)):
                 told.points = number(points)
         commended = rows_visible_to(self.reader).filter(
-            mandate=OuterRef("mandate"), appraisal=OuterRef("appraisal"), honour__in=COMMENDED,
+            mandate=OuterRef("mandate"),
+            appraisal=OuterRef("appraisal"),
+            honour__in=COMMENDED,
             appraisal__state=AppraisalState.FINAL,
-        )  # fmt: skip
+        )
         outcomes = YearOutcome.objects.filter(mandate__in=mandates).annotate(is_commended=Exists(commended))
         for mandate, year, score, band, code, is_commended in outcomes.values_list(
             "mandate", "year", "points", "band", "appraisal__code", "is_commended"
@@ -188,10 +190,22 @@ class _Years:
         )
         rectifies = ExpressionWrapper(with_step(Stage.RECTIFICATION), BooleanField())
         reported = ExpressionWrapper(has_reported() | ~Q(plan__state=PlanState.RUNNING), BooleanField())
-        rows = listed.annotate(rectifies=rectifies, reported=reported).order_by("pk").values_list(
-            "pk", "code", "name", "participation", "result", "rectifies", "plan__year", "reported", "mandate",
-            named=True,
-        )  # fmt: skip
+        rows = (
+            listed.annotate(rectifies=rectifies, reported=reported)
+            .order_by("pk")
+            .values_list(
+                "pk",
+                "code",
+                "name",
+                "participation",
+                "result",
+                "rectifies",
+                "plan__year",
+                "reported",
+                "mandate",
+                named=True,
+            )
+        )
         typed: dict[int, set[str]] = defaultdict(set)  # a name that is not tied to the roster may be a deputy's
         of_seats = []
         for row in rows:

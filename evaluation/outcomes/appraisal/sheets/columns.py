@@ -186,12 +186,15 @@ def _like(title: str) -> str:
 def earlier_in(reading: Reading) -> list[Earlier]:
     return [
         Earlier(
-            record.row, str(values["name"] or ""), cast("int", values["year"] or 0),
-            cast("Decimal | None", values["points"]), str(values["band"] or ""),
+            record.row,
+            str(values["name"] or ""),
+            cast("int", values["year"] or 0),
+            cast("Decimal | None", values["points"]),
+            str(values["band"] or ""),
         )
         for record in reading.records
         if (values := record.values)
-    ]  # fmt: skip
+    ]
 
 
 def ratings_in(reading: Reading) -> list[Rated]:

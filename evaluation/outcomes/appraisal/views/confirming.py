@@ -59,9 +59,14 @@ def _step(
     request: MemberRequest, appraisal: Appraisal, do: Callable[..., object], form: BaseForm, template: str, message: str
 ) -> HttpResponse:
     return answer(
-        request, partial(do, appraisal=appraisal), form, template=f"appraisal/{template}.html",
-        facts={"page": AppraisalPage(appraisal)}, message=message, then=redirect("appraisal", appraisal.code),
-    )  # fmt: skip
+        request,
+        partial(do, appraisal=appraisal),
+        form,
+        template=f"appraisal/{template}.html",
+        facts={"page": AppraisalPage(appraisal)},
+        message=message,
+        then=redirect("appraisal", appraisal.code),
+    )
 
 
 @require_http_methods(["GET", "POST"])
@@ -183,10 +188,14 @@ def _on_row(
     request: MemberRequest, row: DeputyAppraisal, do: Callable[..., object], name: str, form: BaseForm, message: str
 ) -> HttpResponse:
     return answer(
-        request, do, form, template="appraisal/deputy_appraisal.html", message=message,
+        request,
+        do,
+        form,
+        template="appraisal/deputy_appraisal.html",
+        message=message,
         facts=lambda: _context(request, row) | {name: form},
         then=redirect("deputy_appraisal", row.appraisal.code, row.mandate_id),
-    )  # fmt: skip
+    )
 
 
 @require_POST

@@ -336,19 +336,29 @@ def account_of(congress: Congress, year: int, reader: Membership | None = None) 
             again.add(stored.sender.name)
             second_rows += _listed_twice(stored)
     return Account(
-        congress, year, lower, None if own.is_empty else own, returns_due(congress, year),
-        seats=seats.get(congress.level, 0), sent=sent, heard=heard, heard_twice=tuple(twice.values()),
+        congress,
+        year,
+        lower,
+        None if own.is_empty else own,
+        returns_due(congress, year),
+        seats=seats.get(congress.level, 0),
+        sent=sent,
+        heard=heard,
+        heard_twice=tuple(twice.values()),
         seats_above={row.level: seats.get(row.level, 0) for row in below if row.level in levels_above(congress)},
         confirmed=tuple(replace(each.row, office=each.office) for each in named),
-        least_share=_least_share(plan), own_records=own, rated_again=frozenset(again),
-        listed_again=tuple(second_rows), sent_down=plan,
+        least_share=_least_share(plan),
+        own_records=own,
+        rated_again=frozenset(again),
+        listed_again=tuple(second_rows),
+        sent_down=plan,
         heard_further=frozenset(level for _deputy, level in further - apart),
         heard_apart=Counter(level for _deputy, level in apart),
         roster_names={(each.office, each.row.name, each.row.constituency): names[each.seat[0]] for each in named},
         rated_here_too=len({each.seat for each in unlisted if _is_rated(each.row)}),
         unplaced=tuple(seat[0] for seat, home in home_of.items() if not home) if any(home_of.values()) else (),
         recounted=recounted,
-    )  # fmt: skip
+    )
 
 
 def _names(

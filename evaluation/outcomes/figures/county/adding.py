@@ -228,10 +228,15 @@ def _with_own(
     is_open = basis != SETTLED and counts[basis] != most
     own = replace(own, deputies=0, reported_in_term=counts[basis] - stated)
     return LevelRows(
-        (*rows, *[own] * bool(own.reported or own.reported_in_term or not rows)), seats, counts[basis], basis, known,
-        may_overlap=is_open and heard_further and stated + apart > persons, apart=apart * (basis == STATED),
+        (*rows, *[own] * bool(own.reported or own.reported_in_term or not rows)),
+        seats,
+        counts[basis],
+        basis,
+        known,
+        may_overlap=is_open and heard_further and stated + apart > persons,
+        apart=apart * (basis == STATED),
         has_blank=is_open and bool(seats) and (absent > 0 or any(map(is_term_open, rows))),
-    )  # fmt: skip
+    )
 
 
 def _level_added(level: str, same: LevelRows) -> LevelFigures:

@@ -202,9 +202,14 @@ class ReturnPage:
         seated = {deputies_level(congress).value, *(level for _deputy, level in own.roster.seats.values())}
         seated |= set(usual) if congress.level == Level.TOWN else set()  # the county asks for its deputies, even if 0
         return StatedForm(
-            data, recorded=own.recorded, stated=own.stated, usual_levels=list(usual), summed=summed, lower=lower,
+            data,
+            recorded=own.recorded,
+            stated=own.stated,
+            usual_levels=list(usual),
+            summed=summed,
+            lower=lower,
             own_levels=() if self.account.lower else [level for level in Level.values if level in seated],
-        )  # fmt: skip
+        )
 
     @property
     def facts(self) -> dict[str, object]:

@@ -60,9 +60,13 @@ def _store(
         replaced.replaced_at = timezone.now()
         replaced.save(update_fields=["replaced_at"])
     stored = OfficeReturn.objects.create(
-        **same, **more, contents_json=replace(contents, office=sender.name).as_json(), way=way,
-        received_on=received_on or timezone.localdate(), by=by,
-    )  # fmt: skip
+        **same,
+        **more,
+        contents_json=replace(contents, office=sender.name).as_json(),
+        way=way,
+        received_on=received_on or timezone.localdate(),
+        by=by,
+    )
     if replaced:
         _keep_confirmations(replaced, stored)
     return Logged(stored, {"year": contents.year, "way": way, "replaces": bool(replaced)})

@@ -172,18 +172,43 @@ _TICKS = tuple(replace(column, read=lambda cell: read_yes(cell) or False) for co
 NAMED_LIST = Layout(
     "returns",
     (
-        NAME, OFFICE, YEAR, LEVEL, CONSTITUENCY, DELIVERY, *_TICKS, DAY, PRESENT, *BESIDE_GRADES, GRADE_GIVEN, RAISED,
-        SOLVED, REMARK, _OTHER,
+        NAME,
+        OFFICE,
+        YEAR,
+        LEVEL,
+        CONSTITUENCY,
+        DELIVERY,
+        *_TICKS,
+        DAY,
+        PRESENT,
+        *BESIDE_GRADES,
+        GRADE_GIVEN,
+        RAISED,
+        SOLVED,
+        REMARK,
+        _OTHER,
     ),
     people=False,
-)  # fmt: skip
+)
 # a row for an office or a level. Such a table has no column that names its rows, so the reader adds `LINE`
 LINE = Column("name", ("行",))
 FIGURES_LIST = Layout(
     "returns",
     (
-        LINE, OFFICE, YEAR, LEVEL, *OFFICE_FIGURES, *LEVEL_FIGURES, *OF_ONE_LEVEL, UNNAMED, ABSTAINED, INVALID,
-        ROW_TOTAL, GRADES_GIVEN, REMARK, _OTHER,
+        LINE,
+        OFFICE,
+        YEAR,
+        LEVEL,
+        *OFFICE_FIGURES,
+        *LEVEL_FIGURES,
+        *OF_ONE_LEVEL,
+        UNNAMED,
+        ABSTAINED,
+        INVALID,
+        ROW_TOTAL,
+        GRADES_GIVEN,
+        REMARK,
+        _OTHER,
     ),
     people=False,
-)  # fmt: skip
+)

@@ -65,11 +65,15 @@ def keep_files(*, uploads: Sequence[tuple[str, bytes]], year: int, by: Membershi
         forget_files(ReturnFile.objects.filter(Q(waits_for=by) | Q(made_at__lt=timezone.now() - RETENTION)))
         ReturnFile.objects.bulk_create(
             ReturnFile(
-                congress_id=by.congress_id, name=one_line(file.name)[-_LONGEST_NAME:], data=file.data,
-                refusal=file.refusal, year=year, waits_for=by,
+                congress_id=by.congress_id,
+                name=one_line(file.name)[-_LONGEST_NAME:],
+                data=file.data,
+                refusal=file.refusal,
+                year=year,
+                waits_for=by,
             )
             for file in files
-        )  # fmt: skip
+        )
 
 
 def forget_files(files: QuerySet[ReturnFile]) -> None:
@@ -179,12 +183,16 @@ class Preview:
         names = roster_names([*self._counting.values()])
         stored = {
             office: Stored(
-                replace(each.contents, filled_on=each.filled_on), each.filled_on or each.received_on,
-                sent[each.sender_id][:-1], each.reasons, may_be_read=not own[each.pk], roster_names=names[each.pk],
+                replace(each.contents, filled_on=each.filled_on),
+                each.filled_on or each.received_on,
+                sent[each.sender_id][:-1],
+                each.reasons,
+                may_be_read=not own[each.pk],
+                roster_names=names[each.pk],
                 at_true_levels=partial(_at_true_levels, each, names[each.pk], sent[each.sender_id]),
             )
             for office, each in self._counting.items()
-        }  # fmt: skip
+        }
         dropped = [Dropped(file.name, bytes(file.data), file.refusal, file.answers) for file in files]
         levels = (by.congress.level, *(office.level for office in self._senders.values()), Level.TOWN)
         is_city = by.congress.level == Level.COUNTY and level_word(Level.COUNTY, by.congress) == "市"

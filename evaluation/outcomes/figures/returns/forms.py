@@ -133,9 +133,11 @@ class TypedForm(forms.Form):
         )
         self._scale = (typed and next(iter(typed.contents.scales), None)) or scale
         self.fields["sender"] = forms.ModelChoiceField(
-            offices.filter(pk=sender.pk) if sender else offices, to_field_name="code", label=_("Office that reports"),
+            offices.filter(pk=sender.pk) if sender else offices,
+            to_field_name="code",
+            label=_("Office that reports"),
             initial=lambda: sender and sender.code,
-        )  # fmt: skip
+        )
         self.fields["received_on"] = DayField(
             label=_("Day of the call"), initial=timezone.localdate, validators=[_check_day]
         )

@@ -154,10 +154,15 @@ def return_typed(request: MemberRequest) -> HttpResponse:
     scale, sender = scale_of_year(congress, year), offices.filter(code=office).first()
     form = TypedForm(posted(request), congress=congress, year=year, scale=scale, typed=typed, sender=sender)
     return answer(
-        request, actions.store_return, form, template="figures/returns/typed.html", facts={"year": year},
-        message=_("Returns saved: %s") % 1, then=lambda _stored: redirect(_after_saving(request, year)),
+        request,
+        actions.store_return,
+        form,
+        template="figures/returns/typed.html",
+        facts={"year": year},
+        message=_("Returns saved: %s") % 1,
+        then=lambda _stored: redirect(_after_saving(request, year)),
         edits=typed is not None,
-    )  # fmt: skip
+    )
 
 
 @require_http_methods(["GET", "POST"])

@@ -120,18 +120,31 @@ def _votes(row: NamedResult | UnnamedTotal, scale: Scale) -> list[Value]:
 
 def _named_table(caption: str, scale: Scale, rows: Sequence[NamedResult], *, has_offices: bool) -> RuledTable:
     before = (
-        columns.NAME, *[columns.OFFICE] * has_offices, columns.LEVEL, columns.CONSTITUENCY, columns.DELIVERY,
-        columns.DAY, columns.PRESENT,
-    )  # fmt: skip
+        columns.NAME,
+        *[columns.OFFICE] * has_offices,
+        columns.LEVEL,
+        columns.CONSTITUENCY,
+        columns.DELIVERY,
+        columns.DAY,
+        columns.PRESENT,
+    )
     after = (columns.ABSTAINED, columns.GRADE_GIVEN)
     heading = ["序号", *(column.words[0] for column in before), *scale, *(column.words[0] for column in after)]
     lines: list[list[Value]] = [
         [
-            number, row.name, *[row.office] * has_offices, row.level and columns.LEVEL_WORDS[row.level],
-            row.constituency, columns.DELIVERY_WORDS[row.delivery], row.day, row.voters, *_votes(row, scale), row.grade,
+            number,
+            row.name,
+            *[row.office] * has_offices,
+            row.level and columns.LEVEL_WORDS[row.level],
+            row.constituency,
+            columns.DELIVERY_WORDS[row.delivery],
+            row.day,
+            row.voters,
+            *_votes(row, scale),
+            row.grade,
         ]
         for number, row in enumerate(rows, 1)
-    ]  # fmt: skip
+    ]
     voted = [dict(row.votes) for row in rows if row.votes]
     sums = [sum(votes[grade] for votes in voted) if voted else None for grade in scale]
     abstained = [row.abstained for row in rows if row.abstained is not None]
@@ -145,11 +158,15 @@ def _unnamed_table(caption: str, scale: Scale, rows: Sequence[UnnamedTotal], *, 
     heading = [*(column.words[0] for column in before), *scale, *(column.words[0] for column in after)]
     lines: list[list[Value]] = [
         [
-            *[row.office] * has_offices, columns.LEVEL_WORDS[row.level], row.deputies, *_votes(row, scale),
-            _grades_in_words(row.grades), columns.WITHHELD if row.is_withheld else "",
+            *[row.office] * has_offices,
+            columns.LEVEL_WORDS[row.level],
+            row.deputies,
+            *_votes(row, scale),
+            _grades_in_words(row.grades),
+            columns.WITHHELD if row.is_withheld else "",
         ]
         for row in rows
-    ]  # fmt: skip
+    ]
     if len(rows) > 1 and all(row.deputies for row in rows):
         figures = zip(*([row.deputies, *_votes(row, scale)] for row in rows), strict=True)
         stated = ([figure for figure in column if isinstance(figure, int)] for column in figures)

@@ -146,9 +146,19 @@ class TermAccount:
     def rows(self) -> list[DeputyTerm]:
         """Return a row for each deputy, in the order of the roster."""
         mandates = self.mandates.select_related("deputy", "constituency").only(
-            "term", "level", "group", "started_on", "ended_on", "end_reason", "deputy__name", "deputy__mark",
-            "deputy__congress", "deputy__employer_title", "last_post", "constituency__name",
-        )  # fmt: skip
+            "term",
+            "level",
+            "group",
+            "started_on",
+            "ended_on",
+            "end_reason",
+            "deputy__name",
+            "deputy__mark",
+            "deputy__congress",
+            "deputy__employer_title",
+            "last_post",
+            "constituency__name",
+        )
         reported = reported_years(Mandate.objects.filter(term=self.term))
         places = {pk: place for place, pk in enumerate(self.groups)}
         rows = []

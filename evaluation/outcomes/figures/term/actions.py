@@ -77,11 +77,17 @@ def reports_in(reading: Reading, congress: Congress) -> list[PriorReport]:
             continue
         reports.append(
             PriorReport(
-                mandate=mandate, year=values["year"], is_listed=True, day=values["day"], voters=values["voters"],
-                votes=[list(votes) for votes in values["votes"]], grade=values["grade"] or "",
-                problem=values["problem"] or "", is_rectified=values["state"] == DONE,
+                mandate=mandate,
+                year=values["year"],
+                is_listed=True,
+                day=values["day"],
+                voters=values["voters"],
+                votes=[list(votes) for votes in values["votes"]],
+                grade=values["grade"] or "",
+                problem=values["problem"] or "",
+                is_rectified=values["state"] == DONE,
             )
-        )  # fmt: skip
+        )
         if len(POINT_NUMBER.findall(reports[-1].problem)) > 1:
             reading.findings.warn("problems_as_one", record.row, reading.word("problem"))
         if stored := settled.get((mandate.pk, values["year"])):

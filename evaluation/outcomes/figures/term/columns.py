@@ -251,33 +251,54 @@ REPORTS = Layout(
     "reported",
     (
         Column("name", ("姓名", "代表姓名", "代表", "述职代表", "述职人"), like=r"代表姓名$|^被评议"),
-        Column(
-            "year", ("年度", "年份"), like=r"^已?(?:述职|评议|所属)*年[度份]$", read=_year, wrong="year_unreadable"
-        ),
+        Column("year", ("年度", "年份"), like=r"^已?(?:述职|评议|所属)*年[度份]$", read=_year, wrong="year_unreadable"),
         Column(
             "day", ("述职日期", "日期", "时间"), like=r"^(?:述职|评议|测评|会议)+(?:日期|时间)$", read=lambda cell: cell
         ),
         Column(
-            "voters", ("参评人数",), like=r"^(?:参[评会加]|到会|实到|投票|测评|选民|评议)+(?:代表)?人?数$|^发出票数?$",
-            read=_count, wrong="count_unreadable",
+            "voters",
+            ("参评人数",),
+            like=r"^(?:参[评会加]|到会|实到|投票|测评|选民|评议)+(?:代表)?人?数$|^发出票数?$",
+            read=_count,
+            wrong="count_unreadable",
         ),
         Column("votes", ("各等次票数",), like=rf"^(?:{_GRADE}|弃权|无效)(?:得?票数?|人数)?(?:[(（].*)?$", shared=True),
         Column(
-            "grade", ("评议结果", "等次", "结果", "得分"),
+            "grade",
+            ("评议结果", "等次", "结果", "得分"),
             like=r"^(?:述职|评议|测评|评定|评价|综合|满意度)+(?:结果|等次|等级|情况|结论)?$",
-            read=_grade, empty="", longest=20, suspect=lambda text: re.fullmatch(_GRADE, str(text)),
+            read=_grade,
+            empty="",
+            longest=20,
+            suspect=lambda text: re.fullmatch(_GRADE, str(text)),
             choices=("满意", "基本满意", "不满意", "优秀", "称职", "基本称职", "不称职", REPORTED, NOT_REPORTED),
         ),
         Column(
-            "reported", ("是否述职",), like=r"^是否已?述职$", read=_grade, choices=(REPORTED, NOT_REPORTED),
+            "reported",
+            ("是否述职",),
+            like=r"^是否已?述职$",
+            read=_grade,
+            choices=(REPORTED, NOT_REPORTED),
         ),
         Column(
-            "problem", ("存在问题", "问题"), like=_PROBLEM, read=read_text, empty="", longest=2000,
+            "problem",
+            ("存在问题", "问题"),
+            like=_PROBLEM,
+            read=read_text,
+            empty="",
+            longest=2000,
         ),
         Column(
-            "state", ("整改情况",), read=_state, choices=(DONE, OPEN), like=_STATE,
+            "state",
+            ("整改情况",),
+            read=_state,
+            choices=(DONE, OPEN),
+            like=_STATE,
         ),
     ),
-    one_of=("year", "day", "grade", "votes"), unique=("name", "year"), passed_over=f"{POSTS}|{WHEREABOUTS}|率$",
-    rearrange=_rearrange, complete=_complete,
-)  # fmt: skip
+    one_of=("year", "day", "grade", "votes"),
+    unique=("name", "year"),
+    passed_over=f"{POSTS}|{WHEREABOUTS}|率$",
+    rearrange=_rearrange,
+    complete=_complete,
+)

@@ -78,9 +78,12 @@ def rare_line_fields() -> Fields:
 
 def kinds_field(line: Line) -> forms.MultipleChoiceField:
     return forms.MultipleChoiceField(
-        label=_("Records that it counts"), choices=Kind.choices, required=False, widget=forms.CheckboxSelectMultiple,
+        label=_("Records that it counts"),
+        choices=Kind.choices,
+        required=False,
+        widget=forms.CheckboxSelectMultiple,
         initial=[kind for kind in line.counts if kind in Kind.values],
-    )  # fmt: skip
+    )
 
 
 def heading_fields() -> Fields:

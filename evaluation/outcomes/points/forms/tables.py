@@ -193,9 +193,13 @@ class RulesForm(forms.Form):
             values = {name: typed[f"heading-{place}-{name}"] for name in heading_fields()}
             headings[place] = replace(heading, **values | {"title": values["title"] or heading.title})
         table = replace(
-            table, headings=tuple(heading for heading in headings if heading.lines), source=typed["source"],
-            base=typed["base"] or ZERO, cap=typed["cap"], note=typed["note"],
-        )  # fmt: skip
+            table,
+            headings=tuple(heading for heading in headings if heading.lines),
+            source=typed["source"],
+            base=typed["base"] or ZERO,
+            cap=typed["cap"],
+            note=typed["note"],
+        )
         if typed["name"] in {"", table.name}:
             return table
         return replace(table, name=typed["name"], name_en=typed["name"], completeness="local")
@@ -209,9 +213,15 @@ class RulesForm(forms.Form):
             code for turn in range(1, len(taken) + 2) if (code := f"{stem}{turn if turn > 1 else ''}") not in taken
         )
         return Line(
-            code, title, typed["new_points"], origin="local", kinds=(kind,) if kind else (), role=typed["new_role"],
-            unit=typed["new_unit"] or "time", by_hand=typed["new_by_hand"],
-        )  # fmt: skip
+            code,
+            title,
+            typed["new_points"],
+            origin="local",
+            kinds=(kind,) if kind else (),
+            role=typed["new_role"],
+            unit=typed["new_unit"] or "time",
+            by_hand=typed["new_by_hand"],
+        )
 
     def _check(self, table: Table) -> None:
         def refuse(line: Line, reason: Any) -> None:

@@ -54,25 +54,44 @@ def stored_rows(congress_id: int, history: History, years: Collection[int], *, b
     spanned = LedgerImport.objects.filter(congress=congress_id, pk__in=owners).values_list("years", flat=True)
     years = {*years, *(year for own in spanned for year in own)}
     records = Record.objects.filter(
-        Q(item=OPENING_ITEM) if balances else ~Q(item=OPENING_ITEM), congress=congress_id, origin=Origin.LEDGER,
+        Q(item=OPENING_ITEM) if balances else ~Q(item=OPENING_ITEM),
+        congress=congress_id,
+        origin=Origin.LEDGER,
         day__range=(date(min(years), 1, 1), date(max(years), 12, 31)),
-    ).exclude(state=RecordState.WITHDRAWN)  # fmt: skip
+    ).exclude(state=RecordState.WITHDRAWN)
     decisions = Decision.objects.filter(record__in=records)
     refusals = {pk: (reason, why) for pk, reason, why in decisions.values_list("record", "reason", "words")}
     # the refusals that came with a ledger are decisions too, but only a person's are logged
     logged = AuditEvent.objects.filter(congress=congress_id, target_type="duty.record")
     decided = set(logged.filter(target_id__in=decisions.values("record")).values_list("target_id", flat=True))
     rows = records.order_by("pk").values_list(
-        "pk", "state", "source", "mandate", "day", "kind", "item", "role", "quantity", "amount", "title",
-        "checked_points", "own_points",
-    )  # fmt: skip
+        "pk",
+        "state",
+        "source",
+        "mandate",
+        "day",
+        "kind",
+        "item",
+        "role",
+        "quantity",
+        "amount",
+        "title",
+        "checked_points",
+        "own_points",
+    )
     for pk, state, source, mandate, day, kind, item, role, quantity, amount, title, checked, own in rows.iterator():
         row = LedgerRow(
-            mandate, intern(day.isoformat()), intern(kind), item, role,
-            intern(str(quantity if amount is None else amount)), intern(title),
-            "" if checked is None else str(checked), "" if own is None else str(own),
+            mandate,
+            intern(day.isoformat()),
+            intern(kind),
+            item,
+            role,
+            intern(str(quantity if amount is None else amount)),
+            intern(title),
+            "" if checked is None else str(checked),
+            "" if own is None else str(own),
             *(refusals.get(pk, ()) if state == RecordState.NOT_COUNTED else ()),
-        )  # fmt: skip
+        )
         imported = passed.get(pk, owners.get(source.split(":")[1], 0)) if source else 0
         yield StoredRow(pk, intern(state), row, imported, pk in decided or state == RecordState.DISPUTED)
 
@@ -112,9 +131,12 @@ class LedgerComparison:
             return role, _points(amount)
         points = Decimal(checked) if checked else line.worth(role) * amount if line else ZERO
         return (
-            line.title if line and line.title != title else "", role, f"×{number(amount)}" if amount != 1 else "",
-            why or _points(points), f"{_('Own score')} {number(Decimal(own))}" if own else "",
-        )  # fmt: skip
+            line.title if line and line.title != title else "",
+            role,
+            f"×{number(amount)}" if amount != 1 else "",
+            why or _points(points),
+            f"{_('Own score')} {number(Decimal(own))}" if own else "",
+        )
 
 
 def _points(points: Decimal) -> str:

@@ -94,13 +94,16 @@ def name_identical(rows: Sequence[ScoredRow], findings: Findings) -> None:
             alike[each.row._replace(day=each.written_day or each.row.day)].append(each)
     repeats = [(row, same) for row, same in alike.items() if len(same) > 1 and any(each.is_new for each in same)]
     named = [
-        _("%(name)s, %(day)s, %(title)s (rows %(rows)s)") % {
-            "name": same[0].name, "day": date_format(date.fromisoformat(row.day)), "title": unmarked(row.title),
+        _("%(name)s, %(day)s, %(title)s (rows %(rows)s)")
+        % {
+            "name": same[0].name,
+            "day": date_format(date.fromisoformat(row.day)),
+            "title": unmarked(row.title),
             "rows": join_words(str(row_label(each.place, findings)) for each in same[:MOST_ROWS])
             + "…" * (len(same) > MOST_ROWS),
         }
         for row, same in repeats[:MOST_ROWS]
-    ]  # fmt: skip
+    ]
     if named:
         reason = _(
             "These rows are identical, and each is scored by itself: %s. If one was written twice by mistake, delete "

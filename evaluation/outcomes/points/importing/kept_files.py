@@ -133,19 +133,28 @@ def kept_ledger_layout(table: Table, year: int) -> Layout:
     columns += [
         Column("note", ("说明", "备注", "摘要", "具体内容"), empty=""),
         Column(
-            "points", ("得分", "核定分", "积分", "分值", "分数", "计分"), like=rf"^{_CHECKED}$", read=_checked_points,
+            "points",
+            ("得分", "核定分", "积分", "分值", "分数", "计分"),
+            like=rf"^{_CHECKED}$",
+            read=_checked_points,
             wrong="points_unreadable",
         ),
         Column(
-            "own", ("自评分",), like=r"^(?:代表)?(?:自评|申报|自报)(?:得分|积分|分[值数]?)?$", read=_points,
+            "own",
+            ("自评分",),
+            like=r"^(?:代表)?(?:自评|申报|自报)(?:得分|积分|分[值数]?)?$",
+            read=_points,
             wrong="points_unreadable",
         ),
         Column("verdict", ("审核意见",), like=r"^(?:审核|核定|复核)(?:意见|说明|情况)$|^不[予计].*原因$", empty=""),
         Column(
-            "total", ("合计", "总分", "小计"), like=r"^(?:个人|累计|合计|年度|全年|总)+(?:积分|得分|分数|分|计)?$",
-            read=_points, wrong="points_unreadable",
+            "total",
+            ("合计", "总分", "小计"),
+            like=r"^(?:个人|累计|合计|年度|全年|总)+(?:积分|得分|分数|分|计)?$",
+            read=_points,
+            wrong="points_unreadable",
         ),
-    ]  # fmt: skip
+    ]
 
     def complete(reader: ListReader) -> None:
         _take_last_check(reader)

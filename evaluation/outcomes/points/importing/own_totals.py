@@ -131,8 +131,11 @@ class OwnTotals:
 
     def _both(self, row: ScoredRow, has: Decimal, stated: Decimal) -> str:
         return _("row %(row)s, %(name)s (%(has)s here, %(stated)s in your ledger)") % {
-            "row": row_label(row.place, self.findings), "name": row.name, "has": number(has), "stated": number(stated),
-        }  # fmt: skip
+            "row": row_label(row.place, self.findings),
+            "name": row.name,
+            "has": number(has),
+            "stated": number(stated),
+        }
 
     def _reasons(self, rows: Sequence[ScoredRow], awards: Sequence[Award]) -> Iterator[str]:
         """Their amounts add up to the difference between our total and the sum of the rows."""
@@ -158,9 +161,10 @@ class OwnTotals:
         for cause, differences in causes.items():
             places = "、".join(str(row_label(place, self.findings)) for place, _points in differences[:MOST_ROWS])
             yield _("%(cause)s (row %(rows)s): %(points)s") % {
-                "cause": cause, "rows": places + "…" * (len(differences) > MOST_ROWS),
+                "cause": cause,
+                "rows": places + "…" * (len(differences) > MOST_ROWS),
                 "points": signed(sum((points for _place, points in differences), ZERO)),
-            }  # fmt: skip
+            }
         if start := sum((award.points for award in awards if award.entry is None), ZERO):
             yield _("What the points table begins the year with: %(points)s") % {"points": signed(start)}
         if elsewhere := elsewhere + sum(award.points for award in by_key.values()):

@@ -55,12 +55,19 @@ class LedgerRow(NamedTuple):
         quantity = Decimal(self.quantity)
         is_whole = quantity == int(quantity) and 0 < quantity <= MOST_WHOLE and self.item != OPENING_ITEM
         return {
-            "mandate_id": self.mandate, "day": date.fromisoformat(self.day), "kind": self.kind, "item": self.item,
-            "role": self.role, "part": PARTS.get(self.role, ""), "title": self.title, "origin": Origin.LEDGER,
-            "quantity": int(quantity) if is_whole else 1, "amount": None if is_whole else quantity,
+            "mandate_id": self.mandate,
+            "day": date.fromisoformat(self.day),
+            "kind": self.kind,
+            "item": self.item,
+            "role": self.role,
+            "part": PARTS.get(self.role, ""),
+            "title": self.title,
+            "origin": Origin.LEDGER,
+            "quantity": int(quantity) if is_whole else 1,
+            "amount": None if is_whole else quantity,
             "checked_points": Decimal(self.checked) if self.checked else None,
             "own_points": Decimal(self.own) if self.own else None,
-        }  # fmt: skip
+        }
 
 
 class Replaced(TypedDict):
@@ -91,11 +98,14 @@ def enter_rows(imported: LedgerImport, progress: Callable[[int, int], object] = 
         batch = [LedgerRow(*row).columns for row in imported.rows[start : start + AT_ONCE]]
         records = [
             Record(
-                congress_id=imported.congress_id, month_id=month(columns["day"].replace(day=1)).pk,
-                source=f"{imported.source}{number}", state=RecordState.WITHDRAWN, **columns,
+                congress_id=imported.congress_id,
+                month_id=month(columns["day"].replace(day=1)).pk,
+                source=f"{imported.source}{number}",
+                state=RecordState.WITHDRAWN,
+                **columns,
             )
             for number, columns in enumerate(batch, start)
-        ]  # fmt: skip
+        ]
         if not records_of(imported).filter(source=records[0].source).exists():
             Record.objects.bulk_create(records)
         progress(start + len(batch), len(imported.rows))
@@ -136,9 +146,13 @@ def _refuse_claims(imported: LedgerImport) -> None:
         records = Record.objects.filter(source__in=refused[start : start + AT_ONCE])
         Decision.objects.bulk_create(
             Decision(
-                record_id=pk, by_id=cast("int", imported.by_id), state_before=RecordState.VERIFIED,
-                state_after=RecordState.NOT_COUNTED, reason=rows[str(source)].refused, words=rows[str(source)].why,
+                record_id=pk,
+                by_id=cast("int", imported.by_id),
+                state_before=RecordState.VERIFIED,
+                state_after=RecordState.NOT_COUNTED,
+                reason=rows[str(source)].refused,
+                words=rows[str(source)].why,
             )
             for pk, source in records.values_list("pk", "source")
-        )  # fmt: skip
+        )
         records.update(state=RecordState.NOT_COUNTED)

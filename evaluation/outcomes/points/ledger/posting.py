@@ -39,8 +39,18 @@ AT_ONCE = 200  # deputies in one transaction
 WHILE_WAITING = 600  # deputies; any county
 MOST_NAMED = 5
 COLUMNS = (
-    "mandate_id", "table_id", "year", "key", "line", "turn", "day", "title", "claimed", "points", "limited_by",
-)  # fmt: skip
+    "mandate_id",
+    "table_id",
+    "year",
+    "key",
+    "line",
+    "turn",
+    "day",
+    "title",
+    "claimed",
+    "points",
+    "limited_by",
+)
 EntryKey = tuple[str, str]  # key and line of an entry
 
 
@@ -277,11 +287,16 @@ def _write_scores(year: int, table: PointsTable, scores: dict[int, Score], done:
         talk = "；".join(line.title for line in (due if mandate in answerable else score.vetoes))
         rows.append(
             YearScore(
-                mandate_id=mandate, congress_id=table.congress_id, year=year, claimed=score.claimed,
-                points=score.points, uncounted=len(done[mandate].uncounted),
+                mandate_id=mandate,
+                congress_id=table.congress_id,
+                year=year,
+                claimed=score.claimed,
+                points=score.points,
+                uncounted=len(done[mandate].uncounted),
                 veto="；".join(line.title for line in score.vetoes)[:200],
-                band=band.title if band else "", talk=talk[:200],
+                band=band.title if band else "",
+                talk=talk[:200],
             )
-        )  # fmt: skip
+        )
     values = ["claimed", "points", "band", "talk", "veto", "uncounted"]
     YearScore.objects.bulk_create(rows, update_conflicts=True, unique_fields=["mandate", "year"], update_fields=values)

@@ -68,10 +68,14 @@ class LineOfYear:
             label = labelled(pgettext("points", "Correction"), note) if entry.turn and note else note
             label = label or (pgettext("points", "Correction") if entry.turn else "")
             yield {
-                "link": self._link(entry), "day": entry.day, "title": entry.title, "points": signed(entry.points),
-                "note": label, "repeats": [(row.title, self._link(row)) for row in self.repeats.get(entry.key, ())],
+                "link": self._link(entry),
+                "day": entry.day,
+                "title": entry.title,
+                "points": signed(entry.points),
+                "note": label,
+                "repeats": [(row.title, self._link(row)) for row in self.repeats.get(entry.key, ())],
                 "period": period_of(self.titles.get(entry.key, ""), entry.day),
-            }  # fmt: skip
+            }
 
     def _link(self, entry: Entry) -> str:
         return self.links.get(":".join(entry.key.split(":")[:2]), "")
@@ -165,11 +169,13 @@ class DeputyPage:
             return []
         return [
             {
-                "title": fact.title, "kind": Kind(fact.kind).label, "day": fact.day,
+                "title": fact.title,
+                "kind": Kind(fact.kind).label,
+                "day": fact.day,
                 "link": self.links.get(":".join(fact.key.split(":")[:2]), ""),
             }
             for fact in sorted(self._done.uncounted, key=lambda fact: fact.day)
-        ]  # fmt: skip
+        ]
 
     def _entries(self) -> Iterator[Entry]:
         """Yield the ledger's entries with today's day and title, which a correction changes without posting.
@@ -237,11 +243,17 @@ class DeputyPage:
             done = (line for line in heading.lines if line.code in entries)
             lines = [
                 LineOfYear(
-                    line.code, line.title, rules[line.code], entries.pop(line.code), links, line.code == self.line,
-                    repeats, self._done.titles,
+                    line.code,
+                    line.title,
+                    rules[line.code],
+                    entries.pop(line.code),
+                    links,
+                    line.code == self.line,
+                    repeats,
+                    self._done.titles,
                 )
                 for line in done
-            ]  # fmt: skip
+            ]
             if lines:
                 yield heading.title, _sum(lines), lines
         if earlier := [

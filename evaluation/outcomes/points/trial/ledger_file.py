@@ -89,9 +89,12 @@ def ledger_layout(table: Table | None = None) -> Layout:
         ),
     )
     return Layout(
-        "ledger", columns, people=of_deputies, passed_over=rf"{POSTS}|^(?:[积得]分|分[值数])$",
+        "ledger",
+        columns,
+        people=of_deputies,
+        passed_over=rf"{POSTS}|^(?:[积得]分|分[值数])$",
         complete=lambda reader: _complete(reader, table),
-    )  # fmt: skip
+    )
 
 
 def _item_alone(text: str) -> str:

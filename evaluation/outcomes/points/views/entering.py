@@ -69,7 +69,9 @@ def import_ledger(request: MemberRequest, *, balances: bool = False) -> HttpResp
 
     earlier = TableImport.objects.filter(congress=by.congress_id, kind=importer.kind, target__startswith=str(year))
     context = {
-        "year": year, "balances": balances, "table_in_force": table_of(by.congress, year),
+        "year": year,
+        "balances": balances,
+        "table_in_force": table_of(by.congress, year),
         "imports": earlier.exclude(saved_at=None).defer("data").select_related("by__user")[:MOST_IMPORTS],
-    }  # fmt: skip
+    }
     return answer_form(request, receive, form, template="points/import.html", facts=context, then=lambda page: page)

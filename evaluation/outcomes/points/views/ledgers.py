@@ -56,10 +56,16 @@ class LedgerTrial(Importer):
 
     def page(self, request: MemberRequest, form: LedgerForm, moves: list[Move], left_out: int = 0) -> HttpResponse:
         context = {
-            "table": self.table, "form": form, "year": self.year, "may_adopt": allowed(self.by, ADOPT, self.table),
-            "left_out": left_out, "moves": [MoveRow.of(move) for move in moves],
-            "old": any(move.before for move in moves), "moving": sum(move.moves for move in moves), "here": self.back,
-        }  # fmt: skip
+            "table": self.table,
+            "form": form,
+            "year": self.year,
+            "may_adopt": allowed(self.by, ADOPT, self.table),
+            "left_out": left_out,
+            "moves": [MoveRow.of(move) for move in moves],
+            "old": any(move.before for move in moves),
+            "moving": sum(move.moves for move in moves),
+            "here": self.back,
+        }
         return render(request, "points/try_table.html", context, status=422 if form.errors else 200)
 
 
@@ -88,10 +94,12 @@ class GroupLedgerTrial(Importer):
 
     def page(self, request: MemberRequest, form: LedgerForm, outcomes: list[Outcome]) -> HttpResponse:
         context = {
-            "page": TablePage(PointsTable(data=table_data(self.rules))), "form": form, "here": self.back,
+            "page": TablePage(PointsTable(data=table_data(self.rules))),
+            "form": form,
+            "here": self.back,
             "tables": [(key, name_of(table), key == self.target) for key, table in self.tables.items()],
             "rows": [(outcome.name, total_of(outcome), limits_of(outcome)) for outcome in outcomes],
-        }  # fmt: skip
+        }
         return render(request, "points/groups.html", context, status=422 if form.errors else 200)
 
 

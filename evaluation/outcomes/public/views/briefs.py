@@ -33,9 +33,18 @@ def brief_as_news(request: MemberRequest, code: str, key: str) -> HttpResponse:
         with transaction.atomic():
             keep_printed(plan, [draft], by)
             article = actions.write_article(
-                congress=by.congress, by=by, kind=Kind.NEWS, title=title, text=brief.text, index_number="",
-                issuer=brief.round.issuer[:80], document_number="", dated_on=brief.made_on, in_force=True, fulfils="",
+                congress=by.congress,
+                by=by,
+                kind=Kind.NEWS,
+                title=title,
+                text=brief.text,
+                index_number="",
+                issuer=brief.round.issuer[:80],
+                document_number="",
+                dated_on=brief.made_on,
+                in_force=True,
+                fulfils="",
                 is_public=False,
-            )  # fmt: skip
+            )
         messages.success(request, _("The news item is a draft until you publish it."))
     return redirect("edit_article", article.code)

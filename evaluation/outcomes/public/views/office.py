@@ -36,13 +36,15 @@ def public_site(request: MemberRequest) -> HttpResponse:
         PartsForm(posted(request), initial={"parts": list(site.parts) if site else []}),
         template="public/site.html",
         facts=lambda: {
-            "site": site, **years, "lines": obligations_of(by.congress, years["year"], site),
+            "site": site,
+            **years,
+            "lines": obligations_of(by.congress, years["year"], site),
             "awaiting": awaiting_approval(by.congress_id).count(),
             "articles": Article.objects.filter(congress=by.congress_id).defer("text")[:50],
         },
         message=_("Public pages updated."),
         then=redirect("public_site"),
-    )  # fmt: skip
+    )
 
 
 @require_http_methods(["GET", "POST"])

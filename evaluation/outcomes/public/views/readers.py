@@ -139,10 +139,12 @@ def suggestion(request: HttpRequest, site: Site, code: str) -> HttpResponse:
     replies = [(one, shown(one.text)) for one in found.replies.filter(turn__lte=found.approval.turn).order_by("-turn")]
     promises = queries.promises_of(site.congress).filter(case=found) if site.shows(Part.PROMISES) else []
     facts = {
-        "suggestion": found, **texts, "replies": replies,
+        "suggestion": found,
+        **texts,
+        "replies": replies,
         "signers": signers.annotate(public_name=public_name("mandate__")),
         "promises": [(promise, shown(promise.text), standing_badge(promise)) for promise in promises],
-    }  # fmt: skip
+    }
     return render(request, "public/suggestion.html", {"site": site, **facts})
 
 

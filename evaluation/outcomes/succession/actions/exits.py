@@ -80,10 +80,14 @@ def open_case(*, mandate: Mandate, grounds: Collection[str], by: Membership, det
         for ground in chosen
     ]
     case = ExitCase.objects.create(
-        congress=by.congress, mandate=mandate, grounds=copies, details=clean_text(details, 500), opened_by=by,
+        congress=by.congress,
+        mandate=mandate,
+        grounds=copies,
+        details=clean_text(details, 500),
+        opened_by=by,
         marks=[flag.mark for flag in flags if flag.ground in chosen],
         ends_by_law=any(ground.key in BY_LAW for ground in chosen),
-    )  # fmt: skip
+    )
     return Logged(case, about=case)
 
 

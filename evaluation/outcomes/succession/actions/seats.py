@@ -164,7 +164,16 @@ def _invite(activity: Activity, people: list[Mandate], by: Membership) -> None:
         former = activity.attendances.filter(activity__state=ActivityState.PLANNED, presence=Presence.UNKNOWN)
         former.exclude(seated(day, "mandate")).update(unseated=True)
         edit_activity(
-            activity=activity, lock_version=activity.lock_version, kind=activity.kind, title=activity.title,
-            place=activity.place, begins_at=activity.begins_at, ends_at=activity.ends_at, notes=activity.notes,
-            in_plan=activity.in_plan, groups=list(activity.groups.all()), mandates=people, by=by,
-        )  # fmt: skip
+            activity=activity,
+            lock_version=activity.lock_version,
+            kind=activity.kind,
+            title=activity.title,
+            place=activity.place,
+            begins_at=activity.begins_at,
+            ends_at=activity.ends_at,
+            notes=activity.notes,
+            in_plan=activity.in_plan,
+            groups=list(activity.groups.all()),
+            mandates=people,
+            by=by,
+        )

@@ -56,8 +56,11 @@ def exit_cases(request: MemberRequest) -> HttpResponse:
         free = transitions.OPEN_CASE.open_to(by).filter(term=latest_term(by))
         named = list(free.filter(deputy__name__contains="".join(typed.split()))[:MOST_NAMED])
     context = {
-        "flagged": flagged(by), "grounds": Grounds(by.congress_id).used.values(), "may_open": may_open, "named": named,
-    }  # fmt: skip
+        "flagged": flagged(by),
+        "grounds": Grounds(by.congress_id).used.values(),
+        "may_open": may_open,
+        "named": named,
+    }
     return render_list(request, table, "succession/exit_cases.html", context)
 
 

@@ -59,9 +59,13 @@ def plan_activity(*, congress: Congress, by: Membership, **what: Unpack[Activity
     if activity.by_name:  # individual invitations are not announced in the group chat
         return Logged(activity, {"kind": activity.kind}, activity)
     announce(
-        congress_id=congress.pk, to=(), key=f"activity:{activity.pk}", text=PLANNED, in_group=True,
+        congress_id=congress.pk,
+        to=(),
+        key=f"activity:{activity.pk}",
+        text=PLANNED,
+        in_group=True,
         facts={"title": activity.title, "when": _when(activity), "place": activity.place},
-    )  # fmt: skip
+    )
     return Logged(activity, {"kind": activity.kind}, activity)
 
 
@@ -82,11 +86,13 @@ def remind_invited(*, activity: Activity, by: Membership) -> Logged[Activity]:
     """Remind invited deputies who have not replied, at most once a day."""
     people = yet_to_reply(activity)
     notices = announce(
-        congress_id=activity.congress_id, to=people.values_list("user", flat=True),
-        key=f"activity:{activity.pk}:{timezone.localdate()}", text=ASKED_AGAIN,
+        congress_id=activity.congress_id,
+        to=people.values_list("user", flat=True),
+        key=f"activity:{activity.pk}:{timezone.localdate()}",
+        text=ASKED_AGAIN,
         facts={"title": activity.title, "when": _when(activity), "place": activity.place},
         link=reverse("activity", args=[activity.code]),
-    )  # fmt: skip
+    )
     return Logged(activity, {"people": len(notices)})
 
 
@@ -190,9 +196,14 @@ def publish_work_plan(*, congress: Congress, year: int, by: Membership) -> Logge
         congress=congress, year=year, defaults={"published_at": timezone.now(), "published_by": by}
     )
     announce(
-        congress_id=congress.pk, to=(), key=f"work_plan:{plan.pk}:{timezone.localdate()}", text=PUBLISHED,
-        facts={"year": year, "count": count}, link=reverse("work_plan", args=[year]), in_group=True,
-    )  # fmt: skip
+        congress_id=congress.pk,
+        to=(),
+        key=f"work_plan:{plan.pk}:{timezone.localdate()}",
+        text=PUBLISHED,
+        facts={"year": year, "count": count},
+        link=reverse("work_plan", args=[year]),
+        in_group=True,
+    )
     return Logged(plan, {"year": year, "activities": count}, plan)
 
 

@@ -167,10 +167,13 @@ def resolve_objection(*, attendance: Attendance, by: Membership, there: bool) ->
     deputy = attendance.mandate.deputy_id
     people = Membership.objects.filter(congress=by.congress_id, role=Role.DEPUTY, deputy=deputy, ended_at=None)
     announce(
-        congress_id=by.congress_id, to=people.values_list("user", flat=True),
-        key=f"objection:{attendance.pk}:{timezone.now():%Y%m%d%H%M}", text=CORRECTED if there else ATTENDANCE_UNCHANGED,
-        facts={"title": attendance.activity.title}, link=reverse("activity", args=[attendance.activity.code]),
-    )  # fmt: skip
+        congress_id=by.congress_id,
+        to=people.values_list("user", flat=True),
+        key=f"objection:{attendance.pk}:{timezone.now():%Y%m%d%H%M}",
+        text=CORRECTED if there else ATTENDANCE_UNCHANGED,
+        facts={"title": attendance.activity.title},
+        link=reverse("activity", args=[attendance.activity.code]),
+    )
     return Logged(attendance, {"mandate": attendance.mandate_id, "there": there}, attendance.activity)
 
 
@@ -209,9 +212,12 @@ def _write(activity: Activity, marks: Mapping[int, Mark], rest: str) -> bool:
             one.presence = Presence.ABSENT if rest == Presence.PRESENT and one.answer == Answer.EXCUSED else rest
     Attendance.objects.bulk_update(known.values(), WRITTEN, batch_size=500)
     Attendance.objects.bulk_create(
-        [one for one in new if not one.unseated], batch_size=500,
-        update_conflicts=True, unique_fields=["mandate", "activity"], update_fields=WRITTEN,  # a row set aside
-    )  # fmt: skip
+        [one for one in new if not one.unseated],
+        batch_size=500,
+        update_conflicts=True,
+        unique_fields=["mandate", "activity"],
+        update_fields=WRITTEN,  # a row set aside
+    )
     if any(one.unseated for one in known.values()):
         count_list(activity)
     return all(one.presence or one.unseated for one in known.values())

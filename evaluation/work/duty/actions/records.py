@@ -73,15 +73,20 @@ def add_record(
     check_not_before(by, day, _("That is the day of the activity."))
     claims = by.role == Role.DEPUTY or owner_of(by) is not None
     record, made = Record.objects.get_or_create(
-        mandate=mandate_on(mandate, day), kind=kind, day=day, title=clean_text(title, 120), quantity=quantity,
-        item=item, state=RecordState.CLAIMED if claims else RecordState.VERIFIED,
+        mandate=mandate_on(mandate, day),
+        kind=kind,
+        day=day,
+        title=clean_text(title, 120),
+        quantity=quantity,
+        item=item,
+        state=RecordState.CLAIMED if claims else RecordState.VERIFIED,
         defaults={
             "congress": mandate.deputy.congress,
             "month": month_of(mandate.deputy.congress, day),
             "origin": Origin.SELF if claims else Origin.OFFICE,
             "own_points": own_points,
         },
-    )  # fmt: skip
+    )
     if made:
         backdate(record, by)
         _save_photos(record, photos)
@@ -176,9 +181,14 @@ def _decided(
     if state == RecordState.NOT_COUNTED:
         accounts = Membership.objects.filter(deputy=record.mandate.deputy_id, role=Role.DEPUTY, ended_at=None)
         announce(  # not outward: a telephone call for each entry would cost more than checking it
-            congress_id=record.congress_id, to=accounts.values_list("user", flat=True), key=f"refused:{decision.pk}",
-            text=NOT_COUNTED, facts={"day": record.day}, link=reverse("record", args=[record.code]), outward=False,
-        )  # fmt: skip
+            congress_id=record.congress_id,
+            to=accounts.values_list("user", flat=True),
+            key=f"refused:{decision.pk}",
+            text=NOT_COUNTED,
+            facts={"day": record.day},
+            link=reverse("record", args=[record.code]),
+            outward=False,
+        )
     return Logged(record)
 
 

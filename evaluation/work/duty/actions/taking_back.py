@@ -74,9 +74,13 @@ def withdraw_work_plan(*, plan: WorkPlan, by: Membership, reason: str) -> Logged
     """Only the office sees the year's plan again. Its activities stay."""
     facts: Facts = {"reason": given_reason(reason), "year": plan.year}
     announce(
-        congress_id=plan.congress_id, to=(), key=f"work_plan:{plan.pk}:withdrawn", text=PLAN_WITHDRAWN,
-        facts={"year": plan.year}, in_group=True,
-    )  # fmt: skip
+        congress_id=plan.congress_id,
+        to=(),
+        key=f"work_plan:{plan.pk}:withdrawn",
+        text=PLAN_WITHDRAWN,
+        facts={"year": plan.year},
+        in_group=True,
+    )
     WorkPlan.objects.filter(pk=plan.pk).delete()
     return Logged(None, facts)
 
@@ -108,10 +112,14 @@ def take_back_decision(*, record: Record, by: Membership, reason: str, seen: int
     Notice.objects.filter(congress=record.congress_id, about=f"refused:{decision.pk}").delete()
     deputies = Membership.objects.filter(deputy=record.mandate.deputy_id, role=Role.DEPUTY, ended_at=None)
     announce(
-        congress_id=record.congress_id, to=deputies.exclude(user=by.user_id).values_list("user", flat=True),
-        key=f"decision:{decision.pk}:taken_back", text=DECISION_TAKEN_BACK, outward=False,
-        facts={"day": record.day, "reason": words}, link=reverse("record", args=[record.code]),
-    )  # fmt: skip
+        congress_id=record.congress_id,
+        to=deputies.exclude(user=by.user_id).values_list("user", flat=True),
+        key=f"decision:{decision.pk}:taken_back",
+        text=DECISION_TAKEN_BACK,
+        outward=False,
+        facts={"day": record.day, "reason": words},
+        link=reverse("record", args=[record.code]),
+    )
     decision.delete()
     return Logged(record, {"reason": words, "decision": decision.state_after})
 

@@ -73,13 +73,17 @@ def grid_layout(year: int) -> Layout:
             NAME,
             Column("marks", ("各次活动",), shared=True),
             Column(
-                "came", ("出席次数", "合计", "总计"), read=partial(read_number, units="次"),
+                "came",
+                ("出席次数", "合计", "总计"),
+                read=partial(read_number, units="次"),
                 like=r"^(?:实际?|累计|共)?(?:出席|参加|出勤|到会|到)(?:次数|合计)$|^实到$",
             ),
         ),
-        unique=("name",), passed_over=f"{POSTS}|{WHEREABOUTS}|{_SUMS}", rearrange=_with_one_header_line,
+        unique=("name",),
+        passed_over=f"{POSTS}|{WHEREABOUTS}|{_SUMS}",
+        rearrange=_with_one_header_line,
         complete=partial(_complete, year=year, events={}),
-    )  # fmt: skip
+    )
 
 
 def _is_name_word(cell: object) -> bool:

@@ -182,10 +182,12 @@ class GridCheck:
     def _announce(self, column: GridActivity) -> None:
         event, activity = column.event, column.activity
         about = {
-            "title": activity.title if activity else event.title, "kind": Kind(column.kind).label,
+            "title": activity.title if activity else event.title,
+            "kind": Kind(column.kind).label,
             "day": date_format(self.known[activity] if activity else column.first),
-            "invited": len(column.marks), "came": sum(mark.presence in THERE for mark in column.marks.values()),
-        }  # fmt: skip
+            "invited": len(column.marks),
+            "came": sum(mark.presence in THERE for mark in column.marks.values()),
+        }
         if activity is None:
             reason = _("A new activity: %(title)s (%(kind)s), %(day)s. Invited: %(invited)s. Attended: %(came)s.")
         else:

@@ -195,13 +195,18 @@ ATTENDANCE = Layout(
     "attendance",
     (
         Column(
-            "name", ("姓名", "代表姓名", "名字", "代表"),
+            "name",
+            ("姓名", "代表姓名", "名字", "代表"),
             like=r"(?:代表|委员|人员|成员)的?姓名$|^(?:参会|与会)(?:人|代表)$",
         ),
         Column(
-            "presence", ("出席情况", "考勤", "考勤情况", "出勤情况", "状态"),
+            "presence",
+            ("出席情况", "考勤", "考勤情况", "出勤情况", "状态"),
             like=r"(?:出席|出勤|参会|到会|参加|签到|考勤|与会).*(?:情况|状态|结果|记录)",
-            read=_presence, choices=CHOICES, suspect=_is_entry, shared=True,
+            read=_presence,
+            choices=CHOICES,
+            suspect=_is_entry,
+            shared=True,
         ),
         Column("leave", ("请假", "病假", "事假", "公假"), like=r"^(?:是否)?请假(?:情况|原因|事由)?$", repeats=True),
         Column(
@@ -209,18 +214,24 @@ ATTENDANCE = Layout(
         ),
         Column("late", ("迟到", "早退"), like=r"^(?:是否)?(?:迟到|早退)+$", repeats=True),
         Column(
-            "spoke", ("发言",), like=r"^(?:是否)?发言(?:情况|次数|与否)?$", read=read_yes,
-            choices=("是", "否"), repeats=True,
+            "spoke",
+            ("发言",),
+            like=r"^(?:是否)?发言(?:情况|次数|与否)?$",
+            read=read_yes,
+            choices=("是", "否"),
+            repeats=True,
         ),
         Column(
-            "signed", ("签到", "签名", "出席", "到会", "上午", "下午"), repeats=True,
+            "signed",
+            ("签到", "签名", "出席", "到会", "上午", "下午"),
+            repeats=True,
             like=r"^(?:是否|本人|代表|[上下]午)?(?:签[到名字]|到[会场]|出[席勤]|参[会加]|实到)(?:与否|时间|栏|处)?$",
         ),
         Column("remark", ("备注", "说明"), repeats=True),
     ),
     unique=("name",),
     complete=_complete,
-)  # fmt: skip
+)
 
 
 def mark_of(record: Record) -> Mark:

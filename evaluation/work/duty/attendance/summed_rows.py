@@ -162,9 +162,11 @@ def _in_doubt(
 def _attended(congress: Congress, years: set[int], coming: Sequence[Occasion]) -> dict[int, list[tuple[str, date]]]:
     """Return the kinds and days of each mandate's activities."""
     held = Attendance.objects.filter(
-        activity__congress=congress, activity__state=ActivityState.HELD, presence__in=THERE,
+        activity__congress=congress,
+        activity__state=ActivityState.HELD,
+        presence__in=THERE,
         activity__begins_at__year__in=years,
-    ).values_list("mandate", "activity__kind", "activity__begins_at__date")  # fmt: skip
+    ).values_list("mandate", "activity__kind", "activity__begins_at__date")
     came = defaultdict(list)
     for mandate, kind, day in chain(held.iterator(), ((pk, one.kind, one.first) for one in coming for pk in one.came)):
         came[mandate].append((kind, day))

@@ -40,6 +40,6 @@ def sum_up_years(congress_id: int, year: int, mandates: Collection[int] | QueryS
             congress_id=congress_id, year=year, mandate_id=row["mandate"], **{name: row[f"sum_{name}"] for name in SUMS}
         )
         for row in sums
-    ]  # fmt: skip
+    ]
     unique = ["mandate", "year"]
     DutyYear.objects.bulk_create(rows, 1000, update_conflicts=True, unique_fields=unique, update_fields=list(SUMS))

@@ -62,13 +62,18 @@ class ActivityPage:
     def figures(self) -> list[dict[str, object]]:
         """Reply counts until the activity is held, attendance counts afterwards."""
         before = (
-            (_("Invited"), "invited"), (_("Attending"), "coming"), (_("On leave"), "excused"),
+            (_("Invited"), "invited"),
+            (_("Attending"), "coming"),
+            (_("On leave"), "excused"),
             (_("No reply yet"), "unanswered"),
-        )  # fmt: skip
+        )
         after = (
-            (_("Invited"), "invited"), (_("Attended"), "came"), (_("On leave"), "excused"),
-            (_("Absent without leave"), "absent"), (_("Spoke"), "spoke"),
-        )  # fmt: skip
+            (_("Invited"), "invited"),
+            (_("Attended"), "came"),
+            (_("On leave"), "excused"),
+            (_("Absent without leave"), "absent"),
+            (_("Spoke"), "spoke"),
+        )
         return [{"label": label, "value": self.sums[name]} for label, name in (after if self.held else before)]
 
     @property

@@ -186,8 +186,11 @@ class RecordPage:
             note = _("%(what)s: %(words)s") % {"what": reason, "words": step.words} if reason and step.words else ""
             events.append(
                 {
-                    "at": step.at, "what": STEPS[RecordState(step.state_after)], "who": str(step.by.user),
-                    "note": note or reason or step.words, "recording": by_state.get(step.state_after),
+                    "at": step.at,
+                    "what": STEPS[RecordState(step.state_after)],
+                    "who": str(step.by.user),
+                    "note": note or reason or step.words,
+                    "recording": by_state.get(step.state_after),
                 }
-            )  # fmt: skip
+            )
         return events

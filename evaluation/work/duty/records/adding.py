@@ -23,12 +23,18 @@ def record(
     saved, _made = Record.objects.update_or_create(
         source=source,
         defaults={
-            "mandate": mandate_on(mandate, day), "congress_id": mandate.deputy.congress_id, "day": day, "kind": kind,
+            "mandate": mandate_on(mandate, day),
+            "congress_id": mandate.deputy.congress_id,
+            "day": day,
+            "kind": kind,
             "month": month_of(mandate.deputy.congress, day),
-            "title": title[:120], "quantity": quantity, "part": part, "origin": Origin.SYSTEM,
+            "title": title[:120],
+            "quantity": quantity,
+            "part": part,
+            "origin": Origin.SYSTEM,
             "state": RecordState.VERIFIED,
         },
-    )  # fmt: skip
+    )
     return saved
 
 
@@ -54,12 +60,15 @@ def record_many(new: Iterable[Automatic]) -> None:
     months = {day: month_of(wanted[0].mandate.deputy.congress, day) for day in days}
     Record.objects.bulk_create(
         Record(
-            **entry._asdict() | {"title": entry.title[:120]}, congress_id=entry.mandate.deputy.congress_id,
-            month=months[entry.day.replace(day=1)], origin=Origin.SYSTEM, state=RecordState.VERIFIED,
+            **entry._asdict() | {"title": entry.title[:120]},
+            congress_id=entry.mandate.deputy.congress_id,
+            month=months[entry.day.replace(day=1)],
+            origin=Origin.SYSTEM,
+            state=RecordState.VERIFIED,
         )
         for entry in wanted
         if entry.source not in known
-    )  # fmt: skip
+    )
 
 
 def take_back(sources: Iterable[str]) -> None:

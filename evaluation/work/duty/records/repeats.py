@@ -13,9 +13,12 @@ def count_later_rows(congress_id: int, raised: Iterable[tuple[int, date]]) -> in
     """The ledger's rows without a title that may pass for suggestions raised before: (mandate, day) of each."""
     first = {(mandate, day.year): day for mandate, day in sorted(raised, reverse=True)}
     rows = Record.objects.filter(
-        congress=congress_id, origin=Origin.LEDGER, kind=Kind.SUGGESTION, state=RecordState.VERIFIED,
+        congress=congress_id,
+        origin=Origin.LEDGER,
+        kind=Kind.SUGGESTION,
+        state=RecordState.VERIFIED,
         day__year__in={year for _mandate, year in first},
-    ).exclude(title__endswith=FURTHER)  # fmt: skip
+    ).exclude(title__endswith=FURTHER)
     return sum(
         not subjects_in(title) and is_in_doubt(title, "", day - first.get((mandate, day.year), day))
         for mandate, day, title in rows.values_list("mandate", "day", "title")

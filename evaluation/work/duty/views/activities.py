@@ -45,9 +45,12 @@ def activities(request: MemberRequest) -> HttpResponse:
     found = seen.filter(ends_at__lt=now).order_by("-begins_at", "-pk") if past else seen.filter(ends_at__gte=now)
     soon = seen.filter(state=ActivityState.PLANNED, ends_at__gte=now, begins_at__lt=now + SOON).count()
     facts = {
-        "past": past, "headline": headline(soon), "plans": PLAN.role_may(by), "year": timezone.localdate().year,
+        "past": past,
+        "headline": headline(soon),
+        "plans": PLAN.role_may(by),
+        "year": timezone.localdate().year,
         "leads": by.role in LEADING,
-    }  # fmt: skip
+    }
     return render_list(request, ActivitiesTable(found), "duty/activities.html", facts)
 
 

@@ -184,9 +184,11 @@ def sign_in_desk(request: MemberRequest, code: str) -> HttpResponse:
         return redirect("sign_in_desk", code)
     arrived = set(found.attendances.filter(presence__in=THERE).values_list("mandate__deputy", flat=True))
     facts = {
-        "activity": found, "arrived": arrived, "of": found.attendances.filter(invited=True).count(),
+        "activity": found,
+        "arrived": arrived,
+        "of": found.attendances.filter(invited=True).count(),
         "people": deputies_here(by, request.GET.get("q", "").strip(), found)[:MOST_FOUND],
-    }  # fmt: skip
+    }
     return render(request, "duty/sign_in_desk.html", facts)
 
 

@@ -44,11 +44,14 @@ def _work_plan_page(request: MemberRequest, year: int, refusal: EditConflict | N
     by = request.membership
     known, planned = published_for(by, year), planned_in(by.congress, year)
     facts = {
-        "year": year, "published": known, "publishes": PUBLISH.role_may(by), "refusal": refusal,
+        "year": year,
+        "published": known,
+        "publishes": PUBLISH.role_may(by),
+        "refusal": refusal,
         "listed": list(planned.values_list("title", "begins_at", "ends_at", "place")),
         "previous": year - 1 if PLAN.role_may(by) and planned_in(by.congress, year - 1).exists() else None,
         "next": year + 1 if year <= timezone.localdate().year and PLAN.role_may(by) else None,
-    }  # fmt: skip
+    }
     return render_list(request, WorkPlanTable(planned), "duty/work_plan.html", facts)
 
 

@@ -95,10 +95,19 @@ def hear(
     station.heard += 1
     station.save(update_fields=["heard"])
     concern = Concern(
-        congress=station.congress, station=station, number=station.heard, channel=channel, text=text,
-        title=title_of(text), clock_from=today, addressed_to=to, phone=clean_text(phone, 40), sender=sender,
-        sent_once=sent_once or None, doubt=looks_like_spam(text) or ("flood" if before >= LOOK_TWICE else ""),
-    )  # fmt: skip
+        congress=station.congress,
+        station=station,
+        number=station.heard,
+        channel=channel,
+        text=text,
+        title=title_of(text),
+        clock_from=today,
+        addressed_to=to,
+        phone=clean_text(phone, 40),
+        sender=sender,
+        sent_once=sent_once or None,
+        doubt=looks_like_spam(text) or ("flood" if before >= LOOK_TWICE else ""),
+    )
     slip = _slip(concern)
     if entry_of(by):
         concern.made_on, concern.made_at = today, happened_at(by)
@@ -161,11 +170,13 @@ def _tell_office(concern: Concern, by: Membership) -> None:
     """The voter cannot reopen a concern that was declined or referred, so the office checks the station's decision."""
     if by.role in {Role.DEPUTY, Role.KEEPER}:
         announce(
-            congress_id=concern.congress_id, to=set(organisers(concern.congress_id).values_list("user", flat=True)),
-            key=f"concern:{concern.pk}:ended:{concern.steps.count()}", text=ENDED_AT_STATION,
+            congress_id=concern.congress_id,
+            to=set(organisers(concern.congress_id).values_list("user", flat=True)),
+            key=f"concern:{concern.pk}:ended:{concern.steps.count()}",
+            text=ENDED_AT_STATION,
             facts={"name": by.user.name, "concern": neutral_name(concern)},
             link=reverse("concern", args=[concern.code]),
-        )  # fmt: skip
+        )
 
 
 @action(RESTORE)

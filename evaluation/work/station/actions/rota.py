@@ -77,9 +77,15 @@ def plan_rota(
 
 @atomic_action
 def record_reception(
-    *, station: Station, by: Membership, day: date, begins: time, ends: time, deputies: Sequence[Mandate],
+    *,
+    station: Station,
+    by: Membership,
+    day: date,
+    begins: time,
+    ends: time,
+    deputies: Sequence[Mandate],
     announced_on: date | None = None,
-) -> Reception:  # fmt: skip
+) -> Reception:
     """Enter a reception that was held, with the deputies who came. Raises ReceptionNotRecorded."""
     PLAN_ROTA.check(by, station)
     list(Station.objects.select_for_update(no_key=True).filter(pk=station.pk).values_list("pk"))
@@ -100,11 +106,18 @@ def record_reception(
 
 def _plan(station: Station, day: date, begins: time, ends: time, deputies: list[Mandate]) -> Activity:
     return plan_activity(
-        congress=station.congress, by=system_membership(station.congress), kind=Kind.STATION_DUTY,
-        title=f"{station.name}代表接待日", place=station.address, notes="", groups=[], in_plan=False,
-        begins_at=datetime.combine(day, begins, SHANGHAI), ends_at=datetime.combine(day, ends, SHANGHAI),
+        congress=station.congress,
+        by=system_membership(station.congress),
+        kind=Kind.STATION_DUTY,
+        title=f"{station.name}代表接待日",
+        place=station.address,
+        notes="",
+        groups=[],
+        in_plan=False,
+        begins_at=datetime.combine(day, begins, SHANGHAI),
+        ends_at=datetime.combine(day, ends, SHANGHAI),
         mandates=deputies,
-    )  # fmt: skip
+    )
 
 
 @action(ANNOUNCE)

@@ -22,9 +22,11 @@ from evaluation.work.station.ratings.stars import Line, Share, points_of, scheme
 from evaluation.work.station.states import WAITING
 
 DEEDS = {  # line → the kinds of duty records that count for it
-    "training": (Kind.TRAINING, Kind.STUDY_NOTE), "visit_voters": (Kind.VISIT_VOTERS,),
-    "inspection": (Kind.INSPECTION, Kind.RESEARCH, Kind.LAW_CHECK), "report_to_voters": (Kind.REPORT_TO_VOTERS,),
-}  # fmt: skip
+    "training": (Kind.TRAINING, Kind.STUDY_NOTE),
+    "visit_voters": (Kind.VISIT_VOTERS,),
+    "inspection": (Kind.INSPECTION, Kind.RESEARCH, Kind.LAW_CHECK),
+    "report_to_voters": (Kind.REPORT_TO_VOTERS,),
+}
 Shares = dict[str, Share]
 Books = dict[int, RuleBook]  # station → its congress's rules
 
@@ -54,9 +56,12 @@ def _deputies_who(stations: Iterable[int], year: int) -> dict[tuple[int, str], s
     """Map (station, line) to the deputies with a matching attendance or duty record in the year."""
     line_of: dict[str, str] = {kind: line for line, kinds in DEEDS.items() for kind in kinds}
     came = Attendance.objects.filter(
-        activity__begins_at__year=year, activity__state=ActivityState.HELD, presence__in=THERE,
-        activity__kind__in=line_of, mandate__stations__in=stations,
-    ).values_list("mandate__stations", "activity__kind", "mandate")  # fmt: skip
+        activity__begins_at__year=year,
+        activity__state=ActivityState.HELD,
+        presence__in=THERE,
+        activity__kind__in=line_of,
+        mandate__stations__in=stations,
+    ).values_list("mandate__stations", "activity__kind", "mandate")
     did = Record.objects.filter(
         day__year=year, state=RecordState.VERIFIED, kind__in=line_of, mandate__stations__in=stations
     ).values_list("mandate__stations", "kind", "mandate")
@@ -73,10 +78,12 @@ def _days(books: Books, year: int) -> dict[int, Shares]:
         for each in days:
             last = working_days_from(each.day, -books[station].on(each.day).announce_days)
             sums[station].update(
-                planned=1, held=int(each.state == ActivityState.HELD), on_rota=int(each.is_on_rota),
+                planned=1,
+                held=int(each.state == ActivityState.HELD),
+                on_rota=int(each.is_on_rota),
                 recorded=int(each.state != ActivityState.PLANNED),
                 announced=int(bool(each.announced_on and each.announced_on <= last)),
-            )  # fmt: skip
+            )
     return {
         pk: {
             "receptions": Share(sums[pk]["held"], sums[pk]["planned"]),

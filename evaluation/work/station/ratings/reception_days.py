@@ -32,9 +32,12 @@ def reception_days(stations: Iterable[int], year: int, which: Q | None = None) -
     ids = stations if isinstance(stations, QuerySet) else list(stations)
     rota = Reception.objects.filter(which or Q(), station__in=ids, activity__begins_at__year=year).order_by()
     came = Attendance.objects.filter(
-        activity__kind=Kind.STATION_DUTY, activity__state=ActivityState.HELD, activity__reception=None,
-        activity__begins_at__year=year, presence__in=THERE,
-    )  # fmt: skip
+        activity__kind=Kind.STATION_DUTY,
+        activity__state=ActivityState.HELD,
+        activity__reception=None,
+        activity__begins_at__year=year,
+        presence__in=THERE,
+    )
     did = Record.objects.filter(kind=Kind.STATION_DUTY, state=RecordState.VERIFIED, day__year=year)
     own = rota.values_list("station", TruncDate("activity__begins_at"), "activity__state", "announced_on", "pk")
     rows = own.union(

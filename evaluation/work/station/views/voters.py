@@ -69,12 +69,16 @@ def rota_file(request: HttpRequest, code: str) -> HttpResponse:
     station = _station(request, code)
     events = [
         Event(
-            key=f"{day.activity.code}@{request.get_host().split(':')[0]}", version=day.activity.lock_version,
-            title=day.activity.title, begins_at=day.activity.begins_at, ends_at=day.activity.ends_at,
-            place=station.address, notes="、".join(names_of(day)),
+            key=f"{day.activity.code}@{request.get_host().split(':')[0]}",
+            version=day.activity.lock_version,
+            title=day.activity.title,
+            begins_at=day.activity.begins_at,
+            ends_at=day.activity.ends_at,
+            place=station.address,
+            notes="、".join(names_of(day)),
         )
         for day in Rota(station, public=True).days
-    ]  # fmt: skip
+    ]
     return HttpResponse(to_ics(station.name, events, timezone.now()), content_type=MEDIA_TYPE)
 
 

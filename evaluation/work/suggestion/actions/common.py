@@ -61,9 +61,13 @@ def next_turn(suggestion: Suggestion, by: Membership) -> None:
 def notify(suggestion: Suggestion, to: Iterable[int], text: str, *, once: str, **facts: Fact) -> None:
     """Notify these users about the suggestion. `once` is the deduplication key for the event."""
     announce(
-        congress_id=suggestion.congress_id, to=to, key=f"suggestion:{suggestion.pk}:{once}", text=text,
-        facts={**refer("title", suggestion), **facts}, link=reverse("suggestion", args=[suggestion.code]),
-    )  # fmt: skip
+        congress_id=suggestion.congress_id,
+        to=to,
+        key=f"suggestion:{suggestion.pk}:{once}",
+        text=text,
+        facts={**refer("title", suggestion), **facts},
+        link=reverse("suggestion", args=[suggestion.code]),
+    )
 
 
 def occasion(suggestion: Suggestion, name: str) -> str:

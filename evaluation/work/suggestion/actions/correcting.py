@@ -54,10 +54,13 @@ def _parts(ids: Sequence[int]) -> dict[str, QuerySet[Any]]:
     """Return the rows of these suggestions that a correction may add to."""
     recordings = Recording.objects.filter(about_rows(Suggestion.objects.filter(pk__in=ids)), withdrawn_at=None)
     return {
-        "steps": Step.objects.filter(case__in=ids), "signers": Signer.objects.filter(suggestion__in=ids),
-        "handlings": Handling.objects.filter(suggestion__in=ids), "promises": Promise.objects.filter(case__in=ids),
-        "scans": Scan.objects.filter(recording__in=recordings), "recordings": recordings,
-    }  # fmt: skip
+        "steps": Step.objects.filter(case__in=ids),
+        "signers": Signer.objects.filter(suggestion__in=ids),
+        "handlings": Handling.objects.filter(suggestion__in=ids),
+        "promises": Promise.objects.filter(case__in=ids),
+        "scans": Scan.objects.filter(recording__in=recordings),
+        "recordings": recordings,
+    }
 
 
 def save_corrections(corrections: Sequence[Correction], removal: Removal, by: Membership) -> dict[str, list[int]]:
@@ -68,10 +71,13 @@ def save_corrections(corrections: Sequence[Correction], removal: Removal, by: Me
     ids = [correction.stored.suggestion.pk for correction in corrections]
     parts, suggestions = _parts(ids), Suggestion.objects.filter(pk__in=ids)
     for rows in (
-        Case.objects.filter(pk__in=ids), suggestions, CaseText.objects.filter(case__in=ids),
+        Case.objects.filter(pk__in=ids),
+        suggestions,
+        CaseText.objects.filter(case__in=ids),
         *(rows for name, rows in parts.items() if name != "recordings"),
-        Reply.objects.filter(suggestion__in=ids), Rating.objects.filter(signer__suggestion__in=ids),
-    ):  # fmt: skip
+        Reply.objects.filter(suggestion__in=ids),
+        Rating.objects.filter(signer__suggestion__in=ids),
+    ):
         removal.keep(rows)
     parts["units"] = Department.objects.filter(congress=by.congress_id)
     before = {name: set(rows.values_list("pk", flat=True)) for name, rows in parts.items()}
@@ -142,18 +148,28 @@ class _Corrector:
         units = [name for name in saved.units if name not in before.units or not before.handed_over_on]
         is_told = suggestion.turn or self.correction.reassigns
         return suggestion, ListedSuggestion(
-            self.correction.number, saved.title, [each for each in saved.mandates if each not in before.mandates],
-            saved.raised_on, saved.accepted_on, None if is_told else saved.handed_over_on, units,
-        )  # fmt: skip
+            self.correction.number,
+            saved.title,
+            [each for each in saved.mandates if each not in before.mandates],
+            saved.raised_on,
+            saved.accepted_on,
+            None if is_told else saved.handed_over_on,
+            units,
+        )
 
     def _at(self, day: date) -> datetime:
         return happened_at(recording(self.by, on=day))
 
     def _new_recording(self, action: str, day: date, **owner: Any) -> Recording:
         return Recording.objects.create(
-            congress_id=self.by.congress_id, action=action, target_type="suggestion.suggestion",
-            target_id=self.suggestion.pk, happened_on=day, entered_by=self.by, **owner,
-        )  # fmt: skip
+            congress_id=self.by.congress_id,
+            action=action,
+            target_type="suggestion.suggestion",
+            target_id=self.suggestion.pk,
+            happened_on=day,
+            entered_by=self.by,
+            **owner,
+        )
 
     def _withdraw(self, entry: Recording) -> None:
         self.removal.update(Recording.objects.filter(pk=entry.pk), withdrawn_at=timezone.now())
@@ -275,9 +291,13 @@ class _Corrector:
         if before.handed_over_on is None:
             suggestion.state, suggestion.listed_units = State.HANDED_OVER, ""
             Step.objects.create(
-                case=suggestion, by=self.by, action=HAND_OVER.name, words=join_words(saved.units), at=self._at(day),
+                case=suggestion,
+                by=self.by,
+                action=HAND_OVER.name,
+                words=join_words(saved.units),
+                at=self._at(day),
                 recording=self._new_recording(HAND_OVER.name, day),
-            )  # fmt: skip
+            )
         elif not is_same:
             self._record_anew(self.steps.filter(action=HAND_OVER.name).latest("pk"), day, join_words(saved.units))
         if (day, saved.reply_by) != (before.handed_over_on, before.reply_by):

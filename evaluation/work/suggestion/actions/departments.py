@@ -110,12 +110,21 @@ def answer(
     next_turn(suggestion, by)
     unit = suggestion.handlings.filter(leads=True).values_list("department", flat=True).first()
     reply = Reply.objects.create(
-        suggestion=suggestion, turn=suggestion.turn, text=required_reason(text), contact=clean_text(contact, 80), by=by,
-        due_on=last, document_number=clean_text(document_number, 60),
-        answer_class=answer_class, letter=chosen.letter if chosen else "", class_words=chosen.words if chosen else "",
-        department_id=unit, promise=clean_text(promise, 200), promised_on=due_on,
+        suggestion=suggestion,
+        turn=suggestion.turn,
+        text=required_reason(text),
+        contact=clean_text(contact, 80),
+        by=by,
+        due_on=last,
+        document_number=clean_text(document_number, 60),
+        answer_class=answer_class,
+        letter=chosen.letter if chosen else "",
+        class_words=chosen.words if chosen else "",
+        department_id=unit,
+        promise=clean_text(promise, 200),
+        promised_on=due_on,
         is_done=chosen.is_done if chosen else is_done,
-    )  # fmt: skip
+    )
     backdate(reply, by)
     update_search_index(suggestion)
     end_open_promise(suggestion.pk, Outcome.REPLACED, happened_on(by))

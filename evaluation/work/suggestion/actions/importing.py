@@ -104,13 +104,20 @@ def _suggestion(congress: Congress, series: str, row: ListedSuggestion) -> Sugge
     situation, proposal = row.parts or parts_of("\n".join(texts) or row.text, row.title)
     try:
         return Suggestion.objects.create(
-            congress=congress, term=row.mandates[0].term, title=clean_text(row.title, 100), situation=situation,
-            proposal=proposal, series=between_after(series) if row.is_between_sessions else series,
-            number=row.number, accepted_on=row.accepted_on, field=row.area, reply_by=row.reply_by,
+            congress=congress,
+            term=row.mandates[0].term,
+            title=clean_text(row.title, 100),
+            situation=situation,
+            proposal=proposal,
+            series=between_after(series) if row.is_between_sessions else series,
+            number=row.number,
+            accepted_on=row.accepted_on,
+            field=row.area,
+            reply_by=row.reply_by,
             state=State.HANDED_OVER if row.handed_over_on else State.NUMBERED,
             clock_from=row.handed_over_on or row.raised_on,
             listed_units="" if row.handed_over_on else "\n".join(row.units),
-        )  # fmt: skip
+        )
     except IntegrityError:  # a colleague took it since the preview
         raise NumberTaken(number=row.number) from None
 
@@ -125,11 +132,15 @@ def _sign(saved: Saved, by: Membership) -> None:
     Signer.objects.bulk_create(signer for signer, _row in signers)
     records.record_many(
         records.Automatic(
-            signer.mandate, Kind.SUGGESTION, row.raised_on, signer.suggestion.title, source(signer),
+            signer.mandate,
+            Kind.SUGGESTION,
+            row.raised_on,
+            signer.suggestion.title,
+            source(signer),
             Part.LEAD if signer.leads else Part.CO_SIGNER,
         )
         for signer, row in signers
-    )  # fmt: skip
+    )
 
 
 def _mark_keys(keys: Sequence[tuple[Suggestion, str, str]], by: Membership) -> list[tuple[int, str, str]]:
@@ -178,10 +189,15 @@ def _write_history(saved: Saved, by: Membership) -> int:
     for suggestion, row in saved:
         for name, day, deputy, words in _events(row):
             entry = Recording(
-                congress_id=by.congress_id, action=WRITE.name if name == SUBMIT.name else name,
-                target_type="suggestion.suggestion", target_id=suggestion.pk, happened_on=day, entered_by=by,
-                deputy=deputy, owner_name=deputy.distinct_name if deputy else "",
-            )  # fmt: skip
+                congress_id=by.congress_id,
+                action=WRITE.name if name == SUBMIT.name else name,
+                target_type="suggestion.suggestion",
+                target_id=suggestion.pk,
+                happened_on=day,
+                entered_by=by,
+                deputy=deputy,
+                owner_name=deputy.distinct_name if deputy else "",
+            )
             at = happened_at(recording(by, on=day))
             entries.append(entry)
             steps.append(Step(case=suggestion, by=by, action=name, words=words, at=at, recording=entry))
@@ -214,10 +230,14 @@ def tell_listed(saved: Saved, units: dict[str, Department], by: Membership) -> N
         (ASSIGNED_FROM_LIST, members.filter(department__in=assigned)),
     ):
         announce(
-            congress_id=by.congress_id, to=set(people.values_list("user", flat=True)), text=text,
-            key=f"suggestion:{saved[0][0].pk}:listed", facts={"series": saved[0][0].series},
-            link=reverse("suggestions"), outward=False,
-        )  # fmt: skip
+            congress_id=by.congress_id,
+            to=set(people.values_list("user", flat=True)),
+            text=text,
+            key=f"suggestion:{saved[0][0].pk}:listed",
+            facts={"series": saved[0][0].series},
+            link=reverse("suggestions"),
+            outward=False,
+        )
 
 
 def check_list_untouched(undo: dict[str, Any]) -> None:

@@ -42,7 +42,10 @@ def on_record(suggestion: Suggestion, kind: Kind) -> None:
     """Add a duty record for each signer."""
     for signer in signers_of(suggestion):
         records.record(
-            mandate=signer.mandate, kind=kind, day=suggestion.clock_from or timezone.localdate(),
-            title=title_on_record(suggestion), source=source(signer),
+            mandate=signer.mandate,
+            kind=kind,
+            day=suggestion.clock_from or timezone.localdate(),
+            title=title_on_record(suggestion),
+            source=source(signer),
             part=Part.LEAD if signer.leads else Part.CO_SIGNER,
-        )  # fmt: skip
+        )

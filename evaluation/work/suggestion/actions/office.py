@@ -99,9 +99,14 @@ def treat_as_letter(*, suggestion: Suggestion, by: Membership, reason: str) -> L
 
 @action(ACCEPT)
 def accept(
-    *, suggestion: Suggestion, by: Membership, series: str, number: int | None = None, field: str = "",
+    *,
+    suggestion: Suggestion,
+    by: Membership,
+    series: str,
+    number: int | None = None,
+    field: str = "",
     is_confidential: bool = False,
-) -> Logged[Suggestion]:  # fmt: skip
+) -> Logged[Suggestion]:
     """Accept and number the suggestion, and credit the signers' duty records. Raises NumberTaken."""
     suggestion.is_confidential, suggestion.field = is_confidential, clean_text(field, 20)
     suggestion.save(update_fields=["is_confidential", "field"])
@@ -243,9 +248,13 @@ def name_key(*, suggestion: Suggestion, by: Membership, supervision: str, superv
 def credit_key_signers(suggestion: Suggestion, day: date) -> None:
     for signer in signers_of(suggestion):
         records.record(
-            mandate=signer.mandate, kind=Kind.KEY_SUGGESTION, day=day, title=title_on_record(suggestion),
-            source=f"{source(signer)}:key", part=Part.LEAD if signer.leads else Part.CO_SIGNER,
-        )  # fmt: skip
+            mandate=signer.mandate,
+            kind=Kind.KEY_SUGGESTION,
+            day=day,
+            title=title_on_record(suggestion),
+            source=f"{source(signer)}:key",
+            part=Part.LEAD if signer.leads else Part.CO_SIGNER,
+        )
 
 
 @action(CONFINE)

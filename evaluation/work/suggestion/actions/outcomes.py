@@ -54,12 +54,16 @@ def reply_values(outcome: Outcome) -> dict[str, Any]:
     """Return the fields of a `Reply` that a row states."""
     category = outcome.category
     return {
-        "text": outcome.text, "contact": clean_text(outcome.contact, 80),
+        "text": outcome.text,
+        "contact": clean_text(outcome.contact, 80),
         "document_number": clean_text(outcome.document_number, 60),
-        "answer_class": category.key if category else "", "letter": category.letter if category else "",
-        "class_words": category.words if category else "", "is_done": bool(category and category.is_done),
-        "promise": clean_text(outcome.promise, 200), "promised_on": outcome.due_on,
-    }  # fmt: skip
+        "answer_class": category.key if category else "",
+        "letter": category.letter if category else "",
+        "class_words": category.words if category else "",
+        "is_done": bool(category and category.is_done),
+        "promise": clean_text(outcome.promise, 200),
+        "promised_on": outcome.due_on,
+    }
 
 
 def _reply(suggestion: Suggestion, outcome: Outcome, day: date, book: RuleBook, by: Membership) -> list[Step]:
@@ -99,9 +103,12 @@ def _reply(suggestion: Suggestion, outcome: Outcome, day: date, book: RuleBook, 
 def _rate(suggestion: Suggestion, outcome: Outcome, day: date, by: Membership) -> list[Step]:
     recorder, lead = recording(by, on=day), suggestion.signers.select_related("mandate__deputy").get(leads=True)
     rating = Rating.objects.create(
-        signer=lead, turn=suggestion.turn, process=outcome.process, result=outcome.result,
+        signer=lead,
+        turn=suggestion.turn,
+        process=outcome.process,
+        result=outcome.result,
         reason=clean_text(outcome.reason, 300),
-    )  # fmt: skip
+    )
     backdate(rating, recorder)
     go_on(suggestion)
     rated = [Change("suggestion.rating", rating.pk, None, {})]
@@ -116,9 +123,14 @@ def _rate(suggestion: Suggestion, outcome: Outcome, day: date, by: Membership) -
 
 def _step(suggestion: Suggestion, name: str, by: Membership, day: date, owner: dict[str, Any], **values: Any) -> Step:
     entry = Recording.objects.create(
-        congress_id=by.congress_id, action=name, target_type="suggestion.suggestion", target_id=suggestion.pk,
-        happened_on=day, entered_by=by, **owner,
-    )  # fmt: skip
+        congress_id=by.congress_id,
+        action=name,
+        target_type="suggestion.suggestion",
+        target_id=suggestion.pk,
+        happened_on=day,
+        entered_by=by,
+        **owner,
+    )
     return Step.objects.create(case=suggestion, by=by, action=name, at=happened_at(by), recording=entry, **values)
 
 

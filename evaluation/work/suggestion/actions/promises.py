@@ -75,9 +75,12 @@ def postpone(*, suggestion: Suggestion, by: Membership, reason: str, due_on: dat
     check_later(earlier.deadline, due_on, by)
     _settle(earlier, Outcome.MISSED, reason, by)
     later = Promise.objects.create(
-        case=suggestion, text=earlier.text, due_on=due_on, postponed_from=earlier.first_due_on,
+        case=suggestion,
+        text=earlier.text,
+        due_on=due_on,
+        postponed_from=earlier.first_due_on,
         department_id=earlier.department_id,
-    )  # fmt: skip
+    )
     backdate(later, by)
     people = {*signers(suggestion), *departments(suggestion)}
     notify(suggestion, people, POSTPONED, once=occasion(suggestion, f"postponed:{earlier.pk}"), date=due_on)

@@ -171,9 +171,10 @@ def rate(*, suggestion: Suggestion, by: Membership, process: str, result: str, r
     if entry_of(by) and (earlier := signer.ratings.filter(turn=suggestion.turn).first()):
         check_not_before(by, earlier.made_at, _("That is the day of this deputy's last rating."))
     rating, _is_new = Rating.objects.update_or_create(
-        signer=signer, turn=suggestion.turn,
+        signer=signer,
+        turn=suggestion.turn,
         defaults={"process": process, "result": result, "reason": clean_text(reason, 300)},
-    )  # fmt: skip
+    )
     backdate(rating, by)
     has_rated = (any(one.turn == suggestion.turn for one in each.ratings.all()) for each in signers_of(suggestion))
     if all(has_rated) or (signer.leads and rules_of(suggestion).lead_decides):

@@ -56,11 +56,16 @@ def add_particulars(suggestions: Sequence[Suggestion]) -> None:
 def _add_own(particulars: dict[int, dict[str, Any]]) -> None:
     for row in Suggestion.objects.filter(pk__in=particulars).select_related("term"):
         particulars[row.pk].update(
-            term_number=row.term.number, area=row.field, raised_on=timezone.localdate(row.made_at),
-            accepted_day=row.accepted_on, situation_text=row.situation, proposal_text=row.proposal,
+            term_number=row.term.number,
+            area=row.field,
+            raised_on=timezone.localdate(row.made_at),
+            accepted_day=row.accepted_on,
+            situation_text=row.situation,
+            proposal_text=row.proposal,
             whole_text="\n".join(filter(None, (row.situation, row.proposal))),
-            supervised=row.get_supervision_display(), confidential=_("yes") if row.is_confidential else _("no"),
-        )  # fmt: skip
+            supervised=row.get_supervision_display(),
+            confidential=_("yes") if row.is_confidential else _("no"),
+        )
 
 
 def _add_signers(particulars: dict[int, dict[str, Any]]) -> None:
@@ -70,9 +75,11 @@ def _add_signers(particulars: dict[int, dict[str, Any]]) -> None:
         deputy, group = signer.mandate.deputy, signer.mandate.group
         if signer.leads:
             particulars[signer.suggestion_id].update(
-                lead_group=group and group.name, lead_post=signer.mandate.post, lead_phone=deputy.phone,
+                lead_group=group and group.name,
+                lead_post=signer.mandate.post,
+                lead_phone=deputy.phone,
                 raised_on=timezone.localdate(signer.signed_at),
-            )  # fmt: skip
+            )
         else:
             others[signer.suggestion_id].append(deputy.name)
     for key, values in particulars.items():
@@ -97,10 +104,13 @@ def _add_reply(particulars: dict[int, dict[str, Any]]) -> None:
     for reply in Reply.objects.filter(suggestion__in=particulars).order_by("turn"):
         turns[reply.suggestion_id] = reply.turn
         particulars[reply.suggestion_id].update(
-            replied_on=timezone.localdate(reply.made_at), reply_number=reply.document_number,
-            reply_class=reply.letter or reply.class_words, reply_text=reply.text, reply_contact=reply.contact,
+            replied_on=timezone.localdate(reply.made_at),
+            reply_number=reply.document_number,
+            reply_class=reply.letter or reply.class_words,
+            reply_text=reply.text,
+            reply_contact=reply.contact,
             promise=reply.promise,
-        )  # fmt: skip
+        )
     ratings = Rating.objects.filter(signer__suggestion__in=particulars, signer__leads=True).order_by("turn")
     for key, turn, process, result in ratings.values_list("signer__suggestion", "turn", "process", "result"):
         if turn >= turns.get(key, 0):

@@ -15,10 +15,18 @@ from evaluation.work.suggestion.models import Handling
 from evaluation.work.suggestion.states import Satisfaction, State
 
 HEADINGS = (
-    _("Handling unit"), _("As lead unit"), _("As supporting unit"), _("Replied"), _("Replied on time"),
-    State.SOLVED.label, _("Rated"), _("Satisfied or basically satisfied"), _("Promised"), _("Kept on time"),
+    _("Handling unit"),
+    _("As lead unit"),
+    _("As supporting unit"),
+    _("Replied"),
+    _("Replied on time"),
+    State.SOLVED.label,
+    _("Rated"),
+    _("Satisfied or basically satisfied"),
+    _("Promised"),
+    _("Kept on time"),
     _("Not delivered on time"),
-)  # fmt: skip
+)
 
 
 @dataclass(frozen=True, slots=True)

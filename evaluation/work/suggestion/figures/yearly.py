@@ -121,9 +121,12 @@ class Figures:
     def blocks(self, *sections: str) -> list[Block]:
         """The non-empty blocks of the given `SECTIONS`, or of all sections in workflow order."""
         counting = {
-            "received": self._received, "units": self._departments, "handling": self._handled,
-            "satisfaction": self._ratings, "promises": self._promises,
-        }  # fmt: skip
+            "received": self._received,
+            "units": self._departments,
+            "handling": self._handled,
+            "satisfaction": self._ratings,
+            "promises": self._promises,
+        }
         found = (block for name in sections or SECTIONS for block in counting[name]())
         return [block for block in found if any(line.count for line in block.lines)]
 
@@ -142,16 +145,19 @@ class Figures:
         )
         total = self.total
         alone = total - counts["jointly"] - counts["by_delegation"]
-        yield Block(_("Received"), (
-            Line(_("Suggestions"), total),
-            Line(_("In session"), total - counts["between_sessions"], total),
-            Line(_("Between sessions"), counts["between_sessions"], self.total),
-            Line(_("By one deputy"), alone, total),
-            Line(_("Jointly"), counts["jointly"], self.total),
-            Line(_("By a delegation"), counts["by_delegation"], self.total),
-            Line(_("Raised as motions"), counts["from_motions"], self.total),
-            Line(_("Motions"), Suggestion.objects.filter(self.accepted(Kind.MOTION)).count()),
-        ))  # fmt: skip
+        yield Block(
+            _("Received"),
+            (
+                Line(_("Suggestions"), total),
+                Line(_("In session"), total - counts["between_sessions"], total),
+                Line(_("Between sessions"), counts["between_sessions"], self.total),
+                Line(_("By one deputy"), alone, total),
+                Line(_("Jointly"), counts["jointly"], self.total),
+                Line(_("By a delegation"), counts["by_delegation"], self.total),
+                Line(_("Raised as motions"), counts["from_motions"], self.total),
+                Line(_("Motions"), Suggestion.objects.filter(self.accepted(Kind.MOTION)).count()),
+            ),
+        )
         found = sorted(self.suggestions.values_list("field").annotate(Count("pk")), key=lambda one: (-one[1], one[0]))
         lines = (Line(name or _("Not specified"), count, self.total) for name, count in found)
         if any(name for name, _count in found):
@@ -170,12 +176,15 @@ class Figures:
             systems[system_of(name)] += count if leads else 0
         if set(+systems) == {"government"}:  # only what is assumed of any name
             systems.clear()
-        yield Block(_("Handling units"), (
-            Line(_("Handling units"), len({name for name, _leads, _count in found})),
-            Line(_("of which lead units"), sum(leads for _name, leads, _count in found)),
-            Line(_("Involving several units"), for_several, self.total),
-            *(Line(str(SYSTEM_WORDS[key]), count, self.total) for key, count in systems.most_common() if count),
-        ))  # fmt: skip
+        yield Block(
+            _("Handling units"),
+            (
+                Line(_("Handling units"), len({name for name, _leads, _count in found})),
+                Line(_("of which lead units"), sum(leads for _name, leads, _count in found)),
+                Line(_("Involving several units"), for_several, self.total),
+                *(Line(str(SYSTEM_WORDS[key]), count, self.total) for key, count in systems.most_common() if count),
+            ),
+        )
         yield from self._classes(names, by_system=bool(systems))
 
     def _classes(self, names: dict[int, str], *, by_system: bool) -> Iterator[Block]:
@@ -198,11 +207,16 @@ class Figures:
     def _handled(self) -> Iterator[Block]:
         again = Step.objects.filter(case=OuterRef("pk"), action="suggestion.handle_again")
         counts = self._count(
-            together=Q(state=State.MERGED), in_person=Q(met_on__isnull=False), published=Q(published_on__isnull=False),
-            chair=Q(supervision=Supervision.CHAIR), committee=Q(supervision=Supervision.COMMITTEE),
-            handled_again=Exists(again), solved=Q(state=State.SOLVED), closed=Q(state__in=UNSOLVED),
+            together=Q(state=State.MERGED),
+            in_person=Q(met_on__isnull=False),
+            published=Q(published_on__isnull=False),
+            chair=Q(supervision=Supervision.CHAIR),
+            committee=Q(supervision=Supervision.COMMITTEE),
+            handled_again=Exists(again),
+            solved=Q(state=State.SOLVED),
+            closed=Q(state__in=UNSOLVED),
             planned=PLANNED_WITHOUT_DAY,
-        )  # fmt: skip
+        )
         replies = self.first_replies.aggregate(all=Count("pk"), in_time=Count("pk", filter=IN_TIME))
         planned = Line(
             _("Being solved or planned, with no deadline recorded"), counts["planned"], self.total - counts["together"]
@@ -215,17 +229,20 @@ class Figures:
         ]
         if not counts["solved"] and self.lacks_outcomes:
             ends = [Line(str(State.CLOSED.label), unsolved, self.total - counts["together"])]
-        yield Block(_("Handled"), (
-            Line(_("Merged with another suggestion"), counts["together"], self.total),
-            Line(_("Replied"), replies["all"], self.total - counts["together"], leads=True),
-            Line(_("Replied on time"), replies["in_time"], replies["all"], leads=True),
-            *ends,
-            Line(_("Discussed in person"), counts["in_person"], self.total),
-            Line(_("Reply published"), counts["published"], self.total),
-            Line(_("Handled again"), counts["handled_again"], self.total),
-            Line(_("Key suggestions supervised by chairpersons"), counts["chair"], self.total),
-            Line(_("Key suggestions supervised by committees"), counts["committee"], self.total),
-        ))  # fmt: skip
+        yield Block(
+            _("Handled"),
+            (
+                Line(_("Merged with another suggestion"), counts["together"], self.total),
+                Line(_("Replied"), replies["all"], self.total - counts["together"], leads=True),
+                Line(_("Replied on time"), replies["in_time"], replies["all"], leads=True),
+                *ends,
+                Line(_("Discussed in person"), counts["in_person"], self.total),
+                Line(_("Reply published"), counts["published"], self.total),
+                Line(_("Handled again"), counts["handled_again"], self.total),
+                Line(_("Key suggestions supervised by chairpersons"), counts["chair"], self.total),
+                Line(_("Key suggestions supervised by committees"), counts["committee"], self.total),
+            ),
+        )
 
     @property
     def ratings(self) -> QuerySet[Rating]:
@@ -262,11 +279,14 @@ class Figures:
 
     def _promises(self) -> Iterator[Block]:
         counts = count_promises(self.promises)
-        yield Block(_("Promises"), (
-            Line(_("Promised"), counts.total),
-            Line(_("Kept on time"), counts.kept, counts.total, leads=True),
-            Line(_("Not delivered on time"), counts.missed, counts.total, leads=True),
-            Line(_("of which kept late"), counts.kept_late, counts.total),
-            Line(_("Not due yet"), counts.not_due, counts.total),
-            Line(_("Replaced or ended before it was due"), counts.dropped),
-        ))  # fmt: skip
+        yield Block(
+            _("Promises"),
+            (
+                Line(_("Promised"), counts.total),
+                Line(_("Kept on time"), counts.kept, counts.total, leads=True),
+                Line(_("Not delivered on time"), counts.missed, counts.total, leads=True),
+                Line(_("of which kept late"), counts.kept_late, counts.total),
+                Line(_("Not due yet"), counts.not_due, counts.total),
+                Line(_("Replaced or ended before it was due"), counts.dropped),
+            ),
+        )

@@ -21,9 +21,12 @@ class SharedForm(forms.Form):
         self.path = request.path
         if series is not None:
             self.fields["series"] = forms.CharField(
-                label=_("Session"), max_length=60, initial=series, required=False,
+                label=_("Session"),
+                max_length=60,
+                initial=series,
+                required=False,
                 help_text=_("For all that are ticked. If blank, each gets the session in its row."),
-            )  # fmt: skip
+            )
         if day:
             add_recording_fields(self, day=day, scans=False, required=False)
 

@@ -16,13 +16,16 @@ DAYS = ("raised_on", "accepted_on", "handed_over_on")  # in the order in which t
 
 class IntakeForm(forms.Form):
     file = UploadField(
-        label=_("List of suggestions"), largest=LARGEST_FILE,
+        label=_("List of suggestions"),
+        largest=LARGEST_FILE,
         help_text=_("A spreadsheet with “编号”, “标题”, “提出代表” and, if you have them, “提出日期” and “承办单位”."),
-    )  # fmt: skip
+    )
     texts = FilesField(
-        label=_("Their Word files"), required=False, largest=MAX_PHOTOS,
+        label=_("Their Word files"),
+        required=False,
+        largest=MAX_PHOTOS,
         help_text=_("A ZIP, or the files themselves. Each is matched by its title, or by the number in its name."),
-    )  # fmt: skip
+    )
     series = forms.CharField(
         label=_("Session"),
         max_length=60,
@@ -32,13 +35,15 @@ class IntakeForm(forms.Form):
     )
     raised_on = DayField(label=_("Raised on"), required=False, help_text=_("For rows that have no date of their own."))
     accepted_on = DayField(
-        label=_("Accepted on"), required=False,
+        label=_("Accepted on"),
+        required=False,
         help_text=_("If left blank, each counts as accepted on the day it was raised."),
-    )  # fmt: skip
+    )
     handed_over_on = DayField(
-        label=_("Assigned on"), required=False,
+        label=_("Assigned on"),
+        required=False,
         help_text=_("The reply period starts on this day. Leave blank if they have not been assigned yet."),
-    )  # fmt: skip
+    )
 
     def clean(self) -> dict[str, Any]:
         data, earlier = super().clean() or {}, None

@@ -53,9 +53,12 @@ class NumberForm(MoveForm):
         help_text=_("Numbering is by session, for example “十五届人大三次会议” or “闭会期间”."),
     )
     number = NumberField(
-        label=_("Number"), min_value=1, max_value=99_999, required=False,
+        label=_("Number"),
+        min_value=1,
+        max_value=99_999,
+        required=False,
         help_text=_("If blank, it gets the next number of its session."),
-    )  # fmt: skip
+    )
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -77,9 +80,11 @@ class AcceptForm(NumberForm):
 
 class RegisterForm(NumberForm):
     committee = forms.ModelChoiceField(
-        Department.objects.none(), label=_("Reviewing committee"), required=False,
+        Department.objects.none(),
+        label=_("Reviewing committee"),
+        required=False,
         help_text=_("Choose from the handling units. Towns have no committees and can leave this blank."),
-    )  # fmt: skip
+    )
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -96,17 +101,21 @@ class DecideForm(MoveForm):
         help_text=_("Required if it is not accepted as a motion. Deputies will see this."),
     )
     session_ends = DayField(
-        label=_("Session closing date"), required=False,
+        label=_("Session closing date"),
+        required=False,
         help_text=_("The period for review after the session starts on this date."),
-    )  # fmt: skip
+    )
 
 
 class HandOverForm(MoveForm):
     lead = forms.ModelChoiceField(Department.objects.none(), label=_("Lead unit"))
     others = forms.ModelMultipleChoiceField(
-        Department.objects.none(), label=_("Supporting units"), required=False,
-        widget=forms.CheckboxSelectMultiple, help_text=_("They send their comments to the lead unit."),
-    )  # fmt: skip
+        Department.objects.none(),
+        label=_("Supporting units"),
+        required=False,
+        widget=forms.CheckboxSelectMultiple,
+        help_text=_("They send their comments to the lead unit."),
+    )
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -163,15 +172,19 @@ class AnswerForm(MoveForm):
     answer_class = forms.ChoiceField(label=_("Reply category"), widget=forms.RadioSelect)
     is_done = forms.BooleanField(label=_("The problem has been solved"), required=False)
     promise = forms.CharField(
-        label=_("Promised action"), max_length=200, required=False,
+        label=_("Promised action"),
+        max_length=200,
+        required=False,
         help_text=_("If work remains, be specific so anyone can tell on the due date whether it is done."),
-    )  # fmt: skip
+    )
     due_on = DayField(label=_("Complete by"), required=False)
     contact = forms.CharField(label=_("Contact name and phone number"), max_length=80)
     document_number = forms.CharField(
-        label=_("Document number"), max_length=60, required=False,
+        label=_("Document number"),
+        max_length=60,
+        required=False,
         help_text=_("Enter your unit's document number to format the reply as an official letter from your unit."),
-    )  # fmt: skip
+    )
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -195,17 +208,24 @@ class NewDayForm(ReasonForm):
 
 class RateForm(MoveForm):
     process = forms.ChoiceField(
-        label=_("How it was handled"), choices=Satisfaction.choices, widget=forms.RadioSelect,
+        label=_("How it was handled"),
+        choices=Satisfaction.choices,
+        widget=forms.RadioSelect,
         help_text=_("Did they act promptly, take it seriously and talk to you?"),
-    )  # fmt: skip
+    )
     result = forms.ChoiceField(
-        label=_("What was achieved"), choices=Satisfaction.choices, widget=forms.RadioSelect,
+        label=_("What was achieved"),
+        choices=Satisfaction.choices,
+        widget=forms.RadioSelect,
         help_text=_("Is the problem resolved, or will it be?"),
-    )  # fmt: skip
+    )
     reason = ReasonField(
-        label=_("Specific comments"), longest=300, required=False, widget=forms.Textarea(attrs={"rows": 2}),
+        label=_("Specific comments"),
+        longest=300,
+        required=False,
+        widget=forms.Textarea(attrs={"rows": 2}),
         help_text=_("Required if you are not satisfied."),
-    )  # fmt: skip
+    )
 
 
 class WithdrawForm(MoveForm):

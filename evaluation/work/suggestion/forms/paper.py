@@ -22,18 +22,22 @@ class PaperForm(forms.Form):
 
     mandate = forms.CharField(label=_("Lead signer's name"), max_length=60)
     others = LongTextField(
-        label=_("Co-signers"), required=False, longest=2000, widget=forms.Textarea(attrs={"rows": 2}),
+        label=_("Co-signers"),
+        required=False,
+        longest=2000,
+        widget=forms.Textarea(attrs={"rows": 2}),
         help_text=_("Everybody else who signed the paper, separated by spaces or 、."),
-    )  # fmt: skip
+    )
     delegation = forms.BooleanField(label=_("Raised by the delegation, and signed by its leader"), required=False)
     kind = forms.ChoiceField(
         label=_("Submission type"), choices=Kind.choices, initial=Kind.SUGGESTION, widget=forms.RadioSelect
     )
     title = forms.CharField(label=_("Title"), max_length=100)
     situation = area(
-        _("Background and problem"), 5,
+        _("Background and problem"),
+        5,
         help_text=_("Once it is accepted, all deputies can read it, and the public if the office approves."),
-    )  # fmt: skip
+    )
     proposal = area(_("Suggested action"), 5)
     wished = forms.CharField(label=_("Preferred handling unit"), max_length=100, required=False)
 

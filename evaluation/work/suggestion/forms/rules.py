@@ -31,22 +31,28 @@ class RulesForm(PeriodsForm):
         help_text=_("Separate them with “、”."),
     )
     delegation_motions = forms.BooleanField(
-        label=_("Delegations can also raise motions"), required=False,
+        label=_("Delegations can also raise motions"),
+        required=False,
         help_text=_("The law only provides for motions co-signed by deputies."),
-    )  # fmt: skip
+    )
     lead_decides = forms.BooleanField(
-        label=_("The lead deputy's rating closes a joint suggestion"), required=False,
+        label=_("The lead deputy's rating closes a joint suggestion"),
+        required=False,
         help_text=_("Otherwise the others are awaited until the time for rating is over."),
-    )  # fmt: skip
+    )
     since = DayField(
-        label=_("In force since"), required=False,
+        label=_("In force since"),
+        required=False,
         help_text=_("Leave blank for today. Enter an earlier day if they apply to suggestions that you enter late."),
-    )  # fmt: skip
+    )
     classes = LongTextField(
-        label=_("Reply categories"), required=False, widget=forms.Textarea(attrs={"rows": 5}),
-        help_text=_("One per line, starting with its letter if it has one. "
-                    "Add “（写明期限）” at the end to require a deadline."),
-    )  # fmt: skip
+        label=_("Reply categories"),
+        required=False,
+        widget=forms.Textarea(attrs={"rows": 5}),
+        help_text=_(
+            "One per line, starting with its letter if it has one. Add “（写明期限）” at the end to require a deadline."
+        ),
+    )
 
     def __init__(self, *args: Any, rules: Rules, **options: Any) -> None:
         lines = (f"{one}{WITH_DATE if one.needs_date else ''}" for one in rules.classes)

@@ -37,13 +37,18 @@ class SuggestionForm(forms.Form):
     )
     photos = PhotosField(most=MOST_PHOTOS)
     wished = forms.CharField(
-        label=_("Preferred handling unit"), max_length=100, required=False,
+        label=_("Preferred handling unit"),
+        max_length=100,
+        required=False,
         help_text=_("If known. The office will decide."),
-    )  # fmt: skip
+    )
     others = LongTextField(
-        label=_("Co-signers"), required=False, longest=2000, widget=forms.Textarea(attrs={"rows": 2}),
+        label=_("Co-signers"),
+        required=False,
+        longest=2000,
+        widget=forms.Textarea(attrs={"rows": 2}),
         help_text=_("Enter their names. Each deputy reads and co-signs on their own phone."),
-    )  # fmt: skip
+    )
 
     delegation = forms.BooleanField(
         label=_("On behalf of my delegation"), required=False, help_text=_("The delegation leader must confirm this.")

@@ -147,9 +147,14 @@ class ListCheck:
             is_far = abs(day - usual) > _NEAR_A_SESSION and record.values["number"] in new
             if is_far and not self.reading.findings.answers.get(question):
                 self.reading.findings.warn(
-                    "refused", record.row, self.reading.word("raised_on"), reason=reason % {"day": date_format(day)},
-                    question=question, choices=f"{_BETWEEN_SESSIONS}\n{_AT_THE_SESSION}", doubt=1,
-                )  # fmt: skip
+                    "refused",
+                    record.row,
+                    self.reading.word("raised_on"),
+                    reason=reason % {"day": date_format(day)},
+                    question=question,
+                    choices=f"{_BETWEEN_SESSIONS}\n{_AT_THE_SESSION}",
+                    doubt=1,
+                )
 
     def _when_raised(self, day: date) -> str:
         return f"value:raised_when:{self.intake.series[:48]} {day}"
@@ -214,11 +219,22 @@ class ListCheck:
         outcome = self.outcomes.of(record, handed_over_on, self.rules.on().classes) if handed_over_on else None
         area, text = str(values["area"] or ""), str(values["text"] or "")
         return ListedSuggestion(
-            number, title, mandates, raised_on, accepted_on, handed_over_on, units, area, text, outcome=outcome,
-            as_written=as_written, supervision=self._supervision() if values.get("is_key") else "",
+            number,
+            title,
+            mandates,
+            raised_on,
+            accepted_on,
+            handed_over_on,
+            units,
+            area,
+            text,
+            outcome=outcome,
+            as_written=as_written,
+            supervision=self._supervision() if values.get("is_key") else "",
             supervisor=str(values.get("supervisor") or "") if values.get("is_key") else "",
-            reply_by=self.reply_by(record, handed_over_on or raised_on), is_between_sessions=is_between,
-        )  # fmt: skip
+            reply_by=self.reply_by(record, handed_over_on or raised_on),
+            is_between_sessions=is_between,
+        )
 
     def refuse_reply(self, record: Record, *, has_units: bool) -> None:
         """Add an error if the row of a suggestion that is not assigned has a reply."""

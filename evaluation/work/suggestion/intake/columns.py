@@ -126,30 +126,48 @@ SUGGESTIONS = Layout(
     (
         Column("number", NUMBER_WORDS, like=NUMBER_LIKE, read=read_suggestion_number),
         Column(
-            "title", ("标题", "建议标题", "案由", "题目", "建议名称", "建议题目", "事由"), like=r"标题|案由|题目",
-            needed=True, longest=100,
+            "title",
+            ("标题", "建议标题", "案由", "题目", "建议名称", "建议题目", "事由"),
+            like=r"标题|案由|题目",
+            needed=True,
+            longest=100,
         ),
         Column(
-            "raisers", ("提出代表", "领衔代表", "代表", "代表姓名", "姓名", "建议人", "提出人", "领衔人", "提案人"),
+            "raisers",
+            ("提出代表", "领衔代表", "代表", "代表姓名", "姓名", "建议人", "提出人", "领衔人", "提案人"),
             like=r"^(?!.*(?:电话|手机|单位|团|组|日期|时间|数))(?:领衔|第一|提出?(?:建议)?|建议).*(?:代表|人|者)(?:姓名)?$",
-            read=read_raisers, needed=True,
+            read=read_raisers,
+            needed=True,
         ),
         Column(
-            "co_signers", ("联名代表", "附议代表", "附议人", "联名人"), like=rf"^(?:其他)?(?:{_CO_SIGNING})(?!.*数)",
-            repeats=True, joined=True,
+            "co_signers",
+            ("联名代表", "附议代表", "附议人", "联名人"),
+            like=rf"^(?:其他)?(?:{_CO_SIGNING})(?!.*数)",
+            repeats=True,
+            joined=True,
         ),
         Column(
-            "raised_on", ("提出日期", "提出时间", "日期", "时间"), read=read_date, wrong="day_unreadable",
-            like=r"(?:提出|提交|收到|收件|建议|登记)(?:日期|时间)", suspect=read_date, yearless=True,
+            "raised_on",
+            ("提出日期", "提出时间", "日期", "时间"),
+            read=read_date,
+            wrong="day_unreadable",
+            like=r"(?:提出|提交|收到|收件|建议|登记)(?:日期|时间)",
+            suspect=read_date,
+            yearless=True,
         ),
         Column(
-            "unit", ("承办单位", "主办单位", "办理单位", "责任单位", "主办"), longest=200,
+            "unit",
+            ("承办单位", "主办单位", "办理单位", "责任单位", "主办"),
+            longest=200,
             like=r"(?:承办|主办|办理|牵头)(?:单位|部门)",
         ),
     ),
-    people=False, unique=("number",), rearrange=_with_number_column, complete=_complete,
+    people=False,
+    unique=("number",),
+    rearrange=_with_number_column,
+    complete=_complete,
     passed_over=r"^(?:代表团|代表小组|选区|联系电话|电话|(?:联名|附议)?人数|工作单位.*|通讯地址)$",
-)  # fmt: skip
+)
 
 # The page takes these too, where a list has them.
 WHOLE_LIST = replace(

@@ -140,10 +140,17 @@ class ListComparison:
             names = units[pk] or each.listed_units.splitlines()
             assigned = [timezone.localdate(step.at) for step in steps[pk] if step.action == HAND_OVER.name]
             particulars = Particulars(
-                each.title, tuple(signers[pk]), raised_on, each.accepted_on or raised_on,
-                assigned[-1] if assigned else None, (*names[:1], *sorted(names[1:])), each.field,
-                bool(each.supervision), (each.situation, each.proposal), each.reply_by,
-            )  # fmt: skip
+                each.title,
+                tuple(signers[pk]),
+                raised_on,
+                each.accepted_on or raised_on,
+                assigned[-1] if assigned else None,
+                (*names[:1], *sorted(names[1:])),
+                each.field,
+                bool(each.supervision),
+                (each.situation, each.proposal),
+                each.reply_by,
+            )
             last_listed = self._made[pk][1]["last_step"]
             by_hand = [step for step in steps[pk] if step.pk > last_listed and step.pk not in self._added]
             stored[pk] = StoredSuggestion(
@@ -233,12 +240,17 @@ def _said(known: KnownRow, stored: StoredSuggestion, checking: ListCheck) -> Par
     text = "\n".join(texts if known.files else ()) or ("" if stored.scans else values["text"])
     mandates = known.mandates[0], *sorted(known.mandates[1:], key=lambda mandate: mandate.pk)
     return Particulars(
-        clean_text(values["title"], 100), mandates, known.raised_on, accepted_on or known.raised_on,
-        handed_over_on or before.handed_over_on, (*units[:1], *sorted(units[1:])), values["area"] or before.area,
+        clean_text(values["title"], 100),
+        mandates,
+        known.raised_on,
+        accepted_on or known.raised_on,
+        handed_over_on or before.handed_over_on,
+        (*units[:1], *sorted(units[1:])),
+        values["area"] or before.area,
         before.is_key and known.is_key is not False,  # a new mark is among `checking.keys`
         parts_of(text, values["title"]) if text else before.parts,
         checking.reply_by(known.record, handed_over_on or before.handed_over_on or known.raised_on) or before.reply_by,
-    )  # fmt: skip
+    )
 
 
 def _reassigns(said: Particulars, stored: StoredSuggestion) -> bool:
@@ -364,9 +376,17 @@ def account_of(checking: ListCheck, corrections: Sequence[Correction], lacking: 
     account.staying = [(row, None) for row in lacking if row.stays]
     for each in checking.listed:
         said = Particulars(
-            each.title, tuple(each.mandates), each.raised_on, each.accepted_on, each.handed_over_on,
-            tuple(each.units), each.area, bool(each.supervision), (each.text, ""), each.reply_by,
-        )  # fmt: skip
+            each.title,
+            tuple(each.mandates),
+            each.raised_on,
+            each.accepted_on,
+            each.handed_over_on,
+            tuple(each.units),
+            each.area,
+            bool(each.supervision),
+            (each.text, ""),
+            each.reply_by,
+        )
         account.new.append(_row(each.number, said, each))
     by_row = {correction.known.record.row: correction for correction in corrections}
     for known in checking.known:
@@ -425,13 +445,17 @@ def _name(number: int | None) -> str:
 
 def _cells(said: Particulars) -> tuple[object, ...]:
     return (
-        said.title, join_words(mandate.deputy.distinct_name for mandate in said.mandates), said.raised_on,
+        said.title,
+        join_words(mandate.deputy.distinct_name for mandate in said.mandates),
+        said.raised_on,
         labelled(_("Accepted on"), date_format(said.accepted_on)) if said.accepted_on != said.raised_on else "",
         join_words(said.units),
         labelled(_("Assigned on"), date_format(said.handed_over_on)) if said.handed_over_on else "",
         labelled(_("Due"), date_format(said.reply_by)) if said.reply_by else "",
-        said.area, _("Key suggestion") * said.is_key, " ".join(said.parts).strip(),
-    )  # fmt: skip
+        said.area,
+        _("Key suggestion") * said.is_key,
+        " ".join(said.parts).strip(),
+    )
 
 
 def _row(number: int | None, said: Particulars, source: object = None, *remarks: str) -> Row:

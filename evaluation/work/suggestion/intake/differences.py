@@ -98,10 +98,14 @@ class Differences:
 
 def cells_of_reply(reply: Reply) -> dict[str, Any]:
     return {
-        "replied_on": timezone.localdate(reply.made_at), "answer_class": reply.answer_class, "reply": reply.text,
-        "document_number": reply.document_number, "contact": reply.contact, "promise": reply.promise,
+        "replied_on": timezone.localdate(reply.made_at),
+        "answer_class": reply.answer_class,
+        "reply": reply.text,
+        "document_number": reply.document_number,
+        "contact": reply.contact,
+        "promise": reply.promise,
         "due_on": reply.promised_on,
-    }  # fmt: skip
+    }
 
 
 def cells_of_rating(rating: Rating) -> dict[str, Any]:

@@ -20,9 +20,11 @@ from evaluation.work.suggestion.rules import AnswerClass
 from evaluation.work.suggestion.states import Satisfaction
 
 RATINGS = {
-    "满意": Satisfaction.SATISFIED.value, "基本满意": Satisfaction.BASICALLY.value, "不满意": Satisfaction.NOT.value,
+    "满意": Satisfaction.SATISFIED.value,
+    "基本满意": Satisfaction.BASICALLY.value,
+    "不满意": Satisfaction.NOT.value,
     "未评价": "",
-}  # fmt: skip
+}
 _ALSO = {"非常满意": "满意", "很满意": "满意", "未反馈": "未评价", "待评价": "未评价", "待反馈": "未评价"}
 _LETTER = re.compile(r"[A-Da-d]类?")
 NOT_REPLIED = "未答复"
@@ -61,9 +63,12 @@ def outcome_columns(classes: Sequence[AnswerClass]) -> tuple[Column, ...]:
     return (
         Column("replied_on", ("答复日期", "答复时间"), like=r"^(?:答复|回复|办复)(?:代表)?(?:日期|时间)$", **day),
         Column(
-            "answer_class", ("答复类别", "办理类别", "办理结果", "答复分类"),
+            "answer_class",
+            ("答复类别", "办理类别", "办理结果", "答复分类"),
             like=r"^(?:答复|办理)(?:结果)?(?:类别|分类|类型)$",
-            read=read_category, empty="", choices=(*category.choices, NOT_REPLIED) if classes else (),
+            read=read_category,
+            empty="",
+            choices=(*category.choices, NOT_REPLIED) if classes else (),
         ),
         Column("reply", (*replies["text"].words, "答复摘要"), read=read_text, empty="", longest=20_000),
         Column("document_number", ("答复文号", "发文字号", "文号"), empty="", longest=60),
@@ -72,12 +77,15 @@ def outcome_columns(classes: Sequence[AnswerClass]) -> tuple[Column, ...]:
         Column("due_on", ("完成时限",), like=r"(?:完成|承诺).*(?:时限|期限)|承诺.*(?:时间|日期)", **day),
         Column("process", ("办理态度",), like=r"(?:态度|过程).*(?:满意|评价)", **rating),
         Column(
-            "result", ("代表评价", "满意度", "代表反馈", "反馈意见", "代表意见", "反馈情况"),
-            like=r"满意|评价$|反馈(?:结果)?$", suspect=_read_rating, **rating,
+            "result",
+            ("代表评价", "满意度", "代表反馈", "反馈意见", "代表意见", "反馈情况"),
+            like=r"满意|评价$|反馈(?:结果)?$",
+            suspect=_read_rating,
+            **rating,
         ),
         Column("reason", ("不满意原因", "具体意见"), empty="", longest=300),
         Column("rated_on", ("评价日期", "评价时间", "反馈日期", "反馈时间"), **day),
-    )  # fmt: skip
+    )
 
 
 class OutcomeCheck:
@@ -114,10 +122,15 @@ class OutcomeCheck:
         elif category is None and classes:
             self.findings.warn("refused", 0, reason=_("A reply without a category is not counted as resolved."))
         return Outcome(
-            replied_on, category, values["reply"], values["contact"], values["document_number"],
-            (promise or values["reply"][:200] or values["title"]) if due_on else "", due_on,
+            replied_on,
+            category,
+            values["reply"],
+            values["contact"],
+            values["document_number"],
+            (promise or values["reply"][:200] or values["title"]) if due_on else "",
+            due_on,
             **self.rating_of(record, replied_on),
-        )  # fmt: skip
+        )
 
     def rating_of(self, record: Record, replied_on: date) -> dict[str, Any]:
         """A single rating is that of the result. What the overview does not give stays unknown."""

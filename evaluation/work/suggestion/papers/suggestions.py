@@ -40,9 +40,13 @@ def suggestion_sheet(one: Suggestion) -> SuggestionSheet:
     """代表建议表: the form sent to the handling unit."""
     missing = () if one.proposal.strip() or one.state == State.DRAFT else NOT_ENTERED
     return SuggestionSheet(
-        **_about(one), made_on=_raised_on(one), is_motion=one.kind == Kind.MOTION, wished=one.wished,
-        situation=_paragraphs(one.situation) or missing, proposal=_paragraphs(one.proposal),
-    )  # fmt: skip
+        **_about(one),
+        made_on=_raised_on(one),
+        is_motion=one.kind == Kind.MOTION,
+        wished=one.wished,
+        situation=_paragraphs(one.situation) or missing,
+        proposal=_paragraphs(one.proposal),
+    )
 
 
 def _raised_on(suggestion: Suggestion) -> date | None:
@@ -59,15 +63,24 @@ def suggestion_reply(one: Suggestion, turn: int | None = None) -> SuggestionRepl
     department = reply.department.name if reply.department else _lead(main)
     issued_on = timezone.localdate(reply.made_at)
     frame = Letter(  # issued and signed by the unit, with a copy to the congress office
-        number=reply.document_number, masthead=f"{department}文件", copied_to=staff_office_of(one.congress),
-        printed_by=department, printed_on=issued_on,
+        number=reply.document_number,
+        masthead=f"{department}文件",
+        copied_to=staff_office_of(one.congress),
+        printed_by=department,
+        printed_on=issued_on,
         mark=f"{reply.letter}类" if reply.letter else "",
-    )  # fmt: skip
+    )
     return SuggestionReply(
-        **_about(one, issued_on.year), made_on=issued_on, department=department, class_letter=reply.letter,
-        letter=frame if reply.document_number else NOT_ISSUED, answer=_paragraphs(reply.text) or NOT_ENTERED,
-        asked=reply.contact, promise=reply.promise, promised_on=reply.promised_on,
-    )  # fmt: skip
+        **_about(one, issued_on.year),
+        made_on=issued_on,
+        department=department,
+        class_letter=reply.letter,
+        letter=frame if reply.document_number else NOT_ISSUED,
+        answer=_paragraphs(reply.text) or NOT_ENTERED,
+        asked=reply.contact,
+        promise=reply.promise,
+        promised_on=reply.promised_on,
+    )
 
 
 def suggestion_feedback(one: Suggestion) -> SuggestionFeedback | None:
@@ -84,9 +97,14 @@ def suggestion_reminder(one: Suggestion) -> SuggestionReminder | None:
         return None
     today = timezone.localdate()
     return SuggestionReminder(
-        **_about(one), made_on=today, department=_lead(one), due_on=due, is_late=due < today,
-        promise=promise.text if promise else "", supervisor=one.supervisor,
-    )  # fmt: skip
+        **_about(one),
+        made_on=today,
+        department=_lead(one),
+        due_on=due,
+        is_late=due < today,
+        promise=promise.text if promise else "",
+        supervisor=one.supervisor,
+    )
 
 
 def reminder_key(suggestion: Suggestion, due: date) -> str:
@@ -136,12 +154,15 @@ def _handed_over(congress: Congress, suggestions: Iterable[Suggestion]) -> tuple
     book = RuleBook(congress.pk)
     return tuple(
         HandOverRow(
-            suggestion_number=str(one.number), title=one.title, names=_names(one.signers.all()), lead=_lead(one),
+            suggestion_number=str(one.number),
+            title=one.title,
+            names=_names(one.signers.all()),
+            lead=_lead(one),
             others="、".join(each.department.name for each in one.handlings.all() if not each.leads),
             due_on=due_on(one, book.on(one.clock_from)),
         )
         for one in suggestions
-    )  # fmt: skip
+    )
 
 
 def hand_over_files(congress: Congress, suggestions: Iterable[Suggestion]) -> bytes:

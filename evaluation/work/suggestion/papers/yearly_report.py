@@ -33,13 +33,17 @@ def handling_report(congress: Congress, year: int) -> HandlingReport:
     units = unit_figures(figures)
     total = sum_of(units, "合计")
     counts = figures.suggestions.aggregate(
-        between=Count("pk", BETWEEN_SESSIONS), jointly=Count("pk", JOINTLY),
-        by_delegation=Count("pk", Q(delegation__isnull=False)), merged=Count("pk", Q(state=State.MERGED)),
-        key=Count("pk", ~Q(supervision="")), met=Count("pk", Q(met_on__isnull=False)),
-        unsolved=Count("pk", Q(state__in=UNSOLVED)), under_way=Count("pk", Q(state__in=UNDER_WAY)),
+        between=Count("pk", BETWEEN_SESSIONS),
+        jointly=Count("pk", JOINTLY),
+        by_delegation=Count("pk", Q(delegation__isnull=False)),
+        merged=Count("pk", Q(state=State.MERGED)),
+        key=Count("pk", ~Q(supervision="")),
+        met=Count("pk", Q(met_on__isnull=False)),
+        unsolved=Count("pk", Q(state__in=UNSOLVED)),
+        under_way=Count("pk", Q(state__in=UNDER_WAY)),
         planned=Count("pk", PLANNED_WITHOUT_DAY),
         again=Count("pk", Q(Exists(Step.objects.filter(case=OuterRef("pk"), action="suggestion.handle_again")))),
-    )  # fmt: skip
+    )
     with in_chinese():
         return HandlingReport(
             round=facts_of_office(congress, year),
@@ -140,9 +144,11 @@ def _rated(figures: Figures, total: UnitFigures, counts: dict[str, int]) -> Iter
         yield "答复类别未作登记，解决情况未作统计。"
         return
     states = (
-        ("已经解决", total.solved), ("答复正在解决或者列入计划但未登记完成时限", counts["planned"]),
-        ("已办结、未登记为已解决", counts["unsolved"] - counts["planned"]), ("仍在办理", counts["under_way"]),
-    )  # fmt: skip
+        ("已经解决", total.solved),
+        ("答复正在解决或者列入计划但未登记完成时限", counts["planned"]),
+        ("已办结、未登记为已解决", counts["unsolved"] - counts["planned"]),
+        ("仍在办理", counts["under_way"]),
+    )
     yield _sentence(states, "目前，")
 
 
@@ -152,9 +158,12 @@ def _promised(figures: Figures) -> Iterator[str]:
         yield "目前没有登记限期办理的承诺事项。"
         return
     standings = (
-        ("按期落实", counts.kept), ("逾期后落实", counts.kept_late), ("逾期未落实", counts.overdue),
-        ("尚未到期", counts.not_due), ("到期前已变更或终止", counts.dropped),
-    )  # fmt: skip
+        ("按期落实", counts.kept),
+        ("逾期后落实", counts.kept_late),
+        ("逾期未落实", counts.overdue),
+        ("尚未到期", counts.not_due),
+        ("到期前已变更或终止", counts.dropped),
+    )
     yield _sentence(standings, f"承办单位在答复中作出承诺{counts.total + counts.dropped}项，其中", "项")
     if postponed := figures.promises.filter(CURRENT, postponed_from__isnull=False).count():
         yield f"有{postponed}项延期，是否按期仍以答复中承诺的期限为准。"
@@ -177,6 +186,8 @@ def _missed(figures: Figures) -> Iterator[LatePromiseRow]:
             progress = str(Outcome(promise.outcome).label)
         yield LatePromiseRow(
             title=f"第{promise.number}号 {promise.case.title}",
-            lead=promise.department.name if promise.department else "", promise=promise.text,
-            promised_on=promise.first_due_on, progress=progress,
-        )  # fmt: skip
+            lead=promise.department.name if promise.department else "",
+            promise=promise.text,
+            promised_on=promise.first_due_on,
+            progress=progress,
+        )

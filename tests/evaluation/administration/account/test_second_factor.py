@@ -71,9 +71,12 @@ def test_whoever_finds_a_card_cannot_lock_its_owner_out(people: People, signed_i
     browser = signed_in(people.deputy)
     session = browser.session
     session["by_link"] = PersonalLink.objects.create(
-        user=people.deputy.user, congress=people.town, digest="", made_by=people.administrator.user,
+        user=people.deputy.user,
+        congress=people.town,
+        digest="",
+        made_by=people.administrator.user,
         expires_at=timezone.now() + timedelta(days=1),
-    ).pk  # fmt: skip
+    ).pk
     session.save()
     assert browser.get("/account/").status_code == 200
     assert browser.get("/account/second-factor/").status_code == 404

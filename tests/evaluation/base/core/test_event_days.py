@@ -18,10 +18,14 @@ def _just_after_midnight():
 @pytest.mark.parametrize(
     ("day", "words"),
     [
-        ("1999-12-31", "过早"), ("2000-01-01", ""), ("2000-01-02", ""),
-        ("2026-12-31", ""), ("2027-01-01", ""), ("2027-01-02", "还未到"),
+        ("1999-12-31", "过早"),
+        ("2000-01-01", ""),
+        ("2000-01-02", ""),
+        ("2026-12-31", ""),
+        ("2027-01-01", ""),
+        ("2027-01-02", "还未到"),
     ],
-)  # fmt: skip
+)
 def test_a_day_lies_in_this_century_and_not_after_today(day, words):
     error = event_day_error(date.fromisoformat(day))
     assert words in error

@@ -38,9 +38,15 @@ def test_a_stored_seal_of_the_log_holds(office):
     with time_machine.travel(datetime(2026, 5, 6, 8, tzinfo=UTC), tick=False):
         for pk in (ID, ID + 1):
             AuditEvent.objects.create(
-                pk=pk, congress=office, user=user, role="organiser", action="plan.cancel_plan",
-                target_type="plan", target_id=7, facts={"reason": "另行部署"},
-            )  # fmt: skip
+                pk=pk,
+                congress=office,
+                user=user,
+                role="organiser",
+                action="plan.cancel_plan",
+                target_type="plan",
+                target_id=7,
+                facts={"reason": "另行部署"},
+            )
     stored = LogSeal(congress=office, last_event=ID, events=1, digest=LOG_DIGESTS[0], signature=LOG_SIGNATURES[0])
     LogSeal.objects.bulk_create([stored])  # `save` would sign it anew
     following = log.seal_log(office)
@@ -57,9 +63,18 @@ def test_a_stored_seal_of_the_points_holds(office, people):
     table = draw_up_table(congress=people.town, rules=presets()["shigu"], by=people.insider)
     for turn in (0, 1):
         Entry.objects.create(
-            pk=ID + turn, mandate=mandate, table=table, year=2026, key="record:1", line="visit", turn=turn,
-            day=date(2026, 5, 6), title="走访选民", claimed=5, points=Decimal("2.5"),
-        )  # fmt: skip
+            pk=ID + turn,
+            mandate=mandate,
+            table=table,
+            year=2026,
+            key="record:1",
+            line="visit",
+            turn=turn,
+            day=date(2026, 5, 6),
+            title="走访选民",
+            claimed=5,
+            points=Decimal("2.5"),
+        )
     stored = Seal.objects.create(congress=office, last_entry=ID, entries=1, digest=POINTS_DIGESTS[0])
     assert points.seal(office).digest == POINTS_DIGESTS[1]
     assert points.broken_seal(office) is None

@@ -63,8 +63,16 @@ def test_settings_of_the_office_stand_on_its_papers(people: People, signed_in: S
 
 def test_the_command_takes_the_office_with_the_congress(people: People) -> None:
     call_command(
-        "create_congress", "wuli", "五里镇人大", "--level=town", "--term=15", "--since=2026-01-10",
-        "--administrator=wuli", "--phone=0571-0000 0001", "--staff-office=五里镇人大办公室", stdout=io.StringIO(),
-    )  # fmt: skip
+        "create_congress",
+        "wuli",
+        "五里镇人大",
+        "--level=town",
+        "--term=15",
+        "--since=2026-01-10",
+        "--administrator=wuli",
+        "--phone=0571-0000 0001",
+        "--staff-office=五里镇人大办公室",
+        stdout=io.StringIO(),
+    )
     office = Congress.objects.get(code="wuli")
     assert (office.phone, office.staff_office) == ("0571-0000 0001", "五里镇人大办公室")

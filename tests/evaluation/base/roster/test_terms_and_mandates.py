@@ -58,8 +58,10 @@ def test_the_first_day_of_a_term_is_set_right_with_its_mandates(people: People) 
     mandate.refresh_from_db()
     late.refresh_from_db()
     assert (term.started_on, mandate.started_on, late.started_on) == (
-        date(2021, 11, 3), date(2021, 11, 3), date(2024, 5, 1),
-    )  # fmt: skip
+        date(2021, 11, 3),
+        date(2021, 11, 3),
+        date(2024, 5, 1),
+    )
 
 
 def test_a_first_day_stays_within_its_term_and_after_the_first_of_the_term_before(people: People) -> None:
@@ -169,14 +171,21 @@ def test_a_superior_sets_up_those_below(people: People) -> None:
 def test_a_deputy_moves_to_another_group(people: People) -> None:
     member, place = GroupRole.MEMBER, people.constituency
     mandate = move_mandate(
-        mandate=people.deputy_mandate, group=people.second_group, group_role=member, constituency=place,
+        mandate=people.deputy_mandate,
+        group=people.second_group,
+        group_role=member,
+        constituency=place,
         by=people.insider,
-    )  # fmt: skip
+    )
     assert mandate.group == people.second_group
     mandate = move_mandate(
-        mandate=mandate, group=None, new_group=" 第三 代表小组", group_role=GroupRole.LEADER, constituency=None,
+        mandate=mandate,
+        group=None,
+        new_group=" 第三 代表小组",
+        group_role=GroupRole.LEADER,
+        constituency=None,
         by=people.insider,
-    )  # fmt: skip
+    )
     assert mandate.group is not None
     assert (mandate.group.name, mandate.group_role) == ("第三代表小组", GroupRole.LEADER)
     with pytest.raises(NotAllowed):

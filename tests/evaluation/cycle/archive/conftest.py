@@ -31,7 +31,15 @@ def finished(plan: Plan, people: People) -> Assessment:
     report = save_draft(report=report, text="一、学习\n认真学习。", lock_version=0, by=people.deputy)
     accept_report(report=submit_report(report=report, by=people.deputy), by=people.insider)
     make_result(
-        assessment, ("优秀", 20), ("称职", 7), ("基本称职", 0), ("不称职", 0),
-        due=30, abstained=1, grade="优秀", state="acknowledged", notified_at="2026-11-28T00:00:00Z",
-    )  # fmt: skip
+        assessment,
+        ("优秀", 20),
+        ("称职", 7),
+        ("基本称职", 0),
+        ("不称职", 0),
+        due=30,
+        abstained=1,
+        grade="优秀",
+        state="acknowledged",
+        notified_at="2026-11-28T00:00:00Z",
+    )
     return assessment

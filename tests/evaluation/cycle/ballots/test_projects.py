@@ -259,9 +259,12 @@ def test_the_chair_is_led_from_a_tie_to_the_chosen_projects_and_the_close(clerk)
     def read_out(vote):
         read = page_text(clerk, "count_ballots", vote.code)
         chosen = re.findall("确定的项目是：(.*?)。", read)
-        return re.findall(r"收回(\d+)张", read), re.findall(r"赞成(\d+)票", read), chosen, *(
-            words in read for words in ("现在对并列者进行再次投票", "现在散会")
-        )  # fmt: skip
+        return (
+            re.findall(r"收回(\d+)张", read),
+            re.findall(r"赞成(\d+)票", read),
+            chosen,
+            *(words in read for words in ("现在对并列者进行再次投票", "现在散会")),
+        )
 
     typed = {"subjects": "matter", "ballot_kind": "choose", "seats": 2, "evaluators": "committee"}
     meeting = hold(clerk, title=usual_title(), reporting="养老\n托育\n修路", day=day(0), **typed)

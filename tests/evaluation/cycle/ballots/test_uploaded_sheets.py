@@ -130,8 +130,9 @@ def test_a_column_counts_only_if_it_is_on_the_ballot_or_confirmed(clerk, scored)
 def test_the_office_s_means_stand_beside_ours(clerk, scored):
     page = preview(clerk, scored, [*hall(90, 70, 12), ["平均分", FIRST, 90], ["平均分", SECOND, 71.5]])
     assert [(each.theirs, each.ours) for each in page.context["page"].reading.totals] == [
-        ("90.00", "90.00"), ("71.5", "70.00"),
-    ]  # fmt: skip
+        ("90.00", "90.00"),
+        ("71.5", "70.00"),
+    ]
     assert "71.5" in page.text
 
 

@@ -92,9 +92,14 @@ def test_a_phone_learns_that_it_has_reached_the_meeting(hall: Make) -> None:
 
 @pytest.mark.slow
 def test_the_site_opens_to_phones_by_a_button(
-    hall: Make, people: People, signed_in: Callable[..., Client], settings: LazySettings, tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch, django_capture_on_commit_callbacks: Callable[..., AbstractContextManager[object]],
-) -> None:  # fmt: skip
+    hall: Make,
+    people: People,
+    signed_in: Callable[..., Client],
+    settings: LazySettings,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    django_capture_on_commit_callbacks: Callable[..., AbstractContextManager[object]],
+) -> None:
     monkeypatch.setattr(addresses, "OPEN_TO_PHONES", tmp_path / "open-to-phones")
     code = hall().prepare().meeting.code
     browser, page, button = signed_in(people.insider), reverse("set_hall_address", args=[code]), "开放给会场手机"

@@ -49,8 +49,13 @@ def test_what_the_office_chose_stays_released_and_the_rest_waits(about: Assessme
         stored(about, text, state=state)
     close_collection(assessment=about, by=people.insider)
     assert states_after_migrating() == {
-        "采用": "kept", "归并": "kept", "整改": "kept", "未看": "unread", "广告": "quarantined", "无关": "set_aside",
-    }  # fmt: skip
+        "采用": "kept",
+        "归并": "kept",
+        "整改": "kept",
+        "未看": "unread",
+        "广告": "quarantined",
+        "无关": "set_aside",
+    }
 
 
 @pytest.mark.parametrize(

@@ -160,9 +160,13 @@ def test_whoever_comes_back_reads_every_step_and_reason(assessment: Assessment, 
 
     item = add_item(assessment=assessment, problem="路灯坏了", raised=released(lamps.opinion), by=people.insider)
     plan_item(
-        item=item, measure="联系供电所更换", responsible="唐小溪", due_on=localdate() + timedelta(days=9),
-        lock_version=0, by=people.deputy,
-    )  # fmt: skip
+        item=item,
+        measure="联系供电所更换",
+        responsible="唐小溪",
+        due_on=localdate() + timedelta(days=9),
+        lock_version=0,
+        by=people.deputy,
+    )
     hand_in_item(item=item, text="七盏路灯已更换", by=people.deputy)
     return_item(item=item, remarks="请附照片", by=people.colleague)
     page = looked_up(lamps.private_code)

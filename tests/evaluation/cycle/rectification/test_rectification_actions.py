@@ -185,9 +185,17 @@ def test_overdue_is_past_the_date_and_not_reported_as_done(item: Item, people: P
 
 def test_who_sees_items(item: Item, people: People) -> None:
     names = (
-        "insider", "presidium", "colleague", "deputy", "other_leader", "other_deputy", "collector", "teller",
-        "stranger", "superior",
-    )  # fmt: skip
+        "insider",
+        "presidium",
+        "colleague",
+        "deputy",
+        "other_leader",
+        "other_deputy",
+        "collector",
+        "teller",
+        "stranger",
+        "superior",
+    )
     seen = {name for name in names if visible_to(getattr(people, name)).filter(pk=item.pk).exists()}
     assert seen == {"insider", "presidium", "colleague", "deputy"}
 
@@ -207,8 +215,9 @@ def test_what_is_overdue_long_enough_is_escalated_once(item: Item, people: Peopl
     assert item.is_escalated
     assert AuditEvent.objects.filter(action="rectification.escalate_item", target_id=item.pk).count() == 1
     assert {notice.user for notice in Notice.objects.filter(about__startswith="escalated:")} == {
-        people.insider.user, people.colleague.user,
-    }  # fmt: skip
+        people.insider.user,
+        people.colleague.user,
+    }
     assert [list(escalated_to(who)) for who in (people.insider, people.colleague, people.deputy)] == [
         [item],
         [item],
@@ -216,9 +225,13 @@ def test_what_is_overdue_long_enough_is_escalated_once(item: Item, people: Peopl
     ]
 
     item = plan_item(
-        item=item, measure="每月进站", responsible="唐小溪", due_on=date(2026, 12, 30), lock_version=item.lock_version,
+        item=item,
+        measure="每月进站",
+        responsible="唐小溪",
+        due_on=date(2026, 12, 30),
+        lock_version=item.lock_version,
         by=people.insider,
-    )  # fmt: skip
+    )
     assert not item.is_escalated
 
 

@@ -121,8 +121,10 @@ def test_what_a_deputy_takes_over_keeps_its_source(assessment: Assessment, peopl
     ):
         signed_in(people.deputy).post(reverse("add_item", args=[assessment.code]), said)
     assert dict(Item.objects.values_list("problem", "source")) == {
-        "路灯不亮": "opinion", "走访偏少": "question", "学习不够": "self",
-    }  # fmt: skip
+        "路灯不亮": "opinion",
+        "走访偏少": "question",
+        "学习不够": "self",
+    }
 
 
 @pytest.mark.slow

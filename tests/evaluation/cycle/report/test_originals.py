@@ -94,9 +94,12 @@ def test_every_original_is_destroyed_with_the_reports(report, people, django_cap
     assert 2 in [row.files for row in retained_material(people.insider)]
     with time_machine.travel(date(2060, 1, 1)), django_capture_on_commit_callbacks(execute=True):
         destroy_material(
-            plan=report.assessment.plan, retention_class="report", reason="期满", witness=people.presidium,
+            plan=report.assessment.plan,
+            retention_class="report",
+            reason="期满",
+            witness=people.presidium,
             by=people.insider,
-        )  # fmt: skip
+        )
     assert ([path.exists() for path in paths], ReportOriginal.objects.exists()) == ([False, False], False)
 
 

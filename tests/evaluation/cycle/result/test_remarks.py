@@ -75,8 +75,10 @@ def test_a_remark_that_names_somebody_waits_for_the_office(
     assert tab.press().status == 302
     assert problems_raised([result.assessment]) == {result.assessment_id: ["多到村里走走"]}
     assert ("多到村里走走" in letter(result), somebody in letter(result), "未予转告" in letter(result)) == (
-        True, False, False,
-    )  # fmt: skip
+        True,
+        False,
+        False,
+    )
 
 
 def test_a_problem_written_on_a_ballot_may_become_an_item(

@@ -199,9 +199,12 @@ def test_an_objection_has_a_last_day_that_an_amendment_moves(town: Hall) -> None
             raise_objection(result=of_deputy(town), text="请复核。", by=town.people.deputy)
         assert refused.value.facts["day"] == "2026年12月7日"
         amend_plan(
-            plan=town.plan, lock_version=town.plan.lock_version, reason="代表外出", by=town.people.insider,
+            plan=town.plan,
+            lock_version=town.plan.lock_version,
+            reason="代表外出",
+            by=town.people.insider,
             parameters={"objection_days": {"value": 10}},
-        )  # fmt: skip
+        )
         raise_objection(result=of_deputy(town), text="请复核。", by=town.people.deputy)
     assert of_deputy(town).state == ResultState.DISPUTED
 

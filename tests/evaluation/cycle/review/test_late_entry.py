@@ -123,8 +123,10 @@ def test_further_ratings_reach_the_tables_the_summary_and_the_earlier_results(in
 
     rows = list(csv.reader(b"".join(results_table(plan)).decode().splitlines()))[1:]
     assert [row[:2] for row in rows] == [
-        ["镇水利站", "16"], ["镇水利站（第二次测评）", "15"], ["镇水利站（第三次测评）", "17"],
-    ]  # fmt: skip
+        ["镇水利站", "16"],
+        ["镇水利站（第二次测评）", "15"],
+        ["镇水利站（第三次测评）", "17"],
+    ]
     meeting.refresh_from_db()
     assert f"\n{meeting.title}," in b"".join(attendance_table(plan)).decode()
     first, last = (paper(client, held, "meeting_summary") for held in (plan.meetings.get(), meeting))

@@ -68,8 +68,11 @@ def test_a_pasted_list_keeps_brackets_and_years_and_drops_serial_numbers():
     typed = "序号\t单位名称\t负责人\n1\t县教育局\t温知远\n\n"
     typed += "2、县发改局（粮食局）：江 晚舟\n（三）2026年老旧小区改造\n120急救中心"
     assert subjects_in(typed) == [
-        ("县教育局", "温知远"), ("县发改局（粮食局）", "江 晚舟"), ("2026年老旧小区改造", ""), ("120急救中心", ""),
-    ]  # fmt: skip
+        ("县教育局", "温知远"),
+        ("县发改局（粮食局）", "江 晚舟"),
+        ("2026年老旧小区改造", ""),
+        ("120急救中心", ""),
+    ]
 
 
 @pytest.mark.parametrize(("stage", "days"), [("drafting", 20), ("review", 10), ("circulation", 7)])
@@ -135,8 +138,10 @@ def test_a_step_is_recorded_once_it_has_happened_and_for_all_at_once(insider, si
     plan = running_review(insider)
     about = plan.assessments.first()
     for refusal, step, days in (
-        (NotRecorded, "opinions", -1), (TextMissing, "investigation", 0), (BeforeTheResult, "letter", 0),
-    ):  # fmt: skip
+        (NotRecorded, "opinions", -1),
+        (TextMissing, "investigation", 0),
+        (BeforeTheResult, "letter", 0),
+    ):
         with pytest.raises(refusal):
             record_step(assessment=about, step=step, day=days_ago(days), by=insider)
     typed = {"step": "opinions", "opinions-day": days_ago(0), "opinions-for_all": "on"}

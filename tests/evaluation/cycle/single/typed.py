@@ -63,10 +63,21 @@ def sheet(meeting, *rows, **changed):
     """The totals page with the votes of its first rows."""
     codes = meeting.deputies.values_list("assessment__code", flat=True)
     cells = {f"{code}-{at}": votes for code, row in zip(codes, rows, strict=False) for at, votes in enumerate(row)}
-    return cells | {
-        "title": meeting.title, "held_on": day(0), "place": meeting.place, "due": 30, "present": 29, "issued": 29,
-        "returned": 28, "scrutineers": "简票、王兰", "notified": "at_meeting",
-    } | changed  # fmt: skip
+    return (
+        cells
+        | {
+            "title": meeting.title,
+            "held_on": day(0),
+            "place": meeting.place,
+            "due": 30,
+            "present": 29,
+            "issued": 29,
+            "returned": 28,
+            "scrutineers": "简票、王兰",
+            "notified": "at_meeting",
+        }
+        | changed
+    )
 
 
 def words_in(response):

@@ -116,8 +116,12 @@ def test_who_did_not_report_this_year_is_judged_by_the_other_sources() -> None:
 
 def test_grades_are_worth_points() -> None:
     assert [worth_of(counts) for counts in ([3, 0, 0], [0, 1, 0], [0, 0, 1], [0, 1, 0, 0], [0, 0])] == [
-        Decimal(100), Decimal(60), Decimal(0), Decimal(80), None,
-    ]  # fmt: skip
+        Decimal(100),
+        Decimal(60),
+        Decimal(0),
+        Decimal(80),
+        None,
+    ]
 
 
 @pytest.mark.slow
@@ -153,9 +157,15 @@ def test_an_allowance_is_paid_for_half_days_on_which_the_deputy_was_there(people
     at = datetime(2026, 3, 27, 9, tzinfo=UTC)
     for half_days, presence in ((6, "present"), (1, "partly"), (2, "absent")):
         activity = Activity.objects.create(
-            congress=people.town, kind="session", title="会议", begins_at=at, ends_at=at, half_days=half_days,
-            state="held", made_by=people.insider,
-        )  # fmt: skip
+            congress=people.town,
+            kind="session",
+            title="会议",
+            begins_at=at,
+            ends_at=at,
+            half_days=half_days,
+            state="held",
+            made_by=people.insider,
+        )
         Attendance.objects.create(activity=activity, mandate=people.deputy_mandate, presence=presence)
         sum_up(activity)
     page = sign_in(people.insider).get(reverse("allowances"), {"year": 2026, "rate": 30})

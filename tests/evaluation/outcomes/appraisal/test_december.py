@@ -125,9 +125,16 @@ def test_a_row_after_the_final_appraisal_is_warned_of_and_undo_is_no_longer_offe
 def test_a_suggestion_in_the_ledger_and_in_the_list_scores_once(office, day, note, total):
     raised = date(2025, 3, 1)
     Record.objects.create(
-        congress=office.town, mandate=office.deputy_mandate, month=month_of(office.town, raised), day=raised,
-        kind="suggestion", title="关于修路的建议", part="lead", state="verified", origin="office",
-    )  # fmt: skip
+        congress=office.town,
+        mandate=office.deputy_mandate,
+        month=month_of(office.town, raised),
+        day=raised,
+        kind="suggestion",
+        title="关于修路的建议",
+        part="lead",
+        state="verified",
+        origin="office",
+    )
     confirm(*ledger(office, (day, "代表建议", note)))
     assert points(office) == total
 

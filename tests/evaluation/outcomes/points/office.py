@@ -30,9 +30,15 @@ def keep_points(people, year=2025):
     """A verified record that scores nothing: a year in which the office kept none has no points."""
     day = date(year, 1, 20)
     Record.objects.create(
-        congress=people.town, mandate=people.leader_mandate, month=month_of(people.town, day), day=day, kind="other",
-        item="unscored", title="其他", state="verified",
-    )  # fmt: skip
+        congress=people.town,
+        mandate=people.leader_mandate,
+        month=month_of(people.town, day),
+        day=day,
+        kind="other",
+        item="unscored",
+        title="其他",
+        state="verified",
+    )
 
 
 def points(people, mandate=None, year=2025):

@@ -45,9 +45,15 @@ def signs(people, *mandates, title="关于修路的建议"):
 
 def session(people, *there, excused):
     held = Activity.objects.create(
-        congress=people.town, kind="session", title="人代会", begins_at=AT, ends_at=AT, half_days=6, state="held",
+        congress=people.town,
+        kind="session",
+        title="人代会",
+        begins_at=AT,
+        ends_at=AT,
+        half_days=6,
+        state="held",
         made_by=people.insider,
-    )  # fmt: skip
+    )
     for mandate in there:
         Attendance.objects.create(activity=held, mandate=mandate, presence="present")
     Attendance.objects.create(activity=held, mandate=excused, presence="absent", answer="excused")
@@ -65,9 +71,16 @@ def test_three_deputies_come_out_as_by_hand(people):
     """60 base points as in Dongbao; suggestions, inspections and leave from the session as in Jiangbei."""
     values = {"suggestion-points": 3, "inspection-points": 3, "visit_voters-points": 2, "session-points": 2}
     table = edited(
-        presets()["shigu"], name="本区代表履职积分表", base=60, **values, **{"session-unit": "half_day"},
-        new_kind="suggestion", new_role="附议", new_title="附议代表建议", new_points=1,
-    )  # fmt: skip
+        presets()["shigu"],
+        name="本区代表履职积分表",
+        base=60,
+        **values,
+        **{"session-unit": "half_day"},
+        new_kind="suggestion",
+        new_role="附议",
+        new_title="附议代表建议",
+        new_points=1,
+    )
     table = edited(table, new_kind="session_leave", new_title="人代会请假", new_points=-1, new_unit="half_day")
     assert str(adopt(people, table)) == "本区代表履职积分表"
     li, zhang, xiao = people.deputy_mandate, people.leader_mandate, people.other_mandate
@@ -90,12 +103,18 @@ def test_three_deputies_come_out_as_by_hand(people):
 
 def test_every_field_of_a_heading_and_a_line_can_be_entered():
     table = edited(
-        presets()["shigu"], cap=200, source="区人大常委会", note="试行",
+        presets()["shigu"],
+        cap=200,
+        source="区人大常委会",
+        note="试行",
         **{"heading-0-title": "学习", "heading-0-cap": 9, "heading-0-floor": -3, "heading-0-bonus": "on"},
         **{"honour-roles": "国家级 10，省级：8分", "late-veto": "on", "training-least": 2},
         **{"speech-kinds": ["speech", "forum"]},
-        new_title="信息被采用", new_points=2, new_by_hand="on", new_category="其他",
-    )  # fmt: skip
+        new_title="信息被采用",
+        new_points=2,
+        new_by_hand="on",
+        new_category="其他",
+    )
     lines, first = {line.code: line for line in table.lines}, table.headings[0]
     assert (table.cap, table.source, table.note) == (200, "区人大常委会", "试行")
     assert (first.title, first.cap, first.floor, first.bonus) == ("学习", 9, -3, True)

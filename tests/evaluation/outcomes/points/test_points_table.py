@@ -81,9 +81,13 @@ def test_there_is_one_draft_at_a_time(draft: PointsTable, people: People) -> Non
 def test_a_new_table_is_tried_on_last_years_records(people: People) -> None:
     for number in range(20):
         record(
-            mandate=people.deputy_mandate, kind="opinion_collected", day=date(2025, 5, 1 + number), title="路灯",
-            source=f"test:{number}", quantity=4,
-        )  # fmt: skip
+            mandate=people.deputy_mandate,
+            kind="opinion_collected",
+            day=date(2025, 5, 1 + number),
+            title="路灯",
+            source=f"test:{number}",
+            quantity=4,
+        )
     [move], left_out = compare_year(people.town, 2025, presets()["shigu"], presets()["default"])
     assert left_out == 0
     assert move.before is not None

@@ -35,9 +35,12 @@ def quarter(people: People) -> Quarter:
     adopt_table(table=table, year=YEAR, basis="主席团通过", by=people.insider)
     for month in (2, 5):
         record(
-            mandate=people.deputy_mandate, kind="station_duty", day=date(YEAR, month, 6), title="进站",
+            mandate=people.deputy_mandate,
+            kind="station_duty",
+            day=date(YEAR, month, 6),
+            title="进站",
             source=f"test:{month}",
-        )  # fmt: skip
+        )
     count_year(people.town, YEAR)
     return show(people)
 

@@ -40,13 +40,22 @@ from tests.people import People
 pytestmark = pytest.mark.pages
 MOST_QUERIES = 5
 PAGES = {
-    "public_home": (), "public_deputies": (Part.DEPUTIES,), "public_deputy": (Part.DEPUTIES,),
+    "public_home": (),
+    "public_deputies": (Part.DEPUTIES,),
+    "public_deputy": (Part.DEPUTIES,),
     "public_term": (Part.DEPUTIES, Part.ATTENDED),
-    "public_plan": (Part.PLAN,), "public_suggestions": (Part.SUGGESTIONS,), "public_suggestion": (Part.SUGGESTIONS,),
-    "public_promises": (Part.SUGGESTIONS, Part.PROMISES), "public_results": (Part.RESULTS,), "must_be_public": (),
-    "public_article": (Part.NEWS,), "news_feed": (Part.NEWS,), "suggestions_feed": (Part.SUGGESTIONS,),
-    "receptions_feed": (Part.STATIONS,), "public_news": (Part.NEWS,),
-}  # fmt: skip
+    "public_plan": (Part.PLAN,),
+    "public_suggestions": (Part.SUGGESTIONS,),
+    "public_suggestion": (Part.SUGGESTIONS,),
+    "public_promises": (Part.SUGGESTIONS, Part.PROMISES),
+    "public_results": (Part.RESULTS,),
+    "must_be_public": (),
+    "public_article": (Part.NEWS,),
+    "news_feed": (Part.NEWS,),
+    "suggestions_feed": (Part.SUGGESTIONS,),
+    "receptions_feed": (Part.STATIONS,),
+    "public_news": (Part.NEWS,),
+}
 
 
 @pytest.fixture
@@ -58,20 +67,41 @@ def addresses(people: People) -> dict[str, str]:
     suggestion = make_suggestion(people.deputy, situation="请联系村民13912345678，路灯坏了七盏。")
     suggestion = hand_over(raisers.submit(suggestion=suggestion, by=people.deputy), by, roads)
     departments.answer(
-        suggestion=suggestion, by=roads, text="将更换，电话13912345678。", contact="路平 0710-5550101",
-        answer_class="planned", promise="更换七盏路灯", due_on=timezone.localdate(),
-    )  # fmt: skip
+        suggestion=suggestion,
+        by=roads,
+        text="将更换，电话13912345678。",
+        contact="路平 0710-5550101",
+        answer_class="planned",
+        promise="更换七盏路灯",
+        due_on=timezone.localdate(),
+    )
     approve_suggestion(suggestion=suggestion, by=by)
     station = make_station(by, people.deputy_mandate)
     plan_rota(
-        station=station, by=by, first=timezone.localdate(), every="month", times=2, begins=time(9),
-        ends=time(23, 59), people=1,
-    )  # fmt: skip
+        station=station,
+        by=by,
+        first=timezone.localdate(),
+        every="month",
+        times=2,
+        begins=time(9),
+        ends=time(23, 59),
+        people=1,
+    )
     announce_rota(station=station, by=by)
     article = write_article(
-        congress=people.town, by=by, kind="notice", title="公告", text="内容", issuer="青禾镇人大", index_number="001",
-        document_number="青人发〔2026〕1号", dated_on=None, in_force=True, fulfils="", is_public=True,
-    )  # fmt: skip
+        congress=people.town,
+        by=by,
+        kind="notice",
+        title="公告",
+        text="内容",
+        issuer="青禾镇人大",
+        index_number="001",
+        document_number="青人发〔2026〕1号",
+        dated_on=None,
+        in_force=True,
+        fulfils="",
+        is_public=True,
+    )
     deputy = people.deputy_mandate.pk
     keys = {"public_deputy": deputy, "public_term": deputy, "public_suggestion": suggestion.code}
     keys["public_article"] = article.code

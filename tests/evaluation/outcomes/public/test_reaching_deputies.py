@@ -86,9 +86,14 @@ def test_marks_place_pictures_and_the_rest_follow():
         "一、走访\r\n\r\n　　前文【图2 座谈现场】后文\n[图9]\n一、这是一句话。\n[图1][图1]", [first, second, third]
     )
     assert [(block.text, block.is_heading, block.picture and block.picture.number) for block in blocks] == [
-        ("一、走访", True, None), ("前文", False, None), ("座谈现场", False, 2), ("后文", False, None),
-        ("一、这是一句话。", False, None), ("", False, 1), ("", False, 3),
-    ]  # fmt: skip
+        ("一、走访", True, None),
+        ("前文", False, None),
+        ("座谈现场", False, 2),
+        ("后文", False, None),
+        ("一、这是一句话。", False, None),
+        ("", False, 1),
+        ("", False, 3),
+    ]
 
 
 @pytest.mark.slow
@@ -141,5 +146,6 @@ def test_consents_of_many_are_entered_at_once_and_overwrite_nothing_else(people)
     clerk.post(address, sent | {f"{people.other_mandate.deputy_id}-phone": "0710-5550102"})
     assert Profile.objects.values().get(deputy=first) == before
     assert set(Profile.objects.exclude(deputy=first).values_list("shows_post", "phone", "agreed_by")) == {
-        (True, "", people.insider.pk), (False, "0710-5550102", people.insider.pk),
-    }  # fmt: skip
+        (True, "", people.insider.pk),
+        (False, "0710-5550102", people.insider.pk),
+    }

@@ -34,9 +34,16 @@ def test_feeds_calendars_and_posters_carry_any_typed_text(people, signed_in) -> 
     switch_parts(congress=people.town, by=by, parts=Part.values)
     blank = dict.fromkeys(("issuer", "index_number", "document_number", "fulfils"), "")
     write_article(
-        congress=people.town, by=by, kind="news", title=TYPED, text=TYPED, dated_on=None, in_force=True, is_public=True,
+        congress=people.town,
+        by=by,
+        kind="news",
+        title=TYPED,
+        text=TYPED,
+        dated_on=None,
+        in_force=True,
+        is_public=True,
         **blank,
-    )  # fmt: skip
+    )
     suggestion = submit(suggestion=make_suggestion(people.deputy, title=TYPED), by=people.deputy)
     hand_over(suggestion, by, unit)
     answer(suggestion=suggestion, by=unit, text=TYPED, contact="路平")
@@ -68,9 +75,12 @@ def test_feeds_calendars_and_posters_carry_any_typed_text(people, signed_in) -> 
 
 def test_a_mail_has_one_line_as_its_subject_and_times_in_its_readers_language(people) -> None:
     (notice,) = announce(
-        congress_id=people.town.pk, to=[people.deputy.user_id], key="k", text="%(title)s",
+        congress_id=people.town.pk,
+        to=[people.deputy.user_id],
+        key="k",
+        text="%(title)s",
         facts={"title": f"{TYPED}\r\nBcc: x"},
-    )  # fmt: skip
+    )
     mail = message(notice, "deputy@example.org")
     assert mail.subject == "甲 乙<b>& Bcc: x"
     assert "Bcc" not in mail.message()

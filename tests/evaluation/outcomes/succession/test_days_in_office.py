@@ -60,9 +60,15 @@ def _mid_january():
 def details(day):
     begins = timezone.make_aware(datetime.combine(day, time(9)))
     return {
-        "kind": "inspection", "title": "视察", "place": "", "begins_at": begins, "ends_at": begins + timedelta(hours=2),
-        "notes": "", "in_plan": True, "groups": [],
-    }  # fmt: skip
+        "kind": "inspection",
+        "title": "视察",
+        "place": "",
+        "begins_at": begins,
+        "ends_at": begins + timedelta(hours=2),
+        "notes": "",
+        "in_plan": True,
+        "groups": [],
+    }
 
 
 def activity_on(people, day, rest=""):
@@ -90,10 +96,13 @@ def figures(people, year):
 
 def stored(people):
     return (
-        list(Term.objects.values()), list(Mandate.objects.values()), list(Deputy.objects.values("pk", "name", "phone")),
+        list(Term.objects.values()),
+        list(Mandate.objects.values()),
+        list(Deputy.objects.values("pk", "name", "phone")),
         list(Membership.objects.filter(ended_at=None).exclude(role="system").values_list("pk")),
-        figures(people, 2026), figures(people, 2027),
-    )  # fmt: skip
+        figures(people, 2026),
+        figures(people, 2027),
+    )
 
 
 @pytest.mark.slow

@@ -84,9 +84,14 @@ def test_only_sessions_missed_without_approval_count(people, answers, is_raised)
     for month, answer in enumerate(answers, 1):
         at = datetime(2026, month, 5, 9, tzinfo=SHANGHAI)
         session = Activity.objects.create(
-            congress=people.town, kind="session", title="人代会", begins_at=at, ends_at=at, state="held",
+            congress=people.town,
+            kind="session",
+            title="人代会",
+            begins_at=at,
+            ends_at=at,
+            state="held",
             made_by=people.insider,
-        )  # fmt: skip
+        )
         for mandate in (people.deputy_mandate, people.other_mandate):  # the second is a guest from the district
             session.attendances.create(mandate=mandate, presence="absent", answer=answer)
     assert [key for key, _evidence in flags(people)] == ["absent"] * is_raised

@@ -116,9 +116,17 @@ def test_the_plan_of_the_year_is_published_and_printed(people: People) -> None:
         publish_work_plan(congress=people.town, year=2026, by=people.insider)
     begins = datetime(2026, 3, 27, 1, tzinfo=UTC)
     plan_activity(
-        congress=people.town, by=people.insider, kind="session", title="镇人代会", place="礼堂", begins_at=begins,
-        ends_at=begins + timedelta(days=2), notes="", in_plan=True, groups=[people.first_group],
-    )  # fmt: skip
+        congress=people.town,
+        by=people.insider,
+        kind="session",
+        title="镇人代会",
+        place="礼堂",
+        begins_at=begins,
+        ends_at=begins + timedelta(days=2),
+        notes="",
+        in_plan=True,
+        groups=[people.first_group],
+    )
     publish_work_plan(congress=people.town, year=2026, by=people.insider)
     (row,) = work_plan(people.town, 2026).activities
     assert (row.when, row.kind, row.for_whom) == ("3月27日至29日", "人代会", "第一代表小组")
@@ -156,8 +164,9 @@ def test_the_home_page_asks_for_what_is_due(people: People) -> None:
     answer_invitation(attendance=of(coming, "唐小溪"), comes=False, reason="出差", by=people.deputy)
     assert asked_of(people.deputy) == []
     assert {ask.url for ask in asked_of(people.insider)} == {
-        f"/activities/{coming.code}/", f"/activities/{over.code}/attendance/",
-    }  # fmt: skip
+        f"/activities/{coming.code}/",
+        f"/activities/{over.code}/attendance/",
+    }
 
 
 @pytest.mark.parametrize(("hours", "days", "halves"), [(3, 0, 1), (8, 0, 2), (8, 3, 8)])

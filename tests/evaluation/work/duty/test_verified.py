@@ -17,9 +17,14 @@ YEAR = (date(2026, 1, 1), date(2026, 12, 31))
 def held(people: People, kind: str, day: date) -> Activity:
     at = datetime(day.year, day.month, day.day, 9, tzinfo=ZoneInfo("Asia/Shanghai"))
     return Activity.objects.create(
-        congress=people.town, kind=kind, title="代表培训", begins_at=at, ends_at=at, made_by=people.insider,
+        congress=people.town,
+        kind=kind,
+        title="代表培训",
+        begins_at=at,
+        ends_at=at,
+        made_by=people.insider,
         state=ActivityState.HELD,
-    )  # fmt: skip
+    )
 
 
 def kinds(people: People) -> list[str]:
@@ -28,9 +33,7 @@ def kinds(people: People) -> list[str]:
 
 def test_somebody_who_was_there_and_spoke_did_two_things(people: People) -> None:
     session = held(people, Kind.SESSION, date(2026, 3, 27))
-    Attendance.objects.create(
-        activity=session, mandate=people.deputy_mandate, presence=Presence.PRESENT, spoke=True
-    )  # fmt: skip
+    Attendance.objects.create(activity=session, mandate=people.deputy_mandate, presence=Presence.PRESENT, spoke=True)
     assert kinds(people) == [Kind.SESSION, Kind.SPEECH]
 
 
@@ -64,9 +67,13 @@ def test_the_last_evening_of_the_year_counts_and_the_next_morning_does_not(peopl
 def test_another_stage_records_each_thing_once_and_may_correct_it(people: People) -> None:
     for part in (Part.CO_SIGNER, Part.LEAD):
         record(
-            mandate=people.deputy_mandate, kind=Kind.SUGGESTION, day=date(2026, 3, 28), title="关于修路的建议",
-            source="suggestion:1", part=part,
-        )  # fmt: skip
+            mandate=people.deputy_mandate,
+            kind=Kind.SUGGESTION,
+            day=date(2026, 3, 28),
+            title="关于修路的建议",
+            source="suggestion:1",
+            part=part,
+        )
     (fact,) = verified(people.town, *YEAR)
     assert (fact.kind, fact.part, fact.day) == (Kind.SUGGESTION, Part.LEAD, date(2026, 3, 28))
     Record.objects.update(state=RecordState.DISPUTED)

@@ -47,8 +47,10 @@ def test_a_text_is_taken_apart_by_article(text: str) -> None:
     law = parse(text)
     assert (law.title, law.dated_on) == ("青禾镇人大代表工作办法", date(2025, 4, 1))
     assert [(one.number, one.chapter) for one in law.articles] == [
-        ("第一条", "第一章 总则"), ("第二条", "第一章 总则"), ("第三条之一", "第二章 附则"),
-    ]  # fmt: skip
+        ("第一条", "第一章 总则"),
+        ("第二条", "第一章 总则"),
+        ("第三条之一", "第二章 附则"),
+    ]
     assert law.articles[1].text == "代表每年进站接待群众不少于二次。\n确有困难的，可以请假。"
 
 

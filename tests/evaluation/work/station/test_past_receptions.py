@@ -68,9 +68,17 @@ def test_station_duty_in_lists_and_ledgers_counts_once_a_day(people):
     station = make_station(people.insider, people.deputy_mandate, people.other_mandate)
     begins = datetime(2026, 5, 15, 7, tzinfo=SHANGHAI)
     activity = plan_activity(
-        congress=people.town, by=people.insider, kind="station_duty", title="接待选民", place="", notes="", groups=[],
-        in_plan=False, begins_at=begins, ends_at=begins,
-    )  # fmt: skip
+        congress=people.town,
+        by=people.insider,
+        kind="station_duty",
+        title="接待选民",
+        place="",
+        notes="",
+        groups=[],
+        in_plan=False,
+        begins_at=begins,
+        ends_at=begins,
+    )
     record_attendance(activity=activity, by=people.insider, marks={}, rest="present")
     in_ledger(people.deputy_mandate, date(2026, 5, 15))
     in_ledger(people.other_mandate, date(2026, 6, 15))

@@ -57,10 +57,20 @@ def test_what_was_done_is_counted(station: Station) -> None:
     with time_machine.travel("2026-05-01 09:00+08:00"):
         shares = shares_of([station], 2026)[station.pk]
     assert {name: (share.done, share.of) for name, share in shares.items()} == {
-        "keeper": (0, 1), "assigned": (2, 2), "training": (0, 2), "visit_voters": (0, 2), "inspection": (0, 2),
-        "report_to_voters": (0, 2), "receptions": (1, 2), "recorded": (1, 2), "announced": (2, 2), "heard": (2, 1),
-        "in_time": (1, 2), "solved": (0, 2), "suggestions": (0, 1),
-    }  # fmt: skip
+        "keeper": (0, 1),
+        "assigned": (2, 2),
+        "training": (0, 2),
+        "visit_voters": (0, 2),
+        "inspection": (0, 2),
+        "report_to_voters": (0, 2),
+        "receptions": (1, 2),
+        "recorded": (1, 2),
+        "announced": (2, 2),
+        "heard": (2, 1),
+        "in_time": (1, 2),
+        "solved": (0, 2),
+        "suggestions": (0, 1),
+    }
 
 
 @pytest.mark.slow

@@ -53,8 +53,10 @@ def test_a_table_of_answers_is_taken_over_whole_or_not_at_all(
     sheet["D4"] = None  # still to be answered
     import_file(client, address, file())
     assert list(Suggestion.objects.order_by("number").values_list("state", flat=True)) == [
-        "answered", "answered", "handling",
-    ]  # fmt: skip
+        "answered",
+        "answered",
+        "handling",
+    ]
     assert Suggestion.objects.get(number=2).promises.get().text == "更换路灯"
 
 

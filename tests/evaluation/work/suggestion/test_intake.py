@@ -102,10 +102,14 @@ def test_read_table_gives_the_stated_keys(tmp_path):
     call_command("read_table", "suggestions", str(tmp_path / "list.xlsx"), "--json", stdout=printed)
     assert json.loads(printed.getvalue())["rows"] == [
         {
-            "row": 2, "number": 12, "title": "关于修复路灯的建议", "raisers": ["唐小溪", "苏映荷"],
-            "raised_on": "2026-01-12", "unit": "交通运输局",
+            "row": 2,
+            "number": 12,
+            "title": "关于修复路灯的建议",
+            "raisers": ["唐小溪", "苏映荷"],
+            "raised_on": "2026-01-12",
+            "unit": "交通运输局",
         }
-    ]  # fmt: skip
+    ]
 
 
 def stored(suggestion):
@@ -139,9 +143,14 @@ def test_an_import_stores_what_the_single_steps_store(people, clerk):
     confirm(clerk, upload(clerk, LAMPS, accepted_on="2026-01-15", handed_over_on="2026-02-02"))
     imported = Suggestion.objects.get()
     by_hand = record_paper(
-        mandate=people.deputy_mandate, by=recording(people.insider, on=RAISED), title=LAMPS[2], situation="",
-        proposal="", wished="", others=[people.leader_mandate],
-    )  # fmt: skip
+        mandate=people.deputy_mandate,
+        by=recording(people.insider, on=RAISED),
+        title=LAMPS[2],
+        situation="",
+        proposal="",
+        wished="",
+        others=[people.leader_mandate],
+    )
     accept(suggestion=by_hand, by=recording(people.insider, on=date(2026, 1, 15)), series=SERIES, number=14)
     lead, *others = Department.objects.all()
     by = recording(people.insider, on=date(2026, 2, 2))

@@ -134,9 +134,14 @@ def test_promises_are_listed_for_whoever_sees_their_suggestion(
     people: People, handled: Suggestion, roads: Membership, signed_in: SignedIn
 ) -> None:
     departments.answer(
-        suggestion=handled, by=roads, text="将更换。", contact="路平", answer_class="planned", promise="更换七盏路灯",
+        suggestion=handled,
+        by=roads,
+        text="将更换。",
+        contact="路平",
+        answer_class="planned",
+        promise="更换七盏路灯",
         due_on=localdate() + timedelta(days=30),
-    )  # fmt: skip
+    )
     other = make_department(people.insider, "教育局", "文晓")
     seen = {
         name
@@ -149,15 +154,24 @@ def test_promises_are_listed_for_whoever_sees_their_suggestion(
 @pytest.mark.slow
 def test_a_department_answers_several_at_once(people: People, roads: Membership, signed_in: SignedIn) -> None:
     one, other, left = (
-        hand_over(raisers.submit(suggestion=make_suggestion(people.deputy), by=people.deputy), people.insider, roads,
-                  number=number)
+        hand_over(
+            raisers.submit(suggestion=make_suggestion(people.deputy), by=people.deputy),
+            people.insider,
+            roads,
+            number=number,
+        )
         for number in (1, 2, 3)
-    )  # fmt: skip
+    )
     typed = {
-        f"{one.pk}-text": "已更换。", f"{one.pk}-answer_class": "solved", f"{one.pk}-contact": "路平",
-        f"{other.pk}-text": "将更换。", f"{other.pk}-answer_class": "planned", f"{other.pk}-contact": "路平",
-        f"{left.pk}-text": "", f"{left.pk}-contact": "路平",
-    }  # fmt: skip
+        f"{one.pk}-text": "已更换。",
+        f"{one.pk}-answer_class": "solved",
+        f"{one.pk}-contact": "路平",
+        f"{other.pk}-text": "将更换。",
+        f"{other.pk}-answer_class": "planned",
+        f"{other.pk}-contact": "路平",
+        f"{left.pk}-text": "",
+        f"{left.pk}-contact": "路平",
+    }
     client = signed_in(roads)
     page = client.post(reverse("answer_several"), typed)
     assert page.status_code == 422, "a planned work needs its day"

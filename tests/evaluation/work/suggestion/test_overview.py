@@ -150,8 +150,11 @@ def test_days_out_of_order_and_unknown_ratings_are_all_named(clerk):
     ]
     errors = upload(clerk, rows).context["page"].reading.errors
     assert [(error.row, error.column) for error in errors] == [
-        (3, "答复日期"), (4, "代表满意度"), (5, "答复日期"), (6, "交办日期"),
-    ]  # fmt: skip
+        (3, "答复日期"),
+        (4, "代表满意度"),
+        (5, "答复日期"),
+        (6, "交办日期"),
+    ]
 
 
 @pytest.mark.slow

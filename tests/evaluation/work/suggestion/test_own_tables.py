@@ -54,9 +54,10 @@ def test_replies_come_in_by_number_and_are_tried_once_for_a_preview(people, road
     check = RepliesImporter.check
     monkeypatch.setattr(RepliesImporter, "check", lambda *arguments: checks.append(check(*arguments)))
     table = workbook(
-        ("建议答复情况表",), ("编号", "标题", "答复", "答复类别", "联系人和电话", "答复日期"),
+        ("建议答复情况表",),
+        ("编号", "标题", "答复", "答复类别", "联系人和电话", "答复日期"),
         (suggestion.number, suggestion.title, "已办。", "A", "路平", "3月2日"),
-    )  # fmt: skip
+    )
     preview = client.post(reverse("answer_by_table"), {"file": SimpleUploadedFile("a.xlsx", table)}).url
     (question,) = client.get(preview).context["page"].value_questions
     assert len(checks) == 1

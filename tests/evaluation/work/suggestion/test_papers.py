@@ -41,9 +41,14 @@ def test_an_answer_names_its_promise_and_the_list_its_last_day(
         assert signed_in(people.deputy).get(reminder).status_code == 403, "the office signs it"
         departments.receive(suggestion=waits, by=roads)
         departments.answer(
-            suggestion=waits, by=roads, text="已到现场查看。\n\n将更换线路。", contact="路平", answer_class="planned",
-            promise="更换七盏路灯", due_on=date(2026, 5, 29),
-        )  # fmt: skip
+            suggestion=waits,
+            by=roads,
+            text="已到现场查看。\n\n将更换线路。",
+            contact="路平",
+            answer_class="planned",
+            promise="更换七盏路灯",
+            due_on=date(2026, 5, 29),
+        )
         said = lines_of(client.get(page).content)
         assert said[:2] == ["B类", "关于十五届人大三次会议第7号建议的答复"]
         assert "承诺事项：更换七盏路灯，2026年5月29日前完成。" in said

@@ -41,9 +41,14 @@ def test_photographs_stand_with_the_suggestion_and_with_the_kept_promise(
     one = Suggestion.objects.get()
     one = hand_over(submit(suggestion=one, by=people.deputy), people.insider, roads)
     one = answer(
-        suggestion=one, by=roads, text="将更换。", contact="路平", answer_class="planned", promise="更换七盏路灯",
+        suggestion=one,
+        by=roads,
+        text="将更换。",
+        contact="路平",
+        answer_class="planned",
+        promise="更换七盏路灯",
         due_on=localdate() + timedelta(days=9),
-    )  # fmt: skip
+    )
     rate(suggestion=one, by=people.deputy, process="satisfied", result="satisfied")
     done = {"text": "已更换。", "photos": photograph()}
     assert signed_in(roads).post(reverse("move_suggestion", args=[one.code, "keep"]), done).status_code == 302

@@ -121,9 +121,15 @@ def test_a_changed_text_is_signed_anew(people: People) -> None:
 
     def edit(lock_version: int, proposal: str) -> Suggestion:
         return raisers.edit(
-            suggestion=suggestion, by=people.deputy, lock_version=lock_version, title=suggestion.title,
-            situation=suggestion.situation, proposal=proposal, wished="", others=[people.other_mandate],
-        )  # fmt: skip
+            suggestion=suggestion,
+            by=people.deputy,
+            lock_version=lock_version,
+            title=suggestion.title,
+            situation=suggestion.situation,
+            proposal=proposal,
+            wished="",
+            others=[people.other_mandate],
+        )
 
     assert not edit(0, suggestion.proposal).signers.filter(signed_at=None).exists()
     assert edit(1, "改为全部拆除。").signers.filter(signed_at=None).get().mandate == people.other_mandate

@@ -75,9 +75,15 @@ def handled(people, unit):
 
 def reply(suggestion, unit, answer_class="solved", due=None):
     return departments.answer(
-        suggestion=suggestion, by=unit, text="答复如下。", contact="路平", answer_class=answer_class,
-        promise="更换路灯" if due else "", due_on=due, document_number="交函〔2026〕31号",
-    )  # fmt: skip
+        suggestion=suggestion,
+        by=unit,
+        text="答复如下。",
+        contact="路平",
+        answer_class=answer_class,
+        promise="更换路灯" if due else "",
+        due_on=due,
+        document_number="交函〔2026〕31号",
+    )
 
 
 def promised(people, unit, due=DUE):

@@ -54,10 +54,17 @@ def test_the_offices_own_name_for_the_time_between_sessions_is_kept(people):
 @pytest.mark.slow
 def test_a_session_in_the_calendar_gives_its_days_but_no_name(people):
     plan_activity(
-        congress=people.town, by=people.insider, kind="session", title="人代会", place="礼堂", notes="", groups=[],
-        in_plan=False, begins_at=datetime(2026, 3, 10, 9, tzinfo=SHANGHAI),
+        congress=people.town,
+        by=people.insider,
+        kind="session",
+        title="人代会",
+        place="礼堂",
+        notes="",
+        groups=[],
+        in_plan=False,
+        begins_at=datetime(2026, 3, 10, 9, tzinfo=SHANGHAI),
         ends_at=datetime(2026, 3, 12, 17, tzinfo=SHANGHAI),
-    )  # fmt: skip
+    )
     assert not proposal(people, "03-10")
     raised(people, "03-10", SESSION)
     assert proposal(people, "03-12") == SESSION

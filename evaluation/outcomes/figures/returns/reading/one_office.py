@@ -75,12 +75,17 @@ class OfficeRows:
         ]
         unnamed = tuple(_with_withheld_counted(Contents(office, year, None, None, tuple(levels), results, unnamed)))
         contents = Contents(
-            office, year, meetings=figures.get(("", "meetings")), voters=voters,
-            levels=tuple(levels) or _counted(results, unnamed), named=results,
-            unnamed=unnamed, problems_raised=figures.get(("", "problems_raised")),
+            office,
+            year,
+            meetings=figures.get(("", "meetings")),
+            voters=voters,
+            levels=tuple(levels) or _counted(results, unnamed),
+            named=results,
+            unnamed=unnamed,
+            problems_raised=figures.get(("", "problems_raised")),
             problems_solved=figures.get(("", "problems_solved")),
             missing=tuple(name for part in self._parts for name in part.missing),
-        )  # fmt: skip
+        )
         rows = (*self._named, *self._others)
         said = {row.text("level") for row in rows if "level" in row.values}  # a town without a roster says 不分层级
         is_half_said = not levels and any("level" not in row.values for row in self._named)
@@ -198,10 +203,17 @@ class OfficeRows:
             heads = [figure for key in ("present", "issued", "returned") if (figure := row.figure(key)) is not None]
             ticked = ORAL if row.values.get("orally") else WRITTEN if row.values.get("in_writing") else ""
             result = NamedResult(
-                _row_office(row, office), row.text("name"), row.text("level"), row.text("constituency"),
-                row.text("delivery") or ticked, day if isinstance(day := row.values.get("day"), date) else None,
-                heads[0] if heads else label, row.votes, row.figure("abstained"), row.text("grade"),
-            )  # fmt: skip
+                _row_office(row, office),
+                row.text("name"),
+                row.text("level"),
+                row.text("constituency"),
+                row.text("delivery") or ticked,
+                day if isinstance(day := row.values.get("day"), date) else None,
+                heads[0] if heads else label,
+                row.votes,
+                row.figure("abstained"),
+                row.text("grade"),
+            )
             self._check_votes(row, min(heads) if heads else all_voters if label is None else label)
             earlier = first.setdefault(
                 (result.office, result.name, result.level, result.constituency, result.day), row.row

@@ -14,17 +14,25 @@ def test_a_text_is_kept_as_pairs_of_characters() -> None:
 @pytest.mark.parametrize(
     ("typed", "found"),
     [
-        ("路灯", {"路灯", "both"}), ("路灯 柳湾", {"路灯"}), ("农村道路", {"roads"}), ("道路农村", set()),
+        ("路灯", {"路灯", "both"}),
+        ("路灯 柳湾", {"路灯"}),
+        ("农村道路", {"roads"}),
+        ("道路农村", set()),
         ("灯", {"路灯", "both"}),
-        ("阿依古丽·买买提", {"both"}), ("wifi", {"roads"}), ("g1", {"roads"}), ("，", set()), ("'\"*)(", set()),
+        ("阿依古丽·买买提", {"both"}),
+        ("wifi", {"roads"}),
+        ("g1", {"roads"}),
+        ("，", set()),
+        ("'\"*)(", set()),
         ("路灯'); --%\\", {"路灯", "both"}),
     ],
-)  # fmt: skip
+)
 def test_words_are_found(people: People, typed: str, found: set[str]) -> None:
     texts = {
-        "路灯": "柳湾村主路十二盏路灯坏了七盏", "roads": "农村道路G107没有WiFi",
+        "路灯": "柳湾村主路十二盏路灯坏了七盏",
+        "roads": "农村道路G107没有WiFi",
         "both": "阿依古丽·买买提：校门口没有路灯",
-    }  # fmt: skip
+    }
     for title, text in texts.items():
         case = Case.objects.create(congress=people.town, title=title)
         CaseText.objects.create(case=case, pairs=pairs_of(text))

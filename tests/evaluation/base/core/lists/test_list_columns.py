@@ -45,8 +45,9 @@ def test_the_file_has_the_chosen_columns_for_this_office_and_keeps_the_search(pe
     chosen = {"name": ("代表姓名", 2), "phone": ("", 1), "1": ("身份证号", 3), "level": ("层次", "")}
     file = choose(clerk, form_of(clerk, "deputies", q="唐小溪"), **chosen)
     assert cells(file.content) == [
-        ["联系电话", "代表姓名", "身份证号", "层次"], ["13900000000", "唐小溪", None, "乡镇人大代表"],
-    ]  # fmt: skip
+        ["联系电话", "代表姓名", "身份证号", "层次"],
+        ["13900000000", "唐小溪", None, "乡镇人大代表"],
+    ]
     remembered = [
         (take.initial, heading.initial) for take, heading, _place in form_of(clerk, "deputies").context["form"].rows()
     ]
@@ -99,9 +100,15 @@ def test_only_the_office_gets_the_particulars_of_suggestions_also_from_a_worker(
     clerk = sign_in(people.insider)
     heading, row = cells(clerk.get(reverse("suggestions"), asked).content)
     expected = {
-        "number": 1, "term_number": 15, "lead_phone": "13900000000", "supporting": "供电所", "signer_count": 1,
-        "reply_text": "已经修好。", "rated_result": "满意", "situation_text": suggestion.situation,
-    }  # fmt: skip
+        "number": 1,
+        "term_number": 15,
+        "lead_phone": "13900000000",
+        "supporting": "供电所",
+        "signer_count": 1,
+        "reply_text": "已经修好。",
+        "rated_result": "满意",
+        "situation_text": suggestion.situation,
+    }
     assert expected.items() <= dict(zip(heading, row, strict=True)).items()
     for reader, query in ((people.insider, {"columns": ""}), (people.other_deputy, {}), (roads, {"columns": "choose"})):
         usual = cells(sign_in(reader).get(reverse("suggestions"), asked | query).content)

@@ -73,8 +73,10 @@ def namesakes(people):
 
 
 TABLES = [
-    (GridImporter, "12月5日视察", "√"), (BalancesImporter, "总分", "60"), (ReportsImporter, "测评结果", "满意"),
-]  # fmt: skip
+    (GridImporter, "12月5日视察", "√"),
+    (BalancesImporter, "总分", "60"),
+    (ReportsImporter, "测评结果", "满意"),
+]
 
 
 @pytest.mark.usefixtures("namesakes")

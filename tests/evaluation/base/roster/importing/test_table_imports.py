@@ -44,8 +44,11 @@ def test_a_sign_is_asked_once_and_the_import_is_undone(people, signed_in):
     assert not activity.attendances.exclude(presence="").exists(), "what was typed is seen first"
     assert preview in confirm(browser, preview).content.decode(), "the way to undo it"
     assert sorted(activity.attendances.values_list("presence", "answer")) == [
-        ("absent", ""), ("absent", "excused"), ("absent", "excused"), ("present", ""),
-    ]  # fmt: skip
+        ("absent", ""),
+        ("absent", "excused"),
+        ("absent", "excused"),
+        ("present", ""),
+    ]
     assert (bytes(TableImport.objects.get().data), DutyYear.objects.filter(came=1).count()) == (b"", 1)
     assert browser.get(preview).status_code == 200
     assert undo(browser).status_code == 302

@@ -73,9 +73,13 @@ def test_the_last_settled_item_of_a_finished_year_files_a_supplement(finished, p
     supplement = Supplement.objects.get()
     files = files_in(supplement)
     assert sorted(name[:6] for name in files if name.startswith("整改")) == [
-        "整改佐证材料", "整改佐证材料", "整改台账.d", "整改情况报告", "整改方案（唐",
+        "整改佐证材料",
+        "整改佐证材料",
+        "整改台账.d",
+        "整改情况报告",
+        "整改方案（唐",
         *["整改材料扫描"] * 3,
-    ]  # fmt: skip
+    ]
     reports = ["".join(lines_of(zipped["整改情况报告（唐小溪）.docx"])) for zipped in (before, files)]
     assert [text.count("已走访十户") for text in reports] == [1, 3]
     manifests = [json.loads(zipped["manifest.json"]) for zipped in (before, files)]

@@ -65,9 +65,15 @@ def correct(clerk, meeting, best):
 
 def issue(by, number=1, plan=None):
     return issue_letter(
-        congress=by.congress, plan=plan or Plan.objects.get(), key="upward", code="青人", year=2026, number=number,
-        sheet={"signed_by": "何清", "signed_on": day(0)}, by=by,
-    )  # fmt: skip
+        congress=by.congress,
+        plan=plan or Plan.objects.get(),
+        key="upward",
+        code="青人",
+        year=2026,
+        number=number,
+        sheet={"signed_by": "何清", "signed_on": day(0)},
+        by=by,
+    )
 
 
 def sealed(by):
@@ -163,8 +169,12 @@ def test_a_kit_is_kept_and_destroyed_with_its_papers(clerk, meeting, people, mon
     clerk.post(reverse("make_kit", args=[meeting.code]))
     assert run(Job.objects.get(kind="archive.make_kit").pk)
     assert set(Paper.objects.values_list("kind", flat=True)) == {
-        "meeting_notice", "agenda", "host_script", "sign_in_sheet", "ballot",
-    }  # fmt: skip
+        "meeting_notice",
+        "agenda",
+        "host_script",
+        "sign_in_sheet",
+        "ballot",
+    }
     with time_machine.travel(date(2099, 1, 1)):
         destroy_material(
             plan=meeting.plan, retention_class="notice", reason="期满", witness=people.presidium, by=people.insider

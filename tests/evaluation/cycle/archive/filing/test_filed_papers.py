@@ -72,9 +72,13 @@ def test_meetings_of_one_title_each_keep_their_papers(meeting: Meeting, people: 
     """Every group holds its own 代表述职大会, and a meeting may be held again."""
     for group in (people.second_group, people.second_group):
         create_meeting(
-            plan=meeting.plan, title=meeting.title, place="村委会", starts_at=meeting.starts_at, group=group,
+            plan=meeting.plan,
+            title=meeting.title,
+            place="村委会",
+            starts_at=meeting.starts_at,
+            group=group,
             by=people.insider,
-        )  # fmt: skip
+        )
     printed = [make_draft(people.town, entry) for entry in entries(meeting.plan) if entry.kind == "agenda"]
     keep_printed(meeting.plan, printed, people.insider)
     agendas = [paper for paper in papers(meeting.plan) if paper.kind == "agenda"]

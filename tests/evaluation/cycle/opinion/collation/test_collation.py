@@ -54,9 +54,12 @@ def test_groups_are_only_proposed_until_one_press_releases_them(about: Assessmen
     assert (OpinionTopic.objects.count(), summary(about)) == (0, [])
     screen.press("release_all")
     assert lines(about) == [
-        (LAMPS, 2, True), ("多办讲座", 2, False), ("常停水", 1, True), ("代表很热心", 1, False),
+        (LAMPS, 2, True),
+        ("多办讲座", 2, False),
+        ("常停水", 1, True),
+        ("代表很热心", 1, False),
         ("地址不好找", 1, False),
-    ]  # fmt: skip
+    ]
     assert Opinion.objects.get(is_praise=True).text == "代表很热心"
 
 
@@ -144,12 +147,18 @@ def test_any_button_saves_or_keeps_all_that_was_typed_and_the_place(about: Asses
 @pytest.mark.parametrize(
     ("button", "ticks", "field", "text"),
     [
-        ("set_aside", 1, "note", ""), ("refer", 1, "note", " "), ("new", 1, "note", ""), ("move", 1, "note", "x"),
-        ("problem", 0, "note", "x"), ("refer", 1, "note", "长" * 201), ("save", 0, "title", ""),
-        ("save", 0, "title", "长" * 201), ("save", 0, "wording", ""),
+        ("set_aside", 1, "note", ""),
+        ("refer", 1, "note", " "),
+        ("new", 1, "note", ""),
+        ("move", 1, "note", "x"),
+        ("problem", 0, "note", "x"),
+        ("refer", 1, "note", "长" * 201),
+        ("save", 0, "title", ""),
+        ("save", 0, "title", "长" * 201),
+        ("save", 0, "wording", ""),
     ],
     ids=lambda value: str(value)[:9],
-)  # fmt: skip
+)
 def test_a_refused_step_saves_nothing_and_loses_nothing(about, opens, button, ticks, field, text) -> None:
     lamp, _dark, named, other = arrive(about, "路灯不亮", "夜里摸黑", "王大爷说戏少", "李大妈说戏少")
     screen, before = opens(), list(Opinion.objects.values())

@@ -131,8 +131,11 @@ def test_one_correction_or_one_press_serves_the_same_slip_in_the_column(read, pe
         f"cell:{row}:name": name for row in (2, 3, 4)
     }
     assert answers_given(QueryDict("cell:3:day=1月5日&cell:2:name=甲&cell:4:name=乙"), reading) == {
-        "cell:2:day": "1月5日", "cell:3:day": "1月5日", "cell:2:name": "甲", "cell:4:name": "乙",
-    }  # fmt: skip
+        "cell:2:day": "1月5日",
+        "cell:3:day": "1月5日",
+        "cell:2:name": "甲",
+        "cell:4:name": "乙",
+    }
     assert answers_given(QueryDict("answer=cell:2:name="), reading) == {"cell:2:name": ""}
 
 

@@ -18,10 +18,19 @@ def covers(years=0, share="", *, once=False):
 
 
 AT_LEAST = (
-    "不少于1500字", "不少1500字", "不得少于1500字", "不低于一千五百字", "至少1500字", "应在1500字以上",
+    "不少于1500字",
+    "不少1500字",
+    "不得少于1500字",
+    "不低于一千五百字",
+    "至少1500字",
+    "应在1500字以上",
     "最少要写1500字",
-    "字数不少于1500", "不能少于1.5千字", "须达到1500字", "篇幅1500字及以上", "至少一千五字",
-)  # fmt: skip
+    "字数不少于1500",
+    "不能少于1.5千字",
+    "须达到1500字",
+    "篇幅1500字及以上",
+    "至少一千五字",
+)
 AT_MOST = (
     "不超过1500字",
     "不得多于1500字",
@@ -95,8 +104,10 @@ READINGS = [
     (SCALE + "不称职的，三个月内再次述职。", {"after_poor": ASKED}),
     (SCALE + "优秀和称职票合计低于70%的，次年再次述职。", {"poor_votes": ASKED, "poor_grades": ASKED}),
     (SCALE + "称职票低于70%的，次年再次述职。", {"poor_votes": ASKED, "poor_grades": "two_lowest"}),
-    (SCALE + "称职和基本称职票未超过到会选民代表半数的，予以约谈。", {
-        "poor_votes": {"op": "<=", "share": "1/2", "base": "present"}, "poor_grades": "lowest"}),
+    (
+        SCALE + "称职和基本称职票未超过到会选民代表半数的，予以约谈。",
+        {"poor_votes": {"op": "<=", "share": "1/2", "base": "present"}, "poor_grades": "lowest"},
+    ),
     (SCALE + "称职票不足有效票60%的约谈。", {"poor_votes": {"op": "<", "share": "3/5", "base": "valid"}}),
     (SCALE + "称职率低于收回票数60%的约谈。", {"poor_grades": ASKED}),
     (SCALE + "不称职票不足收回票数10%的谈话鼓励。", {"poor_votes": ASKED}),
@@ -145,10 +156,17 @@ READINGS = [
     ("会后60日内将整改情况反馈选民。", {"feedback_days": SILENT}),
     (SCALE + "连续两年不称职的予以约谈。", {"after_poor": SILENT}),
     (SCALE + "不称职票超过收回票数1/3的约谈。", {"poor_votes": {"op": ">", "share": "1/3", "base": "returned"}}),
-    ("测评分为称职、基本称职、不称职三个等次，不称职票超过收回票数1/3的，由主席团约谈。", {
-        "grading": SILENT, "poor_votes": {"op": ">", "share": "1/3", "base": "returned"}, "warnings": [
-        {"counts": ["不称职"], "op": ">", "share": "1/3", "base": "returned", "words": "由主席团约谈"}]}),
-]  # fmt: skip
+    (
+        "测评分为称职、基本称职、不称职三个等次，不称职票超过收回票数1/3的，由主席团约谈。",
+        {
+            "grading": SILENT,
+            "poor_votes": {"op": ">", "share": "1/3", "base": "returned"},
+            "warnings": [
+                {"counts": ["不称职"], "op": ">", "share": "1/3", "base": "returned", "words": "由主席团约谈"}
+            ],
+        },
+    ),
+]
 
 
 @pytest.mark.parametrize(("text", "expected"), READINGS)

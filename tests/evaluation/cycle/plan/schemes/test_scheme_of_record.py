@@ -79,18 +79,30 @@ def test_a_pasted_or_stored_text_is_of_record_unless_it_is_another_years(people,
 
 def test_the_generated_plan_says_every_rule_and_names_no_group_that_is_not_there(people):
     plan = make_plan(
-        people.town, word_minimum=800, voters_minimum=30, voters_share="1/50", oral_share="1/4",
-        own_constituency_only=True, published_later=True, after_poor=["talk", "report_again"], poor_grades="two_lowest",
-    )  # fmt: skip
+        people.town,
+        word_minimum=800,
+        voters_minimum=30,
+        voters_share="1/50",
+        oral_share="1/4",
+        own_constituency_only=True,
+        published_later=True,
+        after_poor=["talk", "report_again"],
+        poor_grades="two_lowest",
+    )
     plan.title, plan.congress.name = "落实《述职办法》的方案", "青禾乡人大"
     about = make_assessment(plan, people.deputy_mandate)
     Assessment.objects.update(group=None, reviewer=None, delivery="written")
     text = said(implementation_plan(plan))
     for words in (
-        "落实《述职办法》的方案", "不少于800字", "不少于30人，且不少于选区选民总数的2%", "只对本选区的代表",
+        "落实《述职办法》的方案",
+        "不少于800字",
+        "不少于30人，且不少于选区选民总数的2%",
+        "只对本选区的代表",
         "并予以公布",
-        "书面述职的代表为唐小溪", "“基本称职”或“不称职”的代表，予以约谈，次年再次述职", "2026年乡人大代表",
-    ):  # fmt: skip
+        "书面述职的代表为唐小溪",
+        "“基本称职”或“不称职”的代表，予以约谈，次年再次述职",
+        "2026年乡人大代表",
+    ):
         assert words in text
     notices = said(issuing_notice(plan)) + said(mobilisation_notice(plan))
     assert "《落实〈述职办法〉的方案》" in notices
@@ -107,9 +119,12 @@ def test_the_approved_text_is_the_issued_one_until_the_plan_is_changed(draft, pe
     assert (issued.report_to, issued.status[-2:]) == (before.report_to, "通过")
     december = schedule_of(plan)["archive"][1]
     amend_plan(
-        plan=plan, lock_version=plan.lock_version, reason="改期", schedule={"meeting": (december,) * 2},
+        plan=plan,
+        lock_version=plan.lock_version,
+        reason="改期",
+        schedule={"meeting": (december,) * 2},
         by=people.insider,
-    )  # fmt: skip
+    )
     amended = implementation_plan(plan)
     assert amended.status.endswith("通过，后经调整")
     assert [row.stage for row in amended.schedule] == [row.stage for row in issued.schedule]
@@ -147,15 +162,25 @@ def test_a_plan_stored_before_a_rule_existed_shows_its_default_and_can_amend_it(
 @pytest.mark.parametrize(
     ("values", "grade", "against", "poor"),
     [
-        ({}, "不称职", 0, True), ({}, "基本称职", 20, False), ({"poor_grades": "two_lowest"}, "基本称职", 0, True),
-        ({}, "", 14, False), ({}, "", 15, False), ({}, "", 16, True),
+        ({}, "不称职", 0, True),
+        ({}, "基本称职", 20, False),
+        ({"poor_grades": "two_lowest"}, "基本称职", 0, True),
+        ({}, "", 14, False),
+        ({}, "", 15, False),
+        ({}, "", 16, True),
         ({"poor_votes": {"op": ">=", "share": "1/2", "base": "returned"}}, "", 15, True),
-        *(({"poor_votes": {"op": op, "share": "1/2", "base": base}}, "", against, poor) for op, base, against, poor in (
-            ("<=", "present", 12, False), ("<=", "present", 13, True), ("<", "present", 13, False),
-            ("<", "present", 14, True), ("<", "marks", 14, False),
-        )),
+        *(
+            ({"poor_votes": {"op": op, "share": "1/2", "base": base}}, "", against, poor)
+            for op, base, against, poor in (
+                ("<=", "present", 12, False),
+                ("<=", "present", 13, True),
+                ("<", "present", 13, False),
+                ("<", "present", 14, True),
+                ("<", "marks", 14, False),
+            )
+        ),
     ],
-)  # fmt: skip
+)
 def test_the_grade_or_else_the_votes_make_a_result_poor(people, values, grade, against, poor):
     rules = Rules.of(make_plan(people.town, **values).parameters)
     assert is_poor(rules, grade, {"优秀": 28 - against, "不称职": against}, abstained=2) == poor

@@ -78,9 +78,12 @@ def test_a_row_that_is_stored_already_is_asked_about_once(filled):
 
 def test_all_faults_are_marked_at_once_and_nothing_is_saved_or_lost(about, filled, people):
     sheet = filled(
-        (OTHER, "路灯不亮", "问题"), ("无此人", "常停水", "问题"), (OTHER, "", "问题", "电话"),
-        (TANG, "多办讲座", "表扬"), (OTHER, "路不平", "问题", "", "2999-01-01"),
-    )  # fmt: skip
+        (OTHER, "路灯不亮", "问题"),
+        ("无此人", "常停水", "问题"),
+        (OTHER, "", "问题", "电话"),
+        (TANG, "多办讲座", "表扬"),
+        (OTHER, "路不平", "问题", "", "2999-01-01"),
+    )
     actions.close_collection(assessment=about, by=people.insider)
     refused = sheet.press()
     assert refused.root.xpath("//tbody[@data-faulty]/@id") == ["new1", "new2", "new3", "new4"]

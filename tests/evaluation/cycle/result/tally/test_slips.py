@@ -106,9 +106,15 @@ def _publish_on_the_site(entered, people):
 
 def _issue(entered, people):
     issue_letter(
-        congress=people.town, plan=entered.plan, key="bulletin", code="青人", year=entered.plan.year, number=1,
-        sheet={"signed_by": "何清", "signed_on": days_ago(0)}, by=entered.by,
-    )  # fmt: skip
+        congress=people.town,
+        plan=entered.plan,
+        key="bulletin",
+        code="青人",
+        year=entered.plan.year,
+        number=1,
+        sheet={"signed_by": "何清", "signed_on": days_ago(0)},
+        by=entered.by,
+    )
 
 
 GIVING_OUT = {

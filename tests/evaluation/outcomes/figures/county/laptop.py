@@ -16,9 +16,11 @@ from django.test.utils import setup_test_environment
 
 def main(folder: str, step: str, mail: str) -> None:
     os.environ |= {
-        "DJANGO_SETTINGS_MODULE": "config.settings", "DATA_DIR": folder, "CELERY_BROKER_URL": "memory://",
+        "DJANGO_SETTINGS_MODULE": "config.settings",
+        "DATA_DIR": folder,
+        "CELERY_BROKER_URL": "memory://",
         "DATABASE_URL": f"sqlite:///{folder}/db.sqlite3",
-    }  # fmt: skip
+    }
     settings.STORAGES["staticfiles"] = {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"}
     django.setup()
     setup_test_environment()

@@ -20,10 +20,14 @@ def return_file(number: int, year: int, meetings: int = 4) -> bytes:
     town, best = town_name(number), 14 + number % 9
     votes = tuple(zip(SCALE, (best, 27 - best, 2, 1), strict=True))
     contents = Contents(
-        town, year, meetings=meetings, voters=124,
+        town,
+        year,
+        meetings=meetings,
+        voters=124,
         levels=(LevelFigures("county", 15, 5, 5, 0, 15), LevelFigures("town", 55, 18, 15, 3, 55 - number % 7)),
         named=tuple(NamedResult(town, name, "county", "", ORAL, None, 31, votes, 0) for name in deputy_names(number)),
         unnamed=(UnnamedTotal(town, "town", 18, tuple((grade, 18 * count) for grade, count in votes), 0),),
-        problems_raised=12 + number % 5, problems_solved=10,
-    )  # fmt: skip
+        problems_raised=12 + number % 5,
+        problems_solved=10,
+    )
     return filled_workbook(contents)

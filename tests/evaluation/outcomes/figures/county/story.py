@@ -49,8 +49,10 @@ TOWNS = {
         "青禾镇",
         {"county": 4, "town": 9},
         {
-            "闻书远": ("county", (22, 7, 1, 0)), "温若兰": ("county", (24, 5, 0, 0)),
-            "岑雨禾": ("town", (10, 18, 2, 0)), "祁望山": ("town", (4, 12, 9, 4)),
+            "闻书远": ("county", (22, 7, 1, 0)),
+            "温若兰": ("county", (24, 5, 0, 0)),
+            "岑雨禾": ("town", (10, 18, 2, 0)),
+            "祁望山": ("town", (4, 12, 9, 4)),
             "邵文清": ("town", (15, 12, 2, 0)),
         },
         {"霍知远": ("town", (20, 8, 1))},
@@ -60,14 +62,16 @@ TOWNS = {
         "白石镇",
         {"county": 3, "town": 7},
         {
-            "柳承安": ("town", (19, 9, 2, 0)), "石晚晴": ("town", (21, 6, 2, 1)), "孟知秋": ("town", (13, 14, 3, 0)),
+            "柳承安": ("town", (19, 9, 2, 0)),
+            "石晚晴": ("town", (21, 6, 2, 1)),
+            "孟知秋": ("town", (13, 14, 3, 0)),
             "高望舒": ("county", (17, 11, 1, 1)),
         },
         {},
         gives_names=False,
         mistyped=(9, 19, 2, 0),
     ),
-}  # fmt: skip
+}
 # what the third town writes into the blank: by heading, and for the level of towns
 HAND_FIGURES = {"评议会场次": 2, "参加选民人次": 55, "提出问题数": 6, "已解决问题数": 4}
 HAND_DEPUTIES = {"代表总数": 20, "本年述职人数": 5, "本届已述职人数": 15}
@@ -78,9 +82,16 @@ def office(code, name, level, parent=""):
     """Its clerk, and their browser."""
     since = timezone.localdate().replace(month=1, day=1)
     user, _new = set_up_congress(
-        code=code, name=name, level=level, term=15, since=since, username=code, user_name="何清", password=PASSWORD,
+        code=code,
+        name=name,
+        level=level,
+        term=15,
+        since=since,
+        username=code,
+        user_name="何清",
+        password=PASSWORD,
         parent_code=parent,
-    )  # fmt: skip
+    )
     type(user).objects.filter(pk=user.pk).update(must_change_password=False)
     clerk = user.memberships.get(role="organiser")
     return clerk, sign_in(clerk)
@@ -153,10 +164,15 @@ def on_its_laptop(code: str, mail: Path):
     )
     plan = clerk.congress.plans.get()
     confirm_scheme(
-        plan=plan, lock_version=plan.lock_version, parameters={}, title=plan.title, is_of_record=False, by=clerk,
+        plan=plan,
+        lock_version=plan.lock_version,
+        parameters={},
+        title=plan.title,
+        is_of_record=False,
+        by=clerk,
         content_items=[item.text for item in plan.content_items.all()],
         schedule={stage: days.in_year(year) for stage, days in presets()["town"].schedule.items()},
-    )  # fmt: skip
+    )
 
     def send(which):
         link = re.search(r'href="([^"]*format=xlsx[^"]*)"', browser.get(return_address(town)).text)[1]

@@ -29,15 +29,25 @@ def county(people, year):
     for number in range(9):
         make_deputy(people.district, term, f"代表{number}", level="district")
     full = Contents(
-        "", year, 2, 60, (LevelFigures("district", 4, 3, 3, 0, 3), LevelFigures("town", 40, 4, 4, 0, 20)),
+        "",
+        year,
+        2,
+        60,
+        (LevelFigures("district", 4, 3, 3, 0, 3), LevelFigures("town", 40, 4, 4, 0, 20)),
         named=tuple(NamedResult("青禾镇", name, "district", votes=VOTES, grade="优秀") for name in "甲乙丙"),
-        unnamed=(UnnamedTotal("青禾镇", "town", 4, VOTES),), problems_raised=17, problems_solved=11,
-    )  # fmt: skip
+        unnamed=(UnnamedTotal("青禾镇", "town", 4, VOTES),),
+        problems_raised=17,
+        problems_solved=11,
+    )
     sparse = Contents(
-        "", year, None, 30, (LevelFigures("district", reported=1), LevelFigures("town", reported=2)),
+        "",
+        year,
+        None,
+        30,
+        (LevelFigures("district", reported=1), LevelFigures("town", reported=2)),
         named=tuple(NamedResult("白石镇", name, "town", votes=VOTES, grade="称职") for name in "丁戊"),
         problems_solved=10,
-    )  # fmt: skip
+    )
     for town, contents in ((people.town, full), (people.neighbour, sparse)):
         store_return(sender=town, contents=contents, by=people.superior)
     return sign_in(people.superior)

@@ -15,10 +15,14 @@ from tests.people import make_deputy
 @pytest.fixture
 def sent(people):
     contents = Contents(
-        people.town.name, days_ago(0).year, 2, 60, (LevelFigures("", 54, 4),),
+        people.town.name,
+        days_ago(0).year,
+        2,
+        60,
+        (LevelFigures("", 54, 4),),
         named=(NamedResult(people.town.name, "石晚晴", "district", votes=VOTES),),
         unnamed=(UnnamedTotal(people.town.name, "town", 3, VOTES, grades=(("优秀", 3),)),),
-    )  # fmt: skip
+    )
     return store_return(sender=people.town, contents=contents, by=people.superior).contents
 
 

@@ -22,7 +22,12 @@ def votes(*counts, scale=SCALE):
 
 
 FULL = Contents(
-    QINGHE, 2026, meetings=2, voters=61, problems_raised=6, problems_solved=0,
+    QINGHE,
+    2026,
+    meetings=2,
+    voters=61,
+    problems_raised=6,
+    problems_solved=0,
     levels=(LevelFigures("county", 8, 3, 3, 0, 5), LevelFigures("town", 50, 7, None, None, 30)),
     named=(
         NamedResult(QINGHE, "唐小溪", "county", "第1选区", "oral", date(2026, 9, 1), 21, votes(18, 2, 0), 1, "满意"),
@@ -33,7 +38,7 @@ FULL = Contents(
         UnnamedTotal(QINGHE, "town", 5, votes(90, 8, 2), 0, (("优秀", 4), ("称职", 1))),
         UnnamedTotal(QINGHE, "county", 2, is_withheld=True),
     ),
-)  # fmt: skip
+)
 
 
 @pytest.fixture(autouse=True)

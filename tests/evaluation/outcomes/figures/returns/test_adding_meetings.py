@@ -29,21 +29,39 @@ def total(deputies, good, grades):
 
 
 JUNE = Contents(
-    TOWN, 2026, 1, 30, (LevelFigures("district", 12, 3, 3, 0, 5),), unnamed=(total(3, 87, (("满意", 3),)),),
-    problems_raised=4, problems_solved=1,
-)  # fmt: skip
+    TOWN,
+    2026,
+    1,
+    30,
+    (LevelFigures("district", 12, 3, 3, 0, 5),),
+    unnamed=(total(3, 87, (("满意", 3),)),),
+    problems_raised=4,
+    problems_solved=1,
+)
 NOVEMBER = Contents(
-    TOWN, 2026, 1, 25, (LevelFigures("district", 11, 4, 3, 1, 9),),
-    unnamed=(total(3, 72, (("满意", 2), ("基本满意", 1))),), problems_raised=2, problems_solved=2,
-)  # fmt: skip
+    TOWN,
+    2026,
+    1,
+    25,
+    (LevelFigures("district", 11, 4, 3, 1, 9),),
+    unnamed=(total(3, 72, (("满意", 2), ("基本满意", 1))),),
+    problems_raised=2,
+    problems_solved=2,
+)
 YEAR = Contents(
-    TOWN, 2026, 2, 55, (LevelFigures("district", 11, 7, 6, 1, 9),), problems_raised=6, problems_solved=3,
+    TOWN,
+    2026,
+    2,
+    55,
+    (LevelFigures("district", 11, 7, 6, 1, 9),),
+    problems_raised=6,
+    problems_solved=3,
     unnamed=(
         UnnamedTotal(
             TOWN, "district", 6, (("满意", 159), ("基本满意", 6), ("不满意", 0)), grades=(("满意", 5), ("基本满意", 1))
         ),
     ),
-)  # fmt: skip
+)
 
 
 def by_name(contents, *names, day=None):
@@ -126,9 +144,15 @@ def test_a_clerk_cannot_come_by_their_own_result_by_adding(people, year):
 
 
 DECEMBER = Contents(
-    TOWN, 2026, 1, 20, (LevelFigures("district", 11, 2, 2, 0, 11),), unnamed=(total(2, 37, (("满意", 2),)),),
-    problems_raised=1, problems_solved=0,
-)  # fmt: skip
+    TOWN,
+    2026,
+    1,
+    20,
+    (LevelFigures("district", 11, 2, 2, 0, 11),),
+    unnamed=(total(2, 37, (("满意", 2),)),),
+    problems_raised=1,
+    problems_solved=0,
+)
 
 
 @pytest.mark.slow

@@ -22,9 +22,11 @@ def total(good, level="district"):
 
 
 LIST = Contents(
-    "青禾镇人大", 2026, levels=(LevelFigures("district", reported=2),),
+    "青禾镇人大",
+    2026,
+    levels=(LevelFigures("district", reported=2),),
     named=(named("石晚晴", counts=votes(20)), named("闻书远", counts=votes(21))),
-)  # fmt: skip
+)
 TOTALS = Contents("青禾镇人大", 2026, 1, 30, (LevelFigures("district", 6, 2, 2, 0, 4),), unnamed=(total(41),))
 
 

@@ -70,9 +70,12 @@ def test_the_blank_filled_in_by_hand_leaves_unknown_what_is_empty():
     blank = blank_workbook(2026, SCALE, date(2027, 1, 10))
     typed = edited(blank, A2="填报单位（盖章）： 白石镇", A5="3场", C9=40, E9=4, B12="柳 承安", C12="县", H12=20, I12=1)
     assert good(batch_of(typed))[BAISHI] == Contents(
-        BAISHI, 2026, meetings=3, levels=(LevelFigures("town", 40, 4),),
+        BAISHI,
+        2026,
+        meetings=3,
+        levels=(LevelFigures("town", 40, 4),),
         named=(NamedResult(BAISHI, "柳承安", "county", votes=votes(20, 1, 0)),),
-    )  # fmt: skip
+    )
     assert "No figures were found" in errors(batch_of(blank))[0]
 
 
@@ -168,9 +171,12 @@ def test_a_word_file_with_several_tables_is_one_return():
 
 def test_a_row_of_totals_for_each_town_is_read_and_not_added_to_its_named_rows():
     summary = [
-        BY_TOWN[0], ["单位", "召开场次", "述职人数", *SCALE], ["青禾镇", 1, 2, 33, 6, 1], ["白石镇", 2, 5, 90, 9, 1],
+        BY_TOWN[0],
+        ["单位", "召开场次", "述职人数", *SCALE],
+        ["青禾镇", 1, 2, 33, 6, 1],
+        ["白石镇", 2, 5, 90, 9, 1],
         ["合计", 3, 7, 123, 15, 2],
-    ]  # fmt: skip
+    ]
     read = good(batch_of(xlsx(summary, [TITLE, HEADER, *ROWS])))
     assert (read[QINGHE].meetings, len(read[QINGHE].named), read[QINGHE].unnamed) == (1, 2, ())
     assert read[BAISHI].unnamed == (UnnamedTotal(BAISHI, "", 5, votes(90, 9, 1)),)

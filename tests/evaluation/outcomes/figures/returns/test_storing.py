@@ -16,10 +16,13 @@ from tests.people import People
 pytestmark = pytest.mark.django_db
 VOTES = (("满意", 18), ("基本满意", 2), ("不满意", 0))
 CONTENTS = Contents(
-    "青禾镇人大", 2026, meetings=2, levels=(LevelFigures("town", deputies=50, reported=3),),
+    "青禾镇人大",
+    2026,
+    meetings=2,
+    levels=(LevelFigures("town", deputies=50, reported=3),),
     named=(NamedResult("青禾镇人大", "唐小溪", day=date(2026, 9, 1), votes=VOTES),),
     unnamed=(UnnamedTotal("青禾镇人大", deputies=2, is_withheld=True),),
-)  # fmt: skip
+)
 
 
 def test_a_later_return_replaces_the_earlier_until_it_is_withdrawn(people: People) -> None:

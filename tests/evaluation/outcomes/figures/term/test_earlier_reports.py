@@ -72,9 +72,13 @@ def test_bad_rows_are_named(people):
     ]
     errors = ReportsImporter(people.insider).read((HEAD + "\n".join(rows)).encode()).errors
     assert [(error.row, error.code) for error in errors] == [
-        (2, "person_absent"), (3, "year_outside"), (4, "votes_exceed"), (6, "year_ahead"), (7, "report_denied"),
+        (2, "person_absent"),
+        (3, "year_outside"),
+        (4, "votes_exceed"),
+        (6, "year_ahead"),
+        (7, "report_denied"),
         (8, "value_missing"),
-    ]  # fmt: skip
+    ]
     assert all(map(reason_of, errors))
 
 
@@ -267,8 +271,9 @@ def test_nobody_learns_their_own_imported_result_from_the_list(people, signed_in
     plan = make_plan(people.town, **AGAIN)
     choosers = [Choosing(plan, reader) for reader in (people.insider, people.colleague)]
     assert [(bool(page.again), people.leader_mandate.pk in page.chosen) for page in choosers] == [
-        (True, True), (False, False),
-    ]  # fmt: skip
+        (True, True),
+        (False, False),
+    ]
 
 
 @pytest.mark.parametrize(("share", "at_least", "proposed"), [("1/3", False, 3), ("1/3", True, 4), ("", False, 2)])

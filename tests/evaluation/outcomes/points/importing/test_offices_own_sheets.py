@@ -111,8 +111,10 @@ def test_the_office_says_once_whose_figures_count_and_the_preview_is_what_is_sav
     page = clerk.get(preview).context["page"]
     assert not page.errors
     assert [(total.name, total.theirs, total.ours) for total in page.differing] == [
-        ("唐小溪", "14", "11"), (DOCTOR, "10", "5"), (FARMER, "9", "8"),
-    ]  # fmt: skip
+        ("唐小溪", "14", "11"),
+        (DOCTOR, "10", "5"),
+        (FARMER, "9", "8"),
+    ]
     assert page.differing[2].why == "表中各行相加为8分"
     assert "第一代表小组 7" in page.differing[1].why
     clerk.post(preview, {"confirm": page.digest})
@@ -138,8 +140,10 @@ def test_grid_and_ledger_together_give_the_hand_count_at_once_and_the_grid_can_b
         assert [(total.name, total.theirs, total.ours) for total in page.differing] == [("曹国庆", "2", "1")]
         confirm(clerk, preview)
     assert list(Activity.objects.values_list("kind", "state", "half_days", "invited", "came")) == [
-        ("session", "held", 6, 3, 2), ("inspection", "held", 1, 2, 1), ("training", "held", 1, 3, 2),
-    ]  # fmt: skip
+        ("session", "held", 6, 3, 2),
+        ("inspection", "held", 1, 2, 1),
+        ("training", "held", 1, 3, 2),
+    ]
     assert shown_points(clerk) == {"唐小溪": 14 + 39, DOCTOR: 10 + 25, FARMER: 8 + 4, "曹国庆": 3 + 4}
     clerk.post(reverse("undo_table_import", args=[TableImport.objects.all()[1].pk]))
     assert (Activity.objects.count(), DutyYear.objects.count()) == (0, 0)
@@ -167,9 +171,17 @@ def test_a_checked_score_for_what_the_grid_has_too_counts_once(clerk):
 def test_a_column_goes_to_the_activity_that_the_system_has_and_asks_for_what_it_lacks(people, clerk):
     at = start_of(date(2025, 5, 12))
     planned = plan_activity(
-        congress=people.town, by=people.insider, kind="inspection", title="视察水利", place="水库", begins_at=at,
-        ends_at=at, notes="", in_plan=True, groups=[people.first_group],
-    )  # fmt: skip
+        congress=people.town,
+        by=people.insider,
+        kind="inspection",
+        title="视察水利",
+        place="水库",
+        begins_at=at,
+        ends_at=at,
+        notes="",
+        in_plan=True,
+        groups=[people.first_group],
+    )
     rows = [("姓名", "视察（5月12日）", "观摩"), ("唐小溪", "√", "√"), ("苏映荷", "未邀请", "×"), (DOCTOR, "请假", "√")]
     preview = upload(clerk, "import_attendance_grid", {"考勤": rows})
     (day,) = clerk.get(preview).context["page"].errors
@@ -177,8 +189,9 @@ def test_a_column_goes_to_the_activity_that_the_system_has_and_asks_for_what_it_
     answer(clerk, preview, "调研")
     confirm(clerk, preview)
     assert list(Activity.objects.values_list("title", "kind", "state", "invited", "came")) == [
-        ("视察水利", "inspection", "held", 2, 1), ("观摩", "research", "held", 3, 2),
-    ]  # fmt: skip
+        ("视察水利", "inspection", "held", 2, 1),
+        ("观摩", "research", "held", 3, 2),
+    ]
     undo(clerk)
     assert list(Activity.objects.values_list("pk", "state", "invited", "came")) == [(planned.pk, "planned", 3, 0)]
     assert not Attendance.objects.exclude(presence="").exists()
@@ -219,8 +232,9 @@ def test_the_days_of_a_grid_are_found_wherever_its_header_has_them(header):
     assert not reading.errors
     cells = reading.records[0].values["marks"]
     assert [(cell.event.title, cell.event.first, cell.entry.presence) for cell in cells] == [
-        ("小组活动", date(2025, 3, 5), "leave"), ("小组活动", date(2025, 6, 5), "present"),
-    ]  # fmt: skip
+        ("小组活动", date(2025, 3, 5), "leave"),
+        ("小组活动", date(2025, 6, 5), "present"),
+    ]
 
 
 @pytest.mark.slow

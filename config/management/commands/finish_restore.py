@@ -8,7 +8,7 @@ from django.core.management import BaseCommand, call_command
 from config.backups import file as backup
 from config.backups.restoring import waiting_folder
 from evaluation.base.core.audit import log_event
-from evaluation.base.core.installation.schema import lacks_migrations
+from evaluation.base.core.installation import schema
 from evaluation.base.roster.models import Congress
 from evaluation.base.roster.queries.people import system_membership
 from workflows.health import backed_up
@@ -31,7 +31,7 @@ class Command(BaseCommand):
             return
         made_at = backup.restore(folder)
         shutil.rmtree(folder)
-        if lacks_migrations("default"):
+        if schema.lacks_migrations("default"):
             call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)
         backed_up(made_at)
         for congress in Congress.objects.filter(parent=None):

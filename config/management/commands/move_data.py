@@ -18,7 +18,7 @@ from config.backups import transfer
 from config.places import program
 from config.serving.programs import only_program
 from config.upgrading import COPIES, refuse_unknown_data
-from evaluation.base.core.installation.schema import lacks_migrations
+from evaluation.base.core.installation import schema
 
 SOURCE = "source"
 # made anew by each installation
@@ -69,7 +69,7 @@ class Command(BaseCommand):
         with only_program(folder, otherwise="The laptop's site still runs on this folder. Stop it first (Ctrl-C)."):
             try:
                 refuse_unknown_data(MigrationLoader(connections[SOURCE]))
-                if lacks_migrations(SOURCE):
+                if schema.lacks_migrations(SOURCE):
                     raise CommandError(
                         "The laptop's data is of an older version. Nothing was moved. Start this version on it once "
                         f"(make run), or upgrade it here without DATABASE_URL: DATA_DIR={folder} {program()} migrate"

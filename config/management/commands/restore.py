@@ -20,7 +20,7 @@ from config.backups import file as backup
 from config.backups.keys import read_key
 from config.serving.programs import only_program
 from config.upgrading import refuse_unknown_data, unfinished_votes
-from evaluation.base.core.installation.schema import lacks_migrations
+from evaluation.base.core.installation import schema
 from voting.models import Poll
 from voting.states import State
 from workflows.health import backed_up
@@ -67,7 +67,7 @@ class Command(BaseCommand):
             refuse_unknown_data(loader)  # restored, for the version that made it
             if format_one.is_format_one(loader.applied_migrations) and (votes := unfinished_votes(connection)):
                 raise CommandError(NOT_UPGRADED.format(folder=settings.DATA_DIR, votes="\n".join(votes)))
-            if lacks_migrations("default"):  # a backup of an older version
+            if schema.lacks_migrations("default"):  # a backup of an older version
                 call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)
             backed_up(made_at)
         self.stdout.write(RESTORED)

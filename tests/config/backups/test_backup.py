@@ -18,6 +18,7 @@ from pytest_django import Settings
 from config.backups import file as backup
 from config.backups import transfer
 from evaluation.administration.log.models import LogSeal
+from evaluation.base.core.installation import schema
 from evaluation.base.core.models import LastRun
 from evaluation.base.roster.models import Congress
 from tests.factories import make_assessment, make_plan, open_report
@@ -92,7 +93,7 @@ def restorable(old: Path, monkeypatch: pytest.MonkeyPatch, database: str) -> Cal
     (old.parent / "secret.key").write_text("new secret")
     default_storage.delete(FILE)
     monkeypatch.setattr(transfer, "occupied_tables", lambda _alias: [])
-    monkeypatch.setattr(transfer, "lacks_migrations", lambda _alias: False)
+    monkeypatch.setattr(schema, "lacks_migrations", lambda _alias: False)
 
     def restore() -> None:
         monkeypatch.setattr(sys, "stdin", StringIO(key))

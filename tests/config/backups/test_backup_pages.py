@@ -22,13 +22,14 @@ from django.urls import reverse
 from django.utils import timezone
 
 from config.backups import file as backup
-from config.backups import keys, transfer
+from config.backups import keys
 from config.backups.restoring import waiting_folder
 from config.format_one import FORMAT_TWO
 from config.management.commands import back_up, migrate
 from config.management.commands import restore as restore_command
 from config.web import uploads
 from evaluation.administration.log.models import LogSeal
+from evaluation.base.core.installation import schema
 from evaluation.base.core.models import AuditEvent, LastRun
 from evaluation.base.roster.actions import setting_up
 from evaluation.base.roster.models import Congress, Membership, User
@@ -167,7 +168,7 @@ def test_a_backup_of_any_size_waits_until_the_site_is_stopped(monkeypatch: pytes
     assert Client().get("/set-up/restore/", HTTP_HOST="127.0.0.1").status_code == 409
     loaded: list[Path] = []
     monkeypatch.setattr(backup, "_load_database", loaded.append)
-    monkeypatch.setattr(transfer, "lacks_migrations", lambda _alias: False)
+    monkeypatch.setattr(schema, "lacks_migrations", lambda _alias: False)
     call_command("finish_restore")
     assert (loaded, waiting_folder().exists()) == ([waiting_folder()], False)
     assert default_storage.exists("papers/plan.docx")
@@ -292,7 +293,7 @@ def test_a_restored_installation_knows_the_day_of_its_backup(monkeypatch: pytest
     monkeypatch.setattr(backup, "_save_database", old)
     restore(a_backup())
     monkeypatch.setattr(backup, "_load_database", lambda _folder: None)
-    monkeypatch.setattr(transfer, "lacks_migrations", lambda _alias: False)
+    monkeypatch.setattr(schema, "lacks_migrations", lambda _alias: False)
     call_command("finish_restore")
     assert LastRun.objects.get(name="backup").at.timestamp() == 1_700_000_000
 

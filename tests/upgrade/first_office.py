@@ -171,10 +171,10 @@ def look_around():
         assert translation.gettext(untrue) not in figures, "what was signed says nothing of spare slips"
     meeting, deputy = plan.meetings.get(), plan.assessments.earliest("pk").code
     lists = ["archive", "calls", "cards", "deputies/composition", "meetings", "opinions", "people", "plans"]
-    lists += ["rectification", "reports", "results", "retention", "tables/deputies", "tables/voters"]
+    lists += ["rectification", "reports", "results", "retention", "deputies", "voters"]
     lists += [f"meetings/{meeting.code}/people", f"meetings/{meeting.code}/results", f"opinions/about/{deputy}"]
-    lists += [f"results/{deputy}", f"votes/{meeting.poll_code}/figures", f"year/{plan.code}/year"]
-    kinds = {name: client.get(f"/{name}.xlsx", follow=True)["Content-Type"] for name in lists}
+    lists += [f"results/{deputy}", f"votes/{meeting.poll_code}/figures", f"year/{plan.code}"]
+    kinds = {name: client.get(f"/{name}/?format=xlsx", follow=True)["Content-Type"] for name in lists}
     assert kinds == dict.fromkeys(lists, MEDIA_TYPE), kinds
 
 

@@ -17,7 +17,7 @@ STEPS = {
     "take_back_vote",
 }
 # These need arguments that the sweeps do not make up. The tests of their pages try them.
-WITH_OWN_ARGUMENTS = {"name_officers", "settle_absence", "start_with", "store_unpacked"}
+WITH_OWN_ARGUMENTS = {"hand_out_to", "name_officers", "settle_absence", "start_with", "store_unpacked"}
 
 
 def actions_in(path):

@@ -157,7 +157,7 @@ def test_a_points_table_that_was_edited_is_not_adopted(people, clerk):
 
 def test_an_appraisal_whose_rules_changed_is_not_finalised(people, clerk, monkeypatch):
     for check in ("check_finalising", "check_complete"):
-        monkeypatch.setattr(f"evaluation.outcomes.appraisal.actions.{check}", lambda _appraisal: None)
+        monkeypatch.setattr(f"evaluation.outcomes.appraisal.actions.appraising.{check}", lambda _appraisal: None)
     appraisal = begin_appraisal(congress=people.town, year=2025, scheme="rongchang", by=people.insider)
     tab = Tab(clerk, reverse("confirm_appraisal", args=[appraisal.code]), TOKEN)
     rules = Tab(clerk, reverse("edit_appraisal_rules", args=[appraisal.code]), "poor_years")

@@ -32,7 +32,7 @@ NO_FIGURES = {  # file, or file:function → why it may round in another way
     "evaluation/base/core/rounding.py:half_up": "only pads with zeros",
     "config/management/commands/back_up.py:*": "the size of a file",
     "config/installers/__main__.py:main": "the size of a file",
-    "workflows/health/*": "readings of the machine",
+    "workflows/health.py:*": "readings of the machine",
     "workflows/management/commands/rehearse.py:*": "seconds that a command took",
     "workflows/rehearsal/*": "made-up data",
 }

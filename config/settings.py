@@ -128,6 +128,8 @@ TEMPLATES = [
 
 DATABASES = {"default": database(env, DATA_DIR)}
 DIRECT_DATABASE = direct_database(env)
+# `serve` runs the site on a database in a file: it then keeps copies by itself, and offers one after damage
+KEEPS_COPIES: bool = env.bool("RUN_BY_SERVE", default=False) and "sqlite" in DATABASES["default"]["ENGINE"]
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 
 LANGUAGE_CODE = "zh-hans"

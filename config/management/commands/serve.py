@@ -247,6 +247,7 @@ def processes_of(web: Web, *, filling: bool = False) -> list[Process]:
 
 def environment_of(web: Web) -> dict[str, str]:
     environment = os.environ | {"DATA_DIR": str(settings.DATA_DIR), "PYTHONUNBUFFERED": "1", "LISTENS_ON": web.host}
+    environment["RUN_BY_SERVE"] = "yes"
     environment["PYTHONUTF8"] = "1"  # a Chinese Windows would read our files as GBK
     environment["CELERY_SKIP_CHECKS"] = "1"  # they have run, and would load every page into the worker
     environment.setdefault("PUBLIC_URL", site_address(web))

@@ -23,11 +23,11 @@ def as_docx(data: bytes, kind: str) -> bytes:
         source, result = Path(name, "source.doc"), Path(name, "result.docx")
         source.write_bytes(data[:8] + bytes(16) + data[24:])  # WPS may fill this unused field; the library refuses it
         with suppress(TimeoutError):
-            isolation.run(
+            status, _output = isolation.run(
                 (*isolation.isolated(), *_SANDBOX, str(source), str(result)), stdin=b"", seconds=2 * PARSER_SECONDS
             )
-        if result.is_file():
-            return result.read_bytes()
+            if status == 0:
+                return result.read_bytes()
     raise libreoffice.LibreOfficeMissing(
         what=_("The text of this file could not be read."),
         why=_("It is in the old Word format, and holds something that only LibreOffice can convert."),

@@ -173,7 +173,7 @@ class TextExtractor:
             self._line.append(_Struck(text) if self._is_struck else text)
 
     def _words(self, words: Element) -> None:
-        text = words.text or ""
+        text = (words.text or "").replace("\N{OBJECT REPLACEMENT CHARACTER}", "")
         self._add(text if words.get("xml.space") == "preserve" else text.strip(" \t\r\n"))
 
     def _symbol(self, symbol: Element) -> None:

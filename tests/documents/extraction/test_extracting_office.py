@@ -7,6 +7,7 @@ import sys
 from pathlib import Path
 from types import SimpleNamespace
 
+import doc2docx
 import pytest
 
 from documents import isolation
@@ -67,10 +68,32 @@ def test_without_libreoffice_a_doc_reads_as_its_docx(name, class_id, converted, 
     assert not list(tmp_path.iterdir())
 
 
+@pytest.mark.needs("libreoffice")  # to make the file
+@pytest.mark.slow
+def test_a_doc_of_which_the_library_loses_text_is_refused(converted, monkeypatch):
+    monkeypatch.setattr(libreoffice, "find_libreoffice", lambda: None)
+    data = bytearray((converted / "report.doc").read_bytes())
+    length_of_lists = data.index(b"\xec\xa5") + 742  # lcbPlfLst of [MS-DOC]
+    data[length_of_lists] = 1
+    with pytest.raises(libreoffice.LibreOfficeMissing) as refusal:
+        extract_text(bytes(data), "report.doc")
+    assert ".docx" in str(refusal.value.now)
+
+
+def test_the_library_still_reports_lost_text_by_these_codes():
+    source = "".join(file.read_text(encoding="utf-8") for file in Path(doc2docx.__file__).parent.rglob("*.py"))
+    assert [code for code in old_word.LOST_TEXT if f'"{code}"' not in source] == []
+
+
+def test_the_mark_of_a_picture_that_was_left_out_is_no_text():
+    assert extract_text(docx(paragraph("走访\ufffc选民")), "report.docx").paragraphs == ("走访选民",)
+
+
 def test_the_library_runs_under_the_limits_of_the_sandbox(monkeypatch):
     calls = []
     monkeypatch.setattr(old_word, "apply_limits", lambda *limits: calls.append(limits))
-    monkeypatch.setitem(sys.modules, "doc2docx", SimpleNamespace(convert=lambda *files: calls.append(files)))
+    result = SimpleNamespace(report=SimpleNamespace(diagnostics=[]))
+    monkeypatch.setitem(sys.modules, "doc2docx", SimpleNamespace(convert=lambda *files: calls.append(files) or result))
     monkeypatch.setattr(sys, "argv", ["old_word", "a.doc", "b.docx"])
     old_word.main()
     assert calls == [(PARSER_MEMORY, PARSER_SECONDS), ("a.doc", "b.docx")]

@@ -1,6 +1,7 @@
 """Known vulnerabilities of the installed packages, by an answer recorded from osv.dev."""
 
 import json
+import ssl
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from io import StringIO
@@ -54,5 +55,6 @@ def test_the_bill_of_packages_names_versions_and_licences(tmp_path: Path) -> Non
     listed = {one["name"].lower(): one for one in json.loads((tmp_path / "sbom.json").read_text())["components"]}
     assert listed["celery"]["purl"].startswith("pkg:pypi/celery@5.")
     assert "BSD" in listed["celery"]["licenses"][0]["license"]["name"]
+    assert listed["openssl"]["version"] == ssl.OPENSSL_VERSION.split()[1]
     assert listed["pillow_heif"]["purl"].startswith("pkg:pypi/pillow-heif@")
     assert "GPL-2.0-or-later" in listed["pillow_heif"]["licenses"][0]["license"]["name"]

@@ -9,7 +9,7 @@ import pytest
 from config import portable_folder
 from config.installers import __main__ as installers
 from config.installers import contents, debian, pythons, trimming
-from config.places import PACKAGED, default_data_folder
+from config.places import PACKAGED, ROOT, default_data_folder
 
 
 def test_all_platforms_have_one_python_that_the_product_runs_on_and_every_package_a_hash():
@@ -89,6 +89,18 @@ def test_the_deb_has_its_menu_and_refuses_another_processor(tmp_path):
     command = [root / "DEBIAN" / "preinst", "install"]
     ended = subprocess.run(command, env={"PATH": str(tmp_path)}, capture_output=True, text=True, check=False)
     assert (ended.returncode, "请改用文件名中有 amd64 的安装包" in ended.stderr) == (1, True)
+
+
+@pytest.mark.parametrize("step", ["remove", "upgrade", "failed-upgrade"])
+def test_the_deb_changes_nothing_while_the_site_does_not_stop(tmp_path, step):
+    """After a failed `upgrade`, dpkg asks the new package's script with `failed-upgrade`, and goes on if it agrees."""
+    script = (ROOT / "deploy" / "debian" / "prerm").read_text(encoding="utf-8")
+    script = script.replace("/opt/duty-evaluation", str(tmp_path)).replace("$(seq 60)", "1").replace("sleep 1", ":")
+    command = [f"{tmp_path}/python/bin/python3", "-c", "trap '' TERM; echo; read line", "-m config serve"]
+    with subprocess.Popen(command, executable="sh", stdin=subprocess.PIPE, stdout=subprocess.PIPE) as site:
+        site.stdout.readline()
+        ended = subprocess.run(["/bin/sh", "-c", script, "prerm", step], capture_output=True, text=True, check=False)
+    assert (ended.returncode, "未作任何改动" in ended.stderr) == (1, True)
 
 
 def test_the_page_beside_the_files_stands_alone():

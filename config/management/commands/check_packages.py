@@ -1,4 +1,9 @@
 import json
+import platform
+import pyexpat
+import sqlite3
+import ssl
+import zlib
 from argparse import ArgumentParser
 from collections.abc import Mapping
 from importlib.metadata import Distribution, distributions
@@ -66,7 +71,19 @@ def bill_of(packages: list[Distribution]) -> dict[str, Any]:
         }
         for one in packages
     ]
+    components += [{"type": "library", "name": name, "version": version} for name, version in _built_in().items()]
     return {"bomFormat": "CycloneDX", "specVersion": "1.6", "version": 1, "components": components}
+
+
+def _built_in() -> dict[str, str]:
+    """Return the versions of Python and of the libraries that come with it."""
+    return {
+        "Python": platform.python_version(),
+        "OpenSSL": ssl.OPENSSL_VERSION.split()[1],
+        "SQLite": sqlite3.sqlite_version,
+        "Expat": pyexpat.EXPAT_VERSION.removeprefix("expat_"),
+        "zlib": zlib.ZLIB_RUNTIME_VERSION,
+    }
 
 
 def license_of(package: Distribution) -> str:

@@ -23,4 +23,11 @@ def compile_templates() -> None:
                 get_template(file.relative_to(folder).as_posix())
 
 
+def watch_for_sleep() -> None:
+    from workflows.health import SLEEP  # noqa: PLC0415 - it imports models
+
+    SLEEP.start()
+
+
 Thread(target=compile_templates, daemon=True).start()
+watch_for_sleep()

@@ -24,6 +24,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.calendar import missing_year
+from evaluation.base.core.installation.clock import RESUMED, SWEEP, is_date_in_doubt, read_clock, record_run
 from evaluation.base.core.installation.demonstration import is_demonstration
 from evaluation.base.core.installation.schema import lacks_migrations
 from evaluation.base.core.models import Job, LastRun
@@ -31,6 +32,7 @@ from evaluation.base.roster.accounts.keepers import highest_congresses, most_adm
 from voting.keys.network import unreachable_holders
 from voting.models import Poll
 from voting.states import State
+from workflows.sleep_watch import SleepWatch
 
 # -- When the background work and the last backup ran.
 
@@ -40,12 +42,14 @@ NEW_KEY = "backup_key"  # on record from when the key is replaced until the next
 
 def record_sweep() -> None:
     """The background work is alive: called in every sweep."""
-    _record_run("sweep")
+    if abs(time() - last_run(SWEEP)) >= LONGEST_SILENCE:
+        record_run(RESUMED)
+    record_run(SWEEP)
 
 
 def backed_up(at: datetime | None = None) -> None:
     """Called after every backup, and after a restore with the time of its backup."""
-    _record_run("backup", at)
+    record_run("backup", at)
     LastRun.objects.filter(name=NEW_KEY).delete()
 
 
@@ -55,11 +59,7 @@ def is_backed_up_since(seconds: float) -> bool:
 
 def key_replaced() -> None:
     """The backups so far need a key that may be lost."""
-    _record_run(NEW_KEY)
-
-
-def _record_run(what: str, at: datetime | None = None) -> None:
-    LastRun.objects.update_or_create(name=what, defaults={"at": at or timezone.now()})
+    record_run(NEW_KEY)
 
 
 def last_run(what: str) -> float:
@@ -76,6 +76,7 @@ LONGEST_SILENCE = 180  # seconds; a sweep comes every few seconds
 OLDEST_BACKUP = 8 * 86400  # seconds; one a week, and a day for whoever makes it
 LONGEST_WAIT = 900  # seconds; the year's papers of a county take some minutes
 STARTED = time()
+SLEEP = SleepWatch()  # the web server starts it
 FAILED = Q(state__in=(Job.State.FAILED, Job.State.UNCERTAIN))
 
 
@@ -112,7 +113,8 @@ def health_checks() -> Iterator[HealthCheck]:
 def further_signs(*, may_back_up: bool = False) -> Iterator[HealthCheck]:
     """What takes longer to find out."""
     jobs = jobs_now()
-    waits = jobs["oldest"] < LONGEST_WAIT
+    # what fell due while the computer was off or asleep is not late until there has been time for it
+    waits = min(jobs["oldest"], abs(time() - last_run(RESUMED)), _awake_for()) < LONGEST_WAIT or is_date_in_doubt()
     yield HealthCheck(
         "delays",
         waits,
@@ -144,6 +146,15 @@ def further_signs(*, may_back_up: bool = False) -> Iterator[HealthCheck]:
             if away
             else _("All machines that hold voting keys are responding."),
             _("Ask your IT department to check duty-keys there. Do not restart the other machines until it is back."),
+        )
+    if jumped_from := read_clock().jumped_from:
+        day = date_format(timezone.localdate(jumped_from))
+        yield HealthCheck(
+            "date",
+            well=False,
+            words=_("The computer's date has jumped from %(day)s.") % {"day": day},
+            now=_("Correct it, or confirm it on the home page."),
+            page="my_todos",
         )
     yield backup_sign(may_save=may_back_up)
     yield _holidays_sign()
@@ -240,9 +251,14 @@ def _storage_failure() -> str:
 
 
 def _silence() -> float:
-    """Seconds since the last sweep. A laptop was off at night, so there it counts from the start of this program."""
-    since_sweep = abs(time() - last_run("sweep"))  # a sweep in the future was before the clock was set back
-    return since_sweep if settings.BEHIND_PROXY else min(since_sweep, abs(time() - STARTED))
+    """Seconds since the last sweep. A laptop was off or asleep at night, so there it counts from the end of that."""
+    since_sweep = abs(time() - last_run(SWEEP))  # a sweep in the future was before the clock was set back
+    return since_sweep if settings.BEHIND_PROXY else min(since_sweep, abs(time() - STARTED), _awake_for())
+
+
+def _awake_for() -> float:
+    """Seconds since the computer last woke from sleep."""
+    return abs(time() - SLEEP.woke_at())
 
 
 def jobs_now() -> dict[str, float]:
@@ -306,7 +322,7 @@ def metrics(request: HttpRequest) -> HttpResponse:
         jobs = jobs_now()
         figures |= {
             "duty_database_up": 1,
-            "duty_seconds_since_sweep": abs(time() - last_run("sweep")),
+            "duty_seconds_since_sweep": abs(time() - last_run(SWEEP)),
             "duty_jobs_waiting": jobs["waiting"],
             "duty_oldest_job_seconds": jobs["oldest"],
             "duty_jobs_failed": jobs["failed"],

@@ -1,12 +1,13 @@
 from django.urls import path
 
-from workflows.overview import handing_over, tour, views
+from workflows.overview import confirming_date, handing_over, tour, views
 
 urlpatterns = [
     path("", views.my_todos, name="my_todos"),
     path("start/year/", views.start_year, name="start_year"),
     path("start/records/", views.bring_in_records, name="bring_in_records"),
     path("settings/health/", views.health, name="health"),
+    path("settings/date/", confirming_date.confirm_date, name="confirm_date"),
     path("subordinates/", views.subordinates, name="subordinates"),
     path("people/<int:number>/hand-over/", handing_over.hand_over, name="hand_over"),
     path("tour/", tour.tour, name="tour"),

@@ -93,7 +93,7 @@ def too_long_pattern() -> str:
 def account_drafts(context: Context) -> dict[str, object]:
     """The scripts that keep drafts. A voter's page includes the template itself, so it never has a key."""
     request = context.get("request")
-    return {"request": request, "account": draft_account(request)}
+    return {"request": request, "account": draft_account(request), "believed_now": context.get("believed_now")}
 
 
 @register.simple_tag

@@ -1,11 +1,15 @@
 """What somebody has typed is there again after a broken connection, and gone once it has arrived."""
 
+from datetime import timedelta
+
 import pytest
 import time_machine
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.formats import date_format
 from playwright.sync_api import Route
 
+from evaluation.base.core.models import LastRun
 from evaluation.cycle.report.models import ReportBatch
 from evaluation.work.duty.models import Record
 from tests.e2e.conftest import Opens
@@ -91,7 +95,18 @@ def test_a_draft_lasts_seven_days(people, sheet, desk, hours, kept):
     clerk = desk(people.insider, first_visit=True).opens("/notes/").writes("第5行 内容", "路灯不亮").opens("/help/")
     clerk.page.add_init_script(f"{{ const now = Date.now; Date.now = () => now() + {hours} * 3600000; }}")
     assert clerk.opens("/notes/").page.get_by_label("第5行 内容").input_value() == kept
-    assert clerk.page.evaluate("localStorage.length") == bool(kept)
+    assert clerk.page.evaluate("localStorage.length") == 1, "the browser's clock alone deletes nothing"
+
+
+@pytest.mark.parametrize(("days", "kept"), [(8, 0), (365, 1)])
+def test_the_home_page_deletes_old_drafts_unless_the_date_is_in_doubt(people, sheet, desk, days, kept):
+    clerk = desk(people.insider, first_visit=True).opens("/notes/").writes("第5行 内容", "路灯不亮").opens("/help/")
+    clerk.page.evaluate("for (const name of Object.keys(localStorage)) localStorage[name] = `1 ${localStorage[name]}`")
+    LastRun.objects.create(name="sweep", at=timezone.now() - timedelta(days=days))
+    assert clerk.opens("/").page.evaluate("localStorage.length") == kept
+    if kept:
+        clerk.presses(f"确认今天是{date_format(timezone.localdate())}").sees("日期已确认")
+        assert clerk.page.evaluate("localStorage.length") == 0
 
 
 def test_a_restored_draft_is_compared_with_the_page_on_which_it_was_typed(people, sheet, desk):

@@ -21,6 +21,7 @@ from django.utils import timezone
 
 from config.backups import transfer
 from evaluation.administration.log import sealing as log
+from evaluation.base.core.installation.clock import believe_date
 from evaluation.base.core.models import Job
 from evaluation.base.roster.models import Congress, Membership, User
 from evaluation.base.roster.states import Role
@@ -74,6 +75,7 @@ def migrate():
 
 def do_jobs():
     """The stored ones and those of the day. They add seals to the chains, which must hold from the first on."""
+    believe_date()  # the data was stored long ago
     sweep(lambda _jobs: None)
     run_due()
     failed = list(Job.objects.exclude(state=Job.State.DONE).exclude(attempts=0).values_list("kind", "error"))

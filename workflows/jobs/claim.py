@@ -11,6 +11,7 @@ from django.db.models import F, QuerySet
 from django.db.models.functions import Now
 from django.utils import timezone
 
+from evaluation.base.core.installation.clock import Clock, read_clock
 from evaluation.base.core.models import Job
 
 State = Job.State
@@ -27,8 +28,14 @@ def backoff(attempts: int) -> timedelta:
     return timedelta(seconds=min(10 * 4 ** (attempts - 1), LONGEST_WAIT.total_seconds()))
 
 
+def not_held(clock: Clock) -> QuerySet[Job]:
+    """While the date is in doubt, only jobs that were asked for since the jump run. Those planned before it wait."""
+    doubted_from = clock.doubted_from
+    return Job.objects.filter(due_at__gt=doubted_from) if doubted_from else Job.objects.all()
+
+
 def due() -> QuerySet[Job]:
-    return Job.objects.filter(state=State.WAITING, due_at__lte=timezone.now())
+    return not_held(read_clock()).filter(state=State.WAITING, due_at__lte=timezone.now())
 
 
 def claim(job_id: int) -> Job | None:
@@ -44,7 +51,7 @@ def _claimed(job: Job) -> QuerySet[Job]:
 
 def abandoned() -> QuerySet[Job]:
     """Claims without a heartbeat for longer than the lease."""
-    return Job.objects.filter(state=State.CLAIMED, claimed_at__lt=Now() - lease())
+    return not_held(read_clock()).filter(state=State.CLAIMED, claimed_at__lt=Now() - lease())
 
 
 def renew(job: Job) -> bool:

@@ -1,13 +1,18 @@
-"""Called every few seconds by Celery beat: queues jobs that are due and releases those of dead workers."""
+"""Called every few seconds by Celery beat: queues jobs that are due and releases those of dead workers.
+
+All scheduled work begins here, so this is where it waits while the computer's date is in doubt.
+"""
 
 import logging
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from datetime import timedelta
 
 from django.db.models import Q
 from django.db.models.functions import Now
 from django.utils import timezone
 
+from evaluation.base.core.installation.clock import SWEEP, follow_clock, read_clock
 from evaluation.base.core.models import Job, LastRun
 from workflows.jobs import claim
 from workflows.jobs.registry import BULK, OUTGOING, Style, find, kinds
@@ -18,10 +23,16 @@ AT_ONCE = 500  # jobs per queue per sweep
 CLOCKS_DIFFER = timedelta(minutes=1)  # on two machines, without anything being wrong
 
 _functions: list[Callable[[], object]] = []
+_on_any_date: set[Callable[[], object]] = set()
 
 
-def on_sweep(function: Callable[[], object]) -> Callable[[], object]:
-    """Register a quick function to be called in every sweep."""
+def on_sweep(function: Callable[[], object], *, on_any_date: bool = False) -> Callable[[], object]:
+    """Register a quick function to be called in every sweep, except while the date is in doubt.
+
+    `on_any_date`: a wrong date cannot make it do harm, so it never waits.
+    """
+    if on_any_date:
+        _on_any_date.add(function)
     if function not in _functions:
         _functions.append(function)
     return function
@@ -30,8 +41,11 @@ def on_sweep(function: Callable[[], object]) -> Callable[[], object]:
 def sweep(wake_workers: Callable[[Sequence[Job]], object]) -> None:
     """Release abandoned jobs, call the registered functions, queue what is due."""
     follow_clock_set_back()
+    is_in_doubt = follow_clock().doubted_from is not None
     release_abandoned()
     for function in _functions:
+        if is_in_doubt and function not in _on_any_date:
+            continue
         try:
             function()
         except Exception:
@@ -43,13 +57,18 @@ def sweep(wake_workers: Callable[[Sequence[Job]], object]) -> None:
 
 
 def follow_clock_set_back() -> None:
-    """Jobs that were due, or waiting for another attempt, do not wait until the clock shows that time again."""
+    """Jobs that were due, or waiting for another attempt, do not wait until the clock shows that time again.
+
+    The installation's own jobs have their day in their key. Those of days that come again are deleted, to run again.
+    """
     now = timezone.now()
-    if before := LastRun.objects.filter(name="sweep", at__gt=now + CLOCKS_DIFFER).first():
+    if before := LastRun.objects.filter(name=SWEEP, at__gt=now + CLOCKS_DIFFER).first():
         logger.warning("the clock was set back from %s", before.at)
         were_due = Q(due_at__lte=before.at + CLOCKS_DIFFER) | Q(attempts__gt=0)
-        Job.objects.filter(were_due, state=Job.State.WAITING, due_at__gt=now).update(due_at=now)
+        not_held = claim.not_held(replace(read_clock(), now=before.at))
+        not_held.filter(were_due, state=Job.State.WAITING, due_at__gt=now).update(due_at=now)
         Job.objects.filter(state=Job.State.CLAIMED, claimed_at__gt=Now()).update(claimed_at=Now())
+        Job.objects.filter(congress=None, state=Job.State.DONE, finished_at__gt=now).delete()
 
 
 def release_abandoned() -> int:

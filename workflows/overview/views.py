@@ -34,6 +34,7 @@ from workflows.definitions import flow_of
 from workflows.deployment import is_deploying, unfinished_deployment
 from workflows.health import further_signs, health_checks, overdue_backup
 from workflows.overview.chart import draw
+from workflows.overview.confirming_date import clock_facts
 from workflows.overview.desk import desks_of, stage_rows
 from workflows.overview.health_of_documents import document_signs
 from workflows.overview.home import HomePage
@@ -79,6 +80,7 @@ def my_todos(request: MemberRequest) -> HttpResponse:
         "has_begun": has_begun(onboarding),
         "done": done_by(who),
         **port_change_facts(who),
+        **clock_facts(request),
         "signs": [*problems, *(overdue_backup() if backup_keeper_of(request, settled) else ())],
     }
     return render(request, "workflows/my_todos.html", facts)

@@ -7,7 +7,7 @@ window.draftStore = (() => {
   const { nacl } = window;
   const toBytes = (base64) => Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
   const toBase64 = (bytes) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
-  const { key: givenKey } = document.currentScript.dataset;
+  const { key: givenKey, believedNow } = document.currentScript.dataset;
   const key = givenKey && nacl ? toBytes(givenKey) : null;
 
   function opened(name) {
@@ -45,7 +45,10 @@ window.draftStore = (() => {
 
   const endOf = ({ storage, name }) => parseInt(storage.getItem(name), 10);
   const drop = ({ storage, name }) => storage.removeItem(name);
-  stored().filter((item) => !(endOf(item) > Date.now())).forEach(drop);
+  const isOver = (item) => !(endOf(item) > Date.now());
+  // A wrong clock only hides an account's drafts. The home page deletes them, by a time that the site believes.
+  const isOverForGood = (item) => item.storage === tab || (believedNow && !(endOf(item) > believedNow * 1000));
+  stored().filter(isOver).filter(isOverForGood).forEach(drop);
 
   return {
     // the drafts of a place, the newest first, or the one draft with this id
@@ -53,6 +56,7 @@ window.draftStore = (() => {
       const start = place ? nameOf(place) : PREFIX;
       return stored()
         .filter(({ name }) => name.startsWith(start) && (!id || name.endsWith(` ${id}`)))
+        .filter((item) => !isOver(item))
         .sort((first, second) => endOf(second) - endOf(first))
         .map(({ storage, name }) => unseal(storage.getItem(name).replace(/^\d+ /, "")))
         .filter(Boolean);

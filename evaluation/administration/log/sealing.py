@@ -6,6 +6,7 @@ from datetime import UTC, timedelta
 from functools import partial
 
 from django.db import transaction
+from django.db.models import Q
 from django.utils import timezone
 
 from evaluation.administration.log.models import LogSeal
@@ -23,8 +24,11 @@ def lines_of(congress: Congress, after: int = 0, until: int | None = None) -> It
     """Events serialised for sealing and export: identical on every database, with IDs instead of names."""
     found = AuditEvent.objects.filter(congress=congress, pk__gt=after).order_by("pk")
     if until is None:  # up to the first that is too young, even if another server's clock made the next one older
-        young = found.filter(at__gte=timezone.now() - COMMITTED_AFTER).first()
-        found = found.filter(at__lt=timezone.now() - COMMITTED_AFTER, **({"pk__lt": young.pk} if young else {}))
+        now = timezone.now()
+        # an event far in the future is not young: it was written before the clock was set back
+        is_young = Q(at__range=(now - COMMITTED_AFTER, now + COMMITTED_AFTER))
+        young = found.filter(is_young).first()
+        found = found.filter(~is_young, **({"pk__lt": young.pk} if young else {}))
     else:
         found = found.filter(pk__lte=until)
     for number, at, *rest, facts in found.values_list(*FIELDS).iterator():

@@ -15,6 +15,7 @@ from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.urls import reverse
 from django.utils import timezone
 
+from evaluation.base.core.installation.clock import is_date_in_doubt
 from evaluation.base.roster.models import Membership, User
 from evaluation.base.roster.queries.people import usual_role, valid_links
 from evaluation.base.roster.requests import DRAFT, safe_path
@@ -69,7 +70,8 @@ def must_change_password(request: HttpRequest, user: User) -> bool:
         return False
     days = settings.PASSWORD_MAX_AGE_DAYS
     changed = user.password_changed_at or user.date_joined
-    return user.must_change_password or (days > 0 and changed < timezone.now() - timedelta(days=days))
+    is_old = days > 0 and changed < timezone.now() - timedelta(days=days)
+    return user.must_change_password or (is_old and not is_date_in_doubt())
 
 
 def activity_seconds() -> float:
@@ -84,7 +86,7 @@ def _idle(request: HttpRequest) -> bool:
     if now - seen > settings.IDLE_MINUTES * A_MINUTE:
         return True
     by_itself = request.method == "GET" and request.headers.get("HX-Request") == "true"
-    if SEEN not in request.session or (now - seen >= activity_seconds() and not by_itself):
+    if SEEN not in request.session or (abs(now - seen) >= activity_seconds() and not by_itself):
         request.session[SEEN] = now
     return False
 

@@ -14,6 +14,7 @@ subordinates       GET    200     404    404    404    404   404     404    200 
 start_year         GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
 bring_in_records   GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
 health             GET    404     404    404    404    404   404     404    404    200   | 404    404   404    | in
+confirm_date       POST   set     404    404    404    404   404     404    404    set   | set    404   set    | in
 tour               GET    404     404    404    404    404   404     404    404    404   | 404    404   404    | in
 tour               POST   404     404    404    404    404   404     404    404    404   | 404    404   404    | in
 year               GET    set     set    set    404    404   404     404    set    set   | set    404   set    | in

@@ -12,6 +12,7 @@ from django.utils import timezone
 from documents.errors import Refusal
 from evaluation.base.core import todos
 from evaluation.base.core.audit import log_event
+from evaluation.base.core.installation.clock import is_date_in_doubt
 from evaluation.base.core.models import Todo
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.queries.people import system_membership
@@ -59,7 +60,10 @@ def follow_seats(congress_id: int | None = None) -> None:
     """Take deputies whose mandate has ended out of running plans and off agendas; None: in every congress.
 
     Whoever was evaluated before stays in the plan with the result, and is only asked for nothing more.
+    Actions and upgrades call it too. While the date is in doubt it is left to a later sweep.
     """
+    if is_date_in_doubt():
+        return
     here = Q(plan__congress=congress_id) | Q(mandate__deputy__congress=congress_id) if congress_id else Q()
     active = Assessment.objects.filter(here, plan__state=PlanState.RUNNING, participation=Participation.ACTIVE)
     unseated = active.exclude(not_ended(mandate="mandate"))

@@ -1,0 +1,68 @@
+"""Whether the computer's date can be believed. Work that cannot be undone waits while it cannot.
+
+The site keeps the last moment that it believed. A clock that is far ahead of that moment is in doubt, until it is
+corrected or somebody of the office confirms the date.
+"""
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from django.utils import timezone
+
+from evaluation.base.core.models import LastRun
+
+LONGEST_JUMP = timedelta(days=30)
+SMALL_CORRECTION = timedelta(hours=1)  # a clock that goes back by less is not shown to anybody
+# names of `LastRun`
+SWEEP = "sweep"
+BELIEVED = "believed"
+SET_BACK = "set_back"  # what the clock showed before it was set back
+RESUMED = "resumed"  # when scheduled work went on after a pause
+
+
+@dataclass(frozen=True, slots=True)
+class Clock:
+    now: datetime
+    believed: datetime | None
+    before_set_back: datetime | None
+
+    @property
+    def doubted_from(self) -> datetime | None:
+        """Return the first moment that is not believed, if the clock has passed it."""
+        limit = self.believed + LONGEST_JUMP if self.believed else None
+        return limit if limit and self.now > limit else None
+
+    @property
+    def jumped_from(self) -> datetime | None:
+        """Return what the clock showed before a jump, ahead or back, that nobody has confirmed."""
+        if self.doubted_from:
+            return self.believed
+        return self.before_set_back if self.before_set_back and self.before_set_back > self.now else None
+
+
+def read_clock() -> Clock:
+    moments = dict(LastRun.objects.filter(name__in=(SWEEP, BELIEVED, SET_BACK)).values_list("name", "at"))
+    return Clock(timezone.now(), moments.get(BELIEVED) or moments.get(SWEEP), moments.get(SET_BACK))
+
+
+def is_date_in_doubt() -> bool:
+    return read_clock().doubted_from is not None
+
+
+def follow_clock() -> Clock:
+    """Believe the present moment unless it is in doubt, and note a clock that was set back. Every sweep calls it."""
+    clock = read_clock()
+    if clock.believed and clock.believed > clock.now + SMALL_CORRECTION:
+        record_run(SET_BACK, clock.believed)
+    record_run(BELIEVED, clock.believed if clock.doubted_from else clock.now)
+    return clock
+
+
+def believe_date() -> None:
+    record_run(BELIEVED)
+    record_run(RESUMED)
+    LastRun.objects.filter(name=SET_BACK).delete()
+
+
+def record_run(name: str, at: datetime | None = None) -> None:
+    LastRun.objects.update_or_create(name=name, defaults={"at": at or timezone.now()})

@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Callable
 
 import pytest
+from django.contrib.contenttypes.models import ContentType
 from django.db import connection
 from django.db.models import Model
 from django.db.models.signals import post_init
@@ -64,6 +65,7 @@ def test_home_pages_stay_small(people: People, signed_in: Callable[[Membership],
     def count(sender: type[Model], **_facts: object) -> None:
         rows[sender.__name__] += 1
 
+    ContentType.objects.get_for_model(plan)  # a process reads it once, not for each page
     post_init.connect(count)
     for who in ("insider", "colleague", "presidium"):
         browser = signed_in(getattr(people, who))

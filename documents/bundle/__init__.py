@@ -19,7 +19,7 @@ This package uses only the standard library, so that bundles can be checked in t
 from documents.bundle.content import BundleEntry, BundleMeta, Folder, safe_name
 from documents.bundle.index import IndexRow, archive_code, table
 from documents.bundle.retention import RETAINED, RetentionClass
-from documents.bundle.writer import Sealed, read_index, write_bundle
+from documents.bundle.writer import Sealed, read_index, write_bundle, write_successor
 
 __all__ = [
     "RETAINED",
@@ -34,4 +34,5 @@ __all__ = [
     "safe_name",
     "table",
     "write_bundle",
+    "write_successor",
 ]

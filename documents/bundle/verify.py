@@ -19,6 +19,9 @@ from typing import Any, BinaryIO, Final, NamedTuple
 FORMAT: Final = "duty-evaluation-bundle/1"
 SUPPLEMENT_FORMAT: Final = "duty-evaluation-bundle/2"
 """Adds `supplements`, the SHA-256 of the bundle that this one adds to, and `reason`. Only supplements use it."""
+SUCCESSOR_FORMAT: Final = "duty-evaluation-bundle/3"
+"""What is left of a bundle or a supplement after some of its files were destroyed. It adds `destroyed`, their paths,
+and `succeeds`: the SHA-256 of each bundle whose place it has taken, the oldest first."""
 SHA256: Final = re.compile("[0-9a-f]{64}")
 MANIFEST: Final = "manifest.json"
 PIECE: Final = 1 << 20
@@ -99,14 +102,19 @@ def _verify_naming(bundle: Path, earlier: Path, key: str) -> list[BundleError]:
     errors = verify(bundle)
     if not earlier.is_file():
         errors.append(BundleError("unreadable", str(earlier)))
-    if not errors:
-        with earlier.open("rb") as file:
-            if _named(bundle, key) != digest_of(file):
-                errors.append(BundleError(key, str(earlier)))
+    if not errors and _named(bundle, key) not in _digests_of(earlier):
+        errors.append(BundleError(key, str(earlier)))
     return errors
 
 
-def _named(bundle: Path, key: str) -> object:
+def _digests_of(bundle: Path) -> list[str]:
+    """The SHA-256 of a file and, if it is a valid successor, those of the bundles whose place it has taken."""
+    with bundle.open("rb") as file:
+        own = digest_of(file)
+    return [own] if verify(bundle) else [own, *(_named(bundle, "succeeds") or ())]
+
+
+def _named(bundle: Path, key: str) -> Any:
     with zipfile.ZipFile(bundle) as archive:
         return json.loads(archive.read(MANIFEST)).get(key)
 
@@ -195,9 +203,19 @@ def _manifest(archive: zipfile.ZipFile, entries: dict[str, zipfile.ZipInfo]) -> 
 
 
 def _has_known_format(content: dict[str, Any]) -> bool:
+    if content.get("format") == SUCCESSOR_FORMAT:
+        earlier = content.get("succeeds")
+        supplemented = [content["supplements"]] if "supplements" in content else []
+        return isinstance(earlier, list) and bool(earlier) and all(map(_is_digest, earlier + supplemented))
+    if "succeeds" in content:
+        return False
     if content.get("format") == SUPPLEMENT_FORMAT:
-        return isinstance(content.get("supplements"), str) and SHA256.fullmatch(content["supplements"]) is not None
+        return _is_digest(content.get("supplements"))
     return content.get("format") == FORMAT and "supplements" not in content
+
+
+def _is_digest(value: object) -> bool:
+    return isinstance(value, str) and SHA256.fullmatch(value) is not None
 
 
 def _unique_keys(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
@@ -222,6 +240,8 @@ def report(bundle: Path, earlier: Path | None = None, supplemented: Path | None 
         sys.stdout.write(f"完好 (sound): {_printable(bundle.name)}\nSHA-256: {digest_of(file)}\n")
     if original := _named(bundle, "supplements"):
         sys.stdout.write(f"补充卷，原卷为 (supplements): {original}\n")
+    for predecessor in _named(bundle, "succeeds") or ():
+        sys.stdout.write(f"部分文件已销毁，本卷接替 (succeeds): {predecessor}\n")
     return 0
 
 

@@ -3,7 +3,7 @@
 import hashlib
 import json
 import zipfile
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import asdict, dataclass
 from typing import BinaryIO, Final
 
@@ -23,7 +23,9 @@ from documents.bundle.verify import (
     MANIFEST,
     NO_TIME,
     ORDINARY_FILE,
+    PIECE,
     SHA256,
+    SUCCESSOR_FORMAT,
     SUPPLEMENT_FORMAT,
     UNIX,
     digest_of,
@@ -67,6 +69,30 @@ def write_bundle(out: BinaryIO, entries: Iterable[BundleEntry], index: Iterable[
     return Sealed(digest_of(out), out.tell(), len(files) + 1)
 
 
+def write_successor(out: BinaryIO, earlier: BinaryIO, destroyed: Collection[str]) -> Sealed:
+    """Writes a valid bundle anew without the files of these paths. The others are copied byte for byte."""
+    earlier.seek(0)
+    predecessor = digest_of(earlier)
+    with zipfile.ZipFile(earlier) as source, zipfile.ZipFile(out, "w", zipfile.ZIP_STORED) as archive:
+        manifest = json.loads(source.read(MANIFEST))
+        remaining = [file["path"] for file in manifest["files"] if file["path"] not in destroyed]
+        files = [_add(archive, path, _pieces(source, path)) for path in remaining]
+        manifest |= _about_files(files) | {
+            "format": SUCCESSOR_FORMAT,
+            "succeeds": [*manifest.get("succeeds", ()), predecessor],
+            "destroyed": sorted({*manifest.get("destroyed", ()), *destroyed}),
+        }
+        _add(archive, MANIFEST, (_as_json(manifest),))
+    out.seek(0)
+    return Sealed(digest_of(out), out.tell(), len(files) + 1)
+
+
+def _pieces(archive: zipfile.ZipFile, path: str) -> Iterator[bytes]:
+    with archive.open(path) as file:
+        while piece := file.read(PIECE):
+            yield piece
+
+
 def read_index(bundle: BinaryIO) -> list[IndexRow] | None:
     """The index as it was sealed; None if the file holds none."""
     try:
@@ -101,18 +127,24 @@ def _add(archive: zipfile.ZipFile, path: str, pieces: Iterable[bytes]) -> dict[s
 
 
 def _manifest(meta: BundleMeta, files: list[dict[str, object]]) -> bytes:
-    paths = {str(file["path"]) for file in files}
-    papers = [path for path in sorted(paths) if path.endswith(".docx") and not path.startswith(Folder.INDEX.value)]
-    lacking = [path for path in papers if f"{path.removesuffix('.docx')}.pdf" not in paths]
     about = asdict(meta)
     content = {
         "format": FORMAT,
         **{key: about[key] for key in ("congress", "fonds", "title", "year", "sealed_at", "corrects", "log_seal")},
-        "papers": len(papers),
-        "papers_without_pdf": lacking,
-        "why_no_pdf": meta.why_no_pdf if lacking else "",
-        "files": files,
+        **_about_files(files),
     }
+    content["why_no_pdf"] = meta.why_no_pdf if content["papers_without_pdf"] else ""
     if meta.supplements:
         content |= {"format": SUPPLEMENT_FORMAT, "supplements": meta.supplements, "reason": meta.reason}
-    return json.dumps(content, ensure_ascii=False, indent=1, sort_keys=True).encode() + b"\n"
+    return _as_json(content)
+
+
+def _about_files(files: list[dict[str, object]]) -> dict[str, object]:
+    paths = {str(file["path"]) for file in files}
+    papers = [path for path in sorted(paths) if path.endswith(".docx") and not path.startswith(Folder.INDEX.value)]
+    lacking = [path for path in papers if f"{path.removesuffix('.docx')}.pdf" not in paths]
+    return {"papers": len(papers), "papers_without_pdf": lacking, "files": files}
+
+
+def _as_json(manifest: dict[str, object]) -> bytes:
+    return json.dumps(manifest, ensure_ascii=False, indent=1, sort_keys=True).encode() + b"\n"

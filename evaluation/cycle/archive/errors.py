@@ -38,6 +38,13 @@ class TooEarly(Refusal):
     now = _("Try again after that year.")
 
 
+class BundleDamaged(Refusal):
+    code = "archive.bundle_damaged"
+    what = _("Nothing was destroyed.")
+    why = _("The sealed bundle %(name)s no longer matches its checksum, so it cannot be replaced.")
+    now = _("Put a sound copy in its place in the data folder, or move the file out of that folder. Then try again.")
+
+
 class WitnessNeeded(Refusal):
     code = "archive.witness_needed"
     what = _("The witness must be someone else.")

@@ -13,7 +13,8 @@ from evaluation.base.core.models import Scan
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.archive.bundles.attachments import attachments
-from evaluation.cycle.archive.bundles.retention import classes_of
+from evaluation.cycle.archive.bundles.retention import classes_of, destroyed_classes
+from evaluation.cycle.archive.bundles.successors import replace_sealed
 from evaluation.cycle.archive.errors import TooEarly, WitnessNeeded
 from evaluation.cycle.archive.filing.register import filed_papers
 from evaluation.cycle.archive.letters.kit import FOR_THE_HALL
@@ -32,9 +33,9 @@ def destroy_material(
 ) -> Logged[Destruction]:
     """Destroy the papers, final versions and scans of one retention class after its period, before a witness.
 
-    `retention_class` is a key of `documents.bundle.RETAINED`. Sealed bundles hold copies: they are destroyed by hand
-    on the media they lie on. A supplement goes with the last class in it. The record stays.
-    Raises ReasonMissing, WitnessNeeded, TooEarly.
+    `retention_class` is a key of `documents.bundle.RETAINED`. Each sealed bundle that holds copies is replaced by a
+    successor without them. A supplement goes with the last class in it. The record stays.
+    Raises ReasonMissing, WitnessNeeded, TooEarly, BundleDamaged.
     """
     why = reason_given(reason)
     if witness.user_id == by.user_id or witness.congress_id != plan.congress_id:
@@ -44,18 +45,29 @@ def destroy_material(
         raise TooEarly(until=first - 1 if first else "∞")
     kinds = [key for key, kind in KINDS.items() if kind.retention == retention_class]
     papers = filed_papers(plan, kind__in=kinds)
-    attached = {each.row: each.title for each in attachments(plan) if each.row and each.kind in kinds}
+    with_files = [each for each in attachments(plan) if each.row and each.kind in kinds]
+    attached = {each.row: each.title for each in with_files if each.row}
     if "duty_report" in kinds:  # those of earlier versions too, which no bundle holds
         originals = ReportOriginal.objects.filter(report__assessment__plan=plan)
         attached |= {row: KINDS["duty_report"].name for row in originals if row not in attached}
         plan.report_batches.all().delete()
-    gone = {retention_class, *plan.destructions.values_list("retention_class", flat=True)}
+    gone = {retention_class, *destroyed_classes(plan)}
     supplements = [each for each in supplements_of(plan).exclude(file="") if gone.issuperset(each.retention_classes)]
     what = [f"{paper.file_name} {paper.sha256}" for paper in papers]
     what += [f"{title} {row.name}" for row, title in attached.items()]
     what += [f"补充卷{supplement.number} {supplement.sha256}" for supplement in supplements]
+    remaining = [each for each in supplements_of(plan).exclude(file="") if each not in supplements]
+    for supplement in remaining:
+        supplement.retention_classes = sorted(set(supplement.retention_classes) - gone)
+        supplement.save(update_fields=["retention_classes"])
+    replaced = replace_sealed(plan, [*plan.bundles.all(), *remaining], papers, with_files, gone)
     destruction = Destruction.objects.create(
-        plan=plan, retention_class=retention_class, what="\n".join(what), reason=why, by=by, witnessed_by=witness
+        plan=plan,
+        retention_class=retention_class,
+        what="\n".join(what + replaced),
+        reason=why,
+        by=by,
+        witnessed_by=witness,
     )
     copies = plan.copies_kept.filter(kind__in=kinds)
     numbers = list(copies.values_list("pk", flat=True))

@@ -17,6 +17,7 @@ from evaluation.cycle.archive.bundles.data_tables import (
 )
 from evaluation.cycle.archive.bundles.index import archive_index
 from evaluation.cycle.archive.bundles.of_record import meetings_in, name_in_bundle, named_files, papers, superseded_in
+from evaluation.cycle.archive.bundles.retention import ATTENDANCE_TABLE, ITEMS_TABLE, destroyed_classes, is_destroyed
 from evaluation.cycle.archive.filing.register import content_of, handed_out
 from evaluation.cycle.archive.models import Paper
 from evaluation.cycle.archive.style.templating import render_own
@@ -32,7 +33,13 @@ from voting.states import SIGNED
 
 
 def bundle_entries(plan: Plan, *, of_correction: bool = False) -> Iterator[BundleEntry]:
-    """Every file of the bundle; each is read when the writer asks for it."""
+    """Every file of the bundle; each is read when the writer asks for it. What was destroyed does not come back."""
+    gone, entries = destroyed_classes(plan), _entries(plan, of_correction=of_correction)
+    made_from_rows = {Folder.TABLES, Folder.BALLOT_BOOK}
+    return (entry for entry in entries if not (entry.folder in made_from_rows and is_destroyed(plan, entry.path, gone)))
+
+
+def _entries(plan: Plan, *, of_correction: bool) -> Iterator[BundleEntry]:
     filed = papers(plan)
     yield from supplement_entries(filed, attachments(plan), superseded_in(plan, filed))
     certified = [poll for poll in polls(plan) if not has_thin_line(poll)]  # the others are for the scrutineers alone
@@ -45,9 +52,9 @@ def bundle_entries(plan: Plan, *, of_correction: bool = False) -> Iterator[Bundl
     yield BundleEntry(Folder.INDEX, "归档目录.docx", lambda: (render_own(plan.congress, index()),))
     if plan.state == PlanState.SENT_DOWN:  # the towns hold the meetings
         return
-    yield BundleEntry(Folder.TABLES, "参会人员.csv", lambda: attendance_table(plan))
+    yield BundleEntry(Folder.TABLES, ATTENDANCE_TABLE, lambda: attendance_table(plan))
     yield BundleEntry(Folder.TABLES, f"{words_of(vocabulary_of(plan)).vote}结果.csv", lambda: results_table(plan))
-    yield BundleEntry(Folder.TABLES, "整改事项.csv", lambda: items_table(plan))
+    yield BundleEntry(Folder.TABLES, ITEMS_TABLE, lambda: items_table(plan))
     if withdrawals := list(
         Withdrawal.objects.filter(meeting__in=meetings_in(plan)).select_related("meeting", "by__user")
     ):

@@ -7,6 +7,7 @@ from datetime import date
 
 from django.utils import timezone
 
+from documents.bundle import Folder
 from documents.bundle.retention import RetentionClass, classes, may_be_destroyed_from
 from documents.facts import KINDS
 from evaluation.base.roster.models import Membership
@@ -17,6 +18,24 @@ from evaluation.cycle.archive.queries import plans_visible_to
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Source
+
+ATTENDANCE_TABLE, ITEMS_TABLE = "参会人员.csv", "整改事项.csv"
+_CLASS_OF_TABLE = {ATTENDANCE_TABLE: "notice", ITEMS_TABLE: "rectification"}  # the others are about results
+
+
+def is_destroyed(plan: Plan, path: str, gone: set[str]) -> bool:
+    """Return whether its place in a bundle shows that a file belongs to one of the classes that are `gone`."""
+    folder, _slash, name = path.partition("/")
+    if folder == Folder.TABLES.value:
+        return _CLASS_OF_TABLE.get(name, "result") in gone
+    if folder == Folder.BALLOT_BOOK.value:
+        return "ballot_book" in gone
+    filed_there = {kind.retention for kind in KINDS.values() if kind.folder.name_for(plan.subjects) == folder}
+    return bool(filed_there) and filed_there <= gone
+
+
+def destroyed_classes(plan: Plan) -> set[str]:
+    return set(plan.destructions.values_list("retention_class", flat=True))
 
 
 def classes_of(plan: Plan) -> dict[str, RetentionClass]:

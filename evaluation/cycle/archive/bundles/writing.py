@@ -11,7 +11,7 @@ from typing import Any, BinaryIO, cast
 from django.core.files.base import File
 from django.utils import timezone
 
-from documents.bundle import BundleEntry, BundleMeta, Folder, IndexRow, read_index, write_bundle
+from documents.bundle import BundleEntry, BundleMeta, Folder, IndexRow, Sealed, read_index, write_bundle
 from documents.bundle.verify import MANIFEST
 from documents.conversion.libreoffice import why_no_archival_pdf
 from evaluation.cycle.archive.bundles.index import fonds_of
@@ -40,11 +40,15 @@ def write_to(
     )
     with tempfile.TemporaryFile() as out:
         named = (replace(entry, subjects=plan.subjects) for entry in entries)
-        sealed = write_bundle(cast("BinaryIO", out), named, index, meta)
-        out.seek(0)
-        row.sha256, row.size = sealed.sha256, sealed.size
-        row.file.save(f"{plan.code}-{sealed.sha256[:16]}.zip", File(out), save=False)
-        row.save()
+        file = cast("BinaryIO", out)
+        save_sealed(row, plan, file, write_bundle(file, named, index, meta))
+
+
+def save_sealed(row: Bundle | Supplement, plan: Plan, file: BinaryIO, sealed: Sealed) -> None:
+    file.seek(0)
+    row.sha256, row.size = sealed.sha256, sealed.size
+    row.file.save(f"{plan.code}-{sealed.sha256[:16]}.zip", File(file), save=False)
+    row.save()
 
 
 def digests_in(row: Bundle | Supplement) -> dict[str, str]:

@@ -11,17 +11,19 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.bundle.__main__ import main
+from evaluation.base.core.errors import Refusal
 from evaluation.base.core.forms.scans import ScannedFile
 from evaluation.base.core.models import Job, Scan
 from evaluation.base.core.recording import recording
 from evaluation.cycle.archive.actions.destroying import destroy_material
 from evaluation.cycle.archive.actions.filing import file_papers
-from evaluation.cycle.archive.actions.seal_bundle import report_upward, seal_bundle
+from evaluation.cycle.archive.actions.seal_bundle import correct_bundle, report_upward, seal_bundle
 from evaluation.cycle.archive.actions.supplements import file_supplement
+from evaluation.cycle.archive.bundles.contents import bundle_entries
 from evaluation.cycle.archive.bundles.writing import sealed_index
 from evaluation.cycle.archive.errors import NothingToSupplement
 from evaluation.cycle.archive.filing.register import prune_papers
-from evaluation.cycle.archive.models import FinalVersion, Supplement
+from evaluation.cycle.archive.models import Bundle, FinalVersion, Supplement
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item, report_progress, sign_off_item
 from evaluation.cycle.rectification.actions.lists import add_item, carry_over_items
@@ -178,3 +180,53 @@ def test_a_supplement_marks_the_print_that_the_work_has_overtaken(finished, peop
     reports = {name: "".join(lines_of(data)) for name, data in files.items() if name.startswith("整改情况报告")}
     assert {"旧稿" in name: "已办结1项" in text for name, text in reports.items()} == {True: False, False: True}
     assert reports.keys() <= {row.file_name for row in sealed_index(plan)}
+
+
+def test_destroying_replaces_the_bundle_by_one_that_its_supplement_and_correction_still_fit(
+    finished, people, django_capture_on_commit_callbacks
+):
+    plan, office = finished.plan, sign_in(people.insider)
+    plan.parameters["retention"]["value"] |= {"report": 3, "notice": 3}
+    plan.save()
+    assert office.get(reverse("paper", args=[plan.code, "mobilisation"])).status_code == 200
+    file_papers(plan=plan, by=people.insider, pdf=False)
+    bundle = seal_bundle(plan=plan, by=people.insider, cut_off=True)
+    upload(office, plan.code, "upward", PDF)
+    correction = correct_bundle(bundle=bundle, reason="补入定稿", by=people.insider)
+    supplement, before, former_file = Supplement.objects.get(), files_in(bundle), Path(bundle.file.path)
+    checksums = []
+    for key in ("report", "notice"):
+        checksums.append(bundle.sha256)
+        with time_machine.travel(date(2037, 1, 1)), django_capture_on_commit_callbacks(execute=True):
+            record = destroy_material(
+                plan=plan, retention_class=key, reason="期满", witness=people.presidium, by=people.insider
+            )
+        bundle = Bundle.objects.get(pk=bundle.pk)
+        assert f"{checksums[-1]} → {bundle.sha256}" in record.what
+
+    after, correction = files_in(bundle), Bundle.objects.get(pk=correction.pk)
+    manifest = json.loads(after.pop("manifest.json"))
+    assert (manifest["format"], manifest["succeeds"]) == ("duty-evaluation-bundle/3", checksums)
+    gone = before.keys() - after.keys() - {"manifest.json"}
+    assert gone == {"动员部署通知.docx", "参会人员.csv", *(name for name in before if "述职报告" in name)}
+    assert after.items() < before.items()
+    assert not gone & files_in(correction).keys()
+    assert not gone & {entry.name for entry in bundle_entries(plan)}
+    assert not former_file.exists()
+    assert main(["verify", supplement.file.path, "--supplements", bundle.file.path]) == 0
+    assert main(["verify", correction.file.path, "--corrects", bundle.file.path]) == 0
+    assert main(["verify", supplement.file.path, "--supplements", correction.file.path]) == 1
+
+
+def test_a_damaged_bundle_gets_no_successor_and_nothing_is_destroyed(finished, people):
+    plan = finished.plan
+    file_papers(plan=plan, by=people.insider, pdf=False)
+    file = Path(seal_bundle(plan=plan, by=people.insider, cut_off=True).file.path)
+    file.write_bytes(file.read_bytes()[:-1])
+    destruction = {"plan": plan, "retention_class": "notice", "reason": "期满", "witness": people.presidium}
+    with time_machine.travel(date(2037, 1, 1)):
+        with pytest.raises(Refusal) as refusal:
+            destroy_material(**destruction, by=people.insider)
+        assert (refusal.value.code, plan.destructions.count()) == ("archive.bundle_damaged", 0)
+        file.unlink()
+        assert "不在本机" in destroy_material(**destruction, by=people.insider).what

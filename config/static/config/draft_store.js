@@ -1,14 +1,16 @@
 // Where unsaved entries wait: in this browser, never on the server.
-// With an account's key they are encrypted and last seven days. Without one they stay in the tab.
+// With an account's key they are encrypted and last seven days. Without one they stay in the tab, and for
+// ten minutes after the last typing: a voter may have used somebody else's device. `data-lasting` lifts that limit.
 window.draftStore = (() => {
   "use strict";
-  const LIFE = 7 * 24 * 60 * 60 * 1000;
+  const MINUTE = 60 * 1000;
   const PREFIX = "unsaved ";
   const { nacl } = window;
   const toBytes = (base64) => Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
   const toBase64 = (bytes) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
-  const { key: givenKey, believedNow } = document.currentScript.dataset;
+  const { key: givenKey, believedNow, lasting } = document.currentScript.dataset;
   const key = givenKey && nacl ? toBytes(givenKey) : null;
+  const life = key || lasting !== undefined ? 7 * 24 * 60 * MINUTE : 10 * MINUTE;
 
   function opened(name) {
     try {
@@ -48,7 +50,9 @@ window.draftStore = (() => {
   const isOver = (item) => !(endOf(item) > Date.now());
   // A wrong clock only hides an account's drafts. The home page deletes them, by a time that the site believes.
   const isOverForGood = (item) => item.storage === tab || (believedNow && !(endOf(item) > believedNow * 1000));
-  stored().filter(isOver).filter(isOverForGood).forEach(drop);
+  const dropExpired = () => stored().filter(isOver).filter(isOverForGood).forEach(drop);
+  dropExpired();
+  setInterval(dropExpired, MINUTE / 4);
 
   return {
     // the drafts of a place, the newest first, or the one draft with this id
@@ -64,7 +68,7 @@ window.draftStore = (() => {
     // false if the storage is full or forbidden
     write(draft) {
       try {
-        (key && !draft.inTab ? browser : tab).setItem(nameOf(draft.place) + draft.id, `${Date.now() + LIFE} ${seal(JSON.stringify(draft))}`);
+        (key && !draft.inTab ? browser : tab).setItem(nameOf(draft.place) + draft.id, `${Date.now() + life} ${seal(JSON.stringify(draft))}`);
         return true;
       } catch (refused) {
         return false;

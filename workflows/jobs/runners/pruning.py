@@ -13,6 +13,7 @@ from evaluation.cycle.archive.filing.register import prune_papers
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.states import PlanState, Process
 from evaluation.cycle.report.models import ReportVersion
+from evaluation.work.station.concerns.forgetting import forget_phone_numbers, forget_senders
 from voting.database import scrub
 from voting.pruning import prune_polls
 from workflows.jobs.registry import Style, runner
@@ -42,6 +43,8 @@ def prune(_work: Work) -> None:
 def delete_what_is_over() -> None:
     now = timezone.now()
     delete_expired_uploads()
+    forget_senders()
+    forget_phone_numbers()
     delete_old_lists()  # before the rows that know where the files are
     Job.objects.filter(state=Job.State.DONE, due_at__lt=now - JOBS_DONE).delete()
     Notice.objects.filter(made_at__lt=now - RETENTION).delete()

@@ -33,7 +33,7 @@ def _station(request: HttpRequest, code: str) -> Station:
 
 
 def sender_of(request: HttpRequest) -> str:
-    """A keyed daily hash of the IP address, for rate limiting without identifying the sender."""
+    """A keyed daily hash of the IP address, for rate limiting. It is blanked after its day."""
     origin = f"{timezone.localdate()} {request.META.get('REMOTE_ADDR', '')}"
     return hmac.new(settings.SECRET_KEY.encode(), origin.encode(), "sha256").hexdigest()[:16]
 

@@ -153,6 +153,7 @@ class TermSheet(Paper):
     by_year: tuple[str, ...] = ()
     selection: Annotated[str, P("所列范围", "which deputies are listed; empty for all")] = ""
     place: Annotated[str, P("本表地区", "whose congress it is (云岭镇)")] = ""
+    deputies: Annotated[str, P("本表代表", "whose table it is, at each level (云岭镇第五届人大代表)")] = ""
 
     @property
     def constituency_column(self) -> Annotated[tuple[str, ...], P("选区栏", "its heading, unless it is empty")]:

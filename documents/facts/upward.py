@@ -58,7 +58,7 @@ class Coverage:
     has_years_left: bool = True  # in the term, for the others to report
     since: int = 0  # the first year on record
     made_up: int = 0  # of this year's, those who were deferred last year
-    former_term: str = ""  # 十九, once that term is over
+    is_term_over: bool = False
     has_changed: bool = False  # another number of deputies is in office on the report's day
     heard_and_left: int = 0  # who reported in the term and are no longer among the `seated`
 

@@ -45,6 +45,7 @@ def duty_year() -> tuple[Paper, ...]:
             round=ROUND,
             made_on=date(2026, 12, 18),
             term="第五届",
+            deputies="第五届人大代表",
             years=("2025年", "2026年"),
             serving=2,
             covered=1,

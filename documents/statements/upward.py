@@ -100,8 +100,7 @@ def _who_reported(report: "PresidiumReport") -> str:
         return ""
     seated = share = ""
     if coverage:
-        term = coverage.former_term and f"第{coverage.former_term}届"
-        held = f"述职时有{term}" if term or coverage.has_changed else "现有"
+        held = "述职时有" if coverage.is_term_over or coverage.has_changed else "现有"
         seated = f"{held}{coverage.deputies}{coverage.seated}名。"
         share = f"，占代表总数的{SHARES.get(Fraction(count, coverage.seated)) or _percent(count, coverage.seated)}"
     when = "本次" if report.joined or report.title else "本年度"

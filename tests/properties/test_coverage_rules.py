@@ -16,12 +16,13 @@ candidates = st.lists(
         group=st.sampled_from(["一组", "二组", "三组"]),
         first_year=st.integers(FIRST, FIRST + 3),
         reported=st.lists(st.integers(FIRST, FIRST + 4), max_size=2).map(tuple),
+        last_year=st.just(FIRST + 4),
         leave=st.sampled_from(["", "", "病假"]),
     ),
     max_size=40,
     unique_by=lambda candidate: candidate.key,
 )
-rules = st.builds(Rule, every_years=st.integers(0, 5), once_a_term=st.booleans(), term_last_year=st.just(FIRST + 4))
+rules = st.builds(Rule, every_years=st.integers(0, 5), once_a_term=st.booleans())
 years = st.integers(FIRST, FIRST + 5)
 
 

@@ -16,6 +16,7 @@ from evaluation.base.roster.actions.congress import create_congress, open_term, 
 from evaluation.base.roster.actions.enrol import Contact, add_departments
 from evaluation.base.roster.actions.importing import import_roster
 from evaluation.base.roster.actions.listed import choose_voters
+from evaluation.base.roster.actions.other_terms import change_other_term, record_other_term
 from evaluation.base.roster.importing.read_for import read_for
 from evaluation.base.roster.models import Mandate, User, VoterRep
 from evaluation.base.table_reader.records import read_records
@@ -380,6 +381,8 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         grant_role: {"user": world.cast.auditor.user},
         make_personal_link: {"user": _a_deputy_of},
         open_term: {"number": 16},
+        record_other_term: {"level": "district", "number": 11},
+        change_other_term: {"level": "district", "number": 12, "re_elected": []},
         set_office: {"contact": "何清"},
         exits.close_case: {"untrue": True},
         exits.correct_step: {"people": "祝溪", "text": "已约谈"},

@@ -13,7 +13,18 @@ from evaluation.base.core.models import Call, GroupChat, Job, Notice, Recording
 from evaluation.base.core.recording import Owner
 from evaluation.base.core.recording import recording as as_recorder
 from evaluation.base.roster.actions.mandates import add_deputy
-from evaluation.base.roster.models import Congress, Constituency, Department, Deputy, Mandate, PriorReport, VoterRep
+from evaluation.base.roster.actions.other_terms import record_other_term
+from evaluation.base.roster.models import (
+    Congress,
+    Constituency,
+    Department,
+    Deputy,
+    Mandate,
+    OtherTerm,
+    PriorReport,
+    VoterRep,
+)
+from evaluation.base.roster.states import Level
 from evaluation.cycle.archive.actions.seal_bundle import seal_bundle
 from evaluation.cycle.archive.actions.supplements import file_supplement
 from evaluation.cycle.archive.bundles.attachments import Attachment
@@ -186,6 +197,10 @@ class World(Cycle):
     @cached_property
     def deputy_entered_by_mistake(self) -> Deputy:
         return add_deputy(congress=self.people.town, name="路误录", level="town", namesake=True, by=self.by).deputy
+
+    @cached_property
+    def other_term(self) -> OtherTerm:
+        return record_other_term(congress=self.people.town, level=Level.CITY, number=9, by=self.people.insider)
 
     @cached_property
     def unit_entered_by_mistake(self) -> Department:

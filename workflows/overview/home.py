@@ -17,7 +17,7 @@ from django.utils.translation import ngettext, pgettext
 
 from documents.vocabulary import DEPUTY, reword
 from evaluation.base.core.models import Todo
-from evaluation.base.core.pages.asks import Reply, asked_of
+from evaluation.base.core.pages.asks import Ask, Reply, asked_of
 from evaluation.base.core.tables import number_of
 from evaluation.base.roster.models import Congress, DeputyGroup, Membership
 from evaluation.base.roster.states import Role
@@ -342,8 +342,18 @@ class HomePage:
     def _asked(self, who: Membership) -> list[TodoLine]:
         return [
             TodoLine(ask.title, ask.url, who, ask.about, ask.due_on, reply=ask.reply, is_first=ask.is_first)
-            for ask in asked_of(who)
+            for ask in self._asks[who.pk]
+            if not ask.can_wait
         ]
+
+    @cached_property
+    def _asks(self) -> dict[int, list[Ask]]:
+        """By the ID of the membership."""
+        return {who.pk: asked_of(who) for who in self.mine}
+
+    @property
+    def can_wait(self) -> list[Ask]:
+        return [ask for ask in self._asks[self.who.pk] if ask.can_wait]
 
     def _tasks(self, who: Membership) -> list[TodoLine]:
         return [

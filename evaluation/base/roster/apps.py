@@ -6,4 +6,4 @@ class RosterConfig(AppConfig):
     label = "roster"
 
     def ready(self) -> None:
-        from evaluation.base.roster import reversals  # noqa: F401, PLC0415 - it needs the loaded models
+        from evaluation.base.roster import asks, reversals  # noqa: F401, PLC0415 - they need the loaded models

@@ -22,14 +22,12 @@ from evaluation.base.core.rounding import half_up
 class Rule:
     """`every_years`: within how many years (0: only the term counts). `share` of a group is a year's target.
 
-    `term_last_year` is the last year of the term in which anybody can report; 0 when it is not known.
     `at_least`: the share is a minimum, not an approximate figure.
     """
 
     every_years: int = 3
     once_a_term: bool = True
     share: Fraction = Fraction(1, 3)
-    term_last_year: int = 0
     at_least: bool = False
 
 
@@ -38,7 +36,8 @@ class Candidate:
     """A deputy whose mandate runs. `key` is the caller's; `first_year` is the first in which he can report.
 
     `reported`: years of this term with a duty report. `leave`: why he cannot report this year; "" when he can.
-    `in_share`: he is of those of whom the rule's share is asked.
+    `in_share`: he is of those of whom the rule's share is asked. `has_deadline`: its deadlines hold for him.
+    `last_year`: the last year of his term in which anybody can report; 0 when it is not known.
     """
 
     key: int
@@ -47,6 +46,8 @@ class Candidate:
     reported: tuple[int, ...] = ()
     leave: str = ""
     in_share: bool = True
+    has_deadline: bool = True
+    last_year: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,7 +124,9 @@ def deadline(candidate: Candidate, year: int, rule: Rule) -> int | None:
     done = [y for y in candidate.reported if y < year]
     if done and (rule.once_a_term or rule.every_years <= 0):
         return None
-    term_end = rule.term_last_year or year + _LONG
+    if not candidate.has_deadline:
+        return None if done else year + _LONG
+    term_end = candidate.last_year or year + _LONG
     if rule.every_years <= 0:
         return term_end
     since = max(done) + 1 if done else candidate.first_year
@@ -150,7 +153,7 @@ def _propose_group(name: str, people: list[Candidate], year: int, rule: Rule) ->
     owed.sort(key=lambda pair: (pair[0] > year, bool(pair[1].reported), pair[0]))
     free = [(last, c) for last, c in owed if not c.leave and (last <= year or not _reported(c, year))]
     share = rule.share * sum(c.in_share for c in people)
-    chosen = _chosen(free, year, _quota(share, rule), _pace([last for last, _c in owed], year))
+    chosen = _chosen(free, year, _quota(share, rule), _pace([last for last, c in owed if c.has_deadline], year))
     later = [(max(last, year + 1), c) for last, c in owed if c.key not in chosen]
     return GroupProposal(
         group=name,

@@ -22,6 +22,7 @@ from evaluation.base.roster.accounts.audiences import LEADERS, OFFICE
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.queries.visible import mandates_visible_to
 from evaluation.base.roster.seats.holding import has_ended
+from evaluation.base.roster.seats.own_terms import own_term
 from evaluation.base.roster.states import Role
 
 LOOKUPS = (*by_name("deputy__"), "deputy__employer_title__contains", "constituency__name__contains")
@@ -33,11 +34,16 @@ def search(by: Membership, typed: str) -> QuerySet[Mandate]:
     later = seen.filter(deputy=OuterRef("deputy"), term__number__gt=OuterRef("term__number"))
     own = seen.filter(asked, ~Exists(later), deputy__congress=by.congress_id)  # not the whole city
     serving_first = own.order_by(F("ended_on").desc(nulls_first=True), "group__order", "pk")
-    return serving_first.select_related("deputy", "group", "constituency", "term")
+    return serving_first.select_related("deputy__congress", "group", "constituency", "term")
+
+
+def _former(mandate: Mandate) -> str:
+    number = own_term(mandate).in_words
+    return gettext("former deputy, term %(number)s") % {"number": number} if number else gettext("former deputy")
 
 
 def hit(mandate: Mandate) -> Hit:
-    former = gettext("former deputy, term %(number)s") % {"number": mandate.term.in_words} if has_ended(mandate) else ""
+    former = _former(mandate) if has_ended(mandate) else ""
     where = join_words(part for part in (former, mandate.group, mandate.constituency) if part)
     return Hit(mandate.deputy.distinct_name, reverse("deputy", args=[mandate.deputy_id]), where)
 

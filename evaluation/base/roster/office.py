@@ -9,6 +9,8 @@ from evaluation.base.roster.states import Level, SigningBody
 
 _BODIES = ("常务委员会", "常委会", "主席团")
 _ABOVE_A_STREET = re.compile(r".+?(?:常务委员会|常委会)|.+?[区市县旗](?:人民代表大会|人大)")
+LEVEL_WORDS = {Level.PROVINCE: "省", Level.CITY: "市", Level.DISTRICT: "区", Level.COUNTY: "县", Level.TOWN: "镇"}
+_OTHER_NAMES: dict[str, str] = {Level.TOWN: "乡", Level.COUNTY: "[市旗]", Level.CITY: "州"}
 
 
 def facts_of_office(congress: Congress, year: int) -> Office:
@@ -65,6 +67,21 @@ def deputies_level(congress: Congress) -> Level:
     if congress.parent:
         return Level(congress.parent.level)
     return Level.COUNTY if re.search("[市县旗]人[大民]", committee_of(congress)) else Level.DISTRICT
+
+
+def level_word(level: str, congress: Congress) -> str:
+    """A 乡 is of the level of a 镇 and a 县级市 of that of a 县: the name of the congress, or of one above, tells."""
+    other = _OTHER_NAMES.get(level)
+    named: Congress | None = congress
+    while other and named and level not in (named.level, Level.TOWN):
+        named = named.parent
+    match = re.search(f"({other})(?:人大|人民代表大会|$)", named.name) if named and other else None
+    return match[1] if match else LEVEL_WORDS[Level(level)]
+
+
+def place_of(congress: Congress) -> str:
+    """Return what stands before the term in a title: 云岭镇."""
+    return re.sub("(?:第.+届)?(?:人民代表大会|人大)$", "", congress_itself(congress))
 
 
 def presidium_of(congress: Congress) -> str:

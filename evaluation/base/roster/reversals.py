@@ -5,6 +5,7 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.undoing.reversals import Reversal, fixed_page, register
 from evaluation.base.roster.actions.mistakes import delete_department, delete_deputy, withdraw_congress
+from evaluation.base.roster.actions.other_terms import take_back_other_term
 
 register(
     Reversal(
@@ -19,6 +20,12 @@ register(
         _("Delete a unit entered by mistake"),
         _("The unit and its contacts' unused accounts are deleted. This works only while nothing refers to them."),
         page=fixed_page("departments"),
+    ),
+    Reversal(
+        take_back_other_term,
+        _("Delete a term entered by mistake"),
+        _("Deputies who left office when it began are in office again."),
+        page=fixed_page("terms"),
     ),
     Reversal(
         withdraw_congress,

@@ -27,6 +27,7 @@ from evaluation.base.roster.models import (
     DeputyGroup,
     Mandate,
     Membership,
+    OtherTerm,
     PersonalLink,
     RosterImport,
     TableImport,
@@ -110,6 +111,17 @@ REOPEN_TERM = of_last_term(
     "roster.reopen_term", needs=[IS_LAST, Condition(~Q(ended_on=None), TermNotClosed)], back=Correction(CLOSE_TERM.name)
 )
 TAKE_BACK_TERM = of_last_term("roster.take_back_term", back=Correction(OPEN_TERM.name))
+RECORD_OTHER_TERM = of_congress("roster.record_other_term", back=REPEAT)
+CHANGE_OTHER_TERM = of_congress("roster.change_other_term", back=Correction("roster.take_back_other_term"))
+_LATER = OtherTerm.objects.filter(congress=OuterRef("congress"), level=OuterRef("level"), number__gt=OuterRef("number"))
+TAKE_BACK_OTHER_TERM = Transition(
+    "roster.take_back_other_term",
+    rows=OtherTerm.objects.select_related("congress").all,
+    who=staff(*OFFICE_ROLES),
+    needs=[Condition(~Q(Exists(_LATER)), TermNotLast)],
+    locks=["congress"],
+    back=Correction(RECORD_OTHER_TERM.name),
+)
 
 STORE_TABLE = of_congress("roster.store_table", back=Undo("roster.discard_table"))
 ANSWER_TABLE = of_table("roster.answer_table", back=REPEAT)

@@ -2,8 +2,10 @@
 
 import re
 import unicodedata
+from collections.abc import Collection, Sequence
 from datetime import date, datetime, timedelta
 from functools import lru_cache
+from typing import NamedTuple
 
 from documents.numerals import read_numeral
 
@@ -61,7 +63,10 @@ _LEVEL_IN_TITLE = re.compile(
     r"(?:第[一二三四五六七八九十\d]+次会议)?(?:\(.*?\))?(?:代表|.{0,4}代表团)"
 )
 _LEVEL_ALONE = re.compile(rf"^(?:.{{1,4}}[、.)])?{_WORD}级?代表(?:名单|名册)?(?:\(.*\))?:?$")
-_TERM_IN_TITLE = re.compile(r"第?([一二三四五六七八九十]{1,3}|\d{1,2})届")
+_TERM_IN_TITLE = re.compile(
+    r"(?:([^\W\d的年度届和及]{0,12}?[省市州县旗区镇乡])(?:人大|人民代表大会)?)?第?([一二三四五六七八九十]{1,3}|\d{1,2})届"
+)
+_LEVEL_OF_PLACE = {**LEVELS, "州": "city", "旗": "county"}
 
 
 def text_of(value: object) -> str:
@@ -235,10 +240,29 @@ def role_in(text: str) -> str:
     return GROUP_ROLES[named[1]] if named else ""
 
 
-def term_in_title(title: str) -> int | None:
-    """The one term that a title names (第十八届); None if it names none or several."""
-    named = {read_numeral(word) for word in _TERM_IN_TITLE.findall(title)}
-    return named.pop() if len(named) == 1 else None
+class NamedTerm(NamedTuple):
+    """A term that a title names. `place` is what stands before it (江州市), and may be empty."""
+
+    place: str
+    number: int
+
+
+def terms_in_title(title: str) -> list[NamedTerm] | None:
+    """Return the terms in 云岚区第十一届、青禾镇第十五届人大代表名册; None if the title names none."""
+    named = [(place, read_numeral(number)) for place, number in _TERM_IN_TITLE.findall(title)]
+    return [NamedTerm(place, number) for place, number in named if number] or None
+
+
+def terms_by_level(terms: Sequence[NamedTerm], levels: Collection[str]) -> dict[str, NamedTerm]:
+    """Return the one term that is named for each of a roster's levels. A 市 may be of a county's level."""
+    by_level = {}
+    for level in levels:
+        own = {term for term in terms if _LEVEL_OF_PLACE.get(term.place[-1:]) == level}
+        unplaced = {term for term in terms if not term.place and len(levels) == 1}
+        cities = {term for term in terms if term.place.endswith("市") and level == "county" and "city" not in levels}
+        if len(fitting := own or unplaced or cities) == 1:
+            by_level[level] = fitting.pop()
+    return by_level
 
 
 def names_level(heading: str) -> bool:

@@ -118,12 +118,19 @@ class Coverage:
     share_a_year: Fraction | None
     at_least: bool = False  # that share is a minimum; stored only where it is
     share_level: str = ""  # it is asked of this level alone; likewise
+    due_level: str = ""  # `every_years` and `once_a_term` hold for this level alone; likewise
 
     @classmethod
     def of(cls, facts: Mapping[str, Any]) -> "Coverage":
         share = Fraction(facts["share_a_year"]) if facts["share_a_year"] else None
-        level = facts.get("share_level", "")
-        return cls(int(facts["every_years"]), bool(facts["once_a_term"]), share, bool(facts.get("at_least")), level)
+        return cls(
+            every_years=int(facts["every_years"]),
+            once_a_term=bool(facts["once_a_term"]),
+            share_a_year=share,
+            at_least=bool(facts.get("at_least")),
+            share_level=facts.get("share_level", ""),
+            due_level=facts.get("due_level", ""),
+        )
 
 
 @dataclass(frozen=True, slots=True)

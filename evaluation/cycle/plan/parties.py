@@ -14,9 +14,11 @@ from documents.facts.parties import Electorate, Voters, is_hall, is_working_comm
 from documents.statements.parts import short_body
 from evaluation.base.roster.models import Congress, Deputy, DeputyGroup, Mandate, Membership, StandingMember, VoterRep
 from evaluation.base.roster.office import (
+    LEVEL_WORDS,
     committee_of,
     congress_itself,
     deputies_level,
+    level_word,
     organiser_of,
     presidium_of,
     signature_of,
@@ -32,7 +34,6 @@ from voting.count.kinds import BallotSpec
 from voting.count.rules import Threshold
 
 GROUP_LEADER = "代表小组组长"
-LEVEL_WORDS = {Level.PROVINCE: "省", Level.CITY: "市", Level.DISTRICT: "区", Level.COUNTY: "县", Level.TOWN: "镇"}
 BY_LEVEL = {level: f"{word}人大常委会" for level, word in LEVEL_WORDS.items() if level != Level.TOWN}
 USUAL_NAMES = {
     Electorate.VOTERS: "选民代表",
@@ -45,17 +46,6 @@ USUAL_NAMES = {
 OF_A_DECISION = Threshold(">", Fraction(1, 2), "due")
 _NUMBER = r"第?[一二三四五六七八九十〇\d]+"
 _SESSION = re.compile(rf"(?:{_NUMBER}届(?:人民代表大会|人大)?|人民代表大会|人大){_NUMBER}次(?=(?:全体)?会议)")
-_OTHER_NAMES: dict[str, str] = {Level.TOWN: "乡", Level.COUNTY: "[市旗]", Level.CITY: "州"}
-
-
-def level_word(level: str, congress: Congress) -> str:
-    """A 乡 is of the level of a 镇 and a 县级市 of that of a 县: the name of the congress, or of one above, tells."""
-    other = _OTHER_NAMES.get(level)
-    named: Congress | None = congress
-    while other and named and level not in (named.level, Level.TOWN):
-        named = named.parent
-    match = re.search(f"({other})(?:人大|人民代表大会|$)", named.name) if named and other else None
-    return match[1] if match else LEVEL_WORDS[Level(level)]
 
 
 def level_label(level: str, congress: Congress) -> str:

@@ -207,14 +207,16 @@ def _poor_votes(facts: Mapping[str, Any]) -> str:
     return _("%(when)s %(share)s of %(base)s") % {"when": POOR_WHEN[facts["op"]], "share": share, "base": base}
 
 
-def share_level_word(coverage: Coverage) -> str:
-    return str(PARAMETERS["reporting_level"].choices.get(coverage.share_level, ""))
+def reporting_level_word(level: str) -> str:
+    return str(PARAMETERS["reporting_level"].choices.get(level, ""))
 
 
 def _coverage(coverage: Coverage) -> str:
     years, share = {"years": coverage.every_years}, share_words(coverage.share_a_year or Fraction(0))
     share = _("at least %s") % share if coverage.at_least else share
-    of_level = _(" (the share is of this level: %s)") % level if (level := share_level_word(coverage)) else ""
+    of_level = (
+        _(" (the share is of this level: %s)") % level if (level := reporting_level_word(coverage.share_level)) else ""
+    )
     if not (coverage.every_years or coverage.once_a_term) and coverage.share_a_year:
         return _("%(share)s of the deputies per year") % {"share": share} + of_level
     if not coverage.every_years:
@@ -223,6 +225,8 @@ def _coverage(coverage: Coverage) -> str:
         words = _("every deputy once a term, and within %(years)s years") % years
     else:
         words = _("every deputy once within %(years)s years") % years
+    if coverage.due_level:
+        words += _(" (only at this level: %s)") % reporting_level_word(coverage.due_level)
     if coverage.share_a_year:
         a_year = _(", %(share)s of each group per year") if coverage.every_years else _(", %(share)s per year")
         words += a_year % {"share": share} + of_level

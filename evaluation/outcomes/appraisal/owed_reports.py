@@ -6,7 +6,8 @@ from django.db.models import F, Q, QuerySet
 
 from evaluation.base.roster.coverage import Rule, deadline
 from evaluation.base.roster.models import Mandate
-from evaluation.base.roster.queries.composition import coverage_candidates, report_years
+from evaluation.base.roster.queries.composition import coverage_candidates
+from evaluation.base.roster.seats.own_terms import day_of_longer_term
 from evaluation.base.roster.seats.reported import reported_years
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import rules_of
@@ -16,7 +17,7 @@ from evaluation.outcomes.appraisal.models import Appraisal
 
 def owing_a_report(appraisal: Appraisal, mandates: QuerySet[Mandate]) -> set[int]:
     """Return the IDs of the mandates that were on the year's list or out of time, and have no report in that year."""
-    reported = reported_years(mandates)
+    reported = reported_years(mandates, day_of_longer_term(appraisal.year))
     ended_with_term = Q(participation=Participation.WITHDRAWN, mandate__ended_on=F("mandate__term__ended_on"))
     listed = Assessment.objects.filter(
         Q(participation=Participation.ACTIVE) | ended_with_term,
@@ -38,7 +39,10 @@ def _out_of_time(appraisal: Appraisal, reported: dict[int, set[int]]) -> set[int
     rules = rules_of(plan)
     if not (rules.coverage.every_years or rules.coverage.once_a_term):
         return set()
-    rule = Rule(rules.coverage.every_years or 0, rules.coverage.once_a_term, term_last_year=report_years(term)[1])
+    rule = Rule(rules.coverage.every_years or 0, rules.coverage.once_a_term)
     day = min(date(year, 12, 31), (term.ended_on or date.max) - timedelta(days=1))
-    candidates = coverage_candidates(term, on=day, levels=rules.reporting_level, reported=reported, running_on=day)
+    levels = [rules.coverage.due_level] if rules.coverage.due_level else rules.reporting_level
+    candidates = coverage_candidates(
+        term, on=day_of_longer_term(year), levels=levels, reported=reported, running_on=day
+    )
     return {candidate.key for candidate in candidates if (deadline(candidate, year, rule) or year + 1) <= year}

@@ -10,7 +10,7 @@ from evaluation.base.core.models import Job
 from evaluation.base.roster.accounts.audiences import READ_APPRAISALS
 from evaluation.base.roster.accounts.lapsing import lapsed
 from evaluation.base.roster.models import Congress, Mandate, Membership, Term
-from evaluation.base.roster.seats.holding import has_ended, not_ended
+from evaluation.base.roster.seats.holding import TERM_ENDED, has_ended, not_ended
 from evaluation.base.roster.seats.terms import terms_in
 from evaluation.base.roster.states import Role
 from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, FileKit, YearOutcome
@@ -89,8 +89,9 @@ def result_in_words(row: DeputyAppraisal) -> list[str]:
 
 
 def has_left(mandate: Mandate, day: date | None = None) -> bool:
-    """Before the end of the term."""
-    return mandate.ended_on != mandate.term.ended_on and has_ended(mandate, day)
+    """Before the end of the seat's own term."""
+    ended_with_term = mandate.ended_on == mandate.term.ended_on or mandate.end_reason in TERM_ENDED
+    return not ended_with_term and has_ended(mandate, day)
 
 
 def left_without_score(appraisal: Appraisal) -> list[DeputyAppraisal]:

@@ -14,6 +14,7 @@ from evaluation.base.roster.models import Congress, Mandate, Membership, Term
 from evaluation.base.roster.queries.visible import SEES_WHOLE_CONGRESS, of_visible_mandates
 from evaluation.base.roster.relations import while_in_office
 from evaluation.base.roster.seats.levels import further, held_with
+from evaluation.base.roster.seats.own_terms import OwnTerm
 from evaluation.base.roster.states import Role
 from evaluation.outcomes.points.models import Entry, PointsTable, Quarter, QuarterLine, YearScore
 from evaluation.outcomes.points.rules import TOTALS_ALONE, Table
@@ -147,7 +148,7 @@ def scores_of(mandate: Mandate) -> QuerySet[YearScore]:
     return YearScore.objects.filter(kept, mandate=mandate).order_by("year")
 
 
-def years_touched(term: Term) -> range:
+def years_touched(term: Term | OwnTerm) -> range:
     """Return the years so far of which the term had a day."""
     today = timezone.localdate()
     return range(term.started_on.year, min(term.ended_on or today, today).year + 1)

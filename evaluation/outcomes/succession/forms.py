@@ -162,10 +162,7 @@ class ChangeTermForm(EndsTermForm):
     )
     keeping = forms.BooleanField(
         label=_("Deputies of other levels stay in office"),
-        help_text=_(
-            "Untick this if they were elected anew too. Either way, the new roster counts their service and reports "
-            "from this day."
-        ),
+        help_text=_("They keep their reports. Untick this if they were elected anew too."),
         required=False,
         initial=True,
     )

@@ -1,6 +1,5 @@
 """The papers of an exit case. One that is printed ahead of its step has no date and claims nothing."""
 
-import re
 from datetime import date
 from typing import Any
 
@@ -15,11 +14,10 @@ from documents.facts.exits import (
     ResignationLetter,
     TalkMinutes,
 )
-from documents.numerals import chinese_number
-from documents.speaking import in_chinese
 from evaluation.base.roster.models import Congress, Mandate
 from evaluation.base.roster.office import congress_itself, facts_of_office, organiser_of
 from evaluation.base.roster.seats.holding import seated
+from evaluation.base.roster.seats.own_terms import OwnTerms
 from evaluation.base.roster.states import Level
 from evaluation.outcomes.succession.announcing import Changes, post_held
 from evaluation.outcomes.succession.models import ExitCase, ExitStep
@@ -112,12 +110,9 @@ def accepting_body(congress: Congress, mandate: Mandate) -> str:
 
 
 def seat_in_words(congress: Congress, mandate: Mandate) -> str:
-    """青禾镇第十五届人民代表大会代表. For another level the roster knows neither the place nor the term."""
-    if mandate.level != congress.level:
-        with in_chinese():
-            return f"{mandate.get_level_display()}人大代表"
-    place = re.match("(.*?)(?:第.+届)?(?:人大|人民代表大会)", congress.name)
-    return f"{place[1] if place else ''}第{chinese_number(mandate.term.number)}届人民代表大会代表"
+    """Return 青禾镇第十五届人民代表大会代表, or 区人大代表 where the seat's term is unknown."""
+    term = OwnTerms(congress).of_seat(mandate)
+    return f"{term.place}{term.ordinal}人民代表大会代表" if term.number else term.deputies
 
 
 def _about(case: ExitCase, step: ExitStep | None) -> dict[str, Any]:

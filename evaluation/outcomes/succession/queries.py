@@ -7,11 +7,13 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from evaluation.base.core.transitions import NOBODY
 from evaluation.base.roster.models import Congress, Mandate, Membership
 from evaluation.base.roster.queries.people import deputies_behind
+from evaluation.base.roster.seats.holding import TERM_ENDED
 from evaluation.base.roster.states import Role
 from evaluation.outcomes.succession.models import ByElection, ExitCase, ExitStep
 
 READERS = frozenset({Role.ORGANISER, Role.PRESIDIUM})
-VACATED = Q(ended_on__isnull=False) & (Q(term__ended_on=None) | Q(ended_on__lt=F("term__ended_on")))
+_ENDED_BEFORE_ROSTER = Q(ended_on__isnull=False) & (Q(term__ended_on=None) | Q(ended_on__lt=F("term__ended_on")))
+VACATED = _ENDED_BEFORE_ROSTER & ~Q(end_reason__in=TERM_ENDED)
 FILLED = Q(Exists(ByElection.objects.filter(vacancy=OuterRef("pk"))))
 
 

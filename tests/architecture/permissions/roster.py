@@ -95,6 +95,10 @@ reopen_term        GET    409     404    404    404    404   404     404    404 
 reopen_term        POST   409     404    404    404    404   404     404    404    409   | 404    404   404    | in
 take_back_term     GET    200     404    404    404    404   404     404    404    200   | 404    404   404    | in
 take_back_term     POST   409     404    404    404    404   404     404    404    409   | 404    404   404    | in
+record_other_term  GET    200     404    404    404    404   404     404    404    200   | 404    404   404    | in
+record_other_term  POST   set     404    404    404    404   404     404    404    set   | 404    404   404    | in
+change_other_term  GET    set     404    404    404    404   404     404    404    set   | 404    404   404    | in
+change_other_term  POST   set     404    404    404    404   404     404    404    set   | 404    404   404    | in
 congresses         GET    404     404    404    404    404   404     404    404    200   | 404    404   404    | in
 create_congress    GET    404     404    404    404    404   404     404    404    200   | 404    404   404    | in
 create_congress    POST   404     404    404    404    404   404     404    404    422   | 404    404   404    | in
@@ -155,6 +159,8 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         "erase_user": person,
         "end_role": {"number": people.teller.pk},
         "correct_term": {"number": people.term.number},
+        "record_other_term": {"level": "district"},
+        "change_other_term": {"level": "district"},
         "reopen_term": {"number": people.term.number},
         "take_back_term": {"number": people.term.number},
         "close_term": {"number": people.term.number},
@@ -171,5 +177,6 @@ def posted(people: People) -> dict[str, dict[str, Any]]:
         },
         "open_term": {"number": "16", "started_on": "2026-12-02"},
         "correct_term": {"started_on": "2021-10-01"},
+        "record_other_term": {"number": "11"},
         "close_term": {"ended_on": "2026-12-01"},
     }

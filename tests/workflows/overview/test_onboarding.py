@@ -5,7 +5,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries.composition import report_years
+from evaluation.base.roster.seats.own_terms import report_years
 from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.presenters.choosing import Choosing
 from tests.evaluation.base.roster.taking import NEW, roster

@@ -34,6 +34,7 @@ class Ask:
     due_on: date | None = None
     reply: Reply | None = None
     is_first: bool = False  # it comes before all dated work
+    can_wait: bool = False  # it stands below the work in hand, and never gets the main button
 
 
 def asked_of(who: Membership) -> list[Ask]:

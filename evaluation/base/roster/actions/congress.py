@@ -8,7 +8,7 @@ from types import MappingProxyType
 from typing import Any
 
 from django.db import transaction
-from django.db.models import Case, F, Max, OuterRef, ProtectedError, Q, Subquery, Value, When
+from django.db.models import Case, F, Max, OuterRef, ProtectedError, Q, QuerySet, Subquery, Value, When
 from django.db.models.functions import JSONObject
 from django.utils import timezone
 from django.utils.formats import date_format
@@ -27,7 +27,7 @@ from evaluation.base.roster.accounts.lapsing import (
 )
 from evaluation.base.roster.errors import CodeTaken, ImportInUse, MandateEndsEarlier, TermBackwards, TermInUse, TermOpen
 from evaluation.base.roster.lower_offices import listed_as
-from evaluation.base.roster.models import Congress, Deputy, Mandate, Membership, RosterImport, Term, User
+from evaluation.base.roster.models import Congress, Deputy, Mandate, Membership, OtherTerm, RosterImport, Term, User
 from evaluation.base.roster.models.deputy import TERM_DETAILS
 from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.base.roster.saving.undoing import revert
@@ -104,7 +104,7 @@ def open_to_phones(*, congress: Congress, opened: bool, by: Membership) -> Logge
 def open_term(
     *, congress: Congress, number: int, started_on: date, by: Membership, closing: bool = False, keeping: bool = False
 ) -> Logged[Term]:
-    """Open a new term, which resets mandates and duty report coverage. The term before it lasts until the eve.
+    """Open a new term, with a new roster. The term before it lasts until the eve.
 
     `closing`: close a term that still runs. `keeping`: its mandates of other levels go on in the new one.
     Raises TermOpen, TermBackwards, DayTooEarly.
@@ -202,6 +202,7 @@ def _delete_with_roster(term: Term, mandates: set[int], by: Membership) -> None:
         Term.objects.filter(pk=term.pk).delete()
     except ProtectedError:
         raise TermInUse(number=term.in_words) from None
+    congress.other_terms.filter(rosters=None).delete()
     newcomers = Deputy.objects.filter(pk__in=people, mandates=None)
     end_roles_of(newcomers, by)
     for deputy in newcomers:
@@ -236,7 +237,15 @@ def _keep_other_levels(previous: Term, term: Term) -> int:
         "leave_until",
     )
     Mandate.objects.bulk_create(Mandate(term=term, started_on=term.started_on, **row) for row in lasting.values(*same))
+    for level in set(lasting.values_list("level", flat=True)):
+        term.other_terms.add(*_not_over(previous.other_terms.filter(level=level), term.started_on))
     return lasting.update(end_reason=gettext("Continued on the next term's roster."))
+
+
+def _not_over(terms: QuerySet[OtherTerm], day: date) -> QuerySet[OtherTerm]:
+    """Return those of one level's terms that run on this day or begin later."""
+    begun = terms.exclude(started_on__gt=day).last()
+    return terms.filter(number__gte=begun.number) if begun else terms
 
 
 def _end_on_the_eve(previous: Term, term: Term) -> int:

@@ -21,6 +21,7 @@ from evaluation.base.roster.queries.people import running_term
 from evaluation.base.roster.saving.rows import mark_namesakes, record_correction
 from evaluation.base.roster.seats.changes import changing_seats
 from evaluation.base.roster.seats.holding import end_of, start_of
+from evaluation.base.roster.seats.own_terms import OwnTerms
 from evaluation.base.roster.seats.terms import term_on
 from evaluation.base.roster.standing_aside import stays_aside
 from evaluation.base.roster.states import GroupRole, Level
@@ -64,7 +65,7 @@ def add_deputy(
         deputy = Deputy.objects.create(congress=congress, name=name, pinyin=pinyin_of(name), initials=initials_of(name))
     ending = {"ended_on": term.ended_on, "end_reason": gettext("The term ended.")} if term.ended_on else {}
     with changing_seats(congress.pk):
-        first = started_on or term.started_on
+        first = started_on or OwnTerms(congress).first_day_of_new_seats(term, level)
         mandate = Mandate.objects.create(
             deputy=deputy, term=term, level=level, started_on=first, constituency=constituency, group=group, **ending
         )

@@ -1,8 +1,9 @@
 """The preview of everything an import would change."""
 
 import hashlib
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import date
 from typing import Any
 
 from django.db.models import QuerySet
@@ -25,10 +26,22 @@ from evaluation.base.roster.models import (
 from evaluation.base.roster.parsing import AttendanceRow, DeputyRow, Finding, Kind, ParsedTable, Severity, VoterRow
 from evaluation.base.roster.queries.lists import Totals
 from evaluation.base.roster.queries.people import running_term
+from evaluation.base.roster.seats.own_terms import OwnTerms, higher_levels, is_own_level
+from evaluation.base.roster.states import Level
 from evaluation.base.table_reader.groups import as_known
 
 AnyStep = Step[Any, Any]
 LISTED: dict[str, type[ListedPerson]] = {"voters": VoterRep, "attendance": StandingMember}
+
+
+@dataclass(frozen=True, slots=True)
+class DoubtedTerm:
+    """A roster's title names another term for this level than the recorded one."""
+
+    level: str
+    named: int
+    running: int
+    is_own: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +56,8 @@ class Preview:
     identified: Identified[Any, Any] = field(default_factory=lambda: Identified([]))
     absent_members: Sequence[ListedPerson] = ()  # of the committee's list
     leaving: bool = False  # whether they are taken off the list
-    asks_for_term: bool = False  # the title names a later term: the page asks, the command only warns
+    doubted_term: DoubtedTerm | None = None  # the page asks about it, and the command only warns
+    levels_without_term: Sequence[Level] = ()  # of higher congresses
     absent_names: Sequence[str] = ()  # of deputies and voter representatives
 
     def _with(self, outcome: str) -> list[AnyStep]:
@@ -105,18 +119,28 @@ def preview_of(congress: Congress, parsed: ParsedTable, answers: Answers | None 
     if kind == "deputies":
         term = running_term(congress)
         steps, odd, who = compare(congress, term, parsed.deputies(), answers, decided)
-        asks = False
-        if parsed.term not in (None, term.number) and {row.level for row in parsed.deputies()} == {congress.level}:
-            asks = (parsed.term or 0) > term.number and answers.get("term") != "yes"
-            odd.append(
-                Finding(Severity.WARNING, "term_elsewhere", 0, facts={"term": parsed.term, "running": term.number})
-            )
+        own_terms, levels = OwnTerms(congress), {row.level for row in parsed.deputies()}
+        unknown = [level for level in higher_levels(levels, congress) if not own_terms.recorded(term, level)]
+        doubted = list(_doubted_terms(own_terms, term, parsed))
+        for doubt in doubted:
+            facts: dict[str, str | int] = {"term": doubt.named, "running": doubt.running}
+            odd.append(Finding(Severity.WARNING, "term_elsewhere", 0, facts=facts))
         findings = sorted([*parsed.findings, *odd, *who.findings], key=lambda finding: finding.row)
         there = Deputy.objects.filter(mandates__term=term, mandates__ended_on=None).distinct()
         seen = {step.person.pk for step in steps if step.person}
         names = [marked(name, mark) for pk, name, mark in there.values_list("pk", "name", "mark") if pk not in seen]
         parsed = replace(parsed, findings=tuple(findings))
-        return Preview("deputies", parsed, steps, term, len(names), who, asks_for_term=asks, absent_names=names)
+        return Preview(
+            "deputies",
+            parsed,
+            steps,
+            term,
+            len(names),
+            who,
+            doubted_term=doubted[0] if doubted and answers.get("term") != "yes" else None,
+            levels_without_term=unknown,
+            absent_names=names,
+        )
     model = LISTED[kind]
     rows: list[VoterRow | AttendanceRow] = [*parsed.voters(), *parsed.attendance()]
     listed, people = compare_listed(model, congress, rows, answers, decided)
@@ -128,6 +152,13 @@ def preview_of(congress: Congress, parsed: ParsedTable, answers: Answers | None 
     on_list = gone if parsed.kind == "attendance" else []
     names = [] if on_list else [person.name for person in gone]
     return Preview(parsed.kind, parsed, listed, None, len(gone), people, on_list, leaving=leaving, absent_names=names)
+
+
+def _doubted_terms(own_terms: OwnTerms, roster: Term, parsed: ParsedTable) -> Iterator[DoubtedTerm]:
+    for level, named in sorted(parsed.terms.items()):
+        running = own_terms.of_level(roster, level, date.max).number
+        if running and running != named.number:
+            yield DoubtedTerm(level, named.number, running, is_own_level(level, own_terms.congress))
 
 
 def _with_known_groups(congress: Congress, parsed: ParsedTable) -> ParsedTable:

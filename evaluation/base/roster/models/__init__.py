@@ -1,4 +1,4 @@
-from evaluation.base.roster.models.congress import Congress, Constituency, Department, DeputyGroup, Term
+from evaluation.base.roster.models.congress import Congress, Constituency, Department, DeputyGroup, OtherTerm, Term
 from evaluation.base.roster.models.corrections import NameCorrection
 from evaluation.base.roster.models.deputy import Deputy, Mandate, PriorReport
 from evaluation.base.roster.models.people import Membership, PersonalLink, User
@@ -25,6 +25,7 @@ __all__ = [
     "Mandate",
     "Membership",
     "NameCorrection",
+    "OtherTerm",
     "PersonalLink",
     "PriorReport",
     "RosterImport",

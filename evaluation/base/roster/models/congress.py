@@ -1,6 +1,7 @@
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
+from documents.numerals import chinese_number
 from documents.speaking import term_in_words
 from evaluation.base.core.lists.name_order import NameOrder
 from evaluation.base.core.lists.natural_order import Natural
@@ -50,7 +51,7 @@ class Congress(models.Model):
 
 
 class Term(models.Model):
-    """One term of a congress (届). A new term closes mandates and resets coverage."""
+    """One term of a congress (届). It has the office's roster, which may also list deputies of other congresses."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="terms")
     number = models.PositiveSmallIntegerField(_("number"))
@@ -67,6 +68,27 @@ class Term(models.Model):
     @property
     def in_words(self) -> str:
         return term_in_words(self.number)
+
+
+class OtherTerm(models.Model):
+    """A term of a higher congress whose deputies are on this office's rosters, such as 江州市第九届.
+
+    It lasts until the next term of its level begins. `seats/own_terms.py` finds the term of a seat.
+    """
+
+    congress = models.ForeignKey(Congress, models.PROTECT, related_name="other_terms")
+    level = models.CharField(_("level"), max_length=10, choices=Level)
+    place = models.CharField(max_length=40, blank=True)  # 江州市
+    number = models.PositiveSmallIntegerField(_("number"))
+    started_on = models.DateField(_("start date"), null=True, blank=True)
+    rosters = models.ManyToManyField(Term, related_name="other_terms")  # the office's own terms that it overlaps
+
+    class Meta:
+        ordering = ["level", "number"]
+        constraints = [models.UniqueConstraint(fields=["congress", "level", "number"], name="other_term_once")]
+
+    def __str__(self) -> str:
+        return f"{self.place}第{chinese_number(self.number)}届"
 
 
 class DeputyGroup(models.Model):

@@ -80,7 +80,7 @@ class Deputy(models.Model):
 
 
 class Mandate(models.Model):
-    """What a deputy was elected to, for one term. The level decides the procedure."""
+    """What a deputy was elected to, on the roster of one of the office's terms. The level decides the procedure."""
 
     deputy = models.ForeignKey(Deputy, models.PROTECT, related_name="mandates")
     term = models.ForeignKey(Term, models.PROTECT, related_name="mandates")
@@ -155,11 +155,6 @@ class Mandate(models.Model):
         return (
             date_format(self.ended_on) if self.has_last_day else _("the year %(year)s") % {"year": self.ended_on.year}
         )
-
-    @property
-    def term_number(self) -> int | None:
-        """None at another level than the congress's: that has terms of its own, which the roster does not know."""
-        return self.term.number if self.level == self.deputy.congress.level else None
 
 
 class PriorReport(models.Model):

@@ -7,7 +7,7 @@ from typing import cast
 from evaluation.base.roster.parsing.deputies import read_deputies
 from evaluation.base.roster.parsing.repeats import once
 from evaluation.base.roster.parsing.voters import read_attendance, read_voters
-from evaluation.base.table_reader.cells import level_in_title, term_in_title, text_of
+from evaluation.base.table_reader.cells import NamedTerm, level_in_title, terms_by_level, terms_in_title, text_of
 from evaluation.base.table_reader.findings import Finding, Findings, Severity
 from evaluation.base.table_reader.headers import FIELDS, LIKE, Header, Kind, Names, kind_of, unread_columns
 from evaluation.base.table_reader.lines import Body
@@ -28,7 +28,7 @@ class ParsedTable:
     findings: tuple[Finding, ...]
     lines: Mapping[int, Line] = field(default_factory=dict)
     headings: Mapping[str, str] = field(default_factory=dict)
-    term: int | None = None  # as the title names it
+    terms: Mapping[str, NamedTerm] = field(default_factory=dict)  # by level, as the titles name them
     sheets: Mapping[int, str] = field(default_factory=dict)  # the first row of each list → the name of its sheet
     account: Findings = field(default_factory=Findings, compare=False)  # what became of sheets, columns and rows
 
@@ -111,13 +111,14 @@ def table_of(sheets: Sequence[Sheet], wanted: ReadOptions) -> ParsedTable:
     rows = _numbered(once(rows, words, findings, wanted.apart))
     if not rows and not any(finding.severity is Severity.ERROR for finding in findings.all):
         findings.error("no_people", 0)
+    named_terms = [term for header in headers for term in header.titled(terms_in_title) or ()]
     return ParsedTable(
         kind,
         tuple(rows),
         tuple(sorted(findings.all, key=lambda finding: in_order(finding.row))),
         lines=findings.lines,
         headings={word: text for header in headers for word, text in zip(header.words, header.texts, strict=True)},
-        term=headers[0].titled(term_in_title),
+        terms=terms_by_level(named_terms, {row.level for row in rows if isinstance(row, DeputyRow)}),
         sheets=findings.sheet_names,
         account=findings,
     )

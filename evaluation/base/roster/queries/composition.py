@@ -1,18 +1,19 @@
 """The composition of deputies and voters, and the input of the rules on coverage and diversity."""
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date
 
-from django.db.models import F, QuerySet
+from django.db.models import QuerySet
 
 from evaluation.base.roster.coverage import Candidate
 from evaluation.base.roster.diversity import Voter, age_band
 from evaluation.base.roster.models import Mandate, Term, VoterRep
 from evaluation.base.roster.models.deputy import detail_in_term
-from evaluation.base.roster.seats.holding import not_ended, seated
+from evaluation.base.roster.seats.holding import not_ended, seated, start_of
 from evaluation.base.roster.seats.levels import precedence
+from evaluation.base.roster.seats.own_terms import Service, first_report_year, report_years, services
 from evaluation.base.roster.seats.re_election import with_re_election
 from evaluation.base.roster.seats.terms import counting_day
 
@@ -99,34 +100,23 @@ def _party(party: str) -> str:
 # -- Builds the coverage rule's input from the roster.
 
 
-TERM_YEARS = 5  # 地方组织法: congresses of every level are elected for five years
-LAST_MONTH_TO_START = 6  # house rule: who is elected after June first reports in the next year
-
-
-def report_years(term: Term) -> tuple[int, int]:
-    """The first and the last year of a term in which a deputy can report."""
-    first = _first_year(term.started_on)
-    return first, first + TERM_YEARS - 1
-
-
 def coverage_candidates(
     term: Term,
     *,
     on: date,
     levels: Collection[str] = (),
     group_id: int | None = None,
-    reported: Mapping[int, Collection[int]] | None = None,
+    reported: Mapping[int, Collection[int]],
     among: QuerySet[Mandate] | None = None,
     running_on: date | None = None,
 ) -> list[Candidate]:
     """The running mandates of a term for `coverage.propose(..., year=on.year)`; keys are those of mandates.
 
     `on` is a day on which the year's reports are heard: who is on leave then is deferred. `levels` are those that
-    report by the plan (all when empty). `reported` adds, for a mandate, the years that stages after this one know
-    of; what offices recorded before (已述职年度) is counted anyway. `among` narrows the mandates, which
-    are those that run on `running_on`, today by default. One query.
+    report by the plan (all when empty). `reported` has the years of each mandate's reports. `among` narrows
+    the mandates, which are those that run on `running_on`, today by default. Each has the deadlines of its own term.
     """
-    mandates = Mandate.objects.filter(not_ended(running_on), term=term).select_related("group")
+    mandates = Mandate.objects.filter(not_ended(running_on), term=term).select_related("group", "term")
     mandates = mandates.order_by("group__order", "pk")
     if levels:
         mandates = mandates.filter(level__in=levels)
@@ -134,29 +124,34 @@ def coverage_candidates(
         mandates = mandates.filter(group_id=group_id)
     if among is not None:
         mandates = mandates.filter(pk__in=among)
-    known = defaultdict(set, {key: set(years) for key, years in (reported or {}).items()})
-    joined = mandates.annotate(prior=F("prior_reports__year"))  # a row for each year on record
-    for mandate in joined:
-        known[mandate.pk] |= {mandate.prior} - {None}
-    rows = [(mandate, tuple(sorted(known[mandate.pk]))) for mandate in dict.fromkeys(joined)]
-    first = min([report_years(term)[0], *(year for _mandate, years in rows for year in years)])
-    return [_candidate(mandate, years, first, on, term) for mandate, years in rows]
+    served = services(mandates, on)
+    with_own_days = {key for key, service in served.items() if service.has_own_days}
+    dated_by_roster = (mandate for mandate in mandates if mandate.pk not in with_own_days)
+    earliest = min(
+        (year for mandate in dated_by_roster for year in reported.get(mandate.pk, ())), default=date.max.year
+    )
+    return [
+        _candidate(mandate, served.get(mandate.pk), reported.get(mandate.pk, ()), earliest, on) for mandate in mandates
+    ]
 
 
-def _candidate(mandate: Mandate, years: tuple[int, ...], first: int, on: date, term: Term) -> Candidate:
-    later = mandate.started_on is not None and mandate.started_on > term.started_on
-    away = mandate.leave_reason and (mandate.leave_until is None or mandate.leave_until >= on)
+def _candidate(mandate: Mandate, service: Service | None, years: Collection[int], earliest: int, on: date) -> Candidate:
+    """`earliest`: the first year with a report on the roster, whose first day may have been entered too late."""
+    term, first_seat = (service.term, service.first_seat) if service else (mandate.term, mandate)
+    first_year, last_year = report_years(term)
+    if start_of(first_seat) > max(first_seat.term.started_on, term.started_on):
+        first_year = first_report_year(start_of(first_seat))
+    elif not (service and service.has_own_days):
+        first_year = min(first_year, earliest)
+    is_away = mandate.leave_reason and (mandate.leave_until is None or mandate.leave_until >= on)
     return Candidate(
         key=mandate.pk,
         group=mandate.group.name if mandate.group else "",
-        first_year=_first_year(mandate.started_on) if later and mandate.started_on else first,
-        reported=years,
-        leave=mandate.leave_reason if away else "",
+        first_year=first_year,
+        last_year=last_year,
+        reported=tuple(sorted(years)),
+        leave=mandate.leave_reason if is_away else "",
     )
-
-
-def _first_year(started_on: date) -> int:
-    return started_on.year if started_on.month <= LAST_MONTH_TO_START else started_on.year + 1
 
 
 # -- Builds the diversity rule's input from voter representatives.

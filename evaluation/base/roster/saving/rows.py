@@ -28,6 +28,7 @@ from evaluation.base.roster.models import (
 )
 from evaluation.base.roster.parsing import DeputyRow
 from evaluation.base.roster.pinyin import initials_of, pinyin_of
+from evaluation.base.roster.seats.own_terms import OwnTerms
 from evaluation.base.roster.states import GroupRole
 from evaluation.base.table_reader.remarks import last_day
 from evaluation.base.table_reader.rows import DETAIL_NAMES
@@ -152,6 +153,10 @@ def save_deputies(congress: Congress, term: Term, steps: Iterable[DeputyStep]) -
         for step in steps
         if step.new_mandate
     }
+    own_terms = OwnTerms(congress)
+    for step in steps:
+        if step.new_mandate and not step.row.started_on and not step.row.ended_on:
+            mandates[id(step)].started_on = own_terms.first_day_of_new_seats(term, step.row.level)
     Mandate.objects.bulk_create(mandates.values())
     PriorReport.objects.bulk_create(
         PriorReport(mandate=mandates.get(id(step), step.mandate), year=year)

@@ -1,14 +1,15 @@
 """The years in which deputies reported (已述职年度): what the roster says, and what later stages know."""
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import date
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
 from evaluation.base.roster.hooks import REPORTED_YEARS
 from evaluation.base.roster.models import Mandate, PriorReport
-from evaluation.base.roster.seats.levels import sharing_work
+from evaluation.base.roster.seats.own_terms import Service, services
 
 Mandates = Sequence[Mandate] | QuerySet[Mandate]
 
@@ -23,25 +24,34 @@ class ReportElsewhere:
     votes: tuple[tuple[str, int], ...]
 
 
-def reported_years(mandates: Mandates) -> dict[int, set[int]]:
-    """Mandate → years; the set is empty for a mandate with none. A report counts for all of a person's seats."""
-    return _of_any_seat(mandates, [*REPORTED_YEARS.values(), _on_the_roster])
+def reported_years(mandates: Mandates, day: date | None = None) -> dict[int, set[int]]:
+    """Return, by mandate ID, the years of the deputy's reports in the seat's own term; the set may be empty.
+
+    A report counts for all of a person's seats. `day` chooses the term of a seat that has been held in two.
+    """
+    asked = mandates if isinstance(mandates, QuerySet) else [mandate.pk for mandate in mandates]
+    return years_in_service(asked, services(asked, day))
+
+
+def years_in_service(
+    mandates: Collection[int] | QuerySet[Mandate], served: Mapping[int, Service]
+) -> dict[int, set[int]]:
+    """Return `reported_years` for a caller that has read the `services` of these mandates."""
+    further_seats = {seat for service in served.values() for seat in service.seats}
+    seats = Mandate.objects.filter(Q(pk__in=mandates) | Q(pk__in=further_seats))
+    by_seat: dict[int, set[int]] = defaultdict(set)
+    for source in (*REPORTED_YEARS.values(), _on_the_roster):
+        for seat, years in source(seats).items():
+            by_seat[seat] |= years
+    own = {seat: years for seat, years in by_seat.items() if seat not in further_seats}
+    for mandate_id, service in served.items():
+        if years := {year for seat in service.seats for year in by_seat[seat] if service.includes(year)}:
+            own[mandate_id] = years
+    return defaultdict(set, own)
 
 
 def _on_the_roster(mandates: Mandates) -> dict[int, set[int]]:
     years: dict[int, set[int]] = defaultdict(set)
     for mandate_id, year in PriorReport.objects.filter(mandate__in=mandates).values_list("mandate_id", "year"):
         years[mandate_id].add(year)
-    return years
-
-
-def _of_any_seat(
-    mandates: Mandates, sources: Iterable[Callable[[Mandates], dict[int, set[int]]]]
-) -> dict[int, set[int]]:
-    counts_for = sharing_work(mandates if isinstance(mandates, QuerySet) else [mandate.pk for mandate in mandates])
-    years: dict[int, set[int]] = defaultdict(set)
-    for source in sources:
-        for seat, heard in source(Mandate.objects.filter(pk__in=counts_for)).items():
-            for mandate_id in counts_for[seat]:
-                years[mandate_id] |= heard
     return years

@@ -5,7 +5,7 @@ from datetime import date
 from functools import partial
 
 from django.contrib import messages
-from django.db.models import Count, F, Q
+from django.db.models import Count, F, Q, QuerySet
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -23,7 +23,7 @@ from evaluation.base.roster import transitions
 from evaluation.base.roster.accounts.audiences import READ_DUTY_FILES
 from evaluation.base.roster.actions import mandates as mandates_actions
 from evaluation.base.roster.forms.deputies import AddDeputyForm, DeputyForm, EndMandateForm, LeaveForm, MoveForm
-from evaluation.base.roster.models import Deputy, Mandate, Membership, Term
+from evaluation.base.roster.models import Congress, Deputy, Mandate, Membership, Term
 from evaluation.base.roster.office import deputies_level
 from evaluation.base.roster.presenters.composition import parts_of
 from evaluation.base.roster.queries.composition import composition_of
@@ -36,8 +36,17 @@ from evaluation.base.roster.queries.visible import (
     reads_personal_data,
 )
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.base.roster.seats.holding import has_ended, in_open_term, is_over, not_ended, running, runs_on
+from evaluation.base.roster.seats.holding import (
+    TERM_ENDED,
+    has_ended,
+    in_open_term,
+    is_over,
+    not_ended,
+    running,
+    runs_on,
+)
 from evaluation.base.roster.seats.levels import OWN_LEVEL_FIRST
+from evaluation.base.roster.seats.own_terms import OwnTerms, is_own_level
 from evaluation.base.roster.seats.re_election import with_re_election
 from evaluation.base.roster.seats.reported import reported_years
 from evaluation.base.roster.seats.terms import term_on, terms_of
@@ -68,13 +77,16 @@ def deputies(request: MemberRequest) -> HttpResponse:
         table.columns.hide(column)
     if not reads_personal_data(by):
         table.columns.hide("remark")  # the reasons for leave and for the end of a mandate
-    left_early = Q(ended_on__lt=term.ended_on) if term and term.ended_on else ~not_ended()
+    has_ended_first = Q(ended_on__lt=term.ended_on) if term and term.ended_on else ~not_ended()
+    left_early = has_ended_first & ~Q(end_reason__in=TERM_ENDED)
     is_own = Q(deputy__in=mandates.filter(level=deputies_level(by.congress)).values("deputy"))
     counted = {"left": left_early, "own": is_own, "of_other_levels": ~is_own}
     counts = {name: Count("pk", filter=which) for name, which in counted.items()}
+    other_level = _only_other_level(mandates, by.congress)
     facts = {
         "term": term,
         "terms": terms,
+        "own_term": OwnTerms(by.congress).of_level(term, other_level) if term and other_level else None,
         "is_running": is_running,
         **({} if request.GET.get("q") else by_person(mandates).aggregate(**counts)),
         "groups": groups_visible_to(by),
@@ -83,6 +95,12 @@ def deputies(request: MemberRequest) -> HttpResponse:
         "sees_all": by.role in SEES_WHOLE_CONGRESS,
     }
     return render_list(request, table, "roster/deputies.html", facts, excel=transitions.IMPORT.role_may(by))
+
+
+def _only_other_level(mandates: QuerySet[Mandate], congress: Congress) -> str:
+    """Return the level of these seats if all of them are of one other congress."""
+    levels = list(mandates.order_by().values_list("level", flat=True).distinct())
+    return levels[0] if len(levels) == 1 and not is_own_level(levels[0], congress) else ""
 
 
 @require_safe
@@ -95,7 +113,7 @@ def deputy(request: MemberRequest, number: int) -> HttpResponse:
     )
     known = person.labelled_details
     held = list(with_re_election(mandates).select_related("deputy__congress", "term", "group", "constituency"))
-    years = reported_years(held)
+    years, own_terms = reported_years(held), OwnTerms(person.congress)
     facts = {
         "person": person,
         "personal": reads_personal_data(request.membership),
@@ -105,7 +123,7 @@ def deputy(request: MemberRequest, number: int) -> HttpResponse:
         "running": [mandate for mandate in held if runs_on(mandate)],
         "ended": [mandate for mandate in held if has_ended(mandate)],
         "in_open_term": mandates.filter(in_open_term()),
-        "reported": [(mandate, sorted(years[mandate.pk])) for mandate in held],
+        "reported": [(mandate, own_terms.of_seat(mandate), sorted(years[mandate.pk])) for mandate in held],
         "may_change": transitions.EDIT_DEPUTY.role_may(request.membership),
         "may_note": transitions.GRANT_LEAVE.role_may(request.membership),
         "reads_file": request.membership.role in READ_DUTY_FILES,

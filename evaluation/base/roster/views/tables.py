@@ -18,15 +18,18 @@ from evaluation.base.core.views import answer, only_who_may
 from evaluation.base.core.wording import join_clauses
 from evaluation.base.roster import transitions
 from evaluation.base.roster.actions import importing
+from evaluation.base.roster.actions.other_terms import record_other_term
 from evaluation.base.roster.actions.table_imports import keep_upload, remember
 from evaluation.base.roster.comparing.preview import Preview, preview_of
-from evaluation.base.roster.errors import NoTerm, PreviewGone, PreviewStale, UnreadableTable
+from evaluation.base.roster.errors import NoTerm, PreviewGone, PreviewStale, TermBackwards, UnreadableTable
+from evaluation.base.roster.forms.other_terms import ProposedTermForm
 from evaluation.base.roster.forms.tables import KINDS, TableForm, answers_in, columns_in, values_in
 from evaluation.base.roster.importing.importer import importer_recognising
 from evaluation.base.roster.importing.read_for import MEMORY, read_for, read_uploaded
 from evaluation.base.roster.models import Mandate, Membership, RosterImport, UploadedTable
 from evaluation.base.roster.presenters.preview import PreviewPage
 from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.roster.states import Level
 
 if TYPE_CHECKING:
     from documents.tables import Value
@@ -76,7 +79,13 @@ def preview_table(request: MemberRequest, number: int) -> HttpResponse:
         return _excel_of(preview)
     row = request.GET.get("row", "")
     page = PreviewPage(preview, table.answers, row=int(row) if row.isdecimal() else 0)
-    facts = {"table": table, "page": page, "preview": preview, "kinds": KINDS}
+    facts = {
+        "table": table,
+        "page": page,
+        "preview": preview,
+        "kinds": KINDS,
+        "term_forms": _term_forms(table, preview),
+    }
     return render(request, "roster/preview_table.html", facts)
 
 
@@ -106,6 +115,7 @@ def confirm_table(request: MemberRequest, number: int) -> HttpResponse:
         return _confirmed_before(request)
     table = _own_table(request, number)
     shown = request.POST.get("shown", "-")
+    term_forms = {}
     if "kind" in request.POST:  # the page's own form, with whatever was typed in it
         before = _preview_of(table)
         _store_answers(request, table)
@@ -114,7 +124,8 @@ def confirm_table(request: MemberRequest, number: int) -> HttpResponse:
             after = _preview_of(table)
         except NoTerm:
             return _ask_for_term(table)
-        if _needs_a_look(before, after):
+        term_forms = {level: form for level, form in _term_forms(table, after).items() if form.is_bound}
+        if _needs_a_look(before, after) or not all(form.is_valid() for form in term_forms.values()):
             messages.warning(request, _("Nothing was imported yet. Your changes are in the preview: check it again."))
             return redirect("preview_table", number=number)
         shown = after.digest if shown == before.digest else shown
@@ -130,6 +141,9 @@ def confirm_table(request: MemberRequest, number: int) -> HttpResponse:
     except PreviewStale as refusal:
         messages.error(request, str(refusal))
         return redirect("preview_table", number=number)
+    for level, form in term_forms.items():
+        if form.cleaned_data["number"]:
+            _record_term(request, level, form)
     importing.discard_table(table=table, by=request.membership)
     _remember_confirmed(request, number)
     numbers = {"created": len(done.created), "changed": len(done.changed)}
@@ -142,11 +156,29 @@ def confirm_table(request: MemberRequest, number: int) -> HttpResponse:
     )
 
 
+def _term_forms(table: UploadedTable, preview: Preview) -> dict[Level, ProposedTermForm]:
+    """Return a form for each unknown term of a higher congress, with what was typed or what the title proposes."""
+    term_forms = {}
+    for level in preview.levels_without_term:
+        named = preview.parsed.terms.get(level)
+        typed = table.answers if f"own_term:{level}:number" in table.answers else None
+        term_forms[level] = ProposedTermForm(typed, prefix=level, initial=named._asdict() if named else {})
+    return term_forms
+
+
+def _record_term(request: MemberRequest, level: Level, form: ProposedTermForm) -> None:
+    """A term that is refused does not hold up the roster: the home page asks for it again."""
+    try:
+        record_other_term(congress=request.membership.congress, level=level, by=request.membership, **form.cleaned_data)
+    except TermBackwards as refusal:
+        messages.warning(request, str(refusal))
+
+
 def _needs_a_look(before: Preview, after: Preview) -> bool:
     """Whether what was typed raises something that the person has not seen."""
     news = any(warning not in before.warnings for warning in after.warnings)
     others = [step.person for step in after.steps] != [step.person for step in before.steps]
-    return bool(after.errors or after.unanswered or after.asks_for_term or news or others or after.kind != before.kind)
+    return bool(after.errors or after.unanswered or after.doubted_term or news or others or after.kind != before.kind)
 
 
 @require_POST

@@ -22,6 +22,8 @@ from evaluation.base.roster.forms.office import CloseTermForm, CongressForm, Cor
 from evaluation.base.roster.importing.read_for import read_uploaded
 from evaluation.base.roster.lower_offices import level_below
 from evaluation.base.roster.models import Term, UploadedTable, User
+from evaluation.base.roster.office import deputies_level
+from evaluation.base.roster.queries.other_terms import latest_other_terms
 from evaluation.base.roster.queries.visible import congresses_visible_to
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.seats.terms import term_before
@@ -40,7 +42,15 @@ def terms(request: MemberRequest) -> HttpResponse:
         if previous.ended_on and (term.started_on - previous.ended_on).days > 1 and term.number == previous.number + 1
     ]
     context = {"running": any(term.ended_on is None for term in newest_first), "after_gap": after_gap}
-    return render_list(request, table, "roster/terms.html", context)
+    others = {"other_terms": latest_other_terms(request.membership.congress)}
+    return render_list(request, table, "roster/terms.html", context | others)
+
+
+def waiting_table(request: MemberRequest) -> UploadedTable | None:
+    """Return the person's uploaded roster that `?table=` names."""
+    by, number = request.membership, request.GET.get("table", "")
+    tables = UploadedTable.objects.filter(by=by.user, congress=by.congress).only("pk")
+    return next((table for table in tables if str(table.pk) == number), None) if number else None
 
 
 def _list_asked(request: MemberRequest) -> str:
@@ -53,15 +63,14 @@ def _list_asked(request: MemberRequest) -> str:
 @only_who_may(transitions.OPEN_TERM)
 def open_term(request: MemberRequest) -> HttpResponse:
     """`?table=`, `?for=deputy`: asked on the way to that import or form, to which it leads back."""
-    by, number = request.membership, request.GET.get("table", "")
-    tables = UploadedTable.objects.filter(by=by.user, congress=by.congress)
-    table = next((table for table in tables.only("pk") if str(table.pk) == number), None) if number else None
+    table = waiting_table(request)
+    named = read_uploaded(table).terms.get(deputies_level(request.membership.congress)) if table else None
     back = reverse("preview_table", args=[table.pk]) if table else ""
     back = reverse("add_deputy") if request.GET.get("for") == "deputy" else back
     return answer(
         request,
         partial(congress.open_term, congress=request.membership.congress),
-        OpenTermForm(posted(request), initial={"number": read_uploaded(table).term if table else None}),
+        OpenTermForm(posted(request), initial={"number": named.number if named else None}),
         template="roster/open_term.html",
         facts={"table": table, "is_asked": bool(back)},
         message="" if back else _("Term started. Now import the new roster."),

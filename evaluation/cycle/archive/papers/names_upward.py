@@ -3,11 +3,12 @@
 from django.db.models import Q, QuerySet
 
 from evaluation.base.roster.models import Congress
+from evaluation.base.roster.office import level_word
 from evaluation.base.roster.states import Level
 from evaluation.cycle.archive.models import TypedSection, UpwardReport
 from evaluation.cycle.archive.papers.addressee import addressee_of
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.plan.parties import is_within_the_office, level_word
+from evaluation.cycle.plan.parties import is_within_the_office
 from evaluation.cycle.plan.queries import counting_in
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import public_results

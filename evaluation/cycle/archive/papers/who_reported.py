@@ -1,7 +1,7 @@
 """Who reported in a year, measured against the roster."""
 
 from collections import Counter
-from collections.abc import Collection
+from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 from typing import Any
 
@@ -9,10 +9,10 @@ from django.db.models import BooleanField, ExpressionWrapper, Min, Q
 from django.utils.timezone import localdate
 
 from documents.facts.upward import Coverage
-from documents.speaking import in_chinese, term_in_words
+from documents.numerals import chinese_number
 from evaluation.base.roster.models import Mandate, PriorReport, Term
-from evaluation.base.roster.queries.composition import report_years
 from evaluation.base.roster.seats.holding import not_ended
+from evaluation.base.roster.seats.own_terms import OwnTerm, OwnTerms, is_own_level, report_years
 from evaluation.base.roster.seats.reported import reported_years
 from evaluation.cycle.meeting.models import AgendaItem
 from evaluation.cycle.meeting.states import MeetingState
@@ -75,30 +75,47 @@ def _coverage(plan: Plan, day: date, reporting: set[int | None], told_on: date) 
     seated, levels = {seat.deputy_id for seat in seats}, {seat.level for seat in seats}
     if not reporting < seated:
         return None
-    years = reported_years(begun)
+    years = reported_years(begun, day)
     first = {seat.deputy_id: min(years[seat.pk]) for seat in seats if years[seat.pk]}
     earlier = {deputy for deputy, year in first.items() if year <= plan.year}
-    deputies = "、".join(level_word(level, plan) for level in rules.reporting_level if level in levels)
-    is_over = plan.term.ended_on is not None and plan.term.ended_on < localdate()
+    own_terms = OwnTerms(plan.congress)
+    terms = {level: own_terms.of_level(plan.term, level, day) for level in rules.reporting_level if level in levels}
     told_on = max(day, told_on)
     in_office = of_term.exclude(started_on__gt=told_on).filter(not_ended(told_on)).values_list("deputy", flat=True)
-    with in_chinese():
-        former_term = term_in_words(plan.term.number) if is_over else ""
     return Coverage(
-        former_term=former_term,
-        deputies=f"{deputies}人大代表",
+        deputies=_deputies_of(terms, plan),
+        is_term_over=any(map(_is_over, terms.values())),
         seated=len(seated),
         has_changed=len(set(in_office)) != len(seated),
         heard=len(earlier | reporting),
         heard_and_left=len({seat.deputy_id for seat in begun if years[seat.pk]} - seated),
-        has_years_left=plan.term.ended_on is None and plan.year < report_years(plan.term)[1],
-        knows_the_term=knows_the_term(plan.term, first.values(), plan.year),
+        has_years_left=all(term.ended_on is None and plan.year < report_years(term)[1] for term in terms.values()),
+        knows_the_term=knows_the_term(plan.term, first.values(), plan.year, terms.values()),
         since=min(first.values(), default=plan.year),
         made_up=len(reporting & deferred_in(plan.congress_id, plan.year - 1)),
     )
 
 
-def knows_the_term(term: Term, years_heard: Collection[int], year: int) -> bool:
-    """Tell whether the term's years before `year` are on record, so that the others are known not to have reported."""
-    from_the_start = min([year, *years_heard]) <= report_years(term)[0]
-    return from_the_start or PriorReport.objects.filter(mandate__term=term, year__lt=year).exists()
+def _is_over(term: OwnTerm) -> bool:
+    return term.ended_on is not None and term.ended_on < localdate()
+
+
+def _deputies_of(terms: Mapping[str, OwnTerm], plan: Plan) -> str:
+    """Return 区、镇人大代表. One level alone names its term if that is over (第十五届镇) or not ours (市九届)."""
+    words = "、".join(level_word(level, plan) for level in terms)
+    (level, term), *others = terms.items()
+    if others or term.number is None:
+        return f"{words}人大代表"
+    if is_own_level(level, plan.congress):
+        return f"{term.ordinal if _is_over(term) else ''}{words}人大代表"
+    return f"{words}{chinese_number(term.number)}届人大代表"
+
+
+def knows_the_term(roster: Term, years_heard: Collection[int], year: int, terms: Iterable[OwnTerm] = ()) -> bool:
+    """Tell whether the years before `year` are on record, so that the others are known not to have reported.
+
+    `terms` are those of the deputies' own congresses, where they are not the roster's.
+    """
+    first_year = min((report_years(term)[0] for term in terms), default=report_years(roster)[0])
+    from_the_start = min([year, *years_heard]) <= first_year
+    return from_the_start or PriorReport.objects.filter(mandate__term=roster, year__lt=year).exists()

@@ -105,7 +105,9 @@ def value_from(key: str, cleaned: Mapping[str, Any]) -> Any:
     if PARAMETERS[key].kind not in _COMPOSED:
         return cleaned[key]
     parts = {name.partition("__")[2]: value for name, value in cleaned.items() if _is_part(name, key)}
-    return {part: value for part, value in parts.items() if value or part not in {"at_least", "share_level"}}
+    return {
+        part: value for part, value in parts.items() if value or part not in {"at_least", "share_level", "due_level"}
+    }
 
 
 def _is_part(name: str, key: str) -> bool:
@@ -153,12 +155,16 @@ def _poor_votes(value: Any) -> Fields:
 
 def _coverage(value: Any) -> Fields:
     years, once, share = value["every_years"], value["once_a_term"], value["share_a_year"]
-    level = value.get("share_level", "")
+    level, due_level = value.get("share_level", ""), value.get("due_level", "")
     levels = [("", _("Every level that reports")), *PARAMETERS["reporting_level"].choices.items()]
     a_year = ShareField(label=_("Share per year"), required=False, initial=share and shown_share(share), max_length=12)
     return [
         ("every_years", NumberField(label=_("Within years (0: not stated)"), min_value=0, initial=years)),
         ("once_a_term", forms.BooleanField(label=_("Once a term"), required=False, initial=once)),
+        (
+            "due_level",
+            forms.ChoiceField(label=_("These two hold for"), choices=levels, required=False, initial=due_level),
+        ),
         ("share_a_year", a_year),
         ("at_least", forms.BooleanField(label=_("As a minimum"), required=False, initial=value.get("at_least"))),
         ("share_level", forms.ChoiceField(label=_("Share asked of"), choices=levels, required=False, initial=level)),

@@ -21,6 +21,7 @@ from documents.statements.decisions import projects_called
 from documents.vocabulary import DECISION, DEPUTY, word_for
 from evaluation.base.roster.models import DeputyGroup, Membership
 from evaluation.base.roster.office import facts_of_office, presidium_of, staff_office_of
+from evaluation.base.roster.office import level_word as word_of_level
 from evaluation.base.roster.states import Level, Role
 from evaluation.cycle.plan import parties
 from evaluation.cycle.plan.ballots.words import how_to_mark, is_decision
@@ -128,7 +129,7 @@ def ballot_facts(rules: Rules) -> dict[str, Any]:
 
 def level_word(level: str, plan: Plan) -> str:
     """Above the towns, their deputies are those of 乡 and 镇 alike."""
-    return "乡镇" if level == Level.TOWN != plan.congress.level else parties.level_word(level, plan.congress)
+    return "乡镇" if level == Level.TOWN != plan.congress.level else word_of_level(level, plan.congress)
 
 
 def period_words(rules: Rules, year: int, subjects: str = DEPUTY) -> str:

@@ -11,7 +11,7 @@ from evaluation.cycle.plan.ballots.poor_results import good_grades, poor_grades
 from evaluation.cycle.plan.ballots.words import share_words, threshold_words
 from evaluation.cycle.plan.kinds import PassMark
 from evaluation.cycle.plan.parameters import Rules
-from evaluation.cycle.plan.wording import share_level_word, votes_for
+from evaluation.cycle.plan.wording import reporting_level_word, votes_for
 
 USUAL = words_of(DEPUTY)
 PARTS = {
@@ -28,14 +28,15 @@ def selection(rules: Rules, *, has_groups: bool) -> str:
     """How deputies are chosen."""
     coverage, share = rules.coverage, _share(rules.coverage.share_a_year or Fraction(0))
     with in_chinese():
-        who = f"{share_level_word(coverage)}人大代表" if coverage.share_level else "代表"
+        who = f"{reporting_level_word(coverage.share_level)}人大代表" if coverage.share_level else "代表"
+        due = f"{reporting_level_word(coverage.due_level)}人大代表" if coverage.due_level else "代表"
     a_year = f"每年安排不少于{share}的{who}述职。" if coverage.at_least else f"每年安排{share}左右的{who}述职。"
     if not coverage.every_years:
-        once = "每位代表届内述职一次。" if coverage.once_a_term else ""
+        once = f"每位{due}届内述职一次。" if coverage.once_a_term else ""
         return once + (a_year if coverage.share_a_year else "")
     if coverage.every_years == 1 and not coverage.once_a_term:
-        return "每位代表每年述职一次。"
-    once = "每位代表届内述职一次" if coverage.once_a_term else "代表轮流述职"
+        return f"每位{due}每年述职一次。"
+    once = f"每位{due}届内述职一次" if coverage.once_a_term else f"{due}轮流述职"
     words = f"按照{once}、{coverage.every_years}年内全部完成的要求"
     if not coverage.share_a_year:
         return f"{words}，安排代表述职。"

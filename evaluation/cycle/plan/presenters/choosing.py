@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from datetime import date
 from itertools import groupby
 
 from django.core.paginator import Page, Paginator
@@ -13,7 +14,8 @@ from evaluation.base.core.wording import join_words, labelled
 from evaluation.base.roster.coverage import Caution, GroupProposal
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.office import deputies_level
-from evaluation.base.roster.seats.reported import reported_years
+from evaluation.base.roster.seats.holding import start_of
+from evaluation.base.roster.seats.own_terms import Service, services
 from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import list_fingerprint, rules_of
@@ -21,9 +23,17 @@ from evaluation.cycle.plan.recognition.people import named_as_reporting
 from evaluation.cycle.plan.recognition.text import SchemeText
 from evaluation.cycle.plan.schemes.of_record import own_scheme
 from evaluation.cycle.plan.selection.matching import untied_meetings
-from evaluation.cycle.plan.selection.proposal import LeftOff, deferred_in, eligible, proposal, proposed_mandates
+from evaluation.cycle.plan.selection.proposal import (
+    LeftOff,
+    deferred_in,
+    eligible,
+    heard_on,
+    proposal,
+    proposed_mandates,
+    years_heard,
+)
 from evaluation.cycle.plan.selection.reporting_again import reporting_again
-from evaluation.cycle.plan.wording import share_level_word
+from evaluation.cycle.plan.wording import reporting_level_word
 
 A_PAGE = 100  # deputies: three screens
 _IN_A_ROW = 10
@@ -125,7 +135,7 @@ class Choosing:
     def _grouped(self, mandates: Iterable[Mandate]) -> list[tuple[str, str, list[Choice]]]:
         proposed = {group.group: group for group in self.proposal.groups} if self.proposal else {}
         by_group = groupby(mandates, key=lambda mandate: mandate.group.name if mandate.group else "")
-        level = share_level_word(rules_of(self.plan).coverage)
+        level = reporting_level_word(rules_of(self.plan).coverage.share_level)
         return [
             (name, _about(proposed.get(name), level), self._choices(proposed.get(name), members))
             for name, members in by_group
@@ -140,7 +150,7 @@ class Choosing:
                 m.pk in self.chosen,
                 m.pk in must,
                 leave.get(m.pk, ""),
-                _history(m, self.reported[m.pk]),
+                _history(self.services[m.pk].since if m.pk in self.services else start_of(m), self.reported[m.pk]),
                 m.deputy_id in self.again,
                 m.deputy_id in self.deferred,
             )
@@ -157,7 +167,11 @@ class Choosing:
 
     @cached_property
     def reported(self) -> dict[int, set[int]]:
-        return reported_years(self.mandates)
+        return years_heard(self.plan)
+
+    @cached_property
+    def services(self) -> dict[int, Service]:
+        return services([mandate.pk for mandate in self.mandates], heard_on(self.plan))
 
     @property
     def cautions(self) -> list[str]:
@@ -181,7 +195,9 @@ class Choosing:
         term = self.plan.term
         if self.proposal is None or term is None:
             return []
-        early = sorted({year for years in self.reported.values() for year in years if year < term.started_on.year})
+        with_own_days = {key for key, service in self.services.items() if service.has_own_days}
+        own = (self.reported[mandate.pk] for mandate in self.mandates if mandate.pk not in with_own_days)
+        early = sorted({year for years in own for year in years if year < term.started_on.year})
         facts = {"years": join_words(early), "since": date_format(term.started_on)}
         words = _(
             "The roster has reports from %(years)s, before this term started (%(since)s). They count towards this term."
@@ -206,8 +222,7 @@ def first_names(names: Sequence[str]) -> str:
     return _("%(names)s and others, %(count)s in all") % {"names": join_words(names[:_IN_A_ROW]), "count": len(names)}
 
 
-def _history(mandate: Mandate, years: set[int]) -> str:
-    since = mandate.started_on or mandate.term.started_on
+def _history(since: date, years: set[int]) -> str:
     facts = {"since": since.year, "last": max(years, default=None)}
     if years:
         return _("serving this term since %(since)s, last reported in %(last)s") % facts

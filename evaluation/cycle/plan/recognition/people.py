@@ -142,7 +142,7 @@ def coverage(text: SchemeText) -> Iterator[Finding]:
     """How often everybody reports, put together from all sentences that say something of it."""
     stated = [(part, value, sentence) for sentence in text.sentences for part, value in _coverage_in(plain(sentence))]
     reporting = {level for finding, _is_counted in _levels_named(text) for level in finding.value}
-    stated = [each for each in stated if each[0] != "share_level" or {each[1]} < reporting]
+    stated = [each for each in stated if each[0] not in {"share_level", "due_level"} or {each[1]} < reporting]
     sentences = tuple(dict.fromkeys(sentence for _part, _value, sentence in stated))
     silent: dict[str, Any] = {"every_years": 0, "once_a_term": False, "share_a_year": ""}
     for order in (stated, stated[::-1]) if stated else ():  # two values for one part make two readings
@@ -156,6 +156,7 @@ def _coverage_in(words: str) -> Iterator[tuple[str, Any]]:
         every, part = _EVERY.search(clause), share(clause)
         if _ONCE.search(clause) and not every:
             yield "once_a_term", True
+            yield from (("due_level", level) for level in _only_level(clause))
         if every and not part and not re.search(r"组织|安排|召开|举行|部分|若干|听取|主席团|常委会(?:每|应)", clause):
             yield "every_years", number(every["years"] or "1")
         elif within := _WITHIN.search(clause):
@@ -163,11 +164,16 @@ def _coverage_in(words: str) -> Iterator[tuple[str, Any]]:
         others = re.search(rf"{_ORAL}|{_WRITTEN}|{ELECTORATE}(?!\w{{0,4}}述职)|选民代表|优秀|满意|称职|表彰", clause)
         if part and part <= 1 and not others and _A_YEAR.search(words) and re.search(r"代表|述职|每年安排", clause):
             yield "share_a_year", str(part)
-            named = {_LEVELS[sign] for sign in re.findall(r"([省市区县乡镇])级?(?:人大)?代表", clause)}
-            if len(named) == 1 and (level := _OF_ONE_LEVEL.search(clause)):
-                yield "share_level", _LEVELS[level[1]]
+            yield from (("share_level", level) for level in _only_level(clause) if _OF_ONE_LEVEL.search(clause))
             if re.search(rf"(?:不[得能应]?[少低]于|至少)[^，。；%\d]{{0,20}}?(?:{SHARE})|(?:{SHARE})及?以上", clause):
                 yield "at_least", True
+
+
+def _only_level(clause: str) -> set[str]:
+    """Return the level of the deputies whom a clause names; nothing if it names none or several."""
+    listed = re.findall(r"((?:[省市区县乡镇]级?[、和及]?)+)(?:两级)?(?:人大)?代表", clause)
+    named = {_LEVELS[sign] for signs in listed for sign in signs if sign in _LEVELS}
+    return named if len(named) == 1 else set()
 
 
 _LISTS = re.compile(

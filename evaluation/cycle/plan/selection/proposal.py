@@ -10,7 +10,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from evaluation.base.roster.coverage import Candidate, Proposal, Rule, deadline, propose, review
 from evaluation.base.roster.models import Mandate, Membership
-from evaluation.base.roster.queries.composition import coverage_candidates, report_years
+from evaluation.base.roster.queries.composition import coverage_candidates
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.seats.levels import one_to_report
 from evaluation.base.roster.seats.reported import reported_years
@@ -78,13 +78,15 @@ def _asked(plan: Plan, group_id: int | None, on: date | None = None) -> tuple[li
     if plan.term is None or not is_spread:
         return None
     seats = eligible(plan, group_id)
-    candidates = coverage_candidates(plan.term, on=on or heard_on(plan), reported=reported_years(seats), among=seats)
+    candidates = coverage_candidates(plan.term, on=on or heard_on(plan), reported=years_heard(plan), among=seats)
+    if rules.coverage.due_level:
+        due = set(seats.filter(_holds_seat_at(rules.coverage.due_level)).values_list("pk", flat=True))
+        candidates = [replace(candidate, has_deadline=candidate.key in due) for candidate in candidates]
     rule = Rule(
         every_years=rules.coverage.every_years,
         once_a_term=rules.coverage.once_a_term,
         share=rules.coverage.share_a_year or Fraction(0),
         at_least=rules.coverage.at_least,
-        term_last_year=report_years(plan.term)[1],
     )
     return candidates, rule
 
@@ -97,7 +99,7 @@ def proposed_mandates(plan: Plan, group_id: int | None = None, reader: Membershi
     mandates = list(eligible(plan, group_id))
     found = proposal(plan, group_id, mandates)
     if found is None:
-        reported = reported_years(mandates)
+        reported = years_heard(plan)
         chosen = {mandate.pk for mandate in mandates if not any(year <= plan.year for year in reported[mandate.pk])}
     else:
         chosen = set(found.chosen)
@@ -105,10 +107,27 @@ def proposed_mandates(plan: Plan, group_id: int | None = None, reader: Membershi
     return [mandate for mandate in mandates if mandate.pk in chosen or mandate.deputy_id in again]
 
 
+def years_heard(plan: Plan) -> dict[int, set[int]]:
+    """Return, by mandate ID, the years in which those who may report by this plan have done so in their term.
+
+    For a deputy of two levels these are the years that lie in both terms: one report is due if either seat needs it.
+    """
+    seats = Mandate.objects.filter(not_ended(), deputy__congress=plan.congress_id)
+    seats = seats.filter(level__in=rules_of(plan).reporting_level)
+    years = reported_years(seats, heard_on(plan))
+    by_person = defaultdict(list)
+    for mandate_id, deputy_id, term_id in seats.values_list("pk", "deputy", "term"):
+        by_person[deputy_id, term_id].append(mandate_id)
+    for held in by_person.values():
+        in_every_term = set.intersection(*(years[mandate_id] for mandate_id in held))
+        years.update(dict.fromkeys(held, in_every_term))
+    return years
+
+
 def still_due(plan: Plan) -> list[Mandate]:
     """Return who has still to report after the plan's year: for the first time in the term, or again by its rule."""
-    mandates, rule = list(eligible(plan)), rules_of(plan).coverage
-    reported = reported_years(mandates)
+    rule, reported = rules_of(plan).coverage, years_heard(plan)
+    mandates = eligible(plan).filter(_holds_seat_at(rule.due_level) if rule.due_level else Q())
     counts_from = plan.year + 2 - rule.every_years if rule.every_years and not rule.once_a_term else 0
     return [mandate for mandate in mandates if not any(year >= counts_from for year in reported[mandate.pk])]
 
@@ -136,9 +155,12 @@ def eligible(plan: Plan, group_id: int | None = None) -> QuerySet[Mandate]:
     if group_id is not None:
         mandates = mandates.filter(group_id=group_id)
     if level := rules_of(plan).coverage.share_level:
-        held = Mandate.objects.filter(not_ended(), deputy=OuterRef("deputy"), term=OuterRef("term"), level=level)
-        mandates = mandates.annotate(in_share=Exists(held))
+        mandates = mandates.annotate(in_share=_holds_seat_at(level))
     return mandates.order_by("group__order", "pk")
+
+
+def _holds_seat_at(level: str) -> Exists:
+    return Exists(Mandate.objects.filter(not_ended(), deputy=OuterRef("deputy"), term=OuterRef("term"), level=level))
 
 
 def replacements(leaving: Assessment) -> QuerySet[Mandate]:

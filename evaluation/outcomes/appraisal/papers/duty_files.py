@@ -8,7 +8,6 @@ from django.utils import timezone
 from documents import zipping
 from documents.bundle import safe_name
 from documents.facts import DutyFile, FileYearRow
-from documents.numerals import chinese_number
 from documents.speaking import in_chinese
 from evaluation.base.core.hooks import RENDER_FOR_OFFICE
 from evaluation.base.core.lists.name_order import name_key
@@ -25,7 +24,6 @@ def duty_file(page: Page) -> DutyFile:
     deputy, mandate, today = page.deputy, page.mandate, timezone.localdate()
     with in_chinese():
         service = f"（{page.service}）" if page.service else ""
-        term = f"第{chinese_number(mandate.term_number)}届" if mandate.term_number else ""
         return DutyFile(
             round=facts_of_office(deputy.congress, today.year),
             made_on=today,
@@ -34,7 +32,7 @@ def duty_file(page: Page) -> DutyFile:
             born=deputy.birth_month.replace("-", "年") + "月" if deputy.birth_month else "",
             party=mandate.details["party"],
             post=mandate.post,
-            mandate=f"{term}{mandate.get_level_display()}人大代表{service}",
+            mandate=f"{page.own_term.ordinal}{mandate.get_level_display()}人大代表{service}",
             constituency=mandate.constituency.name if mandate.constituency else "",
             group=mandate.group.name if mandate.group else "",
             years=tuple(map(_row, page.years)),

@@ -18,6 +18,8 @@ from evaluation.base.core.wording import join_clauses
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.seats.holding import end_of
 from evaluation.base.roster.seats.levels import held_with
+from evaluation.base.roster.seats.own_terms import OwnTerm, own_term
+from evaluation.base.roster.seats.reported import reported_years
 from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.parties import level_label
 from evaluation.cycle.rectification.states import ItemState
@@ -89,20 +91,24 @@ class DutyFile:
         return level_label(self.mandate.level, self.reader.congress)
 
     @cached_property
+    def own_term(self) -> OwnTerm:
+        return own_term(self.mandate)
+
+    @cached_property
     def years(self) -> list[FileYear]:
         """The years of the mandate, up to the current year."""
         years = years_of([self.mandate], self.reader)[self.mandate.pk]
         prefetch_related_objects([year.result for year in years.values() if year.result], "grades")
         for fill in (self._records, self._handling, self._commendations):
             fill(years)
-        marginal = marginal_years(self.mandate.term)
+        marginal = marginal_years(self.own_term)
         told = [year for year in years.values() if year.year not in marginal or not year.is_blank]
         return told or list(years.values())
 
     @property
     def has_not_reported(self) -> bool:
         """本届未述职."""
-        return not any(year.reports and not year.other_term for year in self.years)
+        return not reported_years([self.mandate])[self.mandate.pk]
 
     @cached_property
     def _as_recorded(self) -> list[Fact]:

@@ -1,7 +1,8 @@
 """Deputies' years, for the duty file and the term's table: report, result, problems, attendance, points, appraisal."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
 from typing import Any, NamedTuple
 
 from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, QuerySet, Subquery
@@ -13,9 +14,9 @@ from django.utils.translation import gettext as _
 from evaluation.base.core.wording import join_clauses
 from evaluation.base.roster.hooks import REPORTS_ELSEWHERE
 from evaluation.base.roster.models import Mandate, Membership, PriorReport, Term
-from evaluation.base.roster.queries.composition import report_years
 from evaluation.base.roster.queries.visible import result_is_readable
 from evaluation.base.roster.seats.holding import end_of, start_of
+from evaluation.base.roster.seats.own_terms import OwnTerm, Service, report_years, services
 from evaluation.base.roster.seats.reported import ReportElsewhere
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.states import MeetingState
@@ -49,14 +50,19 @@ class _Seat(NamedTuple):
 
 
 def years_of(
-    mandates: Sequence[Mandate], reader: Membership, *, left_out: bool = True
+    mandates: Sequence[Mandate],
+    reader: Membership,
+    *,
+    left_out: bool = True,
+    served: Mapping[int, Service] | None = None,
 ) -> dict[int, dict[int, FileYear]]:
     """Return mandate ID → year → what this reader may see of it, from the mandate's first year to its last or today's.
 
     The mandates are of one term, one for each person. The number of queries does not depend on how many they are.
     `left_out`: also find the years whose plan does not have the deputy, which costs a query.
+    `served`: their `services`, if the caller has read them.
     """
-    years = _Years(mandates, reader)
+    years = _Years(mandates, reader, services([mandate.pk for mandate in mandates]) if served is None else served)
     if mandates:
         years.add_points()
         years.add_assessments(left_out=left_out)
@@ -64,7 +70,7 @@ def years_of(
     return {mandate.pk: years.by_deputy[mandate.deputy_id] for mandate in mandates}
 
 
-def marginal_years(term: Term) -> set[int]:
+def marginal_years(term: Term | OwnTerm) -> set[int]:
     """Return the years that a term only touches. They are told only where something happened in them."""
     (first, last), end = report_years(term), term.ended_on or timezone.localdate()
     is_brief = end.month <= _FEW_MONTHS and (term.ended_on or end.year > last)
@@ -80,37 +86,47 @@ def scores_of(term: Term) -> QuerySet[Any]:
     return scores.annotate(is_told=ExpressionWrapper(told, BooleanField()))
 
 
-def service_of(mandate: Mandate) -> str:
-    """Return when a mandate began and ended, where it was not held for the whole term. Why it ended is private."""
+def service_of(mandate: Mandate, first_day: date | None = None) -> str:
+    """Return when a mandate began and ended, where it was not held for the whole term. Why it ended is private.
+
+    `first_day`: of the seat's own term, if that is not the roster's.
+    """
     said = []
-    if start_of(mandate) > mandate.term.started_on:
+    if start_of(mandate) > max(mandate.term.started_on, first_day or date.min):
         said.append(_("In office from %(day)s") % {"day": date_format(start_of(mandate))})
     if mandate.ended_on and has_left(mandate):
         said.append(_("Mandate ended on %(day)s") % {"day": mandate.end_in_words})
     return join_clauses(said)
 
 
-def _empty_years(mandate: Mandate) -> dict[int, FileYear]:
+def _empty_years(mandate: Mandate, since: date) -> dict[int, FileYear]:
     today, end = timezone.localdate(), end_of(mandate)
     last = min(end or today, today)
     return {
         year: FileYear(year, year == today.year, is_over=year < today.year or last == end)
-        for year in range(start_of(mandate).year, last.year + 1)
+        for year in range(since.year, last.year + 1)
     }
 
 
 class _Years:
-    def __init__(self, mandates: Sequence[Mandate], reader: Membership) -> None:
+    def __init__(self, mandates: Sequence[Mandate], reader: Membership, served: Mapping[int, Service]) -> None:
         self.reader = reader
         self.mandates = {mandate.deputy_id: mandate for mandate in mandates}
-        self.by_deputy = {mandate.deputy_id: _empty_years(mandate) for mandate in mandates}
+        first_seats = {
+            mandate: served[mandate.pk].first_seat if mandate.pk in served else mandate for mandate in mandates
+        }
+        self.by_deputy = {
+            mandate.deputy_id: _empty_years(mandate, start_of(first)) for mandate, first in first_seats.items()
+        }
+        continued = {seat for service in served.values() for seat in service.seats}
         self.seats: dict[int, _Seat] = {}  # of any term and level
         seats = Mandate.objects.filter(deputy__in=self.mandates)
         attendance = (f"duty_years__{name}" for name in ("year", "invited", "came", "excused"))  # spares a query
         for pk, deputy, term, level, year, invited, came, excused in seats.values_list(
             "pk", "deputy", "term__number", "level", *attendance
         ):
-            seat = self.seats[pk] = _Seat(deputy, term, level)
+            number = self.mandates[deputy].term.number if pk in continued else term  # told as one term
+            seat = self.seats[pk] = _Seat(deputy, number, level)
             if not self._is_of_other_term(seat) and (told := self.by_deputy[deputy].get(year)):
                 told.invited += invited
                 told.came += came

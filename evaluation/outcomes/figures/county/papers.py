@@ -15,12 +15,12 @@ from evaluation.base.core.papers import of_year
 from evaluation.base.core.rounding import percent_text
 from evaluation.base.roster.lower_offices import place_of
 from evaluation.base.roster.models import Congress
-from evaluation.base.roster.office import facts_of_office, signature_of
+from evaluation.base.roster.office import facts_of_office, level_word, signature_of
 from evaluation.base.roster.states import Level
 from evaluation.cycle.plan.ballots.words import share_words
 from evaluation.cycle.plan.papers.facts import round_of
 from evaluation.cycle.plan.papers.scheme import cited_title
-from evaluation.cycle.plan.parties import body_above, level_word
+from evaluation.cycle.plan.parties import body_above
 from evaluation.outcomes.figures.county.account import Account, account_of
 from evaluation.outcomes.figures.county.adding import (
     Rate,

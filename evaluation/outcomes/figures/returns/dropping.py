@@ -15,6 +15,7 @@ from django.utils.translation import gettext as _
 from documents.characters import one_line, printable
 from evaluation.base.roster.actions.importing import RETENTION
 from evaluation.base.roster.models import Congress, Membership
+from evaluation.base.roster.office import level_word
 from evaluation.base.roster.presenters.account import Question
 from evaluation.base.roster.states import Level
 from evaluation.base.roster.wording import reason_of
@@ -22,7 +23,6 @@ from evaluation.base.table_reader.findings import Finding, Severity
 from evaluation.base.table_reader.headers import plain_word
 from evaluation.base.table_reader.rows import SHEET
 from evaluation.cycle.plan.from_above import plan_sent_down
-from evaluation.cycle.plan.parties import level_word
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.outcomes.figures.returns.actions import store_return
 from evaluation.outcomes.figures.returns.adding import in_words

@@ -1,8 +1,9 @@
 """The rows of the term's table, and the term's coverage."""
 
 from collections import Counter, defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import date
 
 from django.db.models import Q, Value, prefetch_related_objects
 from django.urls import reverse
@@ -16,7 +17,8 @@ from evaluation.base.roster.models import Mandate, Membership, Term
 from evaluation.base.roster.presenters.composition import Line, Part, per_cent
 from evaluation.base.roster.queries.visible import mandates_visible_to
 from evaluation.base.roster.seats.levels import one_each
-from evaluation.base.roster.seats.reported import reported_years
+from evaluation.base.roster.seats.own_terms import OwnTerm, OwnTerms, Service, services
+from evaluation.base.roster.seats.reported import years_in_service
 from evaluation.base.roster.states import Level
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.selection.matching import names_by_plan, untied_results
@@ -40,6 +42,7 @@ class DeputyTerm:
     group_order: int
     reported: set[int]
     has_left: bool
+    first_day: date  # of the seat's own term
     years: dict[int, FileYear] = field(default_factory=dict)
     has_namesake: bool = False  # in this term
     repeats: set[int] = field(default_factory=set)  # the years whose result brings a new report
@@ -97,7 +100,7 @@ class DeputyTerm:
     @property
     def service(self) -> str:
         """Return when the mandate began and ended, where it was not held for the whole term."""
-        return service_of(self.mandate)
+        return service_of(self.mandate, self.first_day)
 
     def report_in(self, year: int) -> str:
         """Return the report of a year in words, with where it comes from if that is not this term's own plans."""
@@ -128,10 +131,23 @@ def mark_of(year: FileYear) -> str:
     return FROM_A_LIST if year.imported and not (year.result or year.elsewhere) else ""
 
 
-class TermAccount:
-    """A term's deputies, those who left too, as far as a reader may see them. One `group` or `level` narrows them."""
+def _in_terms(own_terms: Mapping[str, OwnTerm]) -> Q:
+    """Selects the seats that were held in these terms, by level. A roster may have seen two terms of another level."""
+    in_terms = Q()
+    for level, term in own_terms.items():
+        if term.rosters:
+            in_terms &= ~Q(level=level, ended_on__lte=term.started_on)
+            in_terms &= ~Q(level=level, started_on__gt=term.ended_on or date.max)
+    return in_terms
 
-    def __init__(self, term: Term, reader: Membership, *, group: str = "", level: str = "") -> None:
+
+class TermAccount:
+    """A term's deputies, those who left too, as far as a reader may see them. One `group` or `level` narrows them.
+
+    Deputies of another congress are told in their own term: today's, or that with the number `own_term`.
+    """
+
+    def __init__(self, term: Term, reader: Membership, *, group: str = "", level: str = "", own_term: str = "") -> None:
         self.term, self.reader = term, reader
         mandates = mandates_visible_to(reader).filter(term=term)
         known = mandates.order_by("group__order", "group").values_list("group", "group__name", "level").distinct()
@@ -140,7 +156,35 @@ class TermAccount:
         self.group = next((pk for pk in self.groups if str(pk) == group), None)
         self.level = level if level in self.levels else ""
         narrowed = (Q(group=self.group) if self.group else Q()) & (Q(level=self.level) if self.level else Q())
-        self.mandates = one_each(mandates.filter(narrowed))
+        terms = OwnTerms(reader.congress)
+        shown = [level for level in Level if level == self.level or (level in self.levels and not self.level)]
+        self.other_terms = (
+            terms.recorded(term, shown[0]) if len(shown) == 1 and shown[0] != reader.congress.level else []
+        )
+        asked = next((other for other in self.other_terms if str(other.number) == own_term), None)
+        self.day = (asked.started_on or term.started_on) if asked else None
+        self.own_terms: dict[str, OwnTerm] = {
+            level: terms.of_level(term, level, self.day) for level in shown or [Level(reader.congress.level)]
+        }
+        self.mandates = one_each(mandates.filter(narrowed, _in_terms(self.own_terms)))
+
+    @property
+    def only_term(self) -> OwnTerm | None:
+        """Return the term of all the deputies shown, if they are of one level."""
+        first, *others = self.own_terms.values()
+        return None if others else first
+
+    @property
+    def deputies(self) -> str:
+        """Return whose table this is: 云岚区第十一届、青禾镇第十五届人大代表."""
+        terms = self.own_terms.values()
+        if all(term.number for term in terms):
+            return "、".join(term.place + term.ordinal for term in terms) + "人大代表"
+        return "、".join(term.deputies for term in terms)
+
+    @cached_property
+    def _served(self) -> dict[int, Service]:
+        return services(Mandate.objects.filter(term=self.term), self.day)
 
     @cached_property
     def rows(self) -> list[DeputyTerm]:
@@ -159,13 +203,15 @@ class TermAccount:
             "last_post",
             "constituency__name",
         )
-        reported = reported_years(Mandate.objects.filter(term=self.term))
+        reported = years_in_service(Mandate.objects.filter(term=self.term), self._served)
         places = {pk: place for place, pk in enumerate(self.groups)}
         rows = []
         for place, mandate in enumerate(mandates.order_by(name_key("deputy__"), "pk")):
             mandate.term, group = self.term, mandate.group_id or 0
             order = place, self.groups.get(group, ""), places.get(group, len(places))
-            rows.append(DeputyTerm(mandate, *order, reported[mandate.pk], has_left(mandate)))
+            term = self.own_terms[mandate.level]
+            left = has_left(mandate) and (mandate.ended_on or date.max) <= (term.ended_on or date.max)
+            rows.append(DeputyTerm(mandate, *order, reported[mandate.pk], left, term.started_on))
         names = Counter(row.name for row in rows)
         for row in rows:  # a narrowed table may lack the namesake
             row.has_namesake = names[row.name] > 1 or bool(self.group or self.level)
@@ -178,7 +224,7 @@ class TermAccount:
         empty = [row for row in rows if not row.years]
         for row in empty:
             row.mandate.deputy.congress = self.reader.congress
-        years = years_of([row.mandate for row in empty], self.reader, left_out=False)
+        years = years_of([row.mandate for row in empty], self.reader, left_out=False, served=self._served)
         for row in empty:
             row.years = years[row.mandate.pk]
             shown = (year for year, told in row.years.items() if told.result or told.grade or told.votes_without_grade)
@@ -213,8 +259,12 @@ class TermAccount:
     @cached_property
     def years(self) -> list[int]:
         """Return the term's years so far. One that it only touches is left out unless something is known of it."""
-        touched, marginal = years_touched(self.term), marginal_years(self.term)
+        terms = self.own_terms.values()
+        touched = sorted({year for term in terms for year in years_touched(term)})
+        marginal = set(touched).difference(*(set(years_touched(term)) - marginal_years(term) for term in terms))
         known = {year for row in self.rows for year in row.reported}
+        of_other_congresses = (row for row in self.rows if row.mandate.level != self.reader.congress.level)
+        touched = sorted({*touched, *(year for row in of_other_congresses for year in row.reported)})
         known |= {year for year, measure in self._measured if measure not in {"again", "untied"}}
         return [year for year in touched if year not in marginal or year in known] or list(touched)
 

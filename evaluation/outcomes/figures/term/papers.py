@@ -1,13 +1,11 @@
 """届内履职一览表 as a Word paper. Call it `in_chinese`, on an account that was made there."""
 
-import re
 from collections.abc import Sequence
 
 from django.utils import timezone
 
 from documents.facts import TermRow, TermSheet
-from documents.numerals import chinese_number
-from evaluation.base.roster.office import congress_itself, facts_of_office
+from evaluation.base.roster.office import facts_of_office
 from evaluation.outcomes.figures.term.account import DeputyTerm, TermAccount
 
 
@@ -15,10 +13,12 @@ def term_sheet(account: TermAccount, rows: Sequence[DeputyTerm], selection: str 
     """Return the paper with these rows of the account. `selection` says how they were chosen, if they are not all."""
     account.fill(rows)
     today, left = timezone.localdate(), [row for row in account.rows if row.has_left]
+    *_higher, term = account.own_terms.values()
     return TermSheet(
         round=facts_of_office(account.reader.congress, today.year),
         made_on=today,
-        term=f"第{chinese_number(account.term.number)}届",
+        deputies=account.deputies,
+        term=term.ordinal,
         years=tuple(f"{year}年" for year in account.years),
         rows=tuple(_row(row, account.years) for row in rows),
         serving=len(account.serving),
@@ -28,13 +28,8 @@ def term_sheet(account: TermAccount, rows: Sequence[DeputyTerm], selection: str 
         left_covered=sum(bool(row.reported) for row in left),
         by_year=tuple(f"{line.words}{line.count}人（{line.share}）" for line in account.by_year.lines),
         selection=selection,
-        place=place_of(account),
+        place=term.place,
     )
-
-
-def place_of(account: TermAccount) -> str:
-    """Return what stands before the term in a title: 云岭镇."""
-    return re.sub("(?:人民代表大会|人大)$", "", congress_itself(account.reader.congress))
 
 
 def _row(row: DeputyTerm, years: Sequence[int]) -> TermRow:

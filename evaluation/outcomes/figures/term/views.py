@@ -6,8 +6,8 @@ from operator import or_
 from django.http import Http404, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
-from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.forms.answering import posted
@@ -27,7 +27,7 @@ from evaluation.cycle.plan.transitions import TIE_NAMES
 from evaluation.outcomes.appraisal.forms.appraisals import TableFileForm
 from evaluation.outcomes.figures.term.account import DeputyTerm, TermAccount
 from evaluation.outcomes.figures.term.importer import ReportsImporter
-from evaluation.outcomes.figures.term.papers import place_of, term_sheet
+from evaluation.outcomes.figures.term.papers import term_sheet
 from evaluation.outcomes.figures.term.tables import TermTable
 from evaluation.outcomes.figures.term.transitions import IMPORT_REPORTS
 
@@ -46,7 +46,13 @@ class _Selection:
         asked = request.GET
         self.show = asked["show"] if asked.get("show") in _SHOWN else ""
         self.typed, self.sort = looked_for(request), asked.get("sort", "")
-        self.account = TermAccount(term, request.membership, group=asked.get("group", ""), level=asked.get("level", ""))
+        self.account = TermAccount(
+            term,
+            request.membership,
+            group=asked.get("group", ""),
+            level=asked.get("level", ""),
+            own_term=asked.get("own_term", ""),
+        )
 
     def rows(self) -> list[DeputyTerm]:
         rows = self.account.rows
@@ -72,9 +78,12 @@ class _Selection:
         parts = [account.groups.get(account.group or 0), level, self.show and _SHOWN[self.show], self.typed]
         return join_words(str(part) for part in parts if part)
 
+    @property
+    def title(self) -> str:
+        return _("Duty record of the term: %(deputies)s") % {"deputies": self.account.deputies}
+
     def table(self) -> TermTable:
-        title = _("Duty record of term %(number)s") % {"number": self.account.term.in_words}
-        title = place_of(self.account) + title if get_language().startswith("zh") else title
+        title = self.title
         return TermTable(self.account, self.rows(), f"{title}（{self.words}）" if self.words else title)
 
 

@@ -3,6 +3,7 @@
 from django.db.models import Q
 
 from evaluation.base.core.models import AuditEvent
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.work.duty.models import DutyYear
 from evaluation.work.duty.queries import SUMS_OF_YEARS
 
@@ -18,6 +19,11 @@ SCORED = Q(*(Q(action__startswith=stage) for stage in STAGES), _connector=Q.OR)
 
 def sources_of(congress_id: int, year: int) -> str:
     """Changes with every logged step of those stages, and with the attendance totals: a check-in is not logged."""
-    last = AuditEvent.objects.filter(SCORED, congress=congress_id).order_by("-pk").values_list("pk", flat=True).first()
     attended = DutyYear.objects.filter(congress=congress_id, year=year).aggregate(**SUMS_OF_YEARS)
-    return ":".join(map(str, (last or 0, *attended.values())))
+    return ":".join(map(str, (_last_step(congress_id), *attended.values())))
+
+
+@once_per_page
+def _last_step(congress_id: int) -> int:
+    steps = AuditEvent.objects.filter(SCORED, congress=congress_id)
+    return steps.order_by("-pk").values_list("pk", flat=True).first() or 0

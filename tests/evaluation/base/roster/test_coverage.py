@@ -1,5 +1,6 @@
 """Every deputy once a term and within three years; the three years win, a third a year is the target (town scheme)."""
 
+from dataclasses import replace
 from fractions import Fraction
 
 import pytest
@@ -66,7 +67,7 @@ def test_who_was_elected_later_has_three_years_too() -> None:
 
 def test_the_end_of_the_term_comes_before_the_three_years() -> None:
     people = [Candidate(9, "一组", 2021)]
-    proposal = propose(people, year=2021, rule=Rule(term_last_year=2021))
+    proposal = propose([replace(person, last_year=2021) for person in people], year=2021)
     assert proposal.groups[0].must == (9,)
 
 

@@ -9,7 +9,9 @@ from evaluation.base.roster.actions.mandates import grant_leave
 from evaluation.base.roster.coverage import propose
 from evaluation.base.roster.importing.read_for import read_for
 from evaluation.base.roster.models import Term
-from evaluation.base.roster.queries.composition import coverage_candidates, report_years
+from evaluation.base.roster.queries.composition import coverage_candidates
+from evaluation.base.roster.seats.own_terms import report_years
+from evaluation.base.roster.seats.reported import reported_years
 from tests.people import People
 from tests.tables import DEPUTY_HEADER, workbook
 
@@ -34,7 +36,7 @@ def town_of_ten(people: People) -> Term:
 def test_the_third_year_takes_all_the_rest(people: People) -> None:
     term = town_of_ten(people)
     group = people.town.groups.get(name="第八代表小组")
-    candidates = coverage_candidates(term, on=ON, group_id=group.pk)
+    candidates = coverage_candidates(term, reported=reported_years(term.mandates.all()), on=ON, group_id=group.pk)
     (only,) = propose(candidates, year=2019).groups
     assert (only.size, only.reported, only.target, len(only.chosen)) == (10, 5, 4, 5)
     assert [caution.code for caution in only.cautions] == ["takes_all_the_rest"]
@@ -43,7 +45,7 @@ def test_the_third_year_takes_all_the_rest(people: People) -> None:
 def test_what_later_stages_know_counts_too(people: People) -> None:
     term = town_of_ten(people)
     group = people.town.groups.get(name="第八代表小组")
-    last = coverage_candidates(term, on=ON, group_id=group.pk)[-1]
+    last = coverage_candidates(term, reported=reported_years(term.mandates.all()), on=ON, group_id=group.pk)[-1]
     candidates = coverage_candidates(term, on=ON, group_id=group.pk, reported={last.key: [2018]})
     assert candidates[-1].reported == (2018,)
 
@@ -52,21 +54,31 @@ def test_leave_counts_on_the_day(people: People) -> None:
     mandate = people.deputy_mandate
     grant_leave(mandate=mandate, reason="外出学习", until=date(2026, 11, 24), by=people.colleague)
     leaves = [
-        {c.key: c.leave for c in coverage_candidates(people.term, on=day)}[mandate.pk]
+        {
+            c.key: c.leave
+            for c in coverage_candidates(people.term, reported=reported_years(people.term.mandates.all()), on=day)
+        }[mandate.pk]
         for day in (date(2026, 11, 24), date(2026, 11, 25))
     ]
     assert leaves == ["外出学习", ""]
 
 
 def test_only_the_levels_that_report(people: People) -> None:
-    candidates = coverage_candidates(people.term, on=date(2026, 11, 25), levels=["district"])
+    candidates = coverage_candidates(
+        people.term, reported=reported_years(people.term.mandates.all()), on=date(2026, 11, 25), levels=["district"]
+    )
     assert [c.key for c in candidates] == [people.other_mandate.pk]
 
 
 def test_who_was_elected_later_begins_later(people: People) -> None:
     people.deputy_mandate.started_on = date(2026, 3, 1)
     people.deputy_mandate.save()
-    first_years = {c.key: c.first_year for c in coverage_candidates(people.term, on=date(2026, 11, 25))}
+    first_years = {
+        c.key: c.first_year
+        for c in coverage_candidates(
+            people.term, reported=reported_years(people.term.mandates.all()), on=date(2026, 11, 25)
+        )
+    }
     assert (first_years[people.deputy_mandate.pk], first_years[people.leader_mandate.pk]) == (2026, 2025)
 
 
@@ -79,5 +91,10 @@ def test_a_term_begun_in_winter_reports_from_the_next_year(people: People) -> No
 def test_who_is_elected_after_june_first_reports_next_year(people, elected, first):
     people.deputy_mandate.started_on = date(2026, *elected)
     people.deputy_mandate.save()
-    years = {each.key: each.first_year for each in coverage_candidates(people.term, on=date(2026, 11, 25))}
+    years = {
+        each.key: each.first_year
+        for each in coverage_candidates(
+            people.term, reported=reported_years(people.term.mandates.all()), on=date(2026, 11, 25)
+        )
+    }
     assert years[people.deputy_mandate.pk] == first

@@ -261,7 +261,7 @@ def test_taking_back_an_acceptance_restores_seat_and_role_unless_the_seat_is_fil
 def test_papers_name_the_seat_as_an_office_does(number, words):
     congress, mandate = (
         Congress(name="临江县人大常委会", level="county"),
-        Mandate(term=Term(number=number), level="county"),
+        Mandate(term=Term(number=number, started_on=date(2021, 12, 1)), level="county"),
     )
     assert seat_in_words(congress, mandate) == f"临江县第{words}届人民代表大会代表"
 

@@ -3,7 +3,7 @@
 import pytest
 
 from evaluation.base.roster.models import Deputy, Mandate
-from evaluation.base.roster.queries.composition import report_years
+from evaluation.base.roster.seats.own_terms import report_years
 from evaluation.base.table_reader.cells import listed_levels
 from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.selection.proposal import proposed_mandates

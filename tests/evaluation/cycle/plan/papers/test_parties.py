@@ -12,6 +12,7 @@ from django.urls import reverse
 from documents.facts.base import BLANK_NAME
 from documents.papers import render
 from evaluation.base.roster.models import Congress, Deputy, Mandate
+from evaluation.base.roster.office import level_word
 from evaluation.cycle.archive.catalogue import entries
 from evaluation.cycle.archive.letters.issuing import framed
 from evaluation.cycle.archive.models import Letter
@@ -21,7 +22,7 @@ from evaluation.cycle.plan.actions.editing import add_step
 from evaluation.cycle.plan.models import Plan, SchemeText
 from evaluation.cycle.plan.papers.facts import round_of
 from evaluation.cycle.plan.papers.scheme import implementation_plan
-from evaluation.cycle.plan.parties import level_word, upward_parties
+from evaluation.cycle.plan.parties import upward_parties
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.schemes.shipped import review_presets
 from evaluation.cycle.review.actions import start_review

@@ -69,7 +69,7 @@ def test_a_report_after_the_election_speaks_of_the_term_that_ended(people):
     assert report.next_steps == ()
     unheard = "列入本年度述职名单、至任期届满时未参加述职评议的有：阿依古丽·买买提。"
     assert (unheard in text, "资格终止" in text) == (True, False)
-    coverage = Coverage(deputies="镇人大代表", seated=12, heard=1, has_years_left=False, former_term="十五")
+    coverage = Coverage(deputies="第十五届镇人大代表", seated=12, heard=1, has_years_left=False, is_term_over=True)
     assert "述职时有第十五届镇人大代表12名。" in "".join(lines_of(render(replace(report, coverage=coverage))))
     seat.delete()  # until the new roster is there, nobody is known to have left
     assert presidium_report(plan).next_steps

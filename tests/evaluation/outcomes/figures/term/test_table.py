@@ -36,7 +36,7 @@ def test_the_table_has_no_empty_column_or_odd_weeks_and_explains_its_mark(office
         )
     for text in (printed(office, reverse("term_table"), term=15), excel(office, reverse("term_table"), term=15)):
         title = text.partition("\n")[0]
-        assert title.startswith("青禾镇第十五届")
+        assert title.startswith("区人大代表、青禾镇第十五届人大代表")
         assert "姓名 | 选区 | 2021年" in text
         assert "2026年 |" not in text
         assert "基本满意*" in text

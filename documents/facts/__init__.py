@@ -18,7 +18,7 @@ from documents.facts.after import (
     RectifyPlan,
     RectifyReport,
 )
-from documents.facts.appraisal import AppraisalBulletin, AppraisalSheet
+from documents.facts.appraisal import AppraisalBulletin, AppraisalSheet, CommendationNotice
 from documents.facts.base import NOT_ISSUED, DeputyRow, Letter, OfDeputy, Office, OfRound, Paper, Round, Slot, slots_of
 from documents.facts.count import (
     PAPER,
@@ -168,6 +168,7 @@ KINDS: dict[str, Kind] = {
     "term_sheet": Kind("届内履职一览表", TermSheet, Folder.REPORT, "report"),
     "duty_file": Kind("履职档案", DutyFile, Folder.REPORT, "report"),
     "appraisal_sheet": Kind("履职考核结果表", AppraisalSheet, Folder.VOTE, "result"),
+    "commendation": Kind("优秀代表通报表扬", CommendationNotice, Folder.VOTE, "result", letter=True),
     "appraisal_bulletin": Kind("履职考核结果通报", AppraisalBulletin, Folder.VOTE, "result", letter=True),
     "talk_minutes": Kind("约谈记录", TalkMinutes, Folder.FEEDBACK, "feedback"),
     "resignation_advice": Kind("劝辞意见书", ResignationAdvice, Folder.FEEDBACK, "feedback"),

@@ -1,16 +1,19 @@
-"""Facts of the papers of a year's appraisal: 考核结果表, 考核结果通报."""
+"""Facts of the papers of a year's appraisal: 考核结果表, 考核结果通报, 通报表扬."""
 
 from dataclasses import dataclass
+from datetime import date
 from typing import Annotated
 
 from documents.facts.base import Paper
 from documents.placeholder import P
 from documents.statements.appraisal import commended_for, how_scored, overview
+from documents.statements.commendation import commends, correction_words
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class OfAppraisal(Paper):
     term: Annotated[str, P("届次", "the term (第五届), in a year that had two; otherwise empty")] = ""
+    deputies: Annotated[str, P("考核对象", "代表, or 市人大代表 for deputies of one other congress")] = "代表"
     sources: tuple[tuple[str, str], ...]  # title and share
     bands: tuple[tuple[str, int], ...]  # title and number of deputies
     left_out: int = 0
@@ -56,15 +59,16 @@ class AppraisalSheet(OfAppraisal):
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class AppraisalBulletin(OfAppraisal):
-    """履职考核结果通报. It names those of the quota or of the highest band, and gives nobody's score."""
+    """履职考核结果通报. It names the year's outstanding deputies, and gives nobody's score."""
 
     commended: tuple[str, ...]
     some_left: Annotated[bool, P("有人离任", "some of the highest band have left, and are not named")] = False
     ranked_by: str = ""  # under a quota: “total” or “points”
+    decision: str = ""  # 经…主任会议研究; empty where the band or quota alone made the list
 
     @property
     def ground(self) -> Annotated[str, P("表扬范围", "what the commended have in common (考核得分居前)")]:
-        return commended_for(self.best_band, self.ranked_by)
+        return f"{self.decision}确定" if self.decision else commended_for(self.best_band, self.ranked_by)
 
     @property
     def best_band(self) -> Annotated[str, P("最高等次", "the highest band")]:
@@ -77,3 +81,52 @@ class AppraisalBulletin(OfAppraisal):
     @property
     def commended_count(self) -> Annotated[int, P("表扬人数", "number of deputies who are commended")]:
         return len(self.commended)
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class Choice:
+    """Whom a meeting chose as outstanding. `deputies`: 市人大代表."""
+
+    names: tuple[str, ...]
+    deputies: str
+    year: int
+    decided_by: str
+    decided_on: date
+
+    @property
+    def honour(self) -> str:
+        return f"{self.year}年度优秀{self.deputies}"
+
+    @property
+    def title(self) -> str:
+        return f"关于表扬{self.honour}的通报"
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class CommendationNotice(Paper):
+    """通报表扬. It gives no score, and names nobody who did badly."""
+
+    choice: Choice
+    by_results: bool = True  # some of the chosen were evaluated
+    by_records: bool = False  # the office keeps records of their duty
+    corrects: date | None = None
+
+    @property
+    def heading(self) -> Annotated[str, P("通报标题", "the title of the commendation")]:
+        return self.choice.title
+
+    @property
+    def deputies(self) -> Annotated[str, P("表扬对象", "which deputies are meant (市人大代表)")]:
+        return self.choice.deputies
+
+    @property
+    def decision(self) -> Annotated[str, P("表扬决定", "who decided to commend whom, as a sentence")]:
+        return commends(self)
+
+    @property
+    def commended_names(self) -> Annotated[str, P("表扬名单", "the deputies who are commended; may be empty")]:
+        return "、".join(self.choice.names)
+
+    @property
+    def correction(self) -> Annotated[str, P("更正说明", "note on corrections and run-offs; may be empty")]:
+        return correction_words(self.corrects)

@@ -4,7 +4,7 @@ from datetime import date
 from typing import Any
 
 from documents.facts import ActivityRow, DutyFile, FileYearRow, Paper, PointsRow, PointsSheet, WorkPlan
-from documents.facts.appraisal import AppraisalBulletin, AppraisalSheet, AppraisedRow
+from documents.facts.appraisal import AppraisalBulletin, AppraisalSheet, AppraisedRow, Choice, CommendationNotice
 from documents.facts.duty import DoneRow, TermRow, TermSheet
 from documents.samples.county_facts import ROUND
 
@@ -94,7 +94,15 @@ def _appraisal() -> tuple[Paper, ...]:
         AppraisedRow(name="江听澜", group="第二组", cells=("85", "70", "76"), band="合格"),
         AppraisedRow(name="莫远山", cells=("", "12", ""), band="不参加考核", remark="当年任职不满6个月"),
     )
+    choice = Choice(
+        names=("沈望舒", "江听澜"),
+        deputies="人大代表",
+        year=2026,
+        decided_by="评选工作会议",
+        decided_on=date(2026, 12, 24),
+    )
     return (
         AppraisalSheet(**shared, headings=("述职测评", "履职积分", "总分"), rows=rows),
         AppraisalBulletin(**shared, commended=("沈望舒",)),
+        CommendationNotice(round=ROUND, made_on=choice.decided_on, choice=choice, by_records=True),
     )

@@ -81,6 +81,7 @@ from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal, ed
 from evaluation.outcomes.appraisal.actions.checking import decide_cases, set_exemption
 from evaluation.outcomes.appraisal.actions.spreadsheets import take_earlier_years, take_ratings
 from evaluation.outcomes.appraisal.actions.taking_back import delete_appraisal
+from evaluation.outcomes.appraisal.commending.actions import commend
 from evaluation.outcomes.appraisal.sheets.columns import EARLIER_RESULTS, ratings_layout
 from evaluation.outcomes.figures.county import offices, stated
 from evaluation.outcomes.figures.returns import actions as returns
@@ -267,7 +268,8 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         choosing.choose_subjects: {"names": [TypedName("镇农技站", "田守望")]},
         review.record_step: {"step": "investigation", "day": today, "text": "调查情况。"},
         begin_appraisal: {"scheme": "rongchang"},
-        decide_cases: {"unreported": {}, "tie": {}},
+        decide_cases: {"unreported": {}},
+        commend: {"term": people.term, "decided_by": "镇人大主席团"},
         delete_appraisal: {"reason": "年度有误"},
         edit_scheme: {"rules": lambda row: row.scheme},
         set_exemption: {"is_exempt": True},

@@ -1,7 +1,7 @@
 """The rows that the walker starts from: one of every kind, and more where an action needs something done before."""
 
 from collections.abc import Iterator
-from datetime import time, timedelta
+from datetime import date, time, timedelta
 from functools import cached_property
 from typing import Any, get_type_hints
 
@@ -44,7 +44,8 @@ from evaluation.cycle.result.tally.actions import record_held_meeting
 from evaluation.cycle.review.actions import start_review
 from evaluation.cycle.review.models import RecordedStep
 from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal
-from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal
+from evaluation.outcomes.appraisal.commending.actions import commend
+from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, Commendation, DeputyAppraisal
 from evaluation.outcomes.figures.models import OfficeReturn
 from evaluation.outcomes.figures.returns.actions import release_return
 from evaluation.outcomes.figures.returns.contents import Contents
@@ -201,6 +202,13 @@ class World(Cycle):
     @cached_property
     def other_term(self) -> OtherTerm:
         return record_other_term(congress=self.people.town, level=Level.CITY, number=9, by=self.people.insider)
+
+    @cached_property
+    def commendation(self) -> Commendation:
+        people, meeting = self.people, {"decided_by": "镇人大主席团", "decided_on": date(2025, 12, 10)}
+        return commend(
+            congress=people.town, year=2025, term=people.term, mandates=[self.mandate], by=people.insider, **meeting
+        )
 
     @cached_property
     def unit_entered_by_mistake(self) -> Department:

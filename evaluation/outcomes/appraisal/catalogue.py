@@ -7,6 +7,7 @@ from documents.facts import Paper
 from evaluation.base.core.hooks import OFFICE_PAPERS
 from evaluation.base.roster.models import Congress, Mandate
 from evaluation.base.roster.queries.people import system_membership
+from evaluation.outcomes.appraisal.commending import papers  # noqa: F401 - it registers the plan's paper
 from evaluation.outcomes.appraisal.papers.duty_files import duty_file
 from evaluation.outcomes.appraisal.papers.results import MAKERS
 from evaluation.outcomes.appraisal.presenters.duty_file import DutyFile

@@ -19,6 +19,13 @@ class AppraisalExists(Refusal):
     now = _("Open it from the list.")
 
 
+class CommendationIssued(Refusal):
+    code = "appraisal.commendation_issued"
+    what = _("The choice cannot be taken back.")
+    why = _("A document that names these deputies has been issued.")
+    now = _("Change the ticks and save them as a correction, or withdraw that document first.")
+
+
 class Incomplete(Refusal):
     code = "appraisal.incomplete"
     what = _("The appraisal cannot be finalised yet.")
@@ -33,7 +40,7 @@ class IncompleteAfterLeaving(Incomplete):
 
 class Undecided(Incomplete):
     code = "appraisal.undecided"
-    why = _("These deputies were due to report and did not, or tie for the last place of the quota: %(names)s.")
+    why = _("These deputies were due to report and did not: %(names)s.")
     now = _("Select “Decide these cases”, then finalise it.")
 
 

@@ -1,4 +1,4 @@
-"""Honours by quota (先进推荐): the best N or N%, with a tie at the line left to the office."""
+"""Whom a quota proposes for an honour (先进推荐): the best N or N%. People choose; see `commending`."""
 
 from collections.abc import Collection, Sequence
 from decimal import Decimal
@@ -11,10 +11,9 @@ from evaluation.outcomes.points.rules import band_of
 
 
 def award(appraisal: Appraisal, rows: Sequence[DeputyAppraisal], left: Collection[int]) -> None:
-    """Set each row's honour and the appraisal's line, without saving. The mandates in `left` take no place.
+    """Set each row's place under the quota, without saving. The mandates in `left` take no place.
 
-    The office's choice holds only while the same deputies tie for as many places. Until it has chosen, totals
-    that tie for the last place get their second decimal if that tells them apart.
+    Totals that tie for the last place get their second decimal if that tells them apart.
     """
     scheme = appraisal.scheme
     places = scheme.places(sum(bool(row.veto) or not row.exempt for row in rows))
@@ -24,22 +23,17 @@ def award(appraisal: Appraisal, rows: Sequence[DeputyAppraisal], left: Collectio
         if places and (score := _standing(scheme, row)) is not None and row.mandate_id not in left
     }
     certain, tied = best_of(scores, places)
-    line = _line(tied, places - len(certain))
-    is_decided = line == appraisal.decisions.get("line") and appraisal.decisions.get("tie")
-    if scheme.quota_by == "total" and not is_decided:
+    if scheme.quota_by == "total":
         finer = [(row, _to_hundredths(scheme, row, scores[row.mandate_id])) for row in rows if row.mandate_id in tied]
         if len({total for _row, total in finer}) > 1:
             for row, total in finer:
                 row.total = scores[row.mandate_id] = total
             certain, tied = best_of(scores, places)
-            line = _line(tied, places - len(certain))
-    if line != appraisal.decisions.get("line"):
-        appraisal.decisions |= {"line": line, "tie": {}}
     for row in rows:
         if row.mandate_id in certain:
             row.honour = Honour.WITHIN
         elif row.mandate_id in tied:
-            row.honour = appraisal.decisions["tie"].get(str(row.mandate_id), Honour.TIED)
+            row.honour = Honour.TIED
 
 
 def passed_over(scheme: Scheme, rows: Sequence[DeputyAppraisal]) -> list[DeputyAppraisal]:
@@ -54,10 +48,6 @@ def _standing(scheme: Scheme, row: DeputyAppraisal) -> Decimal | None:
     if row.total is None or row.talk or row.is_poor:
         return None
     return Decimal(row.scores.get(RECORDS, 0)) if scheme.quota_by == "points" else row.total
-
-
-def _line(tied: Collection[int], places: int) -> dict[str, object] | None:
-    return {"among": sorted(tied), "places": places} if tied else None
 
 
 def _to_hundredths(scheme: Scheme, row: DeputyAppraisal, total: Decimal) -> Decimal:

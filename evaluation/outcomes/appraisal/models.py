@@ -22,7 +22,7 @@ class Appraisal(models.Model):
     check_ended_on = models.DateField(null=True, blank=True)  # before `check_until`, because all had answered
     check_answers = models.CharField(max_length=300, blank=True, default="", db_default="")  # how they did
     data = models.JSONField()  # parsed by `schemes.scheme_from`
-    # "unreported" and "tie": mandate ID → the office's choice; "line": who ties, and for how many places
+    # "unreported": mandate ID → how the office counts a missed report
     decisions = models.JSONField(default=dict, db_default={}, blank=True)
     state = models.CharField(max_length=10, choices=AppraisalState, default=AppraisalState.OPEN)
     worked_out_at = models.DateTimeField(null=True)  # when the rows were last calculated
@@ -164,6 +164,28 @@ class YearOutcome(models.Model):
 
     def __str__(self) -> str:
         return f"{self.mandate_id} {self.year} {self.band}"
+
+
+class Commendation(models.Model):
+    """The deputies whom a meeting chose as outstanding (优秀代表) in a year: one list for plan and appraisal."""
+
+    congress = models.ForeignKey(Congress, models.PROTECT, related_name="commendations")
+    year = models.PositiveSmallIntegerField(_("Year"))
+    term = models.ForeignKey(
+        Term, models.PROTECT, null=True, blank=True, related_name="commendations"
+    )  # as `Appraisal`
+    mandates = models.ManyToManyField(Mandate, related_name="commendations")
+    # 县人大常委会主任会议. Empty for the list that a final appraisal of release 0.6.0 or earlier made by its rule
+    decided_by = models.CharField(max_length=80, blank=True)
+    decided_on = models.DateField()
+    corrects_paper_of = models.DateField(null=True, blank=True)  # the day of an issued paper that said otherwise
+
+    class Meta:
+        ordering = ["year", "pk"]
+        constraints = [models.UniqueConstraint(fields=["congress", "year", "term"], name="commendation_once_a_term")]
+
+    def __str__(self) -> str:
+        return _("Outstanding deputies of %(year)s") % {"year": self.year}
 
 
 class FileKit(models.Model):

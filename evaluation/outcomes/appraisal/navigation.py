@@ -19,4 +19,4 @@ OPTIONAL = OptionalArea(
 add_menu_entry(
     DUTIES, "appraisals", _("Annual appraisal"), {Role.ORGANISER, Role.PRESIDIUM}, order=40, optional=OPTIONAL
 )
-add_guide(Chapter.ALL_YEAR, "appraise-the-year", order=21, paths=["appraisals", "duty-file"])
+add_guide(Chapter.ALL_YEAR, "appraise-the-year", order=21, paths=["appraisals", "duty-file", "outstanding"])

@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet
 from django.db.models.functions import Coalesce
 
 from evaluation.base.core.lists.name_order import name_key
@@ -14,7 +14,8 @@ from evaluation.base.roster.seats.holding import TERM_ENDED, has_ended, not_ende
 from evaluation.base.roster.seats.terms import terms_in
 from evaluation.base.roster.states import Role
 from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, FileKit, YearOutcome
-from evaluation.outcomes.appraisal.states import COMMENDED, AppraisalState, Honour, Unreported
+from evaluation.outcomes.appraisal.rules import Source
+from evaluation.outcomes.appraisal.states import COMMENDED, AppraisalState, Unreported
 from evaluation.outcomes.points import queries as points
 from evaluation.outcomes.points.appraised import Appraised
 from evaluation.outcomes.points.hooks import APPRAISAL_OF_YEAR
@@ -78,9 +79,17 @@ def without_score(appraisal: Appraisal) -> QuerySet[DeputyAppraisal]:
     return deputy_appraisals(appraisal).filter(total=None, exempt="", veto="")
 
 
+def absent_sources(appraisal: Appraisal) -> list[Source]:
+    """Return the sources from which nobody has a score. They have no part in any total."""
+    sources = appraisal.scheme.sources
+    scored = {f"from_{source.key}": Count("pk", filter=Q(scores__has_key=source.key)) for source in sources}
+    counts = appraisal.deputy_appraisals.aggregate(**scored)
+    return [source for source in sources if not counts[f"from_{source.key}"]]
+
+
 def awaiting_decision(appraisal: Appraisal) -> QuerySet[DeputyAppraisal]:
-    """Return the rows of those who owe a report or tie for an honour, as long as the office has not decided."""
-    return deputy_appraisals(appraisal).filter(Q(unreported=Unreported.OPEN) | Q(honour=Honour.TIED))
+    """Return the rows of those who owe a report, as long as the office has not decided."""
+    return deputy_appraisals(appraisal).filter(unreported=Unreported.OPEN)
 
 
 def result_in_words(row: DeputyAppraisal) -> list[str]:

@@ -10,14 +10,26 @@ from evaluation.outcomes.appraisal.actions.taking_back import (
     take_back_reply,
     withdraw_objection,
 )
-from evaluation.outcomes.appraisal.models import AppraisalObjection
+from evaluation.outcomes.appraisal.commending.actions import take_back_commendation
+from evaluation.outcomes.appraisal.commending.queries import commendation_address
+from evaluation.outcomes.appraisal.models import AppraisalObjection, Commendation
 
 
 def _row_page(objection: AppraisalObjection) -> str:
     return reverse("deputy_appraisal", args=[objection.appraisal.code, objection.mandate_id])
 
 
+def _commendation_page(commendation: Commendation) -> str:
+    return commendation_address(commendation.year, commendation.term)
+
+
 register(
+    Reversal(
+        take_back_commendation,
+        _("Take back the choice"),
+        _("The deputies are no longer named as outstanding in any file or document."),
+        page=_commendation_page,
+    ),
     Reversal(
         delete_appraisal,
         _("Delete appraisal"),

@@ -36,7 +36,7 @@ class Scheme:
     by_service    the points of part of a year are converted to a whole year
     is_own_note   the office typed the note, even if it reads like a preset's
     asks_if_due   whoever was due to report and did not has no total until the office decides how that counts
-    quota         how many are commended, as `quota_unit` says and ranked by `quota_by`; without it, the highest band
+    quota         how many are proposed for an honour, by `quota_unit` and `quota_by`; without it, the highest band
     """
 
     key: str
@@ -117,13 +117,18 @@ def with_bands_of(scheme: Scheme, table: Table) -> Scheme:
     return replace(scheme, bands=bands)
 
 
-def worth_of(counts: Sequence[int]) -> Decimal | None:
-    """Convert ballot counts per grade, best first, to a score out of 100. Returns None if there are no ballots.
+def worth_of_grades(number: int) -> list[Decimal]:
+    """Return what a vote for each of so many grades is worth, best first.
 
     No scheme specifies this. The lowest grade scores 0, and the others are evenly spaced from 100 down to 60.
     """
-    steps = max(len(counts) - 2, 1)
-    worth = [HUNDRED - Decimal(40) * place / steps for place in range(len(counts) - 1)] + [Decimal(0)]
+    steps = max(number - 2, 1)
+    return [HUNDRED - Decimal(40) * place / steps for place in range(number - 1)] + [Decimal(0)]
+
+
+def worth_of(counts: Sequence[int]) -> Decimal | None:
+    """Convert ballot counts per grade, best first, to a score out of 100. Returns None if there are no ballots."""
+    worth = worth_of_grades(len(counts))
     ballots = sum(counts)
     if not ballots:
         return None

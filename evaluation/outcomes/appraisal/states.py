@@ -20,10 +20,10 @@ class Honour(TextChoices):
     """Where a deputy stands under a quota of honours."""
 
     WITHIN = "within", _("For commendation")
-    TIED = "tied", _("Tied for the last place: for the office to decide")
+    TIED = "tied", _("Tied for the last place")
+    # only in appraisals that were final in release 0.6.0
     CHOSEN = "chosen", _("Tied for the last place: commended")
     PASSED = "passed", _("Tied for the last place: not commended")
 
 
 COMMENDED = (Honour.WITHIN, Honour.CHOSEN)
-AT_THE_LINE = (Honour.TIED, Honour.CHOSEN, Honour.PASSED)

@@ -15,7 +15,7 @@ from django_tables2 import A
 from evaluation.base.core.rounding import figure_text, half_up, percent_text
 from evaluation.base.core.tables import Column, NumberColumn, Table, by_name
 from evaluation.base.core.wording import join_clauses, join_words
-from evaluation.outcomes.appraisal.queries import has_left
+from evaluation.outcomes.appraisal.queries import absent_sources, has_left
 from evaluation.outcomes.appraisal.rules import RECORDS, RESULT
 from evaluation.outcomes.appraisal.wording import conversion_in_words
 from evaluation.outcomes.points.wording import number
@@ -82,6 +82,7 @@ class DeputyAppraisalsTable(Table):
     def __init__(self, rows: QuerySet[DeputyAppraisal], appraisal: Appraisal) -> None:
         self.scheme, self.title = appraisal.scheme, gettext("%(year)s appraisal") % {"year": appraisal.year}
         self._day = timezone.localdate(appraisal.finalised_at)  # today, until it is final
+        self._absent = absent_sources(appraisal)
         sources: list[tuple[str, NumberColumn]] = []
         for source in self.scheme.sources:
             sources.append((f"source_{source.key}", SourceColumn(source)))
@@ -131,7 +132,9 @@ class DeputyAppraisalsTable(Table):
             return record.veto or self._without_result(record)
         if record.exempt:
             return record.exempt
-        missing = join_words(source.title for source in self.scheme.missing(record.scores))
+        missing = join_words(
+            source.title for source in self.scheme.missing(record.scores) if source not in self._absent
+        )
         return gettext("missing: %(sources)s") % {"sources": missing} if missing else self._without_result(record)
 
     def _without_result(self, record: DeputyAppraisal) -> str:

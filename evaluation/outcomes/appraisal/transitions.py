@@ -20,7 +20,7 @@ from evaluation.outcomes.appraisal.errors import (
     ObjectionWaiting,
     RepliedBefore,
 )
-from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal
+from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, Commendation, DeputyAppraisal
 from evaluation.outcomes.appraisal.queries import SHOWN, objections_visible_to
 from evaluation.outcomes.appraisal.states import AppraisalState
 from evaluation.work.duty.recording import recorder
@@ -36,6 +36,14 @@ of_appraisal = partial(
 )
 
 BEGIN = of_congress("appraisal.begin", back=Undo("appraisal.delete"))
+COMMEND = of_congress("appraisal.commend", back=Correction("appraisal.take_back_commendation"))
+TAKE_BACK_COMMENDATION = Transition(
+    "appraisal.take_back_commendation",
+    rows=Commendation.objects.select_related("congress").all,
+    who=staff(Role.ORGANISER),
+    locks=["congress"],
+    back=Correction(COMMEND.name),
+)
 TAKE_EARLIER = of_congress("appraisal.take_earlier_years", back=Undo("roster.undo_table_import"))
 END_ACCOUNTS = of_congress("appraisal.end_old_accounts", back=Correction("roster.grant_role"))
 MAKE_FILES = of_congress("appraisal.make_duty_files", back=NO_CHANGE)

@@ -1,11 +1,13 @@
 from django.urls import path
 
+from evaluation.outcomes.appraisal.commending.views import commend
 from evaluation.outcomes.appraisal.views import confirming as fixing_views
 from evaluation.outcomes.appraisal.views import yearly as views
 
 urlpatterns = [
     path("duty-file/<int:number>/", views.duty_file, name="duty_file"),
     path("duty-file/<int:number>/paper/", views.duty_file_paper, name="duty_file_paper"),
+    path("outstanding/<int:year>/", commend, name="commend"),
     path("appraisals/", views.appraisals, name="appraisals"),
     path("appraisals/allowances/", views.allowances, name="allowances"),
     path("appraisals/files/", views.duty_files, name="duty_files"),

@@ -7,7 +7,7 @@ from decimal import Decimal
 from typing import Any
 
 from django.db import transaction
-from django.db.models import F, QuerySet
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from evaluation.base.core import todos
@@ -17,9 +17,8 @@ from evaluation.base.roster.models import Congress, Mandate, Membership
 from evaluation.base.roster.seats.changes import SeatChange
 from evaluation.base.roster.seats.holding import end_of
 from evaluation.base.roster.seats.levels import precedence
-from evaluation.cycle.meeting.count.standings import NO_FIGURE
-from evaluation.cycle.result.models import Result
 from evaluation.outcomes.appraisal.honours import award
+from evaluation.outcomes.appraisal.marks import counted_results, mark_of
 from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, Exemption, YearOutcome
 from evaluation.outcomes.appraisal.owed_reports import owing_a_report
 from evaluation.outcomes.appraisal.queries import free_term, has_left
@@ -31,7 +30,6 @@ from evaluation.outcomes.appraisal.rules import (
     VETOED,
     Scheme,
     is_reason_to_talk,
-    worth_of,
 )
 from evaluation.outcomes.appraisal.states import AppraisalState, Unreported
 from evaluation.outcomes.points.ledger.posting import Counted, bring_up_to_date, counts_quickly
@@ -43,6 +41,7 @@ from evaluation.work.duty.records.mandates import days_served
 
 Scores = dict[str, Decimal]
 NOT_IN_IT = "该代表已不在本次考核范围内。"
+NO_PART = "当年没有任何一项考核得分"
 CALCULATED = (
     "scores",
     "total",
@@ -127,6 +126,8 @@ def work_out(appraisal: Appraisal) -> None:
     decided = {exemption.mandate_id: exemption for exemption in appraisal.exemptions.all()}
     owing = owing_a_report(appraisal, mandates) if scheme.asks_if_due and scheme.weighs(RESULT) else set()
     rows, given = [], _given_points(appraisal)
+    existing = {source for own in scores.values() for source in own} | ({RECORDS} if points else set())
+    needed = {source.key for source in scheme.missing({}) if source.key in existing}
     for own in seats.values():
         mandate = max(own, key=lambda each: (months_served(each, year), precedence(each.level, each.pk, level)))
         counted = [points[each.pk] for each in own if each.pk in points]
@@ -141,8 +142,10 @@ def work_out(appraisal: Appraisal) -> None:
             exempt=_why_exempt(scheme, months_served(mandate, year), decided.get(mandate.pk)),
         )
         if RESULT not in of and not row.exempt:
-            of |= _in_place_of_result(row, average, was_due=any(each.pk in owing for each in own))
-        rows.append(_appraised(row, scheme, of, earlier.get(mandate.pk, [])))
+            of |= _in_place_of_result(row, average if of else None, was_due=any(each.pk in owing for each in own))
+        if not (of or row.exempt or row.veto or row.unreported == Unreported.OPEN):
+            row.exempt = NO_PART
+        rows.append(_appraised(row, scheme, of, needed, earlier.get(mandate.pk, [])))
         if of.get(RECORDS, earned) != earned:
             row.scores[CONVERTED] = _conversion(earned, mandate, year)
         row.talk |= not row.exempt and any(score.talk for score in counted)  # the points table asks for one
@@ -160,10 +163,12 @@ def _in_place_of_result(row: DeputyAppraisal, average: Decimal | None, *, was_du
     return {} if average is None else {RESULT: average}
 
 
-def _appraised(row: DeputyAppraisal, scheme: Scheme, scores: Scores, earlier: list[bool]) -> DeputyAppraisal:
-    """A veto stands above any score, and above an exemption."""
+def _appraised(
+    row: DeputyAppraisal, scheme: Scheme, scores: Scores, needed: set[str], earlier: list[bool]
+) -> DeputyAppraisal:
+    """A veto stands above any score, and above an exemption. `needed`: the sources without which there is no total."""
     row.scores = {source: str(points) for source, points in scores.items()}
-    is_complete = scores and not scheme.missing(scores) and row.unreported != Unreported.OPEN
+    is_complete = scores and needed <= scores.keys() and row.unreported != Unreported.OPEN
     row.total = scheme.total(scores) if is_complete and not row.exempt else None
     band = band_of(scheme.bands, row.total) if row.total is not None else None
     row.band = VETOED if row.veto else NOT_APPRAISED if row.exempt else band.title if band else ""
@@ -228,17 +233,12 @@ def _scores(appraisal: Appraisal, mandates: QuerySet[Mandate]) -> defaultdict[in
     scores: defaultdict[int, Scores] = defaultdict(dict)
     sources = {source.key for source in appraisal.scheme.sources}
     results: defaultdict[int, list[Decimal]] = defaultdict(list)
-    notified = Result.objects.filter(
-        assessment__plan__year=appraisal.year, assessment__mandate__in=mandates, notified_at__isnull=False
-    ).annotate(mandate=F("assessment__mandate"))
-    for result in notified.prefetch_related("grades") if RESULT in sources else ():
-        if (standing := result.standing) and standing.score:
-            results[result.mandate] += [] if standing.score == NO_FIGURE else [standing.per_cent]
-        elif (worth := worth_of([grade.count for grade in result.grades.all()])) is not None:
-            results[result.mandate].append(worth)
+    notified = counted_results(appraisal.year, mandates)
+    for result in notified if RESULT in sources else ():
+        if (mark := mark_of(result)) is not None:
+            results[vars(result)["mandate"]].append(mark)
     for mandate, worths in results.items():
-        if worths:
-            scores[mandate][RESULT] = sum(worths, Decimal(0)) / len(worths)
+        scores[mandate][RESULT] = sum(worths, Decimal(0)) / len(worths)
     for rating in appraisal.ratings.filter(mandate__in=mandates, source__in=sources):
         scores[rating.mandate_id][rating.source] = rating.points
     return scores

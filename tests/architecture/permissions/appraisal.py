@@ -11,6 +11,8 @@ duty_file           GET    200     200    404    200    404   404     404    200
 duty_file_paper     GET    200     200    404    200    404   404     404    200    404   | 404    404   404    | in
 appraisals          GET    200     404    404    404    404   404     404    200    404   | 200    404   200    | in
 appraisals          POST   set     404    404    404    404   404     404    403    404   | set    404   set    | in
+commend             GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
+commend             POST   422     404    404    404    404   404     404    404    404   | 422    404   422    | in
 allowances          GET    200     404    404    404    404   404     404    200    404   | 200    404   200    | in
 make_duty_files     POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
 duty_files_progress GET    set     404    404    404    404   404     404    404    404   | set    404   set    | in
@@ -51,6 +53,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     objection = appraisal.objections.create(mandate=people.deputy_mandate, words="漏记一次视察")
     return {
         **dict.fromkeys(names, code),
+        "commend": {"year": 2025},
         "appraisal_paper": code | {"kind": "appraisal_sheet"},
         **dict.fromkeys(("duty_file", "duty_file_paper"), deputy),
         **dict.fromkeys(("deputy_appraisal", "set_exemption", "object_to_appraisal"), code | deputy),

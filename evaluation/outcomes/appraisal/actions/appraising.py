@@ -111,7 +111,7 @@ def check_finalising(appraisal: Appraisal) -> None:
 
 
 def check_complete(appraisal: Appraisal) -> None:
-    """Raise Incomplete. Missing scores come first, because they may undo a tie."""
+    """Raise Incomplete, for missing scores first."""
     unscored = without_score(appraisal).exclude(unreported=Unreported.OPEN)
     if missing := [row.mandate.distinct_name for row in unscored[: MOST_NAMED + 1]]:
         if left := [row.mandate.distinct_name for row in left_without_score(appraisal)]:
@@ -188,6 +188,7 @@ def reopen_appraisal(*, appraisal: Appraisal, reason: str, by: Membership) -> Lo
     )
     tell_deputies(appraisal, REOPENED, f"reopened:{reopening.pk}")
     appraisal.outcomes.all().delete()
+    appraisal.congress.commendations.filter(year=appraisal.year, term=appraisal.term, decided_by="").delete()
     appraisal.finalised_at = appraisal.finalised_by = appraisal.check_until = appraisal.check_ended_on = None
     appraisal.save(update_fields=["finalised_at", "finalised_by", "check_until", "check_ended_on"])
     count_afresh(appraisal)

@@ -16,7 +16,7 @@ from evaluation.base.roster.models import Membership
 from evaluation.outcomes.appraisal.actions.appraising import count_afresh
 from evaluation.outcomes.appraisal.errors import CheckKnown, CheckTooShort
 from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal
-from evaluation.outcomes.appraisal.states import AT_THE_LINE, Honour, Unreported
+from evaluation.outcomes.appraisal.states import Unreported
 from evaluation.outcomes.appraisal.telling import CHECK, CHECK_ENDED, REPLIED, tell_deputies
 from evaluation.outcomes.appraisal.transitions import (
     ASK_TO_CHECK,
@@ -44,23 +44,14 @@ def set_exemption(*, row: DeputyAppraisal, is_exempt: bool, reason: str, by: Mem
 
 
 @action(DECIDE)
-def decide_cases(
-    *, appraisal: Appraisal, unreported: Mapping[int, str], tie: Mapping[int, str], by: Membership
-) -> Logged[Appraisal]:
-    """Record, by mandate ID, how a missed report counts and who of those tied is commended.
-
-    As with an exemption, nobody decides their own case.
-    """
+def decide_cases(*, appraisal: Appraisal, unreported: Mapping[int, str], by: Membership) -> Logged[Appraisal]:
+    """Record, by mandate ID, how a missed report counts. As with an exemption, nobody decides their own case."""
     changes = {}
-    for row in appraisal.deputy_appraisals.filter(mandate__in=[*unreported, *tie]):
-        mandate, chosen = row.mandate_id, dict[str, str]()
-        if row.unreported and unreported.get(mandate, row.unreported) != row.unreported:
-            chosen["unreported"] = Unreported(unreported[mandate]).value
-        if row.honour in AT_THE_LINE and tie.get(mandate, row.honour) != row.honour:
-            chosen["tie"] = (Honour.CHOSEN if tie[mandate] == Honour.CHOSEN else Honour.PASSED).value
-        for kind, choice in chosen.items():
+    for row in appraisal.deputy_appraisals.filter(mandate__in=unreported).exclude(unreported=""):
+        if unreported[row.mandate_id] != row.unreported:
             EXEMPT.permit(by, row)
-            appraisal.decisions.setdefault(kind, {})[str(mandate)] = changes[kind, mandate] = choice
+            changes[str(row.mandate_id)] = Unreported(unreported[row.mandate_id]).value
+    appraisal.decisions.setdefault("unreported", {}).update(changes)
     work_out(appraisal)
     return Logged(appraisal, {"deputies": len(changes)})
 

@@ -15,16 +15,13 @@ from evaluation.base.roster.models import Congress, Term
 from evaluation.base.table_reader.sheets import LARGEST_FILE
 from evaluation.outcomes.appraisal.schemes import AS_BEFORE, presets
 from evaluation.outcomes.points.queries import table_of
-from evaluation.outcomes.points.wording import COMPLETENESS, number
+from evaluation.outcomes.points.wording import number
 
 
 def scheme_choices() -> list[tuple[str, str]]:
-    """Label each preset with its name and completeness, in the user's language."""
+    """Label each preset with its name, in the user's language."""
     chinese = (get_language() or "").startswith("zh")
-    return [
-        (key, f"{one.name if chinese else one.name_en} · {COMPLETENESS[one.completeness]}")
-        for key, one in presets().items()
-    ]
+    return [(key, preset.name if chinese else preset.name_en) for key, preset in presets().items()]
 
 
 class BeginForm(forms.Form):

@@ -2,26 +2,29 @@
 
 from collections import Counter
 from collections.abc import Callable
+from dataclasses import replace
+from datetime import date
 from typing import Any
 
 from django.utils import timezone
 
 from documents.facts import Paper
 from documents.facts.appraisal import AppraisalBulletin, AppraisalSheet, AppraisedRow
-from documents.numerals import chinese_number
 from documents.speaking import in_chinese
 from documents.statements.appraisal import BY_SERVICE, NOT_ALL_COUNTED, not_held, scaled, without_result
+from documents.statements.commendation import correction_words, decision_words
 from documents.statements.count import day_words
-from evaluation.base.core.lists.name_order import as_listed
-from evaluation.base.roster.office import facts_of_office
+from evaluation.base.roster.office import facts_of_office, level_word
+from evaluation.base.roster.seats.own_terms import OwnTerms, is_own_level
 from evaluation.base.roster.seats.terms import terms_in
+from evaluation.outcomes.appraisal.commending.queries import commendation_of, commended
 from evaluation.outcomes.appraisal.honours import passed_over
 from evaluation.outcomes.appraisal.models import Appraisal
 from evaluation.outcomes.appraisal.presenters.appraisal import AppraisalPage
-from evaluation.outcomes.appraisal.queries import deputy_appraisals, has_left
+from evaluation.outcomes.appraisal.queries import absent_sources, deputy_appraisals
 from evaluation.outcomes.appraisal.rules import NOT_APPRAISED, RECORDS, RESULT, VETOED, shares_of
 from evaluation.outcomes.appraisal.schemes import own_note
-from evaluation.outcomes.appraisal.states import COMMENDED, Unreported
+from evaluation.outcomes.appraisal.states import Unreported
 from evaluation.outcomes.appraisal.tables import DeputyAppraisalsTable
 from evaluation.outcomes.appraisal.working_out import follow_records
 from evaluation.outcomes.points.wording import number
@@ -55,20 +58,29 @@ def appraisal_sheet(appraisal: Appraisal) -> AppraisalSheet:
 
 
 def appraisal_bulletin(appraisal: Appraisal) -> AppraisalBulletin:
-    """It does not commend those who had left when the appraisal became final. A quota's places stand as confirmed."""
-    scheme, shared = appraisal.scheme, _shared(appraisal)
+    """It names the year's outstanding deputies, once they are chosen."""
+    commendation = commendation_of(appraisal.congress_id, appraisal.year, appraisal.term_id)
+    names = tuple(mandate.distinct_name for mandate in commended(commendation)) if commendation else ()
+    bulletin = AppraisalBulletin(**_shared(appraisal), commended=names)
+    if commendation is None:
+        return bulletin
+    if not commendation.decided_by:
+        return _chosen_by_rule(bulletin, appraisal)
+    return replace(
+        bulletin,
+        made_on=max(commendation.decided_on, bulletin.made_on or date.min),
+        decision=decision_words(commendation.decided_on, commendation.decided_by),
+        correction=bulletin.correction + correction_words(commendation.corrects_paper_of),
+    )
+
+
+def _chosen_by_rule(bulletin: AppraisalBulletin, appraisal: Appraisal) -> AppraisalBulletin:
+    """Return the bulletin of an appraisal whose band or quota made the list, with that rule as its ground."""
+    scheme = appraisal.scheme
     if scheme.quota:
-        rows = list(deputy_appraisals(appraisal))
-        serving = [row.mandate for row in rows if row.honour in COMMENDED]
-        some_left = bool(passed_over(scheme, rows))
-    else:
-        best = list(deputy_appraisals(appraisal, "best"))
-        serving = [row.mandate for row in best if not has_left(row.mandate, shared["made_on"])]
-        some_left = len(serving) < len(best)
-    listed = as_listed(appraisal.congress, serving, lambda mandate: mandate.deputy.name)
-    commended = tuple(mandate.distinct_name for mandate in listed)
-    ranked_by = scheme.quota_by if scheme.quota else ""
-    return AppraisalBulletin(**shared, commended=commended, some_left=some_left, ranked_by=ranked_by)
+        some_left = bool(passed_over(scheme, list(deputy_appraisals(appraisal))))
+        return replace(bulletin, some_left=some_left, ranked_by=scheme.quota_by)
+    return replace(bulletin, some_left=len(bulletin.commended) < deputy_appraisals(appraisal, "best").count())
 
 
 MAKERS: dict[str, Callable[[Appraisal], Paper]] = {
@@ -84,14 +96,13 @@ def kinds_of(appraisal: Appraisal) -> list[str]:
 
 def _shared(appraisal: Appraisal) -> dict[str, Any]:
     counts = Counter(appraisal.deputy_appraisals.values_list("band", flat=True))
-    term = appraisal.term if len(terms_in(appraisal.congress_id, appraisal.year)) > 1 else None
     before = appraisal.reopenings.exclude(finalised_at=None).values_list("finalised_at", flat=True).last()
     titles = [band.title for band in appraisal.scheme.bands] or [""]  # under a quota alone, nobody has one
     day = before and timezone.localdate(before)
     return {
         "round": facts_of_office(appraisal.congress, appraisal.year),
         "made_on": appraisal.finalised_at and timezone.localdate(appraisal.finalised_at),
-        "term": f"第{chinese_number(term.number)}届" if term else "",
+        **_whose(appraisal),
         **_scoring(appraisal),
         "bands": tuple((title, counts[title]) for title in (*titles, VETOED)),
         "left_out": counts[NOT_APPRAISED],
@@ -99,20 +110,33 @@ def _shared(appraisal: Appraisal) -> dict[str, Any]:
     }
 
 
+def _whose(appraisal: Appraisal) -> dict[str, str]:
+    """Name the deputies' level if all are of one other congress, and their term in a year that had two."""
+    congress, roster = appraisal.congress, appraisal.term
+    levels = set(appraisal.deputy_appraisals.values_list("mandate__level", flat=True))
+    level = levels.pop() if len(levels) == 1 else congress.level
+    has_two_terms = len(terms_in(congress.pk, appraisal.year)) > 1
+    return {
+        "term": OwnTerms(congress).of_level(roster, level).ordinal if roster and has_two_terms else "",
+        "deputies": "代表" if is_own_level(level, congress) else f"{level_word(level, congress)}人大代表",
+    }
+
+
 def _scoring(appraisal: Appraisal) -> dict[str, Any]:
     """A source from which nobody has a score had no part in any total."""
     scheme, scored = appraisal.scheme, appraisal.deputy_appraisals.exclude(total=None)
-    rated = next((source for source in scheme.sources if source.key == RESULT), None)
-    converted = BY_SERVICE if AppraisalPage(appraisal).converts_points else ""
-    points = next((source for source in scheme.sources if source.key == RECORDS), None)
-    if points and scheme.full_points:
-        converted += scaled(points.title, number(scheme.full_points))
-    if rated is None:
-        return {"sources": tuple(shares_of(scheme.sources)), "exceptions": converted}
-    if not scored.filter(scores__has_key=RESULT).exists():
-        others = [source for source in scheme.sources if source != rated]
-        return {"sources": tuple(shares_of(others)), "exceptions": not_held(rated.title) + converted}
-    averaged, by_the_rest = scored.filter(averaged=True).count(), scored.exclude(scores__has_key=RESULT).count()
-    as_zero = scored.filter(unreported=Unreported.ZERO).count()
-    exceptions = without_result(rated.title, averaged=averaged, by_the_rest=by_the_rest, as_zero=as_zero)
-    return {"sources": tuple(shares_of(scheme.sources)), "exceptions": exceptions + converted}
+    absent = absent_sources(appraisal)
+    sources = {source.key: source for source in scheme.sources if source not in absent}
+    exceptions = "".join(not_held(source.title) for source in absent if source.key == RESULT)
+    if RESULT in sources:
+        exceptions += without_result(
+            sources[RESULT].title,
+            averaged=scored.filter(averaged=True).count(),
+            by_the_rest=scored.exclude(scores__has_key=RESULT).count(),
+            as_zero=scored.filter(unreported=Unreported.ZERO).count(),
+        )
+    if RECORDS in sources and scheme.by_service:
+        exceptions += BY_SERVICE
+    if RECORDS in sources and scheme.full_points:
+        exceptions += scaled(sources[RECORDS].title, number(scheme.full_points))
+    return {"sources": tuple(shares_of(list(sources.values()) or scheme.sources)), "exceptions": exceptions}

@@ -14,12 +14,14 @@ from evaluation.base.core.recording import recordings_of
 from evaluation.base.core.rounding import figure_text
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Mandate
+from evaluation.base.roster.seats.levels import held_with
 from evaluation.base.roster.seats.terms import terms_in
 from evaluation.cycle.result.models import Result
+from evaluation.outcomes.appraisal.marks import counted_results, mark_of, scale_in_words, sum_in_words
 from evaluation.outcomes.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, Reopening
 from evaluation.outcomes.appraisal.queries import (
+    absent_sources,
     awaiting_decision,
-    deputy_appraisals,
     has_left,
     left_without_score,
     result_in_words,
@@ -98,7 +100,7 @@ class AppraisalPage:
         return rule % {"years": self.scheme.poor_years, "bands": poor} if poor else ""
 
     @property
-    def who_is_commended(self) -> str:
+    def who_is_proposed(self) -> str:
         scheme = self.scheme
         if not scheme.quota:
             return _("Everybody in the highest band. For a fixed number or share, set a quota in the appraisal rules.")
@@ -122,11 +124,19 @@ class AppraisalPage:
     def converts_points(self) -> bool:
         return self.scheme.by_service and self.scheme.weighs(RECORDS)
 
-    @property
-    def has_no_results(self) -> bool:
-        return (
-            self.scheme.weighs(RESULT) and not self.appraisal.deputy_appraisals.filter(scores__has_key=RESULT).exists()
-        )
+    @cached_property
+    def absent(self) -> str:
+        """Return a sentence on the sources from which nobody has a score, if there are any."""
+        titles = join_words(source.title for source in absent_sources(self.appraisal))
+        words = _("Nobody has a score for %(sources)s, so the other parts make up the whole score.")
+        return words % {"sources": titles} if titles else ""
+
+    @cached_property
+    def scale(self) -> str:
+        """Return how votes become a mark, if the appraisal has any."""
+        results = counted_results(self.appraisal.year, self.appraisal.deputy_appraisals.values("mandate"))
+        result = results.first() if self.scheme.weighs(RESULT) else None
+        return scale_in_words(result) if result else ""
 
     @cached_property
     def changed_since(self) -> str:
@@ -140,15 +150,6 @@ class AppraisalPage:
         changed = Mandate.objects.filter(pk__in=sums.values("mandate")).select_related("deputy")
         names = [mandate.distinct_name for mandate in changed[: MOST_NAMED + 1]]
         return join_words(names[:MOST_NAMED]) + "…" * (len(names) > MOST_NAMED)
-
-    @cached_property
-    def commended_leavers(self) -> str:
-        """Those who took a place of the quota because their departure was entered only afterwards."""
-        if self.appraisal.finalised_at is None or not self.scheme.quota:
-            return ""
-        day, best = timezone.localdate(self.appraisal.finalised_at), deputy_appraisals(self.appraisal, "best")
-        ended = (row.mandate for row in best.filter(mandate__ended_on__lt=day))
-        return join_words(mandate.distinct_name for mandate in ended if has_left(mandate, day))
 
     @cached_property
     def figures(self) -> list[dict[str, object]]:
@@ -217,6 +218,8 @@ class AppraisalPage:
         appraisal, year = self.appraisal, self.appraisal.year
         mandates, term = appraisal.deputy_appraisals.values("mandate"), appraisal.term
         yield from self._changed_since_final()
+        if self.absent:
+            yield self.absent
         if timezone.localdate() <= min(date(year, 12, 31), (term and term.ended_on) or date.max):
             yield _("The year is not over. What deputies do from now on will not be in this appraisal.")
         in_part = Q(mandate__ended_on__isnull=False) | Q(scores__has_key=CONVERTED)
@@ -264,6 +267,16 @@ class RowPage:
     @property
     def conversion(self) -> str:
         return conversion_in_words(self.row.scores)
+
+    @property
+    def marks(self) -> list[str]:
+        """Return how the deputy's votes became the mark, unless they have been corrected since it was final."""
+        seats = Mandate.objects.filter(held_with(self.row.mandate, "pk"))
+        results = [result for result in counted_results(self.appraisal.year, seats) if mark_of(result) is not None]
+        marks = [mark_of(result) or Decimal(0) for result in results]
+        if not results or sum(marks, Decimal(0)) / len(marks) != Decimal(self.row.scores.get(RESULT, -1)):
+            return []
+        return [scale_in_words(results[0]), *filter(None, map(sum_in_words, results))]
 
     @property
     def has_no_result(self) -> bool:

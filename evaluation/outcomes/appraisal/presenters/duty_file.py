@@ -162,7 +162,7 @@ class DutyFile:
 
     def _commendations(self, years: dict[int, FileYear]) -> None:
         for year in years.values():
-            year.honours += [_("Commended in the annual appraisal")] if year.is_commended else []
+            year.honours += [year.honour] if year.honour else []
 
     def _handling(self, years: dict[int, FileYear]) -> None:
         raised = suggestions_visible_to(self.reader).filter(

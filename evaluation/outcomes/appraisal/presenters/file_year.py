@@ -64,7 +64,7 @@ class FileYear:
     handled: dict[str, str] = field(default_factory=dict)  # title of a suggestion → what became of it
     is_over: bool = False  # the year or the mandate
     heard_on: date | None = None  # the day of the result's meeting
-    is_commended: bool = False  # in the annual appraisal
+    honour: str = ""  # from the year's list of outstanding deputies
     inherited: list[tuple[int, str, str]] = field(default_factory=list)  # open in the lists of other terms: `problems`
     raised_in: dict[str, int] = field(default_factory=dict)  # by the code of an item that was carried into this year
     untitled_proposals: int = 0  # one title can stand for several
@@ -79,7 +79,7 @@ class FileYear:
 
     @property
     def is_blank(self) -> bool:
-        done = self.invited, self.work, self.proposals, self.submitted, self.followed, self.honours
+        done = self.invited, self.work, self.proposals, self.submitted, self.followed, self.honours, self.honour
         return not any((*done, self.outcome, self.points, self.band, self.problems))
 
     @property
@@ -169,7 +169,7 @@ class FileYear:
         return self.with_honour(_("Appraisal: %(band)s") % {"band": self.band} if is_bare else self.band)
 
     def with_honour(self, band: str) -> str:
-        return join_words(filter(None, [band, pgettext("duty file", "commended") if self.is_commended else ""]))
+        return join_words(filter(None, [band, self.honour]))
 
     @property
     def open_problems(self) -> list[tuple[str, str]]:

@@ -31,10 +31,9 @@ from evaluation.cycle.rectification.problems.courses import first_years, latest_
 from evaluation.cycle.rectification.queries import visible_to as items_visible_to
 from evaluation.cycle.rectification.queries import with_disputes
 from evaluation.cycle.result.queries import visible_to as results_visible_to
-from evaluation.outcomes.appraisal.models import YearOutcome
+from evaluation.outcomes.appraisal.models import Commendation, YearOutcome
 from evaluation.outcomes.appraisal.presenters.file_year import FileYear, outstanding_problem
-from evaluation.outcomes.appraisal.queries import has_left, rows_visible_to
-from evaluation.outcomes.appraisal.states import COMMENDED, AppraisalState
+from evaluation.outcomes.appraisal.queries import has_left
 from evaluation.outcomes.points.ledger.posting import bring_up_to_date
 from evaluation.outcomes.points.models import Entry, YearScore
 from evaluation.outcomes.points.queries import has_points, years_touched
@@ -65,6 +64,7 @@ def years_of(
     years = _Years(mandates, reader, services([mandate.pk for mandate in mandates]) if served is None else served)
     if mandates:
         years.add_points()
+        years.add_honours()
         years.add_assessments(left_out=left_out)
         years.add_imported()
     return {mandate.pk: years.by_deputy[mandate.deputy_id] for mandate in mandates}
@@ -120,11 +120,15 @@ class _Years:
         }
         continued = {seat for service in served.values() for seat in service.seats}
         self.seats: dict[int, _Seat] = {}  # of any term and level
-        seats = Mandate.objects.filter(deputy__in=self.mandates)
+        self._commended: set[int] = set()  # of these seats
+        honours = Commendation.objects.filter(mandates=OuterRef("pk"))
+        seats = Mandate.objects.filter(deputy__in=self.mandates).annotate(has_honour=Exists(honours))
         attendance = (f"duty_years__{name}" for name in ("year", "invited", "came", "excused"))  # spares a query
-        for pk, deputy, term, level, year, invited, came, excused in seats.values_list(
-            "pk", "deputy", "term__number", "level", *attendance
+        for pk, deputy, term, level, has_honour, year, invited, came, excused in seats.values_list(
+            "pk", "deputy", "term__number", "level", "has_honour", *attendance
         ):
+            if has_honour:
+                self._commended.add(pk)
             number = self.mandates[deputy].term.number if pk in continued else term  # told as one term
             seat = self.seats[pk] = _Seat(deputy, number, level)
             if not self._is_of_other_term(seat) and (told := self.by_deputy[deputy].get(year)):
@@ -179,22 +183,22 @@ class _Years:
         for mandate, year, points, is_told in scores.all() if is_stale else scores:
             if is_told and (told := mandates[mandate].get(year)):
                 told.points = number(points)
-        commended = rows_visible_to(self.reader).filter(
-            mandate=OuterRef("mandate"),
-            appraisal=OuterRef("appraisal"),
-            honour__in=COMMENDED,
-            appraisal__state=AppraisalState.FINAL,
-        )
-        outcomes = YearOutcome.objects.filter(mandate__in=mandates).annotate(is_commended=Exists(commended))
-        for mandate, year, score, band, code, is_commended in outcomes.values_list(
-            "mandate", "year", "points", "band", "appraisal__code", "is_commended"
+        outcomes = YearOutcome.objects.filter(mandate__in=mandates)
+        for mandate, year, score, band, code in outcomes.values_list(
+            "mandate", "year", "points", "band", "appraisal__code"
         ):
             if told := mandates[mandate].get(year):
-                told.is_commended = is_commended
                 told.band, told.appraisal_code, total = band, code or "", "" if score is None else number(score)
                 if code and total not in {"", told.points}:  # the band is not that of the points
                     words = _("Appraised at %(total)s: %(band)s") if band else _("Appraised at %(total)s")
                     told.band = words % {"total": total, "band": band}
+
+    def add_honours(self) -> None:
+        chosen = Commendation.objects.filter(mandates__in=self._commended).values_list("mandates", "year", "decided_by")
+        for mandate, year, decided_by in chosen:
+            seat = self.seats[mandate]
+            if not self._is_of_other_term(seat) and (told := self.by_deputy[seat.deputy].get(year)):
+                told.honour = _("Outstanding deputy") if decided_by else _("Commended in the annual appraisal")
 
     def add_assessments(self, *, left_out: bool) -> None:
         congress_id = next(iter(self.mandates.values())).term.congress_id

@@ -29,12 +29,20 @@ from evaluation.outcomes.appraisal.forms.appraisals import (
     ObjectionForm,
     ReopenForm,
     ReplyForm,
+    TableFileForm,
 )
 from evaluation.outcomes.appraisal.forms.cases import CasesForm
 from evaluation.outcomes.appraisal.forms.scheme import SchemeForm
 from evaluation.outcomes.appraisal.models import Appraisal, DeputyAppraisal
 from evaluation.outcomes.appraisal.presenters.appraisal import AppraisalPage, RowPage
-from evaluation.outcomes.appraisal.queries import appraisals_of, awaited_count, objections_visible_to, rows_visible_to
+from evaluation.outcomes.appraisal.queries import (
+    appraisals_of,
+    awaited_count,
+    objections_visible_to,
+    rows_visible_to,
+    without_score,
+)
+from evaluation.outcomes.appraisal.states import Unreported
 from evaluation.outcomes.appraisal.transitions import (
     ASK_TO_CHECK,
     DECIDE,
@@ -134,7 +142,13 @@ def confirm_appraisal(request: MemberRequest, code: str) -> HttpResponse:
         appraising.check_complete(appraisal)
     except Refusal as refusal:
         obstacle = str(refusal)
-    context = {"page": AppraisalPage(appraisal), "obstacle": obstacle, "job": awaited_count(appraisal)}
+    context: dict[str, object] = {
+        "page": AppraisalPage(appraisal),
+        "obstacle": obstacle,
+        "job": awaited_count(appraisal),
+    }
+    if without_score(appraisal).exclude(unreported=Unreported.OPEN).exists():
+        context["form"] = TableFileForm()
     results = list(appraisal.deputy_appraisals.order_by("mandate").values_list("mandate", "total", "band", "honour"))
     return render(request, "appraisal/confirm.html", {**context, "results": results})
 

@@ -26,6 +26,7 @@ from evaluation.base.roster.seats.terms import term_of_year
 from evaluation.base.roster.states import Role
 from evaluation.base.roster.views.table_imports import receive_table
 from evaluation.outcomes.appraisal.actions import appraising, term_change
+from evaluation.outcomes.appraisal.commending.queries import commendation_address, commendation_of
 from evaluation.outcomes.appraisal.forms.appraisals import AllowanceForm, BeginForm, TableFileForm
 from evaluation.outcomes.appraisal.importers import EarlierResultsImporter, RatingsImporter
 from evaluation.outcomes.appraisal.models import Appraisal, FileKit
@@ -37,6 +38,7 @@ from evaluation.outcomes.appraisal.queries import appraisals_of, awaited_count, 
 from evaluation.outcomes.appraisal.tables import AllowancesTable, DeputyAppraisalsTable
 from evaluation.outcomes.appraisal.transitions import (
     BEGIN,
+    COMMEND,
     END_ACCOUNTS,
     FINALISE,
     MAKE_FILES,
@@ -121,6 +123,9 @@ def appraisal(request: MemberRequest, code: str) -> HttpResponse:
     form = TableFileForm() if may_finalise and page.scheme.handed_in else None
     facts = {"page": page, "may_finalise": may_finalise, "form": form, "job": may_finalise and awaited_count(found)}
     facts |= {"may_reopen": allowed(request.membership, REOPEN, found), "counted": counted}
+    if COMMEND.role_may(request.membership):
+        facts["commendation"] = commendation_of(found.congress_id, found.year, found.term_id)
+        facts["commendation_address"] = commendation_address(found.year, found.term)
     facts["papers"] = [(kind, KINDS[kind].name) for kind in result_papers.kinds_of(found)]
     table = DeputyAppraisalsTable(deputy_appraisals(found, page.show), found)
     return render_list(request, table, "appraisal/appraisal.html", facts)

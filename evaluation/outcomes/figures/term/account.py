@@ -24,7 +24,7 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.selection.matching import names_by_plan, untied_results
 from evaluation.cycle.plan.selection.reporting_again import plans_with_the_rule, years_to_repeat
 from evaluation.cycle.rectification.states import ItemState
-from evaluation.outcomes.appraisal.models import YearOutcome
+from evaluation.outcomes.appraisal.models import Commendation, YearOutcome
 from evaluation.outcomes.appraisal.presenters.file_year import FileYear, dated_problem, put_off_in_words
 from evaluation.outcomes.appraisal.presenters.term_years import marginal_years, scores_of, service_of, years_of
 from evaluation.outcomes.appraisal.queries import has_left
@@ -244,7 +244,8 @@ class TermAccount:
         rules = plans_with_the_rule(self.term.congress_id).values_list("year", Value("again"))  # spares a query
         invited = DutyYear.objects.filter(mandate__term=self.term, invited__gt=0).order_by()
         untied = untied_results(self.term).order_by().values_list("plan__year", Value("untied"))  # likewise
-        return set(scores.union(bands, rules, untied, invited.values_list("year", Value("attendance"))))
+        honours = Commendation.objects.filter(mandates__term=self.term).order_by().values_list("year", Value("band"))
+        return set(scores.union(bands, honours, rules, untied, invited.values_list("year", Value("attendance"))))
 
     @property
     def untied(self) -> list[tuple[Plan, str]]:
@@ -253,7 +254,7 @@ class TermAccount:
         return names_by_plan(untied_results(self.term)) if has_any else []
 
     def has(self, measure: str, year: int) -> bool:
-        """Return whether the office has "attendance", "points", or a "band" from an appraisal, for a year."""
+        """Return whether the office has "attendance", "points", or a "band" or an honour, for a year."""
         return (year, measure) in self._measured
 
     @cached_property

@@ -52,7 +52,7 @@ class _YearColumn(Column):
             yield f"{record.points_address}?year={self.year}", _("Duty points: %(points)s") % {"points": told.points}
         if told.appraisal_code and told.band_in_words:
             yield reverse("deputy_appraisal", args=[told.appraisal_code, record.mandate.pk]), told.band_in_words
-        elif told.band:
+        elif told.band_in_words:
             yield in_duty_file, told.band_in_words
 
     def value(self, record: DeputyTerm) -> object:

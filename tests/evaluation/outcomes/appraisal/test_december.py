@@ -105,7 +105,7 @@ def test_a_row_after_the_final_appraisal_is_warned_of_and_undo_is_no_longer_offe
     assert "<button>撤销导入" not in imported
     assert "2025年度考核结果此后已经确定" in imported
     assert "积分有变动" not in client.get(page).text
-    assert "没有代表有述职测评结果" in client.get(page).text
+    assert "全体代表都没有述职测评的得分" in client.get(page).text
     client, late = ledger(office, ("2025-04-01", "调研", ""))
     assert "不改变考核结果" in client.get(late).text
     confirm(client, late)

@@ -364,7 +364,8 @@ def test_the_office_chooses_between_the_bands_of_the_scheme_and_of_its_table(peo
 def test_a_missing_score_of_one_who_has_left_leads_to_the_exemption(office):
     Mandate.objects.filter(pk=office.other_mandate.pk).update(ended_on=date(2025, 9, 10))
     appraisal, clerk = begin(office), sign_in(office.insider)
-    change(office, appraisal, sources=(Source("group", "小组评分", 1),))
+    appraisal.ratings.create(mandate=office.leader_mandate, source="group", points=90)
+    change(office, appraisal, sources=(Source("records", "履职积分", 1), Source("group", "小组评分", 1)))
     left, serving = (
         reverse("deputy_appraisal", args=[appraisal.code, mandate.pk])
         for mandate in (office.other_mandate, office.deputy_mandate)

@@ -14,6 +14,7 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.outcomes.appraisal.actions.appraising import reopen_appraisal
 from evaluation.outcomes.appraisal.actions.checking import decide_cases, set_exemption
 from evaluation.outcomes.appraisal.actions.spreadsheets import take_ratings
+from evaluation.outcomes.appraisal.commending.candidates import Candidates
 from evaluation.outcomes.appraisal.errors import Undecided
 from evaluation.outcomes.appraisal.forms.scheme import SchemeForm
 from evaluation.outcomes.appraisal.models import Appraisal
@@ -81,21 +82,17 @@ def test_a_share_is_rounded_and_is_at_least_one():
     assert [presets()["top_tenth"].places(count) for count in (3, 34, 35, 40)] == [1, 3, 4, 4]
 
 
-def test_the_office_decides_a_tie_and_the_bulletin_names_whom_it_chose(office):
+def tied(appraisal):
+    return mandates(deputy_appraisals(appraisal).filter(honour="tied"))
+
+
+def test_a_tie_for_the_last_place_is_shown_and_holds_nothing_up(office):
     appraisal = with_quota(office, quota=50, quota_unit="percent")
     first, second, third, _last = rate(office, appraisal, 99, 95, 95, 92)
-    with pytest.raises(Undecided):
-        finalise(office, appraisal)
-    choices = {f"tie-{second}": "passed", f"tie-{third}": "chosen"}
-    sign_in(office.insider).post(reverse("decide_appraisal_cases", args=[appraisal.code]), choices)
     finalise(office, appraisal)
-    assert mandates(deputy_appraisals(appraisal, "best")) == {first, third}
-    bulletin = paper(office, appraisal, "appraisal_bulletin")
-    assert "对考核得分居前的2名代表予以通报表扬" in bulletin
-    assert Mandate.objects.get(pk=second).deputy.name not in bulletin
-    files = [sign_in(office.insider).get(reverse("duty_file", args=[each])).text for each in (second, third)]
-    assert ["年度履职考核通报表扬" in text for text in files] == [False, True]
-    assert sign_in(office.insider).get(reverse("term_table")).text.count("通报表扬") == 2
+    page = Candidates(office.insider, 2025, office.term)
+    assert page.ticked == {first}
+    assert {row.mandate.pk for row in page.shown if "并列" in row.appraisal} == {second, third}
 
 
 def test_the_second_decimal_decides_the_last_place_and_is_shown(office):
@@ -104,25 +101,7 @@ def test_the_second_decimal_decides_the_last_place_and_is_shown(office):
     rows = {row.mandate_id: (row.total, row.rank) for row in deputy_appraisals(appraisal)}
     assert [rows[each] for each in (first, second, third)] == [(Decimal("84.6"), 1), (81.5, 2), (Decimal("81.45"), 3)]
     assert mandates(deputy_appraisals(appraisal, "best")) == {first, second}
-    assert not awaiting_decision(appraisal)
-
-
-def test_only_equal_totals_are_left_to_the_office_and_its_choice_stands(office):
-    appraisal = with_quota(office, quota=2)
-    first, second, third, _last = rate(office, appraisal, 93, 92.9, 92.9, 90)
-    assert mandates(awaiting_decision(appraisal)) == {second, third}
-    decide_cases(appraisal=appraisal, unreported={}, tie={second: "passed", third: "chosen"}, by=office.insider)
-    assert mandates(deputy_appraisals(appraisal, "best")) == {first, third}
-    rate(office, appraisal, 99, 93, 92.9, 90)
-    assert mandates(deputy_appraisals(appraisal, "best")) == {first, third}
-
-
-def test_a_choice_lapses_when_others_tie(office):
-    appraisal = with_quota(office, quota=2)
-    _first, second, third, last = rate(office, appraisal, 99, 95, 95, 92)
-    decide_cases(appraisal=appraisal, unreported={}, tie={second: "chosen", third: "passed"}, by=office.insider)
-    rate(office, appraisal, 99, 95, 95, 95)
-    assert mandates(awaiting_decision(appraisal)) == {second, third, last}
+    assert not tied(appraisal)
 
 
 def test_points_alone_can_rank_and_whoever_left_takes_no_place(office):
@@ -131,12 +110,12 @@ def test_points_alone_can_rank_and_whoever_left_takes_no_place(office):
     Mandate.objects.filter(pk=first).update(ended_on=date(2026, 1, 5))
     work_out(appraisal)
     assert mandates(deputy_appraisals(appraisal, "best")) == {second}
-    assert mandates(awaiting_decision(change(office, appraisal, quota_by="points"))) == {second, *others}
+    assert tied(change(office, appraisal, quota_by="points")) == {second, *others}
 
 
 def test_the_preset_of_points_alone_needs_no_other_setting(office):
     appraisal = begin(office, "top_tenth")
-    assert appraisal.decisions["line"] == {"among": sorted(mandates(deputy_appraisals(appraisal))), "places": 1}
+    assert tied(appraisal) == mandates(deputy_appraisals(appraisal))
     assert (
         "按总分取前1名"
         in sign_in(office.insider).get(reverse("appraisal", args=[appraisal.code]), {"show": "best"}).text
@@ -154,7 +133,7 @@ def test_a_missed_report_has_no_score_until_the_office_decides(office, missed, c
     assert (not_due.total, not_due.averaged, row_of(office, missed).total) == (70, False, None)
     with pytest.raises(Undecided):
         finalise(office, missed)
-    decide_cases(appraisal=missed, unreported={office.deputy_mandate.pk: choice}, tie={}, by=office.insider)
+    decide_cases(appraisal=missed, unreported={office.deputy_mandate.pk: choice}, by=office.insider)
     finalise(office, missed)
     assert row_of(office, missed).total == total
     assert said in paper(office, missed, "appraisal_bulletin")
@@ -196,25 +175,3 @@ def test_the_results_mark_a_deputy_who_has_left(office, day, is_marked):
     Mandate.objects.filter(pk=office.deputy_mandate.pk).update(ended_on=day)
     remarks = {row.name: row.remark for row in appraisal_sheet(begin(office, "halves")).rows}
     assert [name for name, remark in remarks.items() if "日代表资格终止" in remark] == ["唐小溪"] * is_marked
-
-
-@pytest.mark.parametrize(("leaver", "is_said"), [(0, True), (3, False)])
-def test_the_bulletin_says_that_it_passes_over_a_leaver_among_the_best(office, leaver, is_said):
-    appraisal = with_quota(office, quota=2)
-    seats = rate(office, appraisal, 99, 95, 92, 90)
-    Mandate.objects.filter(pk=seats[leaver]).update(ended_on=date(2026, 1, 5))
-    work_out(appraisal)
-    finalise(office, appraisal)
-    said = paper(office, appraisal, "appraisal_bulletin")
-    assert ("居前的2名代表" in said, "不含届中离任的代表" in said) == (True, is_said)
-
-
-def test_a_departure_entered_after_the_confirmation_takes_no_honour_away(office):
-    appraisal = with_quota(office, quota=2)
-    first, *_others = rate(office, appraisal, 99, 95, 92, 90)
-    finalise(office, appraisal)
-    before = paper(office, appraisal, "appraisal_bulletin")
-    Mandate.objects.filter(pk=first).update(ended_on=date(2026, 1, 5))
-    assert paper(office, appraisal, "appraisal_bulletin") == before
-    page = sign_in(office.insider).get(reverse("appraisal", args=[appraisal.code])).text
-    assert f"{Mandate.objects.get(pk=first).deputy.name}在考核结果确定前已离任" in page

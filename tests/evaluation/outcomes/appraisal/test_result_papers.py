@@ -16,6 +16,8 @@ from evaluation.outcomes.appraisal.actions.appraising import (
     finalise_appraisal,
     reopen_appraisal,
 )
+from evaluation.outcomes.appraisal.commending.actions import commend
+from evaluation.outcomes.appraisal.commending.candidates import Candidates
 from evaluation.outcomes.appraisal.rules import RESULT, Source
 from evaluation.outcomes.points.rules import Band
 from evaluation.outcomes.points.schemes import presets as tables
@@ -55,6 +57,7 @@ def test_before_it_is_final_there_is_a_draft_table_and_no_bulletin(people, appra
 
 def test_the_bulletin_names_only_the_best_and_gives_no_score(people, appraisal):
     best, worst = finalise(people, appraisal)
+    commend_by_name(people, best)
     bulletin, sheet = paper(people, appraisal, "appraisal_bulletin"), paper(people, appraisal, "appraisal_sheet")
     count = appraisal.deputy_appraisals.count()
     assert f"共有{count}名代表参加考核，考核等次为“先进”1名" in bulletin
@@ -95,22 +98,22 @@ def test_the_papers_give_no_weight_to_a_source_from_which_nobody_has_a_score(peo
     assert f"{others}名代表当年没有选民测评结果，按其余项目" in paper(people, appraisal, "appraisal_bulletin")
 
 
-def test_the_bulletin_does_not_commend_somebody_who_has_left(people, appraisal):
+def test_somebody_who_has_left_is_not_proposed(people, appraisal):
     best, _worst = finalise(people, appraisal)
+    assert Candidates(people.insider, 2025, people.term).ticked == {Mandate.objects.get(deputy__name=best).pk}
     Mandate.objects.filter(deputy__name=best).update(ended_on=date(2026, 1, 5))
-    assert best not in paper(people, appraisal, "appraisal_bulletin")
+    assert not Candidates(people.insider, 2025, people.term).ticked
 
 
-def test_the_bulletin_does_not_say_who_serves_today(people, appraisal):
-    """It may be printed after a change of term."""
-    best, other = finalise(people, appraisal)
-    appraisal.deputy_appraisals.filter(mandate__deputy__name=other).update(band="先进", talk=False)
-    Mandate.objects.filter(deputy__name=best).update(ended_on=date(2026, 1, 5))
-    assert "的1名代表（不含届中离任的代表）予以通报表扬" in paper(people, appraisal, "appraisal_bulletin")
+def commend_by_name(people, name):
+    meeting = {"decided_by": "镇人大主席团", "decided_on": date(2025, 12, 10)}
+    mandates = Mandate.objects.filter(deputy__name=name)
+    commend(congress=people.town, year=2025, term=people.term, mandates=mandates, by=people.insider, **meeting)
 
 
 def test_a_namesake_has_the_post_of_that_term(people, appraisal):
     best, _worst = finalise(people, appraisal)
+    commend_by_name(people, best)
     Deputy.objects.filter(name=best).update(employer_title="副局长", mark="副局长")
     Mandate.objects.filter(deputy__name=best).update(last_post="小学校长")
     office, mandate = sign_in(people.insider), Mandate.objects.get(deputy__name=best)

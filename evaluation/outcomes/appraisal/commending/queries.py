@@ -1,0 +1,38 @@
+"""A year's list of outstanding deputies, and the papers in which it has gone out."""
+
+from datetime import date
+
+from django.db.models import Q
+from django.urls import reverse
+
+from evaluation.base.core.lists.name_order import as_listed
+from evaluation.base.roster.models import Mandate, Term
+from evaluation.cycle.archive.models import Letter
+from evaluation.outcomes.appraisal.models import Appraisal, Commendation
+
+PAPER_KEY = "commendation"  # among a plan's papers
+
+
+def commendation_of(congress_id: int, year: int, term_id: int | None) -> Commendation | None:
+    return Commendation.objects.filter(congress=congress_id, year=year, term=term_id).first()
+
+
+def commendation_address(year: int, term: Term | None) -> str:
+    return reverse("commend", args=[year], query={"term": term.number if term else 0})
+
+
+def commended(commendation: Commendation) -> list[Mandate]:
+    """Return the chosen deputies in the office's order of names."""
+    mandates = commendation.mandates.select_related("deputy", "term").order_by("group__order", "pk")
+    return list(as_listed(commendation.congress, list(mandates), lambda mandate: mandate.deputy.name))
+
+
+def issued_on(commendation: Commendation) -> date | None:
+    """Return the day of the latest issued paper that names this list: the plan's, or the appraisal's bulletin."""
+    same_year = {"year": commendation.year, "term": commendation.term_id}
+    appraisals = Appraisal.objects.filter(congress=commendation.congress_id, **same_year)
+    bulletins = Q(plan=None, key__in=[f"appraisal_bulletin-{appraisal.code}" for appraisal in appraisals])
+    of_plan = Q(key=PAPER_KEY, plan__year=commendation.year, plan__term=commendation.term_id)
+    issued = Letter.objects.filter(bulletins | of_plan, congress=commendation.congress_id, withdrawn_because="")
+    letter = issued.exclude(number=None).last()
+    return (letter.signed_on or commendation.decided_on) if letter else None

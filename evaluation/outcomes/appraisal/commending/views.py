@@ -1,0 +1,83 @@
+"""The page on which the office records a year's outstanding deputies."""
+
+from collections.abc import Collection
+from datetime import date
+
+from django.http import Http404, HttpResponse
+from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from documents.forms.answering import posted
+from evaluation.base.core.views import answer, only_who_may
+from evaluation.base.roster.models import Congress, Membership, Term
+from evaluation.base.roster.office import organiser_of
+from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.roster.seats.terms import terms_in
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.states import IN_FORCE, NO_YEAR
+from evaluation.outcomes.appraisal.commending import actions
+from evaluation.outcomes.appraisal.commending.candidates import Candidates
+from evaluation.outcomes.appraisal.commending.forms import CommendationForm
+from evaluation.outcomes.appraisal.commending.papers import choice_of
+from evaluation.outcomes.appraisal.commending.queries import commendation_address, issued_on
+from evaluation.outcomes.appraisal.models import Commendation
+from evaluation.outcomes.appraisal.transitions import COMMEND
+
+
+def _term_asked(request: MemberRequest, year: int) -> Term | None:
+    """`?term=` names one of the year's terms, or 0 for none. Without it, the one that had most of the year."""
+    if not date.min.year < year < date.max.year:
+        raise Http404
+    terms, asked = terms_in(request.membership.congress_id, year), request.GET.get("term")
+    if asked == "0":
+        return None
+    return next((term for term in terms if str(term.number) == asked), next(iter(terms), None))
+
+
+def _usual_meeting(congress: Congress) -> str:
+    organiser = organiser_of(congress)
+    return f"{organiser}主任会议" if organiser.endswith(("常委会", "常务委员会")) else organiser
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(COMMEND)
+def commend(request: MemberRequest, year: int) -> HttpResponse:
+    congress, term = request.membership.congress, _term_asked(request, year)
+    page = Candidates(request.membership, year, term)
+    stored = page.commendation
+    initial: dict[str, object] = {"mandate": page.ticked, "decided_by": _usual_meeting(congress)}
+    if stored and stored.decided_by:
+        initial |= {"decided_by": stored.decided_by, "decided_on": stored.decided_on}
+    form = CommendationForm(posted(request), initial=initial)
+
+    def save(*, mandate: Collection[str], decided_by: str, decided_on: date, by: Membership) -> Commendation:
+        chosen = [row.mandate for row in page.all if str(row.mandate.pk) in mandate]
+        return actions.commend(
+            congress=congress,
+            year=year,
+            term=term,
+            mandates=chosen,
+            decided_by=decided_by,
+            decided_on=decided_on,
+            by=by,
+        )
+
+    years = Plan.objects.filter(congress=congress, year=year, term=term, state__in=IN_FORCE)
+    plan = years.exclude(process__in=NO_YEAR).last()
+    return answer(
+        request,
+        save,
+        form,
+        template="appraisal/commend.html",
+        facts=lambda: {
+            "page": page,
+            "ticked": {int(key) for key in form["mandate"].value() or () if str(key).isdecimal()},
+            "plan": plan,
+            "choice": choice_of(plan) if plan else None,
+            "issued_on": issued_on(stored) if stored else None,
+        },
+        message=_("The choice is saved."),
+        then=redirect(commendation_address(year, term)),
+        edits=stored is not None,
+    )

@@ -1,0 +1,145 @@
+"""People choose the outstanding deputies from a ranked list, and the plan and the appraisal share that list."""
+
+from datetime import date
+from importlib import import_module
+
+import pytest
+from django.apps import apps
+from django.urls import reverse
+from django.utils import timezone
+
+from evaluation.base.roster.models import Mandate
+from evaluation.cycle.archive.actions.issue_letter import issue_letter
+from evaluation.cycle.plan.models import Plan
+from evaluation.outcomes.appraisal.actions.appraising import reopen_appraisal
+from evaluation.outcomes.appraisal.commending.actions import commend, take_back_commendation
+from evaluation.outcomes.appraisal.commending.candidates import Candidates
+from evaluation.outcomes.appraisal.errors import CommendationIssued
+from evaluation.outcomes.appraisal.models import Commendation
+from evaluation.outcomes.appraisal.rules import RECORDS, RESULT, Source
+from tests.evaluation.outcomes.appraisal.test_fixing import begin, change, finalise, row_of
+from tests.evaluation.outcomes.appraisal.test_honours import rate
+from tests.evaluation.outcomes.appraisal.test_result_papers import paper
+from tests.evaluation.outcomes.figures.term.office import excel, printed
+from tests.factories import make_assessment, make_plan, make_result
+from tests.golden.reading_back import lines_of
+from tests.people import make_deputy, sign_in
+
+PAGE = reverse("commend", args=[2025])
+DAY = date(2025, 12, 10)
+
+
+def hear(plan, mandate, *votes):
+    grades = zip(("满意", "基本满意", "不满意"), votes, strict=True)
+    make_result(make_assessment(plan, mandate), *grades, people=sum(votes), notified_at=timezone.now())
+
+
+@pytest.fixture
+def plan(people):
+    """苏映荷 did badly and 唐小溪 well; the two others did not report."""
+    plan = make_plan(people.town, year=2025, coverage={"every_years": 0, "once_a_term": False, "share_a_year": ""})
+    Plan.objects.update(term=people.term)
+    plan.refresh_from_db()
+    hear(plan, people.leader_mandate, 8, 7, 10)
+    hear(plan, people.deputy_mandate, 24, 1, 0)
+    return plan
+
+
+def choose(people, *mandates):
+    meeting = {"decided_by": "镇人大主席团", "decided_on": DAY}
+    return commend(congress=people.town, year=2025, term=people.term, mandates=mandates, by=people.insider, **meeting)
+
+
+def notice(people, plan):
+    answer = sign_in(people.insider).get(reverse("paper", args=[plan.code, "commendation"]))
+    return "\n".join(lines_of(answer.getvalue())) if answer.status_code == 200 else answer.status_code
+
+
+def test_those_who_reported_are_ranked_by_their_share_of_votes_and_nobody_is_ticked(people, plan):
+    hear(plan, make_deputy(people.town, people.term, "闻书远"), 48, 2, 0)
+    hear(plan, make_deputy(people.town, people.term, "岑雨禾"), 24, 0, 1)
+    page = Candidates(people.insider, 2025, people.term)
+    ranked = [(row.rank, row.mandate.deputy.name) for row in page.shown]
+    assert sorted(ranked) == [(1, "唐小溪"), (1, "闻书远"), (3, "岑雨禾"), (4, "苏映荷")]
+    assert [rank for rank, _name in ranked] == [1, 1, 3, 4]
+    assert (page.ticked, len(page.others)) == (set(), 2)
+
+
+@pytest.mark.slow
+def test_the_choice_needs_no_appraisal_and_reaches_the_notice_the_duty_file_and_the_table(people, plan):
+    clerk, chosen = sign_in(people.insider), people.deputy_mandate
+    assert notice(people, plan) == 404
+    typed = {"mandate": [chosen.pk], "decided_by": "镇人大主席团", "decided_on": "2025-12-10"}
+    assert "下载通报表扬" in clerk.post(PAGE, typed, follow=True).text
+    said = notice(people, plan)
+    assert "关于表扬2025年度优秀镇人大代表的通报" in said.replace("\n", "")
+    assert "根据述职评议结果，经2025年12月10日镇人大主席团研究，决定对镇人大代表唐小溪予以通报表扬。" in said
+    assert "苏映荷" not in said
+    files = [clerk.get(reverse("duty_file", args=[seat.pk])).text for seat in (chosen, people.leader_mandate)]
+    assert ["优秀代表" in text for text in files] == [True, False]
+    table = reverse("term_table")
+    assert [text.count("优秀代表") for text in (printed(clerk, table), excel(clerk, table))] == [1, 1]
+
+
+@pytest.mark.slow
+def test_a_choice_is_taken_back_until_its_paper_is_issued_and_corrected_afterwards(people, plan):
+    take_back_commendation(commendation=choose(people, people.leader_mandate), by=people.insider)
+    assert notice(people, plan) == 404
+    choose(people, people.leader_mandate)
+    commendation = choose(people, people.deputy_mandate)
+    assert "更正" not in notice(people, plan)
+    number = {"code": "青人发", "year": 2025, "number": 1, "sheet": {"signed_on": date(2025, 12, 15)}}
+    issue_letter(congress=people.town, plan=plan, key="commendation", by=people.insider, **number)
+    with pytest.raises(CommendationIssued):
+        take_back_commendation(commendation=commendation, by=people.insider)
+    assert choose(people, people.deputy_mandate).corrects_paper_of is None
+    assert choose(people, people.deputy_mandate, people.other_mandate).corrects_paper_of == date(2025, 12, 15)
+
+
+@pytest.mark.slow
+def test_an_appraisal_of_votes_alone_leaves_out_who_has_no_part_and_shows_its_sum(people, plan):
+    appraisal = finalise(people, begin(people, "halves"))
+    rows = [row_of(people, appraisal, seat) for seat in (people.leader_mandate, people.other_mandate)]
+    assert [(row.total and float(row.total), row.band) for row in rows] == [(48.8, "待改进"), (None, "不参加考核")]
+    page = sign_in(people.insider).get(reverse("deputy_appraisal", args=[appraisal.code, people.leader_mandate.pk]))
+    assert "“满意”每票100分、“基本满意”每票60分、“不满意”每票0分" in page.text
+    assert "(8 × 100 + 7 × 60 + 10 × 0) ÷ 25 = 48.8" in page.text
+    assert "考核得分按述职测评计算。" in paper(people, appraisal, "appraisal_bulletin")
+
+
+@pytest.mark.slow
+def test_the_appraisal_only_proposes_and_its_bulletin_names_the_one_list(people, plan):
+    appraisal = finalise(people, begin(people, "halves"))
+    assert Candidates(people.insider, 2025, people.term).ticked == {people.deputy_mandate.pk}
+    assert "表扬" not in paper(people, appraisal, "appraisal_bulletin")
+    choose(people, people.other_mandate)
+    bulletin = paper(people, appraisal, "appraisal_bulletin")
+    assert "对经2025年12月10日镇人大主席团研究确定的1名代表予以通报表扬" in bulletin
+    assert ("阿依古丽" in bulletin, "唐小溪" in bulletin) == (True, False)
+
+
+def test_the_page_that_asks_for_missing_scores_takes_them(people, plan):
+    sources = (Source(RESULT, "述职测评", 1), Source(RECORDS, "履职积分", 1), Source("presidium", "主席团评分", 1))
+    appraisal = change(people, begin(people, "halves"), sources=sources)
+    appraisal.ratings.create(mandate=people.deputy_mandate, source="presidium", points=90)
+    page = sign_in(people.insider).post(
+        reverse("work_out_appraisal", args=[appraisal.code]), {"confirm": ""}, follow=True
+    )
+    assert "苏映荷" in page.context["obstacle"]
+    assert reverse("take_ratings", args=[appraisal.code]) in page.text
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("quota", "said"),
+    [(None, "对考核等次为“优秀”的2名代表（不含届中离任的代表）"), (1, "对考核得分居前的1名代表（不含")],
+)
+def test_an_appraisal_that_was_final_before_keeps_the_list_of_its_rule(people, quota, said):
+    appraisal = change(people, begin(people, "halves"), sources=(Source("presidium", "主席团评分", 1),), quota=quota)
+    left, *_others = rate(people, appraisal, 99, 95, 90, 70)
+    Mandate.objects.filter(pk=left).update(ended_on=date(2026, 1, 5))
+    appraisal = finalise(people, appraisal)
+    import_module("evaluation.outcomes.appraisal.migrations.0008_lists_of_final_appraisals").keep_lists(apps, None)
+    assert said in paper(people, appraisal, "appraisal_bulletin")
+    reopen_appraisal(appraisal=appraisal, reason="漏记", by=people.insider)
+    assert not Commendation.objects.exists()

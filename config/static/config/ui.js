@@ -154,7 +154,9 @@
   for (const total of document.querySelectorAll("output[data-ticked]")) {
     const boxes = `input[name="${total.dataset.ticked}"]:checked`;
     const count = () => {
-      total.value = Number(total.dataset.elsewhere) + total.form.querySelectorAll(boxes).length;
+      const { kind, elsewhere } = total.dataset;
+      const ticked = [...total.form.querySelectorAll(boxes)];
+      total.value = Number(elsewhere) + ticked.filter((box) => kind === undefined || box.dataset.kind === kind).length;
     };
     total.form.addEventListener("change", count);
     count();

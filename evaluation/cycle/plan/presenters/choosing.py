@@ -1,5 +1,6 @@
 """The page for choosing deputies: who is eligible, who is proposed, and any warnings."""
 
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
@@ -22,6 +23,7 @@ from evaluation.cycle.plan.queries import list_fingerprint, rules_of
 from evaluation.cycle.plan.recognition.people import named_as_reporting
 from evaluation.cycle.plan.recognition.text import SchemeText
 from evaluation.cycle.plan.schemes.of_record import own_scheme
+from evaluation.cycle.plan.selection.categories import quotas_in, within_quotas
 from evaluation.cycle.plan.selection.matching import untied_meetings
 from evaluation.cycle.plan.selection.proposal import (
     LeftOff,
@@ -51,6 +53,17 @@ class Choice:
     reported: str  # since when a deputy, and when last heard
     again: bool = False  # after a poor result
     was_deferred: bool = False  # last year
+
+
+@dataclass(frozen=True, slots=True)
+class CategoryTotal:
+    """`elsewhere`: how many of the ticked stand on other pages. `quota`: what the scheme asks for, if it says."""
+
+    name: str
+    size: int
+    ticked: int
+    elsewhere: int
+    quota: int | None
 
 
 class Choosing:
@@ -87,7 +100,35 @@ class Choosing:
     def chosen(self) -> set[int]:
         """The mandates on the saved list, or the proposed ones if it is empty."""
         listed = set(self.plan.assessments.values_list("mandate_id", flat=True))
-        return listed or self.named or {seat.pk for seat in proposed_mandates(self.plan, self.group_id, self.by)}
+        if listed or self.named:
+            return listed or self.named
+        due = proposed_mandates(self.plan, self.group_id, self.by)
+        if self._follows_quotas:
+            again = [mandate for mandate in due if mandate.deputy_id in self.again]
+            due = [*again, *within_quotas(due, self.quotas)]
+        return {mandate.pk for mandate in due}
+
+    @cached_property
+    def quotas(self) -> dict[str, int]:
+        """Return the numbers that the office's own scheme gives for categories. A group's list is only a part."""
+        scheme = None if self.group_id else own_scheme(self.plan)
+        return quotas_in(scheme.text, {mandate.deputy.category for mandate in self.mandates}) if scheme else {}
+
+    @property
+    def _follows_quotas(self) -> bool:
+        return bool(self.quotas) and self.proposal is None
+
+    @property
+    def categories(self) -> list[CategoryTotal]:
+        """Return the roster's categories in its order, with how many of each are ticked; none if it has none."""
+        sizes = Counter(mandate.deputy.category for mandate in self.mandates)
+        ticked = Counter(mandate.deputy.category for mandate in self.mandates if mandate.pk in self.chosen)
+        here = Counter(mandate.deputy.category for mandate in self.page if mandate.pk in self.chosen)
+        return [
+            CategoryTotal(name, size, ticked[name], ticked[name] - here[name], self.quotas.get(name))
+            for name, size in sizes.items()
+            if any(sizes.keys())
+        ]
 
     @cached_property
     def named(self) -> set[int]:
@@ -108,6 +149,10 @@ class Choosing:
             return _("Deputies whom your document names as reporting are ticked, except namesakes. Check the list.")
         if not self.chosen:
             return _("Nobody is proposed. Tick the names below.")
+        if self._follows_quotas:
+            return _(
+                "For each category, the first who have not yet reported are ticked, as many as your document says."
+            )
         if self.proposal is None:
             return _("Deputies who have not yet reported this term are ticked.")
         return _("Deputies due to report under the plan's coverage rule are ticked.")

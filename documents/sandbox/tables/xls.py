@@ -16,6 +16,8 @@ from documents.sandbox.tables.grid import Book, strays_among
 
 # record types of [MS-XLS] 2.3
 BOF, BOUND_SHEET, FONT, STYLE, ROW, DIMENSIONS, FORMULA, BOOL_OR_ERROR = 0x809, 0x85, 0x31, 0xE0, 0x208, 0x200, 6, 0x205
+CODE_PAGE = 0x42
+EXCEL_97 = b"\x00\x06"  # the version in a BOF record
 CELLS = frozenset([FORMULA, BOOL_OR_ERROR, 0x203, 0x204, 0x27E, 0xBD, 0xD6, 0xFD])
 IGNORED = b"\xff\x7f"  # a type that no reader knows
 ERRORS = {0: "#NULL!", 7: "#DIV/0!", 15: "#VALUE!", 23: "#REF!", 29: "#NAME?", 36: "#NUM!"}
@@ -91,7 +93,7 @@ def _details(stream: bytearray) -> list[_Details]:
             fonts += [False] * (len(fonts) == _MISSING_FONT) + [bool(body[2] & 0x08)]
         elif kind == STYLE:
             styles.append(any(fonts[int.from_bytes(body[:2], "little") :][:1]))
-        elif kind == DIMENSIONS:  # calamine would reserve all of it
+        elif kind == DIMENSIONS or (kind == CODE_PAGE and stream[4:6] == EXCEL_97):  # calamine would reserve all of it
             stream[start : start + 2] = IGNORED
         elif kind == ROW and body[12] & 0x20:
             sheet.hidden.add(int.from_bytes(body[:2], "little"))

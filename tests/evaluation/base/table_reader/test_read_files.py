@@ -83,3 +83,15 @@ def test_a_refusal_names_the_limit_that_was_passed():
         with pytest.raises(UnreadableFile) as refused:
             open_file(data, most_rows=3)
         assert words in str(UnreadableTable.of(refused.value))
+
+
+@pytest.mark.needs("libreoffice")
+@pytest.mark.slow
+@pytest.mark.parametrize("code_page", [936, 1252])
+def test_an_xls_is_unicode_whatever_code_page_its_writer_names(code_page, tmp_path):
+    (tmp_path / "list.xlsx").write_bytes(xlsx([["姓名", "No."], ["柳承安", "A1号"]]))
+    save_as("xls", tmp_path / "list.xlsx", into=tmp_path)
+    saved, record = (tmp_path / "list.xls").read_bytes(), b"\x42\x00\x02\x00"
+    renamed = saved.replace(record + (1200).to_bytes(2, "little"), record + code_page.to_bytes(2, "little"))
+    assert renamed != saved
+    assert open_sheets(renamed)[0].cells == open_sheets(saved)[0].cells

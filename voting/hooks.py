@@ -33,3 +33,6 @@ COUNT_VOIDED: Registry[Callable[[HttpRequest, Poll], str]] = Registry(default=la
 
 # Whether a tie is open in a meeting that goes on. The app that says so deletes the PINs when that meeting ends.
 AWAITS_RUN_OFF: Registry[Callable[[Poll], bool]] = Registry(default=lambda _poll: False)
+
+# Whether phones reach this computer by https.
+USES_HTTPS: Registry[Callable[[], bool]] = Registry(default=lambda: False)

@@ -90,12 +90,14 @@ def _serve(folder: Path) -> None:
 
 
 def _certificate_flags(folder: Path) -> list[str]:
-    """Return the flags for what `hall_certificate` made, unless the environment provides for https.
+    """Return the flags for what `hall_certificate` made, if HOST opens the whole site and nothing else provides https.
 
+    Without HOST, `serve` itself uses it for the phones.
     One that has expired or names another address still serves: browsers warn as before, and printed slips stay valid.
     """
     certificate, key = folder / "hall.pem", folder / "hall.key"
-    if not certificate.exists() or os.environ.get("CERTIFICATE") or Environment().bool("BEHIND_PROXY", default=False):
+    has_https = os.environ.get("CERTIFICATE") or Environment().bool("BEHIND_PROXY", default=False)
+    if has_https or not os.environ.get("HOST") or not certificate.exists():
         return []
     try:
         ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(certificate, key)

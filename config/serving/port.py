@@ -16,7 +16,7 @@ _OTHERS: Final = range(8001, 9000)
 def free_port(folder: Path, hosts: Sequence[str]) -> int:
     """Return the folder's port if it is free on all these addresses, else another that is; failing that, its own."""
     own = read_port(folder / PORT) or USUAL
-    return next((port for port in (own, *_OTHERS) if all(_is_free(host, port) for host in hosts)), own)
+    return next((port for port in (own, *_OTHERS) if all(is_free(host, port) for host in hosts)), own)
 
 
 def remember_port(folder: Path, port: int, *, was_used: bool) -> None:
@@ -30,7 +30,7 @@ def remember_port(folder: Path, port: int, *, was_used: bool) -> None:
         write_whole(folder / PORT, str(port).encode())
 
 
-def _is_free(host: str, port: int) -> bool:
+def is_free(host: str, port: int) -> bool:
     """Bind without listening, at which Windows' firewall would ask."""
     with socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET) as probe:
         if UNIX:  # connections of the last run may linger; on Windows this would take the port from its owner

@@ -108,7 +108,6 @@ class Supervisor:
         process.start(self.environment)
 
     def end(self, name: str) -> None:
-        """One process, ahead of `replace`."""
         self._end([process for process in self.processes if process.name == name])
 
     def stop(self) -> None:

@@ -202,7 +202,7 @@ def given(people: People) -> dict[str, Any]:
         "quote": "x",
         "files": [("x.docx", b"x")],
         "batch": ReportBatch.objects.create(plan=plan, by=people.insider),
-        "opened": True,
+        "opening": None,
         "page": 1,
         "place": "x",
         "words": {},

@@ -4,6 +4,7 @@ import os
 import shutil
 import signal
 import zipfile
+from datetime import UTC, datetime, timedelta
 
 import requests
 
@@ -14,7 +15,7 @@ from tests.windows import clerk
 from tests.windows.wine import Wine
 
 FOLDER = "人大 A&B/1#楼"  # signs that a .bat or a URL would read
-SESSION = {"BROWSER": "cmd /c echo %s >>C:/opened", "PHONE_HOST": "127.0.0.1"}
+SESSION = {"BROWSER": "cmd /c echo %s >>C:/opened", "PHONE_HOST": "127.0.0.2"}
 MEMORY_LIMIT = """
 import win32api, win32job
 from documents.sandbox.limits import apply_limits
@@ -112,12 +113,13 @@ def vote_and_replace_programs(computer, office):
     assert "不是故障" in computer.log(), "the worker speaks UTF-8"
     computer.done("the worker that saw the ballots is replaced once nobody works")
 
-    for opened in ("yes", "no"):
-        former = computer.programs()
-        office.posts("/settings/phones/", opened=opened)
-        computer.wait_for_new_programs(former, office)
-        assert (computer.data / "open-to-phones").exists() == (opened == "yes")
-    computer.done("phone access is switched on and off, and no former program is left")
+    former, door = computer.programs(), office.site.replace("127.0.0.1", SESSION["PHONE_HOST"])
+    tomorrow = str(datetime.now(UTC).date() + timedelta(days=1))
+    office.posts("/settings/phones/", purpose="posters", address=SESSION["PHONE_HOST"], last_day=tomorrow)
+    wait_until(lambda: serves(door), "the door opens")
+    office.posts("/settings/phones/", opened="no")
+    wait_until(lambda: not serves(door) and computer.programs() == former, "the door closes")
+    computer.done("phone access is switched on and off, and its programs end with it")
     return meeting
 
 

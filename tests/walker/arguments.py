@@ -218,7 +218,7 @@ def _by_name(world: World) -> dict[str, Any]:
         "one_check": True,
         "reminds": True,
         "resolved": True,
-        "opened": False,
+        "opening": None,
         "active": False,
         "votes": False,
         "same": False,

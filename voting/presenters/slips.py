@@ -15,6 +15,7 @@ from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import gettext as _
 
 from documents.addresses import is_local_address
+from voting.hooks import USES_HTTPS
 from voting.slips.sheet import Wording
 
 if TYPE_CHECKING:
@@ -80,14 +81,14 @@ def address_errors(address: str) -> list[str]:
 
 
 def certificate_errors(address: str) -> list[str]:
-    """A laptop answers by http or by https, as it was started."""
+    """A laptop answers by http or by https, as it has a certificate or none."""
     is_own = settings.LISTENS_ON and not settings.BEHIND_PROXY and is_local_address(address)
-    if not is_own or address.startswith("https:") == settings.TLS:
+    if not is_own or address.startswith("https:") == USES_HTTPS.answer():
         return []
     return [
-        _("The hall address begins with http, but the site was started with a certificate. Choose the https one.")
-        if settings.TLS
-        else _("The hall address begins with https. Run hall_certificate and restart, or choose http and reprint.")
+        _("The hall address begins with https, but there is no certificate. Make one, or choose http and reprint.")
+        if address.startswith("https:")
+        else _("The hall address begins with http, but the site uses a certificate. Choose the https one.")
     ]
 
 

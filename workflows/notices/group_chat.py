@@ -9,6 +9,7 @@ from urllib.parse import urlsplit
 from django.conf import settings
 from django.utils.translation import override
 
+from evaluation.base.core.installation.door import public_url
 from evaluation.base.core.jobs import NotSent
 from evaluation.base.core.wording import format_message
 from workflows.notices.robots import ADDRESSES, KEYWORD, SIGNED, NotConfirmed, Robot
@@ -58,7 +59,7 @@ def send(address: str, text: str, facts: Mapping[str, Any], link: str) -> None:
     with override(settings.LANGUAGE_CODE):
         body = format_message(text, facts)
     if link:
-        body = f"{body}\n{settings.PUBLIC_URL}{link}"
+        body = f"{body}\n{public_url()}{link}"
     if isinstance(receiver, Robot):
         receiver.post(body)
     elif not answers(receiver):

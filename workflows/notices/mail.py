@@ -11,6 +11,7 @@ from django.utils.translation import gettext, override
 
 from documents.characters import one_line, printable
 from documents.decoding import decode
+from evaluation.base.core.installation.door import public_url
 from evaluation.base.core.jobs import NotSent
 from evaluation.base.core.models import Notice
 from evaluation.base.core.references import texts_of
@@ -36,7 +37,7 @@ def message(notice: Notice, address: str) -> EmailMultiAlternatives:
             "subject": subject if len(subject) <= SUBJECT_LONGEST else subject[: SUBJECT_LONGEST - 1] + "…",
             "greeting": gettext("Dear %(name)s,") % {"name": notice.user.name},
             "text": text,
-            "address": settings.PUBLIC_URL + notice.link if notice.link else "",
+            "address": public_url() + notice.link if notice.link else "",
             "footer": gettext("This is an automated email. Do not reply."),
         }
         letter = render_to_string("notices/mail.html", facts)

@@ -5,11 +5,11 @@ from functools import partial
 from http.client import HTTPException
 from smtplib import SMTPRecipientsRefused
 
-from django.conf import settings
 from django.core.mail import EmailMessage
 from django.utils.translation import gettext, gettext_noop
 
 from evaluation.base.core.audit import log_event
+from evaluation.base.core.installation.door import public_url
 from evaluation.base.core.jobs import NotSent
 from evaluation.base.core.models import GroupChat
 from evaluation.base.roster.models import Membership
@@ -25,7 +25,7 @@ def try_mail(*, address: str, by: Membership) -> None:
     if not mail.can_send():
         raise NoMailServer
     text = gettext(TEXT) % {"office": by.congress}
-    letter = EmailMessage(gettext("Test message"), f"{text}\n{settings.PUBLIC_URL}", to=[address])
+    letter = EmailMessage(gettext("Test message"), f"{text}\n{public_url()}", to=[address])
     _try(partial(mail.hand_over, letter), MailTestFailed)
     log_event(by, "notices.try_mail", by.congress)
 

@@ -23,20 +23,19 @@ from django.core.management import BaseCommand, CommandError
 
 from config.options.environment import Environment, mistyped
 from config.places import ROOT
+from config.serving.door import DoorListener
 from config.serving.markers import RUNS_AT, STOP, clear_markers, running_address
 from config.serving.port import USUAL, free_port, remember_port
 from config.serving.programs import PYTHON, Prepared, Web, beat, is_used, only_program, worker
 from config.serving.supervisor import CannotKeepAlive, Process, Supervisor, guarded
 from documents.portable import without_quick_edit, write_whole
 from evaluation.base.core.installation import demonstration
-from evaluation.base.core.installation.addresses import OPEN_TO_PHONES, PHONES_REFUSED, THIS_COMPUTER
+from evaluation.base.core.installation.addresses import ANYWHERE, THIS_COMPUTER, in_url
 from evaluation.base.core.installation.ports import PORTS
 
 ANY_ADDRESS = "0.0.0.0"  # noqa: S104 - for the phones of a hall
-ANYWHERE = {ANY_ADDRESS, "::"}
 RESTORE_WAITING = "restore-waiting"  # in the data folder: a backup that the set-up page has unpacked
 FILLER = "demonstration"  # the name of its process
-FREED_WITHIN = 3  # seconds until the system has taken the port from a web server that was ended
 # Celery's warning of six lines; whoever only tries the product as root has no data to lose
 ROOT_WARNING = "ignore:You're running the worker with superuser privileges"
 
@@ -49,10 +48,9 @@ TAKEN = (
     "无法使用 {host}:{port}，端口可能已被其他程序占用。请用 PORT={other} 换一个端口。"
 )
 FOREIGN = (
-    "{host} is no address of this computer. Correct HOST or PHONE_HOST, or leave it out.\n"
-    "{host} 不是本机的地址。请改正或去掉 HOST、PHONE_HOST 设置。"
+    "{host} is no address of this computer. Correct HOST, or leave it out.\n"
+    "{host} 不是本机的地址。请改正或去掉 HOST 设置。"
 )
-NOT_FOR_PHONES = "Only this computer can open the site. / 未能向手机开放，目前只有本机可以访问。"
 INTERRUPTED = "Stopped before it was ready. The next start goes on from there.\n启动已中止，下次启动时会接着准备。"
 NOT_STARTED = "The site was not started; the lines above say why.\n网站未能启动，原因见上方。"
 CRASHING = (
@@ -93,80 +91,56 @@ class Command(BaseCommand):
         asked = Web(options["host"], options["port"], certificate, key)
         _refuse_mistyped(asked)
         if options["browser"] and is_used(settings.DATA_DIR):
-            web = listening(asked, OPEN_TO_PHONES.exists())
-            webbrowser.open(running_address(settings.DATA_DIR) or _local_address(asked, web))
+            webbrowser.open(running_address(settings.DATA_DIR) or site_address(asked))
             return
         with only_program(settings.DATA_DIR, otherwise=RUNS.format(folder=settings.DATA_DIR)), without_quick_edit():
             clear_markers(settings.DATA_DIR)
             was_used = (settings.DATA_DIR / "db.sqlite3").exists()
             if options["free_port"]:
-                hosts = [asked.host, listening(asked, opened=True).host]
+                hosts = [asked.host, os.environ.get("PHONE_HOST") or ANY_ADDRESS]
                 asked = replace(asked, port=free_port(settings.DATA_DIR, hosts))
             refuse_taken_port(asked)
             flags = [f"--{name.replace('_', '-')}" for name in ("skip_checks", "traceback") if options.get(name)]
             flags += ["--for-office" if options["without_demo"] else "--demo"]
             flags += [f"--pythonpath={Path(options['pythonpath']).absolute()}"] if options.get("pythonpath") else []
             finish_restore(asked)
-            self._try_phones(asked)
-            prepared = prepare(listening(asked, OPEN_TO_PHONES.exists()), flags)
+            prepared = prepare(asked, flags)
             if options["free_port"]:
                 remember_port(settings.DATA_DIR, asked.port, was_used=was_used)
             if prepared.is_demo:
                 os.environ.setdefault("PYTHONWARNINGS", ROOT_WARNING)
             self._serve(asked, prepared, browser=options["browser"])
 
-    def _serve(self, asked: Web, prepared: Prepared, *, browser: bool) -> None:
-        opened = OPEN_TO_PHONES.exists()
-        web = listening(asked, opened)
+    def _serve(self, web: Web, prepared: Prepared, *, browser: bool) -> None:
         filling = demonstration.is_unfinished()
         supervisor = Supervisor(processes_of(web, filling=filling), environment_of(web), self._print)
+        door = DoorListener(web, environment_of(web), self._print, one_worker=_is_laptop())
         supervisor.start()
         try:
             if wait_until_it_answers(web, supervisor):
-                _note_address(asked, web)
+                _note_address(web)
                 self._print(prepared.greeting)
                 if browser:
                     webbrowser.open(prepared.first_page)
-            # by a button an organiser opens the site to the phones of a hall, closes it again, or restores a backup
-            while supervisor.watch(until=partial(_has_changed, opened=opened, filling=filling)):
+            while supervisor.watch(until=partial(_has_changed, web, door, filling=filling)):
                 if _is_asked_to_stop():
                     break
                 if filling and not demonstration.is_unfinished():
                     filling = False
                     supervisor.exchange(FILLER, processes_of(web)[1:])
                     continue
-                time.sleep(2)  # the page with the button's answer loads its styles and scripts
-                if restore_waits():
-                    supervisor.stop()
-                    finish_restore(web)
-                supervisor.end("web")  # it holds the port
-                self._try_phones(asked)
-                opened = OPEN_TO_PHONES.exists()
-                web = listening(asked, opened)
+                time.sleep(2)  # the page that asked for the restore loads its styles and scripts
+                door.stop()
+                supervisor.stop()
+                finish_restore(web)
                 supervisor.replace(processes_of(web, filling=filling), environment_of(web))
-                _note_address(asked, web)
         except CannotKeepAlive as error:
             raise CommandError(CRASHING.format(name=error)) from None
         finally:
             clear_markers(settings.DATA_DIR)
+            door.stop()
             supervisor.stop()
             self._print(prepared.farewell)
-
-    def _try_phones(self, asked: Web) -> None:
-        """Take back the opening to phones if their address cannot be used; the page with the button then says why."""
-        PHONES_REFUSED.unlink(missing_ok=True)
-        if asked.host not in THIS_COMPUTER:  # open anyway: a button to close it would do nothing
-            OPEN_TO_PHONES.unlink(missing_ok=True)
-        if not OPEN_TO_PHONES.exists():
-            return
-        web = listening(asked, opened=True)
-        try:
-            _wait_for_port(web)
-        except CommandError as refusal:
-            with suppress(OSError):  # the disk may be full
-                PHONES_REFUSED.write_text(f"{web.host}:{web.port}", encoding="utf-8")
-            OPEN_TO_PHONES.unlink(missing_ok=True)
-            self._print(f"{refusal}\n{NOT_FOR_PHONES}")
 
     def _print(self, line: str) -> None:
         self.stdout.write(line)
@@ -205,31 +179,24 @@ def _run(web: Web, *arguments: str) -> None:
         raise CommandError(NOT_STARTED)
 
 
-def was_switched(opened: bool) -> bool:  # noqa: FBT001 - what it was before
-    """Whether a page has asked for new processes."""
-    return OPEN_TO_PHONES.exists() != opened or restore_waits()
-
-
-def _has_changed(*, opened: bool, filling: bool) -> bool:
-    return _is_asked_to_stop() or was_switched(opened) or (filling and not demonstration.is_unfinished())
+def _has_changed(web: Web, door: DoorListener, *, filling: bool) -> bool:
+    """Let the door's listener follow, and return whether the site's own programs have to."""
+    if web.host in THIS_COMPUTER and not settings.BEHIND_PROXY:
+        door.follow()
+    return _is_asked_to_stop() or restore_waits() or (filling and not demonstration.is_unfinished())
 
 
 def _is_asked_to_stop() -> bool:
     return (Path(settings.DATA_DIR) / STOP).exists()
 
 
-def _local_address(asked: Web, web: Web) -> str:
-    return site_address(asked if web.host in ANYWHERE else web)
-
-
-def _note_address(asked: Web, web: Web) -> None:
+def _note_address(web: Web) -> None:
     with suppress(OSError):  # the disk may be full
-        write_whole(settings.DATA_DIR / RUNS_AT, _local_address(asked, web).encode())
+        write_whole(settings.DATA_DIR / RUNS_AT, site_address(web).encode())
 
 
-def listening(asked: Web, opened: bool) -> Web:  # noqa: FBT001 - see `was_switched`
-    """The web server as it was asked for, or open to the phones of a hall."""
-    return replace(asked, host=os.environ.get("PHONE_HOST") or ANY_ADDRESS) if opened else asked
+def _is_laptop() -> bool:
+    return "sqlite" in settings.DATABASES["default"]["ENGINE"]
 
 
 def processes_of(web: Web, *, filling: bool = False) -> list[Process]:
@@ -238,8 +205,7 @@ def processes_of(web: Web, *, filling: bool = False) -> list[Process]:
     That is no job for the worker, since it sets the clock of its whole process. And the worker waits for it, or it
     would find every made-up deadline passed.
     """
-    is_laptop = "sqlite" in settings.DATABASES["default"]["ENGINE"]
-    site = Process("web", web.command(one_worker=is_laptop))
+    site = Process("web", web.command(one_worker=_is_laptop()))
     if filling:
         return [site, Process(FILLER, [*PYTHON, "-m", "config", "demo", "--only=rest", "--skip-checks"])]
     return [site, Process("worker", worker()), Process("beat", beat())]
@@ -268,15 +234,6 @@ def refuse_taken_port(web: Web) -> None:
         raise CommandError(sentence.format(host=web.host, port=web.port, reason=reason, other=web.port + 1)) from None
 
 
-def _wait_for_port(web: Web) -> None:
-    """Raises CommandError."""
-    for _ in range(FREED_WITHIN * 10):
-        with suppress(CommandError):
-            return refuse_taken_port(web)
-        time.sleep(0.1)
-    return refuse_taken_port(web)
-
-
 def _refuse_mistyped(web: Web) -> None:
     if web.port not in PORTS:
         raise mistyped("PORT", ("a number from 1 to 65535", " 1 至 65535 的整数"))
@@ -298,7 +255,7 @@ def lan_address() -> str:
 
 def site_address(web: Web) -> str:
     host = lan_address() if web.host in ANYWHERE else web.host
-    return f"{'https' if web.certificate else 'http'}://{f'[{host}]' if ':' in host else host}:{web.port}"
+    return f"{'https' if web.certificate else 'http'}://{in_url(host)}:{web.port}"
 
 
 def wait_until_it_answers(web: Web, supervisor: Supervisor) -> bool:

@@ -47,7 +47,7 @@ NEEDS_PASSWORD = frozenset(
         "officers",  # in the place of two scrutineers with new PINs one person alone could certify a vote
     }
 )
-AT_A_MEETING = frozenset({"agree_scrutineers", "name_officers"})
+AT_A_MEETING = frozenset({"agree_scrutineers", "helper_card", "name_officers"})
 WITHOUT_CODE = frozenset({"sign_out", "ask_code"})
 WITHOUT_FACTOR = WITHOUT_CODE | {"second_factor", "change_password", "switch_membership"}
 

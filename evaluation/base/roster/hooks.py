@@ -8,6 +8,7 @@ from documents.registry import Registry
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
+    from datetime import date
 
     from django.db.models import Exists
 
@@ -33,6 +34,9 @@ REPORTED_YEARS: Registry[Callable[[Mandates], dict[int, set[int]]]] = Registry()
 
 # The reports that lower offices heard, as far as this reader may see them, each with the ID of its mandate.
 REPORTS_ELSEWHERE: Registry[Callable[[Mandates, Membership], Iterable[tuple[int, ReportElsewhere]]]] = Registry()
+
+# The last day of the stage that a congress's running year is in, or comes to next; None if there is none.
+END_OF_STAGE: Registry[Callable[[int], date | None]] = Registry(default=lambda _congress: None)
 
 # Further preconditions of `RESUME_MANDATE`.
 NEEDED_TO_RESUME_MANDATE: Registry[Condition] = Registry()

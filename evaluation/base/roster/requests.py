@@ -7,7 +7,8 @@ from django.conf import settings
 from django.http import HttpRequest
 from django.utils.http import url_has_allowed_host_and_scheme
 
-from evaluation.base.core.installation.addresses import answers_phones, own_addresses
+from evaluation.base.core.installation import door
+from evaluation.base.core.installation.addresses import THIS_COMPUTER, own_addresses
 from evaluation.base.roster.models import Congress, Membership, User
 
 if TYPE_CHECKING:
@@ -26,8 +27,13 @@ def opened_here_only(request: HttpRequest) -> bool:
 def printed_address(request: HttpRequest, path: str) -> str:
     """An absolute URL for other devices: 127.0.0.1 is replaced with this computer's network address."""
     address = request.build_absolute_uri(path)
-    if opened_here_only(request) and answers_phones() and settings.LISTENS_ON and (own := own_addresses()):
-        return address.replace(request.get_host().split(":")[0], own[0], 1)
+    if not opened_here_only(request):
+        return address
+    local = urlsplit(address)
+    if door.has_door() and (host := door.open_address()):
+        return door.origin_at(host, local.port or request.get_port()) + path
+    if settings.LISTENS_ON and settings.LISTENS_ON not in THIS_COMPUTER and (own := own_addresses()):
+        return address.replace(str(local.hostname), own[0], 1)
     return address
 
 

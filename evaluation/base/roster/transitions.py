@@ -100,6 +100,7 @@ WITHDRAW_CONGRESS = of_accounts(
 )
 SET_OFFICE = of_congress("roster.set_office", back=REPEAT)
 OPEN_TO_PHONES = of_congress("roster.open_to_phones", who=staff(*HANDED_OVER, congress="pk"), back=REPEAT)
+SET_HALL_CERTIFICATE = of_congress("roster.set_hall_certificate", back=REPEAT)
 OPEN_TERM = of_congress("roster.open_term", back=Correction("roster.take_back_term"))
 CORRECT_TERM = of_term("roster.correct_term", needs=(), locks=["congress"], back=REPEAT)
 CLOSE_TERM = of_term("roster.close_term", locks=["congress"], back=Undo("roster.reopen_term"))

@@ -1,9 +1,10 @@
 from django.apps import AppConfig
 from django.db.models.signals import post_migrate
 
+from evaluation.base.core.installation.door import uses_https
 from evaluation.base.core.signals import event_logged
 from evaluation.base.roster.signals import seats_settled
-from voting.hooks import AWAITS_RUN_OFF, IS_RATED, STAFF_ACCESS
+from voting.hooks import AWAITS_RUN_OFF, IS_RATED, STAFF_ACCESS, USES_HTTPS
 
 
 class MeetingConfig(AppConfig):
@@ -11,6 +12,7 @@ class MeetingConfig(AppConfig):
     label = "meeting"
 
     def ready(self) -> None:
+        from evaluation.cycle.meeting.hall_door import close_with_meetings  # noqa: PLC0415
         from evaluation.cycle.meeting.receivers import earlier_stages, events  # noqa: PLC0415
         from evaluation.cycle.meeting.receivers.staff_access import awaits_run_off, is_rated, staff_access  # noqa: PLC0415
 
@@ -18,6 +20,8 @@ class MeetingConfig(AppConfig):
         STAFF_ACCESS.register(staff_access)
         IS_RATED.register(is_rated)
         AWAITS_RUN_OFF.register(awaits_run_off)
+        USES_HTTPS.register(uses_https)
+        event_logged.connect(close_with_meetings)
         event_logged.connect(events.on_event)
         event_logged.connect(events.on_amendment)
         seats_settled.connect(events.on_seat_change)

@@ -37,6 +37,9 @@ call_vote          POST   409     409     404    403    404    404    403    403
 start_practice     POST   409     409     404    403    404    404    403    403    403    | 404    404    404    | in
 end_practice       POST   409     409     404    403    404    404    403    403    403    | 404    404    404    | in
 set_hall_address   GET    200     200     404    403    404    404    403    403    403    | 404    404    404    | in
+open_hall          POST   set     set     404    403    404    404    403    403    403    | 404    404    404    | in
+helper_card        GET    200     404     404    404    404    404    404    404    403    | 404    404    404    | in
+helper_card        POST   422     404     404    404    404    404    404    404    403    | 404    404    404    | in
 set_hall_address   POST   set     set     404    403    404    404    403    403    403    | 404    404    404    | in
 invitations        GET    200     200     404    403    404    404    403    403    403    | 404    404    404    | in
 desk               GET    200     200     404    403    404    404    200    403    403    | 404    404    404    | in
@@ -110,6 +113,8 @@ NAMES = [
     "start_practice",
     "end_practice",
     "set_hall_address",
+    "open_hall",
+    "helper_card",
     "invitations",
     "desk",
     "sign_in_attendee",

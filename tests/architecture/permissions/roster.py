@@ -32,7 +32,10 @@ enter              POST   422
 change_password    GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
 change_password    POST   422     422    422    422    422   422     422    422    422   | 422    422   422    | in
 switch_membership  POST   404     404    404    404    404   404     404    404    404   | 404    404   404    | in
-open_to_phones     POST   200     200    200    404    404   404     404    404    200   | 200    404   200    | in
+open_to_phones     GET    200     200    200    404    404   404     404    404    200   | 200    404   200    | in
+open_to_phones     POST   422     422    422    404    404   404     404    404    422   | 422    404   422    | in
+set_hall_certificate POST set     404    404    404    404   404     404    404    set   | set    404   set    | in
+allow_in_firewall  POST   404     404    404    404    404   404     404    404    404   | 404    404   404    | in
 no_role            GET    403     403    403    403    403   403     403    403    403   | 403    403   403    | in
 no_role            POST   403     403    403    403    403   403     403    403    403   | 403    403   403    | in
 deputies           GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in

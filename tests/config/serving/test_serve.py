@@ -4,11 +4,16 @@ import os
 import signal
 import socket
 import sqlite3
+import ssl
 import subprocess
 import sys
 import time
 import urllib.request
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import closing
+from dataclasses import replace
+from datetime import date
+from http.client import HTTPConnection, HTTPSConnection
 from pathlib import Path
 
 import pytest
@@ -26,9 +31,13 @@ from config.management.commands.prepare_site import (
 from config.serving.markers import running_address
 from config.serving.programs import Web
 from config.serving.supervisor import Process, Supervisor
+from evaluation.base.core.installation import door
+from evaluation.base.core.installation.self_signing import make_hall_certificate
 from evaluation.base.roster.models import Congress
+from tests.door import DOOR, PHONE, open_door
 from tests.once import with_tables
 from tests.throwaway import answers, children, free_port
+from tests.windows import clerk
 
 pytestmark = [pytest.mark.slow, pytest.mark.first]
 ROOT = Path(__file__).resolve().parents[3]
@@ -141,24 +150,16 @@ def test_serves_alone_and_stops_at_ctrl_c(data: Path, sites: list[Site], setting
     assert not answers(site.port)
 
 
-def test_keeps_the_data_opens_to_phones_and_restarts_who_crashes(used_data: Path, sites: list[Site]) -> None:
+def test_keeps_the_data_and_restarts_who_crashes(used_data: Path, sites: list[Site]) -> None:
     rows = sqlite3.connect(used_data / "db.sqlite3", isolation_level=None)
     rows.execute("INSERT INTO auth_group (name) VALUES ('青禾')")
-    (used_data / "open-to-phones").touch()
-    site = Site(used_data, free_port(), PHONE_HOST="127.0.0.2")
+    site = Site(used_data, free_port())
     sites.append(site)
-    wait_until(lambda: answers(site.port, "127.0.0.2"))
-    assert not answers(site.port)
+    site.wait_until_it_serves()
     assert rows.execute("SELECT name FROM auth_group").fetchall() == [("青禾",)]
     rows.close()
 
     wait_until(lambda: len(site.children()) == 3)
-    former = set(site.children())
-    (used_data / "open-to-phones").unlink()
-    wait_until(lambda: not answers(site.port, "127.0.0.2") and answers(site.port))
-    # the worker and the beat are replaced after the web server, which answers by then
-    wait_until(lambda: len(now := set(site.children())) == 3 and not now & former)
-
     family = site.children()
     os.kill(family[0], signal.SIGKILL)
     wait_until(lambda: len(site.children()) == 3 and family[0] not in site.children())
@@ -170,23 +171,85 @@ def test_keeps_the_data_opens_to_phones_and_restarts_who_crashes(used_data: Path
     wait_until(lambda: not any(alive(pid) for pid in orphans))
 
 
-def test_a_port_that_is_taken_for_phones_leaves_the_site_on_this_computer(used_data: Path, sites: list[Site]) -> None:
-    marker, port = used_data / "open-to-phones", free_port()
-    with socket.create_server(("127.0.0.2", port)):
-        marker.touch()  # left from the last meeting
-        site = Site(used_data, port, PHONE_HOST="127.0.0.2")
-        sites.append(site)
-        site.wait_until_it_serves()
-        assert not marker.exists()
-        marker.touch()  # the button
-        wait_until(lambda: not marker.exists())
-        site.wait_until_it_serves()
-        assert f"127.0.0.2:{port}" in (used_data / "phones-refused").read_text()
-    marker.touch()
-    wait_until(lambda: not (used_data / "phones-refused").exists() and answers(port, "127.0.0.2"))
+AT_THE_DOOR = pytest.mark.allow_hosts(["127.0.0.1", DOOR])  # where the test's own site listens
+
+
+def open_until_tomorrow(data: Path, settings: Settings) -> None:
+    settings.DATA_DIR = data
+    open_door(days=1)
+
+
+def asks(port: int, path: str, *, source: str = PHONE, https: bool = False) -> tuple[int, str | None]:
+    """Return the status and the redirect that the door answers to a device with this address."""
+    options = {"context": ssl._create_unverified_context()} if https else {}  # noqa: S323 - nobody vouches for it
+    connect = HTTPSConnection if https else HTTPConnection
+    with closing(connect(DOOR, port, timeout=WITHIN, source_address=(source, 0), **options)) as device:
+        device.request("GET", path)
+        answer = device.getresponse()
+        return answer.status, answer.getheader("Location")
+
+
+@AT_THE_DOOR
+def test_the_door_opens_and_closes_while_the_site_goes_on(used_data, sites, settings):
+    (used_data / "open-to-phones").touch()  # as earlier releases left it
+    sites.append(site := Site(used_data, port := free_port(), PHONE_HOST=DOOR))
+    wait_until(lambda: running_address(used_data))
+    family = site.children()
+    time.sleep(2)
+    assert not answers(port, DOOR)
+
+    open_until_tomorrow(used_data, settings)
+    wait_until(lambda: answers(port, DOOR))
+    assert not answers(port, "127.0.0.4"), "it listens on the one network alone"
+    assert asks(port, "/set-up/", source="127.0.0.1")[0] != 302
+    assert not (used_data / "phone-has-connected").exists()
+    assert [asks(port, path) for path in ("/help/", "/sign-in/")] == [(200, None), (302, "/enter/")]
+    assert (used_data / "phone-has-connected").exists()
+
+    make_hall_certificate([DOOR])
+    wait_until(lambda: not (used_data / "phone-has-connected").exists() and answers(port, DOOR))
+    assert asks(port, "/help/", https=True) == (200, None)
+    assert serves(port), "this computer stays on http"
+
+    door.keep_openings([replace(door.openings()[0], last_day=date(2020, 1, 1))])
+    wait_until(lambda: site.children() == family)
+    assert not answers(port, DOOR)
+
+
+@AT_THE_DOOR
+def test_phones_vote_through_the_door_and_it_closes_with_the_meeting(used_data, sites, monkeypatch):
+    sites.append(site := Site(used_data, port := free_port(), PHONE_HOST=DOOR))
+    site.wait_until_it_serves()
+    office, cast, voters = clerk.Visitor(f"http://127.0.0.1:{port}"), clerk.cast, []
+    clerk.set_up(office)
+
+    def cast_by_phone(_voter, vote, slip):
+        if not voters:
+            office.sends("hall/open/")  # the run sheet offers it
+            wait_until(lambda: answers(port, DOOR))
+        voters.append(voter := clerk.Visitor(f"http://{DOOR}:{port}"))
+        voter.session.get_adapter("http://").init_poolmanager(1, 1, source_address=(PHONE, 0))
+        cast(voter, vote, slip)
+
+    monkeypatch.setattr(clerk, "cast", cast_by_phone)
+    _page, _read_out, book = clerk.hold_a_vote(office)
+    assert (len(voters), bool(book)) == (clerk.VOTERS, True)
+    wait_until(lambda: not answers(port, DOOR))
+    assert not (used_data / "open-to-phones").exists()
+
+
+def test_a_port_that_is_taken_for_phones_leaves_the_site_on_this_computer(used_data, sites, settings):
+    port, refusal = free_port(), used_data / "phones-refused"
+    open_until_tomorrow(used_data, settings)
+    with socket.create_server((DOOR, port)):
+        sites.append(site := Site(used_data, port, PHONE_HOST=DOOR))
+        wait_until(refusal.exists)
+        assert serves(port)
+    wait_until(lambda: not refusal.exists() and answers(port, DOOR))
     site.process.send_signal(signal.SIGINT)
-    assert site.rest().count("Only this computer can open the site") == 2
+    assert site.rest().count("Only this computer can open the site") == 1
     assert "Traceback" not in site.said
+    assert not answers(port, DOOR)
 
 
 @pytest.mark.django_db
@@ -214,13 +277,6 @@ def test_a_taken_port_is_refused_before_anything_happens(settings: Settings, tmp
     settings.DATA_DIR = tmp_path
     with socket.create_server(("127.0.0.1", 0)) as taken, pytest.raises(CommandError, match="Choose another port"):
         call_command("serve", host="127.0.0.1", port=taken.getsockname()[1])
-
-
-def test_phones_are_served_on_every_address_unless_one_is_named(monkeypatch):
-    monkeypatch.delenv("PHONE_HOST", raising=False)
-    assert serve.listening(Web(), opened=True).host in serve.ANYWHERE
-    monkeypatch.setenv("PHONE_HOST", "127.0.0.2")
-    assert [serve.listening(Web(), opened).host for opened in (False, True)] == ["127.0.0.1", "127.0.0.2"]
 
 
 @pytest.mark.parametrize(
@@ -275,8 +331,10 @@ def test_the_worker_takes_over_from_the_demonstration_and_the_site_stays():
         supervisor.stop()
 
 
-def test_a_site_that_is_started_for_the_network_forgets_the_button(used_data, sites):
-    (marker := used_data / "open-to-phones").touch()
-    sites.append(site := Site(used_data, free_port(), HOST="127.0.0.2", PHONE_HOST="127.0.0.2"))
-    wait_until(lambda: answers(site.port, "127.0.0.2"))
-    assert not marker.exists()
+@AT_THE_DOOR
+def test_a_site_that_is_started_for_the_network_has_no_door(used_data, sites, settings):
+    open_until_tomorrow(used_data, settings)
+    sites.append(site := Site(used_data, free_port(), HOST=DOOR))
+    wait_until(lambda: running_address(used_data))
+    assert asks(site.port, "/sign-in/") == (302, "/set-up/")
+    assert (len(site.children()), (used_data / "phones-refused").exists()) == (3, False)

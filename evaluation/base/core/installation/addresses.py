@@ -5,15 +5,10 @@ import socket
 import struct
 from collections.abc import Iterator
 
-from django.conf import settings
-
 from documents.portable import interface_address
 
-OPEN_TO_PHONES = settings.DATA_DIR / "open-to-phones"
-"""While this file exists, `manage.py serve` listens on all interfaces. The server polls for it."""
-PHONES_REFUSED = settings.DATA_DIR / "phones-refused"
-"""Holds the address that `manage.py serve` could not listen on, after it went back to this computer alone."""
 THIS_COMPUTER = frozenset({"127.0.0.1", "localhost", "::1"})
+ANYWHERE = frozenset({"0.0.0.0", "::"})  # noqa: S104 - only compared with
 ASK_FOR_ADDRESS = 0x8915  # SIOCGIFADDR of Linux (Debian, Kylin, UOS)
 
 
@@ -35,32 +30,33 @@ def by_name() -> Iterator[str]:
 
 def by_interface() -> Iterator[str]:
     """The address of each network interface, where the system can be asked for it."""
+    return (address for _name, address in interfaces())
+
+
+def interfaces() -> Iterator[tuple[str, str]]:
+    """Yield the name and the address of each network interface. Windows yields none."""
     try:
-        interfaces = socket.if_nameindex()
+        numbered = socket.if_nameindex()
     except OSError:  # a service may be denied the list
         return
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as asked:
-        for _number, name in interfaces:
+        for _number, name in numbered:
             try:
                 answer = interface_address(asked.fileno(), ASK_FOR_ADDRESS, struct.pack("256s", name.encode()[:15]))
             except OSError:  # an interface without an address
                 continue
-            yield socket.inet_ntoa(answer[20:24])
+            yield name, socket.inet_ntoa(answer[20:24])
 
 
-def answers_phones() -> bool:
-    """Whether the site listens beyond localhost. True if it was not started by `manage.py serve`."""
-    return settings.LISTENS_ON not in THIS_COMPUTER
+def is_own(address: str) -> bool:
+    """Return whether this computer has the address now. Nothing listens, and nothing is sent."""
+    with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET) as probe:
+        try:
+            probe.bind((address, 0))
+        except OSError:
+            return False
+    return True
 
 
-def can_be_switched() -> bool:
-    """Whether phone access can be toggled. False if the site was started for the network or as a service."""
-    return not answers_phones() or OPEN_TO_PHONES.exists()
-
-
-def refused_address() -> str:
-    """Host and port on which the site could not be opened to phones at the last try; empty if it could."""
-    try:
-        return PHONES_REFUSED.read_text(encoding="utf-8")
-    except FileNotFoundError:
-        return ""
+def in_url(host: str) -> str:
+    return f"[{host}]" if ":" in host else host

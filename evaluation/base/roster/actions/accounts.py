@@ -7,6 +7,7 @@ from django.utils.translation import gettext
 
 from evaluation.base.core.actions import atomic_action
 from evaluation.base.core.audit import log_event
+from evaluation.base.core.codes import public_code
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.accounts.credentials import digest_of, give_initial_password, new_secret
 from evaluation.base.roster.accounts.lapsing import in_force
@@ -189,6 +190,8 @@ def change_password(*, user: User, password: str, by: Membership) -> User:
 
 # -- Personal links: printed sign-in cards for people who would not remember a password.
 
+HELPER = "helper-"  # begins the username of an account that was made for a card at a meeting
+
 
 @action(MAKE_LINK)
 def make_personal_link(
@@ -209,6 +212,21 @@ def make_personal_link(
         user=user, congress=congress, digest=digest_of(secret), made_by=by.user, expires_at=expires_at
     )
     return Logged((link, secret), {"user": user.pk}, link)
+
+
+@atomic_action
+def make_helper_card(
+    *, congress: Congress, name: str, expires_at: datetime, by: Membership
+) -> tuple[PersonalLink, str]:
+    """Make a teller's card for whoever helps on another device, with an account that has no other role or password.
+
+    Somebody of that name who has helped before keeps the account, and their earlier card ends.
+    """
+    helpers = User.objects.filter(username__startswith=HELPER, is_active=True, memberships__congress=congress)
+    user = helpers.filter(name=name).first() or User.objects.create_user(f"{HELPER}{public_code().lower()}", name=name)
+    if not user.memberships.filter(congress=congress, role=Role.TELLER, ended_at=None).exists():
+        grant_role(congress=congress, user=user, role=Role.TELLER, by=by)
+    return make_personal_link(congress=congress, user=user, expires_at=expires_at, by=by)
 
 
 @action(REVOKE_LINK)

@@ -3,7 +3,6 @@
 from collections.abc import Mapping
 from contextlib import suppress
 from datetime import date, timedelta
-from functools import partial
 from types import MappingProxyType
 from typing import Any
 
@@ -17,7 +16,6 @@ from django.utils.translation import gettext
 from evaluation.base.core.audit import log_event
 from evaluation.base.core.codes import public_code
 from evaluation.base.core.errors import DayTooEarly
-from evaluation.base.core.installation import addresses
 from evaluation.base.core.transitions import Facts, Logged, action
 from evaluation.base.roster.accounts.lapsing import (
     end_roles_of,
@@ -41,7 +39,6 @@ from evaluation.base.roster.transitions import (
     CORRECT_TERM,
     CREATE_CONGRESS,
     OPEN_TERM,
-    OPEN_TO_PHONES,
     REOPEN_TERM,
     SET_OFFICE,
     TAKE_BACK_TERM,
@@ -87,17 +84,6 @@ def set_office(*, congress: Congress, by: Membership, **office: Any) -> Logged[C
         setattr(congress, name, value)
     congress.save(update_fields=list(office))
     return Logged(congress)
-
-
-@action(OPEN_TO_PHONES)
-def open_to_phones(*, congress: Congress, opened: bool, by: Membership) -> Logged[Congress]:
-    """Listen on the network so that phones can reach the site, or go back to localhost only.
-
-    `manage.py serve` follows within a second; until then, and for two or three seconds, no page answers.
-    """
-    marker = addresses.OPEN_TO_PHONES
-    transaction.on_commit(marker.touch if opened else partial(marker.unlink, missing_ok=True))
-    return Logged(congress, {"opened": opened})
 
 
 @action(OPEN_TERM)

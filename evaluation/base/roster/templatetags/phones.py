@@ -1,30 +1,51 @@
-"""`{% phones_notice %}` warns that phones cannot open the page's QR codes and offers a button to fix it.
+"""What pages say about phones reaching the site.
 
+`{% phones_notice %}` stands above QR codes, and leads to the page that opens the door for them.
 `{% same_network %}` stands beside a printed code, and says so if only phones on the office's network can open it.
+`{% door_state %}` says why and until when the door is open, and `{% door_options %}` offers certificate and firewall.
 """
 
+from datetime import date, datetime
 from typing import Any
 
 from django import template
+from django.conf import settings
+from django.utils import timezone
 
 from documents.addresses import is_local_address
-from evaluation.base.core.installation.addresses import can_be_switched, refused_address
-from evaluation.base.roster.requests import phones_reach, printed_address
-from evaluation.base.roster.transitions import OPEN_TO_PHONES
+from evaluation.base.core.installation import door, firewall, hall_certificate
+from evaluation.base.roster.requests import MemberRequest, phones_reach, printed_address
+from evaluation.base.roster.transitions import OPEN_TO_PHONES, SET_HALL_CERTIFICATE
 
 register = template.Library()
 
 
+def may_open_door(request: MemberRequest) -> bool:
+    return door.has_door() and not door.came_through_door(request) and OPEN_TO_PHONES.role_may(request.membership)
+
+
+def _for_forms(context: dict[str, Any]) -> dict[str, Any]:
+    request = context["request"]
+    return {"request": request, "back": request.get_full_path(), "csrf_token": context.get("csrf_token")}
+
+
 @register.inclusion_tag("roster/phones_notice.html", takes_context=True)
-def phones_notice(context: dict[str, Any]) -> dict[str, Any]:
+def phones_notice(context: dict[str, Any], purpose: str, last_day: date | None = None) -> dict[str, Any]:
+    """`purpose` and `last_day` are proposed for the opening."""
     request = context["request"]
     return {
-        "lost": not phones_reach(request),
+        **_for_forms(context),
         **same_network(context),
-        "may_open": can_be_switched() and OPEN_TO_PHONES.role_may(request.membership),
-        "back": request.get_full_path(),
-        "csrf_token": context.get("csrf_token"),
+        "lost": not phones_reach(request),
+        "may_open": may_open_door(request),
+        "purpose": door.Purpose(purpose).value,
+        "last_day": _proposed(last_day),
     }
+
+
+def _proposed(last_day: date | None) -> str:
+    day = timezone.localdate(last_day) if isinstance(last_day, datetime) else last_day
+    return day.isoformat() if day and day >= timezone.localdate() else ""
 
 
 @register.inclusion_tag("roster/same_network.html", takes_context=True)
@@ -32,6 +53,29 @@ def same_network(context: dict[str, Any]) -> dict[str, bool]:
     return {"is_local": is_local_address(printed_address(context["request"], "/"))}
 
 
-@register.inclusion_tag("roster/phones_refused.html")
-def phones_refused() -> dict[str, str]:
-    return {"port": refused_address().rpartition(":")[2]}
+@register.inclusion_tag("roster/door_state.html", takes_context=True)
+def door_state(context: dict[str, Any], *, watches: bool = False) -> dict[str, Any]:
+    """`watches`: the page asks again until a phone has connected."""
+    if not (may_open_door(context["request"]) and door.openings()):
+        return {}
+    return {
+        **_for_forms(context),
+        "openings": door.open_now(),
+        "is_elsewhere": not door.open_now(),
+        "refused_port": door.refused_port(),
+        "was_reached": door.marker(door.REACHED).exists(),
+        "watches": watches,
+    }
+
+
+@register.inclusion_tag("roster/door_options.html", takes_context=True)
+def door_options(context: dict[str, Any]) -> dict[str, Any]:
+    request = context["request"]
+    if not may_open_door(request):
+        return {}
+    return {
+        **_for_forms(context),
+        "offers_firewall": firewall.can_set_rule(),
+        "offers_certificate": SET_HALL_CERTIFICATE.role_may(request.membership) and not settings.TLS,
+        "has_certificate": hall_certificate.is_usable(),
+    }

@@ -1,25 +1,79 @@
-"""The button that lets telephones in the same network open the site."""
+"""The page that lets phones on this computer's network open the site."""
 
-from urllib.parse import urlsplit
+from datetime import date, timedelta
 
-from django.http import HttpResponse
-from django.shortcuts import render
-from django.views.decorators.http import require_POST
+from django.contrib import messages
+from django.http import Http404, HttpResponse, HttpResponseRedirect
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST
 
-from evaluation.base.core.installation.addresses import THIS_COMPUTER
-from evaluation.base.core.views import only_who_may
+from documents.forms.answering import posted
+from evaluation.base.core.installation import door, firewall
+from evaluation.base.core.views import answer, only_who_may
 from evaluation.base.roster import transitions
-from evaluation.base.roster.actions import congress
+from evaluation.base.roster.actions import phones
+from evaluation.base.roster.forms.phones import OpeningForm
+from evaluation.base.roster.hooks import END_OF_STAGE
+from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest, safe_path
+
+WITHOUT_A_STAGE = timedelta(days=30)  # proposed where no year is running
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(transitions.OPEN_TO_PHONES)
+def open_to_phones(request: MemberRequest) -> HttpResponse:
+    """The page that leads here may propose `purpose` and `last_day`."""
+    member = request.membership
+    if request.POST.get("opened") == "no":
+        phones.open_to_phones(congress=member.congress, opening=None, by=member)
+        messages.success(request, _("Phone access is off."))
+        return _back(request)
+
+    def open_door(*, address: str, purpose: str, last_day: date, by: Membership) -> None:
+        if not door.has_door():
+            raise Http404
+        opening = door.Opening.here(address, door.Purpose(purpose), last_day)
+        phones.open_to_phones(congress=by.congress, opening=opening, by=by)
+
+    end_of_stage = END_OF_STAGE.answer(member.congress_id) or timezone.localdate() + WITHOUT_A_STAGE
+    proposed = {"purpose": request.GET.get("purpose"), "last_day": request.GET.get("last_day") or end_of_stage}
+    return answer(
+        request,
+        open_door,
+        OpeningForm(posted(request), initial=proposed),
+        template="roster/open_to_phones.html",
+        facts={"has_door": door.has_door(), "has_network": bool(door.door_addresses())},
+        then=_back(request),
+        edits=False,
+    )
+
+
+@require_POST
+@only_who_may(transitions.SET_HALL_CERTIFICATE)
+def set_hall_certificate(request: MemberRequest) -> HttpResponse:
+    by, active = request.membership, request.POST.get("active") == "yes"
+    phones.set_hall_certificate(congress=by.congress, active=active, by=by)
+    scheme = "https" if active else "http"
+    messages.success(request, _("The address for phones now begins with %(scheme)s.") % {"scheme": scheme})
+    return _back(request)
 
 
 @require_POST
 @only_who_may(transitions.OPEN_TO_PHONES)
-def open_to_phones(request: MemberRequest) -> HttpResponse:
-    """The server restarts on different addresses; an interim page waits for it."""
-    by, opened = request.membership, request.POST.get("opened") == "yes"
-    congress.open_to_phones(congress=by.congress, opened=opened, by=by)
-    back = safe_path(request, request.POST.get("next", ""))
-    is_cut_off = not opened and urlsplit(request.build_absolute_uri()).hostname not in THIS_COMPUTER
-    local = f"{request.scheme}://127.0.0.1:{request.get_port()}" * is_cut_off
-    return render(request, "roster/site_restarts.html", {"back": back, "local": local})
+def allow_in_firewall(request: MemberRequest) -> HttpResponse:
+    """Windows asks for consent on this computer's screen, and the answer waits for it."""
+    if not (door.has_door() and firewall.can_set_rule()):
+        raise Http404
+    if firewall.set_rule(int(request.get_port())):
+        messages.success(request, _("Windows was asked to let phones in. Try again with a phone."))
+    else:
+        messages.error(request, _("The firewall was not changed. An administrator of Windows must agree."))
+    return _back(request)
+
+
+def _back(request: MemberRequest) -> HttpResponse:
+    wanted = request.POST.get("next") or request.GET.get("next") or reverse("open_to_phones")
+    return HttpResponseRedirect(safe_path(request, wanted))

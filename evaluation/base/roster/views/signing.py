@@ -144,4 +144,5 @@ def enter(request: HttpRequest) -> HttpResponse:
         login(request, link.user, backend=BACKEND)
         request.session.update({BY_LINK: link.pk, CHOSEN: mine.pk})
 
-    return answer_form(request, sign_in, CodeForm(posted(request)), template="roster/enter.html", then=redirect("/"))
+    onward = HttpResponseRedirect(safe_path(request, request.GET.get("next", "/")))
+    return answer_form(request, sign_in, CodeForm(posted(request)), template="roster/enter.html", then=onward)

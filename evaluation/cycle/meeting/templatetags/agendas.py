@@ -8,13 +8,14 @@ from evaluation.base.core.transitions import allowed
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.seats.holding import end_of
 from evaluation.cycle.meeting.attendees.departures import meetings_to_come, misprint_of
+from evaluation.cycle.meeting.hall_door import is_shut
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.presenters.further_votes import FurtherVotes
 from evaluation.cycle.meeting.presenters.shortfalls import Shortfalls, can_fall_short
 from evaluation.cycle.meeting.queries import poll_of, rules_of, visible_to
 from evaluation.cycle.meeting.sittings import other_sittings
 from evaluation.cycle.meeting.states import NOT_OVER, MeetingState
-from evaluation.cycle.meeting.transitions import ADD_VOTE, CHANGE, JOIN_SITTINGS
+from evaluation.cycle.meeting.transitions import ADD_VOTE, CHANGE, JOIN_SITTINGS, SET_HALL_ADDRESS
 from evaluation.cycle.plan.states import Participation, PlanState
 from voting.presenters.slips import certificate_errors
 
@@ -61,6 +62,14 @@ def may_join_sittings(context: template.Context, meeting: Meeting) -> bool:
 @register.simple_tag
 def hall_errors(meeting: Meeting) -> list[str]:
     return certificate_errors(meeting.hall_address) if meeting.state in NOT_OVER else []
+
+
+@register.inclusion_tag("meeting/parts/open_hall.html", takes_context=True)
+def shut_hall(context: template.Context, meeting: Meeting) -> dict[str, Any]:
+    """Offer to open the door, if the meeting has an address for phones and they cannot reach it."""
+    request = context["request"]
+    is_offered = meeting.hall_address and is_shut(meeting) and allowed(request.membership, SET_HALL_ADDRESS, meeting)
+    return {"is_shut": is_offered, "meeting": meeting, "request": request, "csrf_token": context.get("csrf_token")}
 
 
 @register.simple_tag

@@ -1,22 +1,34 @@
 """The page that makes a laptop ready for a hall: its addresses, the QR, whether phones reach it."""
 
+from datetime import datetime, time
 from functools import partial
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_not_required
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
 from evaluation.base.core.drawings import qr
-from evaluation.base.core.installation.addresses import answers_phones, can_be_switched, own_addresses
-from evaluation.base.core.views import answer
-from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.core.installation import door
+from evaluation.base.core.installation.addresses import own_addresses
+from evaluation.base.core.views import answer, only_who_may
+from evaluation.base.roster.actions.accounts import make_helper_card
+from evaluation.base.roster.actions.phones import open_to_phones
+from evaluation.base.roster.models import PersonalLink
+from evaluation.base.roster.presenters.cards import card_of
+from evaluation.base.roster.requests import MemberRequest, printed_address, safe_path
+from evaluation.base.roster.states import Role
+from evaluation.base.roster.transitions import MAKE_LINK
 from evaluation.cycle.meeting.actions import prepare
+from evaluation.cycle.meeting.forms.helpers import HelperForm
 from evaluation.cycle.meeting.forms.meeting import HallForm
+from evaluation.cycle.meeting.hall_door import address_for, is_shut
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.presenters.changes import changes_of
 from evaluation.cycle.meeting.queries import slips_printed
@@ -47,10 +59,52 @@ def set_hall_address(request: MemberRequest, code: str) -> HttpResponse:
     )
 
 
+@require_POST
+def open_hall(request: MemberRequest, code: str) -> HttpResponse:
+    """Open the door for today, and give the meeting its address if it has none."""
+    meeting, by = meeting_of(request, code, SET_HALL_ADDRESS), request.membership
+    if door.has_door() and (address := address_for(meeting)):
+        if not meeting.hall_address:
+            prepare.set_hall_address(meeting=meeting, address=door.origin_at(address, request.get_port()), by=by)
+        opening = door.Opening.here(address, door.Purpose.MEETING, timezone.localdate(), meeting.code)
+        open_to_phones(congress=by.congress, opening=opening, by=by)
+        return redirect(safe_path(request, request.POST.get("next") or reverse("set_hall_address", args=[code])))
+    return redirect("set_hall_address", code)
+
+
+@never_cache
+@require_http_methods(["GET", "POST"])
+@only_who_may(MAKE_LINK)
+def helper_card(request: MemberRequest, code: str) -> HttpResponse:
+    """A card for the check-in desk or a second teller, valid until the end of the meeting's day."""
+    meeting = meeting_of(request, code, SET_HALL_ADDRESS)
+    last_day = max(timezone.localdate(), timezone.localdate(meeting.starts_at))
+    until = timezone.make_aware(datetime.combine(last_day, time.max))
+    entrance = (meeting.hall_address or printed_address(request, "/").rstrip("/")) + reverse("enter")
+
+    def sheet(made: tuple[PersonalLink, str]) -> HttpResponse:
+        link, secret = made
+        to_the_meeting = f"{entrance}?next={reverse('run_sheet', args=[code])}"
+        card = card_of(link.user.name, str(Role.TELLER.label), secret, to_the_meeting)
+        return render(request, "roster/cards.html", {"cards": [card], "until": until, "entrance": entrance})
+
+    return answer(
+        request,
+        partial(make_helper_card, congress=request.membership.congress, expires_at=until),
+        HelperForm(posted(request)),
+        template="meeting/helper_card.html",
+        facts={"meeting": meeting},
+        then=sheet,
+        edits=False,
+    )
+
+
 def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
     port = request.get_port()
-    scheme = "https" if request.is_secure() else "http"
-    known = [f"{scheme}://{address}:{port}" for address in own_addresses()]
+    if door.has_door():
+        known = [door.origin_at(address, port) for address in door.door_addresses()]
+    else:
+        known = [f"{request.scheme}://{address}:{port}" for address in own_addresses()]
     check = f"{meeting.hall_address}/hall/{meeting.code}/" if meeting.hall_address else ""
     return {
         "meeting": meeting,
@@ -59,8 +113,8 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
         "moved": bool(meeting.hall_address and known and meeting.hall_address not in known),
         "check": check,
         "check_code": qr(check) if check else "",
-        "answers_phones": answers_phones(),
-        "can_be_switched": can_be_switched(),
+        "is_shut": is_shut(meeting),
+        "may_make_card": MAKE_LINK.role_may(request.membership),
     }
 
 

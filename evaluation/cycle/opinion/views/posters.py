@@ -88,6 +88,7 @@ def poster(request: MemberRequest, code: str) -> HttpResponse:
         "assessment": hanging.assessment,
         "may_show_reports": allowed(request.membership, SHOW_REPORTS, hanging),
         "code": code,
+        "last_day": due_on(hanging.plan, Stage.OPINIONS),
         "is_over": takes is None or not open_about(takes),
     }
     return render(request, "opinion/poster.html", facts)

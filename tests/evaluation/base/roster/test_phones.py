@@ -1,12 +1,20 @@
 """Codes on paper lead to this computer, also when the office opened the site as 127.0.0.1."""
 
+from datetime import timedelta
+
 import pytest
 from django.conf import LazySettings
 from django.template import Context, Template
 from django.test import RequestFactory
+from django.urls import reverse
+from django.utils import timezone
 
+from evaluation.base.core.installation import door, firewall
 from evaluation.base.roster import requests
 from evaluation.base.roster.requests import phones_reach, printed_address
+from tests.door import DOOR, a_phone, as_a_laptop, open_door, with_card
+from tests.factories import make_plan
+from tests.people import sign_in
 
 
 def test_a_printed_address_is_that_of_the_network(monkeypatch: pytest.MonkeyPatch, settings: LazySettings) -> None:
@@ -14,7 +22,7 @@ def test_a_printed_address_is_that_of_the_network(monkeypatch: pytest.MonkeyPatc
     here, network = (RequestFactory(headers={"host": host}).get("/") for host in ("127.0.0.1:8000", "10.0.0.7:8000"))
     settings.ALLOWED_HOSTS, settings.LISTENS_ON = ["*"], "127.0.0.1"
     assert not phones_reach(here)
-    settings.LISTENS_ON = "0.0.0.0"  # noqa: S104 - open to phones
+    settings.LISTENS_ON = "0.0.0.0"  # noqa: S104 - started for the network
     assert printed_address(here, "/enter/") == "http://192.168.1.5:8000/enter/"
     assert printed_address(network, "/enter/") == "http://10.0.0.7:8000/enter/"
 
@@ -30,3 +38,73 @@ def test_a_card_with_a_local_address_says_that_phones_must_be_on_its_network(hos
     settings.ALLOWED_HOSTS, settings.LISTENS_ON = ["*"], "127.0.0.1"
     context = Context({"request": RequestFactory(headers={"host": host}).get("/")})
     assert ("须连本单位无线网络" in Template("{% load phones %}{% same_network %}").render(context)) is is_local
+
+
+@pytest.fixture
+def presses(people, settings, monkeypatch, tmp_path, django_capture_on_commit_callbacks):
+    as_a_laptop(settings, monkeypatch, tmp_path)
+    clerk = sign_in(people.insider)
+
+    def post(name, **data):
+        with django_capture_on_commit_callbacks(execute=True):
+            return clerk.post(reverse(name), data)
+
+    return post
+
+
+@pytest.mark.slow
+def test_the_home_page_says_why_and_until_when_phones_are_let_in(people, presses, monkeypatch):
+    clerk, day = sign_in(people.insider), timezone.localdate() + timedelta(days=9)
+    assert "手机访问" not in clerk.get("/").text
+    presses("open_to_phones", purpose="stations", address=DOOR, last_day=day)
+    home = clerk.get("/").text
+    assert f"用于联络站：开放至{day.year}年{day.month}月{day.day}日" in home
+    assert "尚无手机连通" in home
+    a_phone().get("/help/")
+    assert "已有设备连通" in clerk.get("/").text
+    assert "手机访问" not in with_card(people.colleague, people.insider).get("/").text
+    door.marker(door.REFUSED).write_text(f"{DOOR}:8000")
+    assert "未能开放：8000端口" in clerk.get("/").text
+
+    monkeypatch.setattr(door, "_is_on", lambda *_network: False)
+    assert "当前网络未开放手机访问" in clerk.get("/").text
+    presses("open_to_phones", opened="no")
+    assert door.openings() == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "wrong", [{"last_day": "2020-01-01"}, {"last_day": "2099-01-01"}, {"address": "127.0.0.9"}, {"purpose": "meeting"}]
+)
+def test_an_opening_needs_an_own_address_and_a_day_within_a_year(presses, wrong):
+    sent = {"purpose": "cards", "address": DOOR, "last_day": timezone.localdate()} | wrong
+    assert (presses("open_to_phones", **sent).status_code, door.openings()) == (422, [])
+
+
+@pytest.mark.slow
+def test_the_end_of_the_stage_is_proposed(people, presses):
+    plan, today = make_plan(people.town), timezone.localdate()
+    plan.schedule.all().delete()
+    for stage, days in (("prepare", -1), ("opinions", 12), ("meeting", 40)):
+        plan.schedule.create(stage=stage, starts_on=today - timedelta(days=5), due_on=today + timedelta(days=days))
+    form = sign_in(people.insider).get(reverse("open_to_phones")).context["form"]
+    assert form["last_day"].value() == today + timedelta(days=12)
+
+
+def test_printed_codes_follow_the_door_and_its_certificate(presses, settings):
+    settings.ALLOWED_HOSTS = ["*"]
+    here = RequestFactory(headers={"host": "127.0.0.1:8200"}).get("/")
+    open_door()
+    for active, scheme in (("yes", "https"), ("no", "http")):
+        presses("set_hall_certificate", active=active)
+        assert printed_address(here, "/enter/") == f"{scheme}://{DOOR}:8200/enter/"
+
+
+@pytest.mark.slow
+def test_the_firewall_is_offered_on_windows_alone(people, presses, monkeypatch):
+    clerk, page = sign_in(people.insider), reverse("open_to_phones")
+    assert "防火墙" not in clerk.get(page).text
+    monkeypatch.setattr(firewall, "can_set_rule", lambda: True)
+    monkeypatch.setattr(firewall, "set_rule", lambda _port: False)
+    assert "设置防火墙放行" in clerk.get(page).text
+    assert "防火墙未作改动" in clerk.post(reverse("allow_in_firewall"), follow=True).text

@@ -4,7 +4,6 @@ import ipaddress
 import os
 import time
 from collections.abc import Callable
-from contextlib import AbstractContextManager
 from io import StringIO
 from pathlib import Path
 from unittest.mock import Mock
@@ -15,10 +14,13 @@ from django.conf import LazySettings
 from django.core.management import call_command
 from django.test import Client
 from django.urls import reverse
+from django.utils import timezone
 
-from config.command import main
-from evaluation.base.core.installation import addresses
+from evaluation.base.core.installation import addresses, door
 from evaluation.base.core.installation.addresses import own_addresses
+from evaluation.cycle.meeting.actions.prepare import cancel_meeting
+from evaluation.cycle.meeting.models import Meeting
+from tests.door import DOOR, a_phone, as_a_laptop, open_door
 from tests.evaluation.cycle.meeting.hall import Hall
 from tests.people import People
 from voting.presenters.slips import address_errors, slip_wording
@@ -91,35 +93,55 @@ def test_a_phone_learns_that_it_has_reached_the_meeting(hall: Make) -> None:
 
 
 @pytest.mark.slow
-def test_the_site_opens_to_phones_by_a_button(
-    hall: Make,
-    people: People,
-    signed_in: Callable[..., Client],
-    settings: LazySettings,
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
-    django_capture_on_commit_callbacks: Callable[..., AbstractContextManager[object]],
-) -> None:
-    monkeypatch.setattr(addresses, "OPEN_TO_PHONES", tmp_path / "open-to-phones")
-    code = hall().prepare().meeting.code
-    browser, page, button = signed_in(people.insider), reverse("set_hall_address", args=[code]), "开放给会场手机"
-    assert button not in browser.get(page).content.decode(), "a server is reached anyway"
+def test_the_door_opens_for_today_and_closes_with_its_meeting(
+    hall, people, signed_in, settings, tmp_path, monkeypatch, django_capture_on_commit_callbacks
+):
+    meeting = hall().prepare().meeting
+    Meeting.objects.update(hall_address="")
+    clerk, button = signed_in(people.insider), "开放给会场手机"
+    page, run_sheet = (reverse(name, args=[meeting.code]) for name in ("set_hall_address", "run_sheet"))
+    assert button not in clerk.get(page).text, "a server is reached anyway"
 
-    settings.LISTENS_ON = "127.0.0.1"
-    assert button in browser.get(page).content.decode()
-    monkeypatch.setattr(addresses, "PHONES_REFUSED", tmp_path / "phones-refused")
-    assert "未能开放" not in browser.get(page).content.decode()
-    addresses.PHONES_REFUSED.write_text("192.168.1.5:8000")
-    assert "未能开放：8000端口" in browser.get(page).content.decode()
+    as_a_laptop(settings, monkeypatch, tmp_path)
+    open_door(door.Purpose.POSTERS, days=9, address="127.0.0.4")
+    assert button in clerk.get(page).text
     with django_capture_on_commit_callbacks(execute=True):
-        assert page in browser.post(reverse("open_to_phones"), {"opened": "yes", "next": page}).content.decode()
-    assert addresses.OPEN_TO_PHONES.exists()
+        clerk.post(reverse("open_hall", args=[meeting.code]))
+    meeting.refresh_from_db()
+    assert meeting.hall_address == f"http://{DOOR}:80"
+    assert door.open_now() == [door.Opening(DOOR, "", door.Purpose.MEETING, timezone.localdate(), meeting.code)]
+    assert button not in clerk.get(page).text + clerk.get(run_sheet).text
 
-    settings.LISTENS_ON = "192.168.1.5"  # as `manage.py serve` says after it
-    assert "关闭手机访问" in browser.get(page).content.decode()
     with django_capture_on_commit_callbacks(execute=True):
-        browser.post(reverse("open_to_phones"), {"opened": "no"})
-    assert not addresses.OPEN_TO_PHONES.exists()
+        cancel_meeting(meeting=meeting, reason="改期", by=people.insider)
+    assert [opening.purpose for opening in door.openings()] == [door.Purpose.POSTERS]
+
+
+@pytest.mark.slow
+def test_the_run_sheet_offers_to_open_a_door_that_has_closed(hall, people, signed_in, settings, tmp_path, monkeypatch):
+    meeting = hall().prepare().meeting
+    Meeting.objects.update(hall_address=f"http://{DOOR}:8000")
+    as_a_laptop(settings, monkeypatch, tmp_path)
+    open_door(days=-1)
+    assert "开放给会场手机" in signed_in(people.insider).get(reverse("run_sheet", args=[meeting.code])).text
+
+
+@pytest.mark.slow
+def test_a_helper_gets_a_card_for_the_desk_and_the_paper_ballots(
+    hall, people, signed_in, settings, tmp_path, monkeypatch
+):
+    meeting = hall().prepare().call().fresh()
+    as_a_laptop(settings, monkeypatch, tmp_path)
+    open_door()
+    clerk, page = signed_in(people.insider), reverse("helper_card", args=[meeting.code])
+    lost, sheet = (clerk.post(page, {"name": "钱小满"}).context for _ in range(2))
+    assert sheet["until"].date() == max(timezone.localdate(), timezone.localdate(meeting.starts_at))
+    phone = a_phone()
+    assert "_auth_user_id" not in phone.post(reverse("enter"), {"code": lost["cards"][0].secret}).client.session
+    phone.post(reverse("enter"), {"code": sheet["cards"][0].secret})
+    assert phone.get(reverse("desk", args=[meeting.code])).status_code == 200
+    assert phone.get(reverse("enter_paper", args=[meeting.poll_code])).status_code == 200
+    assert phone.get(page).status_code == 404
 
 
 @pytest.mark.slow
@@ -141,29 +163,6 @@ def test_after_a_change_of_port_the_home_page_says_what_to_print_again(hall, peo
     assert f'href="{page}"' not in home(clerk)
 
 
-@pytest.mark.parametrize("has_own_port", [False, True])
-def test_an_installed_program_names_itself_and_keeps_its_port(settings, tmp_path, monkeypatch, capsys, has_own_port):
-    settings.DATA_DIR = settings.BASE_DIR = tmp_path
-    monkeypatch.setattr("sys.argv", ["/opt/app/config/__main__.py", "hall_certificate", "192.168.1.5", "--skip-checks"])
-    if has_own_port:
-        (tmp_path / "port").write_text("8421")
-    monkeypatch.setattr("config.command.run", lambda arguments: call_command(*arguments[1:]))
-    main()
-    words = capsys.readouterr().out.splitlines()[-1].split()
-    assert (words[:2], "--free-port" in words) == (["duty-evaluation", "serve"], has_own_port)
-
-
-@pytest.mark.parametrize("is_demo", [False, True])
-@pytest.mark.parametrize(("file", "flag"), [("Makefile", "DEMO=no"), ("other", "--without-demo")])
-def test_the_printed_line_adds_no_demo_and_leaves_the_opening_to_the_button(settings, tmp_path, is_demo, file, flag):
-    settings.DATA_DIR = settings.BASE_DIR = tmp_path
-    for name in [file, *["demonstration"] * is_demo]:
-        (tmp_path / name).touch()
-    call_command("hall_certificate", "192.168.1.5", stdout=(said := StringIO()))
-    line = said.getvalue().splitlines()[-1]
-    assert (flag in line, "host" in line.lower()) == (not is_demo, False)
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize("scheme", ["http", "https"])
 def test_an_address_that_was_saved_for_the_other_kind_of_start_is_named(hall, people, signed_in, settings, scheme):
@@ -173,14 +172,5 @@ def test_an_address_that_was_saved_for_the_other_kind_of_start_is_named(hall, pe
     settings.LISTENS_ON = "192.168.1.5"
     for settings.TLS in (False, True):
         is_other = (scheme == "https") != settings.TLS
-        assert ["证书启动" in clerk.get(page).text for page in pages] == [is_other] * 3
+        assert ["会场地址以http" in clerk.get(page).text for page in pages] == [is_other] * 3
         assert bool(address_errors(f"{scheme}://192.168.1.5:8000")) == is_other
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(("host", "waits"), [("127.0.0.1", True), ("192.168.1.5", False)])
-def test_whoever_closes_the_address_that_they_use_gets_the_other(people, signed_in, settings, host, waits):
-    settings.ALLOWED_HOSTS = [host]
-    sent = {"opened": "no", "next": "/meetings/"}
-    page = signed_in(people.insider).post(reverse("open_to_phones"), sent, HTTP_HOST=f"{host}:8441", SERVER_PORT=8441)
-    assert ("自动继续" in page.text, 'href="http://127.0.0.1:8441/meetings/"' in page.text) == (waits, not waits)

@@ -7,7 +7,7 @@
     if (!field || !secret) return;
     field.value = secret;
     // neither the history nor a screenshot of the address keeps it
-    history.replaceState(null, "", location.pathname);
+    history.replaceState(null, "", location.pathname + location.search);
   };
   take();
   window.addEventListener("hashchange", take); // another card scanned into the same window

@@ -1,0 +1,147 @@
+"""The door: the second listener of `serve`, by which phones on one network reach a laptop's site.
+
+The file `open-to-phones` holds what the office has opened it for. Whether it is open follows from that, the day and
+the network, in `open_now`. `config/serving/door.py` listens accordingly, and `config/web/door.py` decides what passes.
+"""
+
+import json
+import os
+import time
+from collections.abc import Iterable
+from contextlib import suppress
+from dataclasses import asdict, dataclass
+from datetime import date
+from functools import lru_cache
+from pathlib import Path
+from typing import Final
+from urllib.parse import urlsplit
+
+from django.conf import settings
+from django.db.models import TextChoices
+from django.http import HttpRequest
+from django.utils import timezone
+from django.utils.translation import gettext_lazy as _
+
+from documents.portable import write_whole
+from evaluation.base.core.installation import hall_certificate
+from evaluation.base.core.installation.addresses import ANYWHERE, THIS_COMPUTER, in_url, is_own, own_addresses
+from evaluation.base.core.installation.routers import router_of
+
+OPENINGS: Final = "open-to-phones"  # in the data folder, like the next two
+REFUSED: Final = "phones-refused"  # holds the address and port on which `serve` cannot listen
+REACHED: Final = "phone-has-connected"  # since the listener was started
+_NETWORK_SECONDS: Final = 5  # for so long the answer about a network is used again
+
+
+class Purpose(TextChoices):
+    MEETING = "meeting", _("a meeting")
+    POSTERS = "posters", _("posters")
+    STATIONS = "stations", _("liaison stations")
+    CARDS = "cards", _("cards and calendars")
+
+
+@dataclass(frozen=True, slots=True)
+class Opening:
+    """`address` and `router` name the network. `meeting` is the code of the meeting with which it ends."""
+
+    address: str
+    router: str
+    purpose: Purpose
+    last_day: date
+    meeting: str = ""
+
+    @classmethod
+    def here(cls, address: str, purpose: Purpose, last_day: date, meeting: str = "") -> "Opening":
+        """Return an opening for the network on which the computer has this address now."""
+        return cls(address, router_of(address), purpose, last_day, meeting)
+
+
+def marker(name: str) -> Path:
+    return Path(settings.DATA_DIR) / name
+
+
+def has_door() -> bool:
+    """Return whether `serve` runs the site for this computer alone. With HOST, a proxy or on servers it has none."""
+    return settings.LISTENS_ON in THIS_COMPUTER and not settings.BEHIND_PROXY
+
+
+def came_through_door(request: HttpRequest) -> bool:
+    """Return whether the door's listener got the request from another device."""
+    door = settings.DOOR_ADDRESS
+    return bool(door) and request.META.get("REMOTE_ADDR") not in {door, *THIS_COMPUTER}
+
+
+def door_addresses() -> list[str]:
+    """Return the addresses at which the door can be opened now."""
+    named = os.environ.get("PHONE_HOST", "")
+    return [named] if named and named not in ANYWHERE else own_addresses()
+
+
+def openings() -> list[Opening]:
+    """Return those whose last day is not over, the newest last. A file that cannot be read opens nothing."""
+    try:
+        stored = [_opening(**entry) for entry in json.loads(marker(OPENINGS).read_bytes())]
+    except (OSError, ValueError, TypeError):
+        return []
+    return [opening for opening in stored if opening.last_day >= timezone.localdate()]
+
+
+def _opening(address: str, router: str, purpose: str, last_day: str, meeting: str) -> Opening:
+    return Opening(address, router, Purpose(purpose), date.fromisoformat(last_day), meeting)
+
+
+def open_now() -> list[Opening]:
+    """Return why the door is open; nothing if it is closed. Of two networks at once, the newest opening chooses one."""
+    moment = int(time.monotonic() / _NETWORK_SECONDS)
+    here = [opening for opening in openings() if _is_on(opening.address, opening.router, moment)]
+    return [opening for opening in here if opening.address == here[-1].address]
+
+
+@lru_cache(maxsize=16)
+def _is_on(address: str, router: str, _moment: int) -> bool:
+    """A router that is not known, then or now, decides nothing: a hall may have none."""
+    return is_own(address) and (not router or router_of(address) in {router, ""})
+
+
+def open_address() -> str:
+    """Return the address at which the door is open; empty if it is closed."""
+    return next((opening.address for opening in open_now()), "")
+
+
+def add_opening(new: Opening) -> None:
+    """Store it in the place of an earlier one for the same purpose."""
+    others = [old for old in openings() if (old.purpose, old.meeting) != (new.purpose, new.meeting)]
+    keep_openings([*others, new])
+
+
+def keep_openings(kept: Iterable[Opening]) -> None:
+    """Store these and no others."""
+    if entries := [asdict(opening) for opening in kept]:
+        write_whole(marker(OPENINGS), json.dumps(entries, default=date.isoformat).encode())
+    else:
+        marker(OPENINGS).unlink(missing_ok=True)
+
+
+def uses_https() -> bool:
+    """Return whether phones reach the site by https."""
+    return settings.TLS or (has_door() and hall_certificate.is_usable())
+
+
+def origin_at(address: str, port: int | str) -> str:
+    """Return what phones open to reach the site at this address."""
+    return f"{'https' if uses_https() else 'http'}://{in_url(address)}:{port}"
+
+
+def public_url() -> str:
+    """Return the site's address for links in messages: that of the open door, unless PUBLIC_URL names another."""
+    own = urlsplit(settings.PUBLIC_URL)
+    if has_door() and own.hostname in THIS_COMPUTER and own.port and (address := open_address()):
+        return origin_at(address, own.port)
+    return settings.PUBLIC_URL
+
+
+def refused_port() -> str:
+    """Return the port on which `serve` cannot open the door; empty if it can."""
+    with suppress(OSError):
+        return marker(REFUSED).read_text(encoding="utf-8").rpartition(":")[2]
+    return ""

@@ -1,0 +1,81 @@
+"""Every address is asked through the door, and only the allowed ones answer."""
+
+import importlib
+
+import pytest
+from django.conf import settings as site_settings
+from django.db import transaction
+from django.test import Client
+from django.urls import get_resolver, resolve, reverse
+
+from config.web.door import AT_THE_COMPUTER, CARD_ROLES, WITHOUT_SIGN_IN
+from evaluation.base.roster.queries.people import NEVER_BY_LINK
+from evaluation.base.roster.states import Role
+from tests.architecture.test_permissions import STAGES, names_of, table_of
+from tests.door import a_phone, as_a_laptop, open_door, with_card
+from tests.people import PASSWORD, sign_in
+
+pytestmark = [pytest.mark.sweep, pytest.mark.once]
+REFUSAL = "请在本单位的电脑上办理"
+# without sign-in, and still not for other devices
+KEPT_INSIDE = {"ask_directory", "oidc_authentication_callback", "restore_backup", "set_up", "sign_in"}
+
+
+@pytest.fixture(autouse=True)
+def _open(settings, monkeypatch, tmp_path):
+    as_a_laptop(settings, monkeypatch, tmp_path)
+    open_door()
+
+
+def ask(browser, method, address, session="", **data):
+    browser.cookies.clear()
+    browser.cookies[site_settings.SESSION_COOKIE_NAME] = session
+    with transaction.atomic():
+        answer = getattr(browser, method)(address, data)
+        transaction.set_rollback(True)
+    for close in answer._resource_closers:
+        close()
+    return answer
+
+
+def text_of(answer):
+    return answer.text if answer.get("Content-Type", "").startswith("text/html") else ""
+
+
+def is_turned_away(answer):
+    return answer.get("Location", "").startswith(("/sign-in/", "/enter/")) or REFUSAL in text_of(answer)
+
+
+def test_the_lists_name_real_addresses_and_every_role_that_has_a_card():
+    assert {name for _address, name in names_of(get_resolver())} >= WITHOUT_SIGN_IN | AT_THE_COMPUTER
+    assert set(Role) - NEVER_BY_LINK == CARD_ROLES
+
+
+@pytest.mark.parametrize("stage", STAGES)
+def test_only_pages_without_sign_in_and_the_work_of_cards_pass(people, stage):
+    module = importlib.import_module(f"tests.architecture.permissions.{stage}")
+    arguments = module.arguments(people) if hasattr(module, "arguments") else {}
+    phone, computer = a_phone(), Client()
+    office = [sign_in(who).session.session_key for who in (people.insider, people.administrator)]
+    leader = with_card(people.colleague, people.insider).session.session_key
+    wrong = []
+    for name, method in table_of(module):
+        address, verb = reverse(name, kwargs=arguments.get(name)), method.lower()
+        is_ballot = address.startswith("/v/")
+        is_public = is_ballot or not getattr(resolve(address).func, "login_required", True)
+        if is_turned_away(ask(phone, verb, address)) == (is_public and name not in KEPT_INSIDE):
+            wrong.append(f"{method} {name} without sign-in")
+        if is_ballot:  # they read no session
+            continue
+        if any(ask(phone, verb, address, session).get("Location") != "/enter/" for session in office):
+            wrong.append(f"{method} {name} with a session of the office")
+        by_card = ask(phone, verb, address, leader)
+        if name in AT_THE_COMPUTER | KEPT_INSIDE:
+            is_right = is_turned_away(by_card)
+        else:
+            is_right = by_card.status_code == ask(computer, verb, address, leader).status_code
+        if not is_right or "current-password" in text_of(by_card) or "new-password" in text_of(by_card):
+            wrong.append(f"{method} {name} by card")
+        if verb == "post" and not is_turned_away(ask(phone, verb, address, leader, password=PASSWORD)):
+            wrong.append(f"{name} takes a password")
+    assert not wrong, "\n".join(wrong)

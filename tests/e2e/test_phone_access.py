@@ -1,0 +1,47 @@
+"""The clerk lets phones in for the cards and for a meeting, and a helper signs in on one."""
+
+from datetime import timedelta
+
+import pytest
+from django.utils import timezone
+
+from evaluation.base.core.installation import door
+from evaluation.cycle.meeting.models import Meeting
+from tests.door import DOOR, as_a_laptop
+from tests.factories import make_plan
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+@pytest.fixture(autouse=True)
+def _laptop(settings, monkeypatch, tmp_path):
+    as_a_laptop(settings, monkeypatch, tmp_path)
+
+
+@pytest.mark.e2e
+@pytest.mark.parametrize("screen", ["desk", "phone"])
+def test_the_page_of_the_cards_leads_to_the_opening_and_back(request, people, screen):
+    clerk = request.getfixturevalue(screen)(people.insider).opens("/cards/make/").sees("手机")
+    clerk.page.get_by_role("main").locator("a[href^='/settings/phones/']").click()
+    clerk.looks()
+    clerk.page.locator("button.primary").click()
+    clerk.sees("用于卡片和日历：开放至").looks()
+    assert clerk.page.url.endswith("/cards/make/")
+    clerk.opens("/").sees("手机访问已开放").presses("关闭手机访问").sees("手机访问已关闭")
+    assert door.openings() == []
+
+
+def test_a_helper_signs_in_through_the_door_of_a_meeting(desk, phone, people, monkeypatch):
+    starts_at = timezone.now() + timedelta(minutes=1)
+    meeting = Meeting.objects.create(plan=make_plan(people.town), title="述职评议会", starts_at=starts_at)
+    clerk = desk(people.insider).opens(f"/meetings/{meeting.code}/hall/")
+    clerk.presses("开放给会场手机").sees("尚无手机连通").sees(DOOR)
+    door.marker(door.REACHED).touch()
+    clerk.page.get_by_text("已有设备连通").wait_for()
+    clerk.presses("其他设备的登录卡片").writes("姓名", "钱小满").presses("生成卡片").sees("钱小满")
+    secret = clerk.page.locator(".cut-out code").inner_text()
+
+    monkeypatch.setattr(door, "came_through_door", lambda _request: True)  # a browser cannot choose its address
+    helper = phone().opens("/").sees("补发卡片")
+    helper.opens(f"/enter/?next=/meetings/{meeting.code}/run/#{secret}").presses("登录").sees("签到")
+    helper.opens(f"/meetings/{meeting.code}/desk/").sees("签到")

@@ -30,6 +30,7 @@ BOOK_FORMAT = "ballot-book/2"
 SHEET_FORMAT = "totals/2"
 FORMATS_WITH_SUBJECTS = ("ballot-book/3", "totals/3")  # of every ballot but one grade a subject without ranks
 FORMATS_WITH_VETO = ("ballot-book/4", "totals/4")
+FORMATS_BY_MOST_VOTES = ("ballot-book/5", "totals/5")  # as 2, with the rule that gives the grade with most votes
 EARLIER_FORMATS = ("ballot-book/1", "totals/1")
 RULES = ("blank_is", "void_scope", "k", "members", "recused_count", "grading", "ballot")  # that decide the result
 IN_VERIFIER = ("rules", "scoring", "kinds", "outcomes", "statement", "joint")  # each imports only those before it
@@ -111,6 +112,8 @@ def _formats(poll: Poll) -> tuple[str, str]:
     """Of book and sheet. A count from before an upgrade is certified as it was counted: its digest may be on paper."""
     if not poll.vote_rules.ballot.is_plain:
         return FORMATS_WITH_VETO if poll.vote_rules.ballot.veto else FORMATS_WITH_SUBJECTS
+    if poll.vote_rules.grading and poll.vote_rules.grading.by_most_votes:
+        return FORMATS_BY_MOST_VOTES
     counted_earlier = poll.totals and f'"format": "{EARLIER_FORMATS[1]}"' in poll.totals
     return EARLIER_FORMATS if counted_earlier else (BOOK_FORMAT, SHEET_FORMAT)
 

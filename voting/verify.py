@@ -8,7 +8,8 @@ counting its ballots again gives the figures and grades on the sheet. Exit statu
 Without the sheet it can only check that the book is consistent: whoever changes a ballot can recompute every digest in
 the book, but not the one on signed paper.
 
-It reads every book that was ever written: ballot-book/4 (a veto), ballot-book/3 (criteria, scores, ranks and seats),
+It reads every book that was ever written: ballot-book/5 (the grade with most votes),
+ballot-book/4 (a veto), ballot-book/3 (criteria, scores, ranks and seats),
 ballot-book/2, and ballot-book/1 of both earlier releases.
 
 用法：python -m voting.verify 票册文件 --sheet 结果文件。请再与纸质报告单上印的摘要核对。
@@ -30,7 +31,7 @@ from voting.count.statement import line_result, spec_of, subject_results
 
 FIGURES = ("issued", "returned", "valid", "invalid")
 TRACKER = re.compile(r"[2-9A-HJ-NP-Z]{10}(-[0-9]+)?")
-SHEET_OF = {f"ballot-book/{number}": f"totals/{number}" for number in (1, 2, 3, 4)}
+SHEET_OF = {f"ballot-book/{number}": f"totals/{number}" for number in (1, 2, 3, 4, 5)}
 PERCENT = re.compile(r"[0-9]+\.([0-9]+)")
 MAX_SIZE = 256 * 1024 * 1024  # bytes; 20,000 ballots with 400 lines need two thirds of it
 MAX_LISTED = 20  # errors
@@ -124,7 +125,7 @@ def check_book(book: Json) -> list[str]:
         return ["the scale is no list of different grades / 等次表不成立"]
     spec = spec_of(book)
     if book["format"].removeprefix("ballot-book/") not in (
-        ("1", "2") if spec.is_plain else ("4" if spec.veto else "3",)
+        ("1", "2", "5") if spec.is_plain else ("4" if spec.veto else "3",)
     ):
         return ["the format does not fit the kind of ballot / 票册格式与票型不符"]
     if not spec.is_plain:

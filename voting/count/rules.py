@@ -132,11 +132,18 @@ class GradingStep:
 
 @dataclass(frozen=True, slots=True)
 class GradingRule:
-    """The first step that passes gives the grade; if none does, it is `otherwise`."""
+    """The first step that passes gives the grade; if none does, it is `otherwise`.
+
+    A rule with neither gives the grade with most votes, and no grade where several have as many.
+    """
 
     base: Base
     steps: tuple[GradingStep, ...]
     otherwise: str
+
+    @property
+    def by_most_votes(self) -> bool:
+        return not self.steps and not self.otherwise
 
     @classmethod
     def of(cls, facts: Mapping[str, Any]) -> "GradingRule":
@@ -154,6 +161,9 @@ class GradingRule:
             for s in self.steps
         ]
         return {"base": self.base, "steps": steps, "otherwise": self.otherwise}
+
+
+BY_MOST_VOTES = GradingRule("returned", (), "")
 
 
 @dataclass(frozen=True, slots=True)
@@ -206,6 +216,9 @@ def grade(counts: Mapping[str, int], bases: Mapping[Base, int], rule: GradingRul
     of = bases[rule.base]
     if sum(counts.values()) > of:
         raise CountsMismatchError(f"{sum(counts.values())} marks are more than the base {of}")
+    if rule.by_most_votes:
+        leading = with_most_votes(counts)
+        return Verdict(leading[0] if len(leading) == 1 else "", (), rule)
     asked: list[Asked] = []
     for step in rule.steps:
         count = _sum_of(counts, step.counts)
@@ -213,6 +226,12 @@ def grade(counts: Mapping[str, int], bases: Mapping[Base, int], rule: GradingRul
         if asked[-1].met:
             return Verdict(step.grade, tuple(asked), rule)
     return Verdict(rule.otherwise, tuple(asked), rule)
+
+
+def with_most_votes(counts: Mapping[str, int]) -> list[str]:
+    """Return the grades that lead; none if nobody gave a grade."""
+    most = max(counts.values(), default=0)
+    return [name for name, votes in counts.items() if votes == most > 0]
 
 
 def _sum_of(counts: Mapping[str, int], grades: Sequence[str]) -> int:

@@ -38,14 +38,15 @@ from evaluation.work.suggestion.models import Suggestion
 def make_plan(congress: Congress, scheme: str = "town", year: int = 2026, **values: Any) -> Plan:
     """A running plan with the preset's parameters, items and schedule, that grades by a simple majority.
 
-    Its office wants objections and sign-off.
+    Its office wants objections and sign-off, and demands every stage that is on offer.
 
     `values` replaces parameters; `grading={}` is what both schemes say: the votes alone.
     """
     preset = presets()[scheme]
     parameters = deepcopy(dict(preset.parameters))  # presets are cached, and tests change values in place
     majority = KNOWN["majority"].facts(values.get("scale", parameters["scale"]["value"]))
-    for key, value in ({"grading": majority, "objections": True, "sign_off": True} | values).items():
+    wanted = {"objections": True, "sign_off": True, "demanded": ["review", "archive", "reporting"]}
+    for key, value in ({"grading": majority} | wanted | values).items():
         parameters[key] = {"value": value, "source": "local", "basis": ""}
     plan = Plan.objects.create(
         congress=congress,

@@ -27,6 +27,14 @@ def names(stage: Stage) -> Callable[[Rules], bool]:
     return lambda rules: stage in rules.stages
 
 
+def demands(stage: Stage) -> Callable[[Rules], bool]:
+    return lambda rules: rules.demands(stage)
+
+
+def gives_feedback(rules: Rules) -> bool:
+    return rules.has(Stage.FEEDBACK) or tells_in_private(rules)
+
+
 def announces(rules: Rules) -> bool:
     return rules.announce == "on_the_spot"
 

@@ -92,6 +92,7 @@ class ImplementationPlan(OfPlan, ReportingDeputies):
     reported_to: Annotated[str, P("上报安排", "to whom the results are reported; may be empty")] = ""
     taking_effect: Annotated[str, P("施行条件", "who approves the plan; may be empty")] = ""
     says_what_is_void: bool = True  # False where the office's own scheme is silent on it
+    measures_by: str = ""  # 12月5日
     measures_from_meeting: bool = False
     measures_from_letter: bool = False
     chosen_by: Annotated[str, P("确定单位", "who chooses the deputies where the plan lists none; may be empty")] = ""

@@ -125,9 +125,10 @@ def use_of_results(plan: "ImplementationPlan") -> str:
     told = "收到反馈意见之日起" if plan.measures_from_letter else "得知结果之日起"
     since = "会后" if plan.measures_from_meeting else told
     when = f"在{since}{plan.measures_days}日内" if plan.measures_days else ""
+    last_day = f"整改方案最迟于{plan.measures_by}前报送。" if plan.measures_by else ""
     follows = f"，整改情况由{shared.notified_by}跟踪了解" if shared.notified_by else ""
     followed = f"，明确责任和时限{follows}，逐项销号" if shared.signs_off else ""
-    return f"{words.party}应当{when}对照评议意见和自查问题制定整改措施{followed}。\n{heed}"
+    return f"{words.party}应当{when}对照评议意见和自查问题制定整改措施{followed}。{last_day}\n{heed}"
 
 
 def how_to_write(shared: "Round") -> str:

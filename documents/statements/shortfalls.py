@@ -1,19 +1,22 @@
 """A vote that fell short of the office's own rule, and what its officers decided."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Literal, assert_never
 
-Kind = Literal["turnout", "group", "marks"]
+LONGEST_KEY = 80
+Kind = Literal["turnout", "group", "marks", "tie"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Shortfall:
-    """Too few came, a hall or group has no count, or a subject has too few valid marks.
+    """Too few came, a hall or group has no count, or a subject has too few valid marks or no leading grade.
 
     group      the hall or group; empty for the whole vote
     count      those present, the ballots that stay unread, or the valid marks. None: not known
     by_law     no decision can make up for it
+    tied       the grades with most votes, each with `count`; `grade`: the one that the officers gave.
+               Both are empty in a paper that may not tell whose result it is
     """
 
     kind: Kind
@@ -25,11 +28,13 @@ class Shortfall:
     subject: str = ""
     code: str = ""  # of the subject's assessment
     by_law: bool = False
+    tied: Sequence[str] = ()
+    grade: str = ""
 
     @property
     def key(self) -> str:
         """The same for as long as the same thing is lacking, whatever the figures."""
-        return f"{self.kind}:{self.code}:{self.group}"
+        return f"{self.kind}:{self.code}:{'/'.join(self.tied) or self.group}"[:LONGEST_KEY]
 
 
 def decided(shortfall: Shortfall, *, repeats: bool, officers: str, reason: str, weights: str = "") -> str:
@@ -57,6 +62,10 @@ def _lacking(shortfall: Shortfall) -> str:
             return f"{group}没有可以计入的计票结果"
         case "marks":
             return f"{group}对{shortfall.subject}的有效评分少于{needed}份"
+        case "tie" if not shortfall.tied:
+            return "测评中有得票最多的等次并列的情况"
+        case "tie":
+            return f"{shortfall.subject}的{''.join(f'“{grade}”' for grade in shortfall.tied)}得票相同"
         case _:
             assert_never(shortfall.kind)
 
@@ -70,5 +79,7 @@ def _going_on(shortfall: Shortfall) -> str:
             return f"{shortfall.group}不计入结果{shared_out}"
         case "marks":
             return f"该部分评分不公布、不计入结果{shared_out}" if shortfall.group else "不计算、不公布其得分"
+        case "tie":
+            return f"测评等次确定为“{shortfall.grade}”" if shortfall.grade else "从中确定一个等次"
         case _:
             assert_never(shortfall.kind)

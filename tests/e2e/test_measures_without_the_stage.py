@@ -15,7 +15,7 @@ def test_the_stage_is_added_and_a_measure_ticked_in_five_clicks(people, desk, ph
     plan = year_of(people, stages=["opinions", "feedback"])
     raise_five(after_the_meeting(plan))
     clerk, small = desk(people.insider, first_visit=True), phone(people.insider)
-    effort, year = Effort(clerk), reverse("year_of", args=[plan.code])
+    effort, year = Effort(clerk), reverse("measures_sheet", args=[plan.code])
     small.opens(year)
     clerk.opens(year).presses("增加整改阶段")
     for problem in CODES:

@@ -72,6 +72,7 @@ CHOICES = {
     "objection_days": [0, 5, 10],
     "sign_off": [True, False],
     "measures_days": [0, 15],
+    "measures_by": ["", "", "12月5日"],
     "approved_by": ["chairs", "committee", "presidium", "nobody"],
     "report_to": ["committee", "presidium", "higher", "own_congress"],
     "report_to_name": ["", "", "", "临江市人大常委会", "县委组织部"],
@@ -90,13 +91,14 @@ OF_A_REVIEW = {
     "reviewed_by": ["office", "person"],
 }
 # they mean nothing in a review, whose stages are those of its process and whose days are in its schedule
-OF_A_YEAR = ("coverage", "own_constituency_only", "stages", "measures_days")
+OF_A_YEAR = ("coverage", "own_constituency_only", "stages", "measures_days", "measures_by")
 
 
 def any_rules(chance):
     values = {key: chance.choice(choices) for key, choices in CHOICES.items()}
     scale, card = chance.choice(SCALES).split(), chance.choice([None, *KNOWN])
-    rule = KNOWN[card].facts(scale) | {"base": chance.choice(BASES)} if card else {}
+    rule = KNOWN[card].facts(scale) if card else {}
+    rule |= {"base": chance.choice(BASES)} if rule.get("steps") else {}
     warning = {"counts": scale[-1:], "op": ">", "share": "3/10", "base": "returned", "words": "予以告诫"}
     return values | {
         "scale": scale,
@@ -146,6 +148,7 @@ def in_effect(values, plan):
     needs = {
         "channels": "opinions" in values["stages"],
         "measures_days": "rectification" in values["stages"],
+        "measures_by": "rectification" in values["stages"],
         "sign_off": "rectification" in values["stages"],
         "objection_days": values["objections"],
         "poor_grades": follows and len(spec.bands or values["scale"]) > 2,

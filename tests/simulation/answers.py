@@ -126,6 +126,7 @@ def rules(desk, page):
         "coverage__share_a_year": [share],
         "written_on_ballot": _ticks(story.written != "unrated"),
         "stages": [stage for stage, value in stages.items() if value != "no"],
+        "demanded": ["review", "archive", "reporting"] * (story.demanded == "all"),
         "channels": ["visit", "web"] if story.opinions == "poster" else ["visit"],
         "objection_days": [0 if story.objections == "no_deadline" else 5],
         "after_poor": [story.after_poor],
@@ -357,4 +358,4 @@ def _progress_of_own_measure(desk, person, page):
 @answers("covered")
 def _handing_in(desk, person, page):
     page.fill("covered", *page.choices("covered"))
-    yield note(_turn_at(desk, page), has_reported=True)
+    yield note(_turn_at(desk, page), has_reported=True, is_reviewed=desk.story.demanded == "none")

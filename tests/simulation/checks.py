@@ -8,6 +8,7 @@ from itertools import takewhile
 
 from django.test import Client
 
+from tests.simulation.missing_stages import none_on_the_plans_pages
 from tests.simulation.model import ILLNESS, VOTERS_OWN_WORDS
 from tests.simulation.page import excel_rows, expect, route_of, word_text, words_of
 
@@ -19,6 +20,8 @@ def after_a_step(desk, page):
     _stages(desk, page)
     _progress(desk, page)
     is_counted = all(turn.votes for turn in desk.year.rated)
+    if desk.office.is_first_year and desk.once(("words", is_counted, desk.year.is_sealed)):
+        none_on_the_plans_pages(desk)
     if is_counted and desk.compared != desk.office.figures:
         desk.compared = desk.office.figures
         _results_in_excel(desk, page)
@@ -28,7 +31,7 @@ def after_a_step(desk, page):
 
 def at_the_years_end(desk):
     page = desk.last_page = desk.clerk.opens(desk.year_address)
-    for stage in ("撰写述职报告", "审阅报告", "述职评议会议", *filter(desk.office.stages.get, ["结果反馈"])):
+    for stage in ("撰写述职报告", "述职评议会议", *filter(desk.office.stages.get, ["审阅报告", "结果反馈"])):
         expect(desk.office.may_be_over(stage), f"the year ends though nobody was asked to finish {stage}")
     lost = [remark.text for turn in desk.year.active for remark in turn.brought]
     expect(not lost, "opinions about a deferred deputy do not come up in the next year", repr(lost))
@@ -60,6 +63,9 @@ def only_wanted_work(desk, person, home):
     if routes & {"seal_bundle", "report_upward"} and desk.story.announce == "private":
         untold = [turn.deputy for turn in desk.year.rated if not turn.is_told]
         expect(not untold, "the office is asked to close the year before all results are told", repr(untold))
+    if desk.story.demanded == "none":
+        asked = {route_of(address) for address in home.links()} & {"seal_bundle", "report_upward", "review_report"}
+        expect(not asked, "a stage is asked for that the scheme does not name", repr(asked))
     if desk.story.objections == "no":
         expect("确认结果或提出异议" not in home.words, "a reply is asked for that the scheme does not want")
     for code, turn in desk.turns.items():

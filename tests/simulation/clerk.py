@@ -188,7 +188,9 @@ class Desk:
             checks.only_wanted_work(self, self.clerk, home)
             taken = len(self.steps)
             page = mishaps.before_a_step(self) or self._others_work(home) or self._work(self.clerk, home)
-            if page is None and not (page := self._others_work() or self._record_held_meeting(home)):
+            if page is None and not (
+                page := self._others_work() or self._record_held_meeting(home) or self._take_offer()
+            ):
                 if self.year.is_sealed and self.year.is_reported:
                     return
                 self.last_page, weeks = home, weeks + 1
@@ -204,6 +206,21 @@ class Desk:
             return None
         self.wait_until(self.year.day("meeting"))
         return self.save(self.clerk, self.clerk.opens(home.link("补录计票结果")))
+
+    def _take_offer(self):
+        """Nobody asks her to report upward or to seal. She does both from the year's page, once all else is done."""
+        if self.story.demanded == "all" or not all(turn.votes for turn in self.year.rated):
+            return None
+        year = self.clerk.opens(self.year_address)
+        offered = [*year.links("report_upward"), *year.links("seal_bundle")]
+        if not offered or not all(
+            self.office.may_be_over(stage)
+            for stage in ("述职评议会议", "结果反馈")
+            if self.office.stages.get(stage, True)
+        ):
+            return None
+        self._wait_for(offered[0])
+        return self.save(self.clerk, self.clerk.opens(offered[0]))
 
     def _others_work(self, clerks_home=None):
         """Let the others do what they are asked: those for whom the clerk's home waits, or without it everybody."""

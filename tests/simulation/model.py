@@ -185,6 +185,7 @@ class Office:
     @property
     def stages(self):
         optional = {"征求意见": self.story.opinions, "结果反馈": self.story.feedback, "整改": self.story.rectification}
+        optional["审阅报告"] = "yes" if self.story.demanded == "all" else "no"
         return {stage: value != "no" for stage, value in optional.items()}
 
     @property

@@ -70,6 +70,7 @@ ROADS = {
     },
     "feedback": {"yes": "", "no": "There is no stage of feedback."},
     "rectification": {"no": "There is no rectification.", "yes": "Problems are rectified."},
+    "demanded": {"all": "", "none": "The scheme names no review, no report upward and no archive."},
     "reviewed_by": {"office": "", "group_leader": "Group leaders review.", "person": "A named person reviews."},
     "peers_review": {"no": "", "yes": "Those who report may review each other."},
     "hands_over_letters": {"yes": "", "no": "No letter needs to be handed over."},

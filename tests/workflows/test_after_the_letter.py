@@ -279,6 +279,17 @@ def test_the_office_is_led_to_a_further_letter_and_prints_no_delivered_one(town,
         assert [words in printed for words in ("灯不亮", "路不平", OTHER)] == [True, is_all, is_all]
 
 
+def test_a_fixed_day_for_plans_is_in_the_letter_and_the_todo(people, signed_in):
+    day = days_ago(-20)
+    town = Town(people, signed_in, measures_by=f"{day.month}月{day.day}日", sign_off=False)
+    town.plan.schedule.filter(stage="rectification").update(due_on=days_ago(-90))
+    town.plan.schedule.filter(stage="meeting").update(starts_on=days_ago(40), due_on=days_ago(0))
+    town.meets().sheet((TANG, "路不平", "问题", "会上")).press()
+    assert f"制定整改方案，于{day_words(day)}前送" in town.letter()
+    hand_over(town, 5)
+    assert set(Todo.objects.filter(kind__startswith="rectification.").values_list("due_on", flat=True)) == {day}
+
+
 def test_an_undated_letter_names_no_day_that_its_handover_would_move(town):
     town.sheet((TANG, "路不平", "问题", "会上")).press()
     assert "制定整改方案，于收到本意见书之日起15日内送" in town.letter()

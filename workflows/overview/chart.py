@@ -1,12 +1,14 @@
 """The process as a drawing: the engine's layout, our own ink."""
 
 from collections import defaultdict
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from functools import cache
 from typing import Any
 
 from django.db.models import QuerySet
 from viewflow.workflow import STATUS, chart
+from viewflow.workflow.flow import If, Split
 from viewflow.workflow.models import Process, Task
 
 SIGNS = 10  # Chinese characters in a line of a box
@@ -41,16 +43,41 @@ class Drawing:
     paths: tuple[str, ...]
 
 
-def draw(flow: Any, process: Process | None = None, *, tasks: QuerySet[Task] | None = None) -> Drawing:
-    """The chart of a flow; with a process, or its `tasks`, its steps are marked. One query at most."""
+def draw(
+    flow: Any, process: Process | None = None, *, tasks: QuerySet[Task] | None = None, without: Collection[str] = ()
+) -> Drawing:
+    """The chart of a flow; with a process, or its `tasks`, its steps are marked. One query at most.
+
+    `without`: the names of the steps that the plan lacks.
+    """
     grid = _layout(flow)
     tasks = process.task_set.all() if process else tasks
     states = {} if tasks is None else _states(tasks)
-    boxes = tuple(_box(cell, states.get(cell.node.name, "")) for cell in grid.cells)
-    paths = tuple("M" + " L".join(f"{x},{y}" for x, y in edge.segments) for edge in grid.edges)
+    branches = [edge for edge in grid.edges if edge.dst.name in without and _is_branch(edge)]
+    unseen = {*without, *(edge.src.name for edge in branches if isinstance(edge.src, If))}
+    boxes = tuple(_box(cell, states.get(cell.node.name, "")) for cell in grid.cells if cell.node.name not in unseen)
+    routes = _routes([edge for edge in grid.edges if edge not in branches], unseen)
+    paths = tuple("M" + " L".join(f"{x},{y}" for x, y in points) for points in routes)
     top = min(box.y for box in boxes) - LINE
     bottom = max(box.y + box.height for box in boxes) + LINE * 3
     return Drawing(grid.width, top, bottom - top, boxes, paths)
+
+
+def _is_branch(edge: Any) -> bool:
+    """Whether the process can go on without this arrow."""
+    return isinstance(edge.src, Split) or edge.edge_class == "cond_true"
+
+
+def _routes(edges: list[Any], unseen: Collection[str]) -> Iterator[list[tuple[int, int]]]:
+    """Yield the points of each arrow. One that reaches an unseen node goes on to the next that is drawn."""
+    leaving = {edge.src.name: edge for edge in edges}
+    for first in (edge for edge in edges if edge.src.name not in unseen):
+        last, points = first, list(first.segments)
+        while last.dst.name in unseen:
+            last = leaving[last.dst.name]
+            (x, _y), (_next_x, next_y) = points[-1], last.segments[0]
+            points += [(x, next_y), *last.segments]
+        yield points
 
 
 def _states(tasks: QuerySet[Task]) -> dict[str, str]:

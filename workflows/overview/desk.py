@@ -205,6 +205,7 @@ class StageRow:
     pages: list[Link]
     papers: list[Link]
     note: str = ""
+    is_on_offer: bool = False  # nobody is asked for it
     is_one_step: bool = False  # so it is to do or done, and never in progress
 
 

@@ -190,7 +190,7 @@ def year_of(request: MemberRequest, code: str) -> HttpResponse:
         "year": shown,
         "to_chase": to_chase(dated, request.membership) if dated else 0,
         "plan": plan,
-        "drawing": draw(flow_of(plan), tasks=tasks_of(plan)),
+        "drawing": draw(flow_of(plan), tasks=tasks_of(plan), without=shown.lacking_steps),
     }
     return render_list(request, YearTable(shown), "workflows/year.html", facts)
 

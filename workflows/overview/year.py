@@ -20,10 +20,10 @@ from evaluation.cycle.meeting.models import AgendaItem
 from evaluation.cycle.meeting.queries import rated_in
 from evaluation.cycle.opinion.queries import released
 from evaluation.cycle.plan.models import Assessment, Plan, PlanStep, ScheduleEntry
-from evaluation.cycle.plan.on_paper import ENTERED_ELSEWHERE, stages_on_paper
+from evaluation.cycle.plan.on_paper import ENTERED_ELSEWHERE, has_reports_on_paper, stages_on_paper
 from evaluation.cycle.plan.queries import counted_in, own_part, rules_of, schedule_of
 from evaluation.cycle.plan.states import SEALED, Participation, PlanState, Stage
-from evaluation.cycle.plan.steps import listed_stages, steps_of
+from evaluation.cycle.plan.steps import is_demanded, listed_stages, steps_of
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.queries import ESCALATED
@@ -32,7 +32,7 @@ from evaluation.cycle.rectification.todos import outlasting_the_stage
 from evaluation.cycle.result.raised_counts import number_counted
 from evaluation.cycle.result.todos import ANSWER, GIVE_RESULT, HAND_OVER, READ_REMARKS
 from evaluation.cycle.result.work_deadline import rectification_ends
-from workflows.definitions import flow_of, unrecorded
+from workflows.definitions import flow_of, steps_in, unrecorded
 from workflows.graph import nodes_before
 from workflows.kinds import PRIVATE, kinds
 from workflows.overview.stage_days import done_on, still_collects
@@ -121,6 +121,11 @@ class Year:
         return [stage for stage in listed_stages(self.plan) if stage not in later]
 
     @property
+    def lacking_steps(self) -> set[str]:
+        """The names of the definition's steps that the plan's rules leave out."""
+        return {step.name for step in steps_in(flow_of(self.plan)) if not step.applies(self.rules)}
+
+    @property
     def stages_left_out(self) -> list[str]:
         """Columns of `YearTable` that the plan, or a reader from outside, does not have."""
         opinions = Stage.OPINIONS in self.listed and self.inside
@@ -161,6 +166,7 @@ class Year:
                 "label": stage.label,
                 "state": state,
                 "when": self._done_on(stage) if state == "done" else self._last(stage),
+                "is_on_offer": state != "done" and not is_demanded(self.plan, stage),
                 "note": self._still_open() if (stage, state) == (Stage.RECTIFICATION, "done") else "",
             }
             for stage, state in states.items()
@@ -212,7 +218,7 @@ class Year:
             return "done"
         if self.plan.state == PlanState.RUNNING and self._done_on(stage):  # for some deputies
             return "now"
-        if steps and steps[0].is_strict and not steps[0].was_reached:
+        if (steps and steps[0].is_strict and not steps[0].was_reached) or not is_demanded(self.plan, stage):
             return "next"
         # reports are reviewed as they come in: without days of its own the review begins with the drafting
         days = self.schedule.get(stage) or (self.schedule.get(Stage.DRAFTING) if stage == Stage.REVIEW else None)
@@ -262,7 +268,7 @@ class Year:
     @property
     def accepted_label(self) -> str:
         """Reports that were reviewed on paper are counted only once they are entered."""
-        return _("Reports entered") if Stage.REVIEW in self.plan.on_paper else _("Reports accepted")
+        return _("Reports entered") if has_reports_on_paper(self.plan) else _("Reports accepted")
 
     @property
     def figures(self) -> list[dict[str, object]]:

@@ -17,9 +17,11 @@ from evaluation.cycle.opinion import queries as opinions
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.presenters import topics_chart
 from evaluation.cycle.opinion.states import OpinionState
+from evaluation.cycle.plan.on_paper import has_reports_on_paper
 from evaluation.cycle.plan.queries import counting_in
 from evaluation.cycle.plan.selection.proposal import covered
 from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.plan.steps import with_step
 from evaluation.cycle.plan.subjects import subject_columns
 from evaluation.cycle.rectification import overview
 from evaluation.cycle.rectification import queries as rectification
@@ -53,7 +55,7 @@ class YearCharts:
         title = _("%(done)s of %(of)s deputies have completed evaluation") % {"done": counts["notified"], "of": rated}
         if counts["notified"] == rated:
             title = _("All %(of)s deputies have completed evaluation") % {"of": rated}
-        if not counts["graded"] and Stage.REVIEW not in self.plan.on_paper:
+        if not counts["graded"] and not has_reports_on_paper(self.plan):
             title = _("%(done)s of %(of)s reports reviewed and accepted") % {"done": counts["accepted"], "of": of}
         return _reached(title, _("Stage"), reached)
 
@@ -164,10 +166,9 @@ class YearCharts:
 
     @cached_property
     def rectification(self) -> Chart:
-        """A bar a group, of all the problems that were raised."""
-        rows = overview.of_groups(
-            rectification.lists_visible_to(self.reader).filter(plan=self.plan), self.plan.congress.name
-        )
+        """A bar a group, of all the problems that were raised; none in a plan without rectification."""
+        lists = rectification.lists_visible_to(self.reader).filter(with_step(Stage.RECTIFICATION), plan=self.plan)
+        rows = overview.of_groups(lists, self.plan.congress.name)
         counts, chart = total_of(row.counts for row in rows), overview.chart_of(rows, _("Group"))
         over, of = counts.solved, counts.solved + counts.still_open
         if counts.raised != of + counts.ended:

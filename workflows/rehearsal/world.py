@@ -31,7 +31,7 @@ from evaluation.cycle.plan.papers.scheme import approving_body
 from evaluation.cycle.plan.queries import rules_of, schedule_of, taking_part
 from evaluation.cycle.plan.schemes.shipped import presets
 from evaluation.cycle.plan.selection.proposal import eligible, proposed_mandates
-from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.plan.states import ON_OFFER, Stage
 from workflows.rehearsal import names, texts
 from workflows.rehearsal.clock import Clock
 from workflows.rehearsal.mishaps import Mishap, Mishaps, mandate_of
@@ -168,7 +168,8 @@ def draw_up(world: World, year: int) -> None:
     if world.office.shift or world.office.days:
         moved = {stage: (a + world.office.shift, b + world.office.shift) for stage, (a, b) in schedule_of(plan).items()}
         plan = edit_plan(plan=plan, lock_version=plan.lock_version, schedule={**moved, **world.office.days}, by=by)
-    rules = {"objections": True, "sign_off": True, **world.office.rules}  # the year that is played has both
+    played = {"objections": True, "sign_off": True, "demanded": [stage.value for stage in ON_OFFER]}
+    rules = {**played, **world.office.rules}
     own = {key: {"value": value, "basis": "本单位规定"} for key, value in rules.items()}
     plan = edit_plan(plan=plan, lock_version=plan.lock_version, parameters=own, by=by)
     if Mishap.RECTIFICATION_NEXT_YEAR in world.mishaps and Stage.RECTIFICATION not in rules_of(plan).stages:

@@ -32,8 +32,9 @@ from evaluation.cycle.meeting.states import ClockState, MeetingState, Presence, 
 from evaluation.cycle.meeting.steps import Step, shortened, steps_of
 from evaluation.cycle.meeting.tellers import open_to_teller
 from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.on_paper import has_reports_on_paper
 from evaluation.cycle.plan.parameters import Rules
-from evaluation.cycle.plan.states import Delivery, Participation, Stage
+from evaluation.cycle.plan.states import Delivery, Participation
 from evaluation.cycle.report.models import DutyReport
 from evaluation.cycle.report.states import ReportState
 from voting.count.counting import UNACCOUNTED
@@ -109,7 +110,7 @@ def seat_day(meeting: Meeting) -> date:
 def without_accepted_report(meeting: Meeting) -> QuerySet[AgendaItem]:
     """Whoever on the agenda has no accepted report yet; nobody if reports were reviewed on paper."""
     accepted = DutyReport.objects.filter(state=ReportState.ACCEPTED).values("assessment_id")
-    if Stage.REVIEW in meeting.plan.on_paper:
+    if has_reports_on_paper(meeting.plan):
         return agenda_of(meeting).none()
     return agenda_of(meeting).exclude(assessment__in=accepted).select_related("assessment__report")
 

@@ -148,6 +148,7 @@ class Parameter:
     edited: bool = True  # False for rules that define the scheme
     off_at_first: bool = False  # a switch that is off in a new plan, and on in those that are older than it
     on_at_first: bool = False  # the other way round
+    stage: str = ""  # it means nothing in a plan without this stage
 
     @property
     def at_first(self) -> Any:
@@ -165,7 +166,9 @@ def rule(
 ) -> Any:
     """Declare a rule as a field of `parameters.Rules`. `optional`: a text that its constructor does not need."""
     declared = {"parameter": Parameter(kind, section, label, help_text, **facts)}
-    return field(metadata=declared, default=facts["default"], kw_only=True) if optional else field(metadata=declared)
+    if not optional:
+        return field(metadata=declared)
+    return field(metadata=declared, default=READ[kind](facts["default"]), kw_only=True)
 
 
 # parsers for stored values

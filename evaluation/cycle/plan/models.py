@@ -9,6 +9,7 @@ from evaluation.base.core.codes import CodeField
 from evaluation.base.roster.models import Congress, Department, DeputyGroup, Mandate, Membership, Term
 from evaluation.base.roster.seats.holding import TERM_ENDED
 from evaluation.base.roster.stroke_field import StrokesField
+from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.states import NO_YEAR, Delivery, Participation, PlanState, Process, Stage, SubjectKind
 from evaluation.cycle.plan.subjects import KINDS, Subject
 
@@ -86,8 +87,10 @@ class Plan(models.Model):
         return self.subjects == SubjectKind.DEPUTY
 
     def get_state_display(self) -> str:  # type: ignore[no-redef]  # Django adds its own only where there is none
-        """A single meeting owes no report upward."""
-        if self.is_single_meeting and self.state == PlanState.SEALED:
+        """A single meeting owes no report upward, and neither does a year whose rules do not demand it."""
+        if self.state == PlanState.SEALED and (
+            self.is_single_meeting or not Rules.of(self.parameters).demands(Stage.REPORTING)
+        ):
             return str(pgettext_lazy("a plan", "Sealed"))
         return str(PlanState(self.state).label)
 

@@ -7,6 +7,7 @@ from django.db.models import Q
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.states import Process, Stage
+from evaluation.cycle.plan.steps import is_demanded
 from evaluation.cycle.plan.validation import stages_of
 
 ENTERED_ELSEWHERE = (Stage.ARCHIVE, Stage.REPORTING)  # by sealing, and by recording the report upward with its day
@@ -20,6 +21,11 @@ def stages_on_paper(plan: Plan) -> dict[str, date]:
 def on_paper(stage: str, plan: str = "plan") -> Q:
     """The same for a query; `plan` is the path from its model to the plan."""
     return Q(**{f"{plan}__on_paper__has_key": str(stage)})
+
+
+def has_reports_on_paper(plan: Plan) -> bool:
+    """Whether the reports were settled on paper: reviewed, or handed in where no review is demanded."""
+    return (Stage.REVIEW if is_demanded(plan, Stage.REVIEW) else Stage.DRAFTING) in plan.on_paper
 
 
 def possible_on_paper(rules: Rules, process: str = Process.CYCLE) -> list[Stage]:

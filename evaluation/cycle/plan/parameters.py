@@ -23,7 +23,7 @@ from evaluation.cycle.plan.kinds import (
     VoterGroup,
     rule,
 )
-from evaluation.cycle.plan.states import OPTIONAL, Source, Stage
+from evaluation.cycle.plan.states import ON_OFFER, OPTIONAL, Source, Stage
 from voting.count.kinds import BallotSpec
 from voting.count.rules import GradingRule, Threshold
 
@@ -301,7 +301,7 @@ class Rules:
         Kind.SWITCH,
         Section.AFTER,
         _("Results are published after the meeting"),
-        _("For example on a notice board. This is in addition to how results are shared."),
+        _("For example on a notice board, in addition to how they are first made known."),
         default=False,
     )
     poor_grades: Literal["lowest", "two_lowest"] = rule(
@@ -331,8 +331,8 @@ class Rules:
     reviewed_by: Literal["office", "group_leader", "person"] = rule(
         Kind.ONE_OF,
         Section.REPORT,
-        _("Who reviews, gives feedback, answers objections and signs off"),
-        _("The same person handles reports, results, objections and rectification. No one handles their own."),
+        _("Who handles each deputy's report and what follows"),
+        _("The same person does so in every stage. No one handles their own."),
         choices={
             "office": _("The congress office"),
             "group_leader": _("The deputy's group leader"),
@@ -343,8 +343,8 @@ class Rules:
     peers_review: bool = rule(
         Kind.SWITCH,
         Section.REPORT,
-        _("People evaluated at the same meeting can do this for each other"),
-        _("Otherwise the office or a substitute does it. You can see who next to each deputy before publishing."),
+        _("People evaluated at the same meeting may handle each other's reports"),
+        _("If this is off, the office or a substitute does it. Before publishing, you see who next to each deputy."),
         default=False,
         frozen=True,
     )
@@ -360,7 +360,7 @@ class Rules:
         Kind.SWITCH,
         Section.REPORT,
         _("Group leaders collect the reports"),
-        _("The plan and the notice then say so, even if others review reports and tell results."),
+        _("The plan and the notice then say so, even if others handle the reports."),
         default=False,
         optional=True,
     )
@@ -371,6 +371,7 @@ class Rules:
         _("The letters then say so, even if others tell the results."),
         default=False,
         optional=True,
+        stage=Stage.RECTIFICATION,
     )
     stages: tuple[str, ...] = rule(
         Kind.SOME_OF,
@@ -379,6 +380,15 @@ class Rules:
         _("Unused stages create no to-dos or documents."),
         choices={stage.value: stage.label for stage in Stage if stage in OPTIONAL},
         default=[],
+    )
+    demanded: tuple[str, ...] = rule(
+        Kind.SOME_OF,
+        Section.AFTER,
+        _("Stages that must be done"),
+        _("The others stay on offer, and nobody is asked for them. Without a review, a report counts once it is in."),
+        choices={stage.value: stage.label for stage in ON_OFFER},
+        default=[stage.value for stage in ON_OFFER],
+        optional=True,
     )
     channels: tuple[str, ...] = rule(
         Kind.SOME_OF,
@@ -393,6 +403,7 @@ class Rules:
             "web": pgettext_lazy("a channel", "Anonymous web form"),
         },
         default=["visit", "forum", "station", "telephone"],
+        stage=Stage.OPINIONS,
     )
     use_of_result: str = rule(Kind.TEXT, Section.AFTER, _("How results are used"), default="")
     report_to: Literal["committee", "presidium", "higher", "own_congress", "named"] = rule(
@@ -423,6 +434,15 @@ class Rules:
         default="",
         optional=True,
     )
+    offers_letters: bool = rule(
+        Kind.SWITCH,
+        Section.AFTER,
+        _("Feedback letters are on offer even without a feedback stage"),
+        default=True,
+        off_at_first=True,
+        optional=True,
+        stage=Stage.FEEDBACK,
+    )
     hands_over_letters: bool = rule(
         Kind.SWITCH,
         Section.AFTER,
@@ -431,6 +451,7 @@ class Rules:
         default=False,
         on_at_first=True,
         optional=True,
+        stage=Stage.FEEDBACK,
     )
     objections: bool = rule(
         Kind.SWITCH,
@@ -440,6 +461,7 @@ class Rules:
         default=True,
         off_at_first=True,
         optional=True,
+        stage=Stage.FEEDBACK,
     )
     objection_days: int = rule(
         Kind.NUMBER,
@@ -447,6 +469,7 @@ class Rules:
         _("Days allowed to object to a result"),
         _("Counted from when the deputy is notified. No response counts as acknowledgement. 0 means no deadline."),
         default=5,
+        stage=Stage.FEEDBACK,
     )
     feedback_days: int = rule(
         Kind.NUMBER,
@@ -455,6 +478,7 @@ class Rules:
         _("Counted from the day on which the meeting was held. 0 means until the stage ends."),
         default=0,
         optional=True,
+        stage=Stage.FEEDBACK,
     )
     measures_days: int = rule(
         Kind.NUMBER,
@@ -462,9 +486,24 @@ class Rules:
         _("Days allowed to plan rectification measures"),
         _("Counted from when the deputy is notified, up to the end of the stage. 0 means until the stage ends."),
         default=0,
+        stage=Stage.RECTIFICATION,
     )
     measures_from_meeting: bool = rule(
-        Kind.SWITCH, Section.AFTER, _("The days to plan measures count from the meeting"), default=False, optional=True
+        Kind.SWITCH,
+        Section.AFTER,
+        _("The days to plan measures count from the meeting"),
+        default=False,
+        optional=True,
+        stage=Stage.RECTIFICATION,
+    )
+    measures_by: str = rule(
+        Kind.TEXT,
+        Section.AFTER,
+        _("Last day for rectification plans"),
+        _("As in “12月5日”. If days are allowed too, the earlier day applies."),
+        default="",
+        optional=True,
+        stage=Stage.RECTIFICATION,
     )
     rectify_within: str = rule(
         Kind.TEXT,
@@ -473,6 +512,7 @@ class Rules:
         _("As in “反馈后3个月内” or “会后60日内”. Counted for each deputy, in place of the stage's last day."),
         default="",
         optional=True,
+        stage=Stage.RECTIFICATION,
     )
     sign_off: bool = rule(
         Kind.SWITCH,
@@ -482,6 +522,7 @@ class Rules:
         default=True,
         off_at_first=True,
         optional=True,
+        stage=Stage.RECTIFICATION,
     )
     escalate_after_days: int = rule(
         Kind.NUMBER,
@@ -489,6 +530,7 @@ class Rules:
         _("Days before overdue rectification is escalated"),
         _("Goes to the organiser and the person who signs off. 0 means never."),
         default=7,
+        stage=Stage.RECTIFICATION,
     )
     remind_before: tuple[int, ...] = rule(  # on the day itself there is always a reminder
         Kind.WORKING_DAYS,
@@ -504,7 +546,9 @@ class Rules:
         _("Working days after, for example 1, 5. Leave blank for none."),
         default=[1, 5],
     )
-    anonymous_lookup_days: int = rule(Kind.NUMBER, Section.OFFICE, _("Days allowed to look up an opinion"), default=365)
+    anonymous_lookup_days: int = rule(
+        Kind.NUMBER, Section.OFFICE, _("Days allowed to look up an opinion"), default=365, stage=Stage.OPINIONS
+    )
     retention: Mapping[str, int] = rule(  # class of papers (documents.bundle.RETAINED) → years
         Kind.RETENTION,
         Section.OFFICE,
@@ -512,6 +556,16 @@ class Rules:
         _("In years, starting the following year. 0 means permanently."),
         default=RETENTION_YEARS,
     )
+
+    def has(self, stage: str) -> bool:
+        """Whether a year has anything of this stage. Objections and letters can follow a mere announcement."""
+        if stage == Stage.FEEDBACK and (self.objections or self.offers_letters):
+            return True
+        return stage not in OPTIONAL or stage in self.stages
+
+    def demands(self, stage: str) -> bool:
+        """Whether anybody is asked for the stage."""
+        return stage not in ON_OFFER or stage in self.demanded
 
     @property
     def letter_follows(self) -> bool:
@@ -555,10 +609,22 @@ class Rules:
 PARAMETERS: dict[str, Parameter] = {each.name: each.metadata["parameter"] for each in fields(Rules)}
 EDITED = tuple(key for key, parameter in PARAMETERS.items() if parameter.edited)
 FROZEN = frozenset(key for key, parameter in PARAMETERS.items() if parameter.frozen)
-# they add or remove work for somebody, so they are asked even where the scheme is silent
-OF_THE_ROAD = ("channels", "reviewed_by", "peers_review", "objections", "sign_off")
+# they add or remove work for somebody, so the page of rules shows them even where the scheme is silent
+OF_THE_ROAD = ("stages", "demanded", "channels", "reviewed_by", "peers_review", "objections", "sign_off")
+_STAGE_OF_PAPERS = {"opinion": Stage.OPINIONS, "feedback": Stage.FEEDBACK, "rectification": Stage.RECTIFICATION}
 # of the frozen ones, what an amendment can change until ballots are printed
 OF_THE_BALLOT = frozenset(key for key in FROZEN if PARAMETERS[key].section == Section.GRADES)
+
+
+def of_missing_stages(parameters: Mapping[str, Mapping[str, Any]]) -> frozenset[str]:
+    """Return the rules that mean nothing in this plan, because it lacks their stage. No page shows them."""
+    rules = Rules.of(parameters)
+    return frozenset(key for key, parameter in PARAMETERS.items() if not rules.has(parameter.stage))
+
+
+def retained_in(retention: Mapping[str, int], rules: Rules) -> dict[str, int]:
+    """Return the periods without those for the papers of a stage that the plan lacks."""
+    return {papers: years for papers, years in retention.items() if rules.has(_STAGE_OF_PAPERS.get(papers, ""))}
 
 
 def with_defaults(parameters: Mapping[str, Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:

@@ -50,6 +50,7 @@ class Stage(TextChoices):
 
 AFTER_THE_MEETING = tuple(Stage)[Stage.values.index(Stage.MEETING) + 1 :]
 OPTIONAL = (Stage.OPINIONS, Stage.FEEDBACK, Stage.RECTIFICATION)  # the rule `stages` switches them
+ON_OFFER = (Stage.REVIEW, Stage.ARCHIVE, Stage.REPORTING)  # every year may have them; see the rule `demanded`
 
 
 class SubjectKind(TextChoices):

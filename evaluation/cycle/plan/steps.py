@@ -13,7 +13,7 @@ from evaluation.cycle.plan.errors import NoSuchStep, NotItsTurn
 from evaluation.cycle.plan.models import Assessment, Plan, PlanStep, StepHold
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.processes import defined_steps
-from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.plan.states import ON_OFFER, Stage
 
 EVERYBODY = 0  # the round of a plan whose groups hold none of their own
 
@@ -71,6 +71,11 @@ def has_step(plan: Plan, stage: str) -> bool:
 def is_optional(plan: Plan, stage: str) -> bool:
     """Whether the stage is there only when the office asks for it."""
     return any(step.stage == stage and step.is_optional for step in all_steps(plan))
+
+
+def is_demanded(plan: Plan, stage: str) -> bool:
+    """Whether anybody is asked for a stage that the plan has. Only a year leaves some to the office's choice."""
+    return not plan.is_year or stage not in ON_OFFER or Rules.of(plan.parameters).demands(stage)
 
 
 def asks_for(plan: Plan, kind: str) -> bool:

@@ -116,6 +116,8 @@ def _ballot_errors(rules: Rules) -> list[str]:
         errors.append(in_words(error))
     if not rules.has_grades and (rules.grading or rules.warnings):
         errors.append(_("This kind of ballot has no grading rule or warnings. Remove them, or choose another ballot."))
+    if rules.grading and rules.grading.by_most_votes and not rules.is_plain_vote:
+        errors.append(_("The grade with most votes needs a plain ballot in one hall. Choose another rule or ballot."))
     if rules.grading and (spec.bands or any(group.weight for group in rules.voter_groups)):
         errors.append(_("With weights or grades by score, a grading rule does not apply. Choose to have none."))
     if long := [band.grade for band in spec.bands if len(band.grade) > LONGEST_GRADE]:
@@ -160,6 +162,8 @@ def _threshold(name: str, threshold: Threshold) -> list[str]:
 
 
 def _grading(rule: GradingRule, scale: Sequence[str]) -> list[str]:
+    if rule.by_most_votes:
+        return []
     named = [*(step.grade for step in rule.steps), *(name for step in rule.steps for name in step.counts)]
     errors = _unknown([*named, rule.otherwise], scale)
     for step in rule.steps:

@@ -4,10 +4,12 @@ Read in the language that is active; papers activate zh-hans.
 """
 
 from collections.abc import Callable, Mapping, Sequence
+from datetime import date
 from fractions import Fraction
 from functools import reduce
 from typing import Any
 
+from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
@@ -26,7 +28,7 @@ from evaluation.cycle.plan.ballots.words import (
     threshold_words,
 )
 from evaluation.cycle.plan.kinds import POOR_WHEN, READ, Coverage, Kind, ResultWarning
-from evaluation.cycle.plan.parameters import PARAMETERS, Rules
+from evaluation.cycle.plan.parameters import PARAMETERS, Rules, retained_in
 from voting.count.rules import Asked, GradingRule, Threshold, Verdict
 
 
@@ -36,6 +38,12 @@ def default_title(year: int, subjects: str = DEPUTY, own_name: str = "") -> str:
         return f"{year}年{own_name or word_for('scope', subjects)}实施方案"
     with in_chinese():
         return _("Duty report and evaluation plan for %(year)s") % {"year": year}
+
+
+def days_words(first: date, last: date, year: int) -> str:
+    """Return a stage's days: without the year where it is the plan's, and a single day once."""
+    begins, ends = (date_format(day, _("j M") if day.year == year else "DATE_FORMAT") for day in (first, last))
+    return begins if first == last else _("%(first)s to %(last)s") % {"first": begins, "last": ends}
 
 
 def own_line_words(rules: Rules) -> str:
@@ -59,6 +67,8 @@ def how_decided(rules: Rules) -> str:
 
 def rule_words(rule: GradingRule) -> str:
     """The whole rule: each step in order, then what is given when none passes."""
+    if rule.by_most_votes:
+        return _("The grade with most votes is the result; a tie is decided separately.")
     lines = [
         _("%(votes)s make up %(threshold)s: %(grade)s")
         % {"votes": votes_for(step.counts), "threshold": threshold_words(step.threshold), "grade": step.grade}
@@ -113,6 +123,8 @@ def asked_words(asked: Asked) -> str:
 
 def verdict_words(verdict: Verdict) -> list[str]:
     """Describe each step that was evaluated. Either the last one gave the grade or none did."""
+    if verdict.rule.by_most_votes:
+        return [rule_words(verdict.rule)]
     return [asked_words(asked) for asked in verdict.asked]
 
 
@@ -130,6 +142,8 @@ def change_words(change: Change) -> str:
 
 def steps_words(rule: GradingRule) -> str:
     """The thresholds alone, in short: one where all grades have the same."""
+    if rule.by_most_votes:
+        return rule_words(rule)
     edges = {(step.threshold.op, step.threshold.share) for step in rule.steps}
     if len(edges) == 1:
         (op, share) = edges.pop()
@@ -187,6 +201,11 @@ def words_for(key: str, value: Any) -> str:
         chosen = value if isinstance(value, list) else [value]
         return join_words(parameter.choices.get(name, name) for name in chosen) or _("none")
     return str(value or parameter.nothing or _("not stated"))
+
+
+def words_in(parameters: Mapping[str, Mapping[str, Any]], key: str, value: Any) -> str:
+    """Format a value for the pages of a plan with these parameters: nothing in it is about a stage that it lacks."""
+    return words_for(key, retained_in(value, Rules.of(parameters)) if key == "retention" else value)
 
 
 def _working_days(days: list[int]) -> str:

@@ -16,7 +16,6 @@ from evaluation.cycle.plan.transitions import AMEND
 from evaluation.cycle.rectification.problems.raised import raised_about
 
 _USUAL_TIME = timedelta(days=30)  # default: proposed as the time to draw up the measures
-_OFFER = "add_rectification"
 
 
 def may_add_stage(plan: Plan, by: Membership) -> bool:
@@ -35,17 +34,6 @@ def problems_without_stage(plan: Plan, by: Membership) -> list[tuple[str, int]]:
     problems = [one.problem for candidates in raised for one in candidates if one.is_problem]
     words = {bare(problem): problem for problem in problems}
     return Counter(words[bare(problem)] for problem in problems).most_common()
-
-
-def is_declined(plan: Plan) -> bool:
-    return _OFFER in plan.steps_done
-
-
-def decline_stage(*, plan: Plan, by: Membership) -> None:
-    """Take the offer off the year's page. The rules stay as they are, and the stage can still be added."""
-    if may_add_stage(plan, by) and not is_declined(plan):
-        plan.steps_done = [*plan.steps_done, _OFFER]
-        plan.save(update_fields=["steps_done"])
 
 
 def proposed_last_day(plan: Plan) -> date:

@@ -41,6 +41,7 @@ from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.queries import due_on
 from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.plan.steps import is_demanded
 from evaluation.cycle.plan.transitions import check_under_way
 from evaluation.cycle.report.errors import (
     EditedElsewhere,
@@ -389,6 +390,7 @@ def submit_report(
 
     Only for whoever records it: `on_paper` submits no text at all, and `as_received` takes a text of any length.
     `unread_file`, the name and bytes of a Word file in which no text could be read, goes to the reviewer as on paper.
+    Where no review is demanded, the version is the final text at once.
     Raises QuestionsLeft, OverLimit, UnderMinimum, NotRecordable, DayTooEarly.
     """
     if (on_paper or as_received) and recording_of(by) is None:
@@ -408,6 +410,9 @@ def submit_report(
         raise refusal
     if version.number > 1:  # if it was withdrawn during review, move the pending comments to the new version
         PassageRemark.objects.filter(version__report=report, version__reviews=None).update(version=version)
+    if not is_demanded(report.assessment.plan, Stage.REVIEW):
+        report.state, report.accepted, report.draft = ReportState.ACCEPTED, version, ""
+        report.save(update_fields=["state", "accepted", "draft"])
     return Logged(report, {"version": version.number, "words": None if on_paper else version.words_low})
 
 
@@ -455,6 +460,9 @@ def wrong_length(rules: Rules, low: int, high: int) -> OverLimit | UnderMinimum 
 @action(WITHDRAW)
 def withdraw_report(*, report: DutyReport, by: Membership) -> Logged[DutyReport]:
     """Withdraw a submitted report that has not been reviewed yet."""
+    if report.accepted:
+        report.draft, report.accepted = report.accepted.text, None
+        report.save(update_fields=["accepted", "draft"])
     return Logged(report)
 
 

@@ -10,6 +10,7 @@ from evaluation.base.core.undoing.way_back import NO_CHANGE, REDO, REPEAT, Corre
 from evaluation.base.roster.relations import staff
 from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.errors import NotUnderWay
+from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.queries import plans
 from evaluation.cycle.plan.recording import for_deputy, for_reviewer, recorder
 from evaluation.cycle.plan.relations import of
@@ -35,15 +36,19 @@ SUBMIT = writing(
     "report.submit_report",
     within={DRAFTING, RETURNED},
     to=SUBMITTED,
+    keeps={ACCEPTED},  # at once, where no review is demanded
     needs=[*YEAR, in_turn(Stage.DRAFTING, "assessment__plan", "assessment__group")],
     recorded=for_deputy(visible_to),
     back=Correction("report.withdraw_report"),
 )
 RESOLVE = writing("report.resolve_remark", within={DRAFTING, RETURNED}, back=REPEAT)
+_unreviewed = ~Exists(ReportReview.objects.filter(version=OuterRef("accepted")))
+_not_on_an_agenda = ~Exists(Assessment.objects.filter(pk=OuterRef("assessment"), agenda_items__isnull=False))
 WITHDRAW = writing(
     "report.withdraw_report",
-    within={SUBMITTED},
+    within={SUBMITTED, ACCEPTED},
     to=DRAFTING,
+    needs=[*YEAR, Condition(Q(state=SUBMITTED) | Q(_unreviewed, _not_on_an_agenda), NotNow)],
     recorded=for_deputy(visible_to),
     back=Correction("report.submit_report"),
 )

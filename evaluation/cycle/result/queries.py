@@ -17,7 +17,8 @@ from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.tellers import open_to_teller
 from evaluation.cycle.opinion.queries import read_by
 from evaluation.cycle.plan.models import Assessment, Plan
-from evaluation.cycle.plan.queries import due_on, is_unrated, rules_of, taking_part
+from evaluation.cycle.plan.queries import due_on, is_unrated, rules_of, schedule_of, taking_part
+from evaluation.cycle.plan.recognition.dates import day_named
 from evaluation.cycle.plan.relations import of, of_own_units, oneself, reviewer
 from evaluation.cycle.plan.states import Delivery, PlanState, Process, Stage
 from evaluation.cycle.result.models import RemarkState, Result, VoterRemark
@@ -220,15 +221,25 @@ def time_to_object_from(result: Result) -> date | None:
 
 
 def measures_due(plan: Plan, notified: date | None, ends: date | None = None) -> date | None:
-    """Until when the deputy plans the measures: the plan's days from being told, never after the stage's last day.
+    """Until when the deputy plans the measures: the plan's day, or its days from being told, never after the stage.
 
     None in a plan without rectification. A last day on which offices are closed moves as above.
     `ends`: the day on which the stage ends for this deputy.
     """
     rules, stage_ends = rules_of(plan), ends or due_on(plan, Stage.RECTIFICATION)
-    if stage_ends is None or notified is None or not rules.measures_days:
-        return stage_ends
-    return min(last_day_as_told(notified + timedelta(days=rules.measures_days), notified), stage_ends)
+    if stage_ends is None:
+        return None
+    due = min(stage_ends, fixed_day_for_measures(plan) or stage_ends)
+    if notified is None or not rules.measures_days:
+        return due
+    return min(last_day_as_told(notified + timedelta(days=rules.measures_days), notified), due)
+
+
+def fixed_day_for_measures(plan: Plan) -> date | None:
+    """Return the day that the plan's rule names: the first of that date once meetings may begin."""
+    words = rules_of(plan).measures_by
+    meeting = schedule_of(plan).get(Stage.MEETING) if words else None
+    return day_named(words, meeting[0]) if meeting else None
 
 
 def meeting_of(assessment: Assessment) -> Meeting | None:

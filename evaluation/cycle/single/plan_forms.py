@@ -134,9 +134,7 @@ class NewcomerForm(forms.Form):
     mandate: "forms.ModelChoiceField[Any]" = forms.ModelChoiceField(label=_("Deputy"), queryset=None, required=False)
     name = forms.CharField(label=_("Or a name that is not on the roster"), max_length=LONGEST_NAME, required=False)
     post = forms.CharField(label=_("Post"), max_length=LONGEST_POST, required=False)
-    reviewer: "forms.ModelChoiceField[Any]" = forms.ModelChoiceField(
-        label=_("Who reviews and gives feedback"), queryset=None
-    )
+    reviewer: "forms.ModelChoiceField[Any]" = forms.ModelChoiceField(label=_("Handled by"), queryset=None)
     meeting: "forms.ModelChoiceField[Any]" = forms.ModelChoiceField(
         label=_("Also put on the agenda of"),
         help_text=_("Possible until the ballots are printed, also during the meeting."),

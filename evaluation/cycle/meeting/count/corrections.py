@@ -105,6 +105,9 @@ def decision_notes(meeting: Meeting, codes: Codes = None) -> Iterator[str]:
     for key, decision in decisions.items():
         then = Shortfall(**decision.shortfall)
         shortfall = then if decision.repeats or then.kind == "group" else standing.get(key)
+        if shortfall and shortfall.tied:
+            is_open = set(codes or ()) == {shortfall.code} or rules_at(meeting).announce == "on_the_spot"
+            shortfall = replace(shortfall, grade=then.grade) if is_open else replace(shortfall, tied=(), grade="")
         if shortfall and (codes is None or not shortfall.code or shortfall.code in codes):
             said = {"officers": with_roles(decision.officers, _roles(meeting)), "reason": decision.reason}
             yield decided(shortfall, repeats=decision.repeats, weights=_weights(meeting, shortfall, unread), **said)

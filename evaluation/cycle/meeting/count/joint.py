@@ -5,7 +5,14 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from documents.statements.shortfalls import Shortfall
-from evaluation.cycle.meeting.count.shortfalls import GroupCount, accepted, group_key, shortfalls_in
+from evaluation.cycle.meeting.count.shortfalls import (
+    GroupCount,
+    accepted,
+    can_tie,
+    decisions_of,
+    group_key,
+    shortfalls_in,
+)
 from evaluation.cycle.meeting.count.standings import Standing, standing_of
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.queries import poll_of
@@ -84,7 +91,7 @@ def shortfalls_of(first: Meeting, instead: Instead = None, groups: list[GroupCou
     """Decided or not, of the first meeting or of a run-off."""
     groups = groups or group_counts(first, instead)
     own = groups[0].count
-    needs_codes = own and rules_at(first).ballot.has_score
+    needs_codes = own and (rules_at(first).ballot.has_score or can_tie(rules_at(first)))
     return shortfalls_in(first, groups, _codes(first, own, instead) if own and needs_codes else [])
 
 
@@ -118,9 +125,10 @@ def joint_count(first: Meeting, instead: Instead = None) -> JointCount | None:
         return None
     codes = _codes(first, counts[0], instead)
     by_group = {group.group.name: _of(count, codes) for group, count in zip(groups, counts, strict=True)}
-    unread = unread_marks(first, instead, every, codes)
+    unread, decided = unread_marks(first, instead, every, codes), decided_grades(first, instead)
     if rules.is_plain_vote:  # nothing depends on other subjects or boxes, so the signed grades stand
-        outcomes = [subject.outcome for subject in counts[0].subjects if subject.ref in codes]
+        signed = (subject for subject in counts[0].subjects if subject.ref in codes)
+        outcomes = [replace(each.outcome, grade=decided.get(each.ref, each.outcome.grade)) for each in signed]
     elif groups[0].group.weight:
         weights = {group.group.name: group.group.weight for group in groups}
         outcomes = weigh(rules.ballot, by_group, weights, k=rules.smallest_group, unread=unread)
@@ -138,7 +146,17 @@ def joint_count(first: Meeting, instead: Instead = None) -> JointCount | None:
             standings |= {code: _after(standings[code], chosen[code], tie) for code in tie.codes}
             used.append(meeting)
     counted = {code: outcome.count for code, outcome in zip(codes, outcomes, strict=True)}
-    return JointCount(standings, counts, " ".join(map(_source, used)), counted)
+    sources = [*map(_source, used), *(f"tie:{code}:{grade}" for code, grade in decided.items())]
+    return JointCount(standings, counts, " ".join(sources), counted)
+
+
+def decided_grades(first: Meeting, instead: Instead = None) -> dict[str, str]:
+    """Return the grade that the officers gave each subject whose leading grades are still tied, by its code."""
+    if not can_tie(rules_at(first)):
+        return {}
+    going_on = {key: each.shortfall for key, each in decisions_of(first).items() if not each.repeats}
+    ties = (each for each in shortfalls_of(first, instead) if each.kind == "tie" and each.key in going_on)
+    return {tie.code: going_on[tie.key]["grade"] for tie in ties}
 
 
 def unread_marks(first: Meeting, instead: Instead, groups: list[GroupCount], codes: list[str]) -> set[tuple[str, int]]:

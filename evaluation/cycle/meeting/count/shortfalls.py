@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext as _
 
 from documents.statements.shortfalls import Shortfall
-from evaluation.base.core.wording import labelled
+from evaluation.base.core.wording import join_words, labelled
 from evaluation.cycle.meeting.models import Decision, Meeting
 from evaluation.cycle.meeting.queries import attendance_of
 from evaluation.cycle.meeting.requirements.own_rules import rules_at
@@ -14,6 +14,7 @@ from evaluation.cycle.meeting.requirements.quorum import fewest_by_law, fewest_b
 from evaluation.cycle.plan.kinds import VoterGroup
 from evaluation.cycle.plan.parameters import Rules
 from voting.count.outcomes import valid_marks
+from voting.count.rules import with_most_votes
 from voting.specs import CertifiedTally
 
 
@@ -77,7 +78,21 @@ def low_turnout_in_hall(meeting: Meeting) -> Shortfall | None:
 def shortfalls_in(first: Meeting, groups: Sequence[GroupCount], codes: Sequence[str]) -> list[Shortfall]:
     """Decided or not. `codes`: of the subjects."""
     rules = rules_at(first)
-    return [*_of_turnout(first, groups, rules), *_of_groups(first, groups, rules), *_of_marks(groups, codes, rules)]
+    lacking = [*_of_turnout(first, groups, rules), *_of_groups(first, groups, rules), *_of_marks(groups, codes, rules)]
+    return [*lacking, *_ties(groups[0].count, codes, rules)]
+
+
+def can_tie(rules: Rules) -> bool:
+    return rules.grading is not None and rules.grading.by_most_votes
+
+
+def _ties(count: CertifiedTally | None, codes: Sequence[str], rules: Rules) -> Iterator[Shortfall]:
+    for subject in count.subjects if count and can_tie(rules) else ():
+        votes = dict(zip(rules.scale, subject.outcome.count.lines[0].grades, strict=True))
+        if len(tied := with_most_votes(votes)) > 1 and subject.ref in codes:
+            yield Shortfall(
+                kind="tie", needed=0, count=votes[tied[0]], subject=subject.title, code=subject.ref, tied=tied
+            )
 
 
 def _of_turnout(first: Meeting, groups: Sequence[GroupCount], rules: Rules) -> Iterator[Shortfall]:
@@ -125,6 +140,9 @@ def _of_marks(groups: Sequence[GroupCount], codes: Sequence[str], rules: Rules) 
 
 def shortfall_words(shortfall: Shortfall) -> str:
     """For pages; papers have `documents.statements.shortfalls`."""
+    if shortfall.kind == "tie":
+        tie = {"subject": shortfall.subject, "grades": join_words(shortfall.tied)}
+        return _("For %(subject)s, these grades share the most votes: %(grades)s.") % tie
     if shortfall.kind == "turnout" and shortfall.by_law:
         text = _("Present: %(count)s of %(due)s. The law requires %(needed)s.")
     elif shortfall.kind == "turnout":

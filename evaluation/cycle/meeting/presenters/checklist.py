@@ -13,7 +13,7 @@ from evaluation.cycle.meeting.presenters.people import people_words
 from evaluation.cycle.meeting.queries import agenda_size, attendance_of, poll_of
 from evaluation.cycle.meeting.run_sheet.checks import minimum_words
 from evaluation.cycle.meeting.states import MeetingState
-from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.plan.on_paper import has_reports_on_paper
 from voting.models import Poll
 from voting.states import State
 
@@ -53,7 +53,7 @@ def checklist_of(meeting: Meeting) -> Checklist:
     printed = poll is not None and poll.state not in {State.PREPARED, State.VOID}
     slips = _("Slips for voting by phone, and paper ballots if needed")
     reports = _("%(accepted)s of %(agenda)s accepted") % {"accepted": agenda - len(late), "agenda": agenda}
-    reports = _("Stage done on paper") if Stage.REVIEW in meeting.plan.on_paper else reports
+    reports = _("Stage done on paper") if has_reports_on_paper(meeting.plan) else reports
     people = join_clauses(filter(None, [people_words(attendance_of(meeting)), minimum_words(meeting)]))
     return Checklist(
         [

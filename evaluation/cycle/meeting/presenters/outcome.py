@@ -9,7 +9,7 @@ from documents.statements.result import votes_words
 from evaluation.base.core.drawings import ABSTAINED, INVALID, patterns_of
 from evaluation.base.core.wording import join_words
 from evaluation.cycle.meeting.count import standing_words as words
-from evaluation.cycle.meeting.count.joint import standings_at, undecided
+from evaluation.cycle.meeting.count.joint import decided_grades, standings_at, undecided
 from evaluation.cycle.meeting.count.standing_words import spoken
 from evaluation.cycle.meeting.count.standings import Standing, standing_of
 from evaluation.cycle.meeting.models import Meeting, RecordedTally
@@ -134,12 +134,13 @@ def _signed(meeting: Meeting, poll: Poll) -> list[Outcome]:
     if poll.state != State.ANNOUNCED and undecided(meeting):
         return []
     names = {item.assessment.code: item.subject.name for item in agenda_of(meeting)}
+    decided = decided_grades(meeting)
     tally, titles = certified_tally(poll), dict(poll.questions.values_list("number", "subtitle"))
     return [
         outcome(
             names[asked.ref],
             dict(zip(tally.scale, asked.grades, strict=True)),
-            asked.grade,
+            decided.get(asked.ref, asked.grade),
             asked.abstain,
             asked.invalid,
             titles[asked.number],
@@ -162,9 +163,15 @@ def outcomes_to_read(tally: RecordedTally) -> list[Outcome]:
         return _placed(tally.meeting)
     if undecided(tally.meeting):
         return []
-    count = graded(tally)
+    count, decided = graded(tally), decided_grades(tally.meeting)
     return [
-        outcome(row.title, dict(zip(count.scale, row.grades, strict=True)), row.grade, row.abstain, row.invalid)
+        outcome(
+            row.title,
+            dict(zip(count.scale, row.grades, strict=True)),
+            decided.get(row.ref, row.grade),
+            row.abstain,
+            row.invalid,
+        )
         for row in count.questions
     ]
 

@@ -5,7 +5,7 @@ from django.utils.functional import cached_property
 
 from evaluation.cycle.meeting.count.corrections import decision_notes
 from evaluation.cycle.meeting.count.joint import signed_count, undecided
-from evaluation.cycle.meeting.count.shortfalls import decided_at, shortfall_words
+from evaluation.cycle.meeting.count.shortfalls import can_tie, decided_at, shortfall_words
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.queries import fewest_present, rules_of
 from evaluation.cycle.meeting.states import MeetingState
@@ -17,7 +17,9 @@ def can_fall_short(meeting: Meeting) -> bool:
     """Without a query."""
     rules = rules_of(meeting)
     is_held = meeting.state in {MeetingState.UNDER_WAY, MeetingState.CLOSED} and not meeting.practice
-    return bool(rules.voter_groups) or (is_held and (rules.ballot.has_score or fewest_present(meeting, A_HALL) > 0))
+    return bool(rules.voter_groups) or (
+        is_held and (rules.ballot.has_score or can_tie(rules) or fewest_present(meeting, A_HALL) > 0)
+    )
 
 
 class Shortfalls:

@@ -12,7 +12,8 @@ from evaluation.base.roster.office import committee_of
 from evaluation.cycle.plan.actions.common import replace_items, replace_schedule
 from evaluation.cycle.plan.errors import UnknownScheme
 from evaluation.cycle.plan.from_above import fitted_to, plans_from_above, with_own_parties
-from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.kinds import Kind
+from evaluation.cycle.plan.models import ContentItem, Plan
 from evaluation.cycle.plan.parameters import PARAMETERS, with_defaults
 from evaluation.cycle.plan.parties import upward_addressee
 from evaluation.cycle.plan.queries import open_term, schedule_of
@@ -20,6 +21,7 @@ from evaluation.cycle.plan.schemes.from_text import read
 from evaluation.cycle.plan.schemes.of_record import citing, is_standing_rule
 from evaluation.cycle.plan.schemes.rescheduling import Days, years_later
 from evaluation.cycle.plan.schemes.shipped import preset_named
+from evaluation.cycle.plan.schemes.years import for_year, names_year
 from evaluation.cycle.plan.states import PlanState, Source, Stage
 from evaluation.cycle.plan.transitions import COPY, CREATE
 from evaluation.cycle.plan.wording import default_title
@@ -49,9 +51,10 @@ def create_plan(*, congress: Congress, scheme: str, year: int, by: Membership, t
 
 
 @action(COPY)
-def copy_plan(*, plan: Plan, year: int, by: Membership) -> Logged[Plan]:
+def copy_plan(*, plan: Plan, year: int, by: Membership, texts: Mapping[str, str] | None = None) -> Logged[Plan]:
     """A draft for `year` with the rules as last amended, the items, and the dates moved by whole years.
 
+    `texts`: how those of `texts_with_a_year` are to read in the copy.
     Deputies are not copied. What last year left open follows when the new plan is published.
     A standing rule is cited, and the report goes to whom the last one went.
     """
@@ -61,11 +64,13 @@ def copy_plan(*, plan: Plan, year: int, by: Membership) -> Logged[Plan]:
     newer = {key: switched_on for key, rule in PARAMETERS.items() if rule.on_at_first}
     # the scheme's values for parameters that were added to the product after `plan` was drawn up
     parameters = {**newer, **usual, **plan.parameters, **_cited_anew(plan, usual), **_reported_to(plan)}
+    texts = {"title": for_year(plan.title, plan.year, year), **(texts or {})}
+    parameters |= {key: {**parameters[key], "value": texts[key]} for key in texts.keys() & parameters}
     uploaded = read(plan.scheme_text.text).text.title if hasattr(plan, "scheme_text") else ""
     source = uploaded if is_standing_rule(uploaded) else plan.title
     if is_standing_rule(source):
         parameters["legal_basis"] = citing(with_defaults(parameters)["legal_basis"], source)
-    title = plan.title.replace(str(plan.year), str(year))
+    title = texts["title"]
     copy = Plan.objects.create(
         congress=plan.congress,
         term=open_term(plan.congress, year),
@@ -78,9 +83,21 @@ def copy_plan(*, plan: Plan, year: int, by: Membership) -> Logged[Plan]:
         steps_done=["edit_grading", "edit_plan", "edit_schedule"],
         copied_from=plan,
     )
-    replace_items(copy, [item.text for item in plan.content_items.all()])
+    replace_items(copy, [texts.get(_key_of(item), item.text) for item in plan.content_items.all()])
     replace_schedule(copy, years_later(_as_carried_out(plan), year - plan.year))
     return Logged(copy, {"copied_from": plan.pk, "year": year}, about=copy)
+
+
+def texts_with_a_year(plan: Plan) -> dict[str, str]:
+    """Return the title, the content items and the worded rules that name a year, each under a key for `copy_plan`."""
+    texts = {"title": plan.title} | {_key_of(item): item.text for item in plan.content_items.all()}
+    worded = (key for key in plan.parameters.keys() & PARAMETERS if PARAMETERS[key].kind == Kind.TEXT)
+    texts |= {key: plan.parameters[key]["value"] for key in sorted(worded)}
+    return {key: text for key, text in texts.items() if names_year(text)}
+
+
+def _key_of(item: ContentItem) -> str:
+    return f"item_{item.order}"
 
 
 def _as_carried_out(plan: Plan) -> dict[str, Days]:

@@ -88,10 +88,12 @@ def confirm_scheme(
     schedule: Schedule,
     title: str,
     is_of_record: bool | None = None,
+    year: int | None = None,
 ) -> Logged[Plan]:
     """Save the values that the user confirmed against the text. Raises what `edit_plan` raises.
 
     `is_of_record`: whether the text is this plan's own scheme, not an earlier year's.
+    `year`: another one than was proposed; `schedule` holds its days.
     """
     saved = edit_plan(
         plan=plan,
@@ -102,5 +104,8 @@ def confirm_scheme(
         schedule=schedule,
         title=title,
     )
+    if year and year != saved.year:
+        saved.year, saved.term = year, open_term(saved.congress, year)
+        saved.save(update_fields=["year", "term"])
     SchemeText.objects.filter(plan=plan).update(confirmed_at=timezone.now(), is_of_record=is_of_record)
     return Logged(saved)

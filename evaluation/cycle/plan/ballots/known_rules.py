@@ -8,7 +8,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from voting.count.rules import Base, GradingRule, Operator, Threshold
+from voting.count.rules import BY_MOST_VOTES, Base, GradingRule, Operator, Threshold
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,6 +27,7 @@ TO_ASK = Condition(alone=False, op=">", share="")
 class KnownRule:
     """`conditions`, best grade first; the last one holds for further grades too where it is `repeated`.
 
+    Without any, the grade with most votes is given.
     `both_ends`: the worst grade needs its own votes, and what is left gets the grade before it.
     `worst_share`: the same, but the worst grade has this share of its own and is tested first.
     """
@@ -41,6 +42,8 @@ class KnownRule:
 
     def facts(self, scale: Sequence[str]) -> dict[str, Any]:
         """The rule as a plan keeps it; a share is empty where the rule has none for so many grades."""
+        if not self.conditions:
+            return BY_MOST_VOTES.as_facts()
         steps = [self._step(place, scale) for place in range(len(scale) - 1)]
         if self.worst_share and steps:
             worst = {"grade": scale[-1], "counts": [scale[-1]], "op": ">", "share": self.worst_share}
@@ -58,6 +61,7 @@ class KnownRule:
 
 
 MAJORITY = (Condition(alone=False, op=">", share="1/2"),)
+MOST_VOTES = "most_votes"
 KNOWN = {
     "majority": KnownRule(
         pgettext_lazy("a known rule", "More than half"),
@@ -81,6 +85,12 @@ KNOWN = {
         MAJORITY,
         repeated=True,
         worst_share="1/3",
+    ),
+    MOST_VOTES: KnownRule(
+        pgettext_lazy("a known rule", "Most votes"),
+        _("The grade with most votes; the office decides a tie"),
+        "returned",
+        (),
     ),
     "zhenhai": KnownRule(
         pgettext_lazy("a known rule", "Majority of all members"),
@@ -118,6 +128,8 @@ def card_of(rule: dict[str, Any], scale: Sequence[str]) -> str:
     """Which of the cards a plan's rule is."""
     if not rule:
         return VOTES_ONLY
+    if not rule["steps"]:
+        return MOST_VOTES
     return next((key for key, known in KNOWN.items() if known.facts(scale) == rule), OWN)
 
 

@@ -85,7 +85,7 @@ class Trial:
     @property
     def changes(self) -> list[Change]:
         """The smallest change that gives a better grade, and the smallest that gives a worse one."""
-        if self.verdict is None:
+        if self.verdict is None or self.verdict.rule.by_most_votes:
             return []
         scale = self.rules.scale
         place = scale.index(self.verdict.grade)

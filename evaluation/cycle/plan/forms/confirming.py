@@ -7,86 +7,56 @@ from typing import Any
 
 from django import forms
 from django.utils import timezone
-from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from documents.forms.fields import NumberField
-from documents.forms.limits import WHOLE_TEXT, LongTextField, UploadField
 from documents.forms.merging import proposed
-from evaluation.base.core.wording import join_clauses
-from evaluation.cycle.plan.forms.drawing_up import DetailsForm, YearForm
+from evaluation.cycle.plan.forms.drawing_up import DetailsForm
 from evaluation.cycle.plan.forms.writing import WithoutBasis
 from evaluation.cycle.plan.kinds import Kind
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.plan.parameters import EDITED, OF_THE_ROAD, PARAMETERS, Rules, with_defaults
+from evaluation.cycle.plan.parameters import EDITED, OF_THE_ROAD, PARAMETERS, of_missing_stages, with_defaults
 from evaluation.cycle.plan.parties import city_is_county
 from evaluation.cycle.plan.queries import rules_of, schedule_of
 from evaluation.cycle.plan.recognition import Fact, Finding, Sentence, basis_of
-from evaluation.cycle.plan.recognition.unread import not_taken, with_a_time
-from evaluation.cycle.plan.schemes.from_text import PUBLIC, read_in
-from evaluation.cycle.plan.schemes.of_record import citing, is_of_record
+from evaluation.cycle.plan.recognition.dates import day_named, same_day
+from evaluation.cycle.plan.schemes.from_text import PUBLIC, in_year, read_in
+from evaluation.cycle.plan.schemes.of_record import citing, is_of_record, is_standing_rule
 from evaluation.cycle.plan.schemes.rescheduling import AT_LEAST, around
 from evaluation.cycle.plan.schemes.shipped import preset_named, usual_preset
+from evaluation.cycle.plan.schemes.years import for_year
 from evaluation.cycle.plan.states import Source, Stage
 from evaluation.cycle.plan.subjects import applying
 from evaluation.cycle.plan.validation import DATED, stages_of, undated
-from evaluation.cycle.plan.wording import words_for
+from evaluation.cycle.plan.wording import days_words, words_for, words_in
 
 DEFAULT = "default"
 OF_RECORD = "record"
-SHOWN = ("evaluators", "stages")  # shown even if absent from the text, because much depends on them
+# they can be changed here even if the text is silent, because much depends on them
+SHOWN = (
+    *("reporting_level", "evaluators", "word_limit", "minutes_limit", "meeting_name", "leadership_remarks"),
+    *("invited", "scale", "announce", "stages", "demanded", "use_of_result"),
+)
 _ELSEWHERE = {Kind.GRADING, Kind.WARNINGS}  # they have a page of their own
-
-
-class TextForm(YearForm):
-    """The office's scheme, of this year or an earlier one: a file, or its text."""
-
-    file = UploadField(
-        label=gettext_lazy("Your plan (Word file)"),
-        required=False,
-        help_text=gettext_lazy(".docx, .doc, .odt or .wps, up to 20 MB."),
-    )
-    text = LongTextField(
-        longest=WHOLE_TEXT,
-        label=gettext_lazy("Or paste the plan text"),
-        required=False,
-        strip=False,
-        widget=forms.Textarea(attrs={"rows": 4}),
-    )
-    year = NumberField(label=gettext_lazy("Plan year"), min_value=2000, max_value=2100)
-    field_order = ("file", "text", "year")
-
-    def clean(self) -> dict[str, Any]:
-        cleaned = super().clean()
-        if not cleaned.get("file") and not (cleaned.get("text") or "").strip() and "file" not in self.errors:
-            self.add_error("file", _("Choose a Word file or paste the plan text."))
-        elif cleaned.get("file") and (cleaned.get("text") or "").strip():
-            self.add_error("text", _("Use either the file or the pasted text, not both."))
-        return cleaned
 
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """One rule: its name, its value in words, its fields if it has any here, and the sentences."""
+    """One rule or stage: its key and name, its value in words, its fields if it has any here, and the sentences."""
 
+    key: str
     label: str
     words: str
     fields: list[Any]
     sentences: tuple[Sentence, ...]
-    basis: str = ""
-    lacking: bool = False
-    unclear: bool = False  # the text speaks of it in words that were not understood
-
-    @property
-    def open(self) -> bool:
-        """Whether somebody has to look at the fields."""
-        return self.lacking or self.unclear or any(field.errors for field in self.fields)
+    unclear: bool = False  # the text speaks of it in words that were not understood, or must and does not
 
 
 class ConfirmForm(DetailsForm, WithoutBasis):
-    """Prefilled from the text. Ambiguous rules become questions, and so do those that make results public."""
+    """Prefilled from the text. Ambiguous rules become questions, and so do results that only a default makes public."""
 
+    year = NumberField(label=gettext_lazy("Plan year"), min_value=2000, max_value=2100, required=False)
     text_is = forms.ChoiceField(
         label=gettext_lazy("This document is"),
         choices=[
@@ -102,15 +72,15 @@ class ConfirmForm(DetailsForm, WithoutBasis):
 
     def __init__(self, data: Any = None, *, plan: Plan) -> None:
         text, rules = plan.scheme_text.text, rules_of(plan)
+        self.plan = plan
         self.found = read_in(text, city_is_county=city_is_county(text, plan.congress))
         if data is not None:  # a stage that was switched on has days at once
-            data = _with_stage_of_poster(data, rules)
             rules = replace(rules, stages=tuple(data.getlist("stages")))
         self.questions = {key: fact for key, fact in self.found.rules.items() if not fact.is_certain and fact.options}
         self.questions |= self._of_publicity(plan)
         self.answered = self._answered_before(plan)
         self.questions = {key: fact for key, fact in self.questions.items() if key not in self.answered}
-        self.of_the_road = [key for key in applying(OF_THE_ROAD, plan.subjects) if key not in self.found.rules]
+        self.missing = of_missing_stages(plan.parameters) - self.found.rules.keys()
         stated, usual = schedule_of(plan), preset_named(plan.scheme, plan.congress.level)
         days = {stage: days.in_year(plan.year) for stage, days in usual.schedule.items()} if usual else {}
         offered = around(days, stated, timezone.localdate())
@@ -121,29 +91,35 @@ class ConfirmForm(DetailsForm, WithoutBasis):
                 span[0],
                 max(span[1], span[0] + AT_LEAST + timedelta(rules.measures_days)),
             )
+        if (span := self.offered.get(Stage.RECTIFICATION)) and (day := day_named(rules.measures_by, span[0])):
+            self.offered[Stage.RECTIFICATION] = span[0], max(span[1], day)
         for stage, span in self.offered.items():
             if data is not None and f"{stage}__first" not in data:  # its row was not on the page
                 data = data.copy()
                 data[f"{stage}__first"], data[f"{stage}__last"] = map(str, span)
-        shown = {*SHOWN, *self.of_the_road, *self.found.rules} - self.questions.keys()
-        keys = [key for key in dict.fromkeys(SHOWN + EDITED) if key in shown]
+        shown = {"stages", *applying(SHOWN + OF_THE_ROAD, plan.subjects), *self.found.rules}
+        shown -= {*self.questions, *self.missing}
+        keys = [key for key in EDITED if key in shown]
         items = [item.text for item in plan.content_items.all()]
         super().__init__(
             data,
             schedule=stated,
-            stages=stages_of(rules, plan.process),
+            stages=[stage for stage in stages_of(rules, plan.process) if rules.demands(stage) or stage in stated],
             parameters=plan.parameters,
             keys=tuple(key for key in keys if PARAMETERS[key].kind not in _ELSEWHERE),
             has_groups=plan.is_about_deputies,
             initial={
                 "lock_version": plan.lock_version,
                 "title": plan.title,
+                "year": plan.year,
                 "text_is": OF_RECORD if is_of_record(plan.scheme_text) else "model",
                 "items": "\n".join(items or usual_preset(plan.congress.level).content_items),
             },
         )
         for stage, (first, last) in self.offered.items():
             self.initial = {**self.initial, f"{stage}__first": proposed(first), f"{stage}__last": proposed(last)}
+        if plan.copied_from_id or plan.assessments.exists():  # its list was drawn up for this year
+            del self.fields["year"]
         if not items:
             self.fields["items"].help_text = _(
                 "None were recognised in the original. These are the usual ones: change them as needed."
@@ -167,12 +143,12 @@ class ConfirmForm(DetailsForm, WithoutBasis):
         }
 
     def _of_publicity(self, plan: Plan) -> dict[str, Fact]:
-        """Both answers to each rule that would make results public, whether by the text or by our default."""
+        """Both answers to each rule that would make results public, unless the text plainly says what the plan has."""
         questions = {}
         for key, values in PUBLIC.items():
-            findings = self.found.rules.get(key, Fact(())).findings
-            stated = [finding.value for finding in findings]
-            if values[0] in (*stated, with_defaults(plan.parameters)[key]["value"]):
+            fact, current = self.found.rules.get(key, Fact(())), with_defaults(plan.parameters)[key]["value"]
+            findings, stated = fact.findings, [finding.value for finding in fact.findings]
+            if values[0] in (*stated, current) and not (fact.is_certain and fact.value == current):
                 questions[key] = Fact((*findings, *(Finding(value, ()) for value in values if value not in stated)))
         return questions
 
@@ -196,72 +172,75 @@ class ConfirmForm(DetailsForm, WithoutBasis):
         values = {key: entry["value"] for key, entry in (self.parameters | changes["parameters"]).items()}
         if "announce" in self.questions and values["announce"] == "private" and Stage.FEEDBACK not in values["stages"]:
             changes["parameters"]["stages"] = {"value": [*values["stages"], Stage.FEEDBACK.value], "basis": ""}
-        return {**changes, "is_of_record": (self.cleaned_data["text_is"] or self.initial["text_is"]) == OF_RECORD}
+        changes["is_of_record"] = (self.cleaned_data["text_is"] or self.initial["text_is"]) == OF_RECORD
+        year = self.cleaned_data.get("year") or self.plan.year
+        return changes if year == self.plan.year else self._for_year(changes, year)
+
+    def _for_year(self, changes: dict[str, Any], year: int) -> dict[str, Any]:
+        """Move what was left as proposed to another year. What was typed stays."""
+        former, moved = self.plan.year, {**changes, "year": year}
+        moved["schedule"] = {
+            stage: tuple(
+                same_day(day, year - former) if day == self._proposed_days(stage)[end] else day
+                for end, day in enumerate(days)
+            )
+            for stage, days in changes["schedule"].items()
+        }
+        if changes["title"] == self.plan.title:
+            moved["title"] = for_year(self.plan.title, former, year)
+        if "legal_basis" not in changes["parameters"]:
+            basis = self.parameters["legal_basis"]
+            if (words := in_year(basis["value"], former, year)) != basis["value"]:
+                moved["parameters"] = {**changes["parameters"], "legal_basis": {**basis, "value": words}}
+        if "text_is" not in self.changed_data and self.found.year:
+            moved["is_of_record"] = self.found.year == year and not is_standing_rule(self.found.text.title)
+        return moved
+
+    def _proposed_days(self, stage: str) -> tuple[date | None, date | None]:
+        first, last = (self.fields[f"{stage}__{end}"].initial for end in ("first", "last"))
+        return self.offered.get(Stage(stage), (first, last))
+
+    @property
+    def doubts_year(self) -> bool:
+        """Whether the text states a year that is too far off to be meant."""
+        stated = self.found.year
+        return "year" in self.fields and stated is not None and abs(stated - self.plan.year) > 1
 
     def asked(self) -> Iterator[Line]:
         """What people have to answer."""
         for key, fact in self.questions.items():
-            yield Line("", "", [self[f"ask__{key}"]], _sentences(fact))
-
-    def road(self) -> list[Any]:
-        """Return the fields of the rules that change the work, where the text is silent."""
-        return [self[name] for key in self.of_the_road for name in self.names(key)]
+            yield Line(key, "", "", [self[f"ask__{key}"]], _sentences(fact))
 
     def stated(self) -> Iterator[Line]:
-        """The rules stated in the text, including those whose wording could not be parsed."""
+        """The rules that the text states, also in words that were not understood, and those with fields here."""
         for key, parameter in PARAMETERS.items():
             fact = self.found.rules.get(key)
-            if key in self.questions or (fact is None and key not in SHOWN):
+            if key in self.questions or (fact is None and key not in self.keys):
                 continue
-            names = [name for name in self.fields if name.partition("__")[0] == key and not name.endswith("__basis")]
-            words = words_for(key, self.parameters[key]["value"])
-            basis = fact.basis if fact and fact.is_certain else ""
-            fields = [self[name] for name in names]
+            words, fields = words_for(key, self.parameters[key]["value"]), [self[name] for name in self.names(key)]
             unclear = fact is not None and not fact.is_certain and key not in self.answered
-            line = Line(str(parameter.label), words, fields, _sentences(fact), basis, unclear=unclear)
-            yield self._of_stages(line, fact) if key == "stages" else line
-
-    def _of_stages(self, line: Line, fact: Fact | None) -> Line:
-        """A stage that the text does not name is marked as a default, and no sentence is quoted for it."""
-        named = fact.value if fact and fact.is_certain else []
-        if added := [stage for stage in self.parameters["stages"]["value"] or () if stage not in named]:
-            default = _("%(stages)s (a default: not recognised in the original)") % {
-                "stages": words_for("stages", added)
-            }
-            line = replace(line, words=join_clauses([words_for("stages", named), default]) if named else default)
-        return line if named else replace(line, sentences=(), basis="")
+            sentences = _sentences(fact) if key != "stages" or (fact and fact.value) else ()
+            yield Line(key, str(parameter.label), words, fields, sentences, unclear=unclear)
 
     def unsaid(self) -> Iterator[tuple[str, str]]:
-        """The rules that the text does not mention, with their defaults."""
-        for key, parameter in PARAMETERS.items():
-            if key not in {*SHOWN, *self.of_the_road, *self.found.rules, *self.questions}:
-                yield str(parameter.label), words_for(key, self.parameters[key]["value"])
+        """The other rules that the text does not mention, with their defaults."""
+        for key in applying(PARAMETERS, self.plan.subjects):
+            if key not in {*self.keys, *self.found.rules, *self.questions, *self.missing}:
+                yield str(PARAMETERS[key].label), words_in(self.parameters, key, self.parameters[key]["value"])
 
     def days(self) -> Iterator[Line]:
-        """The stages with their days; those without a sentence are to be dated."""
-        unread = self.found.unread
+        """The stages with their days. A text that dates some stages most likely dates those that need days too."""
         for stage in self.stages:
-            found = self.found.schedule.get(stage)
-            fields = [self[f"{stage}__first"], self[f"{stage}__last"]]
-            first, last = (field.initial for field in fields)
-            words = _span(*self.offered.get(stage, (first, last)))
+            found, (first, last) = self.found.schedule.get(stage), self._proposed_days(stage)
+            words = days_words(first, last, self.plan.year) if first and last else ""
             if stage in self.offered:
                 words = _("%s (a proposal: check it)") % words
             elif found and (found.is_counted or not found.sure):
                 words = _("%s (an estimate: check it)") % words
-            lacking = not first and stage in DATED
-            others = not_taken(self.found.text, self.found.schedule, unread, stage)
-            is_in_doubt = bool(others or (found and not found.sure and not found.is_counted))
-            own = found.sentences if found else ()
-            sentences = (*own[:1], *others, *own[1:])  # the page quotes two
-            unclear = is_in_doubt and (bool(found) or stage in self.offered or not first)
-            unclear |= stage in self.offered and bool(self.found.schedule)  # a text with days most likely has these too
-            yield Line(str(stage.label), words, fields, sentences, lacking=lacking, unclear=unclear)
-
-    def times_left(self) -> list[Sentence]:
-        """Return the sentences with a time that no row took or asks about."""
-        asked = {sentence for line in self.days() if line.unclear for sentence in line.sentences}
-        return [each for each in with_a_time(self.found.unread, self.found.schedule) if each not in asked]
+            is_in_doubt = found is not None and not found.sure and not found.is_counted
+            is_lacking = (not first and stage in DATED) or (stage in self.offered and bool(self.found.schedule))
+            fields, sentences = [self[f"{stage}__first"], self[f"{stage}__last"]], found.sentences if found else ()
+            yield Line(stage, str(stage.label), words, fields, sentences, unclear=is_in_doubt or is_lacking)
 
     def item_sentences(self) -> tuple[Sentence, ...]:
         return _sentences(self.found.items)[:1]
@@ -271,27 +250,8 @@ class ConfirmForm(DetailsForm, WithoutBasis):
         facts = [*self.found.rules.values(), self.found.items]
         used = {sentence.start for fact in facts for sentence in _sentences(fact)}
         used |= {sentence.start for days in self.found.schedule.values() for sentence in days.sentences}
-        used |= {sentence.start for line in self.days() for sentence in line.sentences}
         for line in self.found.text.lines:
             yield [(s.text, s.start if s.start in used else None) for s in line.sentences]
-
-
-def _with_stage_of_poster(data: Any, rules: Rules) -> Any:
-    """Return what was sent, with the stage of opinions switched on if the clerk has just asked for the poster."""
-    if "web" in data.getlist("channels") and "web" not in rules.channels:
-        data = data.copy()
-        data.setlist("stages", list(dict.fromkeys([*data.getlist("stages"), Stage.OPINIONS.value])))
-    return data
-
-
-def _span(first: date | None, last: date | None) -> str:
-    if first is None or last is None:
-        return _("not dated")
-    return _day(first) if first == last else _("%(first)s to %(last)s") % {"first": _day(first), "last": _day(last)}
-
-
-def _day(day: date) -> str:
-    return date_format(day, "DATE_FORMAT")
 
 
 def _texts(fact: Fact) -> set[str]:

@@ -82,7 +82,7 @@ class ReviewerForm(forms.Form):
     """Empty: the office."""
 
     reviewer = forms.ModelChoiceField(
-        label=_("Who reviews and gives feedback"),
+        label=_("Handled by"),
         queryset=Membership.objects.none(),
         required=False,
         empty_label=_("The office"),

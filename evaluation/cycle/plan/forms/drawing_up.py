@@ -11,6 +11,7 @@ from django import forms
 from django.db.models import QuerySet
 from django.forms.boundfield import BoundField
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.html import format_html
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
@@ -18,10 +19,14 @@ from django.utils.translation import gettext_lazy as _
 from documents.forms.fields import DayField, NumberField, ReasonField
 from documents.forms.limits import LONG_TEXT, LongTextField
 from evaluation.base.core.forms.doubts import question
+from evaluation.cycle.plan.forms.parameter_fields import LONGEST_RULE
 from evaluation.cycle.plan.forms.rules import RulesForm, VersionForm
 from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.parameters import PARAMETERS
 from evaluation.cycle.plan.schemes.shipped import presets
+from evaluation.cycle.plan.schemes.years import for_year
 from evaluation.cycle.plan.states import OPTIONAL, PlanState, Stage
+from evaluation.cycle.plan.validation import LONGEST_ITEM
 
 
 class YearForm(forms.Form):
@@ -41,6 +46,44 @@ class YearForm(forms.Form):
             doubt = gettext("Make another draft, although this year already has one: {draft}")
             question(self, [format_html(doubt, draft=link)])
         return self.cleaned_data
+
+
+class CopyForm(YearForm):
+    """The year of a copy, and each of the plan's `texts` that names a year, with that year moved."""
+
+    def __init__(self, data: Any, *, plan: Plan, texts: Mapping[str, str], **kwargs: Any) -> None:
+        self.plan, self.texts, year = plan, texts, max(plan.year + 1, timezone.localdate().year)
+        super().__init__(data, initial={"year": year}, **kwargs)
+        for key, text in texts.items():
+            label, longest = _label_and_length(key)
+            self.fields[key] = forms.CharField(
+                label=label,
+                initial=for_year(text, plan.year, year),
+                help_text=gettext("In %(year)s: %(text)s") % {"year": plan.year, "text": text},
+                max_length=max(longest, len(text)),
+                required=False,
+            )
+
+    def clean(self) -> dict[str, Any]:
+        """A text that was left as proposed follows the year that was typed."""
+        cleaned = super().clean()
+        if self.errors:
+            return cleaned
+        texts = {
+            key: for_year(text, self.plan.year, cleaned["year"])
+            if cleaned[key] in {"", self.fields[key].initial}
+            else cleaned[key]
+            for key, text in self.texts.items()
+        }
+        return {"year": cleaned["year"], "texts": texts}
+
+
+def _label_and_length(key: str) -> tuple[str, int]:
+    if key in PARAMETERS:
+        return str(PARAMETERS[key].label), LONGEST_RULE
+    if key == "title":
+        return gettext("Title"), 120
+    return gettext("Content item %(number)s") % {"number": key.removeprefix("item_")}, LONGEST_ITEM
 
 
 class CreateForm(YearForm):

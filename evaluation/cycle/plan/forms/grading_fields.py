@@ -12,12 +12,13 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext as _
 
-from evaluation.cycle.plan.ballots.known_rules import CARDS, KNOWN, VOTES_ONLY, card_of
+from evaluation.cycle.plan.ballots.known_rules import CARDS, KNOWN, MOST_VOTES, VOTES_ONLY, card_of
 from evaluation.cycle.plan.forms.parameter_fields import Fields, ShareField, listed, shown_share
 from evaluation.cycle.plan.kinds import BASES, OPERATORS
 from evaluation.cycle.plan.wording import votes_for
 
 _WORST, _BEST = "worst", "best"
+_WITHOUT_ROWS = (VOTES_ONLY, MOST_VOTES)  # cards
 
 
 def joined_indexes(numbers: Iterable[int]) -> str:
@@ -64,7 +65,7 @@ def rest_of(values: Mapping[str, Any], scale: Sequence[str]) -> int:
 
 def row_errors(cleaned: Mapping[str, Any], scale: Sequence[str]) -> dict[str, str]:
     """What the rows lack, by field. No row is `required`: a browser could not show it while it is folded away."""
-    if cleaned.get("grading__known", VOTES_ONLY) == VOTES_ONLY:
+    if cleaned.get("grading__known", VOTES_ONLY) in _WITHOUT_ROWS:
         return {}
     rows = [f"grading__{place}" for place in range(len(scale))]
     blank = [row for row in rows if cleaned.get(f"{row}__share") == ""]
@@ -77,7 +78,7 @@ def row_errors(cleaned: Mapping[str, Any], scale: Sequence[str]) -> dict[str, st
 
 
 def grading_fields(values: Mapping[str, Any]) -> Fields:
-    """The card, the base, a row for every grade and their order; where no grade is given, these are kept unseen."""
+    """The card, the base, a row for every grade and their order; unseen where the card has no conditions."""
     scale = listed(values.get("grading__scale", ""))
     cards = [(key, title) for key, (title, _words) in CARDS.items()]
     rows: Fields = []
@@ -92,7 +93,7 @@ def grading_fields(values: Mapping[str, Any]) -> Fields:
         field.required = False
     rows.insert(0, ("grading__base", forms.ChoiceField(label=_("Share of"), choices=list(BASES.items()))))
     rows = _with_initial(rows, values)
-    if values.get("grading__known", VOTES_ONLY) == VOTES_ONLY:
+    if values.get("grading__known", VOTES_ONLY) in _WITHOUT_ROWS:
         rows = [(name, _unseen(field)) for name, field in rows]
     fields: Fields = [
         ("grading__known", forms.ChoiceField(label=_("Choose a rule"), choices=cards, widget=forms.RadioSelect)),
@@ -155,6 +156,8 @@ def rule_from(cleaned: Mapping[str, Any], scale: list[str]) -> dict[str, Any]:
     """The rule as the plan keeps it; empty where no grade is given."""
     if cleaned["grading__known"] == VOTES_ONLY:
         return {}
+    if cleaned["grading__known"] == MOST_VOTES:
+        return KNOWN[MOST_VOTES].facts(scale)
     rest = rest_of(cleaned, scale)
     from_best = list(range(rest))
     from_worst = [row for row in range(len(scale) - 1, rest - 1, -1) if cleaned.get(f"grading__{row}__share")]

@@ -20,6 +20,7 @@ from evaluation.cycle.plan.parameters import PARAMETERS
 Fields = list[tuple[str, forms.Field]]
 
 MOST_DAYS, LONGEST_AWAY = 5, 60
+LONGEST_RULE = 300  # characters
 _LARGEST = 100_000  # enough for words and voters; so many days from now are still a date
 
 
@@ -115,7 +116,7 @@ def _is_part(name: str, key: str) -> bool:
 
 
 def _text(_parameter: Parameter, facts: dict[str, Any]) -> forms.Field:
-    return LongTextField(required=False, longest=300, **facts)
+    return LongTextField(required=False, longest=LONGEST_RULE, **facts)
 
 
 def _some_of(parameter: Parameter, facts: dict[str, Any]) -> forms.Field:

@@ -8,7 +8,7 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 
-from evaluation.cycle.plan.ballots.known_rules import KNOWN, OWN
+from evaluation.cycle.plan.ballots.known_rules import KNOWN, MOST_VOTES, OWN
 from evaluation.cycle.plan.forms.grading_fields import blank_row, joined_indexes, values_of, warning_rows
 from evaluation.cycle.plan.forms.parameter_fields import listed, share_of
 
@@ -19,7 +19,7 @@ FEWEST_GRADES = 2
 def card_typed(data: Mapping[str, Any]) -> str:
     """The selected card, or the custom card if a known rule's rows were edited."""
     card = str(data.get("grading__known", ""))
-    if card not in KNOWN or card != data.get("grading__shown"):
+    if card not in KNOWN or card == MOST_VOTES or card != data.get("grading__shown"):
         return card
     scale = listed(data.get("grading__scale", ""))
     return card if shows_rule(data, KNOWN[card].facts(scale), scale) else OWN

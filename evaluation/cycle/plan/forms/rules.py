@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
+from datetime import date
 from itertools import groupby
 from typing import Any
 
@@ -12,7 +13,7 @@ from django.utils.translation import gettext as _
 
 from documents.forms.seen import key_row
 from evaluation.base.core.wording import labelled
-from evaluation.cycle.plan.ballots.known_rules import VOTES_ONLY
+from evaluation.cycle.plan.ballots.known_rules import MOST_VOTES, VOTES_ONLY
 from evaluation.cycle.plan.forms.grading_fields import (
     grading_fields,
     row_errors,
@@ -25,10 +26,17 @@ from evaluation.cycle.plan.forms.grading_fields import (
 from evaluation.cycle.plan.forms.parameter_fields import fields_for, value_from
 from evaluation.cycle.plan.forms.refilling import card_typed, refilled, shows_rule
 from evaluation.cycle.plan.kinds import SECTIONS
-from evaluation.cycle.plan.parameters import OF_THE_ROAD, PARAMETERS, Rules, with_defaults
-from evaluation.cycle.plan.recognition.dates import limit_named
+from evaluation.cycle.plan.parameters import (
+    OF_THE_ROAD,
+    PARAMETERS,
+    Rules,
+    of_missing_stages,
+    retained_in,
+    with_defaults,
+)
+from evaluation.cycle.plan.recognition.dates import day_named, day_words, limit_named
 from evaluation.cycle.plan.states import Source
-from evaluation.cycle.plan.wording import words_for
+from evaluation.cycle.plan.wording import words_in
 
 
 class VersionForm(forms.Form):
@@ -94,6 +102,10 @@ class RulesForm(VersionForm):
             self.fields[f"{key}__basis"] = forms.CharField(
                 label=_("Basis (if set by the office)"), required=False, max_length=120, initial=basis
             )
+        if {"retention", "stages"} <= set(self.keys):
+            periods = parameters["retention"]["value"]
+            for papers in periods.keys() - retained_in(periods, Rules.of(parameters)):
+                self.fields[f"retention__{papers}"].widget = forms.HiddenInput()
         if not has_groups and "reviewed_by" in self.keys:
             self._drop_group_leaders()
 
@@ -132,6 +144,14 @@ class RulesForm(VersionForm):
             )
         return words
 
+    def clean_measures_by(self) -> str:
+        typed = "".join(self.cleaned_data["measures_by"].split()).removesuffix("前")
+        if not typed:
+            return ""
+        if (day := day_named(typed, date.min)) is None:
+            raise forms.ValidationError(_("Write the month and the day, as in “12月5日”."))
+        return day_words(day)
+
     def clean(self) -> dict[str, Any]:
         cleaned: dict[str, Any] = super().clean() or {}
         if "grading" in self.keys and not self._keeps_rule:
@@ -153,7 +173,7 @@ class RulesForm(VersionForm):
     def _keeps_rule(self) -> bool:
         """Rows that nobody touched leave the plan's rule as it is, whatever the order of its steps."""
         rule, scale = (self.parameters[key]["value"] for key in ("grading", "scale"))
-        is_graded = rule and self.cleaned_data.get("grading__known") != VOTES_ONLY
+        is_graded = rule and rule["steps"] and self.cleaned_data.get("grading__known") not in (VOTES_ONLY, MOST_VOTES)
         return bool(is_graded) and self.cleaned_data.get("scale") == scale and shows_rule(self.data, rule, scale)
 
     def changes(self) -> dict[str, Any]:
@@ -199,8 +219,8 @@ class RulesForm(VersionForm):
 
     def sections(self) -> list[tuple[object, list[Line]]]:
         """The rules that change the work, then what the scheme or the office says, section by section."""
-        road = [line for line in self.rule_lines if line.name in OF_THE_ROAD]
-        stated = [line for line in self.rule_lines if not line.is_silent and line.name not in OF_THE_ROAD]
+        road = [line for line in self._in_effect if line.name in OF_THE_ROAD]
+        stated = [line for line in self._in_effect if not line.is_silent and line.name not in OF_THE_ROAD]
         found: list[tuple[object, list[Line]]] = [(_("How the work is done"), road)]
         for section, title in SECTIONS.items():
             found.append((title, [line for line in stated if PARAMETERS[line.name].section == section]))
@@ -208,11 +228,27 @@ class RulesForm(VersionForm):
 
     def usual(self) -> list[Line]:
         """The rules on which the scheme is silent: they are as usual."""
-        return [line for line in self.rule_lines if line.is_silent and line.name not in OF_THE_ROAD]
+        return [line for line in self._in_effect if line.is_silent and line.name not in OF_THE_ROAD]
+
+    @cached_property
+    def dormant(self) -> list[Line]:
+        """The rules of the stages that the plan lacks. They stand where those stages are switched on."""
+        missing = of_missing_stages(self.parameters) if "stages" in self.keys else ()
+        return [line for line in self.rule_lines if line.name in missing]
+
+    @property
+    def has_dormant_errors(self) -> bool:
+        return any(line.open for line in self.dormant)
+
+    @property
+    def _in_effect(self) -> list[Line]:
+        return [line for line in self.rule_lines if line not in self.dormant]
 
     def line(self, key: str) -> Line:
         parameter = PARAMETERS[key]
-        return self.joined(key, parameter.label, words_for(key, self.value(key)), [key], self.names(key))
+        return self.joined(
+            key, parameter.label, words_in(self.parameters, key, self.value(key)), [key], self.names(key)
+        )
 
     def joined(
         self, name: str, title: object, words: str, keys: list[str], names: Iterable[str], *, clause: bool = True

@@ -130,6 +130,7 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         objections=rules.objections and with_defaults(plan.parameters)["objections"]["source"] != Source.DEFAULT,
         gives_feedback=Stage.FEEDBACK in rules.stages and Stage.FEEDBACK not in dates,
         measures_days=rules.measures_days if _is_stated(plan, "measures_days") else 0,
+        measures_by=rules.measures_by,
         measures_from_meeting=rules.measures_from_meeting,
         measures_from_letter=plan.is_about_deputies and rules.letter_follows,
         says_what_is_void=_is_stated(plan, "blank_is") or _is_stated(plan, "void_scope"),

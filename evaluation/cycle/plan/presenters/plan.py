@@ -26,7 +26,7 @@ from evaluation.cycle.plan.from_above import is_for_towns, is_left_to_towns
 from evaluation.cycle.plan.kinds import SECTIONS
 from evaluation.cycle.plan.models import Approval, Assessment, Closing, Plan, SchemeText
 from evaluation.cycle.plan.on_paper import stages_on_paper
-from evaluation.cycle.plan.parameters import PARAMETERS, Rules, with_defaults
+from evaluation.cycle.plan.parameters import PARAMETERS, Rules, of_missing_stages, with_defaults
 from evaluation.cycle.plan.presenters.choosing import LeftOffList, first_names
 from evaluation.cycle.plan.presenters.sources import Item, StageDays, days_with_source, items_with_source
 from evaluation.cycle.plan.queries import (
@@ -58,7 +58,7 @@ from evaluation.cycle.plan.transitions import (
     UNPUBLISH,
 )
 from evaluation.cycle.plan.validation import undated
-from evaluation.cycle.plan.wording import how_decided, warnings_words, words_for
+from evaluation.cycle.plan.wording import days_words, how_decided, warnings_words, words_for, words_in
 
 OF_GRADES = ("scale", "grading", "warnings")  # rules that other kinds of ballot do not have
 
@@ -139,12 +139,14 @@ class PlanPage:
 
     @cached_property
     def lines(self) -> list[RuleLine]:
-        parameters = with_defaults(self.plan.parameters)
+        parameters, missing = with_defaults(self.plan.parameters), of_missing_stages(self.plan.parameters)
         return [
             RuleLine(
                 key=key,
                 label=str(parameter.label),
-                words=words_for(key, entry["value"]),
+                words=words_in(parameters, key, entry["value"])
+                if self.plan.is_year
+                else words_for(key, entry["value"]),
                 source=entry["source"],
                 source_label=str(Source(entry["source"]).label),
                 basis=entry.get("basis", ""),
@@ -152,6 +154,7 @@ class PlanPage:
             )
             for key, parameter in PARAMETERS.items()
             if (entry := parameters.get(key)) is not None and applying([key], self.plan.subjects)
+            if key not in missing or not self.plan.is_year
             if self.rules.has_grades or key not in OF_GRADES
             if key != "grading" or not self.rules.ballot.bands
         ]
@@ -284,7 +287,9 @@ class PlanPage:
         lines = {
             "edit_grading": f"{self.marking_words}\n{self.grading_words}",
             "edit_plan": "\n".join(labelled(line.label, line.words) for line in local) or unchanged,
-            "edit_schedule": "\n".join(labelled(days.stage.label, _days_words(days, year)) for days in self.schedule),
+            "edit_schedule": "\n".join(
+                labelled(days.stage.label, days_words(days.first, days.last, year)) for days in self.schedule
+            ),
             "choose_deputies": ngettext("%(count)s reporting deputy", "%(count)s reporting deputies", chosen)
             % {"count": chosen},
         }
@@ -298,13 +303,15 @@ class PlanPage:
     def _road_words(self) -> Iterator[str]:
         """Yield what the rules that change the work come to for this list."""
         rules = self.rules
-        if Stage.OPINIONS in rules.stages and "web" in rules.channels:
-            yield _("Voters can write through a poster.")
-        elif self.plan.is_about_deputies:
-            yield _("There is no poster. It needs the stage of opinions and the anonymous web form.")
-        stages = {"objections": Stage.FEEDBACK, "sign_off": Stage.RECTIFICATION}
-        asked = {"reviewed_by", *(key for key, stage in stages.items() if stage in rules.stages)}
-        asked |= {"objection_days"} if "objections" in asked and rules.objections else set()  # letters state them
+        if rules.has(Stage.OPINIONS) and self.plan.is_about_deputies:
+            has_poster = "web" in rules.channels
+            yield (
+                _("Voters can write through a poster.")
+                if has_poster
+                else _("There is no poster. It needs the anonymous web form.")
+            )
+        asked = {"reviewed_by", "demanded", "objections", "sign_off"}
+        asked |= {"objection_days"} if rules.objections else set()  # letters state them
         yield from (labelled(line.label, line.words) for line in self.lines if line.key in asked)
         if self.stand_in_words:
             yield self.stand_in_words
@@ -447,12 +454,6 @@ def change_lines(before: dict[str, Any], after: dict[str, Any]) -> list[str]:
         _("%(what)s: %(before)s → %(after)s") % {"what": what, "before": old or "—", "after": new}
         for what, old, new in changes
     ]
-
-
-def _days_words(days: StageDays, year: int) -> str:
-    """Without the year where it is the plan's; a single day once."""
-    first, last = (date_format(day, _("j M") if day.year == year else "DATE_FORMAT") for day in (days.first, days.last))
-    return first if first == last else _("%(first)s to %(last)s") % {"first": first, "last": last}
 
 
 def _span(days: Sequence[str]) -> str:

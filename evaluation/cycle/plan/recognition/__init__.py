@@ -6,6 +6,7 @@ answer; what can mean several things keeps all of them, and people are asked. No
 
 from collections.abc import Mapping
 from dataclasses import dataclass
+from functools import cached_property
 from itertools import pairwise
 
 from evaluation.cycle.plan.recognition import (
@@ -19,15 +20,17 @@ from evaluation.cycle.plan.recognition import (
     results,
     vocabulary,
 )
+from evaluation.cycle.plan.recognition.clauses import Unused
+from evaluation.cycle.plan.recognition.demands import demanded
 from evaluation.cycle.plan.recognition.findings import Fact, Finding, Recogniser, basis_of
 from evaluation.cycle.plan.recognition.own_ballots import own_ballot
 from evaluation.cycle.plan.recognition.own_reviews import review_schedule, reviewed
 from evaluation.cycle.plan.recognition.own_sentences import own_sentences
 from evaluation.cycle.plan.recognition.schedule import StageDays, rectify_within, schedule
 from evaluation.cycle.plan.recognition.text import SchemeText, Sentence, clean, names_scheme
-from evaluation.cycle.plan.recognition.unread import unread
+from evaluation.cycle.plan.recognition.unused import Account
 
-__all__ = ["Fact", "Finding", "Recognised", "Sentence", "StageDays", "basis_of", "clean", "recognise"]
+__all__ = ["Fact", "Finding", "Recognised", "Sentence", "StageDays", "Unused", "basis_of", "clean", "recognise"]
 
 # by the parameter of the plan
 RECOGNISERS: Mapping[str, Recogniser] = {
@@ -37,6 +40,7 @@ RECOGNISERS: Mapping[str, Recogniser] = {
     "reporting_level": people.reporting_level,
     "period": vocabulary.period,
     "stages": afterwards.stages,
+    "demanded": demanded,
     "word_limit": limits.word_limit,
     "word_minimum": limits.word_minimum,
     "oral_share": people.oral_share,
@@ -77,6 +81,7 @@ RECOGNISERS: Mapping[str, Recogniser] = {
     "feedback_days": afterwards.feedback_days,
     "measures_days": afterwards.measures_days,
     "measures_from_meeting": afterwards.measures_from_meeting,
+    "measures_by": afterwards.measures_by,
     "rectify_within": rectify_within,
 }
 _ANY_YEAR, _MANY_RULES = 2025, 4
@@ -84,15 +89,16 @@ _ANY_YEAR, _MANY_RULES = 2025, 4
 _BY_WEAK_SIGNS = {"sequence", "reviewed_by", "meeting_name", "approved_by", "scale"}
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Recognised:
-    """What a text says. `year`: the year that it is for, if it names one."""
+    """What a text says. `year`: the year that it is for, if it names one. `own`: this product's own sentences."""
 
     text: SchemeText
     year: int | None
     rules: Mapping[str, Fact]
     items: Fact | None
     schedule: Mapping[str, StageDays]
+    own: frozenset[Sentence]
 
     @property
     def schemes(self) -> tuple[str, ...]:
@@ -112,13 +118,14 @@ class Recognised:
         """Their kind, if the text is a review's plan that this product wrote; otherwise empty."""
         return reviewed(self.text)
 
-    @property
-    def unread(self) -> tuple[Sentence, ...]:
-        """The sentences for which no rule was found."""
-        listed = self.items.findings[0].sentences if self.items else ()
-        dated = (sentence for days in self.schedule.values() for sentence in days.sentences)
-        counted = {(days.sentences[0], days.last) for days in self.schedule.values() if days.is_counted}
-        return unread(self.text, self.rules, listed, dated, (sentence for sentence, _last in counted))
+    @cached_property
+    def unused(self) -> tuple[Unused, ...]:
+        """The clauses that gave no rule, item or day."""
+        listed = {sentence.line for sentence in self.items.findings[0].sentences} if self.items else set()
+        whole = {sentence for sentence in self.text.sentences if sentence.line in listed} | self.own
+        if self.subjects:
+            whole |= {sentence for days in self.schedule.values() for sentence in days.sentences}
+        return tuple(Account(self.text, self.rules, self.schedule, whole, RECOGNISERS).unused())
 
 
 def recognise(text: str, year: int) -> Recognised:
@@ -126,18 +133,19 @@ def recognise(text: str, year: int) -> Recognised:
     scheme = SchemeText(text)
     listed = tuple(items.content_items(scheme))
     lines = frozenset(sentence.line for each in listed for sentence in each.sentences)
-    found = _findings(scheme, lines)
+    found, own = _findings(scheme, lines)
     return Recognised(
         text=scheme,
         year=scheme.year,
         rules={key: Fact(tuple(findings)) for key, findings in found.items() if findings},
         items=Fact(listed) if listed else None,
         schedule=review_schedule(scheme, year) if reviewed(scheme) else schedule(SchemeText(text, lines), year),
+        own=own,
     )
 
 
-def _findings(scheme: SchemeText, listed: frozenset[int]) -> dict[str, list[Finding]]:
-    """By parameter. `listed`: the paragraphs that list what deputies report on."""
+def _findings(scheme: SchemeText, listed: frozenset[int]) -> tuple[dict[str, list[Finding]], frozenset[Sentence]]:
+    """By parameter, and this product's own sentences. `listed`: the paragraphs that list what deputies report on."""
     ballot, marking = own_ballot(scheme)
     grades = tuple(ballot["scale"].value) if "scale" in ballot else ()
     found, own = own_sentences(SchemeText(scheme.text, withheld=frozenset(marking), grades=grades))
@@ -148,6 +156,7 @@ def _findings(scheme: SchemeText, listed: frozenset[int]) -> dict[str, list[Find
     rest = SchemeText(scheme.text, withheld=scheme.headings | own, grades=grades)
     offered = {
         "stages": SchemeText(scheme.text, listed, rest.withheld),  # what a deputy reports on is no step of the office
+        "demanded": SchemeText(scheme.text, listed),
         "channels": SchemeText(scheme.text, listed, scheme.headings),
         "sequence": SchemeText(scheme.text, withheld=frozenset(own)),  # an agenda is a list of headings
     }
@@ -158,4 +167,4 @@ def _findings(scheme: SchemeText, listed: frozenset[int]) -> dict[str, list[Find
     found["warnings"] = [finding for finding in found["warnings"] if finding.value or finding.sentences not in taken]
     if len(found["stages"]) > 1:
         found["stages"] = [afterwards.all_stages(found["stages"])]
-    return found
+    return found, frozenset(own)

@@ -3,11 +3,11 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from evaluation.cycle.plan.recognition.dates import AFTER_MEETING, DAYS, from_meeting
+from evaluation.cycle.plan.recognition.dates import AFTER_MEETING, DAYS, day_words, from_meeting, spans
 from evaluation.cycle.plan.recognition.findings import Finding, Recogniser
 from evaluation.cycle.plan.recognition.quantities import NUMBER, number
 from evaluation.cycle.plan.recognition.text import SchemeText
-from evaluation.cycle.plan.recognition.vocabulary import NOT, choice
+from evaluation.cycle.plan.recognition.vocabulary import NOT, choice, clauses_in
 
 COLLECTING = (
     r"(?:(?:征求|征集|收集|听取)[^。；]{0,24}(?:意见|建议|评价)|意见(?:建议)?(?:征集|收集)(?![表箱]))"
@@ -24,6 +24,7 @@ _AFTER_SO_MANY_DAYS = re.compile(
     rf"{AFTER_MEETING}的?(?:{NUMBER}[日天周]|半个?月)[之以]?内，?(?P<what>(?:(?![日天周月底][之以]?[内前])[^。；])*)"
     r"(?=[，。；]|并|$)"
 )
+_COMMON_YEAR = 2025
 _ANSWERS_FEEDBACK = r"(?:根据|针对|对照|收到|接到)[^，]{0,8}反馈|(?:反馈|告知)给?(?:选民|群众)(?!的?意见)"
 _STAGES = {
     # whoever merely listens to opinions, without a way to reach people, collects none
@@ -123,6 +124,15 @@ def measures_from_meeting(text: SchemeText) -> Iterator[Finding]:
     """会后15日内提出整改措施."""
     for found in _days(PLANS_MEASURES, f"{AFTER_MEETING}的?")(text):
         yield Finding(True, found.sentences)  # noqa: FBT003 - the rule's value
+
+
+def measures_by(text: SchemeText) -> Iterator[Finding]:
+    """11月25日前将整改方案报主席团: a last day in the clause that asks for the measures."""
+    for sentence in text.sentences:
+        for clause in clauses_in(sentence.text.replace("；", "，")):
+            deadlines = (span for span in spans(clause, _COMMON_YEAR) if span.first is None)
+            if re.search(PLANS_MEASURES, clause) and (deadline := next(deadlines, None)):
+                yield Finding(day_words(deadline.last), (sentence,))
 
 
 def feedback_days(text: SchemeText) -> Iterator[Finding]:

@@ -43,8 +43,9 @@ _QUARTER = re.compile(
     r"第?(?P<quarter>[一二三四1-4])季度(?P<before>[之以]?前)?|(?P<year>年底|年末)(?P<earlier>[之以]?前)?"
 )
 DAYS = {"日": 1, "天": 1, "个工作日": 1, "周": 7, "星期": 7, "个月": 30, "月": 30}  # in a unit of time, about
+_LEAP_YEAR = 2024
 _LONGEST = 1800  # days; a limit beyond a term of five years is a slip
-# That at which deputies are rated: bare, or by one of its names. A limit from any other meeting is listed as unread.
+# That at which deputies are rated: bare, or by one of its names. A limit from any other meeting is shown as unused.
 _MEETING = (
     r"(?:(?<![一-鿿])|(?<=[在于应须要当需必并且自从是将及的该])"
     r"|(?<=述职|评议|测评|选民|本次|代表|小组|结果|一般|部门|单位|材料|措施|方案)"
@@ -173,3 +174,22 @@ def limit_named(words: str) -> FromMeeting | None:
     found = re.fullmatch(rf"(?:{FROM_MEETING}|{FROM_FEEDBACK})({LIMIT})", in_months(words))
     limit = from_meeting(FROM_MEETING + found[1]) if found else None
     return limit if limit and limit.days else None
+
+
+def day_words(day: date) -> str:
+    """Return a day as a rule keeps it for any year: 12月5日."""
+    return f"{day.month}月{day.day}日"
+
+
+def day_named(words: str, earliest: date) -> date | None:
+    """Return the first 12月5日 that is not before `earliest`; None for words that name no such day."""
+    named = re.fullmatch(r"(\d{1,2})月(\d{1,2})日", words)
+    if named is None:
+        return None
+    month, day = int(named[1]), int(named[2])
+    try:
+        date(_LEAP_YEAR, month, day)
+    except ValueError:
+        return None
+    this_year = _day(earliest.year, month, day)
+    return this_year if this_year >= earliest else _day(earliest.year + 1, month, day)

@@ -15,11 +15,12 @@ from evaluation.cycle.plan.recognition.findings import Finding
 from evaluation.cycle.plan.recognition.meeting import BASES, after_scale, scale_of
 from evaluation.cycle.plan.recognition.quantities import SHARE, Bound, bounds
 from evaluation.cycle.plan.recognition.text import SchemeText, Sentence
-from voting.count.rules import Base, GradingRule, Operator
+from voting.count.rules import BY_MOST_VOTES, Base, GradingRule, Operator
 
 _GIVEN = r"(?:评定|评|确定|认定|定|列|视|即|均|等次|结果|档次)?(?:为|是)"
-_OTHERS = re.compile(r"其他|其余|否则|除此|以上(?:条件|情形)以外|未达到(?:上述|以上)")
+THE_REST = re.compile(r"其他|其余|否则|除此|以上(?:条件|情形)以外|未达到(?:上述|以上)")
 _PASSES = re.compile(rf"(?P<condition>[^，；]+?)，?[视即方]?{_GIVEN}(?:测评|评议)?“?(?:通过|合格)")
+_MOST_VOTES = re.compile(r"得票数?最多的(?:等次|档次)|按得票多少确定(?:等次|档次)")
 _HALF = r"(?:50%|半数|一半|二分之一|五成)"
 _ASKED_BASES: tuple[Base, ...] = ("returned", "valid", "present")
 
@@ -44,6 +45,8 @@ def grading(text: SchemeText) -> Iterator[Finding]:
     sentences = tuple(sentence for sentence in text.sentences if _gives_grades(after_scale(sentence.text), scale))
     if not sentences:
         yield from _pass_marks(text, scale)
+        most = (sentence for sentence in text.sentences if _MOST_VOTES.search(sentence.text))
+        yield from (Finding(BY_MOST_VOTES.as_facts(), (sentence,)) for sentence in most)
         return
     found = list(_rules(_steps(sentences, scale), _bases(_joined(sentences)), scale))
     yield from (Finding(rule, sentences, sure=len(found) == 1) for rule in found)
@@ -71,7 +74,7 @@ def _pass_marks(text: SchemeText, scale: Sequence[str]) -> Iterator[Finding]:
 def _gives_grades(words: str, scale: Sequence[str]) -> bool:
     if not scale or not re.search(rf"(?:{_GIVEN}|[：\t])“?(?:{'|'.join(scale)})", words):
         return False
-    return bool(_OTHERS.match(words) or (re.search(SHARE, words) and re.search(r"票|率|人数|同意|认为", words)))
+    return bool(THE_REST.match(words) or (re.search(SHARE, words) and re.search(r"票|率|人数|同意|认为", words)))
 
 
 def _steps(sentences: Sequence[Sentence], scale: Sequence[str]) -> list[tuple[str, _Condition]]:
@@ -87,8 +90,8 @@ def _steps(sentences: Sequence[Sentence], scale: Sequence[str]) -> list[tuple[st
             start = found.end()
             limits = bounds(condition, half_included=_half_included(sentence.text))
             counts = _votes(condition, scale) or counts
-            is_rest = bool(_OTHERS.search(condition)) or all(bound.below for bound in limits)
-            if is_rest and not (limits or _OTHERS.search(condition)):
+            is_rest = bool(THE_REST.search(condition)) or all(bound.below for bound in limits)
+            if is_rest and not (limits or THE_REST.search(condition)):
                 return []
             lower = None if is_rest else next(bound for bound in limits if not bound.below)
             steps.append((found["grade"], _Condition(counts, lower)))

@@ -68,7 +68,7 @@ def published_later(text: SchemeText) -> Iterator[Finding]:
             )
 
 
-_OF_THE_YEAR = re.compile(
+OF_THE_YEAR = re.compile(
     r"(?:测评|评议|评测)\w{0,4}(?:结果|情况)|述职(?:评议)?(?:工作|活动)?(?:情况|总结)|总结(?:报告|材料|归档|上报)|工作总结"
 )
 _COMMITTEE = r"(?:人大|人民代表大会)?(?:常委会|常务委员会)"
@@ -89,7 +89,7 @@ _TO_AN_OFFICE = re.compile(
 
 def _addressees(text: SchemeText) -> Iterator[tuple[str, Sentence]]:
     for sentence in text.sentences:
-        if _OF_THE_YEAR.search(plain(sentence) + sentence.title):
+        if OF_THE_YEAR.search(plain(sentence) + sentence.title):
             end = None
             for match in _TO.finditer(plain(sentence)):
                 if match["sent"] not in "或和及、" or match.start() == end:  # a second body directly behind the first
@@ -100,7 +100,7 @@ def _addressees(text: SchemeText) -> Iterator[tuple[str, Sentence]]:
 def _higher_offices(text: SchemeText, own: str) -> Iterator[tuple[str, Sentence]]:
     """县人大常委会代表工委 is whom a town reports to. In a county's own scheme it only collects the papers."""
     for sentence in text.sentences if own else ():
-        for clause in filter(_OF_THE_YEAR.search, clauses(plain(sentence))):
+        for clause in filter(OF_THE_YEAR.search, clauses(plain(sentence))):
             for match in _TO_AN_OFFICE.finditer(clause):
                 if _RANK[match["level"]] > _RANK[own]:
                     yield match["body"], sentence

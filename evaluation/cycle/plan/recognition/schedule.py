@@ -29,7 +29,7 @@ from evaluation.cycle.plan.recognition.dates import (
 from evaluation.cycle.plan.recognition.findings import Finding
 from evaluation.cycle.plan.recognition.quantities import NUMBER
 from evaluation.cycle.plan.recognition.text import SchemeText, Sentence
-from evaluation.cycle.plan.recognition.vocabulary import OFFICES, REPORTED, plain
+from evaluation.cycle.plan.recognition.vocabulary import OFFICES, REPORTED, clauses_in, plain
 
 _REPORT = r"(?:述职\w{0,4}(?:报告|材料|稿)|书面报告)"
 _HAND_IN = r"发至|发送|上交|报送|提交|上报|交|报|送"
@@ -41,7 +41,8 @@ _STARTS = re.compile(rf"{_AFTER_FEEDBACK.pattern}|(?P<meeting>{AFTER_MEETING})�
 _PAPERS = r"方案|措施|计划|报告|清单|台账"
 _FINISHES = re.compile(
     rf"(?P<limit>{LIMIT})[^，。；内]{{0,8}}"
-    rf"(?:完成(?:全部|问题)?整改(?!{_PAPERS})|整改(?:落实)?(?:完[毕成]|到位)|(?P<bare>完成)(?![^，。；]))"
+    rf"(?:完成(?:全部|问题)?整改(?!{_PAPERS})|整改(?:落实)?(?:完[毕成]|到位)|(?P<bare>完成)(?![^，。；])"
+    r"|(?P<reported>报告整改情况))"
 )
 _NOT_FOR_ALL = rf"不(?:称职|满意|合格)|部门|单位|[最至][迟晚]|不得?[迟晚]于|一般|复杂|{LIMIT}[^，]*未"
 _BY_AN_EVENT = re.compile(rf"(?<![目当提此今随然最先落])[前后](?![往来续果勤期提])|(?<!闭会)(?<!职)期间|之际|{SEASON}")
@@ -70,7 +71,7 @@ STAGES: Mapping[str, str] = {
     rf"|向[^，。；]{{0,12}}常委会\w{{0,3}}{OFFICES}(?:书面)?(?:报告|汇报)(?!整改|履职|[本个]人)"
     r"|总结(?:阶段|上报|报告|材料|工作)|(?:形成|撰写)[^，。；]{0,8}总结|总结(?:报送?|上报)"
     r"|(?:总结|统计表|汇总表)[^，。；]{0,12}(?:报送?|上报)|(?:报送|上报)[^，。；]{0,12}(?:总结|统计表|汇总表)"
-    rf"|(?:(?:工作|活动|评议|开展)情况|小结)(?:书面)?上?报(?!告[交送报])[^，。；]{{0,12}}{OFFICES}",
+    rf"|(?:(?:工作|活动|述职|评议|开展)情况|小结)(?:书面)?上?报(?!告[交送报])[^，。；]{{0,12}}{OFFICES}",
 }
 # a meeting about the work to be done, and what deputies report to their voters
 _OTHERS = re.compile(r"(?:召开|举行|组织)?[^，。；]{0,20}(?:动员|部署|培训|座谈|工作)(?:大?会|部署会)议?|" + TO_VOTERS)
@@ -165,11 +166,6 @@ def naming(stage: str, words: str) -> re.Match[str] | None:
 
 def _blank_unless_by_the_office(sent: re.Match[str]) -> str:
     return sent[0] if _BY_THE_OFFICE.search(sent.string[: sent.start()]) else " " * len(sent[0])
-
-
-def clauses_in(words: str) -> list[str]:
-    """Cut after each comma, and before a 并于 or 且在, which begins another time."""
-    return re.split("(?<=，)|(?=[并且][于在])", words)
 
 
 def _without_other_times(part: str, year: int) -> str:
@@ -299,7 +295,10 @@ def _end_of_work(part: str, named: FromMeeting) -> FromMeeting | None:
 
 
 def rectify_within(text: SchemeText) -> Iterator[Finding]:
-    """反馈后3个月内完成整改. A limit without a start has the previous one's, or follows feedback between them."""
+    """反馈后3个月内完成整改. A limit without a start has the previous one's, or follows feedback between them.
+
+    Where no limit of the sentence has a start, both are offered.
+    """
     for sentence in text.sentences:
         words = in_months(plain(sentence))
         if "整改" not in words or (work := _FINISHES.search(words)) is None:
@@ -307,10 +306,11 @@ def rectify_within(text: SchemeText) -> Iterator[Finding]:
         if work["bare"] and not re.search(rf"整改(?:工作)?[应须要在于]|(?:{PLANS_MEASURES})，", words[: work.start()]):
             continue
         starts = [start for start in _STARTS.finditer(words) if start.end() <= work.start()]
-        if not starts or re.search(rf"[后起]的?{LIMIT}", between := words[starts[-1].end() : work.end("limit")]):
+        between = words[starts[-1].end() if starts else 0 : work.end("limit")]
+        if re.search(rf"[后起]的?{LIMIT}", between):
             continue
-        since = [FROM_MEETING if starts[-1]["meeting"] else FROM_FEEDBACK]
-        since += [FROM_FEEDBACK] if starts[-1]["meeting"] and re.search(TELLING, between) else []
+        since = [FROM_MEETING] if not starts or starts[-1]["meeting"] else []
+        since += [FROM_FEEDBACK] if not starts or not since or re.search(TELLING, between) else []
         limits = [start + work["limit"] for start in since]
-        sure = len(limits) == 1 and not re.search(_NOT_FOR_ALL, words)
+        sure = len(limits) == 1 and not work["reported"] and not re.search(_NOT_FOR_ALL, words)
         yield from (Finding(limit, (sentence,), sure=sure) for limit in limits if limit_named(limit))

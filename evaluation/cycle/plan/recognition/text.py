@@ -1,8 +1,8 @@
 """Cleans a scheme's text and splits it into sentences tagged with their clause. Pure: no Django."""
 
 import re
-from collections.abc import Iterator
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import zip_longest
 
@@ -80,6 +80,22 @@ class SchemeText:
     def sentences(self) -> tuple[Sentence, ...]:
         offered = (each for line in self.lines for each in line.sentences if each.line not in self.passed_over)
         return tuple(each for each in offered if each not in self.withheld)
+
+    def excerpt(self, beside: Iterable[Sentence], sentence: Sentence) -> "SchemeText":
+        """Return a text that offers only these sentences. `sentence` takes the place of the one that begins there."""
+        line = self.lines[sentence.line]
+        line = replace(
+            line, sentences=tuple(sentence if own.start == sentence.start else own for own in line.sentences)
+        )
+        offered = {each.start: each for each in (*beside, sentence)}
+        excerpt = replace(self)
+        vars(excerpt).update(  # the cached properties: the whole text is not split again
+            lines=(*self.lines[: sentence.line], line, *self.lines[sentence.line + 1 :]),
+            sentences=tuple(offered[start] for start in sorted(offered)),
+            title=self.title,
+            year=self.year,
+        )
+        return excerpt
 
     @cached_property
     def headings(self) -> frozenset[Sentence]:

@@ -22,6 +22,11 @@ def clauses(words: str) -> list[str]:
     return re.split(r"[，；]", words)
 
 
+def clauses_in(words: str) -> list[str]:
+    """Cut after each comma, and before a 并于 or 且在, which begins another time."""
+    return re.split("(?<=，)|(?=[并且][于在])", words)
+
+
 def choice(*patterns: tuple[Any, str], needs: str = "") -> Recogniser:
     """(value, pattern): of each sentence the first that fits. `needs`: what the sentence must have as well."""
     compiled = [(value, re.compile(pattern)) for value, pattern in patterns]
@@ -70,14 +75,15 @@ _HANDED_IN = (
     r"|(?<!总结)(?<!总结[上报])(?:交|报|送)[^。；]{0,4}(?:由|经)?)[^。；]{0,12}"
 )
 _READS = r"[^。；]{0,14}(?:审核|审阅|审查|把关)"
+takes_reports = choice(
+    ("group_leader", _HANDED_IN + r"(?:小组)?组长|组长" + _READS),
+    ("person", r"述职报告[^。；]{0,20}(?:指定|专人)[^。；]{0,10}(?:审核|审阅|把关)"),
+    (None, r"述职\w{0,4}(?:报告|材料|稿)[^。；]{0,30}(?:主席团|主席|主任会议|党委)[^。；]{0,8}(?:审|把关)"),
+    ("office", rf"{_HANDED_IN}{OFFICES}|{OFFICES}(?:{_READS}|提交|报送)"),
+    needs=r"述职\w{0,4}(?:报告|材料|稿)|书面报告",
+)
 _reads_reports = first_of(
-    choice(
-        ("group_leader", _HANDED_IN + r"(?:小组)?组长|组长" + _READS),
-        ("person", r"述职报告[^。；]{0,20}(?:指定|专人)[^。；]{0,10}(?:审核|审阅|把关)"),
-        (None, r"述职\w{0,4}(?:报告|材料|稿)[^。；]{0,30}(?:主席团|主席|主任会议|党委)[^。；]{0,8}(?:审|把关)"),
-        ("office", rf"{_HANDED_IN}{OFFICES}|{OFFICES}(?:{_READS}|提交|报送)"),
-        needs=r"述职\w{0,4}(?:报告|材料|稿)|书面报告",
-    ),
+    takes_reports,
     choice(("office", OFFICES + r"[^。；]{0,12}(?:负责|承担|牵头)[^。；]{0,12}(?:具体|日常|组织|实施)")),
 )
 _office_tells = choice(("office", rf"(?:主席团?|{OFFICES})[^，。；组]{{0,20}}(?:反馈|告知|通知|送达)"), needs="结果")

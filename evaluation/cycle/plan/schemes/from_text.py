@@ -14,7 +14,7 @@ from evaluation.cycle.plan.parameters import PARAMETERS
 from evaluation.cycle.plan.recognition import Fact, Recognised, StageDays, basis_of, recognise
 from evaluation.cycle.plan.schemes.rescheduling import in_order
 from evaluation.cycle.plan.schemes.shipped import Days, Preset, presets, review_presets, usual_preset
-from evaluation.cycle.plan.states import Source, Stage
+from evaluation.cycle.plan.states import ON_OFFER, Source, Stage
 
 A_YEAR = 2025  # in which days are read that any year can take over
 # kinds that may be empty if the text omits them; the others always need a value
@@ -30,7 +30,7 @@ _MAY_BE_SILENT = {
 }
 _NEVER_ASSUMED = ("approved_by", "report_to")  # bodies that the shipped schemes name
 
-# rule → its value that makes results known to others, and the one that does not. People always say which applies
+# rule → its value that makes results known to others, and the one that does not. It is never assumed
 PUBLIC: dict[str, tuple[object, object]] = {"announce": ("on_the_spot", "private"), "published_later": (True, False)}
 
 
@@ -84,6 +84,16 @@ def in_year(words: str, former: int | None, year: int) -> str:
     return re.sub(rf"{former}年(?=[^，。；》]{{0,20}}工作(?:要点|安排|计划|部署))", f"{year}年", words)
 
 
+def proposed_year(scheme: Recognised, this_year: int) -> int:
+    """Return the year that the text states, if that is last year, this year or the next; else this year.
+
+    A text whose title names no year and whose days lie in the next is this year's work, done after New Year.
+    """
+    is_near = scheme.year is not None and abs(scheme.year - this_year) <= 1
+    is_ahead = scheme.year == this_year + 1 and not scheme.text.title_year
+    return scheme.year if scheme.year and is_near and not is_ahead else this_year
+
+
 def title_for(scheme: Recognised, year: int) -> str:
     """The text's own title, for `year`; empty if it has none."""
     return scheme.text.title.replace(f"{scheme.year}年", f"{year}年")
@@ -112,16 +122,25 @@ def _open_level(scheme: Recognised, level: str) -> dict[str, Mapping[str, Any]]:
     return {"reporting_level": {"value": value, "source": Source.DEFAULT, "basis": ""}}
 
 
+def _demanded(found: Recognised) -> Mapping[str, Any]:
+    """Of the stages that are always on offer, those that the text names or dates."""
+    fact = found.rules.get("demanded")
+    named = [stage.value for stage in ON_OFFER if stage in found.schedule or (fact and stage in fact.value)]
+    return {"value": named, "source": Source.SCHEME if named else Source.DEFAULT, "basis": fact.basis if fact else ""}
+
+
 def _parameters(found: Recognised, usual: Preset) -> dict[str, Mapping[str, Any]]:
     parameters: dict[str, Mapping[str, Any]] = {}
     for key, rule in PARAMETERS.items():
         fact = found.rules.get(key)
-        if fact and fact.is_certain and not (key == "published_later" and fact.value):
+        if fact and fact.is_certain:
             parameters[key] = {"value": fact.value, "source": Source.SCHEME, "basis": fact.basis}
         else:
             silent = (rule.kind in _MAY_BE_SILENT and rule.default is not None) or (key in _NEVER_ASSUMED and not fact)
             value = rule.at_first if silent else usual.parameters[key]["value"]
             parameters[key] = {"value": value, "source": Source.DEFAULT, "basis": ""}
+    if not found.subjects:
+        parameters["demanded"] = _demanded(found)
     announce, stages = parameters["announce"], parameters["stages"]
     if announce["value"] == "private" and Stage.FEEDBACK not in (
         stages["value"] or []

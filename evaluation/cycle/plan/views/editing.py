@@ -23,7 +23,7 @@ from evaluation.cycle.plan.actions import creating, editing, ending, publishing
 from evaluation.cycle.plan.actions.creating import take_over_plan as take_over
 from evaluation.cycle.plan.actions.publishing import check_complete, check_rules
 from evaluation.cycle.plan.forms.deputies import ApprovalForm, ChoosingForm, PublishForm
-from evaluation.cycle.plan.forms.drawing_up import AmendForm, CreateForm, DetailsForm, ReasonForm, YearForm
+from evaluation.cycle.plan.forms.drawing_up import AmendForm, CopyForm, CreateForm, DetailsForm, ReasonForm
 from evaluation.cycle.plan.forms.rules import RulesForm
 from evaluation.cycle.plan.from_above import is_left_to_towns, plans_from_above
 from evaluation.cycle.plan.models import Plan
@@ -299,7 +299,7 @@ def copy_plan(request: MemberRequest, code: str) -> HttpResponse:
     return answer(
         request,
         partial(creating.copy_plan, plan=page.plan),
-        YearForm(posted(request), initial={"year": max(page.plan.year + 1, timezone.localdate().year)}, alike=alike),
+        CopyForm(posted(request), plan=page.plan, texts=creating.texts_with_a_year(page.plan), alike=alike),
         template="plan/copy_plan.html",
         facts={"page": page},
         then=partial(_copied, request, page.plan),

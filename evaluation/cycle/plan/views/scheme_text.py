@@ -3,15 +3,12 @@
 from functools import partial
 
 from django.contrib import messages
-from django.core.files.uploadedfile import UploadedFile
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
-from documents.extraction import extract_text
 from documents.forms.answering import posted
 from evaluation.base.core.views import answer
 from evaluation.base.core.wording import join_clauses, labelled
@@ -20,15 +17,16 @@ from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.plan.actions import editing
 from evaluation.cycle.plan.actions import read_plan as read_plan_actions
 from evaluation.cycle.plan.actions.editing import difference, revision_of
-from evaluation.cycle.plan.forms.confirming import ConfirmForm, TextForm
+from evaluation.cycle.plan.forms.confirming import ConfirmForm
+from evaluation.cycle.plan.forms.uploading import TextForm
 from evaluation.cycle.plan.forms.writing import OwnTextForm, WritingForm
 from evaluation.cycle.plan.models import Plan, SchemeText
 from evaluation.cycle.plan.parameters import PARAMETERS
 from evaluation.cycle.plan.presenters.plan import PlanPage, change_lines
 from evaluation.cycle.plan.recognition import clean
-from evaluation.cycle.plan.schemes.from_text import read
 from evaluation.cycle.plan.transitions import CONFIRM, EDIT, READ
 from evaluation.cycle.plan.views.common import page_for
+from evaluation.cycle.plan.views.scheme_check import SchemeCheck
 from evaluation.cycle.plan.wording import words_for
 
 # -- A plan from last year's text: upload it, then compare what was read with its sentences.
@@ -39,10 +37,10 @@ def read_plan(request: MemberRequest) -> HttpResponse:
     """Take a Word file or a pasted text; the draft that follows says what was read from which sentence."""
     READ.check(request.membership, request.membership.congress)
     alike = Plan.objects.years().filter(congress=request.membership.congress_id)
-    form = TextForm(posted(request), request.FILES or None, initial={"year": timezone.localdate().year}, alike=alike)
+    form = TextForm(posted(request), request.FILES or None, alike=alike)
     return answer(
         request,
-        _read,
+        lambda by, year, **_sent: read_plan_actions.read_plan(congress=by.congress, year=year, by=by, **form.scheme),
         form,
         template="plan/read_plan.html",
         then=lambda plan: redirect("confirm_scheme", plan.code),
@@ -50,20 +48,9 @@ def read_plan(request: MemberRequest) -> HttpResponse:
     )
 
 
-def _read(by: Membership, year: int, file: UploadedFile | None, text: str) -> Plan:
-    """Raises the refusals of `documents.extraction` for a file that cannot be read."""
-    name = (file.name or "") if file else ""
-    data = file.read() if file else b""
-    if file:
-        text = extract_text(data, name).text_with_rows
-    if year == timezone.localdate().year and read(clean(text)).text.title_year == year + 1:
-        year += 1  # the form proposed this year, and the scheme is next year's
-    return read_plan_actions.read_plan(congress=by.congress, text=text, file_name=name, data=data, year=year, by=by)
-
-
 @require_http_methods(["GET", "POST"])
 def confirm_scheme(request: MemberRequest, code: str) -> HttpResponse:
-    """Show each rule with its source sentence. Ambiguous rules are questions; missing ones show defaults."""
+    """Show what was understood in a few lines, beside the questions and the clauses that gave no rule."""
     page = page_for(request, code, CONFIRM)
     get_object_or_404(SchemeText, plan=page.plan)
     form = ConfirmForm(posted(request), plan=page.plan)
@@ -72,7 +59,7 @@ def confirm_scheme(request: MemberRequest, code: str) -> HttpResponse:
         lambda by, **_typed: read_plan_actions.confirm_scheme(plan=page.plan, by=by, **form.changes()),
         form,
         template="plan/confirm_scheme.html",
-        facts={"page": page},
+        facts={"page": page, "check": SchemeCheck(form)},
         then=partial(_confirmed, request),
     )
 

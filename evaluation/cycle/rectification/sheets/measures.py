@@ -396,7 +396,8 @@ class MeasuresSheet(ClosingSheet):
         own = Item.objects.filter(assessment__plan=self.plan, came_from=None, proposed_due_on=None, due_on__gte=today)
         days = own.values("due_on").annotate(times=Count("pk")).order_by("-times", "-due_on")
         planning = self.plan.parameters.get("measures_days", {})
-        is_for_work = self.needs_sign_off or (planning.get("value") and planning["source"] != Source.DEFAULT)
+        has_own_days = planning.get("value") and planning["source"] != Source.DEFAULT
+        is_for_work = self.needs_sign_off or has_own_days or rules_of(self.plan).measures_by
         last = self.stage_ends if is_for_work and self.stage_ends and self.stage_ends >= today else None
         return days.values_list("due_on", flat=True).first() or last
 

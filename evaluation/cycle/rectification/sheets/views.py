@@ -17,7 +17,7 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import plans_seen_by
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.plan.steps import has_step
-from evaluation.cycle.rectification.adding import add_stage, decline_stage
+from evaluation.cycle.rectification.adding import add_stage
 from evaluation.cycle.rectification.forms.steps import StageForm
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.rectification.papers.items import DEEDS
@@ -58,10 +58,6 @@ def unconfirmed_sheet(request: MemberRequest) -> HttpResponse:
 @only_for(Role.ORGANISER)
 def add_rectification(request: MemberRequest, code: str) -> HttpResponse:
     plan = _plan(request, code)
-    if "decline" in request.POST:
-        decline_stage(plan=plan, by=request.membership)
-        messages.info(request, _("If you need rectification later, open the plan and choose “Amend plan”."))
-        return redirect("year_of", code)
     return answer(
         request,
         partial(add_stage, plan=plan),

@@ -7,7 +7,7 @@ from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.queries import TO_CARRY, deputy_in_office, later_copies
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import Participation
-from evaluation.cycle.rectification.adding import is_declined, may_add_stage, problems_without_stage, proposed_last_day
+from evaluation.cycle.rectification.adding import may_add_stage, problems_without_stage, proposed_last_day
 from evaluation.cycle.rectification.forms.steps import StageForm
 from evaluation.cycle.rectification.problems.courses import courses_of
 from evaluation.cycle.rectification.queries import open_earlier_problems
@@ -16,15 +16,12 @@ register = template.Library()
 
 
 @register.inclusion_tag("rectification/offer.html", takes_context=True)
-def offer_rectification(context: template.Context, plan: Plan, *, is_unasked: bool = False) -> dict[str, Any]:
-    """Offer to add rectification to a year that lacks it, once a problem has been raised.
-
-    `is_unasked`: the page is about something else, so the offer can be declined there.
-    """
-    if (is_unasked and is_declined(plan)) or not may_add_stage(plan, context["request"].membership):
+def offer_rectification(context: template.Context, plan: Plan) -> dict[str, Any]:
+    """Offer to add rectification to a year that lacks it, once a problem has been raised."""
+    if not may_add_stage(plan, context["request"].membership):
         return {}
     form = StageForm(initial={"last_day": proposed_last_day(plan)})
-    return {"plan": plan, "form": form, "is_unasked": is_unasked, "csrf_token": context.get("csrf_token")}
+    return {"plan": plan, "form": form, "csrf_token": context.get("csrf_token")}
 
 
 @register.inclusion_tag("rectification/to_sum_up.html", takes_context=True)

@@ -24,6 +24,8 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.sheets.cells import ChoiceCell, DayCell, KnownCell, TextCell
 from evaluation.cycle.plan.sheets.forms import Sheet, SheetRow
+from evaluation.cycle.plan.states import Stage
+from evaluation.cycle.plan.steps import is_demanded
 from evaluation.cycle.report import actions
 from evaluation.cycle.report.actions import handed_in, keep_original, wrong_length
 from evaluation.cycle.report.errors import OverLimit, UnderMinimum
@@ -175,9 +177,15 @@ class _ReportRow(SheetRow):
             self.add_error("decision", asked)
         if typed.get("decision") == _RETURN and not typed.get("remarks") and not self._has_passage_remarks():
             self.add_error("remarks", _("Say what needs to change."))
+        elif typed.get("decision") == _ACCEPT and typed.get("remarks") and self._counts_as_received:
+            self.add_error("decision", _("Comments reach the deputy only if you return the report."))
         elif typed.get("decision") == _LATER and typed.get("remarks"):
             self.add_error("decision", _("Comments are saved with a review. Accept or return the report."))
         return typed
+
+    @property
+    def _counts_as_received(self) -> bool:
+        return self.entry.may_record and not self.sheet.demands_review
 
     def _passes_a_file_by(self) -> bool:
         """Whether “on paper” for all would leave out a file that may be this report."""
@@ -202,7 +210,7 @@ class _ReportRow(SheetRow):
             self._check_is_document(self.file)
             self.sheet.originals.append((self, self.file))
         decision, remarks = self.cleaned_data.get("decision"), self.cleaned_data.get("remarks", "")
-        if decision == _ACCEPT:
+        if decision == _ACCEPT and not self._counts_as_received:
             actions.accept_report(report=self.item, remarks=remarks, by=self._reviewer(by))
         elif decision == _RETURN:
             actions.return_report(report=self.item, remarks=remarks, by=self._reviewer(by))
@@ -256,7 +264,7 @@ class ReportSheet(Sheet):
         entries = report_entries(plan, request.membership)
         self.entries, self.rules = {entry.report.pk: entry for entry in entries}, rules_of(plan)
         self.dropped = DroppedFiles(plan, request.membership, entries)
-        self.texts_shown = 0
+        self.texts_shown, self.demands_review = 0, is_demanded(plan, Stage.REVIEW)
         self.originals: list[tuple[_ReportRow, ReportFile]] = []
         super().__init__(request, plan, [entry.report for entry in entries])
 
@@ -265,6 +273,9 @@ class ReportSheet(Sheet):
         self.fields["received"].initial, self.fields["decision"].initial = proposed(_NONE), proposed(_ACCEPT)
         self.columns["received"].choices = [*self.dropped.choices(), *_RECEIVED.items()]  # type: ignore[attr-defined]
         records, reviews = any(entry.may_record for entry in entries), any(entry.may_review for entry in entries)
+        if not self.demands_review:  # what is recorded counts, unless its own row returns it
+            self.fields["decision"].widget = forms.HiddenInput()
+            self.columns["decision"].choices = [(key, _DECISIONS[key]) for key in (_ACCEPT, _RETURN)]  # type: ignore[attr-defined]
         if not records:
             del self.fields["received"]
         if not reviews:

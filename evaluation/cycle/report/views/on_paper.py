@@ -24,8 +24,8 @@ from evaluation.cycle.report.views.reading import page_of
 @atomic_with_files()
 def _record(request: MemberRequest, report: DutyReport, by: Membership) -> None:
     """Submit it, and accept it too if that button was pressed: as the clerk's own review, on the same day."""
-    actions.submit_report(report=report, on_paper=True, by=by)
-    if request.POST.get("then") == "accept":
+    submitted = actions.submit_report(report=report, on_paper=True, by=by)
+    if request.POST.get("then") == "accept" and not submitted.accepted:
         clerk = recording(by, on=happened_on(by), owner=THE_OFFICE)
         actions.accept_report(report=report, by=clerk)
 

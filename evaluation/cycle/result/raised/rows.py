@@ -140,7 +140,7 @@ class OpinionSheetRow(SheetRow):
             field.widget.attrs["placeholder"] = ""
         if raised.state == WAITING:
             self.fields["outcome"].widget.attrs["placeholder"] = WAITING.label
-        if raised.nature not in DECIDED:
+        if raised.nature not in DECIDED and "nature" in self.fields:
             self.fields["nature"].widget.attrs["placeholder"] = Nature.UNDECIDED.label
         raw_words = origin.text if isinstance(origin, Remark) else origin.own_words
         stored = {"raw_words": raw_words if raw_words != text else "", "title": raised.wording != text and raised.title}
@@ -200,6 +200,8 @@ class OpinionSheetRow(SheetRow):
             self._check_new(typed)
             for name in {"day", "place"} - self.fields.keys():
                 typed[name] = self.sheet.cleaned_data.get(name)
+        if not self.sheet.asks_for_kinds:
+            typed["nature"] = self.initial.get("nature") or Nature.OTHER
         about, text = typed.get("about"), typed.get("text")
         if not (about and text):
             return typed

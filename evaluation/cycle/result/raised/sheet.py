@@ -24,6 +24,7 @@ from evaluation.cycle.opinion.states import DECIDED, Channel
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import listed_in, rules_of
 from evaluation.cycle.plan.sheets.forms import Sheet
+from evaluation.cycle.plan.states import OPTIONAL
 from evaluation.cycle.result.raised.comments import add_comments, takes_comments
 from evaluation.cycle.result.raised.gathering import BALLOT, SOURCES, Raised, RaisedState, everything_raised
 from evaluation.cycle.result.raised.rows import IN_THE_HALL, OpinionSheetRow
@@ -60,6 +61,8 @@ class OpinionSheet(Sheet):
         self.subjects = {about.pk: about for about in self.deputies}
         self.collecting = list(collectable(by).filter(pk__in=own))
         self.read = set(read_by(by).filter(plan=plan).values_list("pk", flat=True))
+        # where nothing is collected, fed back or rectified, nothing depends on the kind of a remark
+        self.asks_for_kinds = not plan.is_year or any(map(rules_of(plan).has, OPTIONAL))
         self.turns = turns_in_the_hall(self.deputies)
         self.only = next((about for about in self.deputies if about.code == request.GET.get("about")), None)
         self.stored = list(self._stored(by))
@@ -123,7 +126,10 @@ class OpinionSheet(Sheet):
             del self.columns[name]
         if not self.shown:
             del self.columns["outcome"], self.columns["reason"]
-        has_ready = any(raised.state == RaisedState.WAITING and raised.nature in DECIDED for raised in self.shown)
+        if not self.asks_for_kinds:
+            del self.columns["nature"]
+        waiting = [raised for raised in self.shown if raised.state == RaisedState.WAITING]
+        has_ready = any(raised.nature in DECIDED or not self.asks_for_kinds for raised in waiting)
         unused = [
             *["day", "place"] * (is_of_hall and not self.collecting and "day" not in self.data),
             *["passes_all"] * (not has_ready),

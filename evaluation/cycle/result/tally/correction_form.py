@@ -32,7 +32,12 @@ class CorrectionForm(TallyForm):
     decision = forms.CharField(
         label=_("Why the scrutineers decided to go on with the count"), max_length=200, required=False
     )
-    needs_decision = False
+    decided_grade = forms.ChoiceField(label=_("Grade decided on"), required=False)
+    needs_decision = has_tie = False
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["decided_grade"].choices = [("", "—"), *zip(self.rules.scale, self.rules.scale, strict=True)]  # type: ignore[attr-defined]
 
     def clean_reason(self) -> str:
         reason: str = self.cleaned_data["reason"]
@@ -49,16 +54,19 @@ class CorrectionForm(TallyForm):
 
     def clean(self) -> dict[str, Any]:
         more = {name: self.cleaned_data.get(name) for name in ("corrects", "reason", "fault")}
+        grade = self.cleaned_data.get("decided_grade", "")
         decision, data = self.cleaned_data.get("decision", ""), super().clean()
         if "sheet" not in data or not self.meeting or set(self.errors) - {FIELD}:
             return data | more
         shortfalls = new_shortfalls(data["sheet"], self.meeting)
-        self.needs_decision = bool(shortfalls)
+        self.needs_decision, self.has_tie = bool(shortfalls), any(each.tied for each in shortfalls)
+        for tie in (each for each in shortfalls if each.tied and grade not in each.tied):
+            self.add_error("decided_grade", [shortfall_words(tie), _("Choose one of them.")])
         if shortfalls and not decision:
             self.add_error(
                 "decision", [*map(shortfall_words, shortfalls), _("Enter their reason, or withdraw the tally.")]
             )
-        return {"sheet": replace(data["sheet"], decision=decision)} | more
+        return {"sheet": replace(data["sheet"], decision=decision, decided_grade=grade)} | more
 
 
 def as_typed(sheet: SignedSheet, rules: Rules | None = None) -> dict[str, object]:

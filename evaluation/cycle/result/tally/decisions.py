@@ -1,6 +1,6 @@
 """Recording what the officers decided about a vote that fell short."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import asdict, replace
 
 from django.db.models import ProtectedError, QuerySet
@@ -12,7 +12,7 @@ from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.undoing.reversals import given_reason
 from evaluation.base.roster.models import Membership
-from evaluation.cycle.meeting.count.joint import added_to, shortfalls_of, signed_count, undecided
+from evaluation.cycle.meeting.count.joint import added_to, decided_grades, shortfalls_of, signed_count, undecided
 from evaluation.cycle.meeting.count.shortfalls import accepted, decided_at, decisions_of, shortfall_words
 from evaluation.cycle.meeting.models import Decision, Meeting
 from evaluation.cycle.meeting.recorded import NAMES, tally_of
@@ -56,10 +56,12 @@ def decide_shortfalls(
     reason: str,
     by: Membership,
     unread: int = 0,
+    grades: Mapping[str, str] | None = None,
 ) -> Logged[list[Decision]]:
     """Go on in spite of the shortfalls with these keys, or vote again. It replaces an earlier decision about them.
 
     `unread`: the ballots of a group that returned too few to be read.
+    `grades`: for each tie with which the count goes on, the grade that is given, by the code of its subject.
     Raises ChangedMeanwhile, ReasonMissing, DecisionRefused.
     """
     first = decided_at(meeting)
@@ -67,7 +69,11 @@ def decide_shortfalls(
     if not chosen or len(chosen) != len(set(keys)):
         raise ChangedMeanwhile
     _check(chosen, officers, unread, repeats=repeats)
-    if repeats and accepted(first).intersection(keys):
+    chosen = chosen if repeats else [_with_grade(each, (grades or {}).get(each.code, "")) for each in chosen]
+    changes_a_grade = any(
+        each.grade != decided_grades(first).get(each.code, each.grade) for each in chosen if each.tied
+    )
+    if changes_a_grade or (repeats and accepted(first).intersection(keys)):
         _take_back_results(first)
     chosen = [replace(each, count=unread) if each.kind == "group" and unread else each for each in chosen]
     decisions = _record(first, chosen, repeats=repeats, officers=officers, reason=reason, by=by)
@@ -83,7 +89,15 @@ def decide_with_correction(meeting: Meeting, sheet: SignedSheet, by: Membership)
         _check(shortfalls, officers, 0, repeats=False)
         if not sheet.decision.strip():
             raise DecisionRefused(reason=" ".join(map(shortfall_words, shortfalls)))
+        shortfalls = [_with_grade(each, sheet.decided_grade) for each in shortfalls]
         _record(decided_at(meeting), shortfalls, repeats=False, officers=officers, reason=sheet.decision, by=by)
+
+
+def _with_grade(shortfall: Shortfall, grade: str) -> Shortfall:
+    """Raises DecisionRefused unless the grade is one of those that are tied. Any other shortfall takes none."""
+    if shortfall.tied and grade not in shortfall.tied:
+        raise DecisionRefused(reason=f"{shortfall_words(shortfall)} {_('Choose one of them.')}")
+    return replace(shortfall, grade=grade) if shortfall.tied else shortfall
 
 
 def _record(

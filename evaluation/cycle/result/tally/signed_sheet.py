@@ -53,6 +53,7 @@ class SignedSheet(Details):
     times_typed: int = 0  # as on `RecordedTally`
     # why the scrutineers let results stand that a correction shows to have fallen short
     decision: str = field(default="", compare=False)
+    decided_grade: str = ""  # with that decision, where the correction leaves grades tied
 
     @property
     def starts_at(self) -> datetime:

@@ -45,7 +45,8 @@ def telling_sheet(request: MemberRequest, code: str) -> HttpResponse:
 
     def facts() -> dict[str, object]:
         rules = rules_of(plan)
-        plans_due = None if rules.measures_days or rules.rectify_within else measures_due(plan, None)
+        has_own_day = rules.measures_days or rules.measures_by or rules.rectify_within
+        plans_due = None if has_own_day else measures_due(plan, None)
         return {
             "letters": letters if _has_letters(plan, by) else "",
             "only_the_rest": any(row.letter or row.is_untold for row in sheet.awaited)

@@ -33,6 +33,8 @@ GO_ON, REPEAT = "go_on", "repeat"
 def _going_on(shortfall: Shortfall) -> object:
     if shortfall.by_law:
         return _("The law sets this quorum, for all halls together. The vote must be held again.")
+    if shortfall.kind == "tie":
+        return _("Going on gives the grade chosen below.")
     if shortfall.kind == "turnout":
         return _("Going on accepts this turnout.")
     if shortfall.is_weighted:
@@ -68,6 +70,19 @@ class DecisionForm(forms.Form):
         self.has_shortfalls = bool(shortfalls)
         if not any(each.kind == "group" for each in shortfalls):
             del self.fields["unread"]
+        self.ties = [each for each in shortfalls if each.tied]
+        for tie in self.ties:
+            self.fields[f"grade_{tie.code}"] = forms.ChoiceField(
+                label=_("Grade for %(name)s") % {"name": tie.subject},
+                choices=[(grade, grade) for grade in tie.tied],
+                widget=forms.RadioSelect,
+                required=False,
+            )
+        self.order_fields(["keys", "repeats", *(f"grade_{tie.code}" for tie in self.ties)])
+
+    def clean(self) -> dict[str, Any]:
+        grades = {tie.code: self.cleaned_data.pop(f"grade_{tie.code}", "") for tie in self.ties}
+        return self.cleaned_data | {"grades": grades}
 
     def clean_unread(self) -> int:
         return self.cleaned_data["unread"] or 0

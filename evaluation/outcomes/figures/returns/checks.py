@@ -89,7 +89,7 @@ def grades_against(rule: GradingRule, contents: Contents) -> Iterator[str]:
             due = grade(dict(row.votes), bases, rule).grade
         except CountsMismatchError:
             continue
-        if marks and row.grade not in {"", due}:
+        if marks and due and row.grade not in {"", due}:
             yield words % {"name": row.name, "sent": row.grade, "due": due}
 
 

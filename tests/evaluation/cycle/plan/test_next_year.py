@@ -6,6 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from documents.finals import lines_of_draft
 from evaluation.base.core.calendar import is_working_day
@@ -15,6 +16,7 @@ from evaluation.cycle.archive.models import UpwardReport
 from evaluation.cycle.archive.papers.year import addressee_of
 from evaluation.cycle.plan.actions.assessments import defer_assessment
 from evaluation.cycle.plan.actions.creating import copy_plan, create_plan
+from evaluation.cycle.plan.actions.editing import edit_plan
 from evaluation.cycle.plan.actions.read_plan import read_plan
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import rules_of, schedule_of
@@ -97,8 +99,6 @@ def test_a_standing_rule_is_told_by_its_title(title, stands):
 def test_a_standing_rule_without_dates_is_confirmed_and_cited_by_the_years_plan(people):
     plan = read_plan(congress=people.town, text=RULE, year=2026, by=people.insider)
     tab = Tab(sign_in(people.insider), reverse("confirm_scheme", args=[plan.code]), "title")
-    for name in ("channels", "objections", "sign_off", "reviewed_by"):
-        assert not tab.controls(name)[0].xpath("ancestor::details")
     for name in {control.get("name") for control in tab.controls() if control.get("name").startswith("ask__")}:
         tab.enter(name, "0")
     answer = tab.enter("objections", "on").press()
@@ -132,9 +132,29 @@ def test_a_day_of_next_year_stays_in_it(people, days, stage):
     assert own_scheme(plan)
 
 
-def test_next_years_scheme_makes_next_years_plan(people):
-    sign_in(people.insider).post(reverse("read_plan"), {"text": f"2027年{RULE.replace('制度', '方案')}", "year": 2026})
-    assert Plan.objects.get().year == 2027
+def _uploaded(people, year):
+    text = f"{year}年{RULE.replace('制度', '方案')}\n11月20日召开述职评议会。"
+    return sign_in(people.insider).post(reverse("read_plan"), {"text": text, "year": ""}, follow=True)
+
+
+@pytest.mark.parametrize(("stated", "proposed"), [(-1, -1), (0, 0), (1, 1), (-2, 0), (2, 0)])
+def test_a_scheme_of_a_near_year_is_proposed_for_it_and_any_other_is_asked_about(people, stated, proposed):
+    this_year = timezone.localdate().year
+    page, plan = _uploaded(people, this_year + stated), Plan.objects.get()
+    assert (plan.year, schedule_of(plan)["meeting"][1].year) == (this_year + proposed,) * 2
+    assert ("请确认本方案的年度" in page.text) == (stated != proposed)
+
+
+@pytest.mark.slow
+def test_last_years_scheme_becomes_this_years_at_the_check(people):
+    this_year = timezone.localdate().year
+    tab = Tab(sign_in(people.insider), _uploaded(people, this_year - 1).request["PATH_INFO"], "title")
+    for name in {control.get("name") for control in tab.controls() if control.get("name").startswith("ask__")}:
+        tab.enter(name, "0")
+    answer = tab.enter("year", str(this_year)).press()
+    plan = Plan.objects.get()
+    assert (answer.status, plan.year, plan.title[:4], own_scheme(plan)) == (302, this_year, str(this_year), None)
+    assert {day.year for days in schedule_of(plan).values() for day in days} == {this_year}
 
 
 def test_a_shifted_day_is_worked_and_stays_in_its_year():
@@ -259,12 +279,35 @@ def test_a_deputy_who_missed_the_meeting_comes_after_those_who_have_had_none(peo
 
 
 @pytest.mark.slow
-def test_whoever_asks_for_the_poster_gets_the_stage_of_opinions(people):
+def test_a_stage_that_is_switched_on_at_the_check_gets_its_days(people):
     plan = read_plan(congress=people.town, text=RULE, year=2026, by=people.insider)
     tab = Tab(sign_in(people.insider), reverse("confirm_scheme", args=[plan.code]), "title")
     for name in {control.get("name") for control in tab.controls() if control.get("name").startswith("ask__")}:
         tab.enter(name, "0")
-    answer = tab.enter("channels", "web").press()
+    answer = tab.enter("stages", "opinions", "feedback").press()
     assert ("opinions" in rules_of(plan).stages, answer.status) == (False, 302), answer.refusal
     plan = Plan.objects.get()
     assert ("opinions" in rules_of(plan).stages, "opinions" in schedule_of(plan)) == (True, True)
+
+
+@pytest.mark.slow
+def test_a_copy_shows_each_text_that_names_a_year_with_the_year_moved(people):
+    plan = create_plan(congress=people.town, scheme="town", year=2026, by=people.insider, title="二〇二六年述职方案")
+    basis = {"legal_basis": {"value": "《代表法》（2025年修正）和2026年工作要点"}}
+    items = ["2026年度出席会议情况", "联系选民情况", "2021年以来提出建议情况", "2025年问题的办理情况"]
+    edit_plan(plan=plan, lock_version=0, content_items=items, parameters=basis, by=people.insider)
+    Plan.objects.update(state="finished")
+    tab = Tab(sign_in(people.insider), reverse("copy_plan", args=[plan.code]), "title")
+    shown = {control.get("name"): control.get("value") for control in tab.controls() if control.get("type") == "text"}
+    assert (shown["title"], shown["item_1"], "item_2" in shown) == ("二〇二七年述职方案", "2027年度出席会议情况", False)
+    assert tab.enter("year", "2028").enter("item_4", "往年问题的办理情况").press().status == 302
+    copy = Plan.objects.get(year=2028)
+    assert (copy.title, rules_of(copy).legal_basis) == (
+        "二〇二八年述职方案",
+        "《代表法》（2025年修正）和2028年工作要点",
+    )
+    assert [item.text for item in copy.content_items.all()] == [
+        "2028年度出席会议情况",
+        *items[1:3],
+        "往年问题的办理情况",
+    ]

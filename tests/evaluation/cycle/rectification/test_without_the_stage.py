@@ -13,15 +13,11 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 OFFER = "增加整改阶段"
 
 
-def test_a_declined_offer_leaves_the_page_of_the_year_and_can_still_be_taken(people):
+def test_the_stage_is_offered_on_its_own_sheet_and_not_on_the_page_of_the_year(people):
     plan = year_of(people, stages=["opinions", "feedback"])
     raise_five(after_the_meeting(plan))
-    clerk, answer = sign_in(people.insider), reverse("add_rectification", args=[plan.code])
-    assert "本年度不需要" in clerk.get(reverse("year_of", args=[plan.code])).text
-    year = clerk.post(answer, {"decline": "", "last_day": ""}, follow=True)
-    assert ("调整方案" in year.text, OFFER in year.text) == (True, False)
-    sheet = clerk.get(reverse("measures_sheet", args=[plan.code])).text
-    assert (OFFER in sheet, "本年度不需要" in sheet) == (True, False)
+    pages = [sign_in(people.insider).get(reverse(name, args=[plan.code])) for name in ("year_of", "measures_sheet")]
+    assert [OFFER in page.text for page in pages] == [False, True]
     plan.refresh_from_db()
     assert "rectification" not in rules_of(plan).stages
 

@@ -62,6 +62,14 @@ def test_where_the_scheme_states_no_rule_no_grade_is_given(scheme: str, people: 
     assert "不定等次，只公布票数" in client.get(f"/plans/{plan.code}/").content.decode()
 
 
+def test_the_grade_with_most_votes_is_chosen_kept_and_left_again(editor: Editor) -> None:
+    assert editor.save(scale=THREE, grading__known="most_votes") == ["__all__"], "shown before it is saved"
+    assert (editor.save(), editor.shown["grading__known"]) == ([], "most_votes")
+    assert (editor.save(), graded(editor.plan, 8, 7, 10), graded(editor.plan, 10, 10, 5)) == ([], "不称职", "")
+    assert (editor.save(grading__known="majority"), editor.save()) == (["__all__"], [])
+    assert graded(editor.plan, 8, 7, 10) == "基本称职"
+
+
 def test_thresholds_about_the_best_grade_alone(editor: Editor) -> None:
     """大悟: 80% 称职 and more, 50% to 80%, below; 基本称职 votes never help."""
     assert editor.save(scale=THREE, grading__known="dawu") == ["__all__"], "shown before it is saved"

@@ -1,4 +1,4 @@
-"""A heading alone sets no rule, and a rule that makes results public is always asked."""
+"""A heading alone sets no rule, and a rule that makes results public is never assumed."""
 
 import pytest
 from django.urls import reverse
@@ -50,7 +50,7 @@ def test_only_listening_to_opinions_is_no_stage():
 @pytest.mark.parametrize(
     ("sentence", "asked"),
     [
-        ("测评结果当场宣布，会后在网站公布。", {"announce", "published_later"}),
+        ("测评结果可以公布。", {"announce", "published_later"}),
         ("", {"announce"}),
         ("测评结果不当场宣布，会后向本人反馈。", set()),
     ],
@@ -68,3 +68,12 @@ def test_nothing_becomes_public_without_an_answer(people, signed_in, sentence, a
     plan.refresh_from_db()
     rules = rules_of(plan)
     assert (rules.announce, rules.published_later, rules.stages) == ("private", False, ("feedback",))
+
+
+def test_what_the_text_plainly_makes_public_is_stated_and_not_asked(people, signed_in):
+    plan = read_plan(
+        congress=people.town, text=f"{TEXT}测评结果当场宣布，会后在网站公布。", year=2026, by=people.insider
+    )
+    page = signed_in(people.insider).get(reverse("confirm_scheme", args=[plan.code]))
+    [vote] = [topic.words for topic in page.context["check"].topics() if topic.title == "测评"]
+    assert (page.context["form"].questions, "当场宣布" in vote, "会后" in vote) == ({}, True, True)

@@ -1,9 +1,11 @@
 """Single sentences in other words: what is certain, what is asked, and what must not be read into them."""
 
 import pytest
+from lxml import html
 
 from evaluation.cycle.plan.recognition import clean, recognise
 from evaluation.cycle.plan.recognition.approval import passed_by
+from evaluation.cycle.plan.recognition.clauses import has_quantity
 from evaluation.cycle.plan.schemes.from_text import scheme_in
 from voting.count.rules import GradingRule, grade
 
@@ -192,25 +194,25 @@ def test_no_content_item_is_missed(text):
     assert recognise(clean(text), 2026).items.value == ["学习", "开会", "走访", "不足"]
 
 
-def test_the_check_lists_the_sentences_that_gave_no_rule(people, signed_in):
-    unread = ["述职报告不少于800字，一式20份。", "述职会通过网络直播。", "拒不整改的，劝其辞去代表职务。"]
-    text = f"代表述职方案\n一、工作要求\n测评结果当场宣布。{SCALE}{''.join(unread)}"
-    page = signed_in(people.insider).post("/plans/read/", {"text": text, "year": 2026}, follow=True)
-    assert [sentence.text for sentence in page.context["form"].found.unread] == unread
-    assert f"<li>{unread[1]}" in page.content.decode()
+def test_the_check_shows_a_clause_beside_a_rule_and_folds_the_others(people, signed_in):
+    more = "述职报告不少于800字，一式20份。述职会通过网络直播。"
+    text = f"代表述职方案\n一、工作要求\n测评结果当场宣布。{SCALE}{more}"
+    root = html.fromstring(
+        signed_in(people.insider).post("/plans/read/", {"text": text, "year": 2026}, follow=True).text
+    )
+    assert root.xpath("//*[@id='unused']//li[not(ancestor::details)]/text()") == ["一式20份"]
+    assert root.xpath("//details[@id='other-unused']//li/text()") == ["述职会通过网络直播"]
 
 
-def test_times_that_no_row_took_stand_under_the_dates(people, signed_in):
-    left = ["4月5日前公布名单。", "代表于7月15日前制定整改措施，8月31日前完成整改。", "会后一周内张榜公布。"]
+def test_times_that_no_row_took_are_shown():
+    left = ["4月5日前公布名单。", "会后一周内张榜公布。"]
     left += ["8月份张榜公布。", "第四季度组织回头看。", "年底前通报表扬。", "9月15号发放补贴。"]
     text = (
         "代表述职方案\n一、时间安排\n（一）撰写报告阶段（3月21日至4月20日）。\n代表于4月10日前提交述职报告。\n"
         f"二、工作要求\n6月18日召开述职评议会。{SCALE}国庆节前归档。述职会通过网络直播。{''.join(left)}\n2026年2月20日"
     )
-    page = signed_in(people.insider).post("/plans/read/", {"text": text, "year": 2026}, follow=True)
-    form, under_dates = page.context["form"], page.text.partition("<h2>规则</h2>")[0]
-    assert [sentence.text for sentence in form.times_left()] == left
-    assert all(f"<li>{sentence}" in under_dates for sentence in left)
+    shown = [f"{unused.text}。" for unused in recognise(clean(text), 2026).unused if unused.may_hold_rule]
+    assert shown == ["国庆节前归档。", *left]
 
 
 @pytest.mark.parametrize(
@@ -229,14 +231,14 @@ def test_times_that_no_row_took_stand_under_the_dates(people, signed_in):
         ("反馈后两个月内完成整改，半个月内向选民说明情况。", True),
         ("会后15日内反馈并提出整改措施，1个月内向选民说明情况。", True),
         ("会后15日内反馈并提出整改措施。", False),
-        ("代表于11月25日前将整改方案报镇人大主席团，12月30日前完成整改。", True),
+        ("代表于11月25日前将整改方案报镇人大主席团，12月30日前完成整改。", False),
         ("代表制定整改方案，12月30日前完成整改。", False),
         ("会后15日内反馈并提出整改措施，3个月内完成整改。", False),
     ],
 )
 def test_a_time_limit_is_read_or_listed(sentence, is_listed):
     found = recognise(clean(f"代表述职方案\n一、工作要求\n10月20日召开述职评议会。{TOWN}{sentence}"), 2026)
-    assert (sentence in [each.text for each in found.unread]) == is_listed
+    assert any(each.sentence.text == sentence and has_quantity(each.text) for each in found.unused) == is_listed
     if "工作总结" in sentence:
         assert f"{found.schedule['reporting'].last}" == "2026-12-25"
 
@@ -435,7 +437,8 @@ def test_a_day_in_a_sentence_beats_the_period_of_its_heading(between, day, first
 def test_a_pass_mark_is_proposed_as_the_line_above_the_worst_grade(sentence, bases, grades):
     found = recognise(clean(SCALE + sentence), 2026)
     fact = found.rules["grading"]
-    assert (fact.is_certain, len(fact.findings), found.unread) == (False, bases, ())
+    assert (fact.is_certain, len(fact.findings)) == (False, bases)
+    assert not any(has_quantity(unused.text) for unused in found.unused)
     rule = GradingRule.of(fact.findings[0].value)
     assert rule.base != "present"
     counted = ((9, 0, 3), (5, 4, 3), (5, 3, 4), (6, 1, 5))

@@ -12,6 +12,7 @@ from evaluation.cycle.plan.papers.scheme import implementation_plan
 from evaluation.cycle.plan.presenters.sources import days_with_source
 from evaluation.cycle.plan.queries import lacks_approval
 from evaluation.cycle.plan.recognition import recognise
+from evaluation.cycle.plan.recognition.clauses import has_quantity
 from evaluation.cycle.plan.states import Stage
 
 SCHEME = """青禾镇人大代表向选民述职活动的实施意见
@@ -29,8 +30,21 @@ def drawn_up(people, who="每年安排三分之一左右的代表述职。", sin
     return read_plan(congress=people.town, text=SCHEME.format(who=who, since=since), year=2026, by=people.insider)
 
 
-def asking(form):
-    return [line for line in form.days() if line.unclear and line.sentences]
+def to_look_at(form):
+    """Return the sentences that the check shows unfolded: with a question, or as holding a clause that is unused."""
+    asked = [
+        sentence
+        for line in (*form.asked(), *form.days())
+        if line.unclear or not line.label
+        for sentence in line.sentences
+    ]
+    return {
+        sentence.text
+        for sentence in (
+            *asked,
+            *(each.sentence for each in form.found.unused if each.may_hold_rule and has_quantity(each.text)),
+        )
+    }
 
 
 @pytest.mark.parametrize(
@@ -74,15 +88,14 @@ def test_days_that_are_only_proposed_are_shown_as_such(people):
         ("春耕期间撰写述职报告。", Stage.DRAFTING),
         ("国庆节前整理归档。", Stage.ARCHIVE),
         ("代表于12月5日前报送整改方案，元旦前完成整改。", Stage.RECTIFICATION),
-        ("代表应在10日内制定整改方案。", None),
+        ("代表应在15日内制定整改方案。", None),
         ("代表于12月5日前报送整改方案，12月30日前完成整改。", None),
         ("代表撰写闭会期间的述职报告。", None),
     ],
 )
-def test_a_proposal_stands_beside_the_sentence_whose_time_was_not_understood(people, sentence, stage):
+def test_a_time_that_was_not_understood_is_shown(people, sentence, stage):
     form = ConfirmForm(plan=drawn_up(people, who=sentence))
-    asked = {line.label: [each.text for each in line.sentences] for line in asking(form)}
-    assert asked == ({str(stage.label): [sentence]} if stage else {})
+    assert (sentence in to_look_at(form)) == bool(stage)
     anchors = {start for paragraph in form.text() for _words, start in paragraph}
     assert {each.start for line in form.days() for each in line.sentences} <= anchors
 
@@ -93,7 +106,7 @@ def test_a_proposal_stands_beside_the_sentence_whose_time_was_not_understood(peo
         ("", "中秋节前召开述职评议会。", Stage.MEETING),
         ("", "清明节后至春耕大忙前，各选区召开述职评议会议。", Stage.MEETING),
         ("", "述职评议会议以5月10日至20日为宜。", Stage.MEETING),
-        ("", "公告满7日后召开述职评议会。", None),
+        ("", "公告满7日后召开述职评议会。", Stage.MEETING),
         ("", "镇人大办公室汇总情况，于11月10日前上报县人大常委会办公室。", Stage.REPORTING),
         ("", "5月10日前将述职报告报送县人大常委会办公室。", None),
         ("12月20日前，将述职评议及整改情况报县人大常委会。", "整改时间为两个月。", Stage.RECTIFICATION),
@@ -103,19 +116,18 @@ def test_a_proposal_stands_beside_the_sentence_whose_time_was_not_understood(peo
         ("9月1日召开述职评议会。9月10日前反馈评议意见。", "反馈后两个月内完成整改。", None),
     ],
 )
-def test_a_row_of_dates_asks_about_a_time_that_it_did_not_take(people, before, sentence, stage):
+def test_a_time_that_no_row_of_dates_took_is_shown(people, before, sentence, stage):
     text = f"青禾镇人大代表述职方案\n一、方法步骤\n{before}{sentence}由选民代表测评。"
     form = ConfirmForm(plan=read_plan(congress=people.town, text=text, year=2026, by=people.insider))
-    asked = {line.label: line.sentences[-1].text for line in asking(form)}
-    assert asked == ({str(stage.label): sentence} if stage else {})
+    assert any(sentence in shown for shown in to_look_at(form)) == bool(stage)
 
 
 def test_a_proposal_among_the_schemes_own_days_is_open(people):
     form = ConfirmForm(plan=drawn_up(people))
-    assert [line.label for line in form.days() if line.open] == [str(Stage(stage).label) for stage in form.offered]
+    assert [line.label for line in form.days() if line.unclear] == [str(Stage(stage).label) for stage in form.offered]
     text = "代表述职办法\n每年安排三分之一的代表述职。述职报告不超过2000字。由选民代表测评，分满意、基本满意、不满意。"
     undated = read_plan(congress=people.town, text=text, year=2027, by=people.insider)
-    assert [line.label for line in ConfirmForm(plan=undated).days() if line.open] == []
+    assert [line.label for line in ConfirmForm(plan=undated).days() if line.unclear] == []
 
 
 def test_counted_days_keep_the_scheme_as_their_source(people):
@@ -140,7 +152,7 @@ def test_the_month_of_a_standing_rule_is_read_or_shown_as_unread():
     rule += "第二条 于每年11月30日前书面报告县人大常委会。整改情况存入履职档案。"
     found = recognise(rule.format("一般于每年6月进行"), 2026)
     assert (found.schedule["meeting"].last, "rectification" in found.schedule) == (date(2026, 6, 30), False)
-    assert any("6月" in sentence.text for sentence in recognise(rule.format("定在每年6月"), 2026).unread)
+    assert "定在每年6月" in [unused.text for unused in recognise(rule.format("定在每年6月"), 2026).unused]
 
 
 def test_a_scheme_without_content_items_is_offered_the_usual_ones_as_such(people):
@@ -171,10 +183,10 @@ def test_a_response_of_the_deputies_stays_in_the_order_of_the_meeting():
     assert found.rules["sequence"].value == ["report", "questions", "vote", "pledge", "leadership"]
 
 
-def test_the_months_for_rectification_are_asked_about_or_shown_as_unread():
+def test_the_months_for_rectification_are_asked_about():
     scheme = "述职评议方案\n一、时间安排\n11月10日至30日召开述职评议会。\n二、整改\n{}3个月内完成。"
     days = recognise(scheme.format("代表应当在会后15日内提出整改措施，"), 2026).schedule["rectification"]
     assert (days.last, days.sure) == (date(2027, 2, 28), False)
     without_start = recognise(scheme.format("整改工作应当在"), 2026)
     assert "rectification" not in without_start.schedule
-    assert [sentence.text for sentence in without_start.unread] == ["整改工作应当在3个月内完成。"]
+    assert [each.value for each in without_start.rules["rectify_within"].options] == ["会后3个月内", "反馈后3个月内"]

@@ -38,7 +38,7 @@ def test_a_report_item_is_no_stage_and_a_default_stage_has_no_quotation(people):
     assert read(clean(FIRST)).rules["stages"].value == []
     plan = read_plan(congress=people.town, text=FIRST, year=2026, by=people.insider)
     [line] = [line for line in ConfirmForm(plan=plan).stated() if line.fields and line.fields[0].name == "stages"]
-    assert (line.sentences, line.basis) == ((), "")
+    assert line.sentences == ()
 
 
 def test_an_open_level_falls_back_to_one_that_the_text_names():

@@ -67,7 +67,7 @@ from evaluation.cycle.opinion.queries import (
     waiting,
     within_reach,
 )
-from evaluation.cycle.opinion.rules import FLOOD, LONGEST_CELL, LONGEST_TITLE
+from evaluation.cycle.opinion.rules import FLOOD, LONGEST_CELL, LONGEST_TITLE, NO_OPINION, says_nothing
 from evaluation.cycle.opinion.states import Channel, Nature, OpinionState, fields_of
 from evaluation.cycle.opinion.topics.proposing import split_words
 from evaluation.cycle.opinion.transitions import (
@@ -125,7 +125,7 @@ def add_opinion(
         tags=[tag.strip() for tag in tags if tag.strip()],
         **({"is_problem": is_problem} | fields_of(nature)),
         place=place.strip(),
-        state=OpinionState.UNREAD,
+        **_first_state(text),
         collector_id=(owner_of(by) or THE_OFFICE).member_id or by.pk,
     )
     return Logged(opinion, {"channel": channel}, opinion)
@@ -197,8 +197,7 @@ def post_opinion(
         heard_on=today,
         text=checks.clean_text(text),
         **({"is_problem": is_problem} | fields_of(nature)),
-        state=OpinionState.QUARANTINED if why else OpinionState.UNREAD,
-        state_reason=why,
+        **_first_state(text, flagged=why),
         code_digest=private_code_digest(code),
     )
     return Posted(opinion, code)
@@ -282,8 +281,15 @@ def _read(
         is_problem=row.is_problem,
         collector=by,
         is_imported=True,
-        state=OpinionState.UNREAD,
+        **_first_state(row.text),
     )
+
+
+def _first_state(text: str, flagged: str = "") -> dict[str, str]:
+    """Return the state of a new opinion. It waits to be read, unless it only says that there is none."""
+    if says_nothing(text):
+        return {"state": OpinionState.SET_ASIDE, "state_reason": NO_OPINION}
+    return {"state": OpinionState.QUARANTINED if flagged else OpinionState.UNREAD, "state_reason": flagged}
 
 
 def _whole(text: str) -> str:

@@ -9,6 +9,7 @@ LONGEST_TITLE = 200
 MOST_NAMED = 12  # deputies whom a voter's form shows one below the other
 FLOOD = 60  # opinions over one poster on one day; from then on they are flagged, none is dropped
 
+NO_OPINION = "未提出具体意见"  # why such an answer is set aside
 _NO_OPINION = re.compile("(?:暂时?|目前)?(?:无|没有?)(?:什么|啥|任何|其[他它]|别的)?(?:意见[和或与及]?)?(?:建议)?了?")
 _DOUBTS = {
     "accusation": re.compile(

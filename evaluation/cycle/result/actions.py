@@ -23,6 +23,7 @@ from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.queries import open_step, poll_of, rules_of
 from evaluation.cycle.meeting.recorded import tally_of
 from evaluation.cycle.meeting.states import MeetingState
+from evaluation.cycle.opinion.rules import NO_OPINION, says_nothing
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.result.errors import (
     DecisionNeeded,
@@ -72,15 +73,17 @@ def take_over_remarks(meeting: Meeting, poll: Poll, asked: dict[int, Assessment]
     VoterRemark.objects.filter(assessment__in=asked.values()).delete()
     names = set(meeting.attendees.values_list("name", flat=True))
     VoterRemark.objects.bulk_create(
-        VoterRemark(assessment=about, text=text, state=_state(text, names, about.subject.plain_name))
+        _comment(text, about, names)
         for number, about in asked.items()
         for text in sorted(by_question.get(number, ()))  # an order that says nothing about who wrote them
     )
 
 
-def _state(text: str, names: Iterable[str], about: str) -> RemarkState:
-    telling = NUMBER_OF_A_PERSON.search(text) or marks_in(text, names, [about])
-    return RemarkState.QUARANTINED if telling else RemarkState.UNREAD
+def _comment(text: str, about: Assessment, names: Iterable[str]) -> VoterRemark:
+    if says_nothing(text):
+        return VoterRemark(assessment=about, text=text, state=RemarkState.WITHHELD, state_reason=NO_OPINION)
+    telling = NUMBER_OF_A_PERSON.search(text) or marks_in(text, names, [about.subject.plain_name])
+    return VoterRemark(assessment=about, text=text, state=RemarkState.QUARANTINED if telling else RemarkState.UNREAD)
 
 
 @action(SORT_REMARKS)

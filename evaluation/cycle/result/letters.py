@@ -1,6 +1,5 @@
 """Which feedback letters a deputy gets, and what each of them tells. Each passed-on thing is in exactly one."""
 
-import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
@@ -8,7 +7,7 @@ from typing import NamedTuple
 
 from django.db.models import Count
 
-from evaluation.base.core.texts import bare
+from evaluation.cycle.opinion.rules import says_nothing
 from evaluation.cycle.opinion.states import Nature
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import is_unrated, rules_of
@@ -34,7 +33,7 @@ class Told(NamedTuple):
     @property
     def says_nothing(self) -> bool:
         """Whether a voter only answered that they have no opinion."""
-        return self.nature == Nature.OTHER and bool(re.fullmatch("暂?(?:无|没有?)(?:意见)?", bare(self.wording)))
+        return self.nature == Nature.OTHER and says_nothing(self.wording)
 
 
 @dataclass(frozen=True, slots=True)

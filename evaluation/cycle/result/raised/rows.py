@@ -24,7 +24,7 @@ from evaluation.cycle.opinion.collation.form import fingerprint
 from evaluation.cycle.opinion.collation.page import WHY_MARKED
 from evaluation.cycle.opinion.marking import Marking
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.opinion.rules import LONGEST_CELL
+from evaluation.cycle.opinion.rules import LONGEST_CELL, NO_OPINION, says_nothing
 from evaluation.cycle.opinion.sheets.columns import CHANNELS, NATURE, OPINIONS
 from evaluation.cycle.opinion.states import DECIDED, NATURE_WORDS, Channel, Nature
 from evaluation.cycle.plan.models import Assessment
@@ -235,6 +235,8 @@ class OpinionSheetRow(SheetRow):
     def _settlement(self) -> Settlement:
         """Without a nature it waits: only the office can tell praise from a problem, also in each part of a new row."""
         typed = self.cleaned_data
+        if not (self.item or typed.get("outcome")) and says_nothing(typed["text"]):
+            return Settlement(SET_ASIDE, reason=NO_OPINION)
         state = RaisedState(typed.get("outcome") or PASSED_ON)
         nature = "" if typed["parts"] and not self.item else typed["nature"]
         if state == PASSED_ON and (typed.get("is_held") or not nature):
@@ -307,7 +309,7 @@ class OpinionSheetRow(SheetRow):
         )
         if opinion.heard_on == timezone.localdate() and not ("day" in self.fields and self["day"].data):
             self.sheet.heard_today.append(opinion)
-        if settlement.state != PASSED_ON or settlement.wording:
+        if settlement.state != PASSED_ON or settlement.wording or not opinion.is_waiting:
             settle(assessment=about, origin=opinion, settlement=settlement, by=by)
         else:
             self.sheet.decided[about].append(opinion)

@@ -38,7 +38,7 @@ from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.papers.raised import opinion_summary
 from evaluation.cycle.result.queries import last_day_to_object, measures_due, objection_due
 from evaluation.cycle.result.raised.actions import reword_raised
-from evaluation.cycle.result.raised.gathering import RaisedState
+from evaluation.cycle.result.raised.gathering import RaisedState, everything_raised
 from evaluation.cycle.result.raised.settling import Settlement, settle
 from evaluation.cycle.result.telling.actions import hand_over_letter, take_back_handover
 from tests.evaluation.cycle.archive.comparing.test_kept_copies import sealed
@@ -310,3 +310,12 @@ def test_the_report_upward_counts_the_letters_that_followed_the_announcement(tow
     here = town().meets()
     hand_over_letter(result=Result.objects.get(assessment=here.tang), day=days_ago(1), by=here.by)
     assert "已向1名代表反馈意见。" in "".join(lines_of(render(presidium_report(here.plan))))
+
+
+@pytest.mark.parametrize(("source", "kind"), [("visit", "一般"), ("visit", "问题"), ("comment", "一般")])
+def test_an_opinion_that_says_only_none_is_set_aside_and_reaches_no_letter(town, source, kind):
+    here = town() if source == "visit" else town().meets()
+    here.sheet((TANG, "无。", kind), source=source).press()
+    (raised,) = everything_raised([here.tang.pk])[here.tang.pk]
+    letter = (here.meets() if source == "visit" else here).facts()
+    assert (raised.state, raised.reason, letter.general, letter.problems) == ("set_aside", "未提出具体意见", (), ())

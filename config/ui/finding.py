@@ -12,7 +12,8 @@ from django.utils.translation import gettext_lazy as _
 from config.ui.dates import friendly
 from config.ui.guides import grouped_guides
 from config.ui.navigation import OPTIONAL, menu_of
-from evaluation.base.core.pages.site_map import Hit, SearchKind, search_kinds
+from documents.facts import KINDS
+from evaluation.base.core.pages.site_map import Hit, SearchKind, menu_entries, search_kinds
 from evaluation.base.roster.models import Membership
 
 MOST = 6  # of each kind; the list of the kind has the rest
@@ -36,11 +37,19 @@ def find(request: HttpRequest, by: Membership | None, typed: str) -> Iterator[Gr
     menu = menu_of(request, with_unused_areas=True)
     pages = [page for area in menu.main for page in area.pages] + menu.personal
     open_to = {page.url for page in pages}
-    about = {reverse(name): area.about for name, area in OPTIONAL.items()}
-    named = [page for page in pages if holds(page.label) or holds(about.get(page.url, ""))]
+    about = {reverse(name): f"{area.label} {area.about}" for name, area in OPTIONAL.items()}
+    named = [Hit(str(page.label), page.url) for page in pages if holds(page.label) or holds(about.get(page.url, ""))]
+    listed = {hit.title for hit in named}
+    named += [Hit(str(area.label), area.url) for area in menu.main if holds(area.label) and area.label not in listed]
+    named += [
+        Hit(KINDS[kind].name, reverse(entry.url_name), str(entry.label))
+        for entry in menu_entries
+        for kind in entry.papers
+        if holds(KINDS[kind].name) and reverse(entry.url_name) in open_to
+    ]
     guides = [guide for _label, group in grouped_guides() for guide in group if holds(guide.title + guide.text)]
     groups = [
-        Group(_("Pages"), [Hit(str(page.label), page.url) for page in named]),
+        Group(_("Pages"), named),
         *(_search(kind, by, typed) for kind in search_kinds if by and reverse(kind.list_name) in open_to),
         Group(_("Help"), [Hit(guide.title, reverse("guide", args=[guide.name])) for guide in guides]),
     ]

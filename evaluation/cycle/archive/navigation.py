@@ -1,3 +1,4 @@
+from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from evaluation.base.core.pages.site_map import (
@@ -5,8 +6,10 @@ from evaluation.base.core.pages.site_map import (
     Chapter,
     add_guide,
     add_menu_entry,
+    add_search,
 )
 from evaluation.base.roster.states import Role
+from evaluation.cycle.archive.searching import search_papers
 from evaluation.cycle.plan.states import Stage
 
 add_menu_entry(
@@ -16,7 +19,9 @@ add_menu_entry(
     {Role.ORGANISER, Role.PRESIDIUM},
     order=70,
     stage=Stage.ARCHIVE,
+    papers=("archive_index",),
 )
+add_search(_("Documents"), "meetings", search_papers, lambda hit: hit, order=19, is_listed=False)
 add_guide(Chapter.EVALUATION, "archive-and-report", order=70, paths=["archive"])
 add_guide(Chapter.DOCUMENTS, "write-a-paper", order=3)
 add_guide(Chapter.DOCUMENTS, "upload-a-final-version", order=5, paths=["papers"])

@@ -17,6 +17,12 @@ OPTIONAL = OptionalArea(
     lambda congress: [Appraisal.objects.filter(congress=congress)],
 )
 add_menu_entry(
-    DUTIES, "appraisals", _("Annual appraisal"), {Role.ORGANISER, Role.PRESIDIUM}, order=40, optional=OPTIONAL
+    DUTIES,
+    "appraisals",
+    _("Annual appraisal"),
+    {Role.ORGANISER, Role.PRESIDIUM},
+    order=40,
+    optional=OPTIONAL,
+    papers=("duty_file", "appraisal_sheet", "appraisal_bulletin"),
 )
 add_guide(Chapter.ALL_YEAR, "appraise-the-year", order=21, paths=["appraisals", "duty-file", "outstanding"])

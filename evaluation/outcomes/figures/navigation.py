@@ -23,13 +23,26 @@ OPTIONAL = OptionalArea(
     ],
 )
 add_menu_entry(
-    MenuArea(_("Statistics"), order=65), "figures", _("Statistics"), {Role.ORGANISER, Role.PRESIDIUM}, optional=OPTIONAL
+    MenuArea(_("Statistics"), order=65),
+    "figures",
+    _("Statistics"),
+    {Role.ORGANISER, Role.PRESIDIUM},
+    optional=OPTIONAL,
+    papers=("annual_figures",),
 )
 add_guide(Chapter.ALL_YEAR, "read-the-statistics", order=65, paths=["figures"])
 _RETURNS = ("subordinates", "annual-return", "returns")
 add_menu_entry(
-    EVALUATION, "returns_home", _("Annual returns"), {Role.ORGANISER, Role.PRESIDIUM}, order=95, paths=_RETURNS
+    EVALUATION,
+    "returns_home",
+    _("Annual returns"),
+    {Role.ORGANISER, Role.PRESIDIUM},
+    order=95,
+    paths=_RETURNS,
+    papers=("county_report",),
 )
 add_guide(Chapter.EVALUATION, "sum-up-the-towns", order=75, paths=_RETURNS)
-add_menu_entry(EVALUATION, "term_table", _("The whole term"), {Role.ORGANISER, Role.PRESIDIUM}, order=90)
+add_menu_entry(
+    EVALUATION, "term_table", _("The whole term"), {Role.ORGANISER, Role.PRESIDIUM}, order=90, papers=("term_sheet",)
+)
 add_guide(Chapter.EVALUATION, "see-the-whole-term", order=72, paths=["term-table"])

@@ -17,5 +17,7 @@ OPTIONAL = OptionalArea(
     _("Points for what deputies do, by your own points table."),
     lambda congress: [PointsTable.objects.filter(congress=congress)],
 )
-add_menu_entry(DUTIES, "points", _("Points"), LEADERS | {Role.DEPUTY}, order=30, optional=OPTIONAL)
+add_menu_entry(
+    DUTIES, "points", _("Points"), LEADERS | {Role.DEPUTY}, order=30, optional=OPTIONAL, papers=("points_sheet",)
+)
 add_guide(Chapter.ALL_YEAR, "count-points", order=20, paths=["points"])

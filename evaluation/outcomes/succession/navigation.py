@@ -48,7 +48,23 @@ OPTIONAL = OptionalArea(
         ByElection.objects.filter(vacancy__term__congress=congress),
     ],
 )
-add_menu_entry(DEPUTIES, "exit_cases", _("Talks and resignations"), READERS, order=60, optional=OPTIONAL)
+add_menu_entry(
+    DEPUTIES,
+    "exit_cases",
+    _("Talks and resignations"),
+    READERS,
+    order=60,
+    optional=OPTIONAL,
+    papers=(
+        "talk_minutes",
+        "resignation_advice",
+        "resignation_letter",
+        "acceptance_decision",
+        "acceptance_notice",
+        "credentials_report",
+        "termination_notice",
+    ),
+)
 add_menu_entry(DEPUTIES, "by_elections", _("By-elections"), {Role.ORGANISER}, order=70, optional=OPTIONAL)
 add_menu_entry(DEPUTIES, "term_change", _("Change of term"), {Role.ORGANISER}, order=80)
 add_search(_("By-elections"), "by_elections", search, hit, order=15)

@@ -36,7 +36,7 @@ OPTIONAL = OptionalArea(
         WorkPlan.objects.filter(congress=congress),
     ],
 )
-add_menu_entry(DUTIES, "activities", _("Activities"), LEADERS, order=10, optional=OPTIONAL)
+add_menu_entry(DUTIES, "activities", _("Activities"), LEADERS, order=10, optional=OPTIONAL, papers=("work_plan",))
 add_menu_entry(DUTIES, "my_duty", _("My duties"), {Role.DEPUTY}, order=20, optional=OPTIONAL)
 add_search(_("Activities"), "activities", search, hit, order=60)
 add_guide(

@@ -40,7 +40,22 @@ OPTIONAL = OptionalArea(
     _("Deputies' suggestions and motions, from receipt to reply and rating."),
     lambda congress: [Suggestion.objects.filter(congress=congress)],
 )
-add_menu_entry(AREA, "suggestions", _("Suggestions"), LEADERS | {Role.DEPUTY, Role.DEPARTMENT}, optional=OPTIONAL)
+add_menu_entry(
+    AREA,
+    "suggestions",
+    _("Suggestions"),
+    LEADERS | {Role.DEPUTY, Role.DEPARTMENT},
+    optional=OPTIONAL,
+    papers=(
+        "suggestion_sheet",
+        "hand_over_list",
+        "hand_over_notice",
+        "suggestion_reply",
+        "suggestion_feedback",
+        "suggestion_reminder",
+        "handling_report",
+    ),
+)
 add_search(_("Suggestions"), "suggestions", search, hit, order=20, texts=texts)
 add_guide(Chapter.ALL_YEAR, "write-a-good-suggestion", order=30)
 add_guide(Chapter.ALL_YEAR, "handle-suggestions", order=40, paths=["suggestions", "departments"])

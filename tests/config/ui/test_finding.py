@@ -8,6 +8,8 @@ from django.urls import reverse
 
 from config.catalogues import ROOT, catalogues
 from config.ui.navigation import menu_of
+from documents.facts import KINDS
+from evaluation.base.core.pages.site_map import menu_entries, optional_areas
 from tests.evaluation.cycle.single.typed import hold
 from tests.people import sign_in
 
@@ -56,3 +58,27 @@ def test_a_meeting_is_found_by_its_title_and_a_project_is_no_deputy(people):
     assert [row.record for row in clerk.get(reverse("meetings"), {"q": "票决"}).context["table"].rows] == [meeting]
     names = found(clerk, "路")
     assert (names["述职代表"], names["评议对象和候选项目"]) == (["路无册"], ["修路"])
+
+
+def hits(browser, typed):
+    groups = browser.get(reverse("find"), {"q": typed}).context["groups"]
+    return {hit.title: hit.url for group in groups if group.label != "帮助" for hit in group.hits}
+
+
+@pytest.mark.slow
+def test_every_paper_and_area_is_found_by_its_name(people):
+    clerk = sign_in(people.insider)
+    areas = {str(area.label) for area in optional_areas()} | {
+        str(entry.area.label) for entry in menu_entries if entry.area
+    }
+    assert [kind.name for kind in KINDS.values() if kind.name not in hits(clerk, kind.name)] == []
+    assert [name for name in areas if not hits(clerk, name)] == []
+
+
+@pytest.mark.slow
+def test_a_paper_is_found_where_it_is_offered_and_only_by_who_makes_it(people):
+    clerk = sign_in(people.insider)
+    meeting = hold(clerk)
+    assert f"/name_cards-{meeting.code}/" in clerk.get(hits(clerk, "座签")["座签"]).text
+    assert meeting.plan.code not in hits(sign_in(people.stranger), "座签")["座签"]
+    assert hits(sign_in(people.deputy), "座签") == {}

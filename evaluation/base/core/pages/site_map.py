@@ -56,6 +56,7 @@ class MenuEntry:
     stage: str  # hidden in offices whose plans never have this stage
     optional: OptionalArea | None = None
     paths: tuple[str, ...] = ()
+    papers: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -122,9 +123,14 @@ def add_menu_entry(
     stage: str = "",
     optional: OptionalArea | None = None,
     paths: tuple[str, ...] = (),
+    papers: tuple[str, ...] = (),
 ) -> None:
-    """Show a page to these roles. The view still checks access itself. `paths`: where else it is the current one."""
-    insort(menu_entries, MenuEntry(area, url_name, label, frozenset(roles), order, stage, optional, paths), key=_ORDER)
+    """Show a page to these roles. The view still checks access itself.
+
+    `paths`: where else it is the current one. `papers`: the kinds that are made there and are in no plan's catalogue.
+    """
+    entry = MenuEntry(area, url_name, label, frozenset(roles), order, stage, optional, paths, papers)
+    insort(menu_entries, entry, key=_ORDER)
 
 
 def optional_areas() -> list[OptionalArea]:

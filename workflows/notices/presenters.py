@@ -35,6 +35,7 @@ class CallLine:
 
     calls: list[Call]
     sentences: Sequence[str] = ()  # from `texts_of`, for the caller; without them, private titles stay neutral
+    chat_text: str = ""
 
     @property
     def call(self) -> Call:

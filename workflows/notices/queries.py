@@ -1,8 +1,10 @@
 """Queries about notices, calls and stuck work; each list is that of one membership."""
 
-from django.db.models import QuerySet
+from collections.abc import Iterable
 
-from evaluation.base.core.models import Call, GroupChat, Job, Notice
+from django.db.models import Q, QuerySet
+
+from evaluation.base.core.models import Call, GroupChat, Job, Notice, Todo
 from evaluation.base.roster.accounts.lapsing import in_force
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.queries.visible import SEES_WHOLE_CONGRESS
@@ -28,6 +30,18 @@ def calls_open_to(by: Membership) -> QuerySet[Call]:
         members = Membership.objects.filter(group_id=by.group_id or 0, ended_at__isnull=True)
         calls = calls.filter(notice__user_id__in=members.values("user_id"))
     return calls.select_related("notice__user").order_by("notice__user__name", "notice__user", "phone", "pk")
+
+
+def todos_behind(notices: Iterable[Notice]) -> dict[int, Todo]:
+    """Return, by the ID of each notice that is a reminder, its to-do if that is still open. One query."""
+    by_hand: dict[int, str] = {}  # please:ID:DAY
+    by_the_job: dict[int, str] = {}  # KEY:DUE:DAY
+    for notice in notices:
+        named = by_hand if notice.about.startswith("please:") else by_the_job
+        named[notice.pk] = notice.about.split(":")[1] if named is by_hand else notice.about.rsplit(":", 2)[0]
+    todos = Todo.objects.filter(Q(pk__in=by_hand.values()) | Q(key__in=by_the_job.values()))
+    known = {name: todo for todo in todos for name in (str(todo.pk), todo.key)}
+    return {pk: known[name] for pk, name in (by_hand | by_the_job).items() if name in known}
 
 
 def stuck_work(by: Membership) -> QuerySet[Job]:

@@ -20,11 +20,13 @@ from evaluation.base.core.views import answer, only_who_may
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.transitions import CREATE_CONGRESS
+from evaluation.cycle.plan.states import IN_FORCE
 from workflows.notices import actions, group_chat, mail, transitions, trying
 from workflows.notices.forms import GroupChatForm, RecipientForm
 from workflows.notices.presenters import CallLine, NoticeLine, stuck_lines
-from workflows.notices.queries import calls_open_to, group_chats, my_notices, roles_of, stuck_work
+from workflows.notices.queries import calls_open_to, group_chats, my_notices, roles_of, stuck_work, todos_behind
 from workflows.notices.tables import CallsTable
+from workflows.overview.chat_texts import ChatTexts
 
 A_PAGE = 30
 
@@ -69,8 +71,13 @@ def list_calls(request: MemberRequest) -> HttpResponse:
     calls = list(calls_open_to(request.membership))
     texts = dict(zip(calls, texts_of([call.notice for call in calls], [request.membership]), strict=True))
     people = (list(own) for _person, own in groupby(calls, key=lambda call: (call.notice.user_id, call.phone)))
-    lines = [CallLine(own, [texts[call] for call in own]) for own in people]
-    return render_list(request, CallsTable(lines), "notices/list_calls.html")
+    congress, todos = request.membership.congress, todos_behind(call.notice for call in calls)
+    chat, lines = ChatTexts(congress, congress.plans.filter(state__in=IN_FORCE)), []
+    for own in people:
+        due = [todos[call.notice_id] for call in own if call.notice_id in todos]
+        lines.append(CallLine(own, [texts[call] for call in own], chat.for_person(own[0].notice.user.name, due)))
+    facts = {"chat_text": chat.for_group(todos.values())}
+    return render_list(request, CallsTable(lines), "notices/list_calls.html", facts)
 
 
 @require_POST

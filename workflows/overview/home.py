@@ -34,11 +34,12 @@ from evaluation.cycle.result.follow_up.queries import publishable
 from evaluation.cycle.result.follow_up.transitions import PUBLISH
 from workflows.flows.desk_pages import PUBLICATION
 from workflows.kinds import PRIVATE
+from workflows.overview.chat_texts import REPORTS
 from workflows.overview.desk import Desk, Turn, desks_of, has_desk
 from workflows.overview.inbox import SOON, Line, asked_for, collections_of, lines
 from workflows.overview.own_turn import OwnTurn, own_turns
 from workflows.overview.reminding import last_reminded
-from workflows.overview.waiting import REPORTS, Waiting, awaited_by, todos_seen_by, waiting_for
+from workflows.overview.waiting import Waiting, awaited_by, todos_seen_by, waiting_for
 from workflows.overview.year import Year, stages_asked, steps_with_days
 from workflows.overview.year_charts import YearCharts
 

@@ -18,6 +18,7 @@ from evaluation.base.roster.queries.visible import SEES_WHOLE_CONGRESS
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.plan.transitions import REMIND
+from workflows.overview.chat_texts import ChatTexts
 from workflows.overview.inbox import Line, lines
 from workflows.overview.people import Person, people_behind
 
@@ -31,6 +32,7 @@ class Awaited:
     line: Line
     people: list[Person]
     reminded_on: date | None = None
+    chat_text: str = ""  # for the first of the people
 
     @property
     def has_account(self) -> bool:
@@ -45,7 +47,17 @@ def awaited(plan: Plan, by: Membership, kinds: Iterable[str] = ()) -> list[Await
     others = _others(found, by)
     days = last_reminded(person.user_id for people in others.values() for person in people if person.user_id)
     shown = (line for line in lines(found) if others[line.todo.pk])
-    return [Awaited(line, others[line.todo.pk], days.get(line.todo.pk)) for line in shown]
+    texts, rows = ChatTexts(plan.congress, [plan]), []
+    for line in shown:
+        people = others[line.todo.pk]
+        rows.append(Awaited(line, people, days.get(line.todo.pk), texts.for_person(people[0].name, [line.todo])))
+    return rows
+
+
+def text_for_group(plan: Plan, rows: Iterable[Awaited], until: date | None) -> str:
+    """Return one reminder of all that is due by this day."""
+    due = (row.line.todo for row in rows if until and row.line.todo.due_on and row.line.todo.due_on <= until)
+    return ChatTexts(plan.congress, [plan]).for_group(due)
 
 
 def last_reminded(users: Iterable[int]) -> dict[int, date]:

@@ -42,7 +42,7 @@ from workflows.overview.inbox import done_by
 from workflows.overview.newcomer import newcomer
 from workflows.overview.onboarding import OnboardingStep, has_begun, onboarding_steps
 from workflows.overview.port_change import port_change_facts
-from workflows.overview.reminding import awaited, dated_todos, next_day, to_chase
+from workflows.overview.reminding import awaited, dated_todos, next_day, text_for_group, to_chase
 from workflows.overview.reminding import remind_people as remind
 from workflows.overview.results_table import results_table
 from workflows.overview.subordinates import ABOVE, progress_of_subordinates
@@ -237,7 +237,7 @@ def remind_people(request: MemberRequest, code: str) -> HttpResponse:
     found = awaited(plan, request.membership, request.GET.getlist("kind"))
     until = date.max if "kind" in request.GET else next_day(found)  # that button counts all who are asked for it
     facts = {"plan": plan, "awaited": found, "until": until, "can_send": any(one.has_account for one in found)}
-    return render(request, "workflows/remind.html", facts)
+    return render(request, "workflows/remind.html", facts | {"chat_text": text_for_group(plan, found, until)})
 
 
 @require_safe

@@ -25,9 +25,9 @@ from evaluation.cycle.plan.states import Participation
 from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.rectification.todos import CARRY_OUT, RULE
 from workflows.kinds import PRIVATE
+from workflows.overview.chat_texts import REPORTS, ChatTexts
 from workflows.overview.people import Addressee, Person, addressee_of, people_behind
 
-REPORTS = ("report.draft", "report.revise")  # handed in or not: returned ones are missing again
 SHOWN = 5  # people of each sort; the page of the year has all
 
 
@@ -45,6 +45,7 @@ class Waiting:
     reminds: bool = False
     deputy_id: int | None = None  # whom the first to-do asks
     days: tuple[date | None, ...] = ()  # of each person shown; empty if `due_on` holds for all
+    chat_text: str = ""  # for the group, if the reader may remind
 
     @property
     def rows(self) -> list[tuple[Person, date | None]]:
@@ -115,8 +116,11 @@ def waiting_for(who: Membership, todos: Iterable[Todo], under_way: Iterable[Plan
             first, shown = found[0], list(awaited)[:SHOWN]
             days = tuple(awaited[person] for person in shown)
             days = days if set(days) != {first.due_on} else ()
+            text = ChatTexts(who.congress, [plan]).for_group([first]) if plan.reminds else ""
             waiting.append(
-                Waiting(plan, kinds, shown, count, len(found), first.due_on, of, plan.reminds, first.deputy_id, days)
+                Waiting(
+                    plan, kinds, shown, count, len(found), first.due_on, of, plan.reminds, first.deputy_id, days, text
+                )
             )
     return waiting
 

@@ -23,6 +23,7 @@ from documents.facts.planning import OfPlan
 from documents.facts.words import words_of
 from documents.speaking import in_chinese, speaking_of
 from documents.statements.count import day_words
+from documents.statements.parts import short_body
 from documents.statements.plan import concerned
 from evaluation.base.roster.office import organiser_of, staff_office_of
 from evaluation.base.roster.seats.holding import TERM_ENDED
@@ -120,7 +121,7 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         own_line=own_line,
         use_of_result=rules.use_of_result,
         report_due=day_words(drafting[1]) if drafting else "",
-        report_to=_who_collects(plan, rules),
+        report_to=who_collects(plan, rules),
         open_items=open_items,
         procedure=rule_sentences.procedure(rules, shared.words),
         own_constituency=rules.own_constituency_only,
@@ -262,7 +263,9 @@ def issuing_notice(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Issuing
     attached = implementation_plan(plan, open_items)
     approval = approval_of(plan)
     shared = attached.round
-    voters = f"{shared.organiser}各组成人员" if shared.voters_called == "组成人员" else shared.voters.addressed
+    voters = (
+        f"{short_body(shared.organiser)}各组成人员" if shared.voters_called == "组成人员" else shared.voters.addressed
+    )
     addressee = f"{voters}，{_readers(attached)}" if shared.voters.hold_office else _readers(attached)
     return IssuingNotice(
         round=shared,
@@ -307,7 +310,7 @@ def mobilisation_notice(plan: Plan) -> MobilisationNotice:
         items=tuple(plan.content_items.values_list("text", flat=True)),
         reporting=tuple(deputy_row(assessment) for assessment in listed),
         report_due=due_on(plan, Stage.DRAFTING),
-        report_to=_who_collects(plan, rules),
+        report_to=who_collects(plan, rules),
         meeting_when=span_words(*meeting, year=plan.year) if meeting else "",
         collecting=_period(Stage.OPINIONS, *collecting, year=plan.year) if collecting else "",
     )
@@ -329,5 +332,5 @@ def deferral(assessment: Assessment) -> Deferral:
     )
 
 
-def _who_collects(plan: Plan, rules: Rules) -> str:
+def who_collects(plan: Plan, rules: Rules) -> str:
     return parties.GROUP_LEADER if rules.leader_collects else reviewer_words(plan, rules)

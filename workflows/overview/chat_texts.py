@@ -1,0 +1,69 @@
+"""Reminders that the office pastes into a chat: what is due, by when and to whom. They are always in Chinese.
+
+A chat is read by many and kept for long, so a text names nobody but its reader, and no subject of a task.
+"""
+
+from collections.abc import Iterable
+from functools import cache
+
+from django.utils import timezone
+
+from documents.speaking import in_chinese, speaking_of
+from evaluation.base.core.models import Todo
+from evaluation.base.core.todos import title_of
+from evaluation.base.roster.models import Congress
+from evaluation.base.roster.office import facts_of_office
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.papers.facts import round_of
+from evaluation.cycle.plan.papers.scheme import who_collects
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.plan.states import Stage, SubjectKind
+from evaluation.cycle.plan.todos import period_of
+from workflows.kinds import kinds
+
+REPORTS = ("report.draft", "report.revise")  # handed in or not: returned ones are missing again
+_MEASURES = ("rectification.plan_items", "rectification.carry_out")
+# Any other task of these stages shows that somebody did badly, objected or was complained of.
+_AFTER_THE_VOTE = (Stage.FEEDBACK, Stage.RECTIFICATION, Stage.RATING_AGAIN)
+_ASKED_OF_ALL = (*_MEASURES, "outcome.acknowledge", "outcome.feed_back")
+
+
+class ChatTexts:
+    """The texts of one page. `plans`: those that its to-dos may belong to."""
+
+    def __init__(self, congress: Congress, plans: Iterable[Plan]) -> None:
+        self._office = facts_of_office(congress, timezone.localdate().year)
+        self._plans = {period_of(plan): plan for plan in plans}
+        self._task = cache(self._task_of)
+
+    def for_group(self, todos: Iterable[Todo]) -> str:
+        todos = list(todos)
+        readers = "各位代表" if all(todo.deputy_id for todo in todos) else "各位同志"
+        return self._text(f"{readers}：", todos, "已办理的请忽略。") if todos else ""
+
+    def for_person(self, name: str, todos: Iterable[Todo]) -> str:
+        todos = list(todos)
+        title = "代表" if todos and all(todo.deputy_id for todo in todos) else "同志"
+        return self._text(f"{name.partition('（')[0]}{title}，您好！", todos, "谢谢！")
+
+    def _text(self, greeting: str, todos: list[Todo], closing: str) -> str:
+        requests = dict.fromkeys(map(self._request, todos)) or ["系统中有给您的通知，请登录查看。"]
+        reach = self._office.how_to_reach
+        return "\n".join((greeting, *requests, closing, self._office.work_office + f"（{reach}）" * bool(reach)))
+
+    def _request(self, todo: Todo) -> str:
+        task, due = self._task(todo.period, todo.kind), todo.due_on
+        if due is None:
+            return f"请{task}。"
+        day = f"{due.month}月{due.day}日"
+        return f"请尽快{task}（原定{day}前完成）。" if due < timezone.localdate() else f"请于{day}前{task}。"
+
+    def _task_of(self, period: str, kind: str) -> str:
+        plan, (_kind, stage) = self._plans.get(period), kinds().get(kind, (None, None))
+        with in_chinese(), speaking_of(plan.subjects if plan else SubjectKind.DEPUTY):
+            if stage in _AFTER_THE_VOTE and kind not in _ASKED_OF_ALL:
+                return f"办理“{Stage(stage).label}”环节的待办事项"
+            title = title_of(kind)
+        if plan and kind in REPORTS:
+            return f"{title}，交{who_collects(plan, rules_of(plan))}"
+        return f"{title}，交{round_of(plan).received_by}" if plan and kind in _MEASURES else title

@@ -15,3 +15,7 @@ def printable(text: str) -> str:
 def one_line(text: str) -> str:
     """Like `printable`, with one space for each run of line ends and tabs."""
     return re.sub(r"[\n\t]+", " ", printable(text))
+
+
+# Holds the place of a page number in a table of contents. It is invisible where no layout puts the number in.
+PAGE_TO_COME = "\u2060"

@@ -20,6 +20,7 @@ from documents.facts.after import (
 )
 from documents.facts.appraisal import AppraisalBulletin, AppraisalSheet, CommendationNotice
 from documents.facts.base import NOT_ISSUED, DeputyRow, Letter, OfDeputy, Office, OfRound, Paper, Round, Slot, slots_of
+from documents.facts.comment_outline import CommentOutline
 from documents.facts.count import (
     PAPER,
     BallotsRow,
@@ -86,7 +87,7 @@ from documents.facts.planning import (
     OpenItem,
     ScheduleRow,
 )
-from documents.facts.report import DutyReport, Line, lines_of
+from documents.facts.report import DutyReport, Line, ReportCollection, lines_of
 from documents.facts.review import InvestigationReport, RatingRounds, RoundsRow
 from documents.facts.suggestions import (
     AnnualFigures,
@@ -131,12 +132,14 @@ KINDS: dict[str, Kind] = {
     "reply_slip": Kind("参会回执", ReplySlip, Folder.PLAN, "notice", filed=False),
     "leave_request": Kind("请假条", LeaveRequest, Folder.PLAN, "notice", filed=False),
     "duty_report": Kind("述职报告", DutyReport, Folder.REPORT, "report"),
+    "report_collection": Kind("述职报告汇编", ReportCollection, Folder.REPORT, "report"),
     "opinion_form": Kind("征求意见表", OpinionForm, Folder.OPINION, "opinion", filed=False),
     "opinion_summary": Kind("征求意见汇总表", OpinionSummary, Folder.OPINION, "opinion"),
     "visit_record": Kind("走访记录", VisitRecord, Folder.OPINION, "opinion"),
     "forum_record": Kind("座谈会记录", ForumRecord, Folder.OPINION, "opinion"),
     "agenda": Kind("会议议程", Agenda, Folder.MEETING, "notice"),
     "host_script": Kind("主持词", HostScript, Folder.MEETING, "notice"),
+    "comment_outline": Kind("点评提纲", CommentOutline, Folder.MEETING, "result"),
     "decision_rules": Kind("票决办法", DecisionRules, Folder.MEETING, "notice"),
     "sign_in_sheet": Kind("签到册", SignInSheet, Folder.MEETING, "notice"),
     "name_cards": Kind("座签", NameCards, Folder.MEETING, "notice", filed=False),
@@ -221,6 +224,7 @@ __all__ = [
     "BallotsRow",
     "BlankResultSheet",
     "ChannelRow",
+    "CommentOutline",
     "CommentRow",
     "CommentSummary",
     "CountyReport",
@@ -281,6 +285,7 @@ __all__ = [
     "RectifyPlan",
     "RectifyReport",
     "ReplySlip",
+    "ReportCollection",
     "ReportedRow",
     "ResultBulletin",
     "ResultSheet",

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, fields, is_dataclass, replace
 from datetime import date
 from functools import cache
-from typing import Annotated, Any, get_args, get_origin, get_type_hints
+from typing import Annotated, Any, ClassVar, get_args, get_origin, get_type_hints
 
 from documents.facts.forms import Form
 from documents.facts.parties import Electorate, Voters, is_working_committee
@@ -19,6 +19,7 @@ from documents.placeholder import P
 from documents.statements.ballot import ONE_GRADE, BallotForm, on_the_ballot
 from documents.statements.proceedings import discussing, hall_words
 from documents.statements.scores import ScoresBehind, scores_explained
+from documents.statements.substance import NO_SUBSTANCE, Substance
 from documents.vocabulary import DECISION, DEPUTY, MATTER, PEOPLE
 
 
@@ -243,6 +244,8 @@ class Paper:
     made_on: date | None
     letter: Letter = NOT_ISSUED
     typed_sections: tuple[tuple[str, str], ...] = ()  # key and text
+    substance: Substance = NO_SUBSTANCE
+    tells_substance: ClassVar[bool] = False  # only then is it given
 
     def sections(self) -> tuple[Section, ...]:
         """What the office may type in this paper."""

@@ -12,7 +12,7 @@ from documents.statements.ballot import note_on_ballot, who_votes
 from documents.statements.count import BLANK, BoxCount, Count, ballots, validity
 from documents.statements.result import blank_results, results, the_rule, will_be_told
 from documents.statements.script import passages
-from documents.statements.speeches import last_item
+from documents.statements.speeches import last_item, leaders_turn
 
 HIGH_ROWS, ROOMY_ROWS = 14, 8  # that fit on a ballot
 
@@ -149,6 +149,10 @@ class HostScript(OfMeeting, OralAndWritten):
         return self.round.at_session and self.round.decides
 
     @property
+    def leaders_turn(self) -> str:
+        return leaders_turn(is_comment=not self.round.decides)
+
+    @property
     def voting(self) -> chair.Voting:
         return "undecided" if self.is_way_open else "phone" if self.phone_only else "both" if self.by_phone else "paper"
 
@@ -250,7 +254,7 @@ class HostScript(OfMeeting, OralAndWritten):
 
     @property
     def last_item(self) -> Annotated[str, P("会末议程", "heading of what is said after the vote; may be empty")]:
-        return last_item(pledge="pledge" in self.speeches, leadership=self.round.leader_remarks)
+        return last_item(pledge="pledge" in self.speeches, leadership=self.leaders_turn * self.round.leader_remarks)
 
     @property
     def at_last_item(self) -> Annotated[str, P("会末主持词", "the chair's calls for responses and a leader's remarks")]:

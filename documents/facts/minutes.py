@@ -14,7 +14,7 @@ from documents.statements.count import BoxCount, Count, WholeCount
 from documents.statements.feedback import comments_listed
 from documents.statements.parts import PartRow
 from documents.statements.result import the_rule, votes_required
-from documents.statements.speeches import SpeechRow, last_item, paragraphs_of
+from documents.statements.speeches import SpeechRow, last_item, leaders_turn, paragraphs_of
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -65,6 +65,7 @@ class OfMinutes(OfMeeting, ReportingDeputies):
     closed: Annotated[bool, P("已宣布散会", "the chair closed the meeting")] = True
     present_on_sheet: Annotated[int, P("计票单实到人数", "voters present by a count by hand; otherwise 0")] = 0
     left_out: Annotated[tuple[ReasonRow, ...], P("未参加代表", "who was to report and was left out of the vote")] = ()
+    leader_comments: bool = False  # the plan has 领导点评
     way: Way = ""
     recorded: Recorded = ""
     announcement: Announcement = ""
@@ -137,7 +138,11 @@ class OfMinutes(OfMeeting, ReportingDeputies):
 
     @property
     def what_leaders_said(self) -> Annotated[str, P("讲话情况", "leaders' remarks, or that they spoke; may be empty")]:
-        return "\n".join(self.leaders) or ("与会领导作了讲话。" if self.leader_spoke else "")
+        return "\n".join(self.leaders) or (f"与会领导作了{self.leaders_turn}。" if self.leader_spoke else "")
+
+    @property
+    def leaders_turn(self) -> str:
+        return leaders_turn(is_comment=self.leader_comments)
 
     @property
     def pledges(self) -> Annotated[str, P("表态情况", "the responses of those evaluated; may be empty")]:
@@ -145,7 +150,7 @@ class OfMinutes(OfMeeting, ReportingDeputies):
 
     @property
     def last_item(self) -> Annotated[str, P("会末议程", "heading of what is said after the vote; may be empty")]:
-        return last_item(pledge=bool(self.pledges), leadership=bool(self.what_leaders_said))
+        return last_item(pledge=bool(self.pledges), leadership=self.leaders_turn * bool(self.what_leaders_said))
 
     @property
     def what_was_skipped(self) -> Annotated[str, P("未进行情况", "steps that were skipped, as a sentence")]:
@@ -169,8 +174,10 @@ class MeetingRecord(OfMinutes):
 class MeetingSummary(OfMinutes):
     """会议纪要: what the meeting did, for those who were not there."""
 
+    tells_substance = True
+
     def sections(self) -> tuple[Section, ...]:
-        return Section("views", "会议认为"), Section("demands", "会议要求", self.what_leaders_said)
+        return Section("views", "会议认为"), Section("demands", "会议要求", self.what_leaders_said, repeats="demands")
 
     @property
     def before_table(self) -> Annotated[tuple[PartRow, ...], P("表前各部分", "the parts up to the table of results")]:

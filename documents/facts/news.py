@@ -11,6 +11,7 @@ from documents.placeholder import P
 from documents.statements import news
 from documents.statements.parts import paragraphs
 from documents.statements.speeches import SpeechRow
+from documents.statements.substance import NO_SUBSTANCE
 
 OF_VOTES = r"[\d一二三四五六七八九十全][票分](?!钟)|第[\d一二三四五六七八九十]+名|末位|入选"
 
@@ -47,17 +48,19 @@ class NewsBrief(OfMeeting):
     groups: int = 0  # those that held them
     items: tuple[str, ...] = ()  # what the plan asks every report to cover
     all_told: bool = False  # everybody who was rated knows the result
+    guests: tuple[str, ...] = ()  # who came on invitation
+    tells_substance = True
 
     def without_progress(self) -> "NewsBrief":
-        """The results may be told after it went out."""
-        return replace(self, all_told=False)
+        """After it went out, the results may be told, and more may be ticked or typed for the report upward."""
+        return replace(self, all_told=False, substance=NO_SUBSTANCE)
 
     def sections(self) -> tuple[Section, ...]:
         return (
             Section("headline", "标题", news.headline(self), is_line=True),
             Section("highlights", "会议亮点和群众关切", news.discussion(self)),
-            Section("demands", "领导要求", news.demands(self)),
-            Section("next_steps", "下一步打算", news.next_steps(self)),
+            Section("demands", "领导要求", news.demands(self), repeats="demands"),
+            Section("next_steps", "下一步打算", news.next_steps(self), repeats="next_steps"),
         )
 
     def names_barred_in(self, text: str) -> tuple[str, ...]:
@@ -78,4 +81,4 @@ class NewsBrief(OfMeeting):
     @property
     def text(self) -> Annotated[str, P("信息正文", "text of the news brief, with what the office typed")]:
         highlights, demands, next_steps = map(self._fit_to_print, ("highlights", "demands", "next_steps"))
-        return paragraphs(news.lead(self), highlights, news.outcome(self), demands, next_steps)
+        return paragraphs(news.lead(self), highlights, news.outcome(self), news.substance(self), demands, next_steps)

@@ -208,6 +208,7 @@ class MeetingNotice(OfMeeting, OralAndWritten):
     by_phone: Annotated[bool, P("手机投票", "voters are asked to bring their phones")] = False
     paper_too: Annotated[bool, P("另有纸质票", "voters can take a paper ballot instead")] = False
     unrated: int = 0  # how many of those who report are not on the ballot
+    has_questions: bool = True  # on the agenda
 
     @property
     def business(self) -> Annotated[str, P("会议事由", "what the meeting is for, as a clause")]:

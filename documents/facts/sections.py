@@ -10,3 +10,4 @@ class Section(NamedTuple):
     name: str
     draft: str = ""
     is_line: bool = False  # a title or a clause, without paragraphs
+    repeats: str = ""  # the shared box that gives its draft; it has a box of its own only once it holds another text

@@ -16,6 +16,8 @@ from documents.statements.parts import PartRow
 from documents.statements.problems import ProblemCounts, problems_accounted
 from documents.statements.proceedings import meetings_held
 from documents.statements.result import the_rule
+from documents.statements.speeches import SpeechRow
+from documents.statements.substance import NO_DUTY, DutyTotals
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -60,6 +62,7 @@ class Coverage:
     made_up: int = 0  # of this year's, those who were deferred last year
     is_term_over: bool = False
     has_changed: bool = False  # another number of deputies is in office on the report's day
+    is_asked: bool = True  # a rule of the plan has every deputy report
     heard_and_left: int = 0  # who reported in the term and are no longer among the `seated`
 
 
@@ -279,12 +282,26 @@ class PresidiumReport(OfYear):
     measures: Annotated[tuple[MeasureRow, ...], P("整改清单", "problems and measures; empty for an outside body")] = ()
     stated: StatedYear = StatedYear()
     publications: tuple[upward.Published, ...] = ()  # up to the report's day
+    categories: tuple[tuple[str, int], ...] = ()  # of those who reported, if each has one
+    guests: tuple[str, ...] = ()  # who came on invitation
+    items: tuple[str, ...] = ()  # what the plan asks every report to cover
+    duty: DutyTotals = NO_DUTY
+    comments: tuple[SpeechRow, ...] = ()  # of leaders, with their words
+    use_of_result: str = ""  # as the plan states it
+    tells_substance = True
+
+    @property
+    def is_of_a_hearing(self) -> bool:
+        """Whether a committee only heard and rated deputies. Its report tells of their work, and has no 主要做法."""
+        shared = self.round
+        has_more_steps = shared.collects or shared.rectifies
+        return shared.by_committee and shared.about_deputies and shared.has_plan and not has_more_steps
 
     def sections(self) -> tuple[Section, ...]:
         return (
             Section("methods", "主要做法", upward.methods(self)),
             Section("effects", "取得的成效", upward.effects(self)),
-            Section("problems", "存在问题", upward.main_problems(self)),
+            Section("problems", "存在问题", upward.main_problems(self), repeats="opinions" * self.is_of_a_hearing),
             Section("next_steps", "下一步打算", upward.next_steps(self)),
         )
 
@@ -308,6 +325,12 @@ class PresidiumReport(OfYear):
     @property
     def closed_column(self) -> Annotated[tuple[str, ...], P("办结栏", "heading for problems signed off, if any")]:
         return ("办结数",) * bool(self.closed or (self.table_note and self.has_list))
+
+    @property
+    def lists_problem_counts(
+        self,
+    ) -> Annotated[bool, P("列问题数", "the table gives the number of each one's problems")]:
+        return bool(self.problems) and (self.has_list or not self.is_of_a_hearing)
 
     @property
     def has_outcomes(self) -> Annotated[bool, P("有办理情况", "the list of problems says what became of them")]:
@@ -356,6 +379,8 @@ class PresidiumReport(OfYear):
             measures_due=None,
             measures=(),
             coverage=None,
+            categories=(),
+            duty=NO_DUTY,
             planned_on=None,
             brought=0,
             earlier=None,

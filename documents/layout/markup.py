@@ -8,6 +8,7 @@
 : 出席：…            a list of people in a 纪要
 & a paragraph of the text that stays on the page of what follows it
 -- a new page         == the end of a cover, which has no page number
+#> a chapter's title, on a new page; the contents give those pages (see contents.py)
 [table 8 20 20]      column widths in parts; then rows, cells divided by ¦, then [end]
 [head] a ¦ b         a heading row, repeated on every page
 [row 20] a ¦ <b      a row at least 20 mm high; < left-aligned, 3× covers three columns, // new line,
@@ -20,7 +21,7 @@ import re
 from dataclasses import dataclass, field
 
 _PREFIXES = {
-    "##": "Subtitle", "#1": "Heading1", "#2": "Heading2", "%": "FormTitle", "#": "Title9704",
+    "##": "Subtitle", "#1": "Heading1", "#2": "Heading2", "%": "FormTitle", "#": "Title9704", "#>": "Chapter",
     ">": "Addressee", "=": "Centered",
     "~~": "Date9704", "~": "Signature9704", "+": "Attachment", "!": "AttachmentMark", "--": "Break", "==": "Cover",
     "``": "Digest", "->": "NoteRight", "-": "Note", "[card]": "NameCard", "[plate]": "NamePlate", "^": "Stage",
@@ -36,7 +37,7 @@ _MAX_HEADING = 40
 
 @dataclass(frozen=True, slots=True)
 class Paragraph:
-    """One paragraph; `style` is the id of a style in `styles.STYLES`, or Marker, Break, Cover, NameCard, NamePlate."""
+    """One paragraph; `style` is the id of a style in `styles.STYLES`, or one that `word_file` sets by itself."""
 
     style: str
     text: str

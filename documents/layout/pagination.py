@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from math import ceil
 from typing import NamedTuple
 
+from documents.layout.contents import CHAPTER, with_page_numbers
 from documents.layout.house_style import TIGHTEST
 from documents.layout.measuring import Text, measure
 from documents.layout.page import PITCH, Page
@@ -70,7 +71,14 @@ def fit_pages(document: str, page: Page, pitch: int, *, above: int = 0, below: i
         _fitted(part, page, above if number == 1 else 0, below if number == len(parts) else 0)
         for number, part in enumerate(parts, 1)
     ]
+    if CHAPTER in document:
+        fitted = [with_page_numbers(fitted, [_pages_of(part, page, pitch) for part in fitted])]
     return "".join((document[:begin], *fitted, document[end:]))
+
+
+def _pages_of(part: str, page: Page, pitch: int) -> int:
+    pieces = list(_pieces(part, page.text_width, pitch, is_text=bool(page.grid)))
+    return _laid_out(pieces, page.height - page.top - page.bottom, 0, 0, 1)[0]
 
 
 def _pieces(body: str, room: int, pitch: int, *, is_text: bool) -> Iterator[Piece]:

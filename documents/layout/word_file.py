@@ -134,6 +134,8 @@ def _paragraph(paragraph: Paragraph, page: Page, *, keep: bool) -> str:
         return '<w:p><w:r><w:br w:type="page"/></w:r></w:p>'
     if paragraph.style == "Cover":  # ends here, and bears no page number
         return f"<w:p><w:pPr>{section(replace(page, footers=()))}</w:pPr></w:p>"
+    if paragraph.style == "Chapter":
+        return _p("Title9704", paragraph.text, "<w:pageBreakBefore/>")
     new_page = "<w:pageBreakBefore/>" if paragraph.style == "AttachmentMark" else ""
     space = "" if page.grid or paragraph.style not in _TITLE_STYLES else _SPACE_BELOW
     return _p(paragraph.style, paragraph.text, ("<w:keepNext/>" if keep or paragraph.keep else "") + new_page + space)
@@ -193,12 +195,12 @@ def _cell(cell: Cell, width: int, size: str, *, keep: bool) -> str:
 def _footer(side: str) -> str:
     """“— 1 —”, one character in from the outer edge (GB/T 9704-2012, 7.5)."""
     layout = f'<w:ind w:{side}Chars="100" w:{side}="280" w:firstLineChars="0" w:firstLine="0"/><w:jc w:val="{side}"/>'
-    return _footer_part(layout, _text("— ") + _field("PAGE") + _text(" —"))
+    return _footer_part(layout, _text("— ") + field("PAGE") + _text(" —"))
 
 
 def _form_footer() -> str:
     """“第1页 共2页”: the sheets of a form get lost one by one."""
-    number = _text("第") + _field("PAGE") + _text("页　共") + _field("NUMPAGES") + _text("页")
+    number = _text("第") + field("PAGE") + _text("页　共") + field("NUMPAGES") + _text("页")
     return _footer_part('<w:jc w:val="center"/>', number)
 
 
@@ -211,11 +213,12 @@ def _text(text: str) -> str:
     return f'<w:r>{HINT}<w:t xml:space="preserve">{text}</w:t></w:r>'
 
 
-def _field(code: str) -> str:
+def field(code: str, shown: int = 1) -> str:
+    """Return the runs of a field. `shown`: its value until a word processor works it out."""
     return (
         '<w:r><w:fldChar w:fldCharType="begin"/></w:r>'
         f'<w:r><w:instrText xml:space="preserve"> {code} </w:instrText></w:r>'
-        '<w:r><w:fldChar w:fldCharType="separate"/></w:r><w:r><w:t>1</w:t></w:r>'
+        f'<w:r><w:fldChar w:fldCharType="separate"/></w:r><w:r><w:t>{shown}</w:t></w:r>'
         '<w:r><w:fldChar w:fldCharType="end"/></w:r>'
     )
 
@@ -304,5 +307,5 @@ def parts_for_joining() -> dict[str, str]:
     return _FIXED | {
         "word/settings.xml": _SETTINGS.replace("<w:evenAndOddHeaders/>", ""),
         "word/footer2.xml": _footer_part("", ""),
-        "word/footer3.xml": _footer_part('<w:jc w:val="center"/>', _text("第") + _field("PAGE") + _text("页")),
+        "word/footer3.xml": _footer_part('<w:jc w:val="center"/>', _text("第") + field("PAGE") + _text("页")),
     }

@@ -30,6 +30,7 @@ from documents.samples.county_meeting import after, hall
 from documents.samples.county_minutes import minutes
 from documents.samples.duty_year import duty_year
 from documents.samples.exits import exits
+from documents.samples.hearing import hearing
 from documents.samples.lower_offices import county_report
 from documents.samples.outgoing import outgoing
 from documents.samples.review import review
@@ -201,7 +202,8 @@ def papers() -> dict[str, Paper]:
     """One of each kind of paper, by its key in `documents.facts.PAPERS`."""
     opening = (*_opening(), _dispatch_sheet(), *_reports_and_opinions())
     all_year = (*duty_year(), *exits(), *review(), *suggestions(), *outgoing(ROUND, MEETING, DAY, PLACE))
-    return {
+    made = {
         kind_of(paper): paper
         for paper in (*opening, *hall(), *after(), *minutes(), *all_year, county_report(ROUND, "县"))
     }
+    return made | {kind_of(paper): paper for paper in hearing(ROUND, MEETING, DAY, DEPUTIES, made["duty_report"])}

@@ -39,6 +39,7 @@ from documents.samples import county
 from documents.samples.county_facts import cells
 from documents.samples.county_minutes import ledger
 from documents.samples.exits import examining
+from documents.samples.hearing import hearing
 from documents.samples.lower_offices import county_report
 from documents.samples.outgoing import outgoing
 
@@ -458,4 +459,5 @@ def papers() -> dict[str, Paper]:
         changes = {"round": ROUND, **(ONE if hasattr(paper, "deputy") else {}), **_CHANGES.get(kind, {})}
         made[kind] = replace(paper, **changes | announced.get(kind, {}))
     made |= {kind_of(paper): paper for paper in outgoing(ROUND, MEETING, DAY, _HALL["place"])}
+    made |= {kind_of(paper): paper for paper in hearing(ROUND, MEETING, DAY, DEPUTIES, made["duty_report"])}
     return {**made, "county_report": county_report(ROUND, "区"), **_town_only()}

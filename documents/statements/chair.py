@@ -140,7 +140,7 @@ def _usual(step: StepKind, script: "HostScript", speaker: "DeputyRow | None") ->
         case "leadership" if script.host_comments:
             return "下面，我讲几点意见。"
         case "leadership":
-            return f"下面，请{script.leader}同志讲话。" if script.leader else "下面，请领导讲话。"
+            return f"下面，请{f'{script.leader}同志' if script.leader else '领导'}{script.leaders_turn}。"
         case "close":
             return _closing(script)
         case _:
@@ -175,14 +175,16 @@ def _opening(script: "HostScript") -> str:
     enough = f"，达到规定的{script.quorum}人{'，可以开会' * (not script.is_item)}" if script.quorum else ""
     begins = "现在进行票决" if script.is_item else "现在开会"
     occasion = "这项议程是" if script.is_item else f"今天我们召开{script.title}，"
+    has_questions = "questions" in script.sequence or not script.sequence
     order = "程序如下" if script.is_item else "会议有以下几项内容"
     parts = [
         "通过监票人、计票人名单",
         *([ADDRESSES["investigation"]] if "investigation" in script.speeches else []),
-        *(() if script.votes_only else (words.hearing, f"{discussing(shared)}和提问")),
+        *([] if script.votes_only else [words.hearing]),
+        *([f"{discussing(shared)}和提问"] if has_questions and not script.votes_only else []),
         words.secret_vote + "并宣布结果" * shared.announced,
         *([ADDRESSES["pledge"]] if "pledge" in script.speeches else []),
-        *(["领导讲话"] if shared.leader_remarks and not script.votes_only else []),
+        *([f"领导{script.leaders_turn}"] if shared.leader_remarks and not script.votes_only else []),
     ]
     agenda = "；".join(f"{number}是{part}" for number, part in zip("一二三四五六七", parts, strict=False))
     lines = (
@@ -289,10 +291,11 @@ def _handing_out(script: "HostScript") -> str:
     listed = f"{words.ballot}上列有{len(script.rated)}{words.measure}{words.subject}"
     asked = "" if shared.other_ballot and not shared.decides else f"，{on_the_ballot(shared)}"
     unmarked = "票上不要写姓名、不要做记号，也不要互相商量" if on_paper else "任何人都无法得知谁投了什么票"
+    helped = "" if shared.voters.hold_office else "确有困难的，可以请自己信任的人按本人意愿代为填写。"
     return (
         f"{_rules_read(script)}下面进行无记名{words.secret_vote}。{taking}。没有领到的、多领的，请举手。（稍停）剩余的请监票人清点后当众剪角作废。\n"
         f"{listed}{asked}。{''.join(how_marked(shared, on_paper=on_paper))}{left_blank(shared)}\n"
-        f"{words.vote}不记名，{unmarked}。确有困难的，可以请自己信任的人按本人意愿代为填写。"
+        f"{words.vote}不记名，{unmarked}。{helped}"
     )
 
 

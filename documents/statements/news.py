@@ -9,19 +9,10 @@ from documents.statements.parts import in_a_row, paragraphs, short_body
 from documents.statements.proceedings import discussing, hearing_of, in_writing, met, voting_on
 from documents.statements.result import recipient
 from documents.statements.speeches import paragraphs_of
+from documents.statements.substance import aspects, examples, main_opinions
 
 if TYPE_CHECKING:
     from documents.facts import NewsBrief
-
-# how a plan's content item is named in passing, by its words; the commonest duties first
-_ASPECTS = {
-    "出席会议": "出席.*(?:大会|会议)|参加人代会",
-    "提出建议": "提出(?:代表)?(?:议案|建议)",
-    "联系群众": "联系.*(?:群众|选民)",
-    "参加闭会期间活动": "闭会期间|视察|调研",
-    "学习培训": "培训",
-}
-_NAMED_ASPECTS = 3
 
 
 def headline(brief: "NewsBrief") -> str:
@@ -47,6 +38,7 @@ def lead(brief: "NewsBrief") -> str:
         held = f"{_place(brief)}{brief.groups}个代表小组分别召开{shared.meeting_name}"
     came = f"{shared.voters.called}到会{brief.present}{'人次' if brief.last_on else '人'}。" if brief.present else ""
     chair = f"会议由{brief.host}主持。" if brief.host and not _names_a_subject(brief, brief.host) else ""
+    chair += f"{'、'.join(brief.guests)}应邀参加。" if brief.guests else ""
     if shared.by_voters and shared.about_deputies and brief.heard:
         levels = brief.levels or ((shared.deputies, brief.heard + brief.written),)
         reported = "、".join(f"{count}名{level}" for level, count in levels) + "向选民报告履职情况"
@@ -66,16 +58,26 @@ def discussion(brief: "NewsBrief") -> str:
         said = "" if brief.has_late_opinion else "会前，"
         said += f"通过{brief.channels}收集{'选民' * shared.by_voters}意见{brief.opinions}条{topics}。"
         said += carried_opinions(brief.carried_opinions) + referred_opinions(brief.referred)
-    if spoken := brief.remarks - brief.on_ballots:
+    if (spoken := brief.remarks - brief.on_ballots) and not brief.substance.opinions:
         answered = f"，{shared.words.party}现场回答了提问" if brief.answered else ""
         referred = referred_among(brief.voiced_referred)
         said += f"{discussing(shared)}中，到会人员发表意见{spoken}条{referred}{answered}。"
     return said + written_on_ballots(shared, brief.on_ballots, spoken=spoken)
 
 
+def substance(brief: "NewsBrief") -> str:
+    """Return the examples and main opinions that name nobody whom the brief must not."""
+    shared, chosen = brief.round, brief.substance
+    cited = (row for row in chosen.cited if not brief.names_barred_in(examples(shared, [row])))
+    opinions = (opinion for opinion in chosen.opinions if not _names_a_subject(brief, opinion))
+    return paragraphs(examples(shared, cited), main_opinions(opinions, during=f"{discussing(shared)}中"))
+
+
 def next_steps(brief: "NewsBrief") -> str:
-    """What the plan lays down, whatever the results are."""
+    """Return what the office typed for the year; else what the plan lays down, whatever the results are."""
     shared, words = brief.round, brief.round.words
+    if typed := brief.substance.next_steps:
+        return typed if typed.startswith("下一步") else f"下一步，{typed}"
     if not brief.rated or shared.decides or shared.rates_again:
         return ""
     who, measures = "代表" if shared.about_deputies else words.party, "对照意见制定整改措施"
@@ -102,11 +104,11 @@ def outcome(brief: "NewsBrief") -> str:
 def _reported_and_rated(brief: "NewsBrief") -> str:
     """As a clause, where a plan says what deputies report on and that the vote is secret."""
     shared = brief.round
-    aspects = [name for name, words in _ASPECTS.items() if any(re.search(words, item) for item in brief.items)]
-    if not (aspects and shared.has_plan and shared.about_deputies and brief.heard == brief.rated):
+    named = aspects(brief.items)
+    if not (named and shared.has_plan and shared.about_deputies and brief.heard == brief.rated):
         return ""
     who, in_turn = ("代表们", "逐一") if brief.heard > 1 else ("代表", "")
-    spoke = f"会上，{who}围绕{'、'.join(aspects[:_NAMED_ASPECTS])}等方面{in_turn}述职"
+    spoke = f"会上，{who}围绕{named}等方面{in_turn}述职"
     return f"{spoke}，{shared.counted_voters.called}以无记名方式进行了测评"
 
 

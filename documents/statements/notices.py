@@ -46,7 +46,7 @@ def attendance(notice: "MeetingNotice") -> str:
     shared, vote = notice.round, notice.round.words.vote
     voters = (shared.voters if shared.is_part else shared.all_voters).called
     if shared.voters.hold_office:
-        return f"请各位{voters}妥善安排工作，准时参会；因故不能参会的，应当履行请假手续，不得委托他人参加{vote}。"
+        return f"请各位{voters}妥善安排工作，准时参会；因故不能参会的，请提前告知{shared.work_office}。"
     if shared.by_voters and notice.has_groups:
         return f"请代表小组逐一通知{voters}本人参会；{voters}因故不能参会的，请及时告知代表小组，不得由他人代为{vote}。"
     return f"{voters}因故不能参会的，请及时告知{shared.work_office}，不得由他人代为{vote}。"
@@ -66,7 +66,7 @@ def speaking(notice: "MeetingNotice") -> str:
     who = f"口头{words.oral}的{'代表' if shared.about_deputies else '人员'}" if notice.written else who
     order = "" if notice.lone else f"，按通知的顺序{words.oral}"
     limit = f"，{words.oral if notice.lone else words.each}不超过{shared.minutes}分钟" if shared.minutes else ""
-    return f"请{who}携带{words.report}{order}{limit}，并认真回答提问。"
+    return f"请{who}携带{words.report}{order}{limit}{'，并认真回答提问' * notice.has_questions}。"
 
 
 def invited_to(invitation: "Invitation") -> str:

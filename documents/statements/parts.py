@@ -1,5 +1,6 @@
 """The numbered parts of a paper. One without text is left out with its heading."""
 
+import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Annotated
@@ -8,6 +9,7 @@ from documents.placeholder import P
 from documents.statements.headings import lowered, stands_alone
 
 NUMERALS = "一二三四五六七八九十"
+_ONLY_A_COUNT = re.compile(r"[^，；。\n\d]+\d+(?:人次|[人名条项件个])。")  # 评议中共提出问题1项。
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,14 +33,26 @@ def in_a_row(names: Iterable[str]) -> str:
 
 
 def numbered(parts: Iterable[tuple[str, str]], *, after: int = 0) -> tuple[PartRow, ...]:
-    """`parts`: heading and text. `after`: how many numbered parts stand before them."""
-    filled = [(heading, text) for heading, text in parts if text]
+    """Number the parts, each a heading and a text. `after`: how many numbered parts stand before them.
+
+    A part that only gives a count has no heading: it joins the part before it, or else the paper's opening.
+    """
+    opening: list[PartRow] = []
+    filled: list[tuple[str, str]] = []
+    for heading, text in parts:
+        if not _ONLY_A_COUNT.fullmatch(text):
+            filled += [(heading, text)] * bool(text)
+        elif filled:
+            filled[-1] = filled[-1][0], paragraphs(filled[-1][1], text)
+        else:
+            opening.append(PartRow((), (text,)))
     has_headings = after + len(filled) > 1
     filled = [(heading, lowered(text)) for heading, text in filled] if has_headings else filled
-    return tuple(
+    rows = (
         PartRow((f"{numeral}、{heading}",) * has_headings, tuple(text.split("\n")))
         for numeral, (heading, text) in zip(NUMERALS[after:], filled, strict=False)
     )
+    return (*opening, *rows)
 
 
 def under_a_heading(text: str) -> tuple[PartRow, ...]:

@@ -77,8 +77,7 @@ def how_to_prepare(plan: "ImplementationPlan") -> str:
         asked = f"{words.party}应当如实说明项目情况。"
     else:
         period = f"{plan.period}的" if plan.period else ""
-        asked = f"{words.party}应当全面总结{period}{words.duty}情况，既总结成绩，又查找不足，明确今后努力方向"
-        asked += "，不得以本职工作代替代表履职。" if shared.about_deputies else "。"
+        asked = f"{words.party}应当全面总结{period}{words.duty}情况，既总结成绩，又查找不足，明确今后努力方向。"
     return asked + (f"书面{words.report}不少于{plan.word_minimum}字。" if plan.word_minimum else "")
 
 
@@ -132,9 +131,7 @@ def use_of_results(plan: "ImplementationPlan") -> str:
 
 
 def how_to_write(shared: "Round") -> str:
-    if shared.about_deputies:
-        return "述职报告由代表本人撰写，做到实事求是、重点突出，既总结成绩又查找不足，不得以单位工作总结代替。"
-    return f"{shared.words.report}应当实事求是、重点突出{'' if shared.decides else '，既总结成绩又查找不足'}。"
+    return f"{shared.words.report}要实事求是、重点突出{'' if shared.decides else '，既总结成绩又查找不足'}。"
 
 
 def opinions_ahead(notice: "MobilisationNotice") -> str:

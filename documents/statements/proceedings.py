@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Literal, assert_never, cast
 from documents.statements.count import ballots
 from documents.statements.parts import in_a_row
 from documents.statements.result import results, was_told
-from documents.statements.speeches import ADDRESSES, on_the_agenda
+from documents.statements.speeches import ADDRESSES, leaders_turn, on_the_agenda
 
 if TYPE_CHECKING:
     from documents.facts import MeetingRecord, ResultBulletin, Round, SpokenRow
@@ -54,7 +54,7 @@ def agenda_words(words: "Words", *, decides: bool = False) -> dict[str, str]:
         "questions": "提问和审议" if decides else "提问和评议",
         "vote": f"无记名{words.secret_vote}",
         "pledge": ADDRESSES["pledge"],
-        "leadership": "领导讲话" if decides else "领导点评",
+        "leadership": f"领导{leaders_turn(is_comment=not decides)}",
     }
 
 

@@ -76,7 +76,7 @@ def _parts(script: "HostScript") -> Iterator[Passage]:
                 return
         elif part == "speeches":
             calls = {each: script.at_pledge if each == "pledge" else script.at_leadership for each in run}
-            heading = last_item(pledge="pledge" in calls, leadership="leadership" in calls)
+            heading = last_item(pledge="pledge" in calls, leadership=script.leaders_turn * ("leadership" in calls))
             yield from (Passage(heading, words="\n".join(calls.values())), Passage(direction="（讲话结束）"))
     yield Passage("结束", words=script.at_close)
 

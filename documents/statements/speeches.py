@@ -14,6 +14,13 @@ class SpeechRow(NamedTuple):
     speaker: str = ""
     text: str = ""
     is_foreseen: bool = False  # only the agenda tells of it
+    is_comment: bool = False  # a leader's, where the plan has 领导点评
+    is_demand: bool = False  # the text was typed as the demands of the leader who comments
+
+
+def leaders_turn(*, is_comment: bool) -> str:
+    """Return what a leader does, in the word of the agenda."""
+    return "点评" if is_comment else "讲话"
 
 
 def paragraphs_of(speeches: Iterable[SpeechRow], kind: Address) -> list[str]:
@@ -35,8 +42,10 @@ def _who_spoke(speech: SpeechRow) -> str:
             return f"{speech.speaker}作了调查报告。" if speech.speaker else "会议听取了调查报告。"
         case "pledge":
             return f"{speech.speaker}作了表态发言。" if speech.speaker else "会议听取了表态发言。"
+        case "leadership" if speech.is_demand:
+            return f"{speech.speaker}作{leaders_turn(is_comment=speech.is_comment)}，要求："
         case "leadership":
-            return f"{speech.speaker}作了讲话。" if speech.speaker else ""
+            return f"{speech.speaker}作了{leaders_turn(is_comment=speech.is_comment)}。" if speech.speaker else ""
         case _:
             assert_never(speech.kind)
 
@@ -48,9 +57,9 @@ def comment_on(subject: str, speaker: str, text: str) -> str:
 
 def leader_commented(leader: str, *, decides: bool) -> str:
     """Where only the name is known."""
-    return f"{leader}作了{'讲话' if decides else '点评'}。"
+    return f"{leader}作了{leaders_turn(is_comment=not decides)}。"
 
 
-def last_item(*, pledge: bool, leadership: bool) -> str:
-    """The heading of what is said after the vote; empty if nothing is."""
-    return "和".join([ADDRESSES["pledge"]] * pledge + [ADDRESSES["leadership"]] * leadership)
+def last_item(*, pledge: bool, leadership: str) -> str:
+    """Return the heading of what is said after the vote. `leadership`: the `leaders_turn`, if there is one."""
+    return "和".join([ADDRESSES["pledge"]] * pledge + [f"领导{leadership}"] * bool(leadership))

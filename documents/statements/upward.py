@@ -23,6 +23,8 @@ from documents.statements.proceedings import (
     without_group,
 )
 from documents.statements.result import AS_CORRECTED, announced, the_rule, who_tells
+from documents.statements.speeches import paragraphs_of
+from documents.statements.substance import duty_done, examples, main_opinions, reported_on
 from documents.vocabulary import MATTER
 
 if TYPE_CHECKING:
@@ -58,25 +60,60 @@ def parts(report: "PresidiumReport", *, with_head_counts: bool = False) -> tuple
     words, came, cast = report.round.words, _came(report) * with_head_counts, _cast(report) * with_head_counts
     # "the problems above" are all kinds only if the draft stands and names them all
     is_partial = "problems" in dict(report.typed_sections) or _named_problems(report) != report.main_problems
+    is_partial = is_partial or bool(report.substance.opinions)
     account = (replace(report, kinds=0) if is_partial else report).account
     account += ("已登记的问题见附件2。" if report.stated.problems else "详见附件2。") * bool(report.measures)
-    basics = (
-        _who_reported(report) + came + _whole_year(report) + _so_far(report) + _deliveries(report) + _pending(report)
-    )
+    coverage = _whole_year(report) + _so_far(report)
+    basics = _who_reported(report) + came + coverage
+    results = (f"{words.vote}结果", paragraphs(_results(report, cast), _comments(report), _after_the_results(report)))
+    if report.is_of_a_hearing:
+        basics = _who_reported(report) + coverage + _prepared(report) + came + _guests(report)
+        results = (f"评议和{words.vote}情况", _hearing(report, cast))
+        account = "" if report.substance.opinions and not (report.has_list or report.stated.problems) else account
+    use, steps = use_of_results(report), report.text_of("next_steps")
     return numbered(
         (
-            ("基本情况", paragraphs(basics, _changes_to_the_list(report))),
+            ("基本情况", paragraphs(basics + _deliveries(report) + _pending(report), _changes_to_the_list(report))),
             ("主要做法", report.text_of("methods")),
-            (f"{words.vote}结果", paragraphs(_results(report, cast), _after_the_results(report))),
+            (f"{words.noun}{words.duty}情况", _work_done(report)),
+            results,
             ("取得的成效", report.text_of("effects")),
             (
                 "主要问题和整改安排" if account and report.has_list else "主要问题",
                 paragraphs(report.text_of("problems"), _put_away(report) + account),
             ),
             ("往年问题整改情况", earlier_measures(report.earlier)),
-            ("下一步打算", report.text_of("next_steps")),
+            ("和".join(["结果运用"] * bool(use) + ["下一步打算"] * bool(steps)), paragraphs(use, steps)),
         )
     )
+
+
+def _guests(report: "PresidiumReport") -> str:
+    return f"{'、'.join(report.guests)}应邀到会。" if report.guests else ""
+
+
+def _work_done(report: "PresidiumReport") -> str:
+    """Return what the deputies did. What their reports covered is no part by itself."""
+    who = f"{report.deputy_count}名代表"
+    done = duty_done(who, report.duty) + examples(report.round, report.substance.cited)
+    return done and reported_on(report.items, report.deputy_count) * report.is_of_a_hearing + done
+
+
+def _hearing(report: "PresidiumReport", ballots: str) -> str:
+    """Return the vote, then what was said, then what followed. A count of remarks would say nothing."""
+    voted = _at_the_meeting(replace(report, voiced=0, on_ballots=0))
+    said = main_opinions(report.substance.opinions, during="评议中") + _comments(report)
+    return paragraphs(voted + _results(report, ballots), said, _followed_up(report), _after_the_results(report))
+
+
+def _comments(report: "PresidiumReport") -> str:
+    """Return what leaders said, unless it could give a private result away."""
+    return "" if report.unnamed else paragraphs(*dict.fromkeys(paragraphs_of(report.comments, "leadership")))
+
+
+def use_of_results(report: "PresidiumReport") -> str:
+    is_stated = report.use_of_result and report.rated_count
+    return f"{report.round.words.vote}结果作为{report.use_of_result}。" if is_stated else ""
 
 
 def _put_away(report: "PresidiumReport") -> str:
@@ -96,6 +133,8 @@ def _who_reported(report: "PresidiumReport") -> str:
     if subjects_of(report.round) == "department" and 0 < len(report.results) == report.rated_count <= NAMED_UNITS:
         return f"接受评议的是{in_a_row(row.name for row in report.results)}。"
     levels = "、".join(f"{level}{number}名" for level, number in report.levels)
+    if report.is_of_a_hearing:
+        levels = levels or "、".join(f"{category}{number}名" for category, number in report.categories)
     if not count or not (coverage or levels):
         return ""
     seated = share = ""
@@ -124,7 +163,7 @@ def problems_stated(raised: int | None, solved: int | None) -> str:
 
 
 def _counted(figures: tuple[tuple[str, int | None], ...]) -> str:
-    return "，".join(words.format(count) for words, count in figures if count)
+    return "，".join(words.replace("{}", str(count), 1) for words, count in figures if count)
 
 
 def _so_far(report: "PresidiumReport") -> str:
@@ -137,13 +176,16 @@ def _so_far(report: "PresidiumReport") -> str:
         since = "本届" if coverage.knows_the_term else f"{coverage.since}年"
         left = f"（不含已离任的{coverage.heard_and_left}名）" * bool(coverage.heard_and_left)
         said += f"{since}以来累计已有{coverage.heard}名代表述职{left}，占{_percent(coverage.heard, coverage.seated)}。"
-    if coverage.knows_the_term and coverage.seated > coverage.heard and (has_earlier or not coverage.has_years_left):
+    is_owed = coverage.is_asked and coverage.knows_the_term and coverage.seated > coverage.heard
+    if is_owed and (has_earlier or not coverage.has_years_left):
         said += f"本届未述职的代表有{coverage.seated - coverage.heard}名。"
     return said
 
 
 def methods(report: "PresidiumReport") -> str:
     """Before, at and after the meeting, as far as there are rows."""
+    if report.is_of_a_hearing:
+        return ""
     shared, words = report.round, report.round.words
     at_meeting = f"会上当面{words.oral}、{words.secret_vote}" if _spoke(report) else f"会上组织{words.secret_vote}"
     steps = (
@@ -234,6 +276,9 @@ def _named_problems(report: "PresidiumReport") -> tuple[str, ...]:
 
 
 def main_problems(report: "PresidiumReport") -> str:
+    """Return the main opinions where the office chose any, and else the first problems of its lists."""
+    if report.substance.opinions:
+        return "" if report.is_of_a_hearing else main_opinions(report.substance.opinions, during="评议中")
     named = _named_problems(report)
     return f"查找出的问题主要有：{'；'.join(named)}{'等' * (named != report.main_problems)}。" if named else ""
 
@@ -250,7 +295,7 @@ def next_steps(report: "PresidiumReport") -> str:
     steps += ["继续督办尚未办结的整改事项"] * (is_open or has_earlier)
     if not steps and (report.poor or report.unnamed) and not report.round.decides:
         steps.append(f"用好{words.vote}结果，督促{words.party}改进{words.duty}")
-    can_schedule = coverage and coverage.knows_the_term and coverage.has_years_left
+    can_schedule = coverage and coverage.is_asked and coverage.knows_the_term and coverage.has_years_left
     if coverage and can_schedule and report.rated_count and coverage.seated > coverage.heard:
         steps.append(f"安排其余{coverage.seated - coverage.heard}名代表述职")
     return "".join(
@@ -335,6 +380,8 @@ def _business(report: "PresidiumReport") -> str:
 def course(report: "PresidiumReport") -> str:
     """From the opinions to the results in one paragraph, for a template without the numbered parts."""
     done = report.text_of("methods").replace("\n", "")
+    if report.is_of_a_hearing and not done:
+        done = _prepared(report) + _at_the_meeting(report) + _followed_up(report)
     return done + _deliveries(report) + _results(report) + _pending(report)
 
 
@@ -407,6 +454,7 @@ def _results(report: "PresidiumReport", ballots: str = "") -> str:
         + _poor(report)
         + ballots
         + _votes_in_all(report)
+        + _best_and_worst(report)
         + the_rule(report.round, report.rule)
         + _told(report)
         + _published(report)
@@ -446,6 +494,23 @@ def _votes_in_all(report: "PresidiumReport") -> str:
         top += f"，{'合计' * (len(better) > 1)}占{base and f'{base}的'}{rate}{base and f'（各人基数合计{of}）'}"
     without = "（不含无效票）" * any(row.invalid_rows for row in report.results)
     return f"总计{votes.total()}票次{without}：{'；'.join(filter(None, (top, rest)))}。" if votes.total() else ""
+
+
+def _best_and_worst(report: "PresidiumReport") -> str:
+    """Without grades, say how many had the best votes from all, and how many the better ones from half at most."""
+    grades = report.round.grades
+    if not (report.is_of_a_hearing and _votes_in_all(report)) or report.grade_summary:
+        return ""
+    better, unanimous, short = grades[: len(grades) // 2], 0, 0
+    for row in report.results:
+        votes = Counter({cell.grade: cell.count for cell in row.cells})
+        cast = votes.total() + row.abstained + row.invalid_rows
+        unanimous += votes[grades[0]] == cast
+        short += 2 * sum(votes[grade] for grade in better) <= cast
+    said = _counted(
+        ((f"{{}}名代表获全票{grades[0]}", unanimous), (f"{{}}名代表的{'、'.join(better)}票未过半数", short))
+    )
+    return said and f"{said}。"
 
 
 def _told(report: "PresidiumReport") -> str:

@@ -64,7 +64,14 @@ def test_no_two_papers_share_a_body() -> None:
 @pytest.mark.slow
 def test_each_paper_is_worded_for_its_scheme() -> None:
     """The same names and figures, only the rules of the round turned: the sentences differ."""
-    bare_forms = {"forum_record", "sign_in_sheet", "zero_report", "comment_summary", "opinion_summary"}
+    bare_forms = {
+        "report_collection",
+        "forum_record",
+        "sign_in_sheet",
+        "zero_report",
+        "comment_summary",
+        "opinion_summary",
+    }
     for kind in set(PAPERS) - {"name_cards", "name_plates", *bare_forms}:
         county = sample(kind, "county")
         if not isinstance(county, OfRound):  # no paper of the yearly evaluation

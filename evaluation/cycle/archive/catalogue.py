@@ -13,14 +13,17 @@ from documents.speaking import speaking_of
 from evaluation.cycle.archive.filing.dating import as_delivered
 from evaluation.cycle.archive.filing.sections import with_typed_sections
 from evaluation.cycle.archive.filing.use import DELIVERED
+from evaluation.cycle.archive.papers.comment_outline import comment_outline
 from evaluation.cycle.archive.papers.year import presidium_report, published_results, result_bulletin
 from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.meeting.proceedings.course import has_leaders_turn
 from evaluation.cycle.meeting.recorded import AS_RECORDED
 from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.papers.facts import vocabulary_of
 from evaluation.cycle.plan.papers.registry import (
     Entry,
+    Offer,
     deferred_papers,
     departed_papers,
     deputy_papers,
@@ -34,6 +37,12 @@ from evaluation.cycle.plan.states import Participation, PlanState, Stage
 def bulletin(plan: Plan) -> Iterator[Entry]:
     if published_results(plan).exists():
         yield Entry("bulletin", "result_bulletin", "", partial(result_bulletin, plan))
+
+
+@meeting_papers.register(order=15)
+def for_the_leader(meeting: Meeting) -> Iterator[Offer]:
+    if meeting.plan.is_about_deputies and not meeting.adds_to_id and has_leaders_turn(meeting):
+        yield Offer("comment_outline", partial(comment_outline, meeting))
 
 
 def upward_report(plan: Plan) -> Iterator[Entry]:

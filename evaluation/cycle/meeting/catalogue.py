@@ -24,6 +24,7 @@ from evaluation.cycle.meeting.states import MeetingState
 from evaluation.cycle.plan.papers.facts import vocabulary_of
 from evaluation.cycle.plan.papers.registry import Offer, meeting_papers
 
+FOR_GUESTS_AND_LEADERS = ("comment_outline", "invitation", "name_cards", "name_plates")  # offered beside the pack
 ON_HALF_A_SHEET = 4  # deputies whose ballot fits on A5
 
 

@@ -154,7 +154,9 @@ def attendance_of(meeting: Meeting) -> Attendance:
     """The figures of the meeting. Once a vote is called, its list says who of the voters was here in time."""
     in_time = present_by_ref(meeting.poll_code)[meeting.poll_code]
     return _as_on_sheet(
-        count_people(_counted(person, in_time) for person in _listed(meeting)), meeting, tally_of(meeting)
+        count_people(_counted(person, in_time) for person in _listed(meeting) if not person.is_body),
+        meeting,
+        tally_of(meeting),
     )
 
 

@@ -183,9 +183,10 @@ CHANGE_REMARK = helping("meeting.change_remark", within={UNDER_WAY, CLOSED}, bac
 minuting = partial(helping, within={UNDER_WAY, CLOSED})  # minutes are completed after the meeting, too
 ADD_REMARK = minuting("meeting.add_remark", back=Undo("meeting.remove_remark"))
 REMOVE_REMARK = minuting("meeting.remove_remark", back=Correction("meeting.add_remark"))
-ADD_SPEECH = minuting("meeting.add_speech", back=Undo("meeting.remove_speech"))
-CHANGE_SPEECH = minuting("meeting.change_speech", back=REPEAT)
-REMOVE_SPEECH = minuting("meeting.remove_speech", back=Correction("meeting.add_speech"))
+speaking = partial(helping, within={*NOT_OVER, CLOSED})  # a leader's demands may be typed beforehand
+ADD_SPEECH = speaking("meeting.add_speech", back=Undo("meeting.remove_speech"))
+CHANGE_SPEECH = speaking("meeting.change_speech", back=REPEAT)
+REMOVE_SPEECH = speaking("meeting.remove_speech", back=Correction("meeting.add_speech"))
 
 # what belongs to no meeting yet
 CREATE: Transition[Plan] = Transition(

@@ -3,10 +3,10 @@
 from collections.abc import Iterator
 from functools import partial
 
-from evaluation.cycle.plan.models import Assessment
-from evaluation.cycle.plan.papers.registry import Offer, deputy_papers
+from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.papers.registry import Entry, Offer, deputy_papers, plan_papers
 from evaluation.cycle.report.models import DutyReport
-from evaluation.cycle.report.papers import duty_report, version_of_record
+from evaluation.cycle.report.papers import duty_report, handed_in, report_collection, version_of_record
 
 
 @deputy_papers.register(order=10)
@@ -17,3 +17,9 @@ def accepted_report(assessment: Assessment) -> Iterator[Offer]:
     report.assessment = assessment  # with its plan, which is read already
     if (version := version_of_record(report)) and not version.on_paper:
         yield Offer("duty_report", partial(duty_report, report, version))
+
+
+@plan_papers.register(order=25)
+def all_reports(plan: Plan) -> Iterator[Entry]:
+    if plan.is_about_deputies and handed_in(plan).exists():
+        yield Entry("report_collection", "report_collection", "", partial(report_collection, plan))

@@ -1,11 +1,15 @@
-"""Data for the duty report document."""
+"""Data for the duty report document, and for all reports in one."""
+
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from documents.facts import DutyReport as DutyReportPaper
-from evaluation.cycle.plan.models import Assessment
+from documents.facts import ReportCollection
+from documents.facts.report import BoundReport
+from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.papers.days import day_of
 from evaluation.cycle.plan.papers.facts import about, period_words, round_of
 from evaluation.cycle.plan.parties import voters_of
-from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.plan.queries import rules_of, taking_part
 from evaluation.cycle.plan.states import PlanState, Stage
 from evaluation.cycle.report.models import DutyReport, ReportOriginal, ReportVersion
 from evaluation.cycle.report.states import ReportState
@@ -45,3 +49,31 @@ def duty_report(report: DutyReport, version: ReportVersion | None = None) -> Dut
         greeting=voters_of(assessment.plan.congress, rules).greeting,
         words=version.words_high if version else 0,
     )
+
+
+def handed_in(plan: Plan) -> QuerySet[ReportVersion]:
+    """Return each report's accepted text, or the last that was submitted, in the order of the plan's list.
+
+    A report that was returned, or came on paper, has none.
+    """
+    later = ReportVersion.objects.filter(report=OuterRef("report"), submitted=True, pk__gt=OuterRef("pk"))
+    is_last = Q(report__accepted=None, submitted=True) & ~Q(Exists(later))
+    versions = ReportVersion.objects.filter(
+        Q(report__accepted=F("pk")) | is_last, report__assessment__in=taking_part(plan)
+    )
+    with_text = versions.filter(report__state__in=(ReportState.SUBMITTED, ReportState.ACCEPTED)).exclude(on_paper=True)
+    return with_text.order_by("report__assessment__order", "report__assessment")
+
+
+def report_collection(plan: Plan) -> ReportCollection:
+    """述职报告汇编."""
+    shared, greeting, reports = round_of(plan), voters_of(plan.congress, rules_of(plan)).greeting, []
+    for version in handed_in(plan).select_related("report__assessment__mandate__deputy"):
+        subject = version.report.assessment.subject
+        report = DutyReportPaper(
+            round=shared, made_on=None, deputy=subject.plain_name, period="", text=version.text, greeting=greeting
+        )
+        reports.append(
+            BoundReport(name=subject.name, post=subject.post, salutation=report.salutation, lines=report.lines)
+        )
+    return ReportCollection(round=shared, made_on=None, reports=tuple(reports))

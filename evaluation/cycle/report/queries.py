@@ -7,8 +7,9 @@ from django.utils import timezone
 
 from documents.speaking import in_chinese
 from evaluation.base.roster.models import Mandate, Membership
+from evaluation.base.roster.seats.own_terms import OwnTerms
 from evaluation.base.roster.states import Role
-from evaluation.cycle.plan.models import Assessment
+from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.relations import of, reader
 from evaluation.cycle.report.from_records import VerifiedRecord
@@ -32,13 +33,19 @@ def visible_to(by: Membership) -> QuerySet[DutyReport]:
     return reports().filter(of(reader)(by))
 
 
+def first_day_reported(plan: Plan, mandate: Mandate, terms: OwnTerms) -> date:
+    """Return the day from which duty records count for a report."""
+    if rules_of(plan).period != "since_elected":
+        return date(plan.year, 1, 1)
+    return mandate.started_on or terms.of_seat(mandate, date(plan.year, 12, 31)).started_on
+
+
 def deeds_of(assessment: Assessment) -> list[VerifiedRecord]:
     """The deputy's verified duty records for the plan's reporting period."""
     mandate, today = assessment.mandate, timezone.localdate()
     if mandate is None:
         return []
-    elected = rules_of(assessment.plan).period == "since_elected"
-    first = mandate.started_on or mandate.term.started_on if elected else date(assessment.plan.year, 1, 1)
+    first = first_day_reported(assessment.plan, mandate, OwnTerms(assessment.plan.congress))
     own = Mandate.objects.filter(deputy=mandate.deputy_id, term=mandate.term_id).values_list("pk", flat=True)
     congress = assessment.plan.congress
     with in_chinese():  # the report is Chinese, whoever writes it

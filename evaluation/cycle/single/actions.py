@@ -10,11 +10,18 @@ from django.utils import timezone
 from evaluation.base.core.actions import atomic_action
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.pinyin import initials_of, pinyin_of
-from evaluation.cycle.meeting.actions.attendees import admit_voter, fill_attendees, invite_attendees, resolve_namesakes
+from evaluation.cycle.meeting.actions.attendees import (
+    admit_voter,
+    drop_attendee,
+    fill_attendees,
+    invite_attendees,
+    resolve_namesakes,
+)
 from evaluation.cycle.meeting.actions.change import change_meeting, withdraw_vote
 from evaluation.cycle.meeting.actions.follow import seat_newcomer
 from evaluation.cycle.meeting.actions.prepare import cancel_meeting, create_meeting, make_ready, missing_for, set_agenda
 from evaluation.cycle.meeting.actions.vote import call_vote
+from evaluation.cycle.meeting.attendees.guests import typed_guests
 from evaluation.cycle.meeting.attendees.invitees import Invitee, reporting
 from evaluation.cycle.meeting.count.joint import added_to
 from evaluation.cycle.meeting.errors import VotesAdded
@@ -124,9 +131,9 @@ def hold_in_year(*, year: Plan, outline: Outline, by: Membership) -> Meeting:
     meeting = create_meeting(plan=year, **_details(outline), group=group_holding(year, assessments), by=by)
     set_agenda(meeting=meeting, assessments=assessments, by=by)
     _list_people(meeting, outline, by)
-    _invite_guests(meeting, outline, by)
     if not (outline.voters or outline.voter_count):
         fill_attendees(meeting=meeting, by=by)
+    _invite_guests(meeting, outline, by)
     # what is still open, such as namesakes, is settled on the meeting's full page
     is_short_of_voters = attendance_of(meeting).due < rules_of(year).smallest_group
     return make_ready(meeting=meeting, by=by) if is_short_of_voters or not missing_for(meeting) else meeting
@@ -291,13 +298,17 @@ def _list_people(meeting: Meeting, outline: Outline, by: Membership) -> None:
 
 def _invite_guests(meeting: Meeting, outline: Outline, by: Membership) -> None:
     """Add the guests whom the list does not have yet. Whoever reports is there already."""
+    kept = {(guest.name, guest.title) for guest in outline.guests}
+    for former in typed_guests(meeting) if outline.has_all_guests else ():
+        if (former.name, former.title) not in kept:
+            drop_attendee(attendee=former, by=by)
     listed = {*meeting.attendees.values_list("name", flat=True), *(person.name for person in outline.reporting)}
-    if guests := [Invitee(name, post) for name, post in outline.guests if name not in listed]:
+    if guests := [guest for guest in dict.fromkeys(outline.guests) if guest.name not in listed]:
         _tell_apart(meeting, by, invite_attendees(meeting=meeting, people=guests, by=by))
 
 
-def _tell_apart(meeting: Meeting, by: Membership, typed_guests: Sequence[Attendee] = ()) -> None:
+def _tell_apart(meeting: Meeting, by: Membership, guests: Sequence[Attendee] = ()) -> None:
     """On the one page, names that are written differently are different people. It does not list the guests."""
     for pair in unresolved_namesakes(meeting):
-        if all(person.votes or person.reports or person in typed_guests for person in pair):
+        if all(person.votes or person.reports or person in guests for person in pair):
             resolve_namesakes(attendee=pair[0], other=pair[1], same=False, by=by)

@@ -21,6 +21,7 @@ from evaluation.base.core.forms.doubts import question
 from evaluation.base.core.lists.name_order import without_strokes
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Congress
+from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.forms.meeting import DetailFields
 from evaluation.cycle.meeting.models import DETAIL_NAMES, Meeting
 from evaluation.cycle.meeting.states import VotingBy
@@ -165,7 +166,7 @@ class DetailsForm(DetailFields):
             "starts_at": timezone.make_aware(datetime.combine(data["day"], data["hour"])),
             "voters": () if isinstance(voters, int) else voters,
             "voter_count": voters if isinstance(voters, int) else 0,
-            "guests": self.guests,
+            "guests": tuple(Invitee(name, post) for name, post in self.guests),
             "written": self.written,
         }
 

@@ -7,6 +7,7 @@ from typing import Any
 from django.utils import timezone
 
 from evaluation.base.roster.seats.holding import former_deputies
+from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.models import DETAIL_NAMES, Details, Meeting, details_of
 from evaluation.cycle.meeting.queries import agenda_of, attendance_of, rules_of
 from evaluation.cycle.meeting.states import VotingBy
@@ -40,6 +41,7 @@ NOT_ON_SLIPS = (
     "objections",
     "sign_off",
     "guests",
+    "has_all_guests",
     "written",
     *DETAIL_NAMES,
 )
@@ -61,7 +63,8 @@ class Outline(Details):
     written: frozenset[str] | None = None  # the names of those who report in writing; None changes nobody's way
     voters: tuple[TypedName, ...] = ()
     voter_count: int = 0
-    guests: tuple[TypedName, ...] = ()  # to be added to those whom the meeting has
+    guests: tuple[Invitee, ...] = ()  # to be added to those whom the meeting has
+    has_all_guests: bool = False  # the other typed guests leave the list
     voting_by: str = VotingBy.PAPER
     scale: tuple[str, ...]
     rule: str = VOTES_ONLY

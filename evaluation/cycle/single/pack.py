@@ -9,16 +9,19 @@ from math import ceil
 from documents.conversion.printing import join_as_pdf
 from documents.facts import KINDS
 from documents.layout.joining import join_papers
+from evaluation.base.roster.models import Membership
 from evaluation.base.roster.office import signature_of
 from evaluation.cycle.archive.catalogue import of_meeting
 from evaluation.cycle.archive.filing.finals import current_finals
 from evaluation.cycle.archive.letters.issuing import Draft, make_draft
 from evaluation.cycle.archive.models import Letter
+from evaluation.cycle.archive.readers import may_read
 from evaluation.cycle.archive.style.templating import own_templates
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.queries import attendance_of
 from evaluation.cycle.meeting.states import VotingBy
 from evaluation.cycle.plan.papers.registry import Entry
+from evaluation.cycle.report.catalogue import all_reports
 
 FEWEST_SPARE, MOST_SPARE = 2, 20
 FOR_EVERY_HALL = ("meeting_notice", "agenda", "host_script", "decision_rules", "sign_in_sheet")
@@ -68,6 +71,12 @@ def papers_of(meeting: Meeting, kinds: tuple[str, ...]) -> list[PackPaper]:
         )
         for entry in (entries[kind] for kind in kinds if kind in entries)
     ]
+
+
+def collected_reports(meeting: Meeting, by: Membership) -> list[PackPaper]:
+    """Return the 述职报告汇编 of the meeting's plan, if there is one that this person may read."""
+    entries = (entry for entry in all_reports(meeting.plan) if may_read(by, meeting.plan, entry))
+    return [PackPaper(entry, uploaded=entry.key in current_finals(meeting.plan)) for entry in entries]
 
 
 def pack_of(meeting: Meeting) -> list[PackPaper]:

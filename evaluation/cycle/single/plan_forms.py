@@ -12,11 +12,13 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from documents.forms.limits import LongTextField
 from evaluation.base.core.forms.doubts import question
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import DeputyGroup
 from evaluation.cycle.meeting.attendees.departures import meetings_to_come
-from evaluation.cycle.meeting.attendees.invitees import on_the_roster
+from evaluation.cycle.meeting.attendees.guests import as_typed, guests_in, invited_by_plan
+from evaluation.cycle.meeting.attendees.invitees import Invitee, on_the_roster
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.queries import group_holding, slips_printed
 from evaluation.cycle.meeting.recorded import title_for
@@ -63,6 +65,21 @@ class UnderPlanForm(DetailsForm):
             self.fields["minutes_limit"] = deepcopy(OutlineForm.base_fields["minutes_limit"])
         if meeting is None:
             self._offer_roster(Meeting(pk=0, plan=plan, group=group, starts_at=timezone.now()))
+        if rules_of(plan).invited:
+            self._offer_guests()
+
+    def _offer_guests(self) -> None:
+        self.fields["invited"] = LongTextField(
+            label=_("Guests without a vote"),
+            help_text=_("As the plan names them, one a line. For a person, enter the name and then the post."),
+            required=False,
+            widget=forms.Textarea(attrs={"rows": 4}),
+        )
+        shown = as_typed(self.meeting) if self.meeting else invited_by_plan(rules_of(self.plan))
+        self.initial = {**self.initial, "invited": shown}
+
+    def clean_invited(self) -> list[Invitee]:
+        return guests_in(self.cleaned_data["invited"])
 
     def _offer_roster(self, proposed: Meeting) -> None:
         field, names = self.fields["voters"], [person.name for person in on_the_roster(proposed) if person.votes]
@@ -85,6 +102,8 @@ class UnderPlanForm(DetailsForm):
         before = self.before
         reporting = before.reporting if before and self.plan.rates_again else data["reporting"]
         outline = outline_under(self.plan, reporting=reporting, **self.outline_fields(data["voters"]))
+        guests = (*data.get("invited", ()), *outline.guests)
+        outline = replace(outline, guests=guests, has_all_guests="invited" in data and "invited" in self.data)
         if "minutes_limit" in data:
             outline = replace(outline, minutes_limit=data["minutes_limit"] or 0)
         speakers = speakers_in(self.plan, outline.reporting, self.meeting) if not self.plan.is_single_meeting else []

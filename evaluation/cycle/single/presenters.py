@@ -17,6 +17,7 @@ from evaluation.base.core.transitions import allowed
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.office import signature_of
+from evaluation.cycle.meeting.catalogue import FOR_GUESTS_AND_LEADERS
 from evaluation.cycle.meeting.count.joint import added_to, signed_count
 from evaluation.cycle.meeting.count.standing_words import with_glosses
 from evaluation.cycle.meeting.models import Meeting
@@ -52,7 +53,7 @@ from evaluation.cycle.result.tables import ResultSheetTable, sheet_table
 from evaluation.cycle.result.tally.transitions import CORRECT_TALLY
 from evaluation.cycle.single.actions import is_still_to_come
 from evaluation.cycle.single.coming import ComingMeeting, coming_meetings
-from evaluation.cycle.single.pack import PackPaper, pack_of, papers_of
+from evaluation.cycle.single.pack import PackPaper, collected_reports, pack_of, papers_of
 
 PACK, TALLY, HALL, SLIPS, RUN, RESULTS = "pack", "tally", "hall", "slips", "run", "results"
 LATEST = 20  # meetings that the home page looks at
@@ -124,6 +125,11 @@ class MeetingPage:
     def pack(self) -> list[PackPaper]:
         return pack_of(self.meeting)
 
+    @cached_property
+    def beside_pack(self) -> list[PackPaper]:
+        """Return the papers for the hall that not every office prints."""
+        return [*papers_of(self.meeting, FOR_GUESTS_AND_LEADERS), *collected_reports(self.meeting, self.by)]
+
     @property
     def has_pack_file(self) -> bool:
         return not all(paper.apart for paper in self.pack)
@@ -134,7 +140,8 @@ class MeetingPage:
 
     @cached_property
     def afterwards(self) -> list[PackPaper]:
-        return papers_of(self.meeting, AFTERWARDS if self.results or self.is_counted else AFTERWARDS[1:3])
+        kinds = AFTERWARDS if self.results or self.is_counted else AFTERWARDS[1:3]
+        return [*papers_of(self.meeting, (*kinds, "comment_outline")), *collected_reports(self.meeting, self.by)]
 
     @cached_property
     def is_counted(self) -> bool:
@@ -250,7 +257,7 @@ class MeetingPage:
             *details_as_in_minutes(meeting),
             (PARAMETERS["evaluators"].label, meeting.voters_called),
             (_("People expected"), attendance_of(meeting).due),
-            (_("Guests without a vote"), guests_words(meeting, named=True)),
+            (_("Guests without a vote"), guests_words(meeting)),
             (_("Not rated here"), join_words(about.subject.name for about in left_out_of(meeting))),
             (_("Way of voting"), meeting.get_voting_by_display()),
             (_("Kind of ballot"), "" if rules.ballot.is_plain else KIND_NAMES[rules.ballot.kind]),

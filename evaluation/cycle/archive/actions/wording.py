@@ -10,15 +10,17 @@ from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Congress, Membership
-from evaluation.cycle.archive.catalogue import find, upward_report
+from evaluation.cycle.archive.catalogue import find, of_meeting, upward_report
 from evaluation.cycle.archive.errors import NamesBarred, NoSuchSection
 from evaluation.cycle.archive.filing.sections import owner_of, typed_in
+from evaluation.cycle.archive.filing.substance import EXAMPLE, KEPT_AS, SHORTCOMING, Texts, key_of
 from evaluation.cycle.archive.models import OwnTemplate
 from evaluation.cycle.archive.papers.addressee import ADDRESSEE_CHOSEN
 from evaluation.cycle.archive.papers.names_upward import NAMES_CHOSEN
 from evaluation.cycle.archive.readers import check_replacing
 from evaluation.cycle.archive.style.templating import checked_template
 from evaluation.cycle.archive.transitions import GIVE_UP_TEMPLATE, TAKE_TEMPLATE, TYPE_SECTIONS
+from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.parties import upward_addressee
 
@@ -54,6 +56,28 @@ def type_sections(*, plan: Plan, key: str, texts: Mapping[str, str | None], by: 
             defaults={"kind": entry.kind, "text": text, "draft": section.draft},
         )
     return Logged(plan, {"kind": entry.kind})
+
+
+@action(TYPE_SECTIONS)
+def type_substance(*, plan: Plan, meeting: Meeting, texts: Texts, by: Membership) -> Logged[Plan]:
+    """Save these examples, shortcomings and main opinions of a meeting. An empty text removes one.
+
+    Raises NoSuchSection, OwnCase, TextTooLong.
+    """
+    entry = next(of_meeting(meeting), None)
+    codes = {meeting.code, *meeting.deputies.values_list("assessment__code", flat=True)}
+    if entry is None or meeting.plan_id != plan.pk or any(code not in codes for code, _section in texts):
+        raise NoSuchSection
+    check_replacing(by, plan, entry)
+    for (code, section), typed in texts.items():
+        key = key_of(code)
+        if text := _tidied(typed, is_line=section in {EXAMPLE, SHORTCOMING}):
+            plan.typed_sections.update_or_create(
+                key=key, section=section, defaults={"kind": KEPT_AS[section], "text": text}
+            )
+        else:
+            plan.typed_sections.filter(key=key, section=section).delete()
+    return Logged(plan, {"kind": "meeting_summary"} if texts else None)
 
 
 @action(TYPE_SECTIONS)

@@ -5,6 +5,7 @@ from dataclasses import replace
 from django.db.models import QuerySet
 
 from documents.facts import Paper
+from evaluation.cycle.archive.filing.substance import substance_of
 from evaluation.cycle.archive.filing.use import ABOUT_A_RESULT, holder_of
 from evaluation.cycle.archive.models import TypedSection
 from evaluation.cycle.plan.models import Plan
@@ -22,7 +23,8 @@ def typed_in(plan: Plan, entry: Entry) -> QuerySet[TypedSection]:
 
 def with_typed_sections(plan: Plan, entry: Entry) -> Entry:
     def paper() -> Paper:
-        return replace(entry.facts(), typed_sections=tuple(typed_in(plan, entry).values_list("section", "text")))
+        facts = replace(entry.facts(), typed_sections=tuple(typed_in(plan, entry).values_list("section", "text")))
+        return replace(facts, substance=substance_of(plan, entry.meeting_code)) if facts.tells_substance else facts
 
     return replace(entry, facts=paper) if entry.has_sections else entry
 

@@ -15,10 +15,27 @@ from evaluation.cycle.result.states import ResultState
 ABOUT_A_RESULT = ("feedback_letter", "objection_answer", "cover_letter")
 DELIVERED = ("feedback_letter", "cover_letter")  # a review records the day on which these were
 SENT_AHEAD = frozenset({"meeting_notice", "invitation"})
-BEFORE_A_MEETING = SENT_AHEAD | {"agenda", "host_script", "decision_rules", "sign_in_sheet", "ballot"}
+BEFORE_A_MEETING = SENT_AHEAD | {
+    "agenda",
+    "host_script",
+    "comment_outline",
+    "decision_rules",
+    "sign_in_sheet",
+    "ballot",
+}
 # no row shows that one of these existed: opinions heard on one day are no record of a forum or a visit
 ONLY_IF_PRINTED = frozenset(
-    {"deferral", "invitation", "agenda", "host_script", "decision_rules", "news_brief", "forum_record", "visit_record"}
+    {"comment_outline", "report_collection"}
+    | {
+        "deferral",
+        "invitation",
+        "agenda",
+        "host_script",
+        "decision_rules",
+        "news_brief",
+        "forum_record",
+        "visit_record",
+    }
 )
 OF_RECTIFICATION = frozenset(key for key, kind in KINDS.items() if kind.folder == Folder.RECTIFICATION)
 

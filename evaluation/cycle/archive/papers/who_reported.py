@@ -65,7 +65,7 @@ def _coverage(plan: Plan, day: date, reporting: set[int | None], told_on: date) 
     """Of people, whatever their seats. A roster that holds nobody else may be only the list of those who report."""
     rules = rules_of(plan)
     has_rule = rules.coverage.every_years or rules.coverage.once_a_term or rules.coverage.share_a_year
-    if plan.term is None or plan.is_single_meeting or not has_rule:
+    if plan.term is None or plan.is_single_meeting or not (has_rule or rules.evaluators == "committee"):
         return None
     of_term = Mandate.objects.filter(term=plan.term_id, level__in=rules.reporting_level)
     left_after_reporting = Q(ended_on=day, deputy__in=reporting)
@@ -85,6 +85,7 @@ def _coverage(plan: Plan, day: date, reporting: set[int | None], told_on: date) 
     return Coverage(
         deputies=_deputies_of(terms, plan),
         is_term_over=any(map(_is_over, terms.values())),
+        is_asked=bool(has_rule),
         seated=len(seated),
         has_changed=len(set(in_office)) != len(seated),
         heard=len(earlier | reporting),

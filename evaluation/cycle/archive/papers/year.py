@@ -24,6 +24,7 @@ from evaluation.cycle.archive.hooks import (
 )
 from evaluation.cycle.archive.models import Bundle, UpwardReport
 from evaluation.cycle.archive.papers.addressee import addressee_of
+from evaluation.cycle.archive.papers.hearing import hearing_facts
 from evaluation.cycle.archive.papers.joined import joined_meetings, joined_plans
 from evaluation.cycle.archive.papers.names_upward import named_by_choice
 from evaluation.cycle.archive.papers.who_reported import all_on_time, who_reported
@@ -142,6 +143,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         next_steps=_reporting_again(plan, results, sent.reported_on if sent else None),
         archived=all(sealed and not (sent and _was_sent_before(sent, sealed)) for sealed in bundles),
     )
+    report = replace(report, **hearing_facts(report, plan, meetings_with(results)))
     report = replace(report, chosen=_chosen(plan)) if report.round.decides else replace(report, rule="")
     report = replace(report, coverage=None, levels=()) if report.stated.levels else report
     report = replace(report, none_raised=False) if report.stated.problems else report

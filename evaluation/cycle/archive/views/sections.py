@@ -1,49 +1,33 @@
 """The page of a paper with typed sections: a box for each, beside the paper as it will be printed."""
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from django import forms
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
-from django.utils.html import format_html
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
-from documents.facts import Paper
+from documents.facts import KINDS, Paper
 from documents.forms.answering import posted
-from documents.forms.limits import LongTextField
 from documents.preview import preview_of
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
-from evaluation.cycle.archive.actions.wording import type_sections
-from evaluation.cycle.archive.catalogue import find
+from evaluation.cycle.archive.catalogue import find, of_meeting, of_plan
 from evaluation.cycle.archive.filing.sections import last_years_texts, typed_in
+from evaluation.cycle.archive.filing.substance import meetings_heard
+from evaluation.cycle.archive.forms.sections import SectionsForm
 from evaluation.cycle.archive.letters.issuing import fixed_record
-from evaluation.cycle.archive.readers import check_reading, check_replacing
+from evaluation.cycle.archive.readers import check_reading, check_replacing, is_about
 from evaluation.cycle.archive.style.templating import render_own
 from evaluation.cycle.archive.transitions import TYPE_SECTIONS
 from evaluation.cycle.archive.views.papers import plan_of
+from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.opinion.queries import read_by
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.registry import Entry
 from evaluation.cycle.result.raised.gathering import count_waiting
-
-LONGEST_LINE = 120  # as the title of a news item
-
-
-class SectionsForm(forms.Form):
-    def __init__(self, data: Any, paper: Paper) -> None:
-        super().__init__(data)
-        typed = dict(paper.typed_sections)
-        for section in paper.sections():
-            self.fields[section.key] = LongTextField(
-                label=format_html('<span lang="zh-Hans">{}</span>', section.name),
-                required=False,
-                initial=typed.get(section.key, section.draft),
-                widget=forms.Textarea(attrs={"rows": 2 if section.is_line else 6, "lang": "zh-Hans"}),
-                **({"longest": LONGEST_LINE} if section.is_line else {}),
-            )
 
 
 class SectionBox(NamedTuple):
@@ -72,22 +56,29 @@ def write_paper(request: MemberRequest, code: str, key: str) -> HttpResponse:
     check_form(request, TYPE_SECTIONS, plan)
     check_replacing(request.membership, plan, entry)
     paper = entry.facts()
-    form = SectionsForm(posted(request), paper)
-
-    def save(*, by: Membership, **typed: str) -> None:
-        reset = request.POST.get("reset")
-        texts = {name: None if name == reset else text for name, text in typed.items() if name in request.POST}
-        type_sections(plan=plan, key=key, texts=texts, by=by)
+    held = meetings_heard(plan) if paper.tells_substance else []
+    meetings = [meeting for meeting in held if entry.meeting_code in {"", meeting.code}]
+    asked = [meeting for meeting in meetings if meeting.code == request.GET.get("meeting")]
+    meeting = next(iter(asked or meetings), None)
+    form = SectionsForm(posted(request), plan=plan, key=key, paper=paper, meeting=meeting, by=request.membership)
 
     def page() -> dict[str, object]:
         counts_opinions = entry.kind in {"news_brief", "presidium_report"}
         unread = count_waiting(read_by(request.membership).filter(plan=plan)) if counts_opinions else 0
-        return _page(plan, entry, paper, form) | {"unread": unread}
+        tabs = {"meetings": meetings, "papers": _sharing(request.membership, plan, meeting) if meeting else ()}
+        return _page(plan, entry, paper, form) | {"unread": unread, **tabs}
 
-    then = redirect("write_paper", code, key)
+    then = redirect(request.get_full_path())
     if "news" in request.POST:  # saved first; 307 hands the same POST on
         then = redirect("brief_as_news", code, key, preserve_request=True)
-    return answer(request, save, form, template="archive/write_paper.html", facts=page, message=_("Saved."), then=then)
+    template = "archive/write_paper.html"
+    return answer(request, form.save, form, template=template, facts=page, message=_("Saved."), then=then)
+
+
+def _sharing(by: Membership, plan: Plan, meeting: Meeting) -> list[Entry]:
+    """Return the papers that print this meeting's shared boxes, and that this person may write."""
+    entries = [*of_meeting(meeting), *(entry for entry in of_plan(plan) if entry.key == "upward")]
+    return [entry for entry in entries if KINDS[entry.kind].facts.tells_substance and not is_about(by, plan, entry)]
 
 
 def _page(plan: Plan, entry: Entry, paper: Paper, form: SectionsForm) -> dict[str, object]:
@@ -97,6 +88,8 @@ def _page(plan: Plan, entry: Entry, paper: Paper, form: SectionsForm) -> dict[st
     boxes = []
     for section in paper.sections():
         row = stored.get(section.key)
+        if row is None and section.repeats in form.shared:
+            continue
         lines = ("".join(line.split()).rstrip("。") for line in (row.text if row else "").splitlines())
         boxes.append(
             SectionBox(

@@ -187,7 +187,7 @@ def admit_voter(
     if poll and person and person.reports:  # the slips say who leaves their own row blank
         raise SlipsPrinted(now=_("Void this round and change the list, then prepare a new round and print again."))
     person = person or _attendee(meeting, Invitee(name, title), order=len(listed) + 1)
-    person.votes, person.staff = True, False
+    person.votes, person.staff, person.is_body = True, False, False
     person.save()
     person = meeting.attendees.get(pk=person.pk)
     if refusal := other_constituency(meeting) if meeting.poll_code else None:
@@ -227,8 +227,8 @@ def set_entitled(*, attendee: Attendee, votes: bool, by: Membership) -> Logged[A
     """Let somebody vote, or attend without a vote. Raises SlipsPrinted once slips are printed."""
     if attendee.votes == votes:
         return Logged(attendee, facts=None)
-    attendee.votes, attendee.staff = votes, False
-    attendee.save(update_fields=["votes", "staff"])
+    attendee.votes, attendee.staff, attendee.is_body = votes, False, False
+    attendee.save(update_fields=["votes", "staff", "is_body"])
     if votes and attendee.meeting.poll_code and (refusal := other_constituency(attendee.meeting)):
         raise refusal
     renew_vote(attendee.meeting, by=by, voters_change=True)
@@ -337,6 +337,7 @@ def _attendee(meeting: Meeting, invitee: Invitee, order: int) -> Attendee:
         title=invitee.title,
         votes=invitee.votes,
         staff=invitee.staff and not invitee.votes,
+        is_body=invitee.is_body and not (invitee.votes or invitee.staff),
         order=order,
         initials=initials_of(invitee.name),
         pinyin=pinyin_of(invitee.name),

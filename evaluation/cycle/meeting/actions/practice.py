@@ -65,6 +65,16 @@ def _copy(meeting: Meeting, by: Membership) -> Meeting:
 
 def expected_again(person: Attendee, copy: Meeting) -> Attendee:
     """The same person on the list of the copy, not here yet."""
-    fields = ("name", "title", "votes", "staff", "order", "initials", "pinyin", *(f"{name}_id" for name in LINKS))
+    fields = (
+        "name",
+        "title",
+        "votes",
+        "staff",
+        "is_body",
+        "order",
+        "initials",
+        "pinyin",
+        *(f"{name}_id" for name in LINKS),
+    )
     facts = {name: getattr(person, name) for name in fields}
     return Attendee(meeting=copy, code=public_code(), presence=Presence.EXPECTED, **facts)

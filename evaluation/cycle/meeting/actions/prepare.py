@@ -34,7 +34,7 @@ from evaluation.cycle.meeting.queries import (
     unresolved_namesakes,
     vote_prepared,
 )
-from evaluation.cycle.meeting.states import Changed, MeetingState
+from evaluation.cycle.meeting.states import BEFORE, Changed, MeetingState
 from evaluation.cycle.meeting.transitions import (
     CANCEL,
     CREATE,
@@ -189,7 +189,8 @@ def cancel_meeting(*, meeting: Meeting, reason: str, by: Membership) -> Logged[M
     poll = poll_of(meeting)
     if poll is not None and poll.state in (*WITH_BALLOTS, *SIGNED):
         raise BallotsInBox
-    if Remark.objects.filter(agenda_item__meeting=meeting).exists() or meeting.speeches.exists():
+    has_speeches = meeting.state not in BEFORE and meeting.speeches.exists()
+    if Remark.objects.filter(agenda_item__meeting=meeting).exists() or has_speeches:
         raise HasMinutes
     agenda = meeting.deputies.values_list("assessment__code", flat=True)
     places = meeting.deputies.values_list("order", flat=True)

@@ -26,6 +26,7 @@ class Invitee:
     title: str = ""
     votes: bool = False
     staff: bool = False
+    is_body: bool = False
     member: StandingMember | None = None
     voter: VoterRep | None = None
     deputy: Deputy | None = None

@@ -1,7 +1,7 @@
 """Forms of the meeting's views."""
 
-import re
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from datetime import datetime, time, timedelta
 from typing import Any
 
@@ -13,7 +13,7 @@ from documents.forms.fields import DayAndTimeField, NumberField, ReasonField
 from documents.forms.limits import LONG_TEXT, LongTextField
 from evaluation.base.roster.models import DeputyGroup, Membership
 from evaluation.base.roster.states import Role
-from evaluation.base.table_reader.cells import HAN, LONGEST_NAME
+from evaluation.cycle.meeting.attendees.guests import guests_in
 from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.models import DETAIL_NAMES, Attendee, Meeting, on_agenda
 from evaluation.cycle.meeting.precedent import propose_again
@@ -28,15 +28,12 @@ from voting.states import Role as Office
 OPENING = time(9, 0)
 MOST_ROWS = 4  # of the enrolment: two who watch, and two tellers where there is paper
 WATCHING = (Office.CHIEF, Office.SCRUTINEER)
-LONGEST_TITLE = 120
 GUEST, VOTES, STAFF = "guest", "votes", "staff"
 KINDS = [
     (GUEST, Capacity.GUEST.label),
     (VOTES, _("can vote")),
     (STAFF, Capacity.STAFF.label),
 ]
-# a name of two characters is often written with a blank between them, to be as wide as the others
-_SHORT_NAME = re.compile(rf"^([{HAN}])\s+([{HAN}])(?=\s|$)")
 
 
 def electorate_field() -> forms.IntegerField:
@@ -173,22 +170,18 @@ class GuestForm(forms.Form):
     )
     kind = forms.ChoiceField(label=_("Attending as"), choices=KINDS, initial=GUEST)
 
-    def clean_names(self) -> list[tuple[str, str]]:
-        """Name and post of each line that is not empty."""
-        lines = (_SHORT_NAME.sub(r"\1\2", line.strip()) for line in self.cleaned_data["names"].splitlines())
-        people = [(name, " ".join(rest)) for name, *rest in (line.split(maxsplit=1) for line in lines if line)]
-        for name, title in people:
-            if len(name) > LONGEST_NAME or len(title) > LONGEST_TITLE:
-                raise forms.ValidationError(
-                    _("“%(name)s…” is too long. Put a space between the name and post.") % {"name": name[:10]}
-                )
-        return people
+    def __init__(self, *args: Any, rules: Rules | None = None, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if rules and rules.invited:
+            invited = _("The plan invites: %s.") % rules.invited
+            self.fields["names"].help_text = f"{self.fields['names'].help_text} {invited}"
+
+    def clean_names(self) -> list[Invitee]:
+        return guests_in(self.cleaned_data["names"])
 
     def invitees(self) -> list[Invitee]:
         kind = self.cleaned_data["kind"]
-        return [
-            Invitee(name, title, votes=kind == VOTES, staff=kind == STAFF) for name, title in self.cleaned_data["names"]
-        ]
+        return [replace(person, votes=kind == VOTES, staff=kind == STAFF) for person in self.cleaned_data["names"]]
 
 
 class ScrutineerForm(forms.Form):

@@ -214,6 +214,8 @@ class Attendee(models.Model):
     title = models.CharField(_("post"), max_length=120, blank=True)
     votes = models.BooleanField(_("Can vote"), default=False)
     staff = models.BooleanField(_("Staff"), default=False)
+    # guests whom nobody has named one by one: `name` says who they are (乡镇人大主席)
+    is_body = models.BooleanField(default=False, db_default=False)
     # who this is on the lists of the roster, as far as somebody has said so
     member = models.ForeignKey(StandingMember, models.SET_NULL, null=True, blank=True, related_name="+", db_index=False)
     voter = models.ForeignKey(VoterRep, models.SET_NULL, null=True, blank=True, related_name="+", db_index=False)

@@ -1,5 +1,7 @@
 """The papers that call and seat a meeting: notice, agenda, sign-in sheet and name cards."""
 
+import re
+from dataclasses import replace
 from typing import Any
 
 from documents.facts import (
@@ -12,9 +14,10 @@ from documents.facts import (
 )
 from documents.speaking import in_chinese
 from documents.statements.notices import so_many
+from documents.statements.parts import short_body
 from documents.statements.proceedings import agenda_items
 from evaluation.cycle.meeting.count.joint import group_counts
-from evaluation.cycle.meeting.models import Meeting, line_of
+from evaluation.cycle.meeting.models import Attendee, Meeting, line_of
 from evaluation.cycle.meeting.presenters.people import others_words
 from evaluation.cycle.meeting.proceedings.paper_facts import (
     clock_words,
@@ -23,6 +26,7 @@ from evaluation.cycle.meeting.proceedings.paper_facts import (
     in_writing,
     reporting,
     where,
+    with_post,
 )
 from evaluation.cycle.meeting.proceedings.spelling import correction_note
 from evaluation.cycle.meeting.queries import (
@@ -32,9 +36,10 @@ from evaluation.cycle.meeting.queries import (
     rules_of,
 )
 from evaluation.cycle.meeting.states import VotingBy
+from evaluation.cycle.meeting.steps import QUESTIONS
 from evaluation.cycle.plan.papers.facts import post_words, round_of
 
-SPARE_LINES = 3  # on the sign-in sheet of a single meeting, for whoever was not expected
+SPARE_LINES = 3  # on a sign-in sheet: for a body of guests, and at a single meeting for whoever was not expected
 
 
 def meeting_notice(meeting: Meeting) -> MeetingNotice:
@@ -51,6 +56,7 @@ def meeting_notice(meeting: Meeting) -> MeetingNotice:
         written=in_writing(meeting),
         unrated=count_unrated(meeting),
         has_groups=_has_groups(meeting),
+        has_questions=QUESTIONS in rules_of(meeting).sequence,
         by_phone=meeting.voting_by in {VotingBy.PHONE, VotingBy.BOTH},
         paper_too=meeting.voting_by == VotingBy.BOTH,
     )
@@ -77,7 +83,7 @@ def _addressee(meeting: Meeting, facts: Round) -> str:
         groups = "各代表小组，" if _has_groups(meeting) else ""
         return (f"{meeting.group.name}，" if meeting.group else groups) + f"各{facts.voters_called}、{rated}"
     invited = facts.voters if meeting.adds_to_id else facts.all_voters
-    voters = f"{facts.organiser}各组成人员" if invited.called == "组成人员" else invited.addressed
+    voters = f"{short_body(facts.organiser)}各组成人员" if invited.called == "组成人员" else invited.addressed
     return f"{voters}，{rated}" + ("，各列席人员" if guests_words(meeting) else "")
 
 
@@ -97,29 +103,48 @@ def agenda(meeting: Meeting) -> Agenda:
 
 def sign_in_sheet(meeting: Meeting) -> SignInSheet:
     """签到册."""
-    listed = list(meeting.attendees.all())
+    listed = _as_seated(meeting)
     posts = {line_of(item.assessment, listed): post_words(item.assessment) for item in agenda_of(meeting)}
     figures = attendance_of(meeting)
     with in_chinese():
         unnamed = figures.due - sum(person.votes for person in listed)
-        people = (AttendeeRow(name="", kind=meeting.voters_called),) * unnamed + tuple(
-            AttendeeRow(
-                name="" if person.is_numbered else person.name,
-                post=person.title or posts.get(person, ""),
-                kind=person.capacity,
-            )
-            for person in listed
+        people = (
+            *_leader_apart(meeting, listed),
+            *[AttendeeRow(name="", kind=meeting.voters_called)] * unnamed,
+            *(row for person in listed for row in _lines_for(person, posts.get(person, ""))),
         )
         return SignInSheet(
             **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
             people=people + (AttendeeRow(name=""),) * (SPARE_LINES if meeting.plan.is_single_meeting else 0),
             correction=correction_note(meeting),
             due=figures.due,
-            others=others_words(figures),
+            others=others_words(replace(figures, guests=0) if any(person.is_body for person in listed) else figures),
         )
+
+
+def _as_seated(meeting: Meeting) -> list[Attendee]:
+    """Return the list with those who vote first, whenever they were added."""
+    return sorted(meeting.attendees.all(), key=lambda person: not person.votes)
+
+
+def _leader_apart(meeting: Meeting, listed: list[Attendee]) -> list[AttendeeRow]:
+    """Return a line for the leader who comments, if the list lacks that person."""
+    leader = with_post(meeting, meeting.commenting_leader)
+    is_listed = any(person.plain_name in leader for person in listed)
+    return [AttendeeRow(name=leader, kind="点评领导")] if leader and not is_listed else []
+
+
+def _lines_for(person: Attendee, post: str) -> list[AttendeeRow]:
+    """Return one line for a person. A body of guests gets as many as it states (乡镇人大主席15人), or else a few."""
+    if not person.is_body:
+        name = "" if person.is_numbered else person.name
+        return [AttendeeRow(name=name, post=person.title or post, kind=person.capacity)]
+    counted = re.fullmatch(r"(\D+)(\d\d?)[人名]", person.name)
+    body, lines = (counted[1], int(counted[2])) if counted else (person.name, SPARE_LINES)
+    return [AttendeeRow(name="", post=body, kind=person.capacity)] * lines
 
 
 def name_cards(meeting: Meeting, kind: type[NameCards] = NameCards) -> NameCards:
     """座签 of everybody expected; NamePlates for stands."""
-    names = tuple(person.name for person in meeting.attendees.order_by("order", "pk") if not person.is_numbered)
+    names = tuple(person.name for person in _as_seated(meeting) if not (person.is_numbered or person.is_body))
     return kind(round=round_of(meeting.plan), made_on=None, names=names)

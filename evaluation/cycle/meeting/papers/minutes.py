@@ -25,7 +25,7 @@ from evaluation.cycle.meeting.papers.script import outcome_rows, read_out
 from evaluation.cycle.meeting.presenters.officers import officers_of
 from evaluation.cycle.meeting.presenters.outcome import Outcome, outcomes_of
 from evaluation.cycle.meeting.proceedings.course import proceedings
-from evaluation.cycle.meeting.proceedings.paper_facts import clock_words, guests_words, where
+from evaluation.cycle.meeting.proceedings.paper_facts import clock_words, guests_words, where, with_post
 from evaluation.cycle.meeting.proceedings.spelling import correction_note, corrections_of, respelling
 from evaluation.cycle.meeting.queries import (
     agenda_of,
@@ -89,19 +89,19 @@ def _minutes(meeting: Meeting) -> dict[str, Any]:
         | {
             "correction": correction_note(meeting),
             "time": clock_words(meeting),
-            "host": respell(meeting.host_name),
+            "host": with_post(meeting, respell(meeting.host_name)),
             "due": len(present) + len(on_leave) + len(absent),
             "present": present,
             "on_leave": on_leave,
             "absent": absent,
-            "guests": guests_words(meeting, present=True, named=True),
+            "guests": guests_words(meeting, present=True),
             "spoken": tuple(_spoken(parts, meeting, respell) for parts in _speeches(remarks)),
             "leaders": (
                 *(
                     comment_on(
                         remark.agenda_item.subject.name,
                         respell(remark.raised_by),
-                        respell(_for_the_record(remark)),
+                        respell(for_the_record(remark)),
                     )
                     for remark in remarks
                     if remark.kind == RemarkKind.LEADERSHIP
@@ -164,7 +164,7 @@ def _speeches(remarks: Iterable[Remark]) -> list[list[Remark]]:
 
 
 def _spoken(parts: Sequence[Remark], meeting: Meeting, respell: Callable[[str], str]) -> SpokenRow:
-    *first, last = map(_for_the_record, parts)
+    *first, last = map(for_the_record, parts)
     remark, text = parts[0], "；".join([*(part.rstrip("。") for part in first), last])
     somebody = voters_of(meeting.plan.congress, rules_of(meeting), meeting.voter_group).called
     return SpokenRow(
@@ -203,7 +203,7 @@ def meeting_summary(meeting: Meeting) -> MeetingSummary:
     return replace(summary, correction=note)
 
 
-def _for_the_record(remark: Remark) -> str:
+def for_the_record(remark: Remark) -> str:
     """Return its words. Those with somebody's number or address give way to the office's wording, or are masked."""
     homes = [mark for mark in marks_in(remark.text) if mark.kind == "address"]
     masked = without_numbers(without_marks(remark.text, homes))

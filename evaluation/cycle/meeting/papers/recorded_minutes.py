@@ -6,6 +6,8 @@ from typing import Any
 from documents.statements.speeches import ADDRESSES, SpeechRow, leader_commented
 from evaluation.cycle.meeting.count.recorded_words import announcement_words, recorded_words
 from evaluation.cycle.meeting.models import Meeting, RecordedTally
+from evaluation.cycle.meeting.proceedings.course import has_leaders_turn
+from evaluation.cycle.meeting.proceedings.paper_facts import with_post
 from evaluation.cycle.meeting.proceedings.spelling import respelling
 from evaluation.cycle.meeting.queries import agenda_of, done_steps, rules_of
 from evaluation.cycle.meeting.recorded import AS_RECORDED
@@ -46,8 +48,7 @@ def _speeches_as_stated(minutes: dict[str, Any], meeting: Meeting) -> dict[str, 
         for kind in ADDRESSES
         if kind in rules.sequence and kind not in {*minuted, "leadership"}
     ]
-    is_called = rules.leadership_remarks or "leadership" in rules.sequence
-    leader = respelling(meeting)(meeting.commenting_leader) if is_called else ""
+    leader = with_post(meeting, respelling(meeting)(meeting.commenting_leader)) if has_leaders_turn(meeting) else ""
     stated = (leader_commented(leader, decides=minutes["round"].decides),) if leader else ()
     return {"speeches": (*minutes["speeches"], *foreseen), "leaders": minutes["leaders"] or stated}
 

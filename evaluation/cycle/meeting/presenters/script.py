@@ -22,6 +22,7 @@ from evaluation.cycle.meeting.proceedings.paper_facts import (
     reporting,
     trial_ballots,
     where,
+    with_post,
 )
 from evaluation.cycle.meeting.proceedings.spelling import officer_names
 from evaluation.cycle.meeting.queries import (
@@ -70,7 +71,7 @@ def script_of(meeting: Meeting) -> HostScript:
         written_unrated=not rules_of(meeting).written_on_ballot,
         reporting=rows,
         present=figures.present if is_accepted or enough_present(meeting, figures) else 0,  # else the blank
-        guests=guests_words(meeting, present=bool(figures.present), named=True),
+        guests=guests_words(meeting, present=bool(figures.present)),
         chief=chief,
         scrutineers=scrutineers,
         tellers=tellers,
@@ -113,7 +114,7 @@ def _head_of_committee(meeting: Meeting) -> Facts:
 
 def _commenting_leader(meeting: Meeting) -> Facts:
     """Whom the office named; otherwise it is taken to be the chairman."""
-    leader = meeting.commenting_leader.removesuffix("同志")
+    leader = with_post(meeting, meeting.commenting_leader.removesuffix("同志"))
     return {"leader": leader, "host_comments": chair_comments(meeting)} if leader else {}
 
 

@@ -1,19 +1,20 @@
 """What happened at a meeting, from its run sheet and its list: the minutes say this and no more."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any, cast
 
 from documents.facts.minutes import ReasonRow
 from documents.statements.speeches import ADDRESSES, Address, SpeechRow
-from documents.vocabulary import reword
+from documents.vocabulary import DECISION, reword
 from evaluation.cycle.meeting import steps
 from evaluation.cycle.meeting.models import AgendaItem, Attendee, Meeting, StepDone, line_of
+from evaluation.cycle.meeting.proceedings.paper_facts import with_post
 from evaluation.cycle.meeting.proceedings.spelling import respelling
 from evaluation.cycle.meeting.queries import agenda_of, done_steps, is_absent, is_short, left_out_of, rules_of
 from evaluation.cycle.meeting.recorded import AS_RECORDED
 from evaluation.cycle.meeting.states import ClockState, Presence
 from evaluation.cycle.meeting.steps import Step
-from evaluation.cycle.plan.papers.facts import deputy_row
+from evaluation.cycle.plan.papers.facts import deputy_row, vocabulary_of
 from evaluation.cycle.plan.states import Delivery, Participation
 
 DID_NOT_COME = "未到会"
@@ -47,9 +48,7 @@ def proceedings(meeting: Meeting) -> dict[str, Any]:
                     name=reword("向{name}代表提问", meeting.plan.subjects).format(name=name), reason=respell(reason)
                 )
             )
-    speeches = [
-        SpeechRow(cast("Address", row.kind), respell(row.speaker), respell(row.text)) for row in meeting.speeches.all()
-    ]
+    speeches = list(speeches_at(meeting))
     for kind, name in ADDRESSES.items():
         is_minuted = any(row.kind == kind for row in speeches)
         if (reason := _skipped(done.get(kind))) and not is_minuted:
@@ -69,11 +68,38 @@ def proceedings(meeting: Meeting) -> dict[str, Any]:
         "skipped": tuple(skipped),
         "excused": tuple(ReasonRow(name=person.name, reason=_leave(person)) for person in excused),
         "speeches": tuple(speeches),
+        "leader_comments": _has_comment(meeting),
         "discussion": _discussion(meeting, done),
         "leader_spoke": steps.LEADERSHIP in done and not _skipped(done[steps.LEADERSHIP]),
         "opened": (steps.SIGN_IN if is_short(meeting) else steps.QUORUM) in done,
         "closed": steps.CLOSE in done,
     }
+
+
+def has_leaders_turn(meeting: Meeting) -> bool:
+    rules = rules_of(meeting)
+    return rules.leadership_remarks or steps.LEADERSHIP in rules.sequence
+
+
+def _has_comment(meeting: Meeting) -> bool:
+    return has_leaders_turn(meeting) and vocabulary_of(meeting.plan) != DECISION
+
+
+def speeches_at(meeting: Meeting) -> Iterator[SpeechRow]:
+    """Yield what was said to the whole hall. A leader's words without a speaker are the commenting leader's demands.
+
+    Those may have been typed beforehand, so they are left out if that step was skipped.
+    """
+    respell = respelling(meeting)
+    for speech in meeting.speeches.all():
+        row = SpeechRow(cast("Address", speech.kind), respell(speech.speaker), respell(speech.text))
+        if speech.kind != steps.LEADERSHIP:
+            yield row
+        elif speech.speaker:
+            yield row._replace(speaker=with_post(meeting, row.speaker), is_comment=_has_comment(meeting))
+        elif not _skipped(done_steps(meeting).get(steps.LEADERSHIP)):
+            leader = with_post(meeting, respell(meeting.commenting_leader))
+            yield row._replace(speaker=leader, is_comment=_has_comment(meeting), is_demand=bool(leader))
 
 
 def _discussion(meeting: Meeting, done: Mapping[str, StepDone]) -> str:

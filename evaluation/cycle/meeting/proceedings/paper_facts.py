@@ -1,5 +1,6 @@
 """What several papers of a meeting say."""
 
+import re
 from collections import Counter
 from dataclasses import replace
 
@@ -8,7 +9,11 @@ from django.utils import timezone
 from documents.facts import (
     DeputyRow,
 )
-from evaluation.cycle.meeting.models import Meeting, on_agenda, stayed_away
+from documents.statements.parts import short_body
+from evaluation.base.roster.office import organiser_of
+from evaluation.base.table_reader.cells import HAN
+from evaluation.cycle.meeting.attendees.guests import guests_of
+from evaluation.cycle.meeting.models import Attendee, Meeting
 from evaluation.cycle.meeting.proceedings.spelling import correction_note, officer_names
 from evaluation.cycle.meeting.queries import (
     agenda_of,
@@ -23,6 +28,7 @@ from voting.models import Poll
 NOON = 12
 MOST_POSTS = 4  # kinds of guests that are named one by one
 _MOST_NAMED = 12
+_BLANK_IN_CHINESE = re.compile(rf"(?<=[{HAN}])\s+(?=[{HAN}])")
 
 
 def clock_words(meeting: Meeting) -> str:
@@ -81,27 +87,49 @@ def trial_ballots(poll: Poll | None) -> int:
     return int(trial.facts.get("trial_cast", 0)) if trial else 0
 
 
-def _has_sheet_alone(meeting: Meeting) -> bool:
+def has_sheet_alone(meeting: Meeting) -> bool:
     """Counted by hand, and nobody was checked in here: the list says who came, but for those marked as away."""
     return tally_of(meeting) is not None and not meeting.attendees.filter(presence=Presence.PRESENT).exists()
 
 
-def guests_words(meeting: Meeting, *, present: bool = False, named: bool = False) -> str:
-    """Who attends without a vote, by post: 乡镇人大主席15人. Many different posts are summed up.
+def _guests(meeting: Meeting, *, present: bool) -> list[Attendee]:
+    guests = guests_of(meeting)
+    if present and has_sheet_alone(meeting):
+        return list(guests.exclude(presence__in=(Presence.LEAVE, Presence.ABSENT)))
+    return list(guests.filter(presence=Presence.PRESENT) if present else guests)
 
-    `present`: only those who have come. `named`: those with posts are named, unless they are many.
+
+def guests_words(meeting: Meeting, *, present: bool = False) -> str:
+    """Say who attends without a vote: a few by post and name, many by post (乡镇人大主席15人), and then whole bodies.
+
+    `present`: only those who have come.
     """
-    guests = meeting.attendees.filter(votes=False, staff=False).exclude(on_agenda()).exclude(stayed_away())
-    if present and _has_sheet_alone(meeting):
-        guests = guests.exclude(presence__in=(Presence.LEAVE, Presence.ABSENT))
-    elif present:
-        guests = guests.filter(presence=Presence.PRESENT)
-    rows = list(guests.values_list("title", "voter", "name"))
-    posts = Counter("选民代表" if voter else post for post, voter, _name in rows)
-    by_name = [(post, name) for post, voter, name in rows if named and post and not voter and posts[post] <= MOST_POSTS]
-    by_name = by_name if len(by_name) <= _MOST_NAMED else []
-    posts -= Counter(post for post, _name in by_name)
+    guests = _guests(meeting, present=present)
+    people = [guest for guest in guests if not guest.is_body]
+    posts = Counter("选民代表" if guest.voter_id else guest.title for guest in people)
+    named = [guest for guest in people if guest.title and not guest.voter_id and posts[guest.title] <= MOST_POSTS]
+    named = named if len(named) <= _MOST_NAMED else []
+    posts -= Counter(guest.title for guest in named)
     counted = [f"{post}{count}人" for post, count in posts.items()]
     if "" in posts or len(posts) > MOST_POSTS:
         counted = [f"有关人员{posts.total()}人"]
-    return "、".join([*(f"{post}{name}" for post, name in by_name), *counted])
+    bodies = (guest.name for guest in guests if guest.is_body)
+    return "、".join([*(guest.title + guest.name for guest in named), *bodies, *counted])
+
+
+def invited_who_came(meeting: Meeting) -> tuple[str, ...]:
+    """Return the few guests who came on invitation and have a name and a post, and the bodies of guests who did."""
+    guests = [guest for guest in _guests(meeting, present=True) if not (guest.member_id or guest.voter_id)]
+    posts = Counter(guest.title for guest in guests)
+    named = [guest for guest in guests if guest.is_body or (guest.title and posts[guest.title] <= MOST_POSTS)]
+    return tuple(guest.title + guest.name for guest in named) if len(named) <= _MOST_NAMED else ()
+
+
+def with_post(meeting: Meeting, typed: str) -> str:
+    """Return a typed chair or leader as a paper names them: without blanks, and with the post of a leading member."""
+    name = _BLANK_IN_CHINESE.sub("", typed)
+    heads = meeting.attendees.filter(name=name, member__isnull=False, title__regex="(^|常委会)副?主任$")
+    title = heads.values_list("title", flat=True).first() if name else None
+    if title is None:
+        return name
+    return (title if "常委会" in title else short_body(organiser_of(meeting.plan.congress)) + title) + name

@@ -19,7 +19,7 @@ from evaluation.cycle.meeting.actions import attendees as attendees_actions
 from evaluation.cycle.meeting.forms.meeting import GuestForm
 from evaluation.cycle.meeting.models import Attendee, Meeting
 from evaluation.cycle.meeting.presenters.people import lines_of, missing_words, people_words
-from evaluation.cycle.meeting.queries import attendance_of, slips_printed, unresolved_namesakes
+from evaluation.cycle.meeting.queries import attendance_of, rules_of, slips_printed, unresolved_namesakes
 from evaluation.cycle.meeting.states import NOT_OVER
 from evaluation.cycle.meeting.tables import PeopleTable
 from evaluation.cycle.meeting.transitions import (
@@ -44,7 +44,7 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
     for table in (voting, others):
         table.request, table.context, table.has_excel = request, Context(offered), False
     return offered | {
-        "guest_form": GuestForm(),
+        "guest_form": GuestForm(rules=rules_of(meeting)),
         "people_words": people_words(attendance_of(meeting)),
         "voting": voting,
         "others": others,

@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from documents.facts import KINDS
 from documents.forms.answering import posted
 from evaluation.base.core.forms.fields import ReasonForm
 from evaluation.base.core.tables import render_list
@@ -18,6 +19,7 @@ from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.actions import attendees, practice, prepare, run_sheet, vote
 from evaluation.cycle.meeting.attendees.constituencies import constituencies_of
+from evaluation.cycle.meeting.catalogue import FOR_GUESTS_AND_LEADERS
 from evaluation.cycle.meeting.forms.meeting import AgendaForm, HostWordsForm, MeetingForm
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.presenters.chair import rated_chair
@@ -57,6 +59,7 @@ from evaluation.cycle.meeting.transitions import (
 from evaluation.cycle.meeting.views.common import Page, meeting_of
 from evaluation.cycle.meeting.views.sheet import SHEET, pressed_there
 from evaluation.cycle.meeting.wording import WORDING, default_sentence
+from evaluation.cycle.plan.papers.registry import meeting_papers
 from evaluation.cycle.plan.states import PlanState, Process
 from voting.models import Poll
 from voting.states import BEFORE_OPENING
@@ -133,10 +136,17 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
         "namesakes": unresolved_namesakes(meeting) if leads else [],
         "print_url": reverse("print_slips", args=[meeting.poll_code]) if prints else "",
         "leads": leads,
+        "hall_papers": _hall_papers(meeting) if checklist else (),
         "helps": leads or DO_STEP.may(member, meeting),
         "cancel_form": ReasonForm(),
         "own_case": being_evaluated(MAKE_READY, meeting) if stands_back else None,
     }
+
+
+def _hall_papers(meeting: Meeting) -> list[tuple[str, str]]:
+    """Return the name and the key of each paper for guests and leaders that can be made now."""
+    kinds = (offer.kind for offer in meeting_papers.papers(meeting) if offer.kind in FOR_GUESTS_AND_LEADERS)
+    return [(KINDS[kind].name, f"{kind}-{meeting.code}") for kind in kinds]
 
 
 def _may_take_tally(meeting: Meeting, poll: Poll | None) -> bool:

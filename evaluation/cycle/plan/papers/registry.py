@@ -49,7 +49,8 @@ class Entry:
     @property
     def has_sections(self) -> bool:
         """Whether the office may type parts of it."""
-        return KINDS[self.kind].facts.sections is not Paper.sections
+        facts = KINDS[self.kind].facts
+        return facts.tells_substance or facts.sections is not Paper.sections
 
     @property
     def folder(self) -> Folder:

@@ -12,7 +12,7 @@ from evaluation.cycle.meeting.count.corrections import with_aftermath
 from evaluation.cycle.meeting.count.standing_words import by_rank
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.papers.minutes import meeting_summary
-from evaluation.cycle.meeting.proceedings.paper_facts import where
+from evaluation.cycle.meeting.proceedings.paper_facts import invited_who_came, where
 from evaluation.cycle.meeting.queries import agenda_of, rules_of
 from evaluation.cycle.opinion.papers import channels_of, usual_topics_of
 from evaluation.cycle.plan.papers.days import day_of
@@ -79,6 +79,7 @@ def news_brief(meeting: Meeting) -> NewsBrief:
         chosen=chosen_projects(meeting) if summary.round.decides else (),
         units=tuple((each.assessment.subject.plain_name, "" if each in private else each.grade) for each in named),
         speeches=summary.speeches,
+        guests=invited_who_came(meeting),
         names=tuple(item.subject.plain_name for item in agenda_of(meeting)),
         poor=tuple(result.assessment.subject.plain_name for result in poor if meeting.plan.subjects in PEOPLE),
         private=tuple(result.assessment.subject.plain_name for result in private),
@@ -124,6 +125,7 @@ def joint_brief(meetings: Sequence[Meeting]) -> NewsBrief:
         title=shared.meeting_name,
         place="",
         host="",
+        guests=(),
         on=briefs[0].on,
         last_on=briefs[-1].on,
         groups=len(holders) if all(holders) else 0,

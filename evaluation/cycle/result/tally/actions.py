@@ -18,6 +18,7 @@ from evaluation.base.roster.seats.holding import not_ended
 from evaluation.cycle.meeting.actions.change import beside_the_count, change_meeting, hand_on_particulars
 from evaluation.cycle.meeting.actions.follow import take_back_vote
 from evaluation.cycle.meeting.actions.prepare import create_meeting
+from evaluation.cycle.meeting.attendees.guests import guests_of
 from evaluation.cycle.meeting.models import (
     DETAIL_NAMES,
     AgendaItem,
@@ -43,7 +44,7 @@ from evaluation.cycle.meeting.recorded import (
 )
 from evaluation.cycle.meeting.requirements.own_rules import rules_at
 from evaluation.cycle.meeting.signals import about_to_begin, held_on_another_day
-from evaluation.cycle.meeting.states import MeetingState
+from evaluation.cycle.meeting.states import MeetingState, Presence
 from evaluation.cycle.plan.actions.assessments import defer_assessment, set_delivery
 from evaluation.cycle.plan.actions.choosing import report_in_year
 from evaluation.cycle.plan.models import Assessment, Plan
@@ -103,6 +104,7 @@ def record_tally(*, meeting: Meeting, sheet: SignedSheet, by: Membership, fault:
     tally = _enter(
         meeting, sheet, by, voided_poll=_last_opened(poll) or (former.voided_poll if former else ""), **again
     )
+    _mark_guests(meeting, sheet)
     # those of a vote that was certified and then voided
     VoterRemark.objects.filter(assessment__in=meeting.deputies.values("assessment")).delete()
     return Logged(
@@ -123,12 +125,12 @@ def correct_tally(
     former = tally_of(meeting)
     if former is None or former.pk != corrects:
         raise ChangedMeanwhile
-    before = sheet_of(former)
+    before, have_guests_changed = sheet_of(former), _mark_guests(meeting, sheet)
     columns = beside_the_count(meeting, sheet.title)
     beside = {name: getattr(sheet, name) for name in columns if getattr(sheet, name) != getattr(before, name)}
     texts = {name: getattr(before, name) for name in columns - {"starts_at"}}
     if replace(sheet, scans=(), held_at=before.held_at, **texts) == before:
-        if not sheet.scans and not beside:
+        if not (sheet.scans or beside or have_guests_changed):
             raise NothingCorrected
         change_meeting(meeting=meeting, by=by, **beside)
         _attach(meeting, sheet, by)
@@ -151,6 +153,16 @@ def correct_tally(
     }
     tally = _enter(meeting, sheet, by, corrects=former, reason=reason, fault=fault, voided_poll=former.voided_poll)
     return Logged(tally, facts)
+
+
+def _mark_guests(meeting: Meeting, sheet: SignedSheet) -> bool:
+    """Record which guests stayed away, and return whether that changed anything."""
+    if sheet.guests_away is None:
+        return False
+    guests, is_away = guests_of(meeting), Q(pk__in=sheet.guests_away)
+    missed = guests.filter(is_away, presence=Presence.EXPECTED).update(presence=Presence.ABSENT)
+    came = guests.filter(~is_away, presence=Presence.ABSENT).update(presence=Presence.EXPECTED)
+    return bool(missed or came)
 
 
 def _changed(before: SignedSheet, sheet: SignedSheet) -> set[str]:

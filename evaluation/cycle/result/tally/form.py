@@ -14,9 +14,11 @@ from documents.forms.fields import DayField, NumberField, TimeOfDayField
 from documents.forms.limits import LongTextField, UploadField
 from evaluation.base.core.forms.doubts import question
 from evaluation.base.core.forms.scans import ScansField
+from evaluation.cycle.meeting.attendees.guests import guests_of
 from evaluation.cycle.meeting.forms.meeting import DetailFields
 from evaluation.cycle.meeting.models import Fault, Meeting
 from evaluation.cycle.meeting.requirements.own_rules import rules_at
+from evaluation.cycle.meeting.states import Presence
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Delivery
@@ -131,6 +133,8 @@ class TallyForm(DetailFields):
             self.fields["returned"].required = False
         self._ask_notified()
         self.ask_who_commented(rules)
+        if meeting and not meeting.attendees.filter(presence=Presence.PRESENT).exists():
+            self._ask_about_guests(meeting)
         if before or (meeting and meeting.tallies.exists()):
             self.fields["fault"] = forms.ChoiceField(
                 label=_("What was wrong with the earlier entry?"),
@@ -141,6 +145,19 @@ class TallyForm(DetailFields):
             )
         for assessment in deputies:
             self._add_row(assessment, (voters or {}).get(assessment.pk, NO_VOTER))
+
+    def _ask_about_guests(self, meeting: Meeting) -> None:
+        """Nobody was checked in here, so the papers take the guests on the list to have come."""
+        if guests := list(guests_of(meeting).exclude(presence=Presence.LEAVE)):
+            self.fields["guests_away"] = forms.TypedMultipleChoiceField(
+                label=_("Guests who did not come"),
+                help_text=_("The minutes and the report name the others."),
+                choices=[(guest.pk, guest.title + guest.name) for guest in guests],
+                initial=[guest.pk for guest in guests if guest.presence == Presence.ABSENT],
+                coerce=int,
+                required=False,
+                widget=forms.CheckboxSelectMultiple,
+            )
 
     def _ask_notified(self) -> None:
         field: Any = self.fields["notified"]
@@ -326,4 +343,5 @@ class TallyForm(DetailFields):
             announced_at_meeting=at_meeting,
             notified_on=data["notified_on"] or (data["held_on"] if at_meeting else None),
             scans=tuple(data["scans"]),
+            guests_away=tuple(data["guests_away"]) if "guests_away" in data else None,
         )

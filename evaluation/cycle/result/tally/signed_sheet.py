@@ -54,6 +54,7 @@ class SignedSheet(Details):
     # why the scrutineers let results stand that a correction shows to have fallen short
     decision: str = field(default="", compare=False)
     decided_grade: str = ""  # with that decision, where the correction leaves grades tied
+    guests_away: tuple[int, ...] | None = field(default=None, compare=False)  # of the list; None: nobody was asked
 
     @property
     def starts_at(self) -> datetime:

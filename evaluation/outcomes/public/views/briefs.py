@@ -10,8 +10,9 @@ from django.views.decorators.http import require_POST
 from documents.facts import NewsBrief
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.archive.actions.copies import keep_printed
+from evaluation.cycle.archive.forms.sections import LONGEST_LINE
 from evaluation.cycle.archive.letters.issuing import make_draft
-from evaluation.cycle.archive.views.sections import LONGEST_LINE, paper_to_write
+from evaluation.cycle.archive.views.sections import paper_to_write
 from evaluation.outcomes.public import actions
 from evaluation.outcomes.public.states import Kind
 from evaluation.outcomes.public.transitions import WRITE

@@ -23,18 +23,18 @@ def test_the_stage_is_offered_on_its_own_sheet_and_not_on_the_page_of_the_year(p
 
 
 @pytest.mark.parametrize("has_stage", [False, True])
-def test_the_problems_stand_beside_the_box_that_has_no_draft(people, has_stage):
+def test_the_problems_can_be_ticked_beside_the_report_and_are_not_printed_unticked(people, has_stage):
     plan = year_of(people, stages=["opinions", "feedback", *["rectification"] * has_stage])
     raise_five(after_the_meeting(plan))
     page = sign_in(people.insider).get(reverse("write_paper", args=[plan.code, "upward"]))
-    assert [problem in page.text for problem in FIVE] == [not has_stage] * 5
+    assert [problem in page.text for problem in FIVE] == [True] * 5
     assert not any(problem in block.text for block in page.context["blocks"] for problem in FIVE)
 
 
-def test_a_problem_about_two_deputies_says_that_it_counts_twice(people):
+def test_a_problem_about_two_deputies_is_offered_once_and_counted_twice(people):
     plan = year_of(people, stages=["opinions", "feedback"])
     about = after_the_meeting(plan)
     heard_on, other = raise_five(about)[LAMPS].heard_on, plan.assessments.exclude(pk=about.pk).get()
     Opinion.objects.create(assessment=other, text=f"{LAMPS}。", heard_on=heard_on, is_problem=True, state="kept")
     text = sign_in(people.insider).get(reverse("write_paper", args=[plan.code, "upward"])).text
-    assert (text.count(LAMPS), text.count("计2项"), text.count("共提出问题6项")) == (1, 1, 1)
+    assert (text.count(LAMPS), text.count("共提出问题6项")) == (1, 1)

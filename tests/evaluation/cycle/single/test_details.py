@@ -163,10 +163,10 @@ def test_the_reason_for_a_correction_names_nobody_whose_result_is_private(clerk,
 @pytest.mark.parametrize(
     ("chair", "leader", "said"),
     [
-        ("高远航", "县人大常委会副主任林溪同志", "请县人大常委会副主任林溪同志讲话"),
+        ("高远航", "县人大常委会副主任林溪同志", "请县人大常委会副主任林溪同志点评"),
         ("高远航", "县人大常委会主任 高远航", "我讲几点意见"),
         ("县人大常委会主任高远航", "主任高远航", "我讲几点意见"),
-        ("高远", "高远航", "请高远航同志讲话"),
+        ("高远", "高远航", "请高远航同志点评"),
     ],
 )
 def test_the_chair_calls_on_the_leader_who_comments_but_never_on_themself(clerk, chair, leader, said):

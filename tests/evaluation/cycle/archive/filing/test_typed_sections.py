@@ -39,15 +39,15 @@ def test_a_box_starts_with_its_draft_and_an_empty_one_leaves_no_heading(finished
     form = clerk.get(page).context["form"]
     drafts = {field.name: field.value() for field in form}
     assert "审核了全部述职报告" in drafts["methods"]
-    assert headings() == ["一、基本情况", "二、主要做法", "三、测评结果"]
+    assert headings() == ["一、主要做法", "二、测评结果"]
     shown = clerk.post(
         page, drafts | {"effects": " 代表进村多了。\r\n\r\n群众有地方说话了。", "methods": ""}, follow=True
     )
-    assert headings() == ["一、基本情况", "二、测评结果", "三、取得的成效"]
+    assert headings() == ["一、测评结果", "二、取得的成效"]
     assert "<p>群众有地方说话了。</p>" in shown.text
     assert sorted(TypedSection.objects.values_list("section", flat=True)) == ["effects", "methods"]
     clerk.post(page, {"methods": "", "reset": "methods"})
-    assert headings()[1] == "二、主要做法"
+    assert headings()[0] == "一、主要做法"
 
 
 @pytest.mark.slow
@@ -56,7 +56,7 @@ def test_a_typed_section_stays_text(finished, people):
     clerk = sign_in(people.insider)
     shown = clerk.post(page_of(finished.plan), {"effects": "\n".join(typed) + "\x07"}, follow=True)
     lines = list(report())
-    assert lines[lines.index("四、取得的成效") + 1 :][: len(typed)] == typed
+    assert lines[lines.index("三、取得的成效") + 1 :][: len(typed)] == typed
     assert "<script>甲" not in shown.text
     refused = clerk.post(page_of(finished.plan), {"effects": "长" * 20_001})
     assert (refused.status_code, "长" * 20_001 in refused.text) == (422, True)

@@ -161,4 +161,4 @@ def test_a_chairman_who_chairs_neither_greets_nor_calls_on_himself(awkward: Hall
     assert host_script(meeting).leader == "主任高远航"
     meeting.host_name = "高远航"
     script = text_of(host_script(meeting))
-    assert ("高远航同志讲话" in script, "主任、各位副主任" in script) == (False, False)
+    assert ("高远航同志点评" in script, "主任、各位副主任" in script) == (False, False)

@@ -1,0 +1,91 @@
+"""What the office ticked or typed once, in the words of every paper that tells it; and the totals of duty records."""
+
+import re
+from collections.abc import Iterable
+from typing import TYPE_CHECKING, NamedTuple
+
+from documents.numerals import chinese_number
+
+if TYPE_CHECKING:
+    from documents.facts import Round
+
+# how a plan's content item is named in passing, by its words; the commonest duties first
+_ASPECTS = {
+    "出席会议": "出席.*(?:大会|会议)|参加人代会",
+    "提出建议": "提出(?:代表)?(?:议案|建议)",
+    "联系群众": "联系.*(?:群众|选民)",
+    "参加闭会期间活动": "闭会期间|视察|调研",
+    "学习培训": "培训",
+}
+_NAMED_ASPECTS = 3
+
+
+class Cited(NamedTuple):
+    """What the office took from one deputy's report. Either text may be empty."""
+
+    name: str
+    example: str = ""
+    shortcoming: str = ""
+
+
+class Substance(NamedTuple):
+    """What the office chose for its papers. A leader's demands are not here: they are a speech of the meeting."""
+
+    cited: tuple[Cited, ...] = ()
+    opinions: tuple[str, ...] = ()  # the main ones
+    next_steps: str = ""  # as typed for the report upward
+
+
+class DutyTotals(NamedTuple):
+    """What verified duty records show. `period`: the time that they cover, in words."""
+
+    period: str = ""
+    suggestions: int = 0
+    activities: int = 0
+
+
+NO_SUBSTANCE, NO_DUTY = Substance(), DutyTotals()
+
+
+def _open_ended(text: str) -> str:
+    return text.strip().rstrip("。；;，,")
+
+
+def _closed(text: str) -> str:
+    return text if text.endswith(("？", "！", "?", "!", "。”")) else f"{text}。"
+
+
+def examples(shared: "Round", cited: Iterable[Cited]) -> str:
+    """Return a sentence for each deputy with an example. One that names the deputy stands as it was typed."""
+    sentences = []
+    for name, example, _shortcoming in cited:
+        if text := _open_ended(example):
+            who = "" if name.partition("（")[0] in text else name + shared.words.title
+            sentences.append(_closed(who + text))
+    return "".join(sentences)
+
+
+def main_opinions(opinions: Iterable[str], *, during: str = "") -> str:
+    """Return the sentence that gives them. `during`: 评议中, where the text before it has not said so."""
+    listed = "；".join(map(_open_ended, opinions))
+    return listed and _closed(f"{during}提出的主要意见是：{listed}")
+
+
+def duty_done(who: str, totals: DutyTotals) -> str:
+    deeds = (("领衔提出建议{}件", totals.suggestions), ("参加视察、调研等活动{}人次", totals.activities))
+    done = "，".join(words.format(count) for words, count in deeds if count)
+    return done and f"{totals.period}，{who}共{done}。"
+
+
+def aspects(items: Iterable[str]) -> str:
+    """Name a few of the things that a plan asks every report to cover; empty if none has a usual name."""
+    asked = tuple(items)
+    names = [name for name, words in _ASPECTS.items() if any(re.search(words, item) for item in asked)]
+    return "、".join(names[:_NAMED_ASPECTS])
+
+
+def reported_on(items: tuple[str, ...], speakers: int) -> str:
+    named = aspects(items)
+    if not named or len(items) <= _NAMED_ASPECTS:
+        return ""
+    return f"代表{'们' * (speakers > 1)}围绕{named}等{chinese_number(len(items))}个方面作了报告。"

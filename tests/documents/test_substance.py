@@ -1,0 +1,45 @@
+"""A count has no heading of its own, and what the office chose is worded once."""
+
+import pytest
+
+from documents.samples import sample
+from documents.statements.parts import numbered
+from documents.statements.substance import Cited, examples
+from evaluation.cycle.meeting.attendees.guests import guests_in
+from evaluation.cycle.report.citing import sentences_in
+
+
+def test_a_part_that_only_gives_a_count_joins_what_stands_before_it():
+    parts = [("甲", "到会25人。"), ("乙", "逐一述职。"), ("丙", "共提出问题1项。"), ("丁", "安排其余6名代表述职。")]
+    assert [(row.heading, row.paragraphs) for row in numbered(parts)] == [
+        ((), ("到会25人。",)),
+        (("一、乙",), ("逐一述职。", "共提出问题1项。")),
+        (("二、丁",), ("安排其余6名代表述职。",)),
+    ]
+
+
+def test_an_example_names_its_deputy_once():
+    cited = [Cited("陈立新", "建成市场。"), Cited("许丽娟", "今年，许丽娟走访了6所学校"), Cited("孙建平", "", "走访少")]
+    assert examples(sample("agenda").round, cited) == "陈立新代表建成市场。今年，许丽娟走访了6所学校。"
+
+
+def test_a_reports_sentences_are_offered_without_their_numbers_and_their_own_subject():
+    report = "各位委员：\n一、成绩\n今年，我修了桥。我县通了路。\n二、差距\n一是我走访少；二是建议少。\n请予评议。"
+    assert sentences_in(report) == (["今年，修了桥", "我县通了路"], ["走访少", "建议少"])
+
+
+@pytest.mark.parametrize(
+    ("line", "guests"),
+    [
+        ("陆文彬 市人大常委会副主任", [("陆文彬", "市人大常委会副主任", False)]),
+        ("县委副书记：夏清和", [("夏清和", "县委副书记", False)]),
+        ("乔　本 记者", [("乔本", "记者", False)]),
+        ("陆文彬、夏清和", [("陆文彬", "", False), ("夏清和", "", False)]),
+        ("阿依古丽：妇联主席", [("阿依古丽", "妇联主席", False)]),
+        ("阿依古丽·买买提", [("阿依古丽·买买提", "", False)]),
+        ("县委领导", [("县委领导", "", True)]),
+        ("部分国、省、市、县代表", [("部分国、省、市、县代表", "", True)]),
+    ],
+)
+def test_a_line_of_guests_is_a_person_or_a_body(line, guests):
+    assert [(guest.name, guest.title, guest.is_body) for guest in guests_in(line)] == guests

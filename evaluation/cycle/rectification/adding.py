@@ -1,11 +1,9 @@
 """A year whose plan has no rectification gets the stage when the first problem is raised, if the office wants it."""
 
-from collections import Counter
 from datetime import date, timedelta
 
 from django.utils import timezone
 
-from evaluation.base.core.texts import bare
 from evaluation.base.core.transitions import allowed
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.plan.actions.editing import amend_plan
@@ -20,20 +18,10 @@ _USUAL_TIME = timedelta(days=30)  # default: proposed as the time to draw up the
 
 def may_add_stage(plan: Plan, by: Membership) -> bool:
     """Return whether a problem was raised in a year without rectification, and this person may amend its plan."""
-    return bool(problems_without_stage(plan, by))
-
-
-def problems_without_stage(plan: Plan, by: Membership) -> list[tuple[str, int]]:
-    """The problems of a year without rectification, as they were passed on, for whoever may amend its plan.
-
-    Each has the number of subjects about whom it was raised: so often it counts.
-    """
     if not plan.is_year or Stage.RECTIFICATION in rules_of(plan).stages or not allowed(by, AMEND, plan):
-        return []
+        return False
     raised = raised_about(plan.assessments.order_by()).values()
-    problems = [one.problem for candidates in raised for one in candidates if one.is_problem]
-    words = {bare(problem): problem for problem in problems}
-    return Counter(words[bare(problem)] for problem in problems).most_common()
+    return any(candidate.is_problem for candidates in raised for candidate in candidates)
 
 
 def proposed_last_day(plan: Plan) -> date:

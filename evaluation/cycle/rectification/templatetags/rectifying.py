@@ -7,7 +7,7 @@ from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion.queries import TO_CARRY, deputy_in_office, later_copies
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.states import Participation
-from evaluation.cycle.rectification.adding import may_add_stage, problems_without_stage, proposed_last_day
+from evaluation.cycle.rectification.adding import may_add_stage, proposed_last_day
 from evaluation.cycle.rectification.forms.steps import StageForm
 from evaluation.cycle.rectification.problems.courses import courses_of
 from evaluation.cycle.rectification.queries import open_earlier_problems
@@ -22,12 +22,6 @@ def offer_rectification(context: template.Context, plan: Plan) -> dict[str, Any]
         return {}
     form = StageForm(initial={"last_day": proposed_last_day(plan)})
     return {"plan": plan, "form": form, "csrf_token": context.get("csrf_token")}
-
-
-@register.inclusion_tag("rectification/to_sum_up.html", takes_context=True)
-def problems_to_sum_up(context: template.Context, plan: Plan) -> dict[str, Any]:
-    """Show what was raised where the report upward has no list from which to draft its problems."""
-    return {"problems": problems_without_stage(plan, context["request"].membership)}
 
 
 @register.inclusion_tag("rectification/courses.html")

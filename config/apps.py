@@ -3,6 +3,8 @@ from django.db.backends.signals import connection_created
 from django.utils.module_loading import autodiscover_modules
 
 from config.options.databases import tune_planner
+from evaluation.base.core.signals import event_logged
+from voting.signals import count_certified
 
 
 class ConfigConfig(AppConfig):
@@ -12,3 +14,14 @@ class ConfigConfig(AppConfig):
         connection_created.connect(tune_planner)
         autodiscover_modules("navigation")  # each app's menu entries, search and guides
         from config.options import checks  # noqa: F401, PLC0415 - registers itself, once the models are there
+
+        self._keep_copies()
+
+    def _keep_copies(self) -> None:
+        from config.backups import routine, signs  # noqa: F401, PLC0415 - as above
+        from workflows.jobs.sweeper import on_sweep  # noqa: PLC0415
+
+        event_logged.connect(routine.on_event)
+        count_certified.connect(routine.on_certified)
+        on_sweep(routine.plan_copy, on_any_date=True)
+        on_sweep(routine.plan_delivery, on_any_date=True)

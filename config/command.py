@@ -7,7 +7,7 @@ from pathlib import Path
 
 from django.conf import settings
 from django.core.management import execute_from_command_line
-from django.db import NotSupportedError, OperationalError
+from django.db import DatabaseError, NotSupportedError
 
 from config.command_list import command_list
 from config.options.environment import folder_trouble
@@ -30,7 +30,7 @@ def run(arguments: list[str]) -> None:
         return
     try:
         _run(arguments)
-    except (OSError, OperationalError) as error:
+    except (OSError, DatabaseError) as error:
         if "--traceback" in arguments or not (sentence := folder_trouble(error, settings.DATA_DIR)):
             raise
         raise SystemExit(sentence) from None

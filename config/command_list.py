@@ -8,7 +8,7 @@ COMMANDS = {
         "启动网站；正式使用时加上 --without-demo",
     ),
     "back_up": ("saves all data as one encrypted file", "把全部数据备份为一个加密文件"),
-    "restore": ("restores a backup into an empty installation", "把备份恢复到空的系统中"),
+    "restore": ("restores a backup into an empty or damaged installation", "把备份恢复到空的或数据已损坏的系统中"),
     "reset_password": ("resets a forgotten password and unlocks the account", "重设忘记的密码并解除锁定"),
     "create_congress": ("sets up an office without a browser", "不用浏览器建立单位"),
     "import_roster": ("imports a roster", "导入名册"),

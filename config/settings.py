@@ -88,6 +88,7 @@ MIDDLEWARE = [
     "evaluation.cycle.meeting.live.NothingNew",  # a thousand times a second
     "django.middleware.security.SecurityMiddleware",
     "config.web.middleware.ContentSecurityPolicy",
+    "config.backups.damage_page.DamagedDatabase",  # before anything that needs the database
     "voting.middleware.FastPath",  # before anything that could set a cookie
     "whitenoise.middleware.WhiteNoiseMiddleware",
     "django.contrib.sessions.middleware.SessionMiddleware",

@@ -1,25 +1,29 @@
-"""Before and around migrating: whose data this is, and a copy of a laptop's database to fall back on."""
+"""Before and around migrating: whose data this is, and a copy of a laptop's data to fall back on."""
 
 import sqlite3
 from collections.abc import Iterator
-from contextlib import closing, contextmanager, suppress
+from contextlib import ExitStack, closing, contextmanager, suppress
 from pathlib import Path
 
 from django.apps import apps
 from django.conf import settings
 from django.core.management import CommandError
+from django.db import DatabaseError
 from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.migrations.loader import MigrationLoader
-from django.utils import timezone
 
+from config.backups import copies
+from config.backups.errors import DatabaseDamaged
+from config.backups.file import records_runs, save_database
+from config.backups.shared_files import copies_folder
+from config.backups.working import working_folder
 from config.format_one import FORMAT_TWO, is_format_one, refuse_unfinished_votes
 from documents.portable import write_whole
+from evaluation.base.core.installation.clock import is_date_in_doubt
+from evaluation.base.core.installation.damage import DAMAGED
 
 OURS = ("workflows", "evaluation", "voting")
-COPIES = "before-upgrade"  # in the data folder
-COPIES_KEPT = 3
-UNFINISHED = "unfinished"  # beside the copies: names the copy of an upgrade that has begun and not ended
-HALFWAY = "halfway.sqlite3"  # what a resumed upgrade falls back on
+UNFINISHED = "upgrade-unfinished"  # beside the copies: names the copy of an upgrade that has begun and not ended
 
 NEWER = (
     "This data was written by a newer version ({migration}) and was left as it is. Install that or a later version.\n"
@@ -75,44 +79,48 @@ def unfinished_votes(connection: BaseDatabaseWrapper) -> list[str]:
 
 @contextmanager
 def copy_kept(connection: BaseDatabaseWrapper) -> Iterator[Path]:
-    """Copy a SQLite database, and put the copy back unless the block ends well. Raises CommandError.
+    """Keep a copy of a laptop's data, and put its database back unless the block ends well. Raises CommandError.
 
     After an upgrade that was killed, its copy stays the one that is named: a new one would be half upgraded.
     """
-    first = _copy_of_interrupted_upgrade(connection)
-    fallback = _copy(connection, HALFWAY if first else f"db-{timezone.localtime():%Y%m%d-%H%M%S-%f}.sqlite3")
-    copy = first or fallback
-    try:
-        write_whole(copy.with_name(UNFINISHED), copy.name.encode())
-        yield copy
-    except BaseException as error:
-        _put_back(connection, fallback)
-        if not first:
-            end_upgrade()
-        if isinstance(error, CommandError) or not isinstance(error, Exception):
-            raise
-        sentence = STILL_HALFWAY if first else UNDONE
-        raise CommandError(sentence.format(error=f"{type(error).__name__}: {error}", copy=copy)) from error
-    end_upgrade()
-    earlier = sorted(set(copy.parent.glob("db-*.sqlite3")) - {copy}, reverse=True)
-    for old in earlier[COPIES_KEPT - 1 :]:
-        old.unlink()
+    with ExitStack() as stack:
+        try:
+            stack.enter_context(copies.alone())
+            first = _copy_of_interrupted_upgrade(connection)
+            copy = first or copies.make_copy(copies.Reason.UPGRADE)
+            fallback = save_database(stack.enter_context(working_folder())) if first else copy.database
+            write_whole(copies_folder() / UNFINISHED, copy.folder.name.encode())
+        except DatabaseDamaged as damage:
+            raise CommandError(DAMAGED.format(**damage.facts)) from damage
+        except (OSError, DatabaseError) as error:
+            raise CommandError(NO_COPY.format(error=error)) from error
+        try:
+            yield copy.database
+        except BaseException as error:
+            _put_back(connection, fallback, named=copy.database)
+            if not first:  # starts that fail again and again must not push out the other copies
+                end_upgrade()
+                copies.keep_only([other for other in copies.kept_copies() if other != copy])
+            if isinstance(error, CommandError) or not isinstance(error, Exception):
+                raise
+            sentence = STILL_HALFWAY if first else UNDONE
+            raise CommandError(sentence.format(error=f"{type(error).__name__}: {error}", copy=copy.database)) from error
+        end_upgrade()
+        copies.keep_the_last(is_date_in_doubt=records_runs() and is_date_in_doubt())
 
 
 def end_upgrade() -> None:
     """None is under way, so the next one makes a copy of its own."""
-    for name in (UNFINISHED, HALFWAY):
-        with suppress(FileNotFoundError, NotADirectoryError):
-            (settings.DATA_DIR / COPIES / name).unlink()
+    with suppress(FileNotFoundError, NotADirectoryError):
+        (copies_folder() / UNFINISHED).unlink()
 
 
-def _copy_of_interrupted_upgrade(connection: BaseDatabaseWrapper) -> Path | None:
+def _copy_of_interrupted_upgrade(connection: BaseDatabaseWrapper) -> copies.Copy | None:
     """None also if it was killed before its first step, or somebody went back to the copy and worked on."""
-    folder: Path = settings.DATA_DIR / COPIES
-    if not (folder / UNFINISHED).is_file():
+    if not (mark := copies_folder() / UNFINISHED).is_file():
         return None
-    copy = folder / (folder / UNFINISHED).read_text()
-    return copy if copy.is_file() and _migrations(copy) != _migrations(connection.settings_dict["NAME"]) else None
+    copy = copies.read_copy(copies_folder() / mark.read_text())
+    return copy if copy and _migrations(copy.database) != _migrations(connection.settings_dict["NAME"]) else None
 
 
 def _migrations(file: Path) -> set[tuple[str, str]]:
@@ -120,30 +128,12 @@ def _migrations(file: Path) -> set[tuple[str, str]]:
         return set(database.execute("SELECT app, name FROM django_migrations"))
 
 
-def _copy(connection: BaseDatabaseWrapper, name: str) -> Path:
-    folder = settings.DATA_DIR / COPIES
-    copy = folder / name
-    unfinished = folder / "db.part"
-    try:
-        folder.mkdir(mode=0o700, exist_ok=True)
-        unfinished.unlink(missing_ok=True)
-        with closing(sqlite3.connect(connection.settings_dict["NAME"])) as database:
-            database.execute("VACUUM INTO ?", [str(unfinished)])  # without what was deleted
-        unfinished.replace(copy)
-    except (OSError, sqlite3.Error) as error:
-        if unfinished.exists():
-            unfinished.unlink()
-        raise CommandError(NO_COPY.format(error=error)) from error
-    return copy
-
-
-def _put_back(connection: BaseDatabaseWrapper, copy: Path) -> None:
+def _put_back(connection: BaseDatabaseWrapper, database: Path, *, named: Path) -> None:
     """Through SQLite, which does it whole or not at all and knows of its log file."""
     file = connection.settings_dict["NAME"]
     connection.close()
     try:
-        with closing(sqlite3.connect(copy)) as source, closing(sqlite3.connect(file)) as target:
+        with closing(sqlite3.connect(database)) as source, closing(sqlite3.connect(file)) as target:
             source.backup(target)
     except sqlite3.Error as error:
-        raise CommandError(NOT_UNDONE.format(error=error, file=file, copy=copy)) from error
-    copy.unlink()
+        raise CommandError(NOT_UNDONE.format(error=error, file=file, copy=named)) from error

@@ -81,6 +81,7 @@ def _rule(
 SIGNED = (_S.CERTIFIED, _S.ANNOUNCED, _S.PRIVATE)
 BEFORE_OPENING = {_S.PREPARED, _S.PRINTED, _S.TRIAL}
 WITH_BALLOTS = (_S.TRIAL, _S.OPEN, _S.ENDED, _S.CLOSED, _S.COUNTED)  # not certified
+UNDER_WAY = (_S.OPEN, _S.ENDED, _S.CLOSED, _S.COUNTED)  # from the opening to certification or voiding
 BEFORE_CLOSING = {*BEFORE_OPENING, _S.OPEN, _S.ENDED}
 
 CHART: dict[str, Rule] = {

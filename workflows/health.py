@@ -4,7 +4,7 @@ import platform
 import shutil
 from collections.abc import Callable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import cache
 from http import HTTPStatus
@@ -24,14 +24,16 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.calendar import missing_year
+from evaluation.base.core.installation import damage
 from evaluation.base.core.installation.clock import RESUMED, SWEEP, is_date_in_doubt, read_clock, record_run
-from evaluation.base.core.installation.demonstration import is_demonstration
 from evaluation.base.core.installation.schema import lacks_migrations
 from evaluation.base.core.models import Job, LastRun
 from evaluation.base.roster.accounts.keepers import highest_congresses, most_administered
 from voting.keys.network import unreachable_holders
 from voting.models import Poll
 from voting.states import State
+from workflows.hooks import COPY_SIGNS
+from workflows.real_data import holds_real_data
 from workflows.sleep_watch import SleepWatch
 
 # -- When the background work and the last backup ran.
@@ -156,7 +158,7 @@ def further_signs(*, may_back_up: bool = False) -> Iterator[HealthCheck]:
             now=_("Correct it, or confirm it on the home page."),
             page="my_todos",
         )
-    yield backup_sign(may_save=may_back_up)
+    yield from backup_signs(may_save=may_back_up)
     yield _holidays_sign()
     yield _versions_sign()
 
@@ -185,6 +187,13 @@ def _holidays_sign() -> HealthCheck:
     )
     remedy = _("Enter the State Council's notice.")
     return HealthCheck("holidays", not missing, words % {"year": missing or today.year}, remedy, "holidays")
+
+
+def backup_signs(*, may_save: bool) -> Iterator[HealthCheck]:
+    if not settings.KEEPS_COPIES:
+        yield backup_sign(may_save=may_save)
+    for sign in (sign for signs in COPY_SIGNS.values() for sign in signs()):
+        yield sign if may_save else replace(sign, page="")
 
 
 def backup_sign(*, may_save: bool = False) -> HealthCheck:
@@ -218,10 +227,9 @@ def _who_backs_up() -> str | Promise:
 
 
 def overdue_backup() -> list[HealthCheck]:
-    """For the home page of whoever can save one. Not for demonstration data."""
-    if is_demonstration():
-        return []
-    return [sign for sign in (backup_sign(may_save=True),) if not sign.well]
+    """For the home page of whoever can save one. Not for made-up data."""
+    unwell = [sign for sign in backup_signs(may_save=True) if not sign.well]
+    return unwell if unwell and holds_real_data() else []
 
 
 def worth_a_notice() -> list[HealthCheck]:
@@ -296,6 +304,8 @@ def healthz(_request: HttpRequest) -> HttpResponse:
 
 def readyz(_request: HttpRequest) -> HttpResponse:
     """Whether pages can be answered: 503 takes this machine out of the proxy's turn."""
+    if damage.is_marked():
+        return _plain("the database is damaged", 503)
     try:
         with connection.cursor() as cursor:
             cursor.execute("SELECT 1")

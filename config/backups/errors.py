@@ -23,7 +23,38 @@ class DatabaseDamaged(Refusal):
     code = "backup.database_damaged"
     what = _("No backup was made.")
     why = _("The database is damaged (%(detail)s).")
-    now = _("Keep all earlier backups. Stop the system, copy its data folder, and contact your IT support.")
+    now = _("Keep all earlier backups. Open the system on its own computer: it offers to restore one.")
+
+
+class NoRoom(Refusal):
+    code = "backup.no_room"
+    what = _("No backup was made.")
+    why = _("The disk has no room for the automatic backup.")
+    now = _("Free up space on the disk with the data folder, or contact your IT department.")
+
+
+class PlaceMissing(Refusal):
+    code = "backup.place_missing"
+    status = 422
+    what = _("Nothing was saved.")
+    why = _("There is no folder “%(place)s”.")
+    now = _("Plug in the drive, or enter the whole path of a folder that exists.")
+
+
+class PlaceInsideData(Refusal):
+    code = "backup.place_inside_data"
+    status = 422
+    what = _("Nothing was saved.")
+    why = _("This folder is part of the system's own data, and would be lost with it.")
+    now = _("Choose another drive or a USB stick.")
+
+
+class PlaceUnwritable(Refusal):
+    code = "backup.place_unwritable"
+    status = 422
+    what = _("Nothing was saved.")
+    why = _("“%(place)s” is full or cannot be written to.")
+    now = _("Choose another drive or a USB stick.")
 
 
 class KeyKeptByServer(Refusal):

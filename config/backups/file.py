@@ -4,6 +4,7 @@ The format is that of age (age-encryption.org) around a compressed tar archive, 
 The keys of open votes are never in it: an old copy could open a sealed ballot box.
 """
 
+import gzip
 import os
 import shutil
 import sqlite3
@@ -14,8 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path
-from tempfile import TemporaryDirectory
-from typing import IO, Any
+from typing import IO, Any, TypeVar
 
 import pyrage
 from django.conf import settings
@@ -27,11 +27,13 @@ from django.db import DatabaseError, connection, connections
 from config.backups import transfer
 from config.backups.errors import DatabaseDamaged
 from config.backups.transfer import referenced_files
+from config.backups.working import part_of, put_in_place, working_folder
 from documents.forms import kept_uploads
-from documents.portable import sync_folder, write_whole
-from evaluation.base.core.installation import demonstration
+from documents.portable import write_whole
+from evaluation.base.core.installation import damage, demonstration
 from evaluation.base.roster.models import Congress
 
+T = TypeVar("T")
 PUBLIC_KEY = Path(settings.DATA_DIR) / "backup.key"
 LOST_FILES = "lost-files.txt"  # in the data folder: names of missing files that no longer fail a backup
 RESTORING = "restore-unfinished"  # in the data folder: the stored files are those of a restore that failed
@@ -71,29 +73,35 @@ def occupied() -> list[str]:
     return [*transfer.occupied_tables("default"), *files]
 
 
+def records_runs() -> bool:
+    """Data of the first release does not."""
+    return "core_lastrun" in connection.introspection.table_names()
+
+
 def back_up(target: Path, incomplete: Path) -> list[str]:
     """Return the files that rows refer to and that are missing. If there are any, the backup is named `incomplete`."""
-    unfinished = target.with_name(f"{target.name}.part")
-    try:
-        with unfinished.open("wb") as file:
+    with part_of(target) as part:
+        with part.open("wb") as file:
             missing = write_to(file)
-            file.flush()
-            os.fsync(file.fileno())
-        unfinished.replace(incomplete if missing else target)
-        sync_folder(target.parent)
-    finally:
-        unfinished.unlink(missing_ok=True)
+        put_in_place(part, incomplete if missing else target)
     return missing
 
 
 def write_to(file: IO[bytes]) -> list[str]:
     """Return the files that rows refer to and that are missing."""
+    return write_archive(file, _pack)
+
+
+def write_archive(file: IO[bytes], pack: Callable[[tarfile.TarFile], T]) -> T:
+    """Write an encrypted archive that `pack` fills, and return what that returns."""
     key = pyrage.x25519.Recipient.from_str(PUBLIC_KEY.read_text().strip())
     with (
         _pipe(lambda plain: pyrage.encrypt_io(plain, file, [key]), write=True) as plain,
-        tarfile.open(fileobj=plain, mode="w|gz") as archive,
+        # higher levels take ten times as long for a database, and photos and Word files are compressed already
+        gzip.GzipFile(filename="", fileobj=plain, mode="wb", compresslevel=3) as compressed,
+        tarfile.open(fileobj=compressed, mode="w|") as archive,
     ):
-        return _pack(archive)
+        return pack(archive)
 
 
 def accept_missing() -> list[str]:
@@ -108,8 +116,8 @@ def _pack(archive: tarfile.TarFile) -> list[str]:
     expected = referenced_files()
     with suppress(FileNotFoundError):
         expected -= set((settings.DATA_DIR / LOST_FILES).read_text("utf-8").splitlines())
-    with TemporaryDirectory(dir=settings.DATA_DIR) as folder:
-        database = _save_database(Path(folder))
+    with working_folder() as folder:
+        database = save_database(folder)
         archive.add(database, database.name)
     for path in (settings.DATA_DIR / name for name in OWN):
         if path.exists():
@@ -121,19 +129,24 @@ def _pack(archive: tarfile.TarFile) -> list[str]:
 
 def _add_file(archive: tarfile.TarFile, name: str) -> bool:
     with suppress(FileNotFoundError), default_storage.open(name) as content:
-        entry = tarfile.TarInfo(f"files/{name}")
-        entry.size, entry.mode = content.size, 0o600
-        archive.addfile(entry, content)
+        add_content(archive, name, content)
         return True
     return False
+
+
+def add_content(archive: tarfile.TarFile, name: str, content: IO[bytes]) -> None:
+    entry = tarfile.TarInfo(f"files/{name}")
+    content.seek(0, os.SEEK_END)
+    entry.size, entry.mode = content.tell(), 0o600
+    content.seek(0)
+    archive.addfile(entry, content)
 
 
 @contextmanager
 def unpacked(source: Path, key: str) -> Iterator[Path]:
     """The contents of a backup in a temporary folder, once it has proved to be undamaged and to suit this database."""
     identity = pyrage.x25519.Identity.from_str(key)
-    with TemporaryDirectory(dir=settings.DATA_DIR) as name, source.open("rb") as file:
-        folder = Path(name)
+    with working_folder() as folder, source.open("rb") as file:
         with _pipe(lambda plain: pyrage.decrypt_io(file, plain, [identity]), write=False) as plain:
             with tarfile.open(fileobj=plain, mode="r|gz") as archive:
                 _unpack(archive, folder)
@@ -225,32 +238,50 @@ def _pipe(work: Callable[[IO[bytes]], object], *, write: bool) -> Iterator[IO[by
             ended.result()  # its error is the cause of ours
 
 
-def _save_database(folder: Path) -> Path:
-    """Raises DatabaseDamaged."""
+def save_database(folder: Path) -> Path:
+    """Save the database as of one moment, and check the copy. Raises DatabaseDamaged."""
     if connection.vendor == "sqlite":
-        try:
-            verdict = _copy_and_check(folder / SQLITE)
-        except DatabaseError as error:
-            if getattr(error.__cause__, "sqlite_errorcode", 0) & 0xFF != sqlite3.SQLITE_CORRUPT:
-                raise
-            verdict = str(error)
-        if verdict != "ok":
-            raise DatabaseDamaged(detail=verdict)
+        _copy_and_check(folder / SQLITE)
         return folder / SQLITE
     _run_postgres("pg_dump", "--format=custom", f"--file={folder / POSTGRES}")
     _check_database(folder)
     return folder / POSTGRES
 
 
-def _copy_and_check(copy: Path) -> str:
-    """On Django's connection, which has the functions that constraints use."""
-    with connection.cursor() as cursor:
+def _copy_and_check(copy: Path) -> None:
+    with _refusing_damage(), connection.cursor() as cursor:
         cursor.execute("VACUUM INTO %s", [str(copy)])  # without what was deleted
         cursor.execute("ATTACH %s AS saved", [str(copy)])
         try:
-            return str(cursor.execute("PRAGMA saved.integrity_check(1)").fetchall()[0][0])
+            check_integrity("saved")
         finally:
             cursor.execute("DETACH saved")
+
+
+def check_integrity(schema: str = "main") -> None:
+    """Check a SQLite database on Django's connection, which has the functions that constraints use.
+
+    Raises DatabaseDamaged.
+    """
+    with _refusing_damage(), connection.cursor() as cursor:
+        verdict = str(cursor.execute(f"PRAGMA {schema}.integrity_check(1)").fetchall()[0][0])
+    if verdict != "ok":
+        raise _damaged(verdict)
+
+
+@contextmanager
+def _refusing_damage() -> Iterator[None]:
+    try:
+        yield
+    except (DatabaseError, sqlite3.DatabaseError) as error:
+        if not damage.is_damage(error):
+            raise
+        raise _damaged(str(error)) from error
+
+
+def _damaged(detail: str) -> DatabaseDamaged:
+    damage.mark(detail)
+    return DatabaseDamaged(detail=detail)
 
 
 def _load_database(folder: Path) -> None:

@@ -1,7 +1,10 @@
-from typing import Any
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any, cast
 
 from django import forms
 from django.contrib.auth import BACKEND_SESSION_KEY
+from django.http import QueryDict
 from django.utils.translation import gettext_lazy as _
 
 from config.backups.keys import read_key
@@ -44,6 +47,33 @@ class ReplaceKeyForm(PasswordForm):
 class KeepKeyForm(forms.Form):
     key = forms.CharField(max_length=200, widget=forms.HiddenInput)
     kept = forms.BooleanField(label=_("I have printed the key, or saved it somewhere other than this computer"))
+
+
+class SecondPlaceForm(forms.Form):
+    """Gives `place`: the folder that was entered, else the drive that was selected."""
+
+    unremarked = True
+    drive = forms.ChoiceField(label=_("Drive or USB stick"), required=False, widget=forms.RadioSelect)
+    folder = forms.CharField(
+        label=_("Path of a folder"),
+        help_text=_("Copy it from the address bar of the file manager. A shared folder on the network also works."),
+        required=False,
+        max_length=200,
+    )
+
+    def __init__(self, data: QueryDict | None, *, drives: Sequence[Path]) -> None:
+        super().__init__(data)
+        if drives:
+            cast("forms.ChoiceField", self.fields["drive"]).choices = [(str(drive), str(drive)) for drive in drives]
+        else:
+            del self.fields["drive"]
+
+    def clean(self) -> dict[str, Any]:
+        # Windows puts quotation marks around a path that is copied
+        place = self.cleaned_data.get("folder", "").strip('"') or self.cleaned_data.get("drive")
+        if not place and not self.errors:
+            raise forms.ValidationError({"folder": _("Select a drive or enter a folder.")})
+        return {"place": Path(place or "")}
 
 
 class KeyForm(forms.Form):

@@ -1,6 +1,6 @@
-"""A restore from the set-up page. The page checks and unpacks the backup; `finish_restore` puts it in place.
+"""A restore at the set-up or after damage. The page checks and unpacks the backup; `finish_restore` puts it in place.
 
-In between `serve` stops the site, whose programs hold the empty database and its secret key.
+In between `serve` stops the site, whose programs hold the old database and its secret key.
 """
 
 import sqlite3
@@ -16,10 +16,13 @@ from django.db.backends.sqlite3.base import DatabaseWrapper
 from django.db.migrations.loader import MigrationLoader
 
 from config import format_one
+from config.backups import copies
 from config.backups import file as backup
 from config.backups.errors import Damaged, NotEmpty, OfOtherVersion, OfServers, OtherKey, UnfinishedVotes
 from config.backups.keys import mark_of, public_half
+from config.backups.working import working_folder
 from config.upgrading import refuse_unknown_data, unfinished_votes
+from evaluation.base.core.installation import damage
 
 WAITING = "restore-waiting"  # in the data folder
 
@@ -32,7 +35,7 @@ def prepare_restore(file: Path, key: str) -> None:
     """Raises a Refusal; nothing is kept then."""
     if connection.vendor != "sqlite":
         raise OfServers
-    if backup.occupied() or waiting_folder().exists():
+    if waiting_folder().exists() or (not damage.is_marked() and backup.occupied()):
         raise NotEmpty
     try:
         with backup.unpacked(file, key) as folder:
@@ -50,6 +53,21 @@ def prepare_restore(file: Path, key: str) -> None:
         if error.errno:  # of the disk; age reports a cut or altered file without a number
             raise
         raise Damaged from error
+
+
+def prepare_copy(copy: copies.Copy) -> None:
+    """Raises a Refusal."""
+    with working_folder() as folder:
+        _check_version(copy.database)
+        copies.unpack(copy, folder)
+        folder.rename(waiting_folder())
+
+
+def prepare_new_start() -> None:
+    """For an office without any backup: an empty database takes the place of the damaged one."""
+    with working_folder() as folder:
+        (folder / backup.SQLITE).touch()
+        folder.rename(waiting_folder())
 
 
 def _check_version(database: Path) -> None:

@@ -7,5 +7,7 @@ urlpatterns = [
     path("settings/backup/key/", views.backup_key, name="backup_key"),
     path("settings/backup/key/keep/", views.keep_backup_key, name="keep_backup_key"),
     path("settings/backup/key/check/", views.check_backup_key, name="check_backup_key"),
+    path("settings/backup/place/", views.choose_second_place, name="second_place"),
+    path("settings/backup/carried/", views.carried_away, name="carried_away"),
     path("set-up/restore/", views.restore_backup, name="restore_backup"),
 ]

@@ -9,6 +9,7 @@ from django.core.files.uploadedfile import TemporaryUploadedFile
 from django.core.files.uploadhandler import TemporaryFileUploadHandler
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.http import content_disposition_header
 from django.utils.translation import gettext as _
@@ -18,17 +19,25 @@ from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST
 
 from config.backups import file as backup
-from config.backups import keys
-from config.backups.errors import FilesMissing, KeyKeptByServer, KeyOutdated
-from config.backups.forms import BackupForm, KeepKeyForm, KeyForm, PasswordForm, ReplaceKeyForm, RestoreForm
+from config.backups import keys, second_place
+from config.backups.errors import FilesMissing, KeyKeptByServer, KeyOutdated, NoKey
+from config.backups.forms import (
+    BackupForm,
+    KeepKeyForm,
+    KeyForm,
+    PasswordForm,
+    ReplaceKeyForm,
+    RestoreForm,
+    SecondPlaceForm,
+)
 from config.backups.restoring import prepare_restore, waiting_folder
 from config.backups.saving import log_everywhere, send_backup
 from documents.forms.answering import answer_form, posted
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.requests import MemberRequest
+from evaluation.base.roster.requests import MemberRequest, safe_path
 from evaluation.base.roster.views.keepers import backup_keeper_of
-from evaluation.base.roster.views.set_up import turned_away
-from workflows.health import backup_sign, is_backed_up_since, key_replaced
+from evaluation.base.roster.views.set_up import JUST_SET_UP, turned_away
+from workflows.health import backup_signs, is_backed_up_since, key_replaced, last_run
 
 OFFERED = "backup_key"  # session: the public half of a key that was shown and is not in use yet
 SENDING = "backup_sending"  # session: when the download of a backup began, in seconds
@@ -40,6 +49,13 @@ def _keeper(request: MemberRequest) -> Membership:
     if by is None:
         raise Http404
     return by
+
+
+def _laptops_keeper(request: MemberRequest) -> Membership:
+    """On servers the operator chooses the second place."""
+    if not settings.KEEPS_COPIES:
+        raise Http404
+    return _keeper(request)
 
 
 def _mark_in_use() -> str:
@@ -70,7 +86,14 @@ def back_up(request: MemberRequest) -> HttpResponseBase:
         send,
         BackupForm(request),
         template="backups/back_up.html",
-        facts={"mark": _mark_in_use(), "last": backup_sign(may_save=True), "files_missing": FilesMissing.code},
+        facts=lambda: {
+            "mark": _mark_in_use(),
+            "signs": list(backup_signs(may_save=True)),
+            "files_missing": FilesMissing.code,
+            "keeps_copies": settings.KEEPS_COPIES,
+            "place": second_place.chosen_folder(),
+            "has_file": bool(last_run("backup")),
+        },
         then=lambda download: download,
     )
 
@@ -82,18 +105,30 @@ def backup_key(request: MemberRequest) -> HttpResponse:
     _keeper(request)
     mark = _mark_in_use()
 
-    def offer(**_confirmed: object) -> str:
+    def offer(**_confirmed: object) -> HttpResponse:
         if mark and settings.BEHIND_PROXY:
             raise KeyKeptByServer
-        key = keys.new_key()
-        request.session[OFFERED] = keys.public_half(key)
-        return key
+        return _offer_key(request)
 
-    def show(key: str) -> HttpResponse:
-        return render(request, "backups/key_sheet.html", _sheet(key) | {"form": KeepKeyForm(initial={"key": key})})
-
+    # whoever has only just chosen the password on the set-up page is not asked for it
+    if request.method == "GET" and request.session.pop(JUST_SET_UP, False) and not mark:
+        return _offer_key(request)
     form = ReplaceKeyForm(request) if mark else PasswordForm(request)
-    return answer_form(request, offer, form, template="backups/new_key.html", facts={"mark": mark}, then=show)
+    return answer_form(
+        request, offer, form, template="backups/new_key.html", facts={"mark": mark}, then=lambda sheet: sheet
+    )
+
+
+def _offer_key(request: MemberRequest) -> HttpResponse:
+    key = keys.new_key()
+    request.session[OFFERED] = keys.public_half(key)
+    facts = _sheet(key) | {"form": KeepKeyForm(initial={"key": key}), "later": _page_after(request)}
+    return render(request, "backups/key_sheet.html", facts)
+
+
+def _page_after(request: MemberRequest) -> str:
+    """Return the page to which the steps of the set-up lead; nothing outside of the set-up."""
+    return safe_path(request, request.GET["next"]) if "next" in request.GET else ""
 
 
 def _sheet(key: str) -> dict[str, object]:
@@ -120,15 +155,57 @@ def keep_backup_key(request: MemberRequest) -> HttpResponse:
             backup.use_key(public)
         request.session.pop(OFFERED, None)
 
+    later = _page_after(request)
+    if settings.KEEPS_COPIES:
+        message, then = _("The key is in use."), reverse("second_place", query={"next": later} if later else None)
+    else:
+        message, then = _("The key is in use. Now save a backup."), reverse("back_up")
     return answer_form(
         request,
         use,
         KeepKeyForm(request.POST),
         template="backups/key_sheet.html",
-        facts=_sheet(key),
-        message=_("The key is in use. Now save a backup."),
-        then=redirect("back_up"),
+        facts=_sheet(key) | {"later": later},
+        message=message,
+        then=redirect(then),
     )
+
+
+@require_http_methods(["GET", "POST"])
+def choose_second_place(request: MemberRequest) -> HttpResponse:
+    by = _laptops_keeper(request)
+    if not keys.key_in_use():
+        return redirect("backup_key")
+
+    def choose(*, place: Path) -> None:
+        folder = second_place.choose(place)
+        log_everywhere(by, "backup.set_second_place", folder=str(folder))
+        if second_place.is_on_another_disk(folder):
+            messages.success(request, _("From now on every backup is also written there, whenever it is connected."))
+        else:
+            words = _("Backups are written to that folder. It is on this computer's disk, so copy it to a USB stick.")
+            messages.warning(request, words)
+
+    later = _page_after(request)
+    return answer_form(
+        request,
+        choose,
+        SecondPlaceForm(posted(request), drives=second_place.other_drives()),
+        template="backups/second_place.html",
+        facts={"place": second_place.chosen_folder(), "later": later},
+        then=redirect(later or "back_up"),
+    )
+
+
+@require_POST
+def carried_away(request: MemberRequest) -> HttpResponse:
+    """The clerk says that a backup has left the computer, which the program cannot see."""
+    by = _laptops_keeper(request)
+    if not keys.key_in_use():
+        raise NoKey
+    second_place.note_departure()
+    log_everywhere(by, "backup.carry_away")
+    return redirect("back_up")
 
 
 @sensitive_post_parameters()

@@ -16,7 +16,7 @@ from config.serving.programs import is_used
 from evaluation.base.core.installation.ports import PORT
 
 _DATABASE: Final = "db.sqlite3"
-_NOT_COPIED: Final = ("serve.lock", site.LOCK, "before-upgrade")
+_NOT_COPIED: Final = ("serve.lock", site.LOCK, "before-upgrade", "copies", "damaged")
 _NO_DATA: Final = "“{typed}”中没有找到数据，未作任何改动。请选择原来放有“开始使用”和 data 的那个文件夹。"
 _SAME: Final = "这就是本程序正在使用的数据，不必导入。"
 _RUNS: Final = "原来的程序仍在运行，未作任何改动。请先关闭它的窗口或重新启动电脑，再导入。"
@@ -68,8 +68,8 @@ def _check(source: Path, folder: Path) -> None:
         if (source / "serve.lock").exists() and is_used(source):
             raise Trouble(_RUNS)
     folder.parent.mkdir(parents=True, exist_ok=True)
-    # the upgrade copies the database once more
-    needed = sum(file.stat().st_size for file in (*source.rglob("*"), source / _DATABASE))
+    copied = (path for path in source.rglob("*") if path.relative_to(source).parts[0] not in _NOT_COPIED)
+    needed = sum(file.stat().st_size for file in (*copied, source / _DATABASE))  # the upgrade copies that once more
     if shutil.disk_usage(folder.parent).free < needed:
         raise Trouble(_FULL.format(megabytes=needed // 2**20 + 1))
 

@@ -14,6 +14,7 @@ from django.core.management.utils import get_random_secret_key
 
 from documents.disk import is_disk_full
 from documents.portable import write_whole
+from evaluation.base.core.installation.damage import DAMAGED, is_damage
 
 NO = ("", "no", "n", "false", "off", "0")
 MISTYPED = (
@@ -101,7 +102,7 @@ def preparing(folder: Path) -> Iterator[None]:
 
 
 def folder_trouble(error: Exception, folder: Path) -> str:
-    """The sentence for an error of a full or read-only data folder; empty for any other error."""
+    """The sentence for an error of a full, read-only or damaged data folder; empty for any other error."""
     if isinstance(error, OSError):
         if isinstance(error.filename, str | Path) and not Path(error.filename).is_relative_to(folder):
             return ""
@@ -110,6 +111,8 @@ def folder_trouble(error: Exception, folder: Path) -> str:
         code = getattr(error.__cause__, "sqlite_errorcode", 0) & 0xFF  # without the extended part
         if not code:
             return ""
+        if is_damage(error):
+            return DAMAGED.format(detail=error)
         is_unwritable = code in {sqlite3.SQLITE_READONLY, sqlite3.SQLITE_CANTOPEN}
         if code == sqlite3.SQLITE_FULL or (not is_unwritable and not shutil.disk_usage(folder).free):
             return FULL.format(folder=folder)  # without room for its index of the log, SQLite says "I/O error"

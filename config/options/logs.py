@@ -12,6 +12,7 @@ from typing import Any
 import environ
 
 from config.options.environment import mistyped
+from evaluation.base.core.installation.damage import MarkOnDamage
 
 
 class JsonLine(logging.Formatter):
@@ -42,6 +43,7 @@ def replace_path_with_view(record: logging.LogRecord) -> bool:
 
 def log_settings(env: environ.Env) -> dict[str, Any]:
     handlers: dict[str, Any] = {"console": {"class": "logging.StreamHandler", "formatter": "line"}}
+    handlers["damage"] = {"()": MarkOnDamage}
     if path := env("LOG_FILE", default=""):
         handlers["file"] = {
             "()": LogFile,

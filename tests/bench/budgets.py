@@ -10,5 +10,6 @@ TERM_PAPER_MS = 300  # of the term's table of 600 deputies in Word
 PAGE_QUERIES = 25  # a query for each row would be far more
 TENFOLD = 10  # time and memory of an import or an archive at ten times the size
 MOST_MEGABYTES = 500  # of the same
+COPY_DELAY_SECONDS = 1  # of any page, while a laptop makes the daily copy of a county's data
 IDLE_MEGABYTES = 350
 FIRST_START = 3.5  # to the first page: the first start with the demonstration ÷ a later one

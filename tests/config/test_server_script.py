@@ -31,6 +31,7 @@ class Server:
     def source(self, name: str, *, package: str = "", nginx: str = "") -> Path:
         servers = shutil.copytree(SERVERS, self.root / name / "deploy" / "servers")
         script = re.sub(r"(?<![\w.])/(etc|opt|usr/local|var)/", rf"{self.root}/\1/", (servers / "duty").read_text())
+        script = script.replace("(home|root|tmp)", "(none)")  # the folder of this test may lie in one of them
         (servers / "duty").write_text(script.replace("\nPACKAGES=(", f"\nPACKAGES=({package} "))
         with (servers / "nginx.conf").open("a") as site:
             site.write(nginx)
@@ -91,3 +92,15 @@ def test_an_upgrade_prints_the_changes_that_it_cannot_make_to_the_site(server: S
     assert f"\n+{new}" in calls
     assert "apt-get" not in calls
     assert server.site.read_text() == site
+
+
+@pytest.mark.slow
+def test_a_second_place_is_asked_for_until_one_is_chosen(server: Server) -> None:
+    (drive := server.root / "other disk").mkdir()
+    assert "duty second-place FOLDER" in server.duty("upgrade", server.source("next"))
+    with pytest.raises(AssertionError, match="cannot be used"):
+        server.duty("second-place", drive / "missing")
+    assert f"back_up --second-place {drive}/duty\n" in server.duty("second-place", drive)
+    allowed = server.root / "etc/systemd/system/duty-backup.service.d/second-place.conf"
+    assert allowed.read_text() == f'[Service]\nReadWritePaths="-{drive}/duty"\n'
+    assert "second-place" not in server.duty("upgrade", server.source("third"))

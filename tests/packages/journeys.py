@@ -101,7 +101,7 @@ def upgrade(computer, meeting):
     (computer.home / "earlier" / "data").rename(computer.data)
     computer.hand_over(computer.data)
     _sign_in_to_stored_office(computer.start())
-    assert list(computer.data.glob("before-upgrade/db-*.sqlite3"))
+    assert list(computer.data.glob("copies/*/db.sqlite3"))
     computer.done("data of an earlier release is copied, then migrated")
 
 

@@ -29,10 +29,10 @@ from django.utils import timezone, translation
 
 from config.backups import file as backup
 from config.backups import transfer
+from config.backups.copies import kept_copies
 from config.management.commands.migrate import Command as Migrate
 from config.management.commands.prepare_site import Command as PrepareSite
 from config.serving.programs import only_program
-from config.upgrading import COPIES
 from documents.bundle.verify import verify as verify_bundle
 from documents.samples import sample
 from documents.tables import MEDIA_TYPE
@@ -87,8 +87,8 @@ def years(known, clock):
     assert office._files().items() >= files.items()
     assert transfer.referenced_files() <= set(backup.stored_files())
     if ON_A_LAPTOP:
-        [copy] = (settings.DATA_DIR / COPIES).iterdir()
-        with closing(sqlite3.connect(copy)) as database:
+        [copy] = kept_copies()
+        with closing(sqlite3.connect(copy.database)) as database:
             assert database.execute("SELECT count(*) FROM workflows_matter").fetchone() == (
                 len(before["workflows_matter"]),
             )

@@ -98,7 +98,9 @@ def look_around():
 
 
 def _files():
-    stored = (file for file in settings.DATA_DIR.rglob("*") if file.is_file() and not file.name.startswith("db."))
+    stored = (
+        file for file in settings.DATA_DIR.rglob("*") if file.is_file() and not file.name.startswith(("db.", "lock"))
+    )
     return {file.relative_to(settings.DATA_DIR).as_posix(): file.read_bytes() for file in stored}
 
 

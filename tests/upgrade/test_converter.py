@@ -2,8 +2,7 @@
 
 import ast
 import json
-import sqlite3
-from contextlib import closing, nullcontext
+from contextlib import nullcontext
 from types import SimpleNamespace
 
 import pytest
@@ -95,37 +94,3 @@ def test_rules_that_an_office_set_itself_keep_their_meaning():
         "invited": None,
         "use_of_result": local(""),
     }
-
-
-@pytest.fixture
-def laptop(settings, tmp_path):
-    settings.DATA_DIR = tmp_path
-    with closing(sqlite3.connect(tmp_path / "db.sqlite3", isolation_level=None)) as database:
-        database.executescript("PRAGMA journal_mode=WAL; CREATE TABLE t (n); INSERT INTO t VALUES (1)")
-        yield SimpleNamespace(settings_dict={"NAME": tmp_path / "db.sqlite3"}, close=lambda: None, run=database.execute)
-
-
-def test_ctrl_c_puts_the_copy_back(laptop):
-    def interrupted():
-        with upgrading.copy_kept(laptop):
-            laptop.run("DROP TABLE t")
-            raise KeyboardInterrupt
-
-    with pytest.raises(KeyboardInterrupt):
-        interrupted()
-    assert laptop.run("SELECT n FROM t").fetchall() == [(1,)]
-
-
-def test_the_newest_copies_are_kept_and_never_the_new_one_deleted(laptop, tmp_path):
-    (folder := tmp_path / upgrading.COPIES).mkdir()
-    for year in (2997, 2998, 2999):  # the clock has been set back since
-        (folder / f"db-{year}.sqlite3").touch()
-    with upgrading.copy_kept(laptop) as copy:
-        pass
-    assert {file.name for file in folder.iterdir()} == {copy.name, "db-2998.sqlite3", "db-2999.sqlite3"}
-
-
-def test_without_a_copy_nothing_is_migrated(laptop, tmp_path):
-    (tmp_path / upgrading.COPIES).touch()
-    with pytest.raises(CommandError, match="could not be copied"), upgrading.copy_kept(laptop):
-        pytest.fail("it went on")

@@ -24,6 +24,7 @@ from voting.queries.results import (
     tally,
     totals_bytes,
 )
+from voting.signals import count_certified
 from voting.states import Role
 from voting.transitions import action, log_event
 
@@ -54,6 +55,7 @@ def certify_poll(*, poll: Poll, by: Actor, second: SecondOfficer) -> None:
     Ballot.objects.filter(question__poll=poll).delete()  # the book holds them all
     sign(poll, "result", _result_digests(poll, book_text))
     log_event(poll, by, "certify_poll", second=second, book=poll.book_sha256)
+    count_certified.send(type(poll), poll=poll)
     code = poll.code
     transaction.on_commit(lambda: keys.destroy_all(code))
 

@@ -12,6 +12,7 @@ from threading import Thread
 
 from celery import shared_task
 
+from evaluation.base.core.installation import damage
 from evaluation.base.core.models import Job
 from workflows.jobs import claim, sweeper
 from workflows.jobs.registry import URGENT, find
@@ -28,6 +29,8 @@ def run_jobs(ids: Sequence[int], queue: str) -> None:
 
     While workers are down, every sweep sends the same jobs again. These messages end here once the jobs are done.
     """
+    if damage.is_marked():
+        return
     waiting = list(claim.due().filter(pk__in=ids).values_list("pk", flat=True))
     if others := waiting[1:]:
         _send(others, queue)
@@ -37,7 +40,8 @@ def run_jobs(ids: Sequence[int], queue: str) -> None:
 
 @shared_task(name="jobs.sweep")
 def sweep() -> None:
-    sweeper.sweep(wake_workers)
+    if not damage.is_marked():
+        sweeper.sweep(wake_workers)
 
 
 def wake_workers(jobs: Sequence[Job], **_kwargs: object) -> None:

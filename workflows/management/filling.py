@@ -19,6 +19,7 @@ from evaluation.base.core.installation import demonstration
 from evaluation.base.core.installation.demonstration import Progress, note_made_up, save_progress
 from evaluation.base.roster.accounts.demo_accounts import PASSWORD, account_entry, office_entry
 from evaluation.base.roster.models import Congress, User
+from workflows.real_data import note_end_of_made_up_rows
 from workflows.rehearsal.demonstration import FIRST_TOWN, make_part, parts
 from workflows.rehearsal.play import OnProgress
 
@@ -51,6 +52,7 @@ def fill(out: Path, on_progress: OnProgress, *, there: Collection[str], only_fir
                 if only_first and part.office.code == FIRST_TOWN:
                     return
             reached = rest
+        note_end_of_made_up_rows()
         demonstration.mark_as_finished()
 
 

@@ -1,6 +1,7 @@
 from datetime import date, timedelta
 from functools import partial
 
+from django.conf import settings
 from django.contrib import messages
 from django.db.models import prefetch_related_objects
 from django.http import Http404, HttpResponse
@@ -63,7 +64,7 @@ def my_todos(request: MemberRequest) -> HttpResponse:
     onboarding = [] if home.unfinished_years else onboarding_steps(who, home.draft)
     is_above = who.role in ABOVE
     problems = [sign for sign in health_checks() if not sign.well] if CREATE_CONGRESS.role_may(who) else []
-    a_day_ago = timezone.now() - timedelta(days=1)  # nobody is asked for a backup on their first day
+    a_day_ago = timezone.now() - timedelta(days=1)  # nobody is asked for a download on their first day
     settled = [by for by in request.memberships if by.role == Role.ADMINISTRATOR and by.user.date_joined < a_day_ago]
     next_year = onboarding[0] if len(onboarding) == 1 else None  # the one step of an office that has had a year
     facts = {
@@ -81,7 +82,10 @@ def my_todos(request: MemberRequest) -> HttpResponse:
         "done": done_by(who),
         **port_change_facts(who),
         **clock_facts(request),
-        "signs": [*problems, *(overdue_backup() if backup_keeper_of(request, settled) else ())],
+        "signs": [
+            *problems,
+            *(overdue_backup() if backup_keeper_of(request, None if settings.KEEPS_COPIES else settled) else ()),
+        ],
     }
     return render(request, "workflows/my_todos.html", facts)
 

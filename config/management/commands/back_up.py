@@ -8,13 +8,16 @@ from typing import Any
 
 from django.conf import settings
 from django.core.management import BaseCommand, CommandError
-from django.db import connection
-from django.utils import timezone
 
 from config.backups import file as backup
+from config.backups import second_place, shelf
+from config.backups.damage import find_damage
 from config.backups.errors import DatabaseDamaged
 from config.backups.keys import key_in_use, mark_of
+from config.backups.working import remove_remains
 from config.places import program
+from documents.errors import Refusal
+from evaluation.base.core.installation.damage import DAMAGED
 from workflows.health import backed_up, key_replaced
 
 NEW_KEY = """The key of your backups, shown only now. Nobody can restore one without it:
@@ -33,6 +36,8 @@ EMPTY = """Nothing was saved: no office is set up in {folder}. If your data is e
 未备份：{folder} 中还没有建立单位。数据在别处的，请用 DATA_DIR 指明文件夹。"""
 NO_FOLDER = """Nothing was saved: there is no folder {folder}. Plug in the drive, or create the folder first.
 未备份：没有 {folder} 这个文件夹。请插上U盘，或先建好文件夹。"""
+NOT_DELIVERED = """The backup is saved, but could not be copied to the second place: {error}. Nothing there was deleted.
+备份已保存，但未能存入第二存放位置，该处原有的备份未受影响。"""
 INCOMPLETE = """The backup is incomplete. Missing files, listed above: {count}.
 Everything else was saved to {file}. No older backup was deleted.
 Put the files back from an older backup. If they are lost for good, run this once: back_up {folder} --accept-missing
@@ -46,28 +51,57 @@ class Command(BaseCommand):
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("folder", nargs="?", type=Path, help="where to put the file")
         parser.add_argument("--new-key", action="store_true", help="make the key that opens later backups, and show it")
-        parser.add_argument("--keep", type=int, metavar="N", help="delete all but the newest N backups in the folder")
+        parser.add_argument("--keep", type=int, metavar="N", help="delete all but the last N backups in the folder")
+        parser.add_argument(
+            "--months", type=int, default=0, metavar="N", help="with --keep: also keep one of each of N earlier months"
+        )
+        parser.add_argument("--second-place", type=Path, metavar="FOLDER", help="choose where second copies go")
+        parser.add_argument("--also-there", action="store_true", help="copy the file to the second place, if chosen")
         parser.add_argument("--accept-missing", action="store_true", help="stop expecting files that are missing now")
 
     def handle(self, *_args: Any, **options: Any) -> None:
-        if options["keep"] is not None and options["keep"] < 0:
-            raise CommandError("--keep takes the number of backups to keep. Nothing was saved or deleted.")
-        if options["folder"] and not backup.has_office():
-            raise CommandError(EMPTY.format(folder=settings.DATA_DIR), returncode=NOTHING_TO_SAVE)
-        if options["folder"] and not options["folder"].is_dir():
-            raise CommandError(NO_FOLDER.format(folder=options["folder"]))
-        if options["new_key"]:
-            self._warn_of_replacing()
-            if key_in_use() and _records_runs():
-                key_replaced()
-            key = backup.make_key()
-            self.stdout.write(NEW_KEY.format(key=key, mark=mark_of(key_in_use())))
-        if folder := options["folder"]:
-            for name in backup.accept_missing() if options["accept_missing"] else ():
-                self.stdout.write(f"Accepted as lost: {name}")
-            self._save(folder, options["keep"])
-        elif not options["new_key"]:
+        if min(options["keep"] or 0, options["months"]) < 0:
+            raise CommandError("--keep and --months take the number of backups to keep. Nothing was saved or deleted.")
+        folder = options["folder"]
+        if not (folder or options["new_key"] or options["second_place"]):
             raise CommandError(f"Name the folder for the backup: {program()} back_up FOLDER\n请写明存放备份的文件夹。")
+        if folder:
+            _refuse_what_cannot_be_saved(folder)
+        if options["second_place"]:
+            self._choose(options["second_place"])
+        if options["new_key"]:
+            self._make_key()
+        if folder:
+            self._back_up(folder, options)
+
+    def _back_up(self, folder: Path, options: dict[str, Any]) -> None:
+        for name in backup.accept_missing() if options["accept_missing"] else ():
+            self.stdout.write(f"Accepted as lost: {name}")
+        saved = self._save(folder)
+        if options["keep"]:
+            shelf.rotate(folder, keep=options["keep"], months=options["months"])
+        if options["also_there"] and second_place.chosen_folder():
+            self._deliver(saved)
+
+    def _make_key(self) -> None:
+        self._warn_of_replacing()
+        if key_in_use() and backup.records_runs():
+            key_replaced()
+        key = backup.make_key()
+        self.stdout.write(NEW_KEY.format(key=key, mark=mark_of(key_in_use())))
+
+    def _choose(self, place: Path) -> None:
+        try:
+            folder = second_place.choose(place.absolute())
+        except Refusal as refusal:
+            raise CommandError(str(refusal)) from refusal
+        self.stdout.write(f"Second copies go to {folder}.\n第二份备份将存入上述文件夹。")
+
+    def _deliver(self, saved: Path) -> None:
+        try:
+            self.stdout.write(f"Copied to {second_place.deliver_file(saved)}.")
+        except OSError as error:
+            raise CommandError(NOT_DELIVERED.format(error=error)) from error
 
     def _warn_of_replacing(self) -> None:
         """A person is asked. A script is only warned, since it cannot answer."""
@@ -79,38 +113,36 @@ class Command(BaseCommand):
             ):
                 raise CommandError("The key was not replaced, and nothing was saved.\n密钥未更换，也未备份。")
 
-    def _save(self, folder: Path, keep: int | None) -> None:
+    def _save(self, folder: Path) -> Path:
         if not key_in_use():
             raise CommandError(
                 f"There is no key for backups yet. Make one first: {program()} back_up --new-key\n"
                 "还没有备份密钥，请先用上面的命令生成。"
             )
-        target = folder / f"duty-{timezone.localtime():%Y%m%d-%H%M%S}.tar.gz.age"
-        incomplete = folder / target.name.replace(".tar", "-incomplete.tar")
+        remove_remains()
         try:
+            target = shelf.next_in(folder)
+            incomplete = folder / target.name.replace(".tar", "-incomplete.tar")
             missing = backup.back_up(target, incomplete)
         except (OSError, subprocess.CalledProcessError) as error:
             raise CommandError(f"Nothing was saved: {error}\n未备份，原因见上方。") from error
         except DatabaseDamaged as damage:
-            raise CommandError(f"{damage.what} {damage.why} {damage.now}") from damage
+            raise CommandError(DAMAGED.format(**damage.facts)) from damage
         if missing:
             self.stderr.write("\n".join(missing))
             raise CommandError(INCOMPLETE.format(count=len(missing), file=incomplete, folder=folder))
-        if _records_runs():
+        if backup.records_runs():
             backed_up()
         self.stdout.write(f"Saved {target} ({target.stat().st_size / 1024**2:.1f} MB).\n备份已保存。")
-        if keep:
-            _rotate(target, keep)
+        if second_place.is_on_another_disk(folder):
+            second_place.note_departure()
+        return target
 
 
-def _records_runs() -> bool:
-    """Data of the first release does not."""
-    return "core_lastrun" in connection.introspection.table_names()
-
-
-def _rotate(new: Path, keep: int) -> None:
-    """Delete what is older than the newest `keep` complete backups. `new` is the newest, whatever the clock said."""
-    backups = [*sorted(set(new.parent.glob("duty-*.tar.gz.age")) - {new}), new]
-    newest = [file for file in backups if "incomplete" not in file.name][-keep:]
-    for old in backups[: backups.index(newest[0])]:
-        old.unlink()
+def _refuse_what_cannot_be_saved(folder: Path) -> None:
+    if detail := find_damage():
+        raise CommandError(DAMAGED.format(detail=detail))
+    if not backup.has_office():
+        raise CommandError(EMPTY.format(folder=settings.DATA_DIR), returncode=NOTHING_TO_SAVE)
+    if not folder.is_dir():
+        raise CommandError(NO_FOLDER.format(folder=folder))

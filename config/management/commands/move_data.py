@@ -15,14 +15,18 @@ from django.db import connections, transaction
 from django.db.migrations.loader import MigrationLoader
 
 from config.backups import transfer
+from config.backups.damage import ASIDE
+from config.backups.routine import EARLIER_UPGRADE_COPIES
+from config.backups.shared_files import COPIES
 from config.places import program
 from config.serving.programs import only_program
-from config.upgrading import COPIES, refuse_unknown_data
+from config.upgrading import refuse_unknown_data
 from evaluation.base.core.installation import schema
 
 SOURCE = "source"
 # made anew by each installation
-LEFT_BEHIND = {"db.sqlite3", "db.sqlite3-wal", "db.sqlite3-shm", "static", "queue", "serve.lock", COPIES}
+LEFT_BEHIND = {"db.sqlite3", "db.sqlite3-wal", "db.sqlite3-shm", "static", "queue", "serve.lock"}
+LEFT_BEHIND |= {COPIES, EARLIER_UPGRADE_COPIES, ASIDE}
 
 
 class Command(BaseCommand):

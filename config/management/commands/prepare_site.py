@@ -16,10 +16,13 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
 from config.background.settings import EMBEDDED
+from config.backups import copies
+from config.backups.damage import find_damage
 from config.backups.transfer import tables
+from config.backups.working import remove_remains
 from config.serving.programs import Prepared, only_program
 from config.upgrading import refuse_unknown_data, trial_version
-from evaluation.base.core.installation import demonstration
+from evaluation.base.core.installation import damage, demonstration
 from evaluation.base.roster.accounts.demo_accounts import demo_accounts
 from evaluation.base.roster.actions.setting_up import set_up_path
 from evaluation.base.roster.models import Congress
@@ -58,15 +61,23 @@ class Command(BaseCommand):
         with ExitStack() as held:
             if not options["answer"]:
                 held.enter_context(only_program(settings.DATA_DIR, otherwise=RUNS))
-            is_demo = self._prepare(demo=options["demo"], only="first" if options["answer"] else "")
+            remove_remains()
+            if not (detail := find_damage()):
+                damage.clear_mark()
+                is_demo = self._prepare(demo=options["demo"], only="first" if options["answer"] else "")
+            elif not options["answer"]:
+                raise CommandError(damage.DAMAGED.format(detail=detail))
         if options["answer"]:
             with translation.override(terminal_language()):
-                answer = _prepared(options["address"], is_demo=is_demo)
+                address = options["address"]
+                answer = _prepare_for_damage(address, detail) if detail else _prepared(address, is_demo=is_demo)
             options["answer"].write_text(json.dumps(asdict(answer)), encoding="ascii")
 
     def _prepare(self, *, demo: bool, only: str = "") -> bool:
         """Return whether the site has demonstration data. `only`: as the command `demo` takes it."""
         refuse_data_of_a_trial_version()
+        with copies.alone():
+            copies.delete_unused_files()  # of a copy that was killed
         call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)
         call_command("collectstatic", verbosity=0, interactive=False, clear=True)
         if is_demo := demo and _may_take_demo_data():
@@ -76,6 +87,16 @@ class Command(BaseCommand):
             for message in (settings.DATA_DIR / "queue" / "messages").iterdir():
                 message.unlink()
         return is_demo
+
+
+def _prepare_for_damage(address: str, detail: str) -> Prepared:
+    """The site starts with the one page that offers a restore."""
+    damage.mark(detail)
+    demonstration.mark_as_finished()
+    call_command("collectstatic", verbosity=0, interactive=False, clear=True)
+    greeting = _both(gettext_noop("The data is damaged. Open %(page)s on this computer to restore it."), page=address)
+    farewell = _both(gettext_noop("Stopped. The data is kept."))
+    return Prepared(first_page=address, greeting=f"\n{greeting}", farewell=farewell, is_demo=False)
 
 
 def _prepared(address: str, *, is_demo: bool) -> Prepared:

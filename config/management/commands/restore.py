@@ -1,9 +1,10 @@
-"""`python manage.py restore FILE`: a backup into an empty installation."""
+"""`python manage.py restore FILE`: a backup into an empty installation, or in the place of damaged data."""
 
 import subprocess
 import sys
 from argparse import ArgumentParser
-from contextlib import ExitStack
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
 from datetime import datetime
 from getpass import getpass
 from pathlib import Path
@@ -16,8 +17,12 @@ from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 
 from config import format_one
+from config.backups import copies
 from config.backups import file as backup
+from config.backups.damage import find_damage, set_aside
 from config.backups.keys import read_key
+from config.backups.routine import forget_requests
+from config.backups.working import remove_remains, working_folder
 from config.serving.programs import only_program
 from config.upgrading import refuse_unknown_data, unfinished_votes
 from evaluation.base.core.installation import schema
@@ -52,23 +57,25 @@ UNFINISHED = (
 
 
 class Command(BaseCommand):
-    help = "Restores a backup into an empty installation. Asks for the key that `back_up --new-key` showed."
+    help = "Restores a backup into an empty or damaged installation. Asks for the key that `back_up --new-key` showed."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        parser.add_argument("file", type=Path)
+        parser.add_argument("file", type=Path, help="a backup file, or a numbered folder in DATA_DIR/copies")
 
     def handle(self, *_args: Any, **options: Any) -> None:
         with only_program(settings.DATA_DIR, otherwise=RUNS):
-            if full := backup.occupied():
+            remove_remains()
+            is_damaged = bool(find_damage())
+            if not is_damaged and (full := backup.occupied()):
                 raise CommandError(OCCUPIED.format(tables=", ".join(full[:5])))
-            key = getpass(KEY) if sys.stdin.isatty() else sys.stdin.readline()
-            made_at = _restore(options["file"], read_key(key) or key.strip())
+            made_at = _restore(options["file"], is_damaged=is_damaged)
             loader = MigrationLoader(connection)
             refuse_unknown_data(loader)  # restored, for the version that made it
             if format_one.is_format_one(loader.applied_migrations) and (votes := unfinished_votes(connection)):
                 raise CommandError(NOT_UPGRADED.format(folder=settings.DATA_DIR, votes="\n".join(votes)))
             if schema.lacks_migrations("default"):  # a backup of an older version
                 call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)
+            forget_requests()
             backed_up(made_at)
         self.stdout.write(RESTORED)
         if lost := Poll.objects.filter(state__in=(State.OPEN, State.ENDED)).order_by("pk"):
@@ -77,13 +84,27 @@ class Command(BaseCommand):
                 self.stdout.write(f"  {poll.code} {poll.title}")
 
 
-def _restore(file: Path, key: str) -> datetime:
+@contextmanager
+def _unpacked(source: Path) -> Iterator[Path]:
+    if (copy := copies.read_copy(source)) and copy.is_good():
+        with working_folder() as folder:
+            copies.unpack(copy, folder)
+            yield folder
+        return
+    key = getpass(KEY) if sys.stdin.isatty() else sys.stdin.readline()
+    with backup.unpacked(source, read_key(key) or key.strip()) as folder:
+        yield folder
+
+
+def _restore(source: Path, *, is_damaged: bool) -> datetime:
     with ExitStack() as stack:
         try:
-            folder = stack.enter_context(backup.unpacked(file, key))
+            folder = stack.enter_context(_unpacked(source))
         except (pyrage.IdentityError, pyrage.DecryptError, OSError, subprocess.CalledProcessError) as error:
             raise CommandError(NOT_RESTORED.format(error=error)) from error
         try:
+            if is_damaged:
+                set_aside()
             return backup.restore(folder)
         except Exception as error:  # each kind of storage has errors of its own
             raise CommandError(UNFINISHED.format(error=error)) from error

@@ -11,6 +11,8 @@ back_up            GET    404     404    404    404    404   404     404    404 
 backup_key         GET    404     404    404    404    404   404     404    404    404   | 404    404   404    | in
 keep_backup_key    POST   404     404    404    404    404   404     404    404    404   | 404    404   404    | in
 check_backup_key   GET    404     404    404    404    404   404     404    404    404   | 404    404   404    | in
+second_place       GET    404     404    404    404    404   404     404    404    404   | 404    404   404    | in
+carried_away       POST   404     404    404    404    404   404     404    404    404   | 404    404   404    | in
 restore_backup     GET    in
 restore_backup     POST   in
 """

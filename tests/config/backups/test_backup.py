@@ -4,11 +4,13 @@ import os
 import re
 import sys
 from collections.abc import Callable
+from datetime import UTC, datetime, timedelta
 from io import StringIO
 from pathlib import Path
 from unittest.mock import patch
 
 import pytest
+import time_machine
 from django.core.files.base import ContentFile
 from django.core.files.storage import default_storage
 from django.core.management import CommandError, call_command
@@ -25,6 +27,7 @@ from tests.factories import make_assessment, make_plan, open_report
 from tests.people import People
 from voting.models import Poll
 from voting.states import State
+from workflows import health
 
 pytestmark = pytest.mark.django_db
 FILE = "log/january.gz"
@@ -35,7 +38,7 @@ def old(tmp_path: Path, settings: Settings, monkeypatch: pytest.MonkeyPatch) -> 
     """An earlier backup of a site with one file. The database cannot be dumped inside a test's transaction."""
     settings.DATA_DIR, settings.MEDIA_ROOT = tmp_path, tmp_path / "files"
     monkeypatch.setattr(backup, "PUBLIC_KEY", tmp_path / "backup.key")
-    monkeypatch.setattr(backup, "_save_database", lambda folder: folder)
+    monkeypatch.setattr(backup, "save_database", lambda folder: folder)
     backup.make_key()
     default_storage.save(FILE, ContentFile(b"events"))
     LogSeal.objects.create(
@@ -69,7 +72,7 @@ def test_a_file_deleted_with_its_row_meanwhile_is_not_missing(old: Path, monkeyp
         default_storage.delete(FILE)
         return folder
 
-    monkeypatch.setattr(backup, "_save_database", delete)
+    monkeypatch.setattr(backup, "save_database", delete)
     call_command("back_up", old.parent)
     assert LastRun.objects.filter(name="backup").exists()
 
@@ -88,7 +91,7 @@ def restorable(old: Path, monkeypatch: pytest.MonkeyPatch, database: str) -> Cal
     key = backup.make_key()
     (old.parent / "secret.key").write_text("old secret")
     (old.parent / database).touch()
-    monkeypatch.setattr(backup, "_save_database", lambda _folder: old.parent / database)
+    monkeypatch.setattr(backup, "save_database", lambda _folder: old.parent / database)
     call_command("back_up", old.parent, keep=1)
     (old.parent / "secret.key").write_text("new secret")
     default_storage.delete(FILE)
@@ -154,21 +157,55 @@ def test_a_restore_that_failed_can_be_repeated_and_lists_the_lost_votes(
         restore()
 
 
+def back_up_after(days: int, folder: Path, **options: object) -> Path:
+    before = set(folder.glob("*.age"))
+    with time_machine.travel(datetime(2030, 1, 15, 12, tzinfo=UTC) + timedelta(days)):
+        call_command("back_up", folder, **options)
+    [new] = set(folder.glob("*.age")) - before
+    return new
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("keep", [1, 2, 3])
-def test_the_new_backup_stays_when_the_clock_is_behind(old: Path, keep: int) -> None:
-    later = [old.with_name(f"duty-2999010{day}-030000.tar.gz.age") for day in (1, 2)]
-    for file in later:
+def test_the_last_backups_that_were_made_stay_whatever_their_dates(old: Path) -> None:
+    others = {old.with_name(name) for name in ("duty-20200101-030000-key1234.tar.gz.age", "duty-mine.tar.gz.age")}
+    for file in others:
         file.touch()
-    call_command("back_up", old.parent, keep=keep)
-    kept = sorted(old.parent.glob("*.age"))
-    assert kept[0].stat().st_size
-    assert kept[1:] == later[3 - keep :]
+    made = [back_up_after(days, old.parent, keep=3) for days in (365, 366, 0, 1, 2)]
+    assert set(old.parent.glob("*.age")) == {*made[-3:], *others}
+
+
+@pytest.mark.slow
+def test_one_backup_of_each_earlier_month_stays(old: Path) -> None:
+    made = [back_up_after(days, old.parent, keep=1, months=2) for days in (0, 30, 31, 60, 61, 90, 91)]
+    assert set(old.parent.glob("*.age")) == {made[2], made[4], made[6]}
+
+
+@pytest.mark.slow
+def test_no_backup_is_deleted_while_the_date_is_in_doubt(old: Path) -> None:
+    LastRun.objects.create(name="sweep", at=datetime(2029, 1, 15, tzinfo=UTC))
+    back_up_after(0, old.parent, keep=1)
+    assert old.exists()
+
+
+@pytest.mark.slow
+def test_a_server_copies_its_backup_to_the_second_place(old: Path, tmp_path_factory: pytest.TempPathFactory) -> None:
+    drive = tmp_path_factory.mktemp("drive")
+    back_up_after(0, old.parent, also_there=True)
+    call_command("back_up", second_place=drive)
+    saved = back_up_after(1, old.parent, also_there=True)
+    [folder] = drive.iterdir()
+    assert [file.read_bytes() for file in folder.iterdir()] == [saved.read_bytes()]
+    folder.rename(drive / "not mounted")
+    with pytest.raises(CommandError, match="is saved, but could not be copied"):
+        back_up_after(2, old.parent, also_there=True)
+    assert not folder.exists()
+    assert "已断开" in str([sign.words for sign in health.further_signs() if not sign.well])
 
 
 def test_an_empty_installation_gives_neither_backup_nor_key(old: Path) -> None:
     LogSeal.objects.all().delete()
     Congress.objects.all().delete()
+    default_storage.delete(FILE)
     key = backup.PUBLIC_KEY.read_text()
     with pytest.raises(CommandError, match="no office is set up"):
         call_command("back_up", old.parent, new_key=True, keep=1)

@@ -57,7 +57,7 @@ def folder(tmp_path: Path, settings, monkeypatch: pytest.MonkeyPatch) -> None:
     settings.MIGRATION_MODULES = {}  # the real ones: they tell which version made a backup
     monkeypatch.setattr(backup, "PUBLIC_KEY", tmp_path / "backup.key")
     monkeypatch.setattr(setting_up, "CODE_FILE", tmp_path / "set-up.code")
-    monkeypatch.setattr(backup, "_save_database", database)
+    monkeypatch.setattr(backup, "save_database", database)
 
 
 @pytest.fixture
@@ -203,9 +203,9 @@ def test_what_cannot_be_restored_is_refused_with_its_reason(monkeypatch: pytest.
     assert "该文件中没有备份密钥" in restore(whole, "a letter").text
     for damaged in (b"PK a Word file", whole[:-20], whole[:100], whole[:-20] + bytes(20)):
         assert "已损坏" in restore(damaged).text
-    monkeypatch.setattr(backup, "_save_database", lambda at: database(at, [*FORMAT_TWO, ("plan", "9999_later")]))
+    monkeypatch.setattr(backup, "save_database", lambda at: database(at, [*FORMAT_TWO, ("plan", "9999_later")]))
     assert "更新的版本" in restore(a_backup()).text
-    monkeypatch.setattr(backup, "_save_database", lambda at: database(at).rename(at / backup.POSTGRES))
+    monkeypatch.setattr(backup, "save_database", lambda at: database(at).rename(at / backup.POSTGRES))
     assert "单机版" in restore(a_backup()).text
     assert {path.name for path in tmp_path.iterdir()} == {"backup.key", "files"}
 
@@ -220,14 +220,14 @@ def test_an_unfinished_vote_of_the_first_release_is_refused_beforehand(monkeypat
             (at / backup.SQLITE).write_bytes(stored.extractfile(entry).read())
         return at / backup.SQLITE
 
-    monkeypatch.setattr(backup, "_save_database", first_release)
+    monkeypatch.setattr(backup, "save_database", first_release)
     page = restore(a_backup()).text
     assert ("备份完好" in page, waiting_folder().exists(), "无法接续" not in page) == (restores,) * 3
 
 
 def test_the_command_says_that_it_restored_what_it_cannot_upgrade(monkeypatch) -> None:
     monkeypatch.setattr("sys.stdin", io.StringIO(KEY))
-    monkeypatch.setattr(restore_command, "_restore", lambda *_given: timezone.now())
+    monkeypatch.setattr(restore_command, "_restore", lambda *_given, **_more: timezone.now())
     monkeypatch.setattr(restore_command.format_one, "is_format_one", lambda _applied: True)
     monkeypatch.setattr(restore_command, "unfinished_votes", lambda _connection: ["第一次会议"])
     with pytest.raises(CommandError, match=r"restored .* not upgraded.*\n第一次会议"):
@@ -290,7 +290,7 @@ def test_a_restored_installation_knows_the_day_of_its_backup(monkeypatch: pytest
         os.utime(database(at), (1_700_000_000, 1_700_000_000))
         return at / backup.SQLITE
 
-    monkeypatch.setattr(backup, "_save_database", old)
+    monkeypatch.setattr(backup, "save_database", old)
     restore(a_backup())
     monkeypatch.setattr(backup, "_load_database", lambda _folder: None)
     monkeypatch.setattr(schema, "lacks_migrations", lambda _alias: False)

@@ -1,19 +1,16 @@
-"""A laptop's database: checkpoints without the WAL-reset fault, checked backups, and the copy of an upgrade."""
+"""A laptop's database: checkpoints without the WAL-reset fault, and checked backups."""
 
 import sqlite3
 import subprocess
 import sys
 from contextlib import closing
 from pathlib import Path
-from types import SimpleNamespace
 
 import environ
 import pytest
-from django.core.management import CommandError
 from django.db.backends.sqlite3.base import DatabaseWrapper
 from django.db.utils import ConnectionHandler
 
-from config import upgrading
 from config.backups import file as backup
 from config.options.databases import database
 from documents.errors import Refusal
@@ -85,13 +82,13 @@ def test_a_damaged_database_is_not_saved_as_a_backup(shipped, tmp_path):
     cursor.execute("INSERT INTO t VALUES ('before')")
     cursor.execute("CREATE INDEX i ON t (n)")
     (tmp_path / "sound").mkdir()
-    assert backup._save_database(tmp_path / "sound").exists()
+    assert backup.save_database(tmp_path / "sound").exists()
     shipped.close()
     file = tmp_path / "db.sqlite3"
     file.write_bytes(file.read_bytes().replace(b"before", b"behind", 1))  # in the table, not in its index
     (tmp_path / "damaged").mkdir()
     with pytest.raises(Refusal) as refused:
-        backup._save_database(tmp_path / "damaged")
+        backup.save_database(tmp_path / "damaged")
     assert refused.value.code == "backup.database_damaged"
 
 
@@ -99,47 +96,3 @@ def test_system_status_names_the_versions(db, settings):
     (sign,) = (sign for sign in health.further_signs() if sign.name == "versions")
     assert settings.RELEASE in sign.words
     assert f"SQLite {sqlite3.sqlite_version}" in sign.words or "PostgreSQL 1" in sign.words
-
-
-@pytest.fixture
-def laptop(settings, tmp_path):
-    settings.DATA_DIR = tmp_path
-    with closing(sqlite3.connect(tmp_path / "db.sqlite3", isolation_level=None)) as rows:
-        rows.executescript("CREATE TABLE django_migrations (app, name); INSERT INTO django_migrations VALUES ('a', 1)")
-        yield SimpleNamespace(settings_dict={"NAME": tmp_path / "db.sqlite3"}, close=lambda: None, run=rows.execute)
-
-
-@pytest.fixture
-def true_copy(laptop):
-    """Of an upgrade that was killed after one step: its block is never left."""
-    upgrade = upgrading.copy_kept(laptop)
-    copy = upgrade.__enter__()
-    laptop.run("INSERT INTO django_migrations VALUES ('a', 2)")
-    yield copy
-    next(upgrade.gen, None)
-
-
-def test_an_interrupted_upgrade_goes_on_with_its_first_copy(laptop, true_copy):
-    with upgrading.copy_kept(laptop) as copy:
-        assert copy == true_copy
-    assert list(copy.parent.iterdir()) == [true_copy]
-    with upgrading.copy_kept(laptop) as copy:
-        assert copy != true_copy, "the next upgrade has its own"
-
-
-def test_a_resumed_upgrade_that_fails_names_the_true_copy_and_loses_nothing(laptop, true_copy):
-    def fail():
-        with upgrading.copy_kept(laptop):
-            laptop.run("DELETE FROM django_migrations")
-            raise ValueError
-
-    for _ in range(2):
-        with pytest.raises(CommandError, match=true_copy.name):
-            fail()
-        assert laptop.run("SELECT count(*) FROM django_migrations").fetchone() == (2,)
-
-
-def test_whoever_went_back_and_worked_on_gets_a_new_copy(laptop, true_copy):
-    laptop.run("DELETE FROM django_migrations WHERE name = 2")
-    with upgrading.copy_kept(laptop) as copy:
-        assert copy != true_copy

@@ -1,0 +1,411 @@
+"""A laptop backs itself up, on its own disk and in a second place, and gets its data back after damage."""
+
+import errno
+import io
+import re
+import shutil
+import sqlite3
+import tarfile
+from contextlib import closing
+from datetime import timedelta
+from types import SimpleNamespace
+
+import pyrage
+import pytest
+import time_machine
+from django.core.files.base import ContentFile
+from django.core.files.storage import default_storage
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.db import connection
+from django.test import Client
+from django.urls import reverse
+from django.utils import timezone
+
+from config.backups import copies, keys, routine, second_place, working
+from config.backups import file as backup
+from config.backups.damage import ASIDE
+from config.backups.restoring import waiting_folder
+from evaluation.administration.log.models import LogSeal
+from evaluation.base.core.audit import log_event
+from evaluation.base.core.installation import damage, demonstration
+from evaluation.base.core.installation.clock import believe_date
+from evaluation.base.core.models import Job, Notice
+from evaluation.base.roster.accounts.demo_accounts import account_entry, office_entry
+from evaluation.base.roster.actions.accounts import erase_user, set_user_active
+from evaluation.base.roster.models import Congress, Deputy, User
+from evaluation.base.roster.states import Role
+from evaluation.cycle.meeting.models import Meeting
+from evaluation.cycle.plan.actions.bare_names import TypedName
+from evaluation.cycle.result.tally.actions import record_tally
+from evaluation.cycle.single.actions import hold_meeting
+from evaluation.cycle.single.outline import Outline
+from tests.evaluation.cycle.result.sheets import signed_sheet
+from tests.people import join
+from tests.voting.hall import Hall, make_poll
+from voting.models import Poll
+from voting.states import State
+from workflows import health
+from workflows.jobs import sweeper
+from workflows.jobs.run import run_due
+from workflows.real_data import note_end_of_made_up_rows
+
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.pages,
+    pytest.mark.django_db(transaction=True),
+    pytest.mark.skipif(connection.vendor != "sqlite", reason="only a laptop keeps copies"),
+]
+KEY = keys.new_key()
+HOUR, DAY = timedelta(hours=1), timedelta(days=1)
+
+
+@pytest.fixture(autouse=True)
+def data(tmp_path, settings, monkeypatch):
+    folder = tmp_path / "data"
+    folder.mkdir()
+    settings.DATA_DIR, settings.MEDIA_ROOT, settings.KEEPS_COPIES = folder, folder / "files", True
+    monkeypatch.setattr(backup, "PUBLIC_KEY", folder / "backup.key")
+    monkeypatch.setattr(shutil, "disk_usage", lambda _path: SimpleNamespace(free=100 * 2**30))
+    monkeypatch.setattr(sweeper, "_functions", [routine.plan_copy, routine.plan_delivery])
+    return folder
+
+
+@pytest.fixture
+def computer():
+    with time_machine.travel(timezone.localtime().replace(hour=8, minute=1), tick=False) as clock:
+        yield clock
+
+
+def sweep():
+    for _ in ("copy", "delivery"):
+        sweeper.sweep(lambda _jobs: None)
+        run_due()
+    assert not Job.objects.filter(kind__startswith="backup.").exclude(state=Job.State.DONE).exists()
+    return copies.kept_copies()
+
+
+@pytest.fixture
+def work(people, computer):
+    """Let time pass, enter something, and return the copies after the next sweep."""
+
+    def after(pause):
+        computer.shift(pause)
+        Deputy.objects.create(congress=people.town, name="示例代表")
+        return sweep()
+
+    return after
+
+
+@pytest.fixture
+def clerk(people, signed_in):
+    """Signs in anew each time, since days pass."""
+    join(people.superior.user, people.district, Role.ADMINISTRATOR)
+    return lambda: signed_in(people.superior)
+
+
+@pytest.fixture
+def stick(tmp_path, monkeypatch, clerk, computer):
+    """The program's folder on a stick that the clerk has chosen."""
+    (place := tmp_path / "stick").mkdir()
+    monkeypatch.setattr(second_place, "is_on_another_disk", lambda folder: folder.is_relative_to(place))
+    backup.use_key(keys.public_half(KEY))
+    clerk().post(reverse("second_place"), {"folder": f'"{place}"'})
+    [folder] = place.iterdir()
+    return folder
+
+
+def deputies_in(database):
+    with closing(sqlite3.connect(database)) as saved:
+        return saved.execute("SELECT count(*) FROM roster_deputy").fetchone()[0]
+
+
+def numbers_in(folder):
+    return sorted(int(re.search(r"-n(\d+)", file.name)[1]) for file in folder.glob("duty-*-n*"))
+
+
+def test_a_day_has_one_copy_if_data_changed_and_none_otherwise(people, computer, work):
+    [first] = sweep()
+    computer.shift(DAY)
+    Notice.objects.create(congress=people.town, user=people.insider.user, about="reminder", text="x")
+    assert sweep() == [first]
+    assert len(work(HOUR)) == 2
+    _first, today = work(HOUR)
+    assert deputies_in(today.database) == Deputy.objects.count(), "brought up to date"
+
+
+def test_the_last_seven_stay_by_their_order_and_share_their_files(data, work):
+    default_storage.save("papers/plan.docx", ContentFile(b"plan"))
+    made = [work(days * DAY)[-1] for days in (20, 1, -25, 1, 1, 1, 1, 1, 1)]
+    assert copies.kept_copies() == made[2:]
+    assert [file.read_bytes() for file in data.glob("copies/files/*")] == [b"plan"]
+
+
+def test_no_copy_is_deleted_while_the_date_is_in_doubt(work):
+    for _ in range(copies.KEPT):
+        work(DAY)
+    assert len(work(365 * DAY)) == copies.KEPT + 1
+    believe_date()
+    assert len(work(DAY)) == copies.KEPT
+
+
+def test_a_lost_file_stays_in_the_copies_and_a_deleted_one_leaves(people, work):
+    for name in ("log/lost.gz", "deleted.docx"):
+        default_storage.save(name, ContentFile(name.encode()))
+    LogSeal.objects.create(congress=people.town, last_event=1, events=1, file="log/lost.gz")
+    work(DAY)
+    shutil.rmtree(default_storage.location)
+    assert set(work(DAY)[-1].files()) == {"log/lost.gz"}
+
+
+@pytest.mark.parametrize("state", [State.OPEN, State.ENDED, State.CLOSED, State.COUNTED])
+def test_a_vote_holds_copies_up_and_becomes_a_to_do(state, work, clerk):
+    before = work(DAY)
+    poll = Poll.objects.create(title="一月测评", state=state, rules={})
+    poll.events.create(action="open_poll")
+    assert work(23 * HOUR) == before
+    assert "一月测评" not in clerk().get("/").text
+    assert work(2 * HOUR) == before
+    assert "“一月测评”尚未办结" in clerk().get("/").text
+    Poll.objects.update(state=State.VOID)
+    assert len(sweep()) == 2
+
+
+def test_a_certified_and_a_recorded_count_are_each_followed_by_a_copy(people, work, computer, signed_in):
+    work(DAY)
+    room = Hall(make_poll()).enrol().print().hand_out(12).open()
+    for slip in room.slips[:12]:
+        room.cast(slip, "012")
+    outline = Outline(
+        title="述职评议会",
+        starts_at=timezone.now(),
+        place="村委会",
+        reporting=(TypedName("柳承安"),),
+        voter_count=5,
+        voting_by="both",
+        scale=("满意", "不满意"),
+    )
+    meeting = hold_meeting(congress=people.town, outline=outline, by=people.insider)
+    Meeting.objects.update(poll_code=room.poll.code)
+    computer.shift(DAY + HOUR)
+    assert "此前不能自动备份" in signed_in(people.insider).get("/").text
+    Meeting.objects.update(poll_code=meeting.poll_code)
+    room.close().count().certify()
+    assert [copy.reason for copy in sweep()] == ["daily", "count"]
+    computer.shift(1)
+    record_tally(meeting=meeting, sheet=signed_sheet(list(meeting.plan.assessments.all())), by=people.insider)
+    assert [copy.reason for copy in sweep()] == ["daily", "count", "count"]
+
+
+def test_a_vote_that_opens_during_the_copy_is_not_kept(data, work, monkeypatch):
+    def open_first(folder, save=backup.save_database):
+        Poll.objects.create(title="一月测评", state=State.OPEN, rules={})
+        return save(folder)
+
+    monkeypatch.setattr(backup, "save_database", open_first)
+    assert work(DAY) == []
+    assert not list(data.glob("copies/*/db.sqlite3"))
+
+
+def test_destroying_records_replaces_all_copies_once(work):
+    work(DAY)
+    routine.on_event("archive.destroy_material")
+    assert [copy.reason for copy in sweep()] == ["erasure"]
+    assert len(work(DAY)) == 2
+
+
+def test_an_erased_person_is_in_no_file_of_the_data_folder(people, data, work):
+    user = people.presidium.user
+    User.objects.filter(pk=user.pk).update(name="独一无二")
+    latest = [work(DAY) for _ in range(2)][-1][-1]
+    for former in ("before-upgrade", ASIDE):
+        shutil.copytree(latest.folder, data / former)
+    set_user_active(user=user, active=False, by=people.administrator)
+    erase_user(user=user, by=people.administrator)
+    assert len(sweep()) == 1
+    assert not [path for path in data.rglob("*") if path.is_file() and "独一无二".encode() in path.read_bytes()]
+
+
+def test_copies_never_fill_the_disk(work, clerk, monkeypatch):
+    made = [work(DAY)[-1] for _ in range(3)]
+    monkeypatch.setattr(shutil, "disk_usage", lambda _path: SimpleNamespace(free=health.LEAST_FREE // 2))
+    assert work(DAY) == made, "to delete some would not help"
+    assert "未能自动备份" in clerk().get("/").text
+    almost = health.LEAST_FREE + made[0].database.stat().st_size // 2
+    monkeypatch.setattr(shutil, "disk_usage", lambda _path: SimpleNamespace(free=almost))
+    *older, new = work(HOUR)
+    assert (older[-1], made[0] in older, new in made) == (made[-1], False, False)
+    assert "未能自动备份" not in clerk().get("/").text
+
+
+def test_a_damaged_database_is_not_copied_over_a_good_one(work, monkeypatch, computer):
+    before = work(DAY)
+    with connection.cursor() as cursor:
+        cursor.execute("PRAGMA ignore_check_constraints = ON")
+        Poll.objects.create(title="x", round=0, rules={})
+        cursor.execute("PRAGMA ignore_check_constraints = OFF")
+    computer.shift(HOUR)
+    sweeper.sweep(lambda _jobs: None)
+    run_due()
+    assert (copies.kept_copies(), damage.is_marked()) == (before, True)
+
+
+def test_every_copy_goes_to_the_second_place_and_opens_with_the_key(stick, work, clerk):
+    assert "本机磁盘之外还没有备份" in clerk().get("/").text
+    default_storage.save("papers/plan.docx", ContentFile(b"plan"))
+    work(HOUR)
+    work(HOUR)
+    [file] = stick.iterdir()
+    with backup.unpacked(file, KEY) as folder:
+        assert deputies_in(folder / backup.SQLITE) == Deputy.objects.count()
+        assert (folder / "files/papers/plan.docx").read_bytes() == b"plan"
+    assert "本机磁盘之外" not in clerk().get("/").text
+
+
+def test_the_second_place_keeps_seven_and_six_months_and_what_others_put_there(stick, work, computer):
+    computer.move_to(timezone.localtime().replace(day=1) + 40 * DAY)
+    computer.move_to(timezone.localtime().replace(day=1))
+    (own := stick / "duty-20200101-030000 - 副本.tar.gz.age").touch()
+    for _month in range(8):
+        believe_date()
+        work(DAY)
+        computer.move_to((timezone.localtime() + 31 * DAY).replace(day=1))
+    believe_date()
+    for _day in range(8):
+        work(DAY)
+    assert numbers_in(stick) == [*range(3, 9), *range(10, 17)]
+    assert own.exists()
+
+
+def test_a_stick_that_was_away_gets_what_it_missed_and_another_one_gets_nothing(stick, work, clerk):
+    work(DAY)
+    away = stick.rename(stick.parent.parent / "in the safe")
+    work(DAY)
+    assert "本机磁盘之外" not in clerk().get("/").text
+    work(8 * DAY)
+    assert not list(stick.parent.iterdir())
+    assert "请接上第二存放位置" in clerk().get("/").text
+    away.rename(stick)
+    sweep()
+    assert numbers_in(stick) == [1, 2, 3]
+    assert "请接上第二存放位置" not in clerk().get("/").text
+
+
+@pytest.mark.parametrize(("number", "words"), [(errno.ENOSPC, "已满"), (errno.EROFS, "无法写入")])
+def test_a_second_place_that_refuses_loses_nothing_and_says_so(stick, work, clerk, monkeypatch, number, words):
+    def refuse(_part, _target):
+        raise OSError(number, "refused")
+
+    work(DAY)
+    before = {file: file.read_bytes() for file in stick.iterdir()}
+    with monkeypatch.context() as refusing:
+        refusing.setattr(second_place, "put_in_place", refuse)
+        work(HOUR)
+    assert {file: file.read_bytes() for file in stick.iterdir()} == before
+    assert f"第二存放位置{words}" in clerk().get("/").text
+    work(HOUR)
+    assert "第二存放位置" not in clerk().get("/").text
+
+
+def test_a_new_key_gets_the_copies_anew(stick, work):
+    work(DAY)
+    key = backup.make_key()
+    sweep()
+    [file] = stick.iterdir()
+    with tarfile.open(
+        fileobj=io.BytesIO(pyrage.decrypt(file.read_bytes(), [pyrage.x25519.Identity.from_str(key)]))
+    ) as saved:
+        assert saved.extractfile("backup.key").read().decode() == keys.public_half(key)
+
+
+def test_a_folder_on_the_same_disk_or_a_download_leaves_the_to_do_until_one_is_carried_away(tmp_path, clerk, work):
+    backup.use_key(keys.public_half(KEY))
+    assert "同一磁盘" in clerk().post(reverse("second_place"), {"folder": tmp_path}, follow=True).text
+    work(HOUR)
+    health.backed_up()
+    assert numbers_in(second_place.chosen_folder()) == [1]
+    assert "本机磁盘之外还没有备份" in clerk().get("/").text
+    clerk().post(reverse("carried_away"))
+    assert "本机磁盘之外" not in clerk().get("/").text
+
+
+def test_a_place_that_cannot_be_used_is_refused(tmp_path, data, clerk, people, signed_in):
+    assert clerk().get(reverse("second_place"))["Location"] == reverse("backup_key")
+    backup.use_key(keys.public_half(KEY))
+    refusals = {
+        "": "请选择磁盘",
+        "stick": "找不到",
+        tmp_path / "none": "找不到",
+        data: "随数据一起丢失",
+        "/" + "长" * 150: "无法写入",
+    }
+    for folder, words in refusals.items():
+        answer = clerk().post(reverse("second_place"), {"folder": folder})
+        assert (answer.status_code, words in answer.text) == (422, True), folder
+    assert signed_in(people.insider).post(reverse("second_place"), {"folder": tmp_path}).status_code == 404
+    assert second_place.chosen_folder() is None
+
+
+def test_the_set_up_shows_the_key_and_asks_for_a_second_place(tmp_path):
+    browser, password = Client(HTTP_HOST="127.0.0.1"), "Qinghe-River-2026"
+    office = {"name": "青禾镇人民代表大会", "user_name": "何清", "username": "heqing", "password": password}
+    sheet = browser.post(reverse("set_up"), office | {"level": "town", "meeting": ""}, follow=True).text
+    assert f'href="{reverse("hold_meeting")}">以后再办' in sheet
+    assert "AGE-SECRET" not in browser.get(reverse("backup_key")).text, "later it takes the password"
+    key, keep = re.search(r"AGE-SECRET-KEY-1\w{58}", sheet)[0], re.search(r'action="(\S+keep/\?\S+)"', sheet)[1]
+    asking = browser.post(keep, {"key": key, "kept": "on"})["Location"]
+    assert browser.post(asking, {"folder": tmp_path})["Location"] == reverse("hold_meeting")
+    assert (keys.key_in_use(), second_place.chosen_folder().parent) == (keys.public_half(key), tmp_path)
+
+
+def test_the_demonstration_asks_for_a_second_place_once_somebody_enters_people(people, clerk):
+    demonstration.mark_as_demonstration()
+    for entry in (*map(office_entry, Congress.objects.all()), *map(account_entry, User.objects.all())):
+        demonstration.note_made_up(*entry)
+    note_end_of_made_up_rows()
+    log_event(people.insider, "account.export", people.insider.user)
+    assert "第二存放位置" not in clerk().get("/").text
+    Deputy.objects.create(congress=people.town, name="示例代表")
+    note_end_of_made_up_rows()  # the next start
+    assert "第二存放位置" in clerk().get("/").text
+
+
+def test_damage_offers_the_latest_good_copy_and_only_at_the_computer(work, settings):
+    settings.MIGRATION_MODULES = {}
+    good, bad = work(DAY)[-1], work(DAY)[-1]
+    bad.database.write_bytes(bad.database.read_bytes()[:-1] + b"x")
+    damage.mark("a page is zeroed")
+    here = Client(HTTP_HOST="127.0.0.1", HTTP_ACCEPT_LANGUAGE="en")
+    page = here.get("/deputies/")
+    assert (page.status_code, f"月{timezone.localdate(good.made_at).day}日 08:01的自动备份" in page.text) == (503, True)
+    for other in (
+        Client(HTTP_HOST="192.168.1.5", REMOTE_ADDR="192.168.1.5"),
+        Client(HTTP_HOST="127.0.0.1", REMOTE_ADDR="192.168.1.9"),
+    ):
+        assert "<form" not in other.post("/damaged/", {"from": "copy"}).text
+    assert (
+        Client(enforce_csrf_checks=True, HTTP_HOST="127.0.0.1").post("/damaged/", {"from": "copy"}).status_code == 403
+    )
+    here.post("/damaged/", {"from": "nothing"})
+    assert (
+        "不是本系统的备份"
+        in here.post("/damaged/", {"from": "file", "key": KEY, "file": SimpleUploadedFile("b.age", b"x")}).text
+    )
+    assert not waiting_folder().exists()
+
+
+def test_the_remains_of_a_killed_backup_go_and_a_running_one_is_left_alone(data, tmp_path):
+    (stick := tmp_path / "stick").mkdir()
+    with working.working_folder() as folder, working.part_of(stick / "backup.age") as part:
+        (folder / "db.sqlite3").touch()
+        part.touch()
+        working.remove_remains()
+        assert (folder.exists(), part.exists()) == (True, True)
+        shutil.copytree(data, tmp_path / "killed")
+    shutil.copytree(tmp_path / "killed", data, dirs_exist_ok=True)
+    shutil.copytree(folder, data / "tmpab12cd34")
+    stick.rmdir()
+    working.remove_remains()
+    stick.mkdir()
+    part.touch()
+    working.remove_remains()
+    assert [*data.iterdir(), *stick.iterdir()] == []

@@ -233,15 +233,14 @@ def overdue_backup() -> list[HealthCheck]:
 
 
 def worth_a_notice() -> list[HealthCheck]:
-    """What is wrong, except for old failures: those stay on record for good."""
+    """What is wrong, except for old failures, which stay on record for good, and for backups of made-up data."""
     if time() - STARTED < LONGEST_WAIT:  # a laptop that was off at night is still catching up
         return []
     failed_lately = Job.objects.filter(FAILED, finished_at__gt=timezone.now() - timedelta(days=1)).exists()
-    return [
-        sign
-        for sign in (*health_checks(), *further_signs())
-        if not sign.well and (sign.name != "failures" or failed_lately)
-    ]
+    passed_over = set() if failed_lately else {"failures"}
+    if not holds_real_data():
+        passed_over |= {sign.name for sign in backup_signs(may_save=False)}
+    return [sign for sign in (*health_checks(), *further_signs()) if not sign.well and sign.name not in passed_over]
 
 
 def _storage_failure() -> str:

@@ -92,6 +92,7 @@ def back_up(request: MemberRequest) -> HttpResponseBase:
             "files_missing": FilesMissing.code,
             "keeps_copies": settings.KEEPS_COPIES,
             "place": second_place.chosen_folder(),
+            "is_connected": bool(second_place.present_folder()),
             "has_file": bool(last_run("backup")),
         },
         then=lambda download: download,

@@ -281,6 +281,7 @@ def test_a_stick_that_was_away_gets_what_it_missed_and_another_one_gets_nothing(
     away = stick.rename(stick.parent.parent / "in the safe")
     work(DAY)
     assert "本机磁盘之外" not in clerk().get("/").text
+    assert "目前未连接" in clerk().get(reverse("back_up")).text
     work(8 * DAY)
     assert not list(stick.parent.iterdir())
     assert "请接上第二存放位置" in clerk().get("/").text
@@ -357,15 +358,18 @@ def test_the_set_up_shows_the_key_and_asks_for_a_second_place(tmp_path):
     assert (keys.key_in_use(), second_place.chosen_folder().parent) == (keys.public_half(key), tmp_path)
 
 
-def test_the_demonstration_asks_for_a_second_place_once_somebody_enters_people(people, clerk):
+def test_the_demonstration_asks_for_a_second_place_once_somebody_enters_people(people, clerk, monkeypatch):
+    monkeypatch.setattr(health, "STARTED", 0)
     demonstration.mark_as_demonstration()
     for entry in (*map(office_entry, Congress.objects.all()), *map(account_entry, User.objects.all())):
         demonstration.note_made_up(*entry)
     note_end_of_made_up_rows()
     log_event(people.insider, "account.export", people.insider.user)
     assert "第二存放位置" not in clerk().get("/").text
+    assert "second_place" not in [sign.name for sign in health.worth_a_notice()]
     Deputy.objects.create(congress=people.town, name="示例代表")
     note_end_of_made_up_rows()  # the next start
+    assert "second_place" in [sign.name for sign in health.worth_a_notice()]
     assert "第二存放位置" in clerk().get("/").text
 
 

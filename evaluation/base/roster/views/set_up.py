@@ -38,7 +38,7 @@ def set_up(request: HttpRequest) -> HttpResponse:
         # typed by its owner, so it is no initial password
         change_password(user=user, password=password, by=user.memberships.earliest("pk"))
         login(request, user, backend=BACKEND)
-        request.session[JUST_SET_UP] = True
+        request.session[JUST_SET_UP] = settings.KEEPS_COPIES
 
     home = "start_year" if request.POST.get("term") else "/"  # the term is asked for the year's work alone
     first_page = resolve_url("hold_meeting" if "meeting" in request.POST else home)

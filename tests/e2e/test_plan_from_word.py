@@ -28,7 +28,7 @@ def test_last_years_word_file_becomes_this_years_plan(people: People, desk: Open
 
     clerk = desk(people.insider).opens("/plans/").presses("制定方案").presses("用本单位的方案制定")
     clerk.page.get_by_label("Word文件").set_input_files(file)
-    clerk.presses("读取方案").sees("1500字左右").sees("好、较好、一般、较差、差").sees("思想政治情况")
+    clerk.presses("读取方案").sees("1500字左右").sees("好、较好、一般、较差、差").sees("个方面")
 
     clerk.page.locator("#id_ask__word_limit").get_by_label("1500").check()
     clerk.presses("核对无误").sees("下面确定述职代表")

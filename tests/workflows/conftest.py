@@ -45,6 +45,7 @@ def county_plan(people: People, committed: Committed) -> Plan:
     plan = create_plan(congress=people.town, scheme="county", year=2026, by=people.insider)
     _want_objections_and_sign_off(plan)
     plan.parameters["reporting_level"]["value"] = ["town", "district"]
+    plan.parameters["demanded"]["value"] = ["review", "archive", "reporting"]
     plan.save()
     choose_deputies(plan=plan, mandates=[people.deputy_mandate, people.other_mandate], by=people.insider)
     with committed():

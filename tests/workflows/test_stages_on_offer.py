@@ -4,6 +4,8 @@ import pytest
 from django.urls import reverse
 
 from evaluation.base.core.models import Todo
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.schemes.shipped import presets
 from evaluation.cycle.plan.states import ON_OFFER, Stage
@@ -11,9 +13,10 @@ from evaluation.cycle.plan.steps import has_step
 from evaluation.cycle.report import actions
 from evaluation.cycle.report.errors import NotNow
 from evaluation.cycle.report.models import DutyReport, ReportReview
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, publish
 from tests.people import sign_in
 from tests.tabs import Tab
+from tests.workflows import play
 
 pytestmark = pytest.mark.django_db
 
@@ -64,3 +67,21 @@ def test_a_plan_that_was_stored_before_these_rules_demands_every_stage_and_offer
     }
     rules = Rules.of(stored)
     assert ([rules.demands(stage) for stage in ON_OFFER], rules.has(Stage.FEEDBACK)) == ([True] * 3, True)
+
+
+@pytest.mark.slow
+def test_the_next_year_is_proposed_once_only_offers_are_left(people, committed):
+    plan = create_plan(congress=people.town, scheme="county", year=2026, by=people.insider)
+    plan.parameters["reporting_level"]["value"] = ["town", "district"]
+    plan.save()
+    choose_deputies(plan=plan, mandates=[people.deputy_mandate], by=people.insider)
+    with committed():
+        plan = publish(plan=plan, by=people.insider)
+    clerk, about = sign_in(people.insider), plan.assessments.get()
+    play.hand_in(about)
+    assert "开始下一年度" not in clerk.get("/").text
+    play.meeting_held(plan)
+    play.move_result(about, "announced", "result.announce_results")
+    year = clerk.get(reverse("year_of", args=[plan.code])).text
+    assert (year.count("按需办理"), reverse("seal_bundle", args=[plan.code]) in year) == (2, True)
+    assert (play.waiting(plan), "开始下一年度" in clerk.get("/").text) == ([], True)

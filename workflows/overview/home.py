@@ -213,7 +213,8 @@ class HomePage:
             return []
         own = [plan for plan in self.plans if plan.congress_id == self.who.congress_id and plan.is_year]
         asked = stages_asked(own, self._seen)
-        return [Year(plan, self.who, asked[plan.pk]) for plan in own]
+        years = [Year(plan, self.who, asked[plan.pk]) for plan in own]
+        return [year for year in years if year is years[-1] or asked[year.plan.pk] or not year.has_only_offers_left]
 
     @cached_property
     def turns(self) -> list[OwnTurn]:
@@ -227,8 +228,8 @@ class HomePage:
 
     @property
     def unfinished_years(self) -> list[Year]:
-        """Without the years that are shown only for what outlived them."""
-        return [year for year in self.years if year.plan.state != PlanState.FINISHED]
+        """Without the years that are shown only for what outlived them, or for what is on offer."""
+        return [year for year in self.years if year.plan.state != PlanState.FINISHED and not year.has_only_offers_left]
 
     @property
     def meeting_to_record(self) -> Plan | None:
@@ -249,7 +250,7 @@ class HomePage:
                 stage | {"label": self.of_year(year.plan.year, str(stage["label"]))}
                 for year in self.years
                 for stage in year.stages
-                if stage["state"] == "next"
+                if stage["state"] == "next" and not stage["is_on_offer"]
             ),
             None,
         )

@@ -1,8 +1,9 @@
 """What an office has still to do before a year runs: the organiser's first page while nothing else is asked."""
 
+from collections.abc import Collection
 from dataclasses import dataclass, replace
 
-from django.db.models import Exists
+from django.db.models import Exists, Q
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
@@ -34,11 +35,15 @@ class OnboardingStep:
     notes: tuple[str, ...] = ()  # what the last year leaves to it
 
 
-def onboarding_steps(who: Membership, draft: Plan | None) -> list[OnboardingStep]:
-    """For an office without a running year, in the order of the work; empty for everybody but the organiser."""
+def onboarding_steps(who: Membership, draft: Plan | None, done: Collection[int] = ()) -> list[OnboardingStep]:
+    """For an office without a running year, in the order of the work; empty for everybody but the organiser.
+
+    `done`: the keys of years that count as over, although the office has not sealed and reported them.
+    """
     if who.role != Role.ORGANISER:
         return []
-    over = Plan.objects.years().filter(congress=who.congress_id, state__in=(PlanState.SENT_DOWN, PlanState.FINISHED))
+    is_over = Q(state__in=(PlanState.SENT_DOWN, PlanState.FINISHED)) | Q(pk__in=done)
+    over = Plan.objects.years().filter(is_over, congress=who.congress_id)
     deputies, followed = (
         deputies_visible_to(who),
         items_visible_to(who).filter(OPEN, assessment__plan__state__in=FOLLOWED),
@@ -128,7 +133,7 @@ def _from_last_year(last: Plan | None) -> OnboardingStep | None:
 def _left_by(last: Plan, still_open: int) -> tuple[str, ...]:
     """Say who is still due, who was deferred and what is open. Who reports in the towns is theirs to say."""
     notes = []
-    due = still_due(last) if last.state == PlanState.FINISHED else []
+    due = still_due(last) if last.state != PlanState.SENT_DOWN else []
     if due:
         notes.append(
             _("Still due to report: %(names)s") % {"names": first_names([m.deputy.distinct_name for m in due])}

@@ -61,7 +61,9 @@ def my_todos(request: MemberRequest) -> HttpResponse:
     if who.role == Role.AUDITOR:  # is asked for nothing, and reads one page
         return redirect("event_log")
     home = HomePage(who, request.memberships, today, lists_all=request.GET.get("show") == "all")
-    onboarding = [] if home.unfinished_years else onboarding_steps(who, home.draft)
+    onboarding = (
+        [] if home.unfinished_years else onboarding_steps(who, home.draft, [year.plan.pk for year in home.years])
+    )
     is_above = who.role in ABOVE
     problems = [sign for sign in health_checks() if not sign.well] if CREATE_CONGRESS.role_may(who) else []
     a_day_ago = timezone.now() - timedelta(days=1)  # nobody is asked for a download on their first day

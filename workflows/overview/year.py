@@ -172,6 +172,15 @@ class Year:
             for stage, state in states.items()
         ]
 
+    @cached_property
+    def has_only_offers_left(self) -> bool:
+        """Whether all that the plan demands is done, and it stays open only for a stage that is on offer."""
+        if self.plan.state not in (PlanState.RUNNING, PlanState.SEALED) or set(self.rules.demanded) >= set(
+            ENTERED_ELSEWHERE
+        ):
+            return False
+        return all(stage["state"] == "done" or stage["is_on_offer"] for stage in self.stages)
+
     def _still_open(self) -> str:
         """Return what stands in place of “done” while items outlast their stage, or where there never was one."""
         if self.inside and Stage.RECTIFICATION not in self.plan.on_paper and not self._has_items:

@@ -27,7 +27,7 @@ _QUANTITY = re.compile(
     rf"{SHARE}|(?:{NUMBER}|半)[余多]?个?(?:工作日|分钟|[字人名份件户票元天日号周月]|季度|年[之以]?内)|半年|\d+[分次条项]"
     rf"|年[底末]|(?<![\d一二两三四五六七八九十半个])[周月][之以]?内|{SEASON}"
 )
-_FIRST_DIGIT = re.compile(r"(?<![\d.])\d|(?<![一二两三四五六七八九十])[一二两三四五六七八九十半]")
+_DIGIT = re.compile(r"[\d一二两三四五六七八九十半]")
 _OTHER_DIGIT = {"1": "2", "一": "二"}
 _BLANK = "□"
 
@@ -71,7 +71,9 @@ def _is_used(sentence: Sentence, span: Span, spans: list[Span], reading: Reading
     if not whole:
         return False
     for quantity in _quantities(sentence.text[start:end]):
-        if reading(_reworded(sentence, start + quantity.start(), _another(quantity[0]))) == whole:
+        if all(
+            reading(_reworded(sentence, start + quantity.start(), other)) == whole for other in _others(quantity[0])
+        ):
             return False
     if re.match(THE_REST, sentence.text[start:end]) and any(key.startswith("grading") for key in whole):
         return True  # a whole grading rule has the grade that is left over, said or not
@@ -79,12 +81,16 @@ def _is_used(sentence: Sentence, span: Span, spans: list[Span], reading: Reading
     return reading(_without(sentence, [span])) != whole or bool(reading(_without(sentence, others)))
 
 
-def _another(quantity: str) -> str:
-    """Return as many signs with another number, or blanks where the quantity has no number."""
-    changed = _FIRST_DIGIT.sub(
-        lambda digit: _OTHER_DIGIT.get(digit[0], "1" if digit[0].isdecimal() else "一"), quantity
-    )
-    return changed if changed != quantity else _BLANK * len(quantity)
+def _others(quantity: str) -> list[str]:
+    """Return the quantity with each of its digits changed in turn, or blanks where it has none.
+
+    One change would not do: 21月 is no month, and 31日 is November's last day too.
+    """
+    changed = []
+    for digit in _DIGIT.finditer(quantity):
+        other = _OTHER_DIGIT.get(digit[0], "1" if digit[0].isdecimal() else "一")
+        changed.append(quantity[: digit.start()] + other + quantity[digit.end() :])
+    return changed or [_BLANK * len(quantity)]
 
 
 def _without(sentence: Sentence, spans: list[Span]) -> Sentence:

@@ -4,9 +4,9 @@ import pytest
 from django.urls import reverse
 
 from tests.evaluation.cycle.single.county_story import DEMANDS, PROBLEM, make_county
-from tests.workflows.conftest import town_plan
+from tests.workflows.conftest import committed, town_plan
 
-__all__ = ["town_plan"]
+__all__ = ["committed", "town_plan"]
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
@@ -31,7 +31,10 @@ def test_a_reminder_is_copied_by_keyboard_without_the_clipboard_of_https(town_pl
     clerk = (desk if size == "desk" else phone)(people.insider)
     clerk.page.add_init_script("delete Navigator.prototype.clipboard")
     clerk.opens(reverse("my_todos")).opens(reverse("remind_people", args=[town_plan.code]))
-    for name, begins in (("复制发到微信群的催办文字", "各位代表："), ("复制催办文字 唐小溪", "唐小溪代表，您好！")):
+    for name, begins in (
+        ("复制发到微信群的催办文字", "各位同志： 请有关代表尽快撰写"),
+        ("复制催办文字 唐小溪", "唐小溪代表，您好！"),
+    ):
         clerk.page.get_by_role("button", name=name).press("Enter")
         assert clerk.page.evaluate("document.activeElement.nextElementSibling.textContent") == "已复制。"
         clerk.looks().opens(reverse("find"))

@@ -13,9 +13,11 @@ from evaluation.base.core.models import Todo
 from evaluation.base.core.todos import title_of
 from evaluation.base.roster.models import Congress
 from evaluation.base.roster.office import facts_of_office
+from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.facts import round_of
 from evaluation.cycle.plan.papers.scheme import who_collects
+from evaluation.cycle.plan.parties import GROUP_LEADER
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Stage, SubjectKind
 from evaluation.cycle.plan.todos import period_of
@@ -26,6 +28,10 @@ _MEASURES = ("rectification.plan_items", "rectification.carry_out")
 # Any other task of these stages shows that somebody did badly, objected or was complained of.
 _AFTER_THE_VOTE = (Stage.FEEDBACK, Stage.RECTIFICATION, Stage.RATING_AGAIN)
 _ASKED_OF_ALL = (*_MEASURES, "outcome.acknowledge", "outcome.feed_back")
+
+
+def _who_is_asked(todo: Todo) -> str:
+    return "有关代表" if todo.deputy_id else GROUP_LEADER if todo.role == Role.GROUP_LEADER else "有关同志"
 
 
 class ChatTexts:
@@ -39,24 +45,27 @@ class ChatTexts:
     def for_group(self, todos: Iterable[Todo]) -> str:
         todos = list(todos)
         readers = "各位代表" if all(todo.deputy_id for todo in todos) else "各位同志"
-        return self._text(f"{readers}：", todos, "已办理的请忽略。") if todos else ""
+        is_mixed = len(set(map(_who_is_asked, todos))) > 1
+        requests = [self._request(todo, _who_is_asked(todo) * is_mixed) for todo in todos]
+        return self._text(f"{readers}：", requests, "已办理的请忽略。") if todos else ""
 
     def for_person(self, name: str, todos: Iterable[Todo]) -> str:
         todos = list(todos)
         title = "代表" if todos and all(todo.deputy_id for todo in todos) else "同志"
-        return self._text(f"{name.partition('（')[0]}{title}，您好！", todos, "谢谢！")
+        requests = [self._request(todo) for todo in todos] or ["系统中有给您的通知，请登录查看。"]
+        return self._text(f"{name.partition('（')[0]}{title}，您好！", requests, "谢谢！")
 
-    def _text(self, greeting: str, todos: list[Todo], closing: str) -> str:
-        requests = dict.fromkeys(map(self._request, todos)) or ["系统中有给您的通知，请登录查看。"]
+    def _text(self, greeting: str, requests: list[str], closing: str) -> str:
         reach = self._office.how_to_reach
-        return "\n".join((greeting, *requests, closing, self._office.work_office + f"（{reach}）" * bool(reach)))
+        signature = self._office.work_office + f"（{reach}）" * bool(reach)
+        return "\n".join((greeting, *dict.fromkeys(requests), closing, signature))
 
-    def _request(self, todo: Todo) -> str:
+    def _request(self, todo: Todo, who: str = "") -> str:
         task, due = self._task(todo.period, todo.kind), todo.due_on
         if due is None:
-            return f"请{task}。"
+            return f"请{who}{task}。"
         day = f"{due.month}月{due.day}日"
-        return f"请尽快{task}（原定{day}前完成）。" if due < timezone.localdate() else f"请于{day}前{task}。"
+        return f"请{who}尽快{task}（原定{day}前完成）。" if due < timezone.localdate() else f"请{who}于{day}前{task}。"
 
     def _task_of(self, period: str, kind: str) -> str:
         plan, (_kind, stage) = self._plans.get(period), kinds().get(kind, (None, None))

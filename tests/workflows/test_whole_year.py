@@ -137,6 +137,8 @@ def test_the_year_comes_to_its_end(year: Played) -> None:
     assert not Todo.objects.exists()
     assert Bundle.objects.get(plan=year.plan).size > 0
     assert any("实施方案" in name for name in papers)
+    assert any("述职报告汇编" in name for name in papers)
+    assert any("点评提纲" in name for name in papers) == year.plan.parameters["leadership_remarks"]["value"]
     assert sum("述职报告（" in name for name in papers) == taking_part(year.plan).count()
     assert len(list(year.out.glob("ballot-book-*.json"))) == len(totals)
     if year.scheme == "county":
@@ -193,7 +195,9 @@ def test_papers_say_the_same_whenever_they_are_printed(year: Played) -> None:
     assert "2031年" not in "".join(later.values())
     told = [text for key, text in first.items() if key.startswith("feedback_letter")]
     named = any("提出的问题和建议" in text for text in told)
-    assert named == ("主要问题" in first["upward"]), "the report upward knows what the letters say"
+    assert named == any(words in first["upward"] for words in ("主要问题", "主要意见")), (
+        "the report upward knows what the letters say"
+    )
 
 
 @pytest.fixture

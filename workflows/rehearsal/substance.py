@@ -1,9 +1,9 @@
-"""What the rehearsed office ticks for its papers after a meeting at which a leader commented."""
+"""What the rehearsed office ticks for its papers before a leader comments."""
 
 from typing import TYPE_CHECKING
 
 from evaluation.cycle.archive.actions.wording import type_substance
-from evaluation.cycle.archive.catalogue import of_meeting, of_plan
+from evaluation.cycle.archive.catalogue import of_meeting
 from evaluation.cycle.archive.filing.substance import EXAMPLE, SHORTCOMING, TICKED, what_was_said
 from evaluation.cycle.meeting.proceedings.course import has_leaders_turn
 from evaluation.cycle.report.citing import sentences_in
@@ -18,7 +18,7 @@ EXAMPLES = 2
 
 
 def tick_and_print(world: World, meeting: "Meeting") -> None:
-    """Take a sentence from the first reports and the first opinion, and print the leader's outline and the reports."""
+    """Take a sentence from the first reports and the first opinion, and print the leader's outline."""
     plan, heard = meeting.plan, list(meeting.deputies.values_list("assessment", flat=True))
     if not (plan.is_about_deputies and has_leaders_turn(meeting)):
         return
@@ -28,4 +28,4 @@ def tick_and_print(world: World, meeting: "Meeting") -> None:
         code, (deeds, shortcomings) = version.report.assessment.code, sentences_in(version.text)
         texts |= {(code, EXAMPLE): "".join(deeds[-3 - number :][:1]), (code, SHORTCOMING): "".join(shortcomings[:1])}
     type_substance(plan=plan, meeting=meeting, texts=texts, by=world.organiser)
-    print_papers(world, plan, [*of_meeting(meeting), *of_plan(plan)], "comment_outline", "report_collection")
+    print_papers(world, plan, of_meeting(meeting), "comment_outline")

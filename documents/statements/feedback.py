@@ -98,7 +98,7 @@ def opinions(letter: "FeedbackLetter") -> tuple[PartRow, ...]:
         (f"{who}提出的问题和建议", _listed(letter.problems)),
         (f"{who}提出的其他意见", _listed(tuple(others))),
     )
-    return numbered(parts, after=(letter.number == 1 and not letter.unrated) + bool(letter.comments))
+    return numbered(parts, after=(letter.number == 1 and not letter.unrated) + bool(letter.comments), are_quoted=True)
 
 
 def with_wordings(title: str, wordings: Collection[str]) -> str:

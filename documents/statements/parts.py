@@ -9,7 +9,7 @@ from documents.placeholder import P
 from documents.statements.headings import lowered, stands_alone
 
 NUMERALS = "一二三四五六七八九十"
-_ONLY_A_COUNT = re.compile(r"[^，；。\n\d]+\d+(?:人次|[人名条项件个])。")  # 评议中共提出问题1项。
+_ONLY_A_COUNT = re.compile(r"[^，；：。\n\d]+\d+(?:人次|[人名条项件个])。")  # 评议中共提出问题1项。
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,15 +32,16 @@ def in_a_row(names: Iterable[str]) -> str:
     return "、".join(f"“{name}”" if "、" in name else name for name in names)
 
 
-def numbered(parts: Iterable[tuple[str, str]], *, after: int = 0) -> tuple[PartRow, ...]:
+def numbered(parts: Iterable[tuple[str, str]], *, after: int = 0, are_quoted: bool = False) -> tuple[PartRow, ...]:
     """Number the parts, each a heading and a text. `after`: how many numbered parts stand before them.
 
     A part that only gives a count has no heading: it joins the part before it, or else the paper's opening.
+    `are_quoted`: the texts are other people's words, whose heading says what they are.
     """
     opening: list[PartRow] = []
     filled: list[tuple[str, str]] = []
     for heading, text in parts:
-        if not _ONLY_A_COUNT.fullmatch(text):
+        if are_quoted or not _ONLY_A_COUNT.fullmatch(text):
             filled += [(heading, text)] * bool(text)
         elif filled:
             filled[-1] = filled[-1][0], paragraphs(filled[-1][1], text)

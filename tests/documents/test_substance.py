@@ -1,8 +1,11 @@
 """A count has no heading of its own, and what the office chose is worded once."""
 
+from dataclasses import replace
+
 import pytest
 
 from documents.samples import sample
+from documents.statements.feedback import opinions
 from documents.statements.parts import numbered
 from documents.statements.substance import Cited, examples
 from evaluation.cycle.meeting.attendees.guests import guests_in
@@ -16,6 +19,12 @@ def test_a_part_that_only_gives_a_count_joins_what_stands_before_it():
         (("一、乙",), ("逐一述职。", "共提出问题1项。")),
         (("二、丁",), ("安排其余6名代表述职。",)),
     ]
+
+
+def test_a_voters_words_keep_their_heading_although_they_end_in_a_count():
+    letter = replace(sample("feedback_letter", "town"), praise=("办事认真",), problems=("村里缺医生1名",))
+    *_others, last = opinions(letter)
+    assert (last.heading[0][2:], last.paragraphs) == ("选民提出的问题和建议", ("村里缺医生1名。",))
 
 
 def test_an_example_names_its_deputy_once():

@@ -167,7 +167,9 @@ def test_22_lines_of_28_characters(printed: Printed) -> None:
 
 @pytest.mark.parametrize(("kind", "scheme"), OFFICIAL_KINDS)
 def test_page_numbers_outside_and_7_mm_below_the_text(kind: str, scheme: str, printed: Printed) -> None:
-    for number, sheet in enumerate(printed[kind, scheme, 0].pages, 0 if kind == "duty_report" else 1):
+    for number, sheet in enumerate(
+        printed[kind, scheme, 0].pages, 0 if kind in {"duty_report", "report_collection"} else 1
+    ):
         below = [spot for spot in spots(sheet) if spot.y < OFFICIAL.bottom / POINT]
         if not number:  # a cover bears none
             assert not below

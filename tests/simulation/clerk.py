@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from tests.simulation import answers, checks, mishaps
 from tests.simulation.installation import install
+from tests.simulation.missing_stages import words_on
 from tests.simulation.model import FIRST_YEAR, Office
 from tests.simulation.page import FaultError, expect, route_of, words_of
 from workflows.jobs.run import run_due
@@ -166,6 +167,8 @@ class Desk:
                 and self.once("written")
             ):
                 page = clerk.opens(page.links("choose_delivery")[0])
+            if page.route in {"edit_schedule", "choose_deputies", "publish_plan"}:
+                expect(not (said := words_on(page, self.story)), f"{page.route} speaks of a missing stage", repr(said))
             if page.route == "edit_plan":
                 answers.rules(self, page)
             page = self.save(clerk, page)

@@ -267,7 +267,8 @@ class PlanPage:
     @property
     def past_stages(self) -> str:
         """The stages whose last day has gone by, in words: what a plan published today would be late with."""
-        return join_words(days.stage.label for days in self.schedule if days.last < timezone.localdate())
+        past = (days.stage for days in self.schedule if days.last < timezone.localdate())
+        return join_words(stage.label for stage in past if self.rules.has(stage) or not self.plan.is_year)
 
     @property
     def has_begun(self) -> bool:

@@ -145,12 +145,13 @@ def edit_schedule(request: MemberRequest, code: str) -> HttpResponse:
     page = page_for(request, code, EDIT)
     plan = page.plan
     items = "\n".join(item.text for item in plan.content_items.all())
-    days = schedule_of(plan)
+    stages = stages_of(page.rules, plan.process)
+    days = {stage: span for stage, span in schedule_of(plan).items() if stage in stages}
     moved = {} if "keep" in request.GET else reschedule(days, timezone.localdate())
     form = DetailsForm(
         posted(request),
         schedule={**days, **moved},
-        stages=stages_of(page.rules, plan.process),
+        stages=stages,
         initial={"lock_version": plan.lock_version, "title": plan.title, "items": items},
     )
     for stage, (first, last) in moved.items():

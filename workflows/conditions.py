@@ -18,6 +18,7 @@ from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.parameters import Rules
 from evaluation.cycle.plan.states import Stage
 from evaluation.cycle.result.states import ResultState
+from evaluation.outcomes.appraisal.commending.queries import commendation_of
 from workflows.scope import Scope
 
 # for `when=` and `listed=`
@@ -33,6 +34,10 @@ def demands(stage: Stage) -> Callable[[Rules], bool]:
 
 def gives_feedback(rules: Rules) -> bool:
     return rules.has(Stage.FEEDBACK) or tells_in_private(rules)
+
+
+def commends(rules: Rules) -> bool:
+    return rules.commends
 
 
 def announces(rules: Rules) -> bool:
@@ -92,6 +97,11 @@ def notified_or_sealed(scope: Scope) -> bool:
 
 
 # the end of the year
+
+
+def commended(scope: Scope) -> bool:
+    """The office has recorded a meeting's choice, even if that was nobody."""
+    return commendation_of(scope.plan.congress_id, scope.plan.year, scope.plan.term_id) is not None
 
 
 def sealed(scope: Scope) -> bool:

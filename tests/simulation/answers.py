@@ -116,7 +116,7 @@ def rules(desk, page):
     values = {
         name: [getattr(story, name)] for name in ("evaluators", "held_by", "approved_by", "announce", "reviewed_by")
     }
-    switches = ("peers_review", "published_later", "hands_over_letters", "objections", "sign_off")
+    switches = ("peers_review", "published_later", "hands_over_letters", "objections", "sign_off", "commends")
     values |= {name: _ticks(getattr(story, name) != "no") for name in switches}
     values |= {
         "by_constituency": _ticks(story.constituency == "meets"),
@@ -163,6 +163,8 @@ def _written_report(desk, person, page):
 
 @answers("decided_on")
 def _approval(desk, person, page):
+    if page.route == "commend":
+        return
     expect(desk.story.approved_by != "nobody", "an approval is asked for that the scheme does not want")
     page.fill("decided_on", desk.year.day("plan"))
     yield note(desk.year, is_approved=True)
@@ -317,6 +319,18 @@ def _progress(desk, person, page):
             page.offer(f"{row}-text", "已办好。")
             page.offer(f"{row}-done", "on")
             yield note(problem, is_done=True)
+
+
+@answers("decided_by", "commend")
+def _outstanding_deputy(desk, person, page):
+    """The meeting chooses the first of the ranked list, who is not the one who did badly."""
+    expect(desk.story.commends == "yes", "a choice is asked for that the scheme does not want")
+    (value, words), *_others = page.choices("mandate").items()
+    turn = _turn_in(desk, words)
+    is_worst = desk.office.is_first_year and desk.office.did_poorly(turn.deputy) and len(desk.year.rated) > 1
+    expect(turn.votes and not is_worst, "the ranked list begins with the wrong deputy", words)
+    page.fill("mandate", value).fill("decided_on", desk.today)
+    yield note(desk.year, has_commended=True)
 
 
 # -- those who have an account

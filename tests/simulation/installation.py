@@ -5,6 +5,7 @@ from datetime import date
 
 from django.test import Client
 
+from evaluation.base.roster.actions.other_terms import record_other_term
 from evaluation.base.roster.models import Congress, Deputy, Membership, Term
 from evaluation.base.roster.saving.rows import mark_namesakes
 from evaluation.base.roster.states import GroupRole, Level, Role
@@ -13,6 +14,7 @@ from tests.simulation import model
 from tests.simulation.page import Page
 
 CLERK, REVIEWER = "何清", "祝溪"
+DISTRICTS_TERM = {"level": Level.DISTRICT, "place": "云岚区", "number": 11, "started_on": date(model.FIRST_YEAR, 1, 10)}
 
 
 @dataclass(eq=False)
@@ -47,10 +49,20 @@ def install(office):
     areas = {name: congress.constituencies.create(name=name) for name in model.CONSTITUENCIES}
     people = [Person(CLERK, join(make_user("heqing", CLERK), congress, Role.ORGANISER))]
     has_accounts = office.story.accounts == "yes"
+    other_level = office.story.other_level
+    if other_level != "no":
+        record_other_term(congress=congress, by=people[0].membership, **DISTRICTS_TERM)
     for deputy in office.deputies:
+        is_districts = other_level == "outlasts" or (other_level == "some" and deputy.number % 3 == 0)
         group, role = groups[deputy.group], GroupRole.LEADER if deputy.leads else GroupRole.MEMBER
         seat = make_deputy(
-            congress, term, deputy.name, group=group, constituency=areas[deputy.constituency], group_role=role
+            congress,
+            term,
+            deputy.name,
+            group=group,
+            constituency=areas[deputy.constituency],
+            group_role=role,
+            level=Level.DISTRICT if is_districts else Level.TOWN,
         )
         Deputy.objects.filter(pk=seat.deputy_id).update(employer_title=deputy.unit)
         if has_accounts:

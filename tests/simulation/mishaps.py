@@ -1,10 +1,12 @@
 """What the main button does not lead to: illness, resignation, slips, and what voters say unasked."""
 
+from datetime import date
 from functools import partial
 
 from django.db import transaction
 from django.test import Client
 
+from evaluation.outcomes.succession.actions.seats import change_term
 from tests.simulation.answers import note
 from tests.simulation.model import ILLNESS, VOTERS_OWN_WORDS
 from tests.simulation.page import Page, expect, words_of
@@ -44,6 +46,10 @@ def before_a_form(desk, person, page):
 def after_the_year(desk):
     if desk.story.resignation == "between_years" and desk.office.is_first_year:
         _resign(desk, desk.office.deputies[-1])
+    if desk.story.other_level == "outlasts" and desk.office.is_first_year:
+        day, clerk = date(desk.year.number + 1, 9, 1), desk.clerk.membership
+        desk.wait_until(day)
+        change_term(congress=clerk.congress, number=16, started_on=day, keeping=True, by=clerk)
 
 
 def _can_be_spared(desk):

@@ -80,6 +80,7 @@ class Year:
     turns: list[Turn] = field(default_factory=list)
     is_approved: bool = False
     is_published: bool = False
+    has_commended: bool = False
     is_reported: bool = False
     is_sealed: bool = False
 
@@ -185,6 +186,7 @@ class Office:
     @property
     def stages(self):
         optional = {"征求意见": self.story.opinions, "结果反馈": self.story.feedback, "整改": self.story.rectification}
+        optional["评选优秀代表"] = self.story.commends
         optional["审阅报告"] = "yes" if self.story.demanded == "all" else "no"
         return {stage: value != "no" for stage, value in optional.items()}
 
@@ -209,6 +211,7 @@ class Office:
             "述职评议会议": is_counted,
             "结果反馈": is_counted and is_told,
             "整改": is_counted and is_rectified,
+            "评选优秀代表": year.has_commended,
             "归档": year.is_sealed,
             "上报": year.is_reported,
         }.get(stage, True)

@@ -85,6 +85,12 @@ ROADS = {
         "talk": "A poor result is followed by a talk.",
         "report_again": "After a poor result the deputy reports again.",
     },
+    "commends": {"no": "", "yes": "Outstanding deputies are chosen."},
+    "other_level": {
+        "no": "",
+        "some": "Some of the deputies are the district's, whose term is its own.",
+        "outlasts": "All are the district's deputies, and stay in office through the town's change of term.",
+    },
     "start": {"in_time": "", "late": "I type in the first year at the end of December."},
     "accounts": {"no": "Everything reaches me on paper.", "yes": "Deputies and leaders have accounts."},
     "namesakes": {"no": "", "yes": "Two deputies have the same name."},

@@ -25,7 +25,8 @@ FOUND = {  # stories of faults that drawn offices have met
     "a poor result without a problem": "announce=on_the_spot,rectification=yes,hands_over_letters=no,grading=majority",
     "opinions follow a deferred deputy": "opinions=visits,rectification=yes,reviewed_by=group_leader,accounts=yes,"
     "deferral=yes",
-    "a county's scheme": "evaluators=committee,announce=on_the_spot,feedback=no,demanded=none,accounts=yes",
+    "a county's scheme": "evaluators=committee,announce=on_the_spot,feedback=no,demanded=none,accounts=yes,"
+    "commends=yes,other_level=outlasts",
     "a feedback is taken back": "objections=five_days,start=late,slip=feedback_taken_back",
 }
 pytestmark = pytest.mark.once

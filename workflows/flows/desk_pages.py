@@ -40,6 +40,9 @@ MEASURES = DeskPage(
     (rectification.PLAN, rectification.DECIDE, rectification.APPROVE),
     opens=lambda year: year["in_force"] and (year["graded"] or year["listed"]),
 )
+COMMEND = DeskPage(
+    _("Choose outstanding deputies"), "commend_in_plan", opens=lambda year: year["in_force"] and year["graded"]
+)
 # the archive holds the report upward, and neither waits until the measures are carried out
 UPWARD = DeskPage(_("Report to higher level"), "report_upward", opens=itemgetter("to_report"))
 SEALING = DeskPage(_("Seal year"), "seal_bundle", delay=1, opens=itemgetter("to_seal"))

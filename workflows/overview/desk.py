@@ -29,6 +29,7 @@ from evaluation.cycle.plan.todos import period_of
 from evaluation.cycle.rectification.todos import APPROVE
 from evaluation.cycle.result.follow_up.queries import publishable
 from evaluation.cycle.result.todos import ACKNOWLEDGE, GIVE_RESULT
+from evaluation.outcomes.appraisal.commending.papers import choice_of
 from workflows.definitions import flow_of, steps_in
 from workflows.flows.desk_pages import COUNT, PACK, PROGRESS, PUBLICATION, UPWARD
 from workflows.graph import nodes_in_order
@@ -248,5 +249,6 @@ def _figures(year: Year, desk: Desk) -> dict[str, int]:
         "to_report": plan.state != PlanState.CANCELLED and is_counted and not counts["reported_upward"],
         "to_seal": runs and is_counted,
         "sealed": plan.state in SEALED,
+        "commended": is_counted and Stage.COMMENDATION in year.listed and choice_of(plan) is not None,
     }
     return Counter({**counts, **facts})

@@ -20,8 +20,10 @@ from evaluation.cycle.report.models import ReportReview, ReportVersion
 from evaluation.cycle.result.models import Handover, Result
 from evaluation.cycle.review.models import RecordedStep
 from evaluation.cycle.review.states import Step
+from evaluation.outcomes.appraisal.models import Commendation
 
 PLAN = OuterRef("plan")
+_OF_PLANS_YEAR = Q(congress=OuterRef("plan__congress"), year=OuterRef("plan__year"), term=OuterRef("plan__term"))
 _WORK = sorted({PLAN_ITEM.name, *SETTLING})  # on an item
 
 
@@ -64,6 +66,7 @@ def done_on() -> Case:
             _last_day(CaseStep.objects.filter(case__item__assessment__plan=PLAN, action__in=_WORK), "at"),
         ),
         Stage.RATING_AGAIN: _last_day(held.filter(plan__copied_from=PLAN, plan__process="meeting"), "starts_at"),
+        Stage.COMMENDATION: _latest(Commendation.objects.filter(_OF_PLANS_YEAR), "decided_on"),
         Stage.ARCHIVE: _last_day(Bundle.objects.filter(plan=PLAN, corrects=None), "sealed_at"),
         Stage.REPORTING: _latest(UpwardReport.objects.filter(plan=PLAN), "reported_on"),
     }

@@ -6,14 +6,14 @@ from pathlib import Path
 from random import Random
 
 from evaluation.cycle.archive.queries import supplements_of
-from workflows.rehearsal import departments, meeting_day, paper_work
+from workflows.rehearsal import commending, departments, meeting_day, paper_work
 from workflows.rehearsal.clock import Clock, made_up_time
 from workflows.rehearsal.mishaps import Mishap, Mishaps
 from workflows.rehearsal.play import OnProgress, play
 from workflows.rehearsal.world import OFFICES, Office, World, bring_in, create_world, draw_up
 
 BEGINS = {"county": (8, 1), "town": (11, 2), departments.SCHEME: (4, 20)}
-PLAYERS = (meeting_day, paper_work)  # importing them registers who answers what
+PLAYERS = (meeting_day, paper_work, commending)  # importing them registers who answers what
 Tables = tuple[bytes | None, bytes | None]
 NONE: Tables = (None, None)
 

@@ -10,7 +10,8 @@ from evaluation.cycle.plan.states import Process, Stage
 from evaluation.cycle.plan.steps import is_demanded
 from evaluation.cycle.plan.validation import stages_of
 
-ENTERED_ELSEWHERE = (Stage.ARCHIVE, Stage.REPORTING)  # by sealing, and by recording the report upward with its day
+# by recording the choice or the report upward, each with its day, and by sealing
+ENTERED_ELSEWHERE = (Stage.COMMENDATION, Stage.ARCHIVE, Stage.REPORTING)
 
 
 def stages_on_paper(plan: Plan) -> dict[str, date]:

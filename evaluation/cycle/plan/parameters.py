@@ -406,6 +406,7 @@ class Rules:
         stage=Stage.OPINIONS,
     )
     use_of_result: str = rule(Kind.TEXT, Section.AFTER, _("How results are used"), default="")
+    commends: bool = rule(Kind.SWITCH, Section.AFTER, _("Outstanding deputies are chosen"), default=False)
     report_to: Literal["committee", "presidium", "higher", "own_congress", "named"] = rule(
         Kind.ONE_OF,
         Section.AFTER,

@@ -44,6 +44,7 @@ class Stage(TextChoices):
     FEEDBACK = "feedback", _("Feedback")
     RECTIFICATION = "rectification", _("Rectification")
     RATING_AGAIN = "rating_again", _("Second rating")
+    COMMENDATION = "commendation", _("Choice of outstanding deputies")
     ARCHIVE = "archive", _("Archiving")
     REPORTING = "reporting", _("Report to higher level")
 

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 RULES_FOR_DEPUTIES = frozenset(
     {"reporting_level", "coverage", "voters_about", "voters_minimum", "voters_share", "own_constituency_only"}
     | {"by_constituency", "own_line", "peers_review", "leader_collects", "stages", "rectify_within"}
-    | {"office_takes_plans", "demanded", "offers_letters", "measures_by"}
+    | {"office_takes_plans", "demanded", "offers_letters", "measures_by", "commends"}
 )
 
 

@@ -1,6 +1,6 @@
 from django.urls import path
 
-from evaluation.outcomes.appraisal.commending.views import commend
+from evaluation.outcomes.appraisal.commending.views import commend, commend_in_plan
 from evaluation.outcomes.appraisal.views import confirming as fixing_views
 from evaluation.outcomes.appraisal.views import yearly as views
 
@@ -8,6 +8,7 @@ urlpatterns = [
     path("duty-file/<int:number>/", views.duty_file, name="duty_file"),
     path("duty-file/<int:number>/paper/", views.duty_file_paper, name="duty_file_paper"),
     path("outstanding/<int:year>/", commend, name="commend"),
+    path("outstanding/plan/<slug:code>/", commend_in_plan, name="commend_in_plan"),
     path("appraisals/", views.appraisals, name="appraisals"),
     path("appraisals/allowances/", views.allowances, name="allowances"),
     path("appraisals/files/", views.duty_files, name="duty_files"),

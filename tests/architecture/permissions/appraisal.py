@@ -3,6 +3,7 @@
 from typing import Any
 
 from evaluation.outcomes.appraisal.actions.appraising import begin_appraisal
+from tests.factories import make_plan
 from tests.people import People
 
 TABLE = """
@@ -13,6 +14,7 @@ appraisals          GET    200     404    404    404    404   404     404    200
 appraisals          POST   set     404    404    404    404   404     404    403    404   | set    404   set    | in
 commend             GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
 commend             POST   422     404    404    404    404   404     404    404    404   | 422    404   422    | in
+commend_in_plan     GET    set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 allowances          GET    200     404    404    404    404   404     404    200    404   | 200    404   200    | in
 make_duty_files     POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
 duty_files_progress GET    set     404    404    404    404   404     404    404    404   | set    404   set    | in
@@ -54,6 +56,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     return {
         **dict.fromkeys(names, code),
         "commend": {"year": 2025},
+        "commend_in_plan": {"code": make_plan(people.town).code},
         "appraisal_paper": code | {"kind": "appraisal_sheet"},
         **dict.fromkeys(("duty_file", "duty_file_paper"), deputy),
         **dict.fromkeys(("deputy_appraisal", "set_exemption", "object_to_appraisal"), code | deputy),

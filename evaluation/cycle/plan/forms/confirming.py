@@ -36,7 +36,7 @@ OF_RECORD = "record"
 # they can be changed here even if the text is silent, because much depends on them
 SHOWN = (
     *("reporting_level", "evaluators", "word_limit", "minutes_limit", "meeting_name", "leadership_remarks"),
-    *("invited", "scale", "announce", "stages", "demanded", "use_of_result"),
+    *("invited", "scale", "announce", "stages", "demanded", "use_of_result", "commends"),
 )
 _ELSEWHERE = {Kind.GRADING, Kind.WARNINGS}  # they have a page of their own
 

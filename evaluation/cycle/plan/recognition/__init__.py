@@ -67,6 +67,7 @@ RECOGNISERS: Mapping[str, Recogniser] = {
     "leadership_remarks": vocabulary.leadership_remarks,
     "channels": afterwards.channels,
     "use_of_result": afterwards.use_of_result,
+    "commends": afterwards.commends,
     "report_to": results.report_to,
     "report_to_name": results.report_to_name,
     "coverage": people.coverage,

@@ -81,6 +81,13 @@ def use_of_result(text: SchemeText) -> Iterator[Finding]:
             yield Finding(None, (sentence,))
 
 
+def commends(text: SchemeText) -> Iterator[Finding]:
+    """Whether that use is an award."""
+    for use in use_of_result(text):
+        if use.value and re.search("优秀|评优|评先|先进|表彰", use.value):
+            yield Finding(True, use.sentences)  # noqa: FBT003 - the rule's value
+
+
 def _days(about: str, before: str = "") -> Recogniser:
     pattern = re.compile(
         rf"{before}(?P<days>{NUMBER})(?P<unit>日|天|个工作日|周|个月|月)(?:之?内|以内)"

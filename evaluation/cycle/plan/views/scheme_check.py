@@ -35,13 +35,13 @@ _TOPIC_OF_RULE = {
     **dict.fromkeys(("evaluators", "voters_name", "voters_about", "voters_minimum", "voters_share"), "evaluators"),
     **dict.fromkeys(("announce", "published_later"), "grades"),
     "invited": "invited",
-    "use_of_result": "use",
+    **dict.fromkeys(("use_of_result", "commends"), "use"),
 }
 # How a topic's line states a rule. Any other is stated with its name; None: only once the line is opened.
 _IN_BRIEF: dict[str, Promise | str | None] = {
     **dict.fromkeys(("evaluators", "coverage", "sequence", "invited", "scale", "grading", "announce"), "%s"),
     **dict.fromkeys(("stages", "demanded", "use_of_result"), "%s"),
-    **dict.fromkeys(("legal_basis", "meeting_name", "leadership_remarks")),
+    **dict.fromkeys(("legal_basis", "meeting_name", "leadership_remarks", "commends")),
     "reporting_level": gettext_lazy("Deputies of this level: %s"),
     "period": gettext_lazy("Covers: %s"),
     "word_limit": gettext_lazy("At most %s words"),

@@ -9,7 +9,8 @@ from evaluation.base.core.recording import check_event_day
 from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Facts, Logged, action
 from evaluation.base.roster.models import Congress, Mandate, Membership, Term
-from evaluation.outcomes.appraisal.commending.queries import issued_on
+from evaluation.cycle.plan.models import Plan
+from evaluation.outcomes.appraisal.commending.queries import issued_on, plan_of_year
 from evaluation.outcomes.appraisal.errors import CommendationIssued
 from evaluation.outcomes.appraisal.models import Commendation
 from evaluation.outcomes.appraisal.transitions import COMMEND, TAKE_BACK_COMMENDATION
@@ -44,7 +45,7 @@ def commend(
         commendation.save()
     commendation.mandates.set(chosen)
     facts: Facts = {"year": year, "deputies": len(chosen), "day": decided_on.isoformat()}
-    return Logged(commendation, facts, commendation)
+    return Logged(commendation, facts, _plan_or_congress(commendation))
 
 
 @action(TAKE_BACK_COMMENDATION)
@@ -53,4 +54,9 @@ def take_back_commendation(*, commendation: Commendation, by: Membership) -> Log
     if issued_on(commendation):
         raise CommendationIssued
     commendation.delete()
-    return Logged(None, {"year": commendation.year}, commendation.congress)
+    return Logged(None, {"year": commendation.year}, _plan_or_congress(commendation))
+
+
+def _plan_or_congress(commendation: Commendation) -> Plan | Congress:
+    """Return what the event is about. The year's process and papers follow the events of their plan."""
+    return plan_of_year(commendation.congress_id, commendation.year, commendation.term_id) or commendation.congress

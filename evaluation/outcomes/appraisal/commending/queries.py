@@ -6,8 +6,11 @@ from django.db.models import Q
 from django.urls import reverse
 
 from evaluation.base.core.lists.name_order import as_listed
-from evaluation.base.roster.models import Mandate, Term
+from evaluation.base.roster.models import Congress, Mandate, Term
+from evaluation.base.roster.office import organiser_of
 from evaluation.cycle.archive.models import Letter
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.states import IN_FORCE, NO_YEAR
 from evaluation.outcomes.appraisal.models import Appraisal, Commendation
 
 PAPER_KEY = "commendation"  # among a plan's papers
@@ -15,6 +18,18 @@ PAPER_KEY = "commendation"  # among a plan's papers
 
 def commendation_of(congress_id: int, year: int, term_id: int | None) -> Commendation | None:
     return Commendation.objects.filter(congress=congress_id, year=year, term=term_id).first()
+
+
+def plan_of_year(congress_id: int, year: int, term_id: int | None) -> Plan | None:
+    """Return the yearly plan that shares this year's list."""
+    plans = Plan.objects.filter(congress=congress_id, year=year, term=term_id, state__in=IN_FORCE)
+    return plans.exclude(process__in=NO_YEAR).last()
+
+
+def usual_meeting(congress: Congress) -> str:
+    """Return who usually chooses: a standing committee's 主任会议, or a town's presidium."""
+    organiser = organiser_of(congress)
+    return f"{organiser}主任会议" if organiser.endswith(("常委会", "常务委员会")) else organiser
 
 
 def commendation_address(year: int, term: Term | None) -> str:

@@ -4,23 +4,26 @@ from collections.abc import Collection
 from datetime import date
 
 from django.http import Http404, HttpResponse
-from django.shortcuts import redirect
+from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
+from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.forms.answering import posted
 from evaluation.base.core.views import answer, only_who_may
-from evaluation.base.roster.models import Congress, Membership, Term
-from evaluation.base.roster.office import organiser_of
+from evaluation.base.roster.models import Membership, Term
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.seats.terms import terms_in
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.plan.states import IN_FORCE, NO_YEAR
 from evaluation.outcomes.appraisal.commending import actions
 from evaluation.outcomes.appraisal.commending.candidates import Candidates
 from evaluation.outcomes.appraisal.commending.forms import CommendationForm
 from evaluation.outcomes.appraisal.commending.papers import choice_of
-from evaluation.outcomes.appraisal.commending.queries import commendation_address, issued_on
+from evaluation.outcomes.appraisal.commending.queries import (
+    commendation_address,
+    issued_on,
+    plan_of_year,
+    usual_meeting,
+)
 from evaluation.outcomes.appraisal.models import Commendation
 from evaluation.outcomes.appraisal.transitions import COMMEND
 
@@ -35,18 +38,13 @@ def _term_asked(request: MemberRequest, year: int) -> Term | None:
     return next((term for term in terms if str(term.number) == asked), next(iter(terms), None))
 
 
-def _usual_meeting(congress: Congress) -> str:
-    organiser = organiser_of(congress)
-    return f"{organiser}主任会议" if organiser.endswith(("常委会", "常务委员会")) else organiser
-
-
 @require_http_methods(["GET", "POST"])
 @only_who_may(COMMEND)
 def commend(request: MemberRequest, year: int) -> HttpResponse:
     congress, term = request.membership.congress, _term_asked(request, year)
     page = Candidates(request.membership, year, term)
     stored = page.commendation
-    initial: dict[str, object] = {"mandate": page.ticked, "decided_by": _usual_meeting(congress)}
+    initial: dict[str, object] = {"mandate": page.ticked, "decided_by": usual_meeting(congress)}
     if stored and stored.decided_by:
         initial |= {"decided_by": stored.decided_by, "decided_on": stored.decided_on}
     form = CommendationForm(posted(request), initial=initial)
@@ -63,8 +61,7 @@ def commend(request: MemberRequest, year: int) -> HttpResponse:
             by=by,
         )
 
-    years = Plan.objects.filter(congress=congress, year=year, term=term, state__in=IN_FORCE)
-    plan = years.exclude(process__in=NO_YEAR).last()
+    plan = plan_of_year(congress.pk, year, term.pk if term else None)
     return answer(
         request,
         save,
@@ -81,3 +78,11 @@ def commend(request: MemberRequest, year: int) -> HttpResponse:
         then=redirect(commendation_address(year, term)),
         edits=stored is not None,
     )
+
+
+@require_safe
+@only_who_may(COMMEND)
+def commend_in_plan(request: MemberRequest, code: str) -> HttpResponse:
+    """Where the step of a plan leads."""
+    plan = get_object_or_404(Plan, congress=request.membership.congress_id, code=code)
+    return redirect(commendation_address(plan.year, plan.term))

@@ -4,6 +4,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Annotated
 
+from documents.facts.appraisal import Choice
 from documents.facts.base import OfRound
 from documents.facts.count import GradeCell, grade_column
 from documents.facts.grid import NO_GRID, Grid
@@ -288,6 +289,7 @@ class PresidiumReport(OfYear):
     duty: DutyTotals = NO_DUTY
     comments: tuple[SpeechRow, ...] = ()  # of leaders, with their words
     use_of_result: str = ""  # as the plan states it
+    outstanding: Choice | None = None
     tells_substance = True
 
     @property

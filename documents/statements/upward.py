@@ -7,6 +7,7 @@ from datetime import date
 from fractions import Fraction
 from typing import TYPE_CHECKING, NamedTuple
 
+from documents.statements import commendation
 from documents.statements.count import day_words, session_fell_short
 from documents.statements.feedback import carried_opinions, referred_among, referred_opinions, written_on_ballots
 from documents.statements.notices import counted
@@ -113,7 +114,8 @@ def _comments(report: "PresidiumReport") -> str:
 
 def use_of_results(report: "PresidiumReport") -> str:
     is_stated = report.use_of_result and report.rated_count
-    return f"{report.round.words.vote}结果作为{report.use_of_result}。" if is_stated else ""
+    use = f"{report.round.words.vote}结果作为{report.use_of_result}。" if is_stated else ""
+    return use + commendation.chosen(report.outstanding)
 
 
 def _put_away(report: "PresidiumReport") -> str:

@@ -94,9 +94,6 @@ REASONS: dict[str, Promise] = {
     "month_unclear": _("%(value)s could be January or October. Enter the month."),
     "phone_lost": _("Excel saved the number as %(value)s and lost the last digits. Enter it again."),
     "level_unsaid": _("The spreadsheet does not give a congress level. These deputies will be imported at your level."),
-    "level_elsewhere": _(
-        "The title suggests these deputies are at %(level)s level. Your congress is at %(home)s level."
-    ),
     "term_elsewhere": _("The title suggests this roster is for term %(term)s. The current term is %(running)s."),
     "level_missing": _("Neither the row nor the title shows this deputy's congress level."),
     "column_unsaid": _("The list has no such column, and its title does not say. Enter the value for all its rows."),
@@ -190,7 +187,7 @@ def reason_of(finding: Finding) -> str:
         return str(finding.facts["reason"])
     if finding.code == "name_missing" and "word" in finding.facts:  # the rows are not about people
         return gettext("This row has no “%(word)s”.") % finding.facts
-    levels = {name: Level(str(value)).label for name, value in finding.facts.items() if name in ("level", "home")}
+    levels = {name: Level(str(value)).label for name, value in finding.facts.items() if name == "level"}
     terms = ("term", "running") if finding.code == "term_elsewhere" else ()
     numbers = {name: term_in_words(int(finding.facts[name])) for name in terms}
     reason = str(REASONS[finding.code]) % {**finding.facts, **levels, **numbers}

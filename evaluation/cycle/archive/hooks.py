@@ -11,6 +11,7 @@ if TYPE_CHECKING:
 
     from django.db.models import Q
 
+    from documents.facts.appraisal import Choice
     from documents.facts.upward import StatedYear
     from evaluation.base.roster.models import Congress, Membership
     from evaluation.cycle.archive.papers.private_grades import CountedGrades
@@ -25,6 +26,9 @@ GRADES_LEAVING: Registry[Callable[[Plan, Q], CountedGrades]] = Registry()
 
 # What the office has stated of a plan's year in its return.
 STATED_YEAR: Registry[Callable[[Plan], StatedYear]] = Registry()
+
+# Whom a meeting chose as outstanding in a plan's year, if anybody.
+OUTSTANDING_DEPUTIES: Registry[Callable[[Plan], Choice | None]] = Registry()
 
 # Whether a result was recorded after those figures were stated.
 HAS_STALE_FIGURES: Registry[Callable[[Plan], bool]] = Registry()

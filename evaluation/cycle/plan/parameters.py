@@ -614,7 +614,8 @@ FROZEN = frozenset(key for key, parameter in PARAMETERS.items() if parameter.fro
 OF_THE_ROAD = ("stages", "demanded", "channels", "reviewed_by", "peers_review", "objections", "sign_off")
 _STAGE_OF_PAPERS = {"opinion": Stage.OPINIONS, "feedback": Stage.FEEDBACK, "rectification": Stage.RECTIFICATION}
 # of the frozen ones, what an amendment can change until ballots are printed
-OF_THE_BALLOT = frozenset(key for key in FROZEN if PARAMETERS[key].section == Section.GRADES)
+_OF_GRADES = frozenset(key for key in FROZEN if PARAMETERS[key].section == Section.GRADES)
+OF_THE_BALLOT = _OF_GRADES | {"own_constituency_only"}
 
 
 def of_missing_stages(parameters: Mapping[str, Mapping[str, Any]]) -> frozenset[str]:

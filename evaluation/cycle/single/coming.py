@@ -15,8 +15,10 @@ from evaluation.cycle.meeting.queries import deputies_without_meeting, group_hol
 from evaluation.cycle.meeting.recorded import title_for
 from evaluation.cycle.meeting.states import MeetingState, VotingBy
 from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.plan.parameters import with_defaults
 from evaluation.cycle.plan.parties import groups_hold_meetings
 from evaluation.cycle.plan.queries import day_of_review, rules_of
+from evaluation.cycle.plan.states import Source
 from evaluation.cycle.single.answers import USUAL_HOUR
 
 _TOGETHER = "all"
@@ -38,6 +40,20 @@ class ComingMeeting:
     @property
     def url(self) -> str:
         return f"{reverse('hold_meeting')}?plan={self.plan.code}&part={self.key}"
+
+    @property
+    def constituencies_in_question(self) -> list[str]:
+        """Return its deputies' constituencies, if they are several and nobody has said whose voters rate whom.
+
+        To set up the plan's first meeting for all of them is an answer too.
+        """
+        plan = self.plan
+        is_unstated = with_defaults(plan.parameters)["own_constituency_only"]["source"] == Source.DEFAULT
+        seats = (about.mandate for about in self.assessments if about.mandate)
+        names = list(dict.fromkeys(seat.constituency.name for seat in seats if seat.constituency))
+        if len(names) <= 1 or rules_of(plan).evaluators != "voters" or not is_unstated:
+            return []
+        return [] if plan.meetings.exclude(state=MeetingState.CANCELLED).exists() else names
 
     def answers(self) -> dict[str, Any]:
         """The page's initial values. The hour and the way of voting are those of the plan's latest meeting."""

@@ -11,5 +11,6 @@ urlpatterns = [
     path("hold/<slug:code>/phones/", views.prepare_phones, name="prepare_phones"),
     path("hold/<slug:code>/cancel/", views.call_off_meeting, name="call_off_meeting"),
     path("hold/<slug:code>/year/", year_views.join_year, name="join_year"),
+    path("plans/<slug:code>/by-constituency/", year_views.rate_by_constituency, name="rate_by_constituency"),
     path("plans/<slug:code>/add/", year_views.add_assessment, name="add_assessment"),
 ]

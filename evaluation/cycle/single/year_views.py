@@ -4,14 +4,18 @@ from functools import partial
 
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
+from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.forms.answering import posted
 from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.requests import MemberRequest
+from evaluation.cycle.plan.actions.editing import amend_plan
 from evaluation.cycle.plan.actions.single_meetings import joinable_years, on_both_lists
-from evaluation.cycle.plan.transitions import ADD_ASSESSMENT, JOIN_YEAR
+from evaluation.cycle.plan.models import Plan
+from evaluation.cycle.plan.queries import rules_of
+from evaluation.cycle.plan.transitions import ADD_ASSESSMENT, AMEND, JOIN_YEAR
 from evaluation.cycle.plan.views.common import page_for
 from evaluation.cycle.single import actions
 from evaluation.cycle.single.plan_forms import JoinForm, NewcomerForm
@@ -61,3 +65,14 @@ def join_year(request: MemberRequest, code: str) -> HttpResponse:
         then=lambda moved: redirect("meeting", moved.code),
         edits=False,
     )
+
+
+@require_POST
+def rate_by_constituency(request: MemberRequest, code: str) -> HttpResponse:
+    """Amend a plan so that voters rate only their own deputies, and go back to its meeting's form."""
+    plan = get_object_or_404(Plan, congress=request.membership.congress_id, code=code)
+    AMEND.permit(request.membership, plan)
+    if not rules_of(plan).own_constituency_only:
+        rule, reason = {"own_constituency_only": {"value": True}}, _("Decided when the first meeting was set up.")
+        amend_plan(plan=plan, lock_version=plan.lock_version, reason=reason, parameters=rule, by=request.membership)
+    return redirect(reverse("hold_meeting", query={"plan": plan.code}))

@@ -10,6 +10,7 @@ from evaluation.cycle.result.tally.actions import record_tally
 from evaluation.cycle.single.actions import hold_meeting
 from evaluation.cycle.single.outline import Outline
 from tests.evaluation.cycle.result.sheets import signed_sheet
+from tests.factories import make_plan
 from tests.people import People
 
 TABLE = """
@@ -23,6 +24,7 @@ meeting_pack       GET    200     404    404    404    404   404     404    404 
 result_picture     GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 join_year          GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 join_year          POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
+rate_by_constituency POST set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 prepare_phones     POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 call_off_meeting   POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 """
@@ -42,4 +44,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     sheet = signed_sheet(list(held.plan.assessments.all()), announced_at_meeting=True, notified_on=timezone.localdate())
     record_tally(meeting=held, sheet=sheet, by=people.insider)
     before = "single_meeting", "revise_meeting", "meeting_pack", "join_year", "prepare_phones", "call_off_meeting"
-    return {name: {"code": coming.code} for name in before} | {"result_picture": {"code": held.code}}
+    return {name: {"code": coming.code} for name in before} | {
+        "result_picture": {"code": held.code},
+        "rate_by_constituency": {"code": make_plan(people.town).code},
+    }

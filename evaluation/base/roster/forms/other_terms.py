@@ -27,7 +27,8 @@ class ProposedTermForm(OtherTermForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["number"].required = False
+        for field in self.fields.values():
+            field.required, field.help_text = False, ""
 
     def add_prefix(self, field_name: str) -> str:
         return f"own_term:{self.prefix}:{field_name}"

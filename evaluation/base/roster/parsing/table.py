@@ -150,9 +150,7 @@ def _people(kind: Kind, cells: Cells, header: Header, findings: Findings, wanted
     if named == "city" and wanted.own_city and header.titled(lambda title: wanted.own_city in title or None):
         named = "county"
     level = wanted.answers.get("level") or named or wanted.level
-    if "level" not in wanted.answers and level and any("level" not in line.cells for line in body.lines):
-        if named is None:
-            findings.warn("level_unsaid", 0, level=level)
-        elif wanted.level and named != wanted.level:
-            findings.warn("level_elsewhere", 0, level=level, home=wanted.level)
+    is_unsaid = named is None and "level" not in wanted.answers
+    if is_unsaid and level and any("level" not in line.cells for line in body.lines):
+        findings.warn("level_unsaid", 0, level=level)
     return read_deputies(body.lines, header, findings, level, wanted.own_city)

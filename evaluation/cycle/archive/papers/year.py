@@ -9,6 +9,7 @@ from django.db.models import Count, Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from documents.facts import PresidiumReport, ResultBulletin
+from documents.facts.appraisal import Choice
 from documents.facts.base import BLANK_NAME
 from documents.facts.upward import DeferredRow, ObjectionRow, ReplacedRow
 from documents.speaking import in_chinese
@@ -20,6 +21,7 @@ from evaluation.base.roster.models import Mandate
 from evaluation.base.roster.seats.holding import TERM_ENDED, not_ended
 from evaluation.cycle.archive.hooks import (
     GRADES_LEAVING,
+    OUTSTANDING_DEPUTIES,
     STATED_YEAR,
 )
 from evaluation.cycle.archive.models import Bundle, UpwardReport
@@ -144,6 +146,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         archived=all(sealed and not (sent and _was_sent_before(sent, sealed)) for sealed in bundles),
     )
     report = replace(report, **hearing_facts(report, plan, meetings_with(results)))
+    report = replace(report, outstanding=_outstanding(plan, sent.reported_on if sent else None))
     report = replace(report, chosen=_chosen(plan)) if report.round.decides else replace(report, rule="")
     report = replace(report, coverage=None, levels=()) if report.stated.levels else report
     report = replace(report, none_raised=False) if report.stated.problems else report
@@ -164,6 +167,12 @@ def _publications(plan: Plan, until: date) -> tuple[Published, ...]:
         return ()
     made = publications_of(plan).filter(day__lte=until).annotate(count=Count("results")).order_by("day", "pk")
     return tuple(Published(*row) for row in made.values_list("day", "way", "count"))
+
+
+def _outstanding(plan: Plan, sent_on: date | None) -> Choice | None:
+    """A report that went out before the choice was made does not tell of it."""
+    choice = OUTSTANDING_DEPUTIES.answer(plan)
+    return choice if choice and choice.decided_on <= (sent_on or date.max) else None
 
 
 def _chosen(plan: Plan) -> tuple[str, ...]:

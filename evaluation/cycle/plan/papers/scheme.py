@@ -62,6 +62,7 @@ STAGE_WORDS = {
     Stage.FEEDBACK: ("反馈结果", "向{concerned}反馈{w.vote}结果和{debate}意见。"),
     Stage.RECTIFICATION: ("整改提高", "针对问题制定{measures}。"),
     Stage.RATING_AGAIN: ("再次{w.vote}", "对{w.vote}未通过的，听取整改情况报告，再次进行{w.vote}。"),
+    Stage.COMMENDATION: ("评选表扬", "根据{w.vote}结果，研究确定优秀代表。"),
     Stage.ARCHIVE: ("整理归档", "收集{w.review}材料，整理归档。"),
     Stage.REPORTING: ("总结上报", "汇总{w.vote}结果和{debate}情况，形成报告上报。"),
 }

@@ -15,7 +15,7 @@ from evaluation.base.core.wording import join_words, labelled
 from evaluation.base.roster.coverage import Caution, GroupProposal
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.office import deputies_level
-from evaluation.base.roster.seats.holding import start_of
+from evaluation.base.roster.seats.holding import not_ended, start_of
 from evaluation.base.roster.seats.own_terms import Service, services
 from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.models import Plan
@@ -76,7 +76,10 @@ class Choosing:
 
     @property
     def lacks_own_level(self) -> bool:
-        return deputies_level(self.plan.congress) not in rules_of(self.plan).reporting_level
+        """Return whether the roster has deputies of the office's own congress whom the plan does not hear."""
+        level = deputies_level(self.plan.congress)
+        own_deputies = Mandate.objects.filter(not_ended(), term__congress=self.plan.congress_id, level=level)
+        return level not in rules_of(self.plan).reporting_level and own_deputies.exists()
 
     @cached_property
     def untied(self) -> list[tuple[Plan, str]]:

@@ -5,6 +5,7 @@ from functools import partial
 
 from documents.facts.appraisal import Choice, CommendationNotice
 from evaluation.base.roster.models import Mandate
+from evaluation.cycle.archive.hooks import OUTSTANDING_DEPUTIES
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.facts import level_word, round_of
 from evaluation.cycle.plan.papers.registry import Entry, plan_papers
@@ -16,6 +17,7 @@ from evaluation.outcomes.points.queries import has_points
 from evaluation.work.duty.models import DutyYear
 
 
+@OUTSTANDING_DEPUTIES.register
 def choice_of(plan: Plan) -> Choice | None:
     """Return whom a meeting chose in the year of this plan, if anybody."""
     commendation = commendation_of(plan.congress_id, plan.year, plan.term_id) if plan.is_year else None

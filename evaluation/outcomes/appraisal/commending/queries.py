@@ -28,8 +28,8 @@ def plan_of_year(congress_id: int, year: int, term_id: int | None) -> Plan | Non
 
 def usual_meeting(congress: Congress) -> str:
     """Return who usually chooses: a standing committee's 主任会议, or a town's presidium."""
-    organiser = organiser_of(congress)
-    return f"{organiser}主任会议" if organiser.endswith(("常委会", "常务委员会")) else organiser
+    organiser = organiser_of(congress).replace("人民代表大会", "人大").replace("常务委员会", "常委会")
+    return f"{organiser}主任会议" if organiser.endswith("常委会") else organiser
 
 
 def commendation_address(year: int, term: Term | None) -> str:

@@ -119,3 +119,19 @@ def test_the_first_meeting_of_a_review_gets_the_pack(people, clerk):
         send(clerk, reverse("revise_meeting", args=[meeting.code]), day=day(0), reporting="镇卫生院").status_code == 302
     )
     assert (meeting.deputies.count(), review.assessments.count()) == (1, 2)
+
+
+@pytest.mark.parametrize("is_apart", [True, False])
+def test_deputies_of_two_constituencies_are_asked_about_once(people, clerk, year, is_apart):
+    question = "是否只由本选区的选民测评"
+    assert question not in clerk.get(opened(year)).text
+    people.leader_mandate.constituency = people.town.constituencies.create(name="东岭选区")
+    people.leader_mandate.save()
+    year.parameters["by_constituency"] = {"value": False, "source": "local", "basis": ""}
+    year.save()
+    assert question in clerk.get(opened(year)).text
+    if is_apart:
+        assert question not in clerk.post(reverse("rate_by_constituency", args=[year.code]), follow=True).text
+    send(clerk, opened(year))
+    assert (people.leader_mandate in heard(year.meetings.get())) != is_apart
+    assert question not in clerk.get(opened(year)).text

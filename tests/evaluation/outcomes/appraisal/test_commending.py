@@ -75,6 +75,8 @@ def test_the_choice_needs_no_appraisal_and_reaches_the_notice_the_duty_file_and_
     assert "关于表扬2025年度优秀镇人大代表的通报" in said.replace("\n", "")
     assert "根据述职评议结果，经2025年12月10日镇人大主席团研究，决定对镇人大代表唐小溪予以通报表扬。" in said
     assert "苏映荷" not in said
+    report = "".join(lines_of(clerk.get(reverse("paper", args=[plan.code, "upward"])).getvalue()))
+    assert "2025年12月10日，镇人大主席团研究确定唐小溪为2025年度优秀镇人大代表。" in report
     files = [clerk.get(reverse("duty_file", args=[seat.pk])).text for seat in (chosen, people.leader_mandate)]
     assert ["优秀代表" in text for text in files] == [True, False]
     table = reverse("term_table")

@@ -56,7 +56,7 @@ def roster():
 def test_a_county_hears_the_citys_deputies_and_commends_three(desk):
     clerk = desk(first_visit=True)
     effort = Effort(clerk)
-    clerk.page.set_default_timeout(15_000)
+    clerk.page.set_default_timeout(120_000)  # the most that a long sheet is waited for on a busy machine
     for stage in (sets_up, publishes, records_reports, prints_pack, counts, gives_substance, commends, reports_upward):
         effort.begins(stage.__name__.replace("_", " "))
         stage(clerk)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from decimal import Decimal
+from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from django.utils import timezone
@@ -16,7 +17,7 @@ from evaluation.base.core.rounding import figure_text, half_up, percent_text
 from evaluation.base.core.tables import Column, NumberColumn, Table, by_name
 from evaluation.base.core.wording import join_clauses, join_words
 from evaluation.outcomes.appraisal.queries import absent_sources, has_left
-from evaluation.outcomes.appraisal.rules import RECORDS, RESULT
+from evaluation.outcomes.appraisal.rules import RECORDS, RESULT, Source
 from evaluation.outcomes.appraisal.wording import conversion_in_words
 from evaluation.outcomes.points.wording import number
 
@@ -82,7 +83,7 @@ class DeputyAppraisalsTable(Table):
     def __init__(self, rows: QuerySet[DeputyAppraisal], appraisal: Appraisal) -> None:
         self.scheme, self.title = appraisal.scheme, gettext("%(year)s appraisal") % {"year": appraisal.year}
         self._day = timezone.localdate(appraisal.finalised_at)  # today, until it is final
-        self._absent = absent_sources(appraisal)
+        self._appraisal = appraisal
         sources: list[tuple[str, NumberColumn]] = []
         for source in self.scheme.sources:
             sources.append((f"source_{source.key}", SourceColumn(source)))
@@ -95,6 +96,10 @@ class DeputyAppraisalsTable(Table):
         )
         if not self.scheme.bands and not appraisal.deputy_appraisals.exclude(band="").exists():
             self.exclude = ("band",)
+
+    @cached_property
+    def _absent(self) -> list[Source]:
+        return absent_sources(self._appraisal)
 
     def render_total(self, value: Decimal | None) -> str:
         return "" if value is None else number(value)

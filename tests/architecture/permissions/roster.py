@@ -7,6 +7,7 @@ from django.utils import timezone
 
 from evaluation.base.core.lists.columns import Offer
 from evaluation.base.roster.actions.accounts import make_personal_link
+from evaluation.base.roster.actions.other_terms import record_other_term
 from evaluation.base.roster.models import RosterImport, TableImport, UploadedTable
 from evaluation.base.roster.saving.undoing import TABLES
 from tests.people import PASSWORD, People
@@ -100,8 +101,8 @@ take_back_term     GET    200     404    404    404    404   404     404    404 
 take_back_term     POST   409     404    404    404    404   404     404    404    409   | 404    404   404    | in
 record_other_term  GET    200     404    404    404    404   404     404    404    200   | 404    404   404    | in
 record_other_term  POST   set     404    404    404    404   404     404    404    set   | 404    404   404    | in
-change_other_term  GET    set     404    404    404    404   404     404    404    set   | 404    404   404    | in
-change_other_term  POST   set     404    404    404    404   404     404    404    set   | 404    404   404    | in
+change_other_term  GET    200     404    404    404    404   404     404    404    200   | 404    404   404    | in
+change_other_term  POST   422     404    404    404    404   404     404    404    422   | 404    404   404    | in
 congresses         GET    404     404    404    404    404   404     404    404    200   | 404    404   404    | in
 create_congress    GET    404     404    404    404    404   404     404    404    200   | 404    404   404    | in
 create_congress    POST   404     404    404    404    404   404     404    404    422   | 404    404   404    | in
@@ -117,6 +118,7 @@ enrol_voters       POST   set     set    set    404    404   404     404    404 
 
 
 def arguments(people: People) -> dict[str, dict[str, Any]]:
+    record_other_term(congress=people.town, level="district", place="云岚区", number=11, by=people.insider)
     table = UploadedTable.objects.create(
         congress=people.town, by=people.insider.user, file_name="名册.xlsx", data=workbook(*TOWN_ROSTER)
     )

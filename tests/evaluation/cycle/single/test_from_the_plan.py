@@ -121,17 +121,30 @@ def test_the_first_meeting_of_a_review_gets_the_pack(people, clerk):
     assert (meeting.deputies.count(), review.assessments.count()) == (1, 2)
 
 
-@pytest.mark.parametrize("is_apart", [True, False])
-def test_deputies_of_two_constituencies_are_asked_about_once(people, clerk, year, is_apart):
-    question = "是否只由本选区的选民测评"
-    assert question not in clerk.get(opened(year)).text
+QUESTION = "是否只由本选区的选民测评"
+
+
+def _mix_constituencies(people):
     people.leader_mandate.constituency = people.town.constituencies.create(name="东岭选区")
     people.leader_mandate.save()
+
+
+def test_the_first_meeting_for_two_constituencies_answers_the_question(people, clerk, year):
     year.parameters["by_constituency"] = {"value": False, "source": "local", "basis": ""}
     year.save()
-    assert question in clerk.get(opened(year)).text
-    if is_apart:
-        assert question not in clerk.post(reverse("rate_by_constituency", args=[year.code]), follow=True).text
+    assert QUESTION not in clerk.get(opened(year)).text
+    _mix_constituencies(people)
+    assert QUESTION in clerk.get(opened(year)).text
     send(clerk, opened(year))
-    assert (people.leader_mandate in heard(year.meetings.get())) != is_apart
-    assert question not in clerk.get(opened(year)).text
+    assert heard(year.meetings.get()) == [people.deputy_mandate, people.leader_mandate]
+    assert QUESTION not in clerk.get(opened(year)).text
+
+
+def test_voters_who_rate_only_their_own_deputies_get_a_meeting_for_each_constituency(people, clerk):
+    _mix_constituencies(people)
+    plan = make_plan(people.town, by_constituency=False)
+    for mandate in (people.deputy_mandate, people.leader_mandate):
+        make_assessment(plan, mandate)
+    page = clerk.post(reverse("rate_by_constituency", args=[plan.code]), follow=True)
+    assert [part.name for part in page.context["parts"]] == ["第1选区", "东岭选区"]
+    assert QUESTION not in page.text

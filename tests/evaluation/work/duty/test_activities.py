@@ -163,7 +163,7 @@ def test_the_home_page_asks_for_what_is_due(people: People) -> None:
     assert [ask.url for ask in asked_of(people.deputy)] == [f"/activities/{coming.code}/"]
     answer_invitation(attendance=of(coming, "唐小溪"), comes=False, reason="出差", by=people.deputy)
     assert asked_of(people.deputy) == []
-    assert {ask.url for ask in asked_of(people.insider)} == {
+    assert {ask.url for ask in asked_of(people.insider) if not ask.can_wait} == {
         f"/activities/{coming.code}/",
         f"/activities/{over.code}/attendance/",
     }

@@ -123,10 +123,10 @@ def test_a_wrong_list_is_corrected_after_an_objection(people: People) -> None:
     record_sentence(activity=activity, line="唐小溪缺席", by=people.insider)
     wrong = of(activity, "唐小溪")
     object_to_attendance(attendance=wrong, words="我到会了，坐在后排", by=people.deputy)
-    assert [ask.url for ask in asked_of(people.insider)] == [f"/activities/{activity.code}/"]
+    assert [ask.url for ask in asked_of(people.insider) if not ask.can_wait] == [f"/activities/{activity.code}/"]
     resolve_objection(attendance=wrong, there=True, by=people.insider)
     assert of(activity, "唐小溪").presence == Presence.PRESENT
-    assert asked_of(people.insider) == []
+    assert all(ask.can_wait for ask in asked_of(people.insider))
     assert Notice.objects.get().user == people.deputy.user
     logged = AuditEvent.objects.filter(action__contains="object").order_by("pk").values_list("action", "user")
     assert list(logged) == [

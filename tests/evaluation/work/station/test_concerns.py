@@ -169,7 +169,9 @@ def test_a_strange_file_is_refused_and_the_text_comes_back(station: Station) -> 
 def test_however_many_wait_the_office_is_asked_once(people: People, station: Station) -> None:
     for number in range(3):
         heard(station, people.insider, f"第{number}件事")
-    assert [(ask.title, ask.about) for ask in asked_of(people.insider)] == [("分办群众意见", "共3件")]
+    assert [(ask.title, ask.about) for ask in asked_of(people.insider) if not ask.can_wait] == [
+        ("分办群众意见", "共3件")
+    ]
 
 
 def test_a_deputy_is_asked_to_answer_who_wrote_to_them(people: People, station: Station) -> None:

@@ -25,7 +25,8 @@ SignedIn = Callable[[Membership], Client]
 BOTH = {"evaluators", "reporting_level", "period", "meeting_name", "sequence", "scale", "announce", "stages"}
 BOTH |= {"demanded"}
 RULES_STATED = {
-    "county": BOTH | {"reviewed_by", "word_limit", "minutes_limit", "invited", "leadership_remarks", "use_of_result"},
+    "county": BOTH
+    | {"reviewed_by", "word_limit", "minutes_limit", "invited", "leadership_remarks", "use_of_result", "commends"},
     "town": BOTH | {"approved_by", "reviewed_by", "channels", "report_to", "coverage", "voters_about"},
 }
 DAYS_STATED = {

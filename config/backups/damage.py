@@ -6,12 +6,14 @@ from tempfile import mkdtemp
 
 from django.conf import settings
 from django.db import connection, connections
+from django.db.migrations.loader import MigrationLoader
 from django.utils import timezone
 
 from config.backups import copies
 from config.backups import file as backup
 from config.backups.errors import DatabaseDamaged
 from config.backups.shared_files import copies_folder
+from config.upgrading import refuse_unknown_data
 from documents.portable import sync_folder
 from evaluation.base.core.installation import demonstration
 from voting.keys import folder as vote_keys
@@ -21,7 +23,7 @@ EMPTY = "it is empty or missing, beside the files of an office"
 
 
 def find_damage() -> str:
-    """Return what is wrong with the database; nothing if it is sound, or on a server."""
+    """Return what is wrong with the database; nothing if it is sound, or on a server. Raises CommandError."""
     if connection.vendor != "sqlite":
         return ""
     file = Path(connection.settings_dict["NAME"])
@@ -33,7 +35,10 @@ def find_damage() -> str:
         return str(damage.facts["detail"])
     # a demonstration that was killed before its first office was saved begins anew
     may_be_empty = demonstration.is_demonstration() and not copies.kept_copies()
-    return EMPTY if not (backup.has_office() or may_be_empty) and _has_files_of_an_office() else ""
+    if backup.has_office() or may_be_empty or not _has_files_of_an_office():
+        return ""
+    refuse_unknown_data(MigrationLoader(connection))  # another version may keep its offices in another table
+    return EMPTY
 
 
 def _has_files_of_an_office() -> bool:

@@ -20,6 +20,7 @@ from config.desktop.telling import Trouble
 from config.management.commands.serve import CRASHING, NOT_STARTED
 from config.serving.programs import only_program
 from config.upgrading import NEWER
+from tests.config.backups.test_move_data import LIVED_IN, python
 from tests.once import OF_A_SERVER, with_tables
 from tests.throwaway import answers, free_port
 
@@ -121,7 +122,7 @@ def test_data_of_a_newer_version_is_told_on_the_desktop(data, tmp_path_factory, 
     assert entries.main([]) == 1
     assert told == [("error", f"未能启动。\n{NEWER.splitlines()[1]}\n\n详细记录：{data / 'start.log'}")]
     assert "plan.9999_later" in (data / "start.log").read_text(encoding="utf-8")
-    assert not (data / "before-upgrade").exists()
+    assert not list(data.glob("copies/*/db.sqlite3"))
 
 
 def test_a_data_folder_that_cannot_be_made_is_told(data, told):
@@ -155,6 +156,9 @@ def test_the_reason_is_the_chinese_sentence_or_else_the_last_error(errors, expec
 
 @pytest.mark.slow
 def test_a_portable_folder_is_taken_over_with_its_port_and_only_read(portable, data, monkeypatch, capsys):
+    with pytest.raises(Trouble, match="数据库已损坏"):  # files without an office
+        taking_over.take_over(portable / "data", data)
+    assert python(portable / "data", "-c", LIVED_IN).returncode == 0
     data.mkdir()
     (data / "secret.key").write_text("of a first look")
     before = contents(portable)

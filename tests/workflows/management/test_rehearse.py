@@ -9,6 +9,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from config.backups.routine import votes_under_way
 from evaluation.base.core.installation import demonstration
 from evaluation.base.core.installation.demonstration import mark_as_demonstration
 from evaluation.base.core.models import AuditEvent, Todo
@@ -20,6 +21,7 @@ from evaluation.cycle.rectification.models import Item
 from evaluation.outcomes.figures.county.account import account_of
 from workflows.management.commands import demo
 from workflows.overview.home import HomePage
+from workflows.real_data import holds_real_data
 from workflows.rehearsal.demonstration import OFFICES
 
 pytestmark = [pytest.mark.slow, pytest.mark.first]
@@ -40,6 +42,7 @@ def test_a_mistyped_table_is_named_before_anything_is_made(tmp_path: Path) -> No
 
 def shows_all_that_it_promises():
     assert len(demo_accounts()) == len(SEES)
+    assert (holds_real_data(), votes_under_way().exists()) == (False, False)
     county = Congress.objects.get(code="yunlan")
     account = account_of(county, county.returns_due.get().year)
     assert ([office.name for office in account.missing][-1], account.days_late) == ("松溪镇人大", 1)

@@ -73,6 +73,7 @@ def test_a_plan_that_was_stored_before_these_rules_demands_every_stage_and_offer
 def test_the_next_year_is_proposed_once_only_offers_are_left(people, committed):
     plan = create_plan(congress=people.town, scheme="county", year=2026, by=people.insider)
     plan.parameters["reporting_level"]["value"] = ["town", "district"]
+    plan.parameters["commends"]["value"] = False
     plan.save()
     choose_deputies(plan=plan, mandates=[people.deputy_mandate], by=people.insider)
     with committed():

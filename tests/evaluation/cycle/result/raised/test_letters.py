@@ -45,6 +45,8 @@ from tests.evaluation.cycle.archive.comparing.test_kept_copies import sealed
 from tests.evaluation.cycle.result.raised.town import MET, OTHER, TANG
 from tests.evaluation.cycle.result.sheets import days_ago
 from tests.golden.reading_back import lines_of
+from tests.people import sign_in
+from tests.tabs import Tab
 
 pytestmark = [pytest.mark.pages, pytest.mark.slow]
 
@@ -319,3 +321,11 @@ def test_an_opinion_that_says_only_none_is_set_aside_and_reaches_no_letter(town,
     (raised,) = everything_raised([here.tang.pk])[here.tang.pk]
     letter = (here.meets() if source == "visit" else here).facts()
     assert (raised.state, raised.reason, letter.general, letter.problems) == ("set_aside", "未提出具体意见", (), ())
+
+
+def test_a_remark_needs_no_kind_where_nothing_is_collected_fed_back_or_rectified(town):
+    here = town(stages=[], announce="on_the_spot", objections=False).meets()
+    tab = Tab(sign_in(here.by), reverse("opinion_sheet", args=[here.plan.code]), "new0-text")
+    assert not tab.controls("new0-nature")
+    answer = tab.enter("new0-about", TANG).enter("new0-text", "下一步有什么打算？").press()
+    assert (answer.status, [raised.is_passed_on for raised in here.raised()]) == (302, [True]), answer.refusal

@@ -29,6 +29,12 @@ assert copies.latest_good_copy()
 """
 
 
+def seconds_with_or_for_a_processor() -> float:
+    """How long this thread has run, or waited to run. The rest of its time it waits for locks and the disk."""
+    running, waiting, _slices = Path("/proc/thread-self/schedstat").read_text().split()
+    return (int(running) + int(waiting)) / 1e9
+
+
 def main() -> int:
     with tempfile.TemporaryDirectory() as data, tempfile.TemporaryDirectory() as stick:
         os.environ.pop("DATABASE_URL", None)
@@ -51,13 +57,18 @@ def main() -> int:
         folder = second_place.choose(Path(stick))
         browser = sign_in(Membership.objects.get(congress=county, role="organiser"))
 
+        blocked: list[float] = []
+
         def save_and_look() -> float:
-            began = time.monotonic()
+            began, busy = time.monotonic(), seconds_with_or_for_a_processor()
             Deputy.objects.create(congress=Congress.objects.last(), name="示例代表")
             assert browser.get("/").status_code == 200
-            return time.monotonic() - began
+            took = time.monotonic() - began
+            blocked.append(took - (seconds_with_or_for_a_processor() - busy))
+            return took
 
         usual = statistics.median(save_and_look() for _ in range(20))
+        blocked.clear()
         began, meanwhile = time.monotonic(), []
         with subprocess.Popen([sys.executable, "-c", WORKER], env=os.environ | {"RUN_BY_SERVE": "yes"}) as worker:
             while worker.poll() is None:
@@ -68,7 +79,8 @@ def main() -> int:
         delay, megabytes = max(meanwhile) - usual, (Path(data) / "db.sqlite3").stat().st_size / 1e6
         sys.stdout.write(
             f"copy of a database of {megabytes:.0f} MB: {time.monotonic() - began:.0f} s; longest delay of "
-            f"{len(meanwhile)} saves with a page: {delay:.2f} s (budget: {COPY_DELAY_SECONDS})\n"
+            f"{len(meanwhile)} saves with a page: {delay:.2f} s (budget: {COPY_DELAY_SECONDS}); "
+            f"usual time: {usual:.2f} s; longest wait for locks and the disk: {max(blocked):.2f} s\n"
         )
     return 0 if delay <= COPY_DELAY_SECONDS else 1
 

@@ -139,7 +139,7 @@ KINDS: dict[str, Kind] = {
     "forum_record": Kind("座谈会记录", ForumRecord, Folder.OPINION, "opinion"),
     "agenda": Kind("会议议程", Agenda, Folder.MEETING, "notice"),
     "host_script": Kind("主持词", HostScript, Folder.MEETING, "notice"),
-    "comment_outline": Kind("点评提纲", CommentOutline, Folder.MEETING, "result"),
+    "comment_outline": Kind("点评提纲", CommentOutline, Folder.MEETING, "result", filed=False),
     "decision_rules": Kind("票决办法", DecisionRules, Folder.MEETING, "notice"),
     "sign_in_sheet": Kind("签到册", SignInSheet, Folder.MEETING, "notice"),
     "name_cards": Kind("座签", NameCards, Folder.MEETING, "notice", filed=False),

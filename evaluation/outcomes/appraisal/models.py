@@ -5,6 +5,7 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.base.core.codes import CodeField
 from evaluation.base.roster.models import Congress, Mandate, Membership, Term
+from evaluation.cycle.archive.models import Letter
 from evaluation.outcomes.appraisal.rules import Scheme
 from evaluation.outcomes.appraisal.schemes import scheme_from
 from evaluation.outcomes.appraisal.states import AppraisalState, Honour, Unreported
@@ -178,7 +179,7 @@ class Commendation(models.Model):
     # 县人大常委会主任会议. Empty for the list that a final appraisal of release 0.6.0 or earlier made by its rule
     decided_by = models.CharField(max_length=80, blank=True)
     decided_on = models.DateField()
-    corrects_paper_of = models.DateField(null=True, blank=True)  # the day of an issued paper that said otherwise
+    corrected_letters = models.ManyToManyField(Letter, related_name="+")  # issued before the list was changed
 
     class Meta:
         ordering = ["year", "pk"]

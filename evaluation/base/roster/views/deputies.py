@@ -80,7 +80,13 @@ def deputies(request: MemberRequest) -> HttpResponse:
     has_ended_first = Q(ended_on__lt=term.ended_on) if term and term.ended_on else ~not_ended()
     left_early = has_ended_first & ~Q(end_reason__in=TERM_ENDED)
     is_own = Q(deputy__in=mandates.filter(level=deputies_level(by.congress)).values("deputy"))
-    counted = {"left": left_early, "own": is_own, "of_other_levels": ~is_own}
+    is_of_former_term = has_ended_first & Q(end_reason__in=TERM_ENDED)  # of another congress
+    counted = {
+        "left": left_early,
+        "own": is_own,
+        "of_other_levels": ~is_own & ~is_of_former_term,
+        "former": is_of_former_term,
+    }
     counts = {name: Count("pk", filter=which) for name, which in counted.items()}
     other_level = _only_other_level(mandates, by.congress)
     facts = {

@@ -18,15 +18,14 @@ SENT_AHEAD = frozenset({"meeting_notice", "invitation"})
 BEFORE_A_MEETING = SENT_AHEAD | {
     "agenda",
     "host_script",
-    "comment_outline",
     "decision_rules",
     "sign_in_sheet",
     "ballot",
 }
 # no row shows that one of these existed: opinions heard on one day are no record of a forum or a visit
 ONLY_IF_PRINTED = frozenset(
-    {"comment_outline", "report_collection"}
-    | {
+    {
+        "report_collection",
         "deferral",
         "invitation",
         "agenda",

@@ -69,6 +69,9 @@ class LetterForm(forms.ModelForm):  # type: ignore[type-arg]  # as above
         if self.met_on and signed < self.met_on:
             words = _("It was signed on %(signed)s, although it tells of a meeting on %(day)s.")
             yield words % {"signed": date_format(signed), "day": date_format(self.met_on)}
+        if (year := self.cleaned_data.get("year")) and year != signed.year:
+            words = _("Its number is of %(year)s, although it was signed on %(signed)s.")
+            yield words % {"year": year, "signed": date_format(signed)}
         for name in (f"{step}_on" for step in STEPS):
             if (day := self.cleaned_data.get(name)) and day > signed:
                 words = _("“%(step)s” is %(day)s, although it was signed earlier, on %(signed)s.")

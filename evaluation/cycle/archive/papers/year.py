@@ -47,6 +47,7 @@ from evaluation.cycle.plan.papers.scheme import cited_title
 from evaluation.cycle.plan.parties import is_within_the_office, upward_parties
 from evaluation.cycle.plan.queries import rules_of, taking_part
 from evaluation.cycle.plan.states import MAY_RETURN, Participation, PlanState, Stage
+from evaluation.cycle.plan.steps import is_demanded
 from evaluation.cycle.plan.subjects import subject_name
 from evaluation.cycle.rectification.papers.upward import problems_of_year
 from evaluation.cycle.report.states import ReportState
@@ -126,7 +127,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         has_letterhead=parties.has_letterhead,
         waiting=without_result().filter(plan=plan).count(),
         investigated=taking_part(plan).filter(review_steps__step="investigation").count() if plan.is_review else 0,
-        reviewed=handed_in[ReportState.ACCEPTED],
+        reviewed=handed_in[ReportState.ACCEPTED] if is_demanded(plan, Stage.REVIEW) else 0,
         handed_in=handed_in[ReportState.ACCEPTED] + handed_in[ReportState.SUBMITTED],
         on_time=all_on_time(plan),
         scheme=cited_title(plan, year["round"]),

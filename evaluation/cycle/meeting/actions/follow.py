@@ -47,7 +47,7 @@ from evaluation.cycle.plan.actions.assessments import rejoin_round, withdraw_ass
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.on_paper import stages_on_paper
 from evaluation.cycle.plan.selection.proposal import heard_on
-from evaluation.cycle.plan.states import Participation, PlanState, Stage
+from evaluation.cycle.plan.states import NO_YEAR, Participation, PlanState, Stage
 from voting.actions.begin_trial import end_trial
 from voting.actions.preparing import discard_poll, skip_subjects
 from voting.models import Poll
@@ -57,7 +57,7 @@ SEAT_ENDED = "代表资格终止"  # papers print the reason, so it is Chinese
 
 
 def follow_seats(congress_id: int | None = None) -> None:
-    """Take deputies whose mandate has ended out of running plans and off agendas; None: in every congress.
+    """Take deputies whose mandate has ended out of plans and off agendas; None: in every congress.
 
     Whoever was evaluated before stays in the plan with the result, and is only asked for nothing more.
     Actions and upgrades call it too. While the date is in doubt it is left to a later sweep.
@@ -65,6 +65,8 @@ def follow_seats(congress_id: int | None = None) -> None:
     if is_date_in_doubt():
         return
     here = Q(plan__congress=congress_id) | Q(mandate__deputy__congress=congress_id) if congress_id else Q()
+    drafted = Assessment.objects.filter(here, plan__state=PlanState.DRAFT, mandate__isnull=False)
+    drafted.exclude(not_ended(mandate="mandate")).exclude(plan__process__in=NO_YEAR).delete()
     active = Assessment.objects.filter(here, plan__state=PlanState.RUNNING, participation=Participation.ACTIVE)
     unseated = active.exclude(not_ended(mandate="mandate"))
     voted = AgendaItem.objects.filter(meeting__in=Meeting.objects.filter(voted_on())).values("assessment")

@@ -10,7 +10,7 @@ from evaluation.base.core.texts import clean_text
 from evaluation.base.core.transitions import Facts, Logged, action
 from evaluation.base.roster.models import Congress, Mandate, Membership, Term
 from evaluation.cycle.plan.models import Plan
-from evaluation.outcomes.appraisal.commending.queries import issued_on, plan_of_year
+from evaluation.outcomes.appraisal.commending.queries import issued_letters, plan_of_year
 from evaluation.outcomes.appraisal.errors import CommendationIssued
 from evaluation.outcomes.appraisal.models import Commendation
 from evaluation.outcomes.appraisal.transitions import COMMEND, TAKE_BACK_COMMENDATION
@@ -40,7 +40,7 @@ def commend(
     before = set(commendation.mandates.values_list("pk", flat=True))
     is_changed = chosen != before or any(getattr(commendation, name) != value for name, value in decision.items())
     if is_changed and not is_new:
-        commendation.corrects_paper_of = issued_on(commendation) or commendation.corrects_paper_of
+        commendation.corrected_letters.add(*issued_letters(commendation))
         vars(commendation).update(decision)
         commendation.save()
     commendation.mandates.set(chosen)
@@ -51,7 +51,7 @@ def commend(
 @action(TAKE_BACK_COMMENDATION)
 def take_back_commendation(*, commendation: Commendation, by: Membership) -> Logged[None]:
     """Delete a list that was entered by mistake. Raises CommendationIssued."""
-    if issued_on(commendation):
+    if issued_letters(commendation).exists():
         raise CommendationIssued
     commendation.delete()
     return Logged(None, {"year": commendation.year}, _plan_or_congress(commendation))

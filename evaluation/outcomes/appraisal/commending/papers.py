@@ -10,7 +10,7 @@ from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.papers.facts import level_word, round_of
 from evaluation.cycle.plan.papers.registry import Entry, plan_papers
 from evaluation.cycle.result.models import Result
-from evaluation.outcomes.appraisal.commending.queries import PAPER_KEY, commendation_of, commended
+from evaluation.outcomes.appraisal.commending.queries import PAPER_KEY, commendation_of, commended, day_corrected
 from evaluation.outcomes.appraisal.models import Commendation
 from evaluation.outcomes.points.models import YearScore
 from evaluation.outcomes.points.queries import has_points
@@ -51,5 +51,5 @@ def commendation_notice(plan: Plan, choice: Choice) -> CommendationNotice:
         choice=choice,
         by_results=Result.objects.filter(assessment__plan__year=plan.year, assessment__mandate__in=seats).exists(),
         by_records=points.exists() or attendance.exists(),
-        corrects=commendation.corrects_paper_of,
+        corrects=day_corrected(commendation, PAPER_KEY),
     )

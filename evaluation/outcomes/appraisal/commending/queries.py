@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 
 from evaluation.base.core.lists.name_order import as_listed
@@ -42,12 +42,20 @@ def commended(commendation: Commendation) -> list[Mandate]:
     return list(as_listed(commendation.congress, list(mandates), lambda mandate: mandate.deputy.name))
 
 
-def issued_on(commendation: Commendation) -> date | None:
-    """Return the day of the latest issued paper that names this list: the plan's, or the appraisal's bulletin."""
+def bulletin_key(appraisal: Appraisal) -> str:
+    return f"appraisal_bulletin-{appraisal.code}"
+
+
+def issued_letters(commendation: Commendation) -> QuerySet[Letter]:
+    """Return the issued papers that name this list: the plan's, and the appraisal's bulletin."""
     same_year = {"year": commendation.year, "term": commendation.term_id}
     appraisals = Appraisal.objects.filter(congress=commendation.congress_id, **same_year)
-    bulletins = Q(plan=None, key__in=[f"appraisal_bulletin-{appraisal.code}" for appraisal in appraisals])
+    bulletins = Q(plan=None, key__in=[bulletin_key(appraisal) for appraisal in appraisals])
     of_plan = Q(key=PAPER_KEY, plan__year=commendation.year, plan__term=commendation.term_id)
     issued = Letter.objects.filter(bulletins | of_plan, congress=commendation.congress_id, withdrawn_because="")
-    letter = issued.exclude(number=None).last()
-    return (letter.signed_on or commendation.decided_on) if letter else None
+    return issued.exclude(number=None)
+
+
+def day_corrected(commendation: Commendation, key: str) -> date | None:
+    """Return the day on which the paper with this key last went out with another list."""
+    return commendation.corrected_letters.filter(key=key).values_list("signed_on", flat=True).last()

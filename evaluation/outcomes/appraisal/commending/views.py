@@ -20,7 +20,7 @@ from evaluation.outcomes.appraisal.commending.forms import CommendationForm
 from evaluation.outcomes.appraisal.commending.papers import choice_of
 from evaluation.outcomes.appraisal.commending.queries import (
     commendation_address,
-    issued_on,
+    issued_letters,
     plan_of_year,
     usual_meeting,
 )
@@ -72,7 +72,8 @@ def commend(request: MemberRequest, year: int) -> HttpResponse:
             "ticked": {int(key) for key in form["mandate"].value() or () if str(key).isdecimal()},
             "plan": plan,
             "choice": choice_of(plan) if plan else None,
-            "issued_on": issued_on(stored) if stored else None,
+            "issued": issued_letters(stored).last() if stored else None,
+            "outdated": stored.corrected_letters.filter(withdrawn_because="").select_related("plan") if stored else (),
         },
         message=_("The choice is saved."),
         then=redirect(commendation_address(year, term)),

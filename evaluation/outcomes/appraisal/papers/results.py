@@ -17,7 +17,7 @@ from documents.statements.count import day_words
 from evaluation.base.roster.office import facts_of_office, level_word
 from evaluation.base.roster.seats.own_terms import OwnTerms, is_own_level
 from evaluation.base.roster.seats.terms import terms_in
-from evaluation.outcomes.appraisal.commending.queries import commendation_of, commended
+from evaluation.outcomes.appraisal.commending.queries import bulletin_key, commendation_of, commended, day_corrected
 from evaluation.outcomes.appraisal.honours import passed_over
 from evaluation.outcomes.appraisal.models import Appraisal
 from evaluation.outcomes.appraisal.presenters.appraisal import AppraisalPage
@@ -70,7 +70,7 @@ def appraisal_bulletin(appraisal: Appraisal) -> AppraisalBulletin:
         bulletin,
         made_on=max(commendation.decided_on, bulletin.made_on or date.min),
         decision=decision_words(commendation.decided_on, commendation.decided_by),
-        correction=bulletin.correction + correction_words(commendation.corrects_paper_of),
+        correction=bulletin.correction + correction_words(day_corrected(commendation, bulletin_key(appraisal))),
     )
 
 

@@ -67,6 +67,7 @@ def years_of(
         years.add_honours()
         years.add_assessments(left_out=left_out)
         years.add_imported()
+        years.name_former_terms()
     return {mandate.pk: years.by_deputy[mandate.deputy_id] for mandate in mandates}
 
 
@@ -110,7 +111,7 @@ def _empty_years(mandate: Mandate, since: date) -> dict[int, FileYear]:
 
 class _Years:
     def __init__(self, mandates: Sequence[Mandate], reader: Membership, served: Mapping[int, Service]) -> None:
-        self.reader = reader
+        self.reader, self.served = reader, served
         self.mandates = {mandate.deputy_id: mandate for mandate in mandates}
         first_seats = {
             mandate: served[mandate.pk].first_seat if mandate.pk in served else mandate for mandate in mandates
@@ -192,6 +193,16 @@ class _Years:
                 if code and total not in {"", told.points}:  # the band is not that of the points
                     words = _("Appraised at %(total)s: %(band)s") if band else _("Appraised at %(total)s")
                     told.band = words % {"total": total, "band": band}
+
+    def name_former_terms(self) -> None:
+        """Mark the reports that a deputy of another congress made in its previous term, on the same seat."""
+        for deputy, mandate in self.mandates.items():
+            service = self.served.get(mandate.pk)
+            if service is None or service.term.number is None:
+                continue
+            for year, told in self.by_deputy[deputy].items():
+                if told.reports and year <= service.since.year and not service.includes(year):
+                    told.other_term = service.term.number - 1
 
     def add_honours(self) -> None:
         chosen = Commendation.objects.filter(mandates__in=self._commended).values_list("mandates", "year", "decided_by")

@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from evaluation.base.core.pages.asks import asked_of
 from evaluation.base.roster.actions.other_terms import change_other_term, record_other_term, take_back_other_term
@@ -14,6 +15,9 @@ from evaluation.base.roster.seats.reported import reported_years
 from evaluation.base.roster.states import Level
 from evaluation.base.table_reader.cells import terms_by_level, terms_in_title
 from evaluation.cycle.archive.papers.who_reported import who_reported
+from evaluation.cycle.plan.actions.choosing import choose_deputies
+from evaluation.cycle.plan.actions.creating import create_plan
+from evaluation.cycle.plan.papers.scheme import implementation_plan
 from evaluation.cycle.plan.selection.proposal import left_off, proposed_mandates
 from evaluation.outcomes.succession.actions.seats import change_term
 from evaluation.outcomes.succession.queries import VACATED
@@ -200,3 +204,26 @@ def test_the_report_upward_names_another_level_by_its_own_term(people):
     record(people).rosters.add(people.term)
     coverage = who_reported(plan, date(2025, 11, 25), ())["coverage"]
     assert (coverage.deputies, coverage.is_term_over) == ("区十一届人大代表", False)
+
+
+def test_the_roster_does_not_count_those_who_left_with_the_former_term(people):
+    Mandate.objects.update(level=Level.DISTRICT)
+    record(people)
+    next_district_term(people, date(2026, 1, 12), people.other_mandate)
+    assert "云岚区第十二届人大代表，共1名" in sign_in(people.insider).get(reverse("deputies")).text
+
+
+def test_a_draft_loses_the_deputies_who_leave_office(people):
+    record(people)
+    draft = create_plan(congress=people.town, scheme="town", year=timezone.localdate().year, by=people.insider)
+    choose_deputies(plan=draft, mandates=[people.other_mandate, people.deputy_mandate], seen=None, by=people.insider)
+    next_district_term(people, date(2026, 1, 12))
+    assert [row.name for row in implementation_plan(draft).reporting] == ["唐小溪"]
+
+
+def test_the_duty_file_names_the_former_term_beside_its_reports(people):
+    record(people)
+    PriorReport.objects.create(mandate=people.other_mandate, year=2025)
+    next_district_term(people, date(2026, 1, 12), people.other_mandate)
+    page = sign_in(people.insider).get(reverse("duty_file", args=[people.other_mandate.pk]))
+    assert {year.year: year.other_term for year in page.context["page"].years if year.reports} == {2025: 11}

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.base.roster.models import Mandate
-from evaluation.cycle.archive.actions.issue_letter import issue_letter
+from evaluation.cycle.archive.actions.issue_letter import issue_letter, withdraw_letter
 from evaluation.cycle.plan.models import Plan
 from evaluation.outcomes.appraisal.actions.appraising import reopen_appraisal
 from evaluation.outcomes.appraisal.commending.actions import commend, take_back_commendation
@@ -94,8 +94,20 @@ def test_a_choice_is_taken_back_until_its_paper_is_issued_and_corrected_afterwar
     issue_letter(congress=people.town, plan=plan, key="commendation", by=people.insider, **number)
     with pytest.raises(CommendationIssued):
         take_back_commendation(commendation=commendation, by=people.insider)
-    assert choose(people, people.deputy_mandate).corrects_paper_of is None
-    assert choose(people, people.deputy_mandate, people.other_mandate).corrects_paper_of == date(2025, 12, 15)
+    clerk, appraisal = sign_in(people.insider), finalise(people, begin(people, "halves"))
+    choose(people, people.deputy_mandate)
+    assert "下载通报表扬" in clerk.get(PAGE).text
+    choose(people, people.deputy_mandate, people.other_mandate)
+    assert ("下载通报表扬" in clerk.get(PAGE).text, "更正已发的通报" in clerk.get(PAGE).text) == (False, True)
+    withdraw_letter(congress=people.town, plan=plan, key="commendation", reason="名单有误", by=people.insider)
+    assert "2025年12月15日印发的表扬名单予以更正" in notice(people, plan)
+    assert "更正" not in paper(people, appraisal, "appraisal_bulletin")
+
+
+def test_an_office_without_points_is_offered_votes_alone_which_grade_nobody_anew(people, plan):
+    assert sign_in(people.insider).get(reverse("appraisals")).context["form"]["scheme"].value() == "votes"
+    row = row_of(people, begin(people, "votes"), people.leader_mandate)
+    assert (float(row.total), row.band) == (48.8, "")
 
 
 @pytest.mark.slow

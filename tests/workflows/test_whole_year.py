@@ -170,7 +170,8 @@ def test_five_problems_go_to_their_end_and_the_report_upward_accounts_for_them(y
     upward, counts = texts_of(year.plan)["upward"], counts_of(accounts_of(year.plan.assessments.all()).values())
     if year.scheme == "county":  # it has no rectification
         assert counts.undecided == counts.raised
-        assert not [spoken for spoken in SPOKEN if spoken.text.rstrip("。") in upward]
+        (ticked,) = (spoken for spoken in SPOKEN if spoken.text.rstrip("。") in upward)
+        assert f"主要意见是：{ticked.text}" in upward
         return
     followed = Item.objects.filter(problem__in=problems.FIVE.values())
     about = followed[0].assessment

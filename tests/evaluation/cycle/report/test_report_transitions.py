@@ -28,12 +28,13 @@ pytestmark = pytest.mark.sweep
 ALL: dict[str, Transition[DutyReport]] = {
     name: value for name, value in vars(transitions).items() if isinstance(value, Transition) and value.rows is reports
 }
-# the report of `deputy`, in the first group. Written by hand: who may do it, in which states
+# the report of `deputy`, in the first group. Written by hand: who may do it, in which states.
+# Nobody has reviewed it. Once somebody has accepted it, it cannot be withdrawn: see test_stages_on_offer.py.
 TABLE = """
 SAVE         insider deputy     | drafting returned
 SAVE_VERSION insider deputy     | drafting submitted returned accepted
 SUBMIT       insider deputy     | drafting returned
-WITHDRAW     insider deputy     | submitted
+WITHDRAW     insider deputy     | submitted accepted
 RESOLVE      insider deputy     | drafting returned
 REMARK       insider colleague  | submitted
 REMOVE_REMARK insider colleague | submitted

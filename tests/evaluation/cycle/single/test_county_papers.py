@@ -10,7 +10,7 @@ from evaluation.cycle.meeting.actions.prepare import cancel_meeting
 from evaluation.cycle.meeting.models import Remark, Speech
 from evaluation.work.duty.models import Month, Record
 from tests.evaluation.cycle.single.county_story import DEMANDS, GUESTS, HEARD, PROBLEM, make_county
-from tests.evaluation.cycle.single.typed import confirming, day
+from tests.evaluation.cycle.single.typed import confirming, day, words_in
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 NAMED = "市人大常委会副主任陆文彬、县委副书记夏清和、各乡镇人大主席"
@@ -162,6 +162,13 @@ def test_demands_can_be_typed_before_the_meeting_which_can_still_be_cancelled(co
         True,
     )
     assert cancel_meeting(meeting=county.meeting, reason="改期", by=county.by).state == "cancelled"
+
+
+def test_an_outline_that_was_printed_before_the_meeting_has_the_votes_after_it(county):
+    address = reverse("paper", args=[county.plan.code, county.sets_up_meeting().key("comment_outline")])
+    row = "陈立新 | 云岭县青山公司经理 |  |  | 25"
+    assert row not in words_in(county.clerk.get(address))
+    assert row in words_in(county.votes().clerk.get(address))
 
 
 def test_the_outline_has_no_votes_that_are_private(settings, tmp_path):

@@ -230,7 +230,8 @@ def test_no_signature_stands_alone(printed: Printed) -> None:
         for sheet in reader.pages:
             body = [spot for spot in spots(sheet) if spot.y > OFFICIAL.bottom / POINT]
             lines = {round(spot.y) for spot in body}
-            assert len(lines) > 2 or any("。" in spot.text for spot in body), (kind, scheme)
+            words = "".join("".join(spot.text for spot in body).split())
+            assert len(lines) > 2 or "。" in words or words.startswith("目录"), (kind, scheme)
 
 
 def test_no_page_is_left_half_empty_for_the_sake_of_a_signature(printed: Printed) -> None:

@@ -174,8 +174,7 @@ class Round(Office):
 
     @property
     def received_by(self) -> Annotated[str, P("收件方", "who receives records and rectification plans")]:
-        goes_to_teller = self.by_voters and self.notified_by and not self.office_takes_plans
-        return self.notified_by if goes_to_teller else self.work_office
+        return self.voters.receiver_of_plans(self.notified_by, self.work_office, is_office=self.office_takes_plans)
 
     @property
     def approver(self) -> Annotated[str, P("审批机关", "the organiser in short (常委会 / 主席团)")]:

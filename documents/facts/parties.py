@@ -73,6 +73,10 @@ class Voters:
             case _:
                 assert_never(self.kind)
 
+    def receiver_of_plans(self, notified_by: str, office: str, *, is_office: bool) -> str:
+        """Where voters rate, rectification plans go to whoever tells the result, unless the plan says `is_office`."""
+        return notified_by if self.kind == Electorate.VOTERS and notified_by and not is_office else office
+
     @property
     def hold_office(self) -> bool:
         """Whether attending is their duty, so that they are notified and ask for leave. Others are invited."""

@@ -79,4 +79,4 @@ def test_a_stage_after_the_meeting_cannot_be_dated_before_it(town_plan, people):
 
 def test_an_amendment_offers_dates_only_for_stages_that_the_process_knows(town_plan, people, signed_in):
     stages = signed_in(people.insider).get(reverse("amend_plan", args=[town_plan.code])).context["form"].stages
-    assert set(Stage) - set(stages) == {Stage.INVESTIGATION, Stage.CIRCULATION, Stage.RATING_AGAIN}
+    assert set(Stage) - set(stages) == {Stage.INVESTIGATION, Stage.CIRCULATION, Stage.RATING_AGAIN, Stage.COMMENDATION}

@@ -57,8 +57,8 @@ def test_a_county_year_goes_on_from_a_sheet_and_its_papers_claim_no_more(county_
         entry.kind: said(entry.facts()) for entry in entries(county_plan) if entry.meeting_code or entry.kind in NAMED
     }
     del papers["host_script"]  # what the chair is to say, and no account of what was said
-    brief = papers.pop("news_brief")
-    assert [claim for claim in CLAIMS if claim in brief] == []
+    unnamed = papers.pop("news_brief") + papers.pop("comment_outline")
+    assert [claim for claim in CLAIMS if claim in unnamed] == []
     assert set(papers) == set(NAMED)
     for kind, text in papers.items():
         assert ("人工计票" in text) == kind.endswith("sheet"), kind

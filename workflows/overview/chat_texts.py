@@ -15,10 +15,8 @@ from evaluation.base.roster.models import Congress
 from evaluation.base.roster.office import facts_of_office
 from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.models import Plan
-from evaluation.cycle.plan.papers.facts import round_of
-from evaluation.cycle.plan.papers.scheme import who_collects
+from evaluation.cycle.plan.papers.facts import who_collects, who_receives_plans
 from evaluation.cycle.plan.parties import GROUP_LEADER
-from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Stage, SubjectKind
 from evaluation.cycle.plan.todos import period_of
 from workflows.kinds import kinds
@@ -40,6 +38,9 @@ class ChatTexts:
     def __init__(self, congress: Congress, plans: Iterable[Plan]) -> None:
         self._office = facts_of_office(congress, timezone.localdate().year)
         self._plans = {period_of(plan): plan for plan in plans}
+        for plan in self._plans.values():
+            if plan.congress_id == congress.pk:
+                plan.congress = congress  # spares a query
         self._task = cache(self._task_of)
 
     def for_group(self, todos: Iterable[Todo]) -> str:
@@ -74,5 +75,5 @@ class ChatTexts:
                 return f"办理“{Stage(stage).label}”环节的待办事项"
             title = title_of(kind)
         if plan and kind in REPORTS:
-            return f"{title}，交{who_collects(plan, rules_of(plan))}"
-        return f"{title}，交{round_of(plan).received_by}" if plan and kind in _MEASURES else title
+            return f"{title}，交{who_collects(plan)}"
+        return f"{title}，交{who_receives_plans(plan)}" if plan and kind in _MEASURES else title

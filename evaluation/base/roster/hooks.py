@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from documents.registry import Registry
 
@@ -10,7 +10,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
     from datetime import date
 
-    from django.db.models import Exists
+    from django.db.models import Exists, QuerySet
 
     from evaluation.base.core.transitions import Condition
     from evaluation.base.roster.importing.importer import Importer
@@ -29,8 +29,8 @@ ISSUED_SINCE_IMPORT: Registry[Callable[[TableImport, int], str]] = Registry()
 # Sentences that name what was issued about a year, which no import changes. The arguments are congress ID and year.
 ISSUED_ABOUT_YEAR: Registry[Callable[[int, int], list[str]]] = Registry()
 
-# The years in which these mandates reported, by mandate ID.
-REPORTED_YEARS: Registry[Callable[[Mandates], dict[int, set[int]]]] = Registry()
+# The reports of these mandates, as rows of mandate ID and year. All sources are read in one query.
+REPORTED_YEARS: Registry[Callable[[Mandates], QuerySet[Any, tuple[int, int]]]] = Registry()
 
 # The reports that lower offices heard, as far as this reader may see them, each with the ID of its mandate.
 REPORTS_ELSEWHERE: Registry[Callable[[Mandates, Membership], Iterable[tuple[int, ReportElsewhere]]]] = Registry()

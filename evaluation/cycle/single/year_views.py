@@ -13,10 +13,9 @@ from evaluation.base.core.views import answer, check_form
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.cycle.plan.actions.editing import amend_plan
 from evaluation.cycle.plan.actions.single_meetings import joinable_years, on_both_lists
-from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.transitions import ADD_ASSESSMENT, AMEND, JOIN_YEAR
-from evaluation.cycle.plan.views.common import page_for
+from evaluation.cycle.plan.views.common import page_for, page_of
 from evaluation.cycle.single import actions
 from evaluation.cycle.single.plan_forms import JoinForm, NewcomerForm
 from evaluation.cycle.single.presenters import single_meetings
@@ -70,7 +69,7 @@ def join_year(request: MemberRequest, code: str) -> HttpResponse:
 @require_POST
 def rate_by_constituency(request: MemberRequest, code: str) -> HttpResponse:
     """Amend a plan so that voters rate only their own deputies, and go back to its meeting's form."""
-    plan = get_object_or_404(Plan, congress=request.membership.congress_id, code=code)
+    plan = page_of(request, code).plan
     AMEND.permit(request.membership, plan)
     if not rules_of(plan).own_constituency_only:
         rule, reason = {"own_constituency_only": {"value": True}}, _("Decided when the first meeting was set up.")

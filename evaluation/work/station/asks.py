@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterator
-from datetime import date, datetime, timedelta
+from datetime import date, timedelta
 from operator import itemgetter
 from typing import Any
 
@@ -31,11 +31,11 @@ LOOK_AHEAD = 14  # days
 def at_stations(who: Membership) -> Iterator[Ask]:
     book = RuleBook(who.congress_id)
     if who.role == Role.KEEPER:
-        yield from _at_desks(Q(keeper=who.pk), book)
+        yield from _at_desks(_desks(Q(keeper=who.pk)), book)
         yield from _overdue(_replies_due(Concern.objects.filter(station__keeper=who.pk), book))
         yield from _to_close(who)
-    if who.role == Role.ORGANISER:
-        yield from _at_desks(Q(congress=who.congress_id, keeper=None), book)
+    if who.role == Role.ORGANISER and (desks := _desks(Q(congress=who.congress_id))):
+        yield from _at_desks([desk for desk in desks if desk["keeper"] is None], book)
         yield from _about_office(who, book)
     if who.role == Role.DEPARTMENT:
         waiting = _replies_due(Concern.objects.filter(department=who.department_id), book)
@@ -84,9 +84,8 @@ def _overdue(due: Counter[date]) -> Iterator[Ask]:
         yield _counted(_("Follow up overdue concerns"), sum(late.values()), min(late))
 
 
-def _at_desks(stations: Q, book: RuleBook) -> Iterator[Ask]:
+def _at_desks(desks: list[dict[str, Any]], book: RuleBook) -> Iterator[Ask]:
     """Prompt to triage concerns and to announce the next reception day."""
-    desks = _desks(timezone.now(), timezone.now() + timedelta(days=LOOK_AHEAD), stations=stations)
     if count := sum(desk["waiting"] for desk in desks):
         first = min(desk["since"] for desk in desks if desk["waiting"])
         yield _counted(_("Triage voters' concerns"), count, deadline_in(State.HEARD, first, book.on(first)).due_on)
@@ -95,20 +94,21 @@ def _at_desks(stations: Q, book: RuleBook) -> Iterator[Ask]:
         yield Ask(_("Announce the next reception day"), reverse("station", args=[desk["code"]]), desk["name"], last)
 
 
-def _desks(now: datetime, until: datetime, *, stations: Q) -> QuerySet[Station, Any]:
+def _desks(stations: Q) -> list[dict[str, Any]]:
+    now = timezone.now()
     unannounced = Reception.objects.filter(
         station=OuterRef("pk"),
         announced_on=None,
         activity__state=ActivityState.PLANNED,
-        activity__begins_at__range=(now, until),
+        activity__begins_at__range=(now, now + timedelta(days=LOOK_AHEAD)),
     )
-    return (
+    return list(
         Station.objects.filter(stations)
         .alias(new=FilteredRelation("concerns", condition=Q(concerns__state=State.HEARD)))
         .annotate(
             waiting=Count("new"), since=Min("new__clock_from"), begins=unannounced.values("activity__begins_at")[:1]
         )
-        .values("code", "name", "waiting", "since", "begins")
+        .values("code", "name", "keeper", "waiting", "since", "begins")
     )
 
 

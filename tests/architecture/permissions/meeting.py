@@ -79,7 +79,7 @@ reset_clock        POST   409     409     404    403    404    404    409    403
 dismiss_officer    POST   409     409     404    403    404    404    403    403    403    | 404    404    404    | in
 change_namesakes   POST   409     409     404    403    404    404    403    403    403    | 404    404    404    | in
 join_sittings      POST   409     409     404    403    404    404    403    403    403    | 404    404    404    | in
-remove_speech      POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
+remove_speech      POST   set     set     404    403    404    404    set    403    403    | 404    404    404    | in
 change_remark      POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
 drop_attendee      POST   set     set     404    403    404    404    403    403    403    | 404    404    404    | in
 set_entitled       POST   set     set     404    403    404    404    403    403    403    | 404    404    404    | in

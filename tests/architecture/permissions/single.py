@@ -24,7 +24,7 @@ meeting_pack       GET    200     404    404    404    404   404     404    404 
 result_picture     GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 join_year          GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 join_year          POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
-rate_by_constituency POST set     404    404    404    404   404     404    404    404   | 404    404   404    | in
+rate_by_constituency POST set     403    403    403    403   404     404    403    403   | 404    404   403    | in
 prepare_phones     POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 call_off_meeting   POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 """

@@ -4,6 +4,7 @@ from importlib import import_module
 
 import pytest
 from django.db import connection
+from django.utils import timezone
 from viewflow.workflow.models import Process
 
 from evaluation.base.core.audit import log_event
@@ -15,6 +16,7 @@ from evaluation.cycle.plan.queries import taking_part
 from evaluation.cycle.plan.states import PlanState
 from evaluation.cycle.rectification.actions.lists import add_item, close_list
 from evaluation.cycle.result.states import ResultState
+from evaluation.outcomes.appraisal.commending.actions import commend
 from tests.people import People
 from tests.workflows import play
 from tests.workflows.conftest import Committed
@@ -64,7 +66,11 @@ def test_the_county_scheme_from_deployment_to_the_end(county_plan: Plan, committ
     with committed():
         for assessment in taking_part(plan):
             play.acknowledged(assessment)
-    assert play.waiting(plan) == YEAR_END  # and no rectification
+    assert play.waiting(plan) == sorted([*YEAR_END, "cycle.commend"])  # and no rectification
+    decision = {"mandates": [], "decided_by": "主任会议", "decided_on": timezone.localdate()}
+    with committed():
+        commend(congress=plan.congress, year=plan.year, term=plan.term, by=play.system(plan), **decision)
+    assert play.waiting(plan) == YEAR_END
     seal_and_report(plan)
     plan.refresh_from_db()
     assert plan.state == PlanState.FINISHED

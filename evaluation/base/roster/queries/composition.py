@@ -109,12 +109,14 @@ def coverage_candidates(
     reported: Mapping[int, Collection[int]],
     among: QuerySet[Mandate] | None = None,
     running_on: date | None = None,
+    served: Mapping[int, Service] | None = None,
 ) -> list[Candidate]:
     """The running mandates of a term for `coverage.propose(..., year=on.year)`; keys are those of mandates.
 
     `on` is a day on which the year's reports are heard: who is on leave then is deferred. `levels` are those that
     report by the plan (all when empty). `reported` has the years of each mandate's reports. `among` narrows
     the mandates, which are those that run on `running_on`, today by default. Each has the deadlines of its own term.
+    `served`: their `services`, if the caller has read them.
     """
     mandates = Mandate.objects.filter(not_ended(running_on), term=term).select_related("group", "term")
     mandates = mandates.order_by("group__order", "pk")
@@ -124,7 +126,7 @@ def coverage_candidates(
         mandates = mandates.filter(group_id=group_id)
     if among is not None:
         mandates = mandates.filter(pk__in=among)
-    served = services(mandates, on)
+    served = services(mandates, on) if served is None else served
     with_own_days = {key for key, service in served.items() if service.has_own_days}
     dated_by_roster = (mandate for mandate in mandates if mandate.pk not in with_own_days)
     earliest = min(

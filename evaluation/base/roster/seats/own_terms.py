@@ -157,6 +157,7 @@ def own_term(mandate: Mandate, day: date | None = None) -> OwnTerm:
 class Service:
     """A deputy's time in one term of the seat's own congress.
 
+    seat                the mandate that was asked about
     first_seat          the earliest of the deputy's mandates in it, on this or an earlier roster
     seats               the IDs of all the deputy's mandates on those rosters, as a report counts for each of them
     has_own_days        its days are not those of this roster
@@ -164,6 +165,7 @@ class Service:
     """
 
     term: OwnTerm
+    seat: Mandate
     first_seat: Mandate
     seats: frozenset[int]
     has_own_days: bool
@@ -212,6 +214,7 @@ def _service(seat: Mandate, all_seats: Sequence[Mandate], own_terms: OwnTerms, d
     is_dated = term.has_first_day and not is_own_level(seat.level, own_terms.congress)
     return Service(
         term=term,
+        seat=seat,
         first_seat=continued[-1],
         seats=frozenset(other.pk for other in all_seats if other.term_id in rosters),
         has_own_days=is_dated or len(continued) > 1,

@@ -40,18 +40,11 @@ def years_in_service(
     further_seats = {seat for service in served.values() for seat in service.seats}
     seats = Mandate.objects.filter(Q(pk__in=mandates) | Q(pk__in=further_seats))
     by_seat: dict[int, set[int]] = defaultdict(set)
-    for source in (*REPORTED_YEARS.values(), _on_the_roster):
-        for seat, years in source(seats).items():
-            by_seat[seat] |= years
+    on_the_roster = PriorReport.objects.filter(mandate__in=seats).values_list("mandate", "year").order_by()
+    for seat, year in on_the_roster.union(*(source(seats).order_by() for source in REPORTED_YEARS.values())):
+        by_seat[seat].add(year)
     own = {seat: years for seat, years in by_seat.items() if seat not in further_seats}
     for mandate_id, service in served.items():
         if years := {year for seat in service.seats for year in by_seat[seat] if service.includes(year)}:
             own[mandate_id] = years
     return defaultdict(set, own)
-
-
-def _on_the_roster(mandates: Mandates) -> dict[int, set[int]]:
-    years: dict[int, set[int]] = defaultdict(set)
-    for mandate_id, year in PriorReport.objects.filter(mandate__in=mandates).values_list("mandate_id", "year"):
-        years[mandate_id].add(year)
-    return years

@@ -19,6 +19,7 @@ from documents.speaking import in_chinese
 from documents.statements.ballot import BallotForm
 from documents.statements.decisions import projects_called
 from documents.vocabulary import DECISION, DEPUTY, word_for
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.roster.models import DeputyGroup, Membership
 from evaluation.base.roster.office import facts_of_office, presidium_of, staff_office_of
 from evaluation.base.roster.office import level_word as word_of_level
@@ -186,6 +187,24 @@ def about(assessment: Assessment) -> dict[str, Any]:
 def reviewer_words(plan: Plan, rules: Rules, about: Iterable[Assessment] | None = None) -> str:
     """To whom drafts and forms go. The office takes in what is for nobody else."""
     return _stated_reviewers(plan, rules, about) or staff_office_of(plan.congress)
+
+
+def who_receives_plans(plan: Plan) -> str:
+    """`Round.received_by`, without reading the rest of the round."""
+    rules, office = rules_of(plan), staff_office_of(plan.congress)
+    voters = parties.voters_of(plan.congress, rules)
+    return voters.receiver_of_plans(_reviewers_of_all(plan), office, is_office=rules.office_takes_plans)
+
+
+def who_collects(plan: Plan) -> str:
+    if rules_of(plan).leader_collects:
+        return parties.GROUP_LEADER
+    return _reviewers_of_all(plan) or staff_office_of(plan.congress)
+
+
+@once_per_page
+def _reviewers_of_all(plan: Plan) -> str:
+    return _stated_reviewers(plan, rules_of(plan), None)
 
 
 def _stated_reviewers(plan: Plan, rules: Rules, about: Iterable[Assessment] | None) -> str:

@@ -39,9 +39,9 @@ from evaluation.cycle.plan.papers.facts import (
     level_word,
     period_words,
     post_words,
-    reviewer_words,
     round_of,
     vocabulary_of,
+    who_collects,
 )
 from evaluation.cycle.plan.parameters import Rules, with_defaults
 from evaluation.cycle.plan.queries import approval_of, due_on, list_fingerprint, rules_of, schedule_of
@@ -122,7 +122,7 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         own_line=own_line,
         use_of_result=rules.use_of_result,
         report_due=day_words(drafting[1]) if drafting else "",
-        report_to=who_collects(plan, rules),
+        report_to=who_collects(plan),
         open_items=open_items,
         procedure=rule_sentences.procedure(rules, shared.words),
         own_constituency=rules.own_constituency_only,
@@ -311,7 +311,7 @@ def mobilisation_notice(plan: Plan) -> MobilisationNotice:
         items=tuple(plan.content_items.values_list("text", flat=True)),
         reporting=tuple(deputy_row(assessment) for assessment in listed),
         report_due=due_on(plan, Stage.DRAFTING),
-        report_to=who_collects(plan, rules),
+        report_to=who_collects(plan),
         meeting_when=span_words(*meeting, year=plan.year) if meeting else "",
         collecting=_period(Stage.OPINIONS, *collecting, year=plan.year) if collecting else "",
     )
@@ -331,7 +331,3 @@ def deferral(assessment: Assessment) -> Deferral:
         asked_on=None,
         decided_on=None,
     )
-
-
-def who_collects(plan: Plan, rules: Rules) -> str:
-    return parties.GROUP_LEADER if rules.leader_collects else reviewer_words(plan, rules)

@@ -1,7 +1,7 @@
 """Proposes who should report under a plan by applying the coverage rule to earlier years' reports."""
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from fractions import Fraction
@@ -13,7 +13,8 @@ from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.queries.composition import coverage_candidates
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.base.roster.seats.levels import one_to_report
-from evaluation.base.roster.seats.reported import reported_years
+from evaluation.base.roster.seats.own_terms import Service, services
+from evaluation.base.roster.seats.reported import years_in_service
 from evaluation.cycle.plan.models import Assessment, Plan
 from evaluation.cycle.plan.queries import has_reported, rules_of, schedule_of
 from evaluation.cycle.plan.selection.reporting_again import reporting_again
@@ -78,7 +79,10 @@ def _asked(plan: Plan, group_id: int | None, on: date | None = None) -> tuple[li
     if plan.term is None or not is_spread:
         return None
     seats = eligible(plan, group_id)
-    candidates = coverage_candidates(plan.term, on=on or heard_on(plan), reported=years_heard(plan), among=seats)
+    day = heard_on(plan)
+    served = services(_reporting_seats(plan), day)
+    reported = years_heard(plan, served)
+    candidates = coverage_candidates(plan.term, on=on or day, reported=reported, among=seats, served=served)
     if rules.coverage.due_level:
         due = set(seats.filter(_holds_seat_at(rules.coverage.due_level)).values_list("pk", flat=True))
         candidates = [replace(candidate, has_deadline=candidate.key in due) for candidate in candidates]
@@ -107,17 +111,23 @@ def proposed_mandates(plan: Plan, group_id: int | None = None, reader: Membershi
     return [mandate for mandate in mandates if mandate.pk in chosen or mandate.deputy_id in again]
 
 
-def years_heard(plan: Plan) -> dict[int, set[int]]:
+def _reporting_seats(plan: Plan) -> QuerySet[Mandate]:
+    levels = rules_of(plan).reporting_level
+    return Mandate.objects.filter(not_ended(), deputy__congress=plan.congress_id, level__in=levels)
+
+
+def years_heard(plan: Plan, served: Mapping[int, Service] | None = None) -> dict[int, set[int]]:
     """Return, by mandate ID, the years in which those who may report by this plan have done so in their term.
 
     For a deputy of two levels these are the years that lie in both terms: one report is due if either seat needs it.
+    `served`: the `services` of their seats, if the caller has read them.
     """
-    seats = Mandate.objects.filter(not_ended(), deputy__congress=plan.congress_id)
-    seats = seats.filter(level__in=rules_of(plan).reporting_level)
-    years = reported_years(seats, heard_on(plan))
+    seats = _reporting_seats(plan)
+    served = services(seats, heard_on(plan)) if served is None else served
+    years = years_in_service(seats, served)
     by_person = defaultdict(list)
-    for mandate_id, deputy_id, term_id in seats.values_list("pk", "deputy", "term"):
-        by_person[deputy_id, term_id].append(mandate_id)
+    for mandate_id, service in served.items():
+        by_person[service.seat.deputy_id, service.seat.term_id].append(mandate_id)
     for held in by_person.values():
         in_every_term = set.intersection(*(years[mandate_id] for mandate_id in held))
         years.update(dict.fromkeys(held, in_every_term))
@@ -144,9 +154,7 @@ def eligible(plan: Plan, group_id: int | None = None) -> QuerySet[Mandate]:
 
     Where its share is asked of one level, `in_share` says whether the deputy holds any seat at that level.
     """
-    mandates = Mandate.objects.filter(
-        not_ended(), deputy__congress=plan.congress_id, level__in=rules_of(plan).reporting_level
-    ).select_related("deputy", "group", "term")
+    mandates = _reporting_seats(plan).select_related("deputy", "group", "term")
     if plan.term_id:  # while the next term is entered ahead, two terms have mandates that have not ended
         mandates = mandates.filter(
             Q(term=plan.term_id) | ~Exists(Mandate.objects.filter(not_ended(), term=plan.term_id))
@@ -175,14 +183,9 @@ def heard_on(plan: Plan) -> date:
     return days[0] if days else date(plan.year, 12, 31)
 
 
-def heard_in_rounds(mandates: Sequence[Mandate] | QuerySet[Mandate]) -> dict[int, set[int]]:
-    """Mandate → years in which a round of this product heard the deputy; next year is planned before this is sealed."""
+def heard_in_rounds(mandates: Sequence[Mandate] | QuerySet[Mandate]) -> QuerySet[Assessment, tuple[int, int]]:
+    """Return mandate ID and year of each report that a plan heard. The next year is planned before this is sealed."""
     ended = Q(plan__state__in=(PlanState.SEALED, PlanState.FINISHED))
     counted = Q(has_reported(), plan__state=PlanState.RUNNING)
-    heard = Assessment.objects.filter(
-        ended | counted, participation=Participation.ACTIVE, mandate__in=mandates
-    ).values_list("mandate_id", "plan__year")
-    years: dict[int, set[int]] = defaultdict(set)
-    for mandate_id, year in heard:
-        years[mandate_id].add(year)
-    return years
+    heard = Assessment.objects.filter(ended | counted, participation=Participation.ACTIVE, mandate__in=mandates)
+    return heard.values_list("mandate_id", "plan__year")

@@ -44,7 +44,11 @@ def commend(request: MemberRequest, year: int) -> HttpResponse:
     congress, term = request.membership.congress, _term_asked(request, year)
     page = Candidates(request.membership, year, term)
     stored = page.commendation
-    initial: dict[str, object] = {"mandate": page.ticked, "decided_by": usual_meeting(congress)}
+    # A callable is a proposal: it does not count as stored when two pages of this form are merged.
+    initial: dict[str, object] = {
+        "mandate": page.ticked if stored else lambda: page.ticked,
+        "decided_by": lambda: usual_meeting(congress),
+    }
     if stored and stored.decided_by:
         initial |= {"decided_by": stored.decided_by, "decided_on": stored.decided_on}
     form = CommendationForm(posted(request), initial=initial)
@@ -77,7 +81,6 @@ def commend(request: MemberRequest, year: int) -> HttpResponse:
         },
         message=_("The choice is saved."),
         then=redirect(commendation_address(year, term)),
-        edits=stored is not None,
     )
 
 

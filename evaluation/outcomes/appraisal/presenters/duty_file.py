@@ -19,7 +19,6 @@ from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.seats.holding import end_of
 from evaluation.base.roster.seats.levels import held_with
 from evaluation.base.roster.seats.own_terms import OwnTerm, own_term
-from evaluation.base.roster.seats.reported import reported_years
 from evaluation.base.roster.states import Role
 from evaluation.cycle.plan.parties import level_label
 from evaluation.cycle.rectification.states import ItemState
@@ -108,7 +107,7 @@ class DutyFile:
     @property
     def has_not_reported(self) -> bool:
         """本届未述职."""
-        return not reported_years([self.mandate])[self.mandate.pk]
+        return not any(year.reports and not year.other_term for year in self.years)
 
     @cached_property
     def _as_recorded(self) -> list[Fact]:

@@ -16,6 +16,7 @@ from evaluation.base.roster.hooks import REPORTS_ELSEWHERE
 from evaluation.base.roster.models import Mandate, Membership, PriorReport, Term
 from evaluation.base.roster.queries.visible import result_is_readable
 from evaluation.base.roster.seats.holding import end_of, start_of
+from evaluation.base.roster.seats.levels import OWN_LEVEL
 from evaluation.base.roster.seats.own_terms import OwnTerm, Service, report_years, services
 from evaluation.base.roster.seats.reported import ReportElsewhere
 from evaluation.cycle.meeting.models import Meeting
@@ -61,7 +62,7 @@ def years_of(
     `left_out`: also find the years whose plan does not have the deputy, which costs a query.
     `served`: their `services`, if the caller has read them.
     """
-    years = _Years(mandates, reader, services([mandate.pk for mandate in mandates]) if served is None else served)
+    years = _Years(mandates, reader, served)
     if mandates:
         years.add_points()
         years.add_honours()
@@ -110,9 +111,18 @@ def _empty_years(mandate: Mandate, since: date) -> dict[int, FileYear]:
 
 
 class _Years:
-    def __init__(self, mandates: Sequence[Mandate], reader: Membership, served: Mapping[int, Service]) -> None:
-        self.reader, self.served = reader, served
+    def __init__(self, mandates: Sequence[Mandate], reader: Membership, served: Mapping[int, Service] | None) -> None:
         self.mandates = {mandate.deputy_id: mandate for mandate in mandates}
+        honours = Commendation.objects.filter(mandates=OuterRef("pk"))
+        seats = Mandate.objects.filter(deputy__in=self.mandates).annotate(has_honour=Exists(honours))
+        attendance = (f"duty_years__{name}" for name in ("year", "invited", "came", "excused"))  # spares a query
+        rows = seats.annotate(is_own=OWN_LEVEL).values_list(
+            "is_own", "pk", "deputy", "term__number", "level", "has_honour", *attendance
+        )
+        if served is None:
+            has_other_level = not all(is_own for is_own, *_rest in rows)
+            served = services([mandate.pk for mandate in mandates]) if has_other_level else {}
+        self.reader, self.served = reader, served
         first_seats = {
             mandate: served[mandate.pk].first_seat if mandate.pk in served else mandate for mandate in mandates
         }
@@ -122,12 +132,7 @@ class _Years:
         continued = {seat for service in served.values() for seat in service.seats}
         self.seats: dict[int, _Seat] = {}  # of any term and level
         self._commended: set[int] = set()  # of these seats
-        honours = Commendation.objects.filter(mandates=OuterRef("pk"))
-        seats = Mandate.objects.filter(deputy__in=self.mandates).annotate(has_honour=Exists(honours))
-        attendance = (f"duty_years__{name}" for name in ("year", "invited", "came", "excused"))  # spares a query
-        for pk, deputy, term, level, has_honour, year, invited, came, excused in seats.values_list(
-            "pk", "deputy", "term__number", "level", "has_honour", *attendance
-        ):
+        for _is_own, pk, deputy, term, level, has_honour, year, invited, came, excused in rows:
             if has_honour:
                 self._commended.add(pk)
             number = self.mandates[deputy].term.number if pk in continued else term  # told as one term

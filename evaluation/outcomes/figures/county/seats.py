@@ -96,7 +96,7 @@ def roster_of(congress: Congress, year: int, reporting: Sequence[Assessment] = (
     successors = _successors(left, held)
     seat_of = {row.pk: (row.deputy, row.level) for row in held if row.pk not in successors}
     mandates = mandates.exclude(pk__in=successors)
-    first_year = {pk: min(years) for pk, years in heard_in_rounds(mandates).items()}
+    first_year = dict(heard_in_rounds(mandates).order_by("-plan__year"))
     on_roster = list(PriorReport.objects.filter(mandate__in=mandates, year__lte=year).values_list("mandate", "year"))
     here = {pk for pk, first in first_year.items() if first <= year}
     heard = here | {pk for pk, _year in on_roster}

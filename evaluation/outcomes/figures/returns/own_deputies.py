@@ -230,12 +230,9 @@ def roster_names(returns: Sequence[OfficeReturn]) -> dict[int, dict[NamedResult,
     return names
 
 
-def years_returned(mandates: Mandates) -> dict[int, set[int]]:
-    """Mandate → the years for which a lower office has reported the deputy."""
-    years: dict[int, set[int]] = defaultdict(set)
-    for mandate_id, year in _confirmed().filter(mandate__in=mandates).values_list("mandate", "office_return__year"):
-        years[mandate_id].add(year)
-    return years
+def years_returned(mandates: Mandates) -> QuerySet[ReturnedDeputy, tuple[int, int]]:
+    """Return mandate ID and year of each report that a lower office has returned."""
+    return _confirmed().filter(mandate__in=mandates).values_list("mandate", "office_return__year")
 
 
 def returned_about(mandates: Mandates, reader: Membership) -> Iterator[tuple[int, ReportElsewhere]]:

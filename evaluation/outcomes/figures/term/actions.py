@@ -103,12 +103,7 @@ def _held_years(congress: Congress) -> set[tuple[int, int]]:
         mandate__in=mandates, participation=Participation.ACTIVE, plan__state__in=IN_FORCE
     )
     deputies = dict(mandates.values_list("pk", "deputy"))
-    heard = {
-        (deputies[pk], year)
-        for source in REPORTED_YEARS.values()
-        for pk, years in source(mandates).items()
-        for year in years
-    }
+    heard = {(deputies[pk], year) for source in REPORTED_YEARS.values() for pk, year in source(mandates)}
     return heard | set(planned.values_list("mandate__deputy", "plan__year"))
 
 

@@ -80,7 +80,7 @@ class _Selection:
 
     @property
     def title(self) -> str:
-        return _("Duty record of the term: %(deputies)s") % {"deputies": self.account.deputies}
+        return _("Duty record of the term: “%(deputies)s”") % {"deputies": self.account.deputies}
 
     def table(self) -> TermTable:
         title = self.title

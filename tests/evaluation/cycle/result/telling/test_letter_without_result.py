@@ -79,7 +79,7 @@ def test_the_report_counts_everywhere_once_the_others_are_rated(about, people):
     def counted():
         year, mandate = about.plan.year, about.mandate
         told = years_of([mandate], people.insider)[mandate.pk][year]
-        return year in heard_in_rounds([mandate])[mandate.pk], told.reports, not reports_owed(year, [mandate.pk])
+        return (mandate.pk, year) in heard_in_rounds([mandate]), told.reports, not reports_owed(year, [mandate.pk])
 
     assert counted() == (False, False, False)
     rate_another(about, people)

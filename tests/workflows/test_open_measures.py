@@ -131,14 +131,15 @@ def test_with_sign_off_nobody_just_says_that_it_is_done(people):
         finish_item(item=item, by=people.deputy)
 
 
-def test_the_first_problem_offers_rectification_to_a_plan_without_it(people):
+def test_a_list_of_problems_offers_rectification_to_a_plan_without_it(people):
     plan, clerk = year_of(people, stages=["opinions", "feedback"]), sign_in(people.insider)
     about, year = after_the_meeting(plan), reverse("year_of", args=[plan.code])
-    assert Tab(clerk, year, "last_day").form is None
     raise_five(about)
-    untouched = Tab(clerk, reverse("list_of_items", args=[about.code]), "separately").press()
+    assert Tab(clerk, year, "last_day").form is None  # the year's page says nothing of a stage that the plan lacks
+    problems = reverse("list_of_items", args=[about.code])
+    untouched = Tab(clerk, problems, "separately").press()
     assert (untouched.status, "必填" in untouched.text, "请勾选" in untouched.text) == (422, False, False)
-    assert Tab(clerk, year, "last_day").press().response.url == reverse("measures_sheet", args=[plan.code])
+    assert Tab(clerk, problems, "last_day").press().response.url == reverse("measures_sheet", args=[plan.code])
     assert has_step(Plan.objects.get(pk=plan.pk), Stage.RECTIFICATION)
     assert fill(sheet(clerk, "measures", plan), ROAD, measure="疏通边沟").press().status == 302
     assert Item.objects.count() == 5

@@ -31,8 +31,13 @@ class Awaited:
 
     line: Line
     people: list[Person]
-    reminded_on: date | None = None
-    chat_text: str = ""  # for the first of the people
+    reminded_on: date | None
+    texts: ChatTexts
+
+    @property
+    def chat_text(self) -> str:
+        """For the first of the people."""
+        return self.texts.for_person(self.people[0].name, [self.line.todo])
 
     @property
     def has_account(self) -> bool:
@@ -47,11 +52,8 @@ def awaited(plan: Plan, by: Membership, kinds: Iterable[str] = ()) -> list[Await
     others = _others(found, by)
     days = last_reminded(person.user_id for people in others.values() for person in people if person.user_id)
     shown = (line for line in lines(found) if others[line.todo.pk])
-    texts, rows = ChatTexts(plan.congress, [plan]), []
-    for line in shown:
-        people = others[line.todo.pk]
-        rows.append(Awaited(line, people, days.get(line.todo.pk), texts.for_person(people[0].name, [line.todo])))
-    return rows
+    texts = ChatTexts(plan.congress, [plan])
+    return [Awaited(line, others[line.todo.pk], days.get(line.todo.pk), texts) for line in shown]
 
 
 def text_for_group(plan: Plan, rows: Iterable[Awaited], until: date | None) -> str:

@@ -1,7 +1,8 @@
 """When a laptop makes its copies. Nobody asks for them.
 
 Every hour a job looks whether the data has changed. If so, it makes the day's copy or brings it up to date. A count
-and an erasure each leave a request, which the next sweep answers. All of this waits while a vote is under way.
+and an erasure each leave a request, which the next sweep answers. The site looks once more when it stops. All of this
+waits while a vote is under way.
 """
 
 import shutil
@@ -109,6 +110,18 @@ def deliver(_work: Work) -> None:
 
 @runner(COPY, style=Style.LONG, bulk=True)
 def copy_if_due(_work: Work) -> None:
+    _copy_if_possible()
+
+
+def copy_and_deliver() -> None:
+    """Do at once what the two jobs would do later."""
+    if settings.KEEPS_COPIES and Congress.objects.exists():
+        _copy_if_possible()
+        with copies.alone():
+            second_place.deliver_copies()
+
+
+def _copy_if_possible() -> None:
     if not settings.KEEPS_COPIES or votes_under_way().exists():
         return
     with copies.alone():

@@ -53,6 +53,7 @@ FOREIGN = (
 )
 INTERRUPTED = "Stopped before it was ready. The next start goes on from there.\n启动已中止，下次启动时会接着准备。"
 NOT_STARTED = "The site was not started; the lines above say why.\n网站未能启动，原因见上方。"
+NOT_COPIED = "The last backup was not made; the lines above say why.\n停止前的备份未能完成，原因见上方。"
 CRASHING = (
     "{name} ends again and again; the lines above say why. Everything is stopped.\n"
     "程序（{name}）反复退出，已全部停止，原因见上方。数据已保留。"
@@ -140,7 +141,15 @@ class Command(BaseCommand):
             clear_markers(settings.DATA_DIR)
             door.stop()
             supervisor.stop()
+            if _is_laptop() and not (filling or restore_waits()):
+                self._make_last_copy(web)
             self._print(prepared.farewell)
+
+    def _make_last_copy(self, web: Web) -> None:
+        try:
+            _run(web, "copy_at_stop")
+        except CommandError:
+            self._print(NOT_COPIED)
 
     def _print(self, line: str) -> None:
         self.stdout.write(line)

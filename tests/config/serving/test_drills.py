@@ -203,6 +203,22 @@ def test_the_command_restores_a_copy_in_the_place_of_damaged_data(office):
     assert office.ask("SELECT name FROM roster_deputy") == before
 
 
+def test_a_stop_copies_the_last_work_also_to_the_second_place(office, tmp_path):
+    (stick := tmp_path / "stick").mkdir()
+    python(office.data, "manage.py", "back_up", "--new-key", "--second-place", str(stick))
+    with office.served():
+        wait_until(lambda: list(stick.glob("*/*.age")))
+        office.wait_for_the_days_work()
+        [before] = [file.read_bytes() for file in stick.glob("*/*.age")]
+        with closing(sqlite3.connect(office.data / "db.sqlite3")) as database, database:
+            database.execute("UPDATE roster_deputy SET phone = '13800000000'")
+    assert [file.read_bytes() == before for file in stick.glob("*/*.age")] == [False]
+    office.damage("half")
+    restored = python(office.data, "manage.py", "restore", str(office.copies()[-1].parent))
+    assert restored.returncode == 0, restored.stderr
+    assert office.ask("SELECT DISTINCT phone FROM roster_deputy") == [("13800000000",)]
+
+
 def test_a_kill_during_a_backup_leaves_nothing_behind(office, tmp_path):
     def names(*folders):
         return {path for folder in folders for path in folder.rglob("*")}

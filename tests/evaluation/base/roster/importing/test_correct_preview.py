@@ -123,7 +123,7 @@ def test_remarks_are_asked_about_only_where_one_says_something(client: Client) -
 def test_deputies_of_another_congress_are_named_before_they_are_taken_over(client: Client) -> None:
     desk = Desk(client, PERSON, title="云州市第六届人大代表名册")
     assert "导入1名市人大代表" in desk.page
-    assert "请核对层级" in desk.page
+    assert 'value="云州市"' in desk.page  # proposed as the place of their own congress
     assert "导入1名乡镇人大代表" in desk.answers(level="town").page
     desk.confirms()
     assert Mandate.objects.get(deputy__name="新来人").level == "town"
@@ -131,10 +131,10 @@ def test_deputies_of_another_congress_are_named_before_they_are_taken_over(clien
 
 @pytest.mark.slow
 @pytest.mark.parametrize("ahead", [-1, 0, 1])
-def test_a_roster_of_a_later_term_is_asked_about(client: Client, people: People, ahead: int) -> None:
+def test_a_roster_of_another_term_is_asked_about(client: Client, people: People, ahead: int) -> None:
     desk = Desk(client, PERSON, title=f"青禾镇第{people.deputy_mandate.term.number + ahead}届人大代表名册")
-    assert ("导入1名" in desk.page, "先办理换届" in desk.page) == (ahead < 1, ahead == 1)
-    if ahead == 1:
+    assert ("导入1名" in desk.page, "先办理换届" in desk.page) == (ahead == 0, ahead == 1)
+    if ahead:
         client.post(f"{desk.address}confirm/", {"kind": "deputies"})
         assert not Deputy.objects.filter(name="新来人").exists()
         assert "导入1名" in desk.answers(answer="term=yes").page

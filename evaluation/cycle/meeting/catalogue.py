@@ -25,6 +25,7 @@ from evaluation.cycle.plan.papers.facts import vocabulary_of
 from evaluation.cycle.plan.papers.registry import Offer, meeting_papers
 
 FOR_GUESTS_AND_LEADERS = ("comment_outline", "invitation", "name_cards", "name_plates")  # offered beside the pack
+PAPERS_OF_THE_VOTE = 20  # the order at which they begin
 ON_HALF_A_SHEET = 4  # deputies whose ballot fits on A5
 
 
@@ -60,7 +61,7 @@ def _for_the_chair(meeting: Meeting) -> Iterator[Offer]:
         yield Offer("decision_rules", partial(decision_rules, meeting))
 
 
-@meeting_papers.register(order=20)
+@meeting_papers.register(order=PAPERS_OF_THE_VOTE)
 def ballots(meeting: Meeting) -> Iterator[Offer]:
     if tally_of(meeting):
         return

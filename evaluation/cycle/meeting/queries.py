@@ -145,7 +145,7 @@ def rules_of(meeting: Meeting) -> Rules:
 
 
 @once_per_page
-def _listed(meeting: Meeting) -> list[Attendee]:
+def people_listed(meeting: Meeting) -> list[Attendee]:
     return list(meeting.attendees.all())
 
 
@@ -154,7 +154,7 @@ def attendance_of(meeting: Meeting) -> Attendance:
     """The figures of the meeting. Once a vote is called, its list says who of the voters was here in time."""
     in_time = present_by_ref(meeting.poll_code)[meeting.poll_code]
     return _as_on_sheet(
-        count_people(_counted(person, in_time) for person in _listed(meeting) if not person.is_body),
+        count_people(_counted(person, in_time) for person in people_listed(meeting) if not person.is_body),
         meeting,
         tally_of(meeting),
     )
@@ -226,7 +226,7 @@ def _counted(person: Attendee, in_time: Mapping[str, bool]) -> Person:
 def unresolved_namesakes(meeting: Meeting) -> list[tuple[Attendee, Attendee]]:
     """Lines of one name of which nobody has said yet whether they are one person."""
     by_name: dict[str, list[Attendee]] = {}
-    for person in _listed(meeting):
+    for person in people_listed(meeting):
         by_name.setdefault(person.plain_name, []).append(person)
     alike = [people for people in by_name.values() if len(people) > 1]
     known = ("others", "deputy", "member__other_deputies", "voter__other_deputies")

@@ -12,7 +12,7 @@ from evaluation.base.roster.models import Mandate
 
 class OtherTermForm(forms.Form):
     place = forms.CharField(
-        label=_("Place of that congress"), help_text=_("For example 江州市."), max_length=40, required=False
+        label=_("Place of that congress"), help_text=_("For example “江州市”."), max_length=40, required=False
     )
     number = TermNumberField(label=_("Term number"), min_value=1, max_value=99)
     started_on = DayField(

@@ -15,7 +15,7 @@ from evaluation.cycle.archive.queries import off_the_ballot
 from evaluation.cycle.meeting.count.boxes import joint_boxes
 from evaluation.cycle.meeting.count.paper_tables import results_grid
 from evaluation.cycle.meeting.models import Meeting
-from evaluation.cycle.meeting.proceedings.course import proceedings
+from evaluation.cycle.meeting.proceedings.course import turns_at
 from evaluation.cycle.meeting.proceedings.spelling import deputy_note
 from evaluation.cycle.meeting.recorded import AS_RECORDED
 from evaluation.cycle.meeting.states import MeetingState
@@ -36,7 +36,7 @@ def year_results(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
     """The fields of `OfYear`, for these results and the meetings at which they were reached."""
     rated = list(
         results.select_related("assessment__mandate__deputy", "assessment__group", "tally")
-        .prefetch_related("grades")
+        .prefetch_related("grades", "assessment__plan__congress")
         .order_by("assessment__order", "pk")
     )
     meetings = meetings_with(results)
@@ -115,10 +115,10 @@ def _deliveries(plan: Plan, meetings: list[Meeting], rated: list[Result]) -> dic
     spoke: dict[str, None] = {}
     silent: dict[str, str] = {}
     written = {name: about.delivery_reason for name, about in reporting.items() if about.delivery == Delivery.WRITTEN}
-    for minutes in map(proceedings, meetings):
-        spoke |= {row.name: None for row in minutes["reporting"] if row.name in reporting}
-        written |= {row.name: row.reason for row in minutes["written"] if row.name in reporting}
-        silent |= {row.name: row.reason for row in minutes["silent"] if row.name in reporting}
+    for turns in map(turns_at, meetings):
+        spoke |= {row.name: None for row in turns.spoke if row.name in reporting}
+        written |= {row.name: row.reason for row in turns.written if row.name in reporting}
+        silent |= {row.name: row.reason for row in turns.silent if row.name in reporting}
     written = {name: "" if reason == AS_RECORDED else reason for name, reason in written.items() if name not in spoke}
     silent = {name: reason for name, reason in silent.items() if name not in spoke and name not in written}
     return {

@@ -65,7 +65,7 @@ def write_paper(request: MemberRequest, code: str, key: str) -> HttpResponse:
     def page() -> dict[str, object]:
         counts_opinions = entry.kind in {"news_brief", "presidium_report"}
         unread = count_waiting(read_by(request.membership).filter(plan=plan)) if counts_opinions else 0
-        tabs = {"meetings": meetings, "papers": _sharing(request.membership, plan, meeting) if meeting else ()}
+        tabs = {"meetings": meetings, "papers": _sharing(request.membership, plan, meeting, entry) if meeting else ()}
         return _page(plan, entry, paper, form) | {"unread": unread, **tabs}
 
     then = redirect(request.get_full_path())
@@ -75,9 +75,10 @@ def write_paper(request: MemberRequest, code: str, key: str) -> HttpResponse:
     return answer(request, form.save, form, template=template, facts=page, message=_("Saved."), then=then)
 
 
-def _sharing(by: Membership, plan: Plan, meeting: Meeting) -> list[Entry]:
+def _sharing(by: Membership, plan: Plan, meeting: Meeting, shown: Entry) -> list[Entry]:
     """Return the papers that print this meeting's shared boxes, and that this person may write."""
-    entries = [*of_meeting(meeting), *(entry for entry in of_plan(plan) if entry.key == "upward")]
+    upward = [shown] if shown.key == "upward" else [entry for entry in of_plan(plan) if entry.key == "upward"]
+    entries = [*of_meeting(meeting), *upward]
     return [entry for entry in entries if KINDS[entry.kind].facts.tells_substance and not is_about(by, plan, entry)]
 
 

@@ -19,7 +19,7 @@ from evaluation.cycle.meeting.count.paper_tables import OTHERS, criteria_votes, 
 from evaluation.cycle.meeting.count.recorded_words import last_day_told, signers_words, way_words
 from evaluation.cycle.meeting.count.scores_behind import votes_needed
 from evaluation.cycle.meeting.count.standings import NO_FIGURE
-from evaluation.cycle.meeting.models import Meeting, Remark, on_agenda
+from evaluation.cycle.meeting.models import Meeting, Remark
 from evaluation.cycle.meeting.papers.recorded_minutes import as_recorded
 from evaluation.cycle.meeting.papers.script import outcome_rows, read_out
 from evaluation.cycle.meeting.presenters.officers import officers_of
@@ -31,6 +31,7 @@ from evaluation.cycle.meeting.queries import (
     agenda_of,
     count_unrated,
     done_steps,
+    people_listed,
     poll_of,
     remarks_at,
     rules_of,
@@ -51,8 +52,9 @@ def _invitation(meeting: Meeting) -> dict[str, Any]:
 def to_be_invited(meeting: Meeting) -> tuple[str, ...]:
     """The voters by name; where they hold office, and so get a notice, those who attend without a vote."""
     voters = voters_of(meeting.plan.congress, rules_of(meeting), meeting.voter_group)
-    people = meeting.attendees.filter(votes=not voters.hold_office, staff=False).exclude(on_agenda())
-    return tuple(person.name for person in people.order_by("order", "pk") if not person.is_numbered)
+    people = sorted(people_listed(meeting), key=lambda person: (person.order, person.pk))
+    asked = (person for person in people if person.votes != voters.hold_office and not (person.staff or person.reports))
+    return tuple(person.name for person in asked if not person.is_numbered)
 
 
 def invitation(meeting: Meeting) -> Invitation:

@@ -1,8 +1,9 @@
 """What happened at a meeting, from its run sheet and its list: the minutes say this and no more."""
 
-from collections.abc import Iterator, Mapping
-from typing import Any, cast
+from collections.abc import Callable, Iterator, Mapping
+from typing import Any, NamedTuple, cast
 
+from documents.facts import DeputyRow
 from documents.facts.minutes import ReasonRow
 from documents.statements.speeches import ADDRESSES, Address, SpeechRow
 from documents.vocabulary import DECISION, reword
@@ -14,15 +15,30 @@ from evaluation.cycle.meeting.queries import agenda_of, done_steps, is_absent, i
 from evaluation.cycle.meeting.recorded import AS_RECORDED
 from evaluation.cycle.meeting.states import ClockState, Presence
 from evaluation.cycle.meeting.steps import Step
+from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.papers.facts import deputy_row, vocabulary_of
 from evaluation.cycle.plan.states import Delivery, Participation
 
 DID_NOT_COME = "未到会"
 
 
-def proceedings(meeting: Meeting) -> dict[str, Any]:
-    """The fields of the minutes that say who reported and how, who was excused, and what was skipped."""
-    done, respell = done_steps(meeting), respelling(meeting)
+class Turns(NamedTuple):
+    """How each deputy's turn went. `gone` left the agenda before it; `skipped` are the questions that were left out."""
+
+    spoke: list[DeputyRow]
+    written: list[ReasonRow]
+    silent: list[ReasonRow]
+    listed: list[str]
+    skipped: list[ReasonRow]
+    gone: list[Assessment]
+    excused: list[Attendee]
+
+
+def turns_at(meeting: Meeting) -> Turns:
+    return _turns(meeting, done_steps(meeting), respelling(meeting))
+
+
+def _turns(meeting: Meeting, done: Mapping[str, StepDone], respell: Callable[[str], str]) -> Turns:
     excused = list(meeting.attendees.filter(presence=Presence.LEAVE))
     never_came = [person for person in excused if person.signed_in_at is None]
     spoke, written, silent, listed, skipped, gone = [], [], [], [], [], []
@@ -48,6 +64,13 @@ def proceedings(meeting: Meeting) -> dict[str, Any]:
                     name=reword("向{name}代表提问", meeting.plan.subjects).format(name=name), reason=respell(reason)
                 )
             )
+    return Turns(spoke, written, silent, listed, skipped, gone, excused)
+
+
+def proceedings(meeting: Meeting) -> dict[str, Any]:
+    """The fields of the minutes that say who reported and how, who was excused, and what was skipped."""
+    done, respell = done_steps(meeting), respelling(meeting)
+    spoke, written, silent, listed, skipped, gone, excused = _turns(meeting, done, respell)
     speeches = list(speeches_at(meeting))
     for kind, name in ADDRESSES.items():
         is_minuted = any(row.kind == kind for row in speeches)
@@ -115,7 +138,7 @@ def _discussion(meeting: Meeting, done: Mapping[str, StepDone]) -> str:
 def silent_at(meeting: Meeting) -> set[str]:
     """The names of those on the agenda who neither spoke nor report in writing."""
     written = {item.subject.name for item in agenda_of(meeting) if item.written}
-    return {row.name for row in proceedings(meeting)["silent"]} - written
+    return {row.name for row in turns_at(meeting).silent} - written
 
 
 def _missed(item: AgendaItem, turn: StepDone | None) -> str:

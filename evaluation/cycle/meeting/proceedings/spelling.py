@@ -8,6 +8,7 @@ from typing import NamedTuple
 from django.utils import timezone
 
 from documents.statements.count import day_words
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.cycle.meeting.models import Meeting, line_of
 from evaluation.cycle.meeting.queries import agenda_of, poll_of
 from evaluation.cycle.plan.models import Assessment
@@ -21,6 +22,7 @@ class Correction(NamedTuple):
     on: date | None
 
 
+@once_per_page
 def corrections_of(meeting: Meeting) -> list[Correction]:
     """Each old spelling with the present one. A correction that was taken back is none."""
     latest: dict[str, Correction] = {}

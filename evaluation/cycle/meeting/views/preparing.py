@@ -19,7 +19,7 @@ from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
 from evaluation.cycle.meeting.actions import attendees, practice, prepare, run_sheet, vote
 from evaluation.cycle.meeting.attendees.constituencies import constituencies_of
-from evaluation.cycle.meeting.catalogue import FOR_GUESTS_AND_LEADERS
+from evaluation.cycle.meeting.catalogue import FOR_GUESTS_AND_LEADERS, PAPERS_OF_THE_VOTE
 from evaluation.cycle.meeting.forms.meeting import AgendaForm, HostWordsForm, MeetingForm
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.presenters.chair import rated_chair
@@ -145,7 +145,8 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
 
 def _hall_papers(meeting: Meeting) -> list[tuple[str, str]]:
     """Return the name and the key of each paper for guests and leaders that can be made now."""
-    kinds = (offer.kind for offer in meeting_papers.papers(meeting) if offer.kind in FOR_GUESTS_AND_LEADERS)
+    offers = meeting_papers.papers(meeting, before=PAPERS_OF_THE_VOTE)
+    kinds = (offer.kind for offer in offers if offer.kind in FOR_GUESTS_AND_LEADERS)
     return [(KINDS[kind].name, f"{kind}-{meeting.code}") for kind in kinds]
 
 

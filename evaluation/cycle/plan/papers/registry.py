@@ -5,6 +5,7 @@ A source is a function that yields the papers that can be made now. Lists show s
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
+from math import inf
 from operator import attrgetter
 from typing import Generic, NamedTuple, TypeVar, cast
 
@@ -95,9 +96,12 @@ class Sources(Generic[Row, Yielded]):
 
         return add
 
-    def papers(self, row: Row) -> Iterator[Yielded]:
+    def papers(self, row: Row, *, before: float = inf) -> Iterator[Yielded]:
+        """`before`: ask only the sources with a lower order."""
         plan = row if isinstance(row, Plan) else cast("Assessment", row).plan
-        sources = sorted(self._registry.values(), key=attrgetter("order"))
+        sources = sorted(
+            (source for source in self._registry.values() if source.order < before), key=attrgetter("order")
+        )
         stages = {step.stage for step in steps_of(plan)} if any(source.stage for source in sources) else set()
         for source in sources:
             if not source.stage or source.stage in stages:

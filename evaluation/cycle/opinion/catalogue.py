@@ -3,16 +3,16 @@
 from collections.abc import Iterator
 from functools import partial
 
-from evaluation.cycle.opinion.papers import forum_records, opinion_form, visit_record, visits_of
+from evaluation.cycle.opinion.papers import forums_held, opinion_form, visit_record, visits_of
 from evaluation.cycle.plan.models import Assessment, Plan
-from evaluation.cycle.plan.papers.registry import Entry, Offer, departed_papers, deputy_papers, plan_papers, ready_made
+from evaluation.cycle.plan.papers.registry import Entry, Offer, departed_papers, deputy_papers, plan_papers
 from evaluation.cycle.plan.states import Stage
 
 
 @plan_papers.register(order=30, stage=Stage.OPINIONS)
 def forums(plan: Plan) -> Iterator[Entry]:
-    for number, forum in enumerate(forum_records(plan), 1):
-        yield Entry(f"forum_record-{number}", "forum_record", forum.place, ready_made(forum))
+    for number, (place, make_record) in enumerate(forums_held(plan), 1):
+        yield Entry(f"forum_record-{number}", "forum_record", place, make_record)
 
 
 @deputy_papers.register(order=20, stage=Stage.OPINIONS)

@@ -1,8 +1,9 @@
 """The papers about opinions. None names whoever said something."""
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from datetime import date
+from functools import partial
 from typing import TYPE_CHECKING
 
 from documents.facts import ForumRecord, OpinionForm, SpeechRow, VisitRecord
@@ -106,7 +107,7 @@ def visit_record(assessment: Assessment, statements: list[Opinion]) -> VisitReco
     )
 
 
-def forum_records(plan: Plan) -> list[ForumRecord]:
+def forums_held(plan: Plan) -> list[tuple[str, Callable[[], ForumRecord]]]:
     """座谈会记录: one for each day, place and recorder, about all deputies of whom people spoke there.
 
     Who presided and how many came is nobody's entry: both are left open for the pen.
@@ -117,7 +118,10 @@ def forum_records(plan: Plan) -> list[ForumRecord]:
     for opinion in at_forums.order_by("heard_on", "place", "pk"):
         if opinion.collector is not None:
             forums.setdefault((opinion.heard_on, opinion.place, opinion.collector), []).append(opinion)
-    return [_forum(plan, day, place, statements) for (day, place, _by), statements in forums.items()]
+    return [
+        (_place_words(place, statements), partial(_forum, plan, day, place, statements))
+        for (day, place, _by), statements in forums.items()
+    ]
 
 
 def _forum(plan: Plan, day: date, place: str, statements: list[Opinion]) -> ForumRecord:

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from django.db.models import Q
 
 from documents.statements.substance import Cited, Substance
+from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.core.texts import bare
 from evaluation.cycle.meeting.models import AgendaItem, Meeting, Remark
 from evaluation.cycle.meeting.papers.minutes import for_the_record
@@ -34,6 +35,7 @@ def key_of(code: str) -> str:
     return _PREFIX + code
 
 
+@once_per_page
 def stored_texts(plan: Plan) -> Texts:
     """Return all that is stored. The year's next steps stand under the key of its report."""
     rows = plan.typed_sections.filter(Q(key__startswith=_PREFIX) | Q(**NEXT_STEPS))
@@ -63,7 +65,7 @@ def _printable(raised: Raised) -> str:
 
 def substance_of(plan: Plan, meeting_code: str = "") -> Substance:
     """Return it for one meeting, or for all. A ticked opinion follows its wording, and goes if it is set aside."""
-    texts = stored_texts(plan)
+    texts = dict(stored_texts(plan))
     next_steps = texts.pop((NEXT_STEPS["key"], NEXT_STEPS["section"]), "")
     if not texts:
         return Substance(next_steps=next_steps)

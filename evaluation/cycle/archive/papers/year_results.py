@@ -36,9 +36,12 @@ def year_results(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
     """The fields of `OfYear`, for these results and the meetings at which they were reached."""
     rated = list(
         results.select_related("assessment__mandate__deputy", "assessment__group", "tally")
-        .prefetch_related("grades", "assessment__plan__congress")
+        .prefetch_related("grades")
         .order_by("assessment__order", "pk")
     )
+    for result in rated:
+        if result.assessment.plan_id == plan.pk:
+            result.assessment.plan = plan  # spares a query for each
     meetings = meetings_with(results)
     days = [timezone.localdate(meeting.starts_at) for meeting in meetings]
     graded = Counter(result.grade for result in rated)

@@ -12,6 +12,7 @@ from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.cycle.meeting.models import Meeting, line_of
 from evaluation.cycle.meeting.queries import agenda_of, poll_of
 from evaluation.cycle.plan.models import Assessment
+from voting.models import Question
 
 
 class Correction(NamedTuple):
@@ -33,8 +34,8 @@ def corrections_of(meeting: Meeting) -> list[Correction]:
         latest |= {was: Correction(was, change.after, day) for was in earlier}
         if not taken_back:
             latest[change.before] = Correction(change.before, change.after, day)
-    poll = poll_of(meeting)
-    printed = dict(poll.questions.values_list("ref", "title")) if poll else {}
+    questions = Question.objects.filter(poll__code=meeting.poll_code)
+    printed = dict(questions.values_list("ref", "title")) if meeting.poll_code else {}
     for item in agenda_of(meeting) if printed else ():
         was = printed.get(item.assessment.code, "").partition("（")[0]
         if was and was != item.subject.plain_name.partition("（")[0]:

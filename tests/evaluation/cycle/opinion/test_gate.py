@@ -13,10 +13,10 @@ from evaluation.base.roster.states import Role
 from evaluation.cycle.opinion import actions
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.navigation import search
-from evaluation.cycle.opinion.papers import forum_records
 from evaluation.cycle.opinion.queries import counted_opinions, summary
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.result.papers.raised import opinion_summary
+from tests.evaluation.cycle.opinion.forums import forum_records
 from tests.factories import make_assessment, make_plan, release_opinion, visit_records
 from tests.people import People
 

@@ -7,7 +7,7 @@ from documents.papers import render
 from documents.statements.result import votes_words
 from evaluation.cycle.archive.catalogue import entries
 from evaluation.cycle.opinion.actions import OpinionRow, add_opinion, import_opinions
-from evaluation.cycle.opinion.papers import forum_records, opinion_form
+from evaluation.cycle.opinion.papers import opinion_form
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.papers.days import span_words
 from evaluation.cycle.plan.papers.facts import round_of
@@ -17,6 +17,7 @@ from evaluation.cycle.rectification.papers.items import open_items_before, recti
 from evaluation.cycle.report.actions import save_draft
 from evaluation.cycle.report.papers import duty_report
 from evaluation.cycle.result.papers.raised import opinion_summary
+from tests.evaluation.cycle.opinion.forums import forum_records
 from tests.factories import group_opinions, make_assessment, make_plan, open_report, released, visit_records
 from tests.golden.reading_back import lines_of
 from tests.people import People

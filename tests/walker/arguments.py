@@ -24,8 +24,9 @@ from evaluation.cycle.archive.actions.filing import file_paper
 from evaluation.cycle.archive.actions.final_versions import store_final, withdraw_final
 from evaluation.cycle.archive.actions.issue_letter import issue_letter, prepare_letter, withdraw_letter
 from evaluation.cycle.archive.actions.supplements import file_supplement
-from evaluation.cycle.archive.actions.wording import take_template, type_sections
+from evaluation.cycle.archive.actions.wording import take_template, type_sections, type_substance
 from evaluation.cycle.archive.bundles.attachments import Attachment
+from evaluation.cycle.archive.filing.substance import OPINIONS
 from evaluation.cycle.meeting.actions.add_vote import add_vote
 from evaluation.cycle.meeting.actions.attendees import (
     SheetRow,
@@ -48,7 +49,7 @@ from evaluation.cycle.meeting.actions.run_sheet import (
 from evaluation.cycle.meeting.actions.vote import AgreedOfficer, agree_scrutineers
 from evaluation.cycle.meeting.actions.ways_back import dismiss_officer
 from evaluation.cycle.meeting.attendees.invitees import Invitee
-from evaluation.cycle.meeting.models import AgendaItem, Attendee, Remark, Speech
+from evaluation.cycle.meeting.models import AgendaItem, Attendee, Meeting, Remark, Speech
 from evaluation.cycle.opinion import actions as opinion
 from evaluation.cycle.opinion.states import Nature
 from evaluation.cycle.plan.actions import (
@@ -289,6 +290,10 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         prepare_letter: letter,
         store_final: letter | {"upload": Upload((("pdf", b"%PDF-1.4"),))},
         type_sections: {"key": "upward", "texts": {"effects": "代表联系选民更经常了。"}},
+        type_substance: {
+            "meeting": lambda row: row.meetings.first() or Meeting(plan=row),
+            "texts": lambda row: {(meeting.code, OPINIONS): "走访偏少。" for meeting in row.meetings.all()[:1]},
+        },
         withdraw_final: {"plan": lambda _row: world.plan, "key": "upward"},
         file_supplement: {"attached": [Attachment("duty_report", "述职报告", "唐小溪", today, None)]},
         take_template: template | {"data": default_file(template["kind"])},

@@ -114,13 +114,13 @@ def test_the_command_alone_lists_the_commands_of_an_office(capsys, arguments):
     command.run(["duty-evaluation", *arguments])
     listed = {line.split()[0] for line in capsys.readouterr().out.splitlines() if line.startswith("  ")}
     ours = {name for name, app in get_commands().items() if app.startswith(("config", "workflows", "evalu", "voting"))}
-    assert listed == ours - {"migrate", "finish_restore", "found_congress"}
+    assert listed == ours - {"migrate", "finish_restore", "copy_at_stop", "found_congress"}
 
 
 @pytest.fixture
 def folder(settings, tmp_path, monkeypatch, db):
     """The commands that prepare a site are noted, not run."""
-    settings.DATA_DIR = tmp_path
+    settings.DATA_DIR, settings.MEDIA_ROOT = tmp_path, tmp_path / "files"
     settings.ran = []
     monkeypatch.setattr(prepare_site, "call_command", lambda name, **_options: settings.ran.append(name))
     monkeypatch.setattr(prepare_site, "refuse_data_of_a_trial_version", lambda: None)

@@ -76,7 +76,8 @@ def test_a_quota_alone_gives_no_grade(people, signed_in):
     for kind in ("appraisal_sheet", "appraisal_bulletin"):
         paper = office.get(reverse("appraisal_paper", args=[appraisal.code, kind])).getvalue()
         text = "\n".join(lines_of(paper))
-        assert ("唐小溪" in text, "名代表参加考核。" in text, "等次" in text) == (True, True, False)
+        is_named = kind == "appraisal_sheet"  # the bulletin names only those whom a meeting chose
+        assert ("唐小溪" in text, "名代表参加考核。" in text, "等次" in text) == (is_named, True, False)
 
 
 def test_a_deputy_who_left_keeps_the_constituency_and_gets_no_day(people, signed_in):

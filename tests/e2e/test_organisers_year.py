@@ -28,12 +28,10 @@ from evaluation.cycle.rectification.actions.items import hand_in_item, plan_item
 from evaluation.cycle.rectification.models import Item
 from evaluation.cycle.report.actions import accept_report, save_draft, submit_report
 from evaluation.cycle.report.models import DutyReport
-from evaluation.cycle.result.actions import acknowledge_result
-from evaluation.cycle.result.models import Result
 from tests.e2e.browser import Visitor
 from tests.e2e.conftest import Opens
 from tests.e2e.givens import REPORT
-from tests.people import PASSWORD, join, make_user
+from tests.people import PASSWORD
 from tests.tables import workbook
 from voting.actions.cast_ballot import _cached_polls, seal_here
 from voting.codes import new_tracker
@@ -104,6 +102,7 @@ def test_a_county_year_from_the_tables_to_the_report_upward(desk: Opens, organis
     counts_and_announces(clerk, plan)
 
     follows_up(clerk, plan)
+    chooses_the_outstanding(clerk, plan)
     archives_and_reports(clerk, plan)
     plan.refresh_from_db()
     assert plan.state == PlanState.FINISHED
@@ -118,11 +117,14 @@ def takes_over(clerk: Visitor, name: str, table: bytes) -> Visitor:
 
 
 def draws_up_and_publishes(clerk: Visitor) -> Plan:
-    """The county's scheme with rectification switched on; dates that suit today."""
+    """The county's scheme with rectification, review, archive and the report upward demanded; dates that suit today."""
     clerk.opens("/plans/").presses("制定方案")
     clerk.chooses("县人大常委会评议市人大代表").presses("开始制定").presses("采用这条规则")
     clerk.page.locator("summary", has_text="另外开展的阶段").click()
     clerk.page.get_by_role("checkbox", name="整改").check()
+    clerk.page.locator("summary", has_text="必须办理的环节").click()
+    for stage in ("review", "archive", "reporting"):
+        clerk.page.locator(f"input[type=checkbox][name*=demanded][value={stage}]").check()
     clerk.presses("保存，下一步安排日程")
     today = date.today()  # noqa: DTZ011 - the days of a made-up plan
     for stage in ("deployment", "drafting", "review", "meeting", "rectification"):
@@ -248,10 +250,6 @@ def counts_and_announces(clerk: Visitor, plan: Plan) -> None:
 def follows_up(clerk: Visitor, plan: Plan) -> None:
     """A problem from the meeting becomes an item; the deputies work on theirs, the organiser signs them off."""
     by = system_membership(plan.congress)
-    for number, result in enumerate(Result.objects.filter(assessment__plan=plan)):
-        deputy = result.assessment.mandate.deputy
-        own = join(make_user(f"deputy-{number}", deputy.name), plan.congress, Role.DEPUTY, deputy=deputy)
-        acknowledge_result(result=result, by=own)
     first = plan.assessments.order_by("order")[0]
     clerk.opens(reverse("list_of_items", args=[first.code])).sees(ENOUGH)
     clerk.page.get_by_label(ENOUGH).check()
@@ -265,6 +263,15 @@ def follows_up(clerk: Visitor, plan: Plan) -> None:
     clerk.opens("/").presses("登记整改进展").presses(ENOUGH)
     clerk.writes("说明", "走访记录齐全。").presses("同意销号").sees("已销号")
     clerk.opens(reverse("list_of_items", args=[first.code])).sees_not("办结本年清单")  # the scheme asks for none
+
+
+def chooses_the_outstanding(clerk: Visitor, plan: Plan) -> None:
+    clerk.opens(reverse("commend_in_plan", args=[plan.code]))
+    clerk.page.locator("[name=mandate]").first.check()
+    clerk.page.locator("[name=decided_on]").fill(date.today().isoformat())  # noqa: DTZ011 - likewise
+    clerk.page.locator("main form:has([name=decided_on]) button").first.click()
+    clerk.page.wait_for_load_state("load")
+    clerk.sees("通报表扬")
 
 
 def archives_and_reports(clerk: Visitor, plan: Plan) -> None:

@@ -70,10 +70,14 @@ OF_A_FINAL = models.Q(is_sent=False, paper__final__isnull=False)  # copies that 
 
 
 class KeptCopy(models.Model):
-    """A paper as it left the office (留存件): printed, signed as a final version, or sent. Never slips or key cards."""
+    """A paper as it was printed, signed as a final version, sent, or made final (留存件). Never slips or key cards.
+
+    Without a plan it is one of `OFFICE_PAPERS`, and its key names what it belongs to.
+    """
 
     code = CodeField()
-    plan = models.ForeignKey(Plan, models.PROTECT, related_name="copies_kept", db_index=False)
+    congress = models.ForeignKey(Congress, models.PROTECT, related_name="copies_kept")
+    plan = models.ForeignKey(Plan, models.PROTECT, null=True, blank=True, related_name="copies_kept", db_index=False)
     key = models.CharField(max_length=80)  # of the paper in the catalogue
     kind = models.CharField(max_length=40)
     title = models.CharField(max_length=200)
@@ -81,9 +85,13 @@ class KeptCopy(models.Model):
     meeting_code = models.CharField(max_length=12, blank=True)
     paper = models.ForeignKey(Paper, models.CASCADE, null=True, blank=True, related_name="copies")
     is_form = models.BooleanField(default=False)  # it has no file, and is only compared
-    is_sent = models.BooleanField(default=False)  # issued with a number, or reported upward
+    is_sent = models.BooleanField(default=False)  # issued with a number, reported upward, or kept for a final step
+    # the `FinalStep` for which it was kept automatically; such a copy does not show that anything left the office
+    final_step = models.CharField(max_length=80, blank=True, default="", db_default="")
+    downloaded_at = models.DateTimeField(null=True, blank=True)  # when the office last did; None if it never has
     is_replaced = models.BooleanField(default=False)  # by a later copy, or withdrawn
     lines = models.JSONField()  # what the facts said, in the standard wording of `edition`
+    names = models.JSONField(default=dict, db_default={})  # see `comparing/names.py`
     edition = models.CharField(max_length=12)
     at = models.DateTimeField(auto_now_add=True)
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
@@ -100,6 +108,11 @@ class KeptCopy(models.Model):
         constraints = [
             models.UniqueConstraint(
                 fields=["plan", "key"], condition=models.Q(is_sent=True, is_replaced=False), name="copy_sent_once"
+            ),
+            models.UniqueConstraint(
+                fields=["congress", "key"],
+                condition=models.Q(is_sent=True, is_replaced=False, plan=None),
+                name="copy_without_plan_sent_once",
             ),
             models.CheckConstraint(
                 condition=models.Q(is_form=True, paper=None) | models.Q(is_form=False, paper__isnull=False),

@@ -79,6 +79,7 @@ def _keep_printed(plan: Plan, draft: Draft, by: Membership) -> None:
     standing = standing.select_related("paper")
     same = next((copy for copy in standing if digest_of(copy.lines) == digest_of(lines)), None)
     if same:
+        note_download(same)
         is_redone = same.paper and not draft.is_in(same.paper) and _is_unsealed(same.paper)  # another date or template
         is_redone = is_redone and same.paper and same.paper.edition == edition()  # not just a new release's wording
         if same.paper and is_redone and not _delivered(standing).filter(pk=same.pk).exists():
@@ -90,7 +91,12 @@ def _keep_printed(plan: Plan, draft: Draft, by: Membership) -> None:
         _delivered(standing).update(is_sent=True, is_replaced=True)
         standing.update(is_replaced=True)
     paper = None if blank else _store(plan, draft, free_name(plan, entry, _name_of(plan, draft)), by)
-    _add_copy(plan, entry, paper, lines, by, is_form=blank)
+    note_download(_add_copy(plan, entry, paper, lines, by, is_form=blank))
+
+
+def note_download(copy: KeptCopy) -> None:
+    """Note that the office has taken this copy away."""
+    KeptCopy.objects.filter(pk=copy.pk).update(downloaded_at=timezone.now())
 
 
 def _delivered(copies: QuerySet[KeptCopy]) -> QuerySet[KeptCopy]:
@@ -156,6 +162,7 @@ def _add_copy(
 ) -> KeptCopy:
     about = f"（{entry.about}）" if entry.about else ""
     return KeptCopy.objects.create(
+        congress_id=plan.congress_id,
         plan=plan,
         key=entry.key,
         kind=entry.kind,

@@ -14,7 +14,7 @@ def has_left_office(plan: Plan, results: QuerySet[Result], since: datetime) -> b
     """Sealed, reported upward, issued with a number, or signed as a final version."""
     plans = {plan.pk, holder_of(plan).pk, plan.part_of_id or plan.pk}
     about = Q(assessment=None) | Q(assessment__in=results.values("assessment"))
-    copies = KeptCopy.objects.filter(Q(is_sent=True) | OF_A_FINAL, about, plan__in=plans, at__gt=since)
+    copies = KeptCopy.objects.filter(Q(is_sent=True, final_step="") | OF_A_FINAL, about, plan__in=plans, at__gt=since)
     return (
         Bundle.objects.filter(plan__in=plans, sealed_at__gt=since).exists()
         or UpwardReport.objects.filter(plan__in=plans, at__gt=since).exists()

@@ -41,9 +41,15 @@ def test_the_only_worker_has_long_to_finish_its_requests_and_is_gone_within_a_mi
 def test_a_worker_has_its_views_before_it_listens(monkeypatch) -> None:
     monkeypatch.delitem(sys.modules, "config.wsgi", raising=False)
     clear_url_caches()
-    with patch("threading.Thread"), patch("django.core.wsgi.get_wsgi_application"):
+    # a real watch would outlive this test, and take the travels in time of later ones for sleep
+    with (
+        patch("threading.Thread"),
+        patch("django.core.wsgi.get_wsgi_application"),
+        patch("workflows.health.SLEEP") as sleep_watch,
+    ):
         runpy.run_module("config.wsgi")
     assert get_resolver()._populated
+    sleep_watch.start.assert_called_once_with()
 
 
 @pytest.mark.slow

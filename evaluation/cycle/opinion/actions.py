@@ -469,7 +469,7 @@ def refer_opinion(*, opinion: Opinion, body: str, by: Membership) -> Logged[Opin
     if not body.strip():
         raise BodyMissing
     if not REFER.moves(opinion):
-        return Logged(_because(opinion, body, shows_wording=opinion.shows_wording))
+        return Logged(_settle_after_sealing(opinion, OpinionState.REFERRED, body))
     return Logged(_because(_out_of_topic(opinion), body))
 
 
@@ -477,14 +477,22 @@ def refer_opinion(*, opinion: Opinion, body: str, by: Membership) -> Logged[Opin
 def put_back_opinion(*, opinion: Opinion, by: Membership) -> Logged[Opinion]:
     """Take back a release, a referral or a setting aside: it waits again."""
     if not PUT_BACK.moves(opinion):
-        return Logged(_because(opinion, "", shows_wording=opinion.shows_wording))
+        return Logged(_settle_after_sealing(opinion, "", ""))
     return Logged(_because(opinion, ""))
 
 
 @action(SET_ASIDE)
 def set_aside_opinion(*, opinion: Opinion, reason: str, by: Membership) -> Logged[Opinion]:
     """Set an opinion aside with a reason: it stays on record, and counts only if a letter gave it."""
+    if not SET_ASIDE.moves(opinion):
+        return Logged(_settle_after_sealing(opinion, OpinionState.SET_ASIDE, reason))
     return Logged(_because(_out_of_topic(opinion), reason))
+
+
+def _settle_after_sealing(opinion: Opinion, later_state: str, reason: str) -> Opinion:
+    opinion.later_state, opinion.state_reason = later_state, clean_text(reason, 200)
+    opinion.save(update_fields=["later_state", "state_reason"])
+    return opinion
 
 
 def _out_of_topic(opinion: Opinion) -> Opinion:
@@ -494,8 +502,8 @@ def _out_of_topic(opinion: Opinion) -> Opinion:
     return opinion
 
 
-def _because(opinion: Opinion, reason: str, *, shows_wording: bool = False) -> Opinion:
-    opinion.state_reason, opinion.shows_wording = clean_text(reason, 200), shows_wording
+def _because(opinion: Opinion, reason: str) -> Opinion:
+    opinion.state_reason, opinion.shows_wording = clean_text(reason, 200), False
     opinion.save(update_fields=["state_reason", "shows_wording"])
     return opinion
 

@@ -52,6 +52,8 @@ class Opinion(models.Model):
     stands_alone = models.BooleanField(default=False, db_default=False)  # the office took it out of a group
     state = models.CharField(max_length=12, choices=OpinionState, default=OpinionState.KEPT)
     state_reason = models.CharField(max_length=200, blank=True)  # why it is held or set aside; to whom it is referred
+    # Sealed papers count what was released. So criticism that is referred or set aside after sealing keeps `state`.
+    later_state = models.CharField(max_length=12, choices=OpinionState, blank=True, default="", db_default="")
     topic = models.ForeignKey(OpinionTopic, models.SET_NULL, null=True, blank=True, related_name="opinions")
     collector = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
     is_imported = models.BooleanField(default=False, db_default=False)  # `collector` only brought in the list
@@ -83,9 +85,14 @@ class Opinion(models.Model):
         return self.state in TO_BE_READ
 
     @property
+    def outcome(self) -> OpinionState:
+        """Return what became of the opinion in the end, also after its year was sealed."""
+        return OpinionState(self.later_state or self.state)
+
+    @property
     def referred_to(self) -> str:
-        """Return the body that got it, also as `queries.REFERRED_AFTER_SEALING`; empty if there is none."""
-        return self.state_reason if self.state in {OpinionState.REFERRED, OpinionState.KEPT} else ""
+        """Return the body that got it; empty if there is none."""
+        return self.state_reason if self.outcome == OpinionState.REFERRED else ""
 
 
 class OwnTopic(models.Model):

@@ -29,14 +29,13 @@ from evaluation.cycle.plan.transitions import in_open_year
 
 ARCHIVED = (PlanState.SEALED, PlanState.FINISHED)
 CARRIED = Q(is_imported=True, collector=None)  # copied from the year in which the deputy did not report
-# Sealed papers count what was released, so such an opinion keeps its state and only names the body that got it.
-REFERRED_AFTER_SEALING = Q(state=OpinionState.KEPT) & ~Q(state_reason="")
+SETTLED_AFTER_SEALING = ~Q(later_state="")
 _PUT_OFF = Q(
     assessment__mandate__isnull=False,
     assessment__participation__in=(Participation.DEFERRED, Participation.REPLACED),
     state__in=(OpinionState.KEPT, *TO_BE_READ),
 )
-TO_CARRY = _PUT_OFF & ~REFERRED_AFTER_SEALING
+TO_CARRY = _PUT_OFF & ~SETTLED_AFTER_SEALING
 
 
 def opinions() -> QuerySet[Opinion]:
@@ -353,7 +352,7 @@ def later_copies() -> QuerySet[Opinion]:
 
 
 def put_off_in_archive() -> Q:
-    """Select the released criticism, referred since or not, that a sealed year put off and no later one took over."""
+    """Select the released criticism, settled since or not, that a sealed year put off and no later one took over."""
     is_sealed = Q(state=OpinionState.KEPT, assessment__plan__state__in=ARCHIVED)
     return _PUT_OFF & is_sealed & Q(~Exists(later_copies()), is_problem=True)
 

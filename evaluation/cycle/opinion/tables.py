@@ -14,7 +14,6 @@ from evaluation.base.core.tables import Column, NumberColumn, Table
 from evaluation.base.core.wording import join_words
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import in_raw_words
-from evaluation.cycle.opinion.states import OpinionState
 from evaluation.cycle.plan.presenters.subject_column import SubjectColumn
 from evaluation.cycle.plan.subjects import subject_columns, subject_search
 
@@ -63,7 +62,7 @@ class OpinionsTable(Table):
         return value
 
     def render_state(self, record: Opinion) -> str:
-        return str(OpinionState.REFERRED.label) if record.referred_to else record.get_state_display()
+        return str(record.outcome.label)
 
     def value_tags(self, record: Opinion) -> str:
         return join_words(record.tags)

@@ -17,7 +17,7 @@ from evaluation.cycle.opinion.hooks import NEEDED_TO_REOPEN_COLLECTION
 from evaluation.cycle.opinion.models import Opinion, OpinionPoster
 from evaluation.cycle.opinion.queries import (
     ARCHIVED,
-    REFERRED_AFTER_SEALING,
+    SETTLED_AFTER_SEALING,
     TO_CARRY,
     collector,
     handler,
@@ -48,17 +48,17 @@ _ANSWERABLE = (
         Q(assessment__participation=Participation.ACTIVE) | ~Q(state=OpinionState.KEPT) | TO_CARRY, NotTakingPart
     ),
 )
-answering = partial(moderating, needs=_ANSWERABLE)
+_SETTLEABLE = [Condition(need.holds | put_off_in_archive(), need.refusal) for need in _ANSWERABLE]
 
 
-class _Referral(Transition[Opinion]):
+class _Settling(Transition[Opinion]):
     def moves(self, row: Opinion) -> bool:
         """A sealed release stays one: sealed papers rest on its state, its group and its wording."""
         return not (row.state == OpinionState.KEPT and row.assessment.plan.state in ARCHIVED)
 
 
-_referring = partial(
-    _Referral, rows=opinions, who=handler, never=relations.of(relations.interested), locks=["assessment__plan"]
+_settling = partial(
+    _Settling, rows=opinions, who=handler, never=relations.of(relations.interested), locks=["assessment__plan"]
 )
 about = partial(Transition, rows=assessments, needs=in_open_year(""), locks=["plan"])
 reviewing = partial(about, who=relations.reviewer, never=relations.interested)
@@ -71,18 +71,11 @@ ADD = about(
     recorded=FOR_COLLECTOR,
     back=Correction("opinion.set_aside_opinion"),
 )
-SET_ASIDE = answering(
-    "opinion.set_aside_opinion", to=OpinionState.SET_ASIDE, back=Correction("opinion.put_back_opinion")
-)
-REFER = _referring(
-    "opinion.refer_opinion",
-    needs=[Condition(need.holds | put_off_in_archive(), need.refusal) for need in _ANSWERABLE],
-    to=OpinionState.REFERRED,
-    back=WAITS_AGAIN,
-)
-PUT_BACK = _referring(
+SET_ASIDE = _settling("opinion.set_aside_opinion", needs=_SETTLEABLE, to=OpinionState.SET_ASIDE, back=WAITS_AGAIN)
+REFER = _settling("opinion.refer_opinion", needs=_SETTLEABLE, to=OpinionState.REFERRED, back=WAITS_AGAIN)
+PUT_BACK = _settling(
     "opinion.put_back_opinion",
-    needs=[Condition(need.holds | put_off_in_archive() & REFERRED_AFTER_SEALING, need.refusal) for need in _ANSWERABLE],
+    needs=[Condition(need.holds | put_off_in_archive() & SETTLED_AFTER_SEALING, need.refusal) for need in _ANSWERABLE],
     to=OpinionState.UNREAD,
     back=Correction("opinion.release_opinions"),
 )

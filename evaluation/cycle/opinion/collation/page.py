@@ -125,7 +125,6 @@ class CollationPage:
         self.read = ",".join(
             proof_of_reading(number, entry.opinion.text) for number, entry in collation.entries.items()
         )
-        self.put_off = self._put_off()
         self.late = self._late(collation)
         unheld = [*(entry for group in collation.groups for entry in group.entries), *collation.singles]
         self.undecided = [str(entry.opinion.pk) for entry in unheld if entry.is_undecided]
@@ -150,11 +149,11 @@ class CollationPage:
         ]
         return DeputySection(self._names[part.assessment.pk], [self._card(group) for group in part.groups], singles)
 
-    def _put_off(self) -> set[str]:
-        """Return the numbers of the released criticism that can be referred although the year is sealed."""
+    def _put_off(self) -> set[int]:
+        """Return the numbers of the released criticism that can be settled although the year is sealed."""
         if self.assessment.plan.state not in ARCHIVED:
             return set()
-        return {str(pk) for pk in self.assessment.opinions.filter(put_off_in_archive()).values_list("pk", flat=True)}
+        return set(self.assessment.opinions.filter(put_off_in_archive()).values_list("pk", flat=True))
 
     def _late(self, collation: Collation) -> list[OpinionLine]:
         """What can still be answered in a sealed year, or about a deputy who has left the list."""
@@ -164,19 +163,16 @@ class CollationPage:
         carried = self.assessment.opinions.filter(TO_CARRY) if state == PlanState.RUNNING else ()
         waiting = [each for each in collation.entries.values() if each.opinion.is_waiting or each.opinion in carried]
         lines = (self._line(entry)._replace(editor=self._editor(entry), is_waiting=True) for entry in waiting)
-        sealed = (self._sealed_line(entry) for pk, entry in collation.entries.items() if str(pk) in self.put_off)
+        put_off = self._put_off()
+        sealed = (self._sealed_line(entry) for pk, entry in collation.entries.items() if pk in put_off)
         return [*lines, *sealed, *self.put_away]
 
     def _sealed_line(self, entry: Entry) -> OpinionLine:
-        """Return the line of released criticism that can only be referred, or whose referral can be taken back."""
-        if body := entry.opinion.referred_to:
-            return self._line(entry, [self._words[OpinionState.REFERRED], body])
+        """Return the line of released criticism that can be referred or set aside, or that has been."""
+        if entry.opinion.later_state:
+            return self._line(entry, [self._words[entry.opinion.later_state], entry.opinion.state_reason])
         editor = self._editor(entry)._replace(note=self.typed.get(f"note-{entry.opinion.pk}", ""))
         return self._line(entry)._replace(editor=editor, is_waiting=True)
-
-    @property
-    def may_set_aside(self) -> bool:
-        return any(line.number not in self.put_off for line in self.late)
 
     def _card(self, group: Group) -> GroupCard:
         members, key = ",".join(map(str, group.numbers)), group.key

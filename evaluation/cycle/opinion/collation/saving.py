@@ -175,7 +175,7 @@ class Collating:
         decided = [entry.opinion for entry in self.chosen if not entry.opinion.is_waiting]
         taken_back = [actions.put_back_opinion(opinion=opinion, by=self.by) for opinion in decided]
         if not all(opinion.is_waiting for opinion in taken_back):
-            return _("The referral was taken back.")
+            return _("The opinion is open again.")
         return _("Opinions that wait again: %(count)s.") % {"count": len(decided)}
 
     def _restore(self) -> str:

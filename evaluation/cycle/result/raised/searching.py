@@ -8,7 +8,7 @@ from evaluation.base.core.tables import word_filter
 from evaluation.base.roster.models import Membership
 from evaluation.cycle.meeting.models import Remark
 from evaluation.cycle.opinion.models import Opinion
-from evaluation.cycle.opinion.queries import REFERRED_AFTER_SEALING, read_by, reviewed_by
+from evaluation.cycle.opinion.queries import read_by, reviewed_by
 from evaluation.cycle.opinion.states import OpinionState
 from evaluation.cycle.plan.models import Assessment
 from evaluation.cycle.plan.states import PlanState
@@ -43,7 +43,7 @@ def search_raised(by: Membership, typed: str) -> list[Hit]:
 def referrals(by: Membership, *, all_years: bool = False) -> list[tuple[str, Hit]]:
     """Return each referred thing of which this person reads the raw words, after the body that got it."""
     is_referred = Q(state=OpinionState.REFERRED)  # the value of all three tables
-    opinion_is_referred = is_referred | REFERRED_AFTER_SEALING
+    opinion_is_referred = is_referred | Q(later_state=OpinionState.REFERRED)
     read = read_by(by).filter(Q() if all_years else Q(plan__state=PlanState.RUNNING))
     opinions = Opinion.objects.filter(opinion_is_referred, assessment__in=read.order_by())  # not a whole city's
     has_one = (

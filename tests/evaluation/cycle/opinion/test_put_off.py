@@ -1,9 +1,11 @@
-"""Criticism that waits for a deferred deputy's report can be referred after its year is sealed."""
+"""Criticism that waits for a deferred deputy's report can be referred or set aside after its year is sealed."""
 
 from datetime import timedelta
+from importlib import import_module
 from pathlib import Path
 
 import pytest
+from django.apps import apps
 from django.urls import reverse
 from django.utils import timezone
 
@@ -19,6 +21,7 @@ from evaluation.cycle.opinion import actions
 from evaluation.cycle.opinion.models import Opinion
 from evaluation.cycle.opinion.queries import problems_put_off, summary
 from evaluation.cycle.plan.models import Assessment, Plan
+from evaluation.cycle.result.raised.searching import referrals
 from tests.evaluation.cycle.archive.comparing.test_kept_copies import count, sealed
 from tests.evaluation.cycle.opinion.screen import Screen
 from tests.evaluation.cycle.single.typed import day, hold
@@ -65,14 +68,13 @@ def test_it_is_reached_from_the_count_referred_and_taken_back(opinion, people, c
     about, number, before = opinion.assessment, opinion.pk, Opinion.objects.values().get()
     listing, page = reverse("list_opinions"), reverse("moderate_opinions", args=[about.code])
     screen = Screen(clerk, about)
-    assert not screen.at(f"//button[@value='set_aside:{number}']")
     screen.press(f"refer:{number}", typed={f"note-{number}": BODY})
     assert BODY in client.post(reverse("look_up"), {"code": CODE}).text
     assert BODY in clerk.get(page).text
     assert BODY in clerk.get(f"{listing}?show=all").text
     assert not problems_put_off(people.insider).exists()
     assert summary(about) == [("照明问题", 1)]
-    assert "已撤回转交" in screen.press(f"put_back:{number}").answer.text
+    assert "恢复为尚未处理" in screen.press(f"put_back:{number}").answer.text
     assert Opinion.objects.values().get() == before
     assert f"{listing}?show=put_off" in clerk.get("/rectification/overview/").text
     assert page in clerk.get(f"{listing}?show=put_off").text
@@ -86,30 +88,61 @@ def test_no_later_year_is_promised_for_a_deputy_who_has_left(people, clerk):
     assert any("尚未处理的意见1条" in line for line in unfinished(about.plan).going_on)
 
 
-def test_its_release_is_neither_taken_back_nor_set_aside(opinion, people):
+@pytest.mark.slow
+def test_it_is_set_aside_and_taken_back(opinion, people, clerk, client):
+    about, number, before = opinion.assessment, opinion.pk, Opinion.objects.values().get()
+    screen = Screen(clerk, about)
+    screen.press(f"set_aside:{number}", typed={f"note-{number}": "邻里纠纷"})
+    looked_up = client.post(reverse("look_up"), {"code": CODE}).text
+    assert ("邻里纠纷" in looked_up, "转交" in looked_up) == (True, False)
+    assert "邻里纠纷" in clerk.get(reverse("moderate_opinions", args=[about.code])).text
+    assert not referrals(people.insider, all_years=True)
+    assert not problems_put_off(people.insider).exists()
+    assert summary(about) == [("照明问题", 1)]
+    screen.press(f"put_back:{number}")
+    assert Opinion.objects.values().get() == before
+
+
+def test_a_referral_that_an_earlier_release_stored_stays_one(opinion, people):
+    untouched = opinion.assessment.opinions.create(channel="visit", heard_on=opinion.heard_on, text="渠道淤塞")
+    Opinion.objects.filter(pk=opinion.pk).update(state_reason=BODY)
+    import_module("evaluation.cycle.opinion.migrations.0007_later_state").mark_referrals(apps, None)
+    assert {row: row.referred_to for row in Opinion.objects.all()} == {opinion: BODY, untouched: ""}
+    assert not problems_put_off(people.insider).exists()
+
+
+def test_its_release_is_not_taken_back(opinion, people):
     with pytest.raises(Refusal):
         actions.put_back_opinion(opinion=opinion, by=people.insider)
-    with pytest.raises(Refusal):
-        actions.set_aside_opinion(opinion=opinion, reason="重复", by=people.insider)
 
 
-def test_it_is_either_referred_or_carried_over(opinion, people):
+def refer(opinion, by):
+    actions.refer_opinion(opinion=opinion, body=BODY, by=by)
+
+
+def set_aside(opinion, by):
+    actions.set_aside_opinion(opinion=opinion, reason="重复", by=by)
+
+
+@pytest.mark.parametrize("settle", [refer, set_aside])
+def test_it_is_either_settled_or_carried_over(opinion, people, settle):
     later = make_assessment(make_plan(people.town, year=opinion.assessment.plan.year + 1), people.deputy_mandate)
-    actions.refer_opinion(opinion=opinion, body=BODY, by=people.insider)
+    settle(opinion, people.insider)
     assert not actions.carry_over_opinions(assessments=[later], by=people.insider)
     actions.put_back_opinion(opinion=opinion, by=people.insider)
     assert actions.carry_over_opinions(assessments=[later], by=people.insider)
     with pytest.raises(Refusal):
-        actions.refer_opinion(opinion=opinion, body=BODY, by=people.insider)
+        settle(opinion, people.insider)
 
 
 @pytest.mark.slow
-def test_the_referral_changes_nothing_that_was_sealed(people, clerk):
+@pytest.mark.parametrize("settle", [refer, set_aside])
+def test_settling_it_changes_nothing_that_was_sealed(people, clerk, settle):
     meeting = hold(clerk, reporting="石晚晴", day=day(0))
     count(clerk, meeting)
     criticism = criticise_deferred(meeting.plan, people)
     sealed(people.insider)
-    actions.refer_opinion(opinion=criticism, body=BODY, by=people.insider)
+    settle(criticism, people.insider)
     bundle = Bundle.objects.get()
     assert verify(Path(bundle.file.path)) == []
     with pytest.raises(NothingToCorrect):

@@ -1,4 +1,6 @@
 from django.db import models
+from django.db.models.functions import Now
+from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
@@ -127,6 +129,7 @@ class Handover(models.Model):
     told = models.JSONField(default=list)  # each a `letters.Told`, as it read on that day
     asks_for_plan = models.BooleanField(default=False)
     facts = models.JSONField(default=dict, db_default={})  # see `papers.handed_over`
+    entered_at = models.DateTimeField(default=timezone.now, db_default=Now())
 
     class Meta:
         ordering = ["pk"]

@@ -57,8 +57,9 @@ def make_result(
     )
     store_counts(stored, standing.counts)
     result = _as_signed(assessment, figures, standing)
-    if by and tally and (known is None or known.tally_id != tally.pk):
-        follow_tally(result, tally, rules, by, notified=notified)
+    states_telling = tally and tally.notified_on and (not notified or _was_notified_with_all(result, tally))
+    if by and tally and states_telling and (known is None or known.tally_id != tally.pk):
+        _mark_notified(result, tally, rules, by, entered_at=(entered or tally).recorded_at)
     if by and notified and is_changed and entered and entered.is_correction:
         notify_again(result, entered, rules, by)
     elif by and notified and is_changed and entered and entered.corrects_id:
@@ -69,12 +70,6 @@ def make_result(
 def _counts_used(result: Result) -> str:
     """Earlier releases kept none for one plain grade."""
     return result.counts_used or (f"tally:{result.tally_id}" if result.tally_id else f"poll:{result.poll_code}")
-
-
-def follow_tally(result: Result, tally: RecordedTally, rules: Rules, by: Membership, *, notified: bool) -> None:
-    """The day on which all were told stands on the entry."""
-    if tally.notified_on and (not notified or _was_notified_with_all(result, tally)):
-        _mark_notified(result, tally, rules, by)
 
 
 def corrections_for(result: Result) -> list[RecordedTally]:
@@ -166,9 +161,10 @@ def _was_notified_with_all(result: Result, tally: RecordedTally) -> bool:
     return before != tally.notified_on and before == timezone.localdate(result.notified_at)
 
 
-def _mark_notified(result: Result, tally: RecordedTally, rules: Rules, by: Membership) -> None:
+def _mark_notified(result: Result, tally: RecordedTally, rules: Rules, by: Membership, *, entered_at: datetime) -> None:
+    """Take over the day on which the tally says that all were told. It was entered with the figures, not after them."""
     day = tally.notified_on or timezone.localdate()
-    result.notified_entered_at = result.notified_entered_at or result.notified_at or timezone.now()
+    result.notified_entered_at = result.notified_entered_at or result.notified_at or entered_at
     result.notified_at = max(timezone.make_aware(datetime.combine(day, time.min)), tally.meeting.starts_at)
     if result.state == ResultState.GRADED:
         result.state, result.notified_by = _notified_state(rules), by
@@ -177,7 +173,7 @@ def _mark_notified(result: Result, tally: RecordedTally, rules: Rules, by: Membe
 
 def notify_again(result: Result, tally: RecordedTally, rules: Rules, by: Membership) -> None:
     """The correction answers an open objection, so that the deputy can object to the new figures."""
-    now = timezone.now()
+    now = tally.recorded_at
     answer = f"测评结果已更正。更正原因：{tally.reason.rstrip('。.')}。"
     result.objections.filter(answered_at=None).update(answer=answer, answered_at=now, answered_by=by)
     result.state, result.notified_entered_at, result.acknowledged_at = _notified_state(rules), now, None
@@ -190,7 +186,7 @@ def notify_again(result: Result, tally: RecordedTally, rules: Rules, by: Members
 def _notify_of_slip(result: Result, tally: RecordedTally) -> None:
     """Whoever has an account could have read the wrong figures there, and gets the full time to object."""
     if result.assessment.subject.accounts.filter(ended_at=None).exists():
-        result.notified_entered_at = timezone.now()
+        result.notified_entered_at = tally.recorded_at
         result.save(update_fields=["notified_entered_at"])
         link = reverse("result", args=[result.assessment.code])
         notify_deputy(result.assessment, f"result.corrected:{tally.pk}", CORRECTED, link)

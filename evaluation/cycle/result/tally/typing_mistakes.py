@@ -3,10 +3,10 @@
 from collections.abc import Collection
 from datetime import datetime
 
-from django.db.models import Q
-from django.utils import timezone
+from django.db.models import Q, QuerySet
 
 from documents.speaking import in_chinese
+from evaluation.base.core.recording import recordings_of
 from evaluation.cycle.meeting.count.corrections import figures_in
 from evaluation.cycle.meeting.count.standings import standing_of
 from evaluation.cycle.meeting.models import Fault, RecordedTally
@@ -14,7 +14,9 @@ from evaluation.cycle.meeting.papers.script import standing_votes
 from evaluation.cycle.meeting.recorded import graded
 from evaluation.cycle.meeting.requirements.own_rules import rules_at
 from evaluation.cycle.result.hooks import GIVEN_OUT
+from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import results_of
+from evaluation.cycle.result.transitions import ACKNOWLEDGE, OBJECT
 
 
 def fault_of(stated: str, former: RecordedTally, changed: Collection[str] | None = None) -> str:
@@ -27,20 +29,29 @@ def fault_of(stated: str, former: RecordedTally, changed: Collection[str] | None
 
 
 def was_given_out(entry: RecordedTally, changed: Collection[str] | None = None) -> bool:
-    """Whether these figures were told, answered, published, issued, reported or sealed after they were typed.
+    """Return whether these figures were told, delivered, published, issued, reported or sealed after they were typed.
 
-    What was told before that came from the signed sheet. What the hall's screen showed only the office knows.
+    The order of entry decides, and no stated day. A telling that the entry itself states came from the signed sheet.
+    What the hall's screen showed only the office knows.
     """
     meeting = entry.meeting.adds_to or entry.meeting
     results, since = results_of(meeting), _typed_at(entry, changed)
     if changed and rules_at(meeting).is_plain_vote:  # on another ballot one row moves the places of all
         results = results.filter(assessment__code__in=changed)
-    told = Q(notified_at__gt=since) & ~Q(notified_at=meeting.starts_at)  # that hour is the entry's own statement
-    told |= Q(acknowledged_at__gt=since) | Q(objections__raised_at__gt=since)
-    told |= Q(publication__entered_at__gt=since, publication__day__gte=timezone.localdate(since))
-    if changed != set() and results.filter(told).exists():
+    if changed != set() and _reached_somebody(results, since):
         return True
     return any(is_given_out(meeting.plan, results, since) for is_given_out in GIVEN_OUT.values())
+
+
+def _reached_somebody(results: QuerySet[Result], since: datetime) -> bool:
+    """Return whether a telling, a letter, a deputy's reply or a publication of one of these was entered since then."""
+    told = Q(notified_entered_at__gt=since) | Q(notified_entered_at=None, notified_at__gt=since)
+    delivered = Q(handovers__entered_at__gt=since)
+    delivered |= Q(assessment__review_steps__step="letter", assessment__review_steps__entered_at__gt=since)
+    replied = Q(acknowledged_at__gt=since) | Q(objections__raised_at__gt=since)
+    published = Q(publication__entered_at__gt=since)
+    replies_on_paper = recordings_of(results).filter(action__in=[ACKNOWLEDGE.name, OBJECT.name], entered_at__gt=since)
+    return results.filter(told | delivered | replied | published).exists() or replies_on_paper.exists()
 
 
 def _typed_at(entry: RecordedTally, changed: Collection[str] | None) -> datetime:

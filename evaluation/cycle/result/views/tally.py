@@ -21,7 +21,7 @@ from evaluation.base.roster.models import Membership
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.states import Role
 from evaluation.base.roster.views.table_imports import receive_table
-from evaluation.cycle.meeting.models import DETAIL_NAMES, Meeting, RecordedTally, line_of
+from evaluation.cycle.meeting.models import DETAIL_NAMES, Fault, Meeting, RecordedTally, line_of
 from evaluation.cycle.meeting.precedent import propose_again
 from evaluation.cycle.meeting.queries import agenda_of, attendance_of, rated_in
 from evaluation.cycle.meeting.recorded import proposed_title, tally_of
@@ -176,6 +176,8 @@ def correct_tally(request: MemberRequest, code: str) -> HttpResponse:
         forget_figures(request)
         saved = _("Scans saved.") if form.cleaned_data["sheet"].scans else _("Saved. The tally is unchanged.")
         messages.success(request, saved if entry == tally else _("Correction recorded."))
+        if entry != tally and entry.is_correction and form.cleaned_data.get("fault") == Fault.TYPING:
+            messages.warning(request, _("The wrong figures were given out, so documents mention the correction."))
         again = entry.results.filter(notified_entered_at__gte=began).select_related("assessment__mandate__deputy")
         names = join_words(result.assessment.subject.name for result in again)
         if names and has_step(meeting.plan, Stage.FEEDBACK):

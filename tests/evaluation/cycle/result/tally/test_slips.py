@@ -18,6 +18,7 @@ from evaluation.cycle.result.actions import acknowledge_result, announce_results
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.papers.results import feedback_letter, result_sheet
 from evaluation.cycle.result.tally.actions import correct_tally, record_held_meeting, record_tally, sheet_of
+from evaluation.cycle.result.telling.actions import hand_over_letter
 from evaluation.cycle.single.counts import withdraw_tally
 from evaluation.outcomes.public.models import Site
 from tests.evaluation.cycle.result.sheets import days_ago, signed_sheet
@@ -29,10 +30,14 @@ from voting.count.totals import TotalsRow
 class Entered:
     """A meeting of two deputies, entered ten days after it was held. The first row is the one that gets changed."""
 
-    def __init__(self, people, announce="on_the_spot", *, told=True, days=10):
+    def __init__(self, people, announce="on_the_spot", *, told=True, days=10, hands_over_letters=False):
         self.by = people.insider
         self.plan = make_plan(
-            people.town, year=days_ago(days).year, announce=announce, peers_review=True, hands_over_letters=False
+            people.town,
+            year=days_ago(days).year,
+            announce=announce,
+            peers_review=True,
+            hands_over_letters=hands_over_letters,
         )
         self.rated = [make_assessment(self.plan, each) for each in (people.deputy_mandate, people.other_mandate)]
         heard = {"announced_at_meeting": True, "notified_on": days_ago(days)} if told else {}
@@ -46,11 +51,11 @@ class Entered:
     def result(self, row=0):
         return Result.objects.get(assessment=self.rated[row])
 
-    def change(self, fault=Fault.TYPING, row=0, reason="看错一行", by=None):
+    def change(self, fault=Fault.TYPING, row=0, reason="看错一行", by=None, votes=(19, 0, 0, 10)):
         former = tally_of(self.meeting)
         sheet = sheet_of(former)
         rows = list(sheet.totals.rows)
-        rows[row] = TotalsRow((19, 0, 0, 10), 0, 1)
+        rows[row] = TotalsRow(votes, 0, 1)
         sheet = replace(sheet, totals=replace(sheet.totals, rows=tuple(rows)))
         return correct_tally(
             meeting=self.meeting, corrects=former.pk, sheet=sheet, reason=reason, fault=fault, by=by or self.by
@@ -136,12 +141,41 @@ def test_wrong_figures_that_were_given_out_make_a_correction_whatever_is_said(pe
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("row", "days", "fault"), [(0, 0, Fault.GIVEN_OUT), (1, 0, Fault.TYPING), (0, 5, Fault.TYPING)]
+    ("row", "days", "fault"), [(0, 0, Fault.GIVEN_OUT), (1, 0, Fault.TYPING), (0, 5, Fault.GIVEN_OUT)]
 )
-def test_only_a_telling_of_that_row_after_the_typing_gives_it_out(people, row, days, fault):
+def test_a_telling_of_that_row_that_was_entered_after_the_typing_gives_it_out(people, row, days, fault):
     entered = Entered(people, "private", told=False)
     feed_back(result=entered.result(row), text="", by=recording(entered.by, on=days_ago(days)))
     assert entered.change().fault == fault
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("days", [0, 5, 10])
+def test_an_announcement_that_was_entered_after_the_typing_gives_it_out_whatever_its_day(people, days):
+    entered = Entered(people, told=False)
+    announce_results(meeting=entered.meeting, announced_on=days_ago(days), by=entered.by)
+    assert entered.change().fault == Fault.GIVEN_OUT
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("row", "fault"), [(0, Fault.GIVEN_OUT), (1, Fault.TYPING)])
+def test_a_letter_that_was_handed_over_gives_its_row_out_whatever_its_day(people, row, fault):
+    entered = Entered(people, hands_over_letters=True)
+    hand_over_letter(result=entered.result(row), day=days_ago(9), by=entered.by)
+    assert entered.change().fault == fault
+
+
+@pytest.mark.slow
+def test_an_acknowledgement_gives_it_out_whatever_its_day(people):
+    entered = Entered(people)
+    acknowledge_result(result=entered.result(), by=recording(entered.by, on=days_ago(5)))
+    assert entered.change().fault == Fault.GIVEN_OUT
+
+
+@pytest.mark.slow
+def test_a_second_slip_in_a_row_that_nobody_was_given_needs_no_mark(people):
+    entered = Entered(people)
+    assert (entered.change().fault, entered.change(votes=(18, 1, 0, 10)).fault) == (Fault.TYPING, Fault.TYPING)
 
 
 @pytest.mark.slow
@@ -184,8 +218,8 @@ def test_the_form_asks_what_was_wrong_and_not_whether_those_who_were_told_are(pe
     typed |= {f"{code}-0": 19, f"{code}-3": 10}
     assert list(clerk.post(address, typed).context["form"].errors) == ["fault"]
     confirming(clerk, address, typed | {"fault": "typing"})
-    assert tally_of(entered.meeting).fault == Fault.TYPING
-    assert not entered.speaks_of_correction()
+    assert tally_of(entered.meeting).fault == Fault.GIVEN_OUT
+    assert "文书将注明更正" in clerk.get(address).text
 
 
 @pytest.mark.slow

@@ -2,7 +2,7 @@
 
 import hashlib
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from itertools import chain
@@ -25,10 +25,14 @@ MOST_NAMED = 3  # values of a column that is not read
 
 @dataclass(frozen=True, slots=True)
 class Record:
-    """One row. `values` has every field of the layout; that of a cell which was not understood is None."""
+    """One row. `values` has every field of the layout; that of a cell which was not understood is None.
+
+    `columns` are the fields for which its list has a column.
+    """
 
     row: int
     values: dict[str, object]
+    columns: frozenset[str] = field(default=frozenset(), compare=False, repr=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,6 +46,16 @@ class Comparison:
 
 
 @dataclass(frozen=True, slots=True)
+class Overwritten:
+    """A stored row that saving the file would change: its cells now, and afterwards."""
+
+    key: Hashable
+    name: str
+    before: tuple[object, ...]
+    after: tuple[object, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class Reading:
     """What a file says. With an error, its records must not be saved. Importers add their own findings."""
 
@@ -49,6 +63,7 @@ class Reading:
     records: list[Record] = field(default_factory=list)
     findings: Findings = field(default_factory=Findings)
     totals: list[Comparison] = field(default_factory=list)
+    overwritten: list[Overwritten] = field(default_factory=list)
 
     @property
     def errors(self) -> list[Finding]:
@@ -79,6 +94,14 @@ class Reading:
         _cell, row, its_field = key.split(":")
         line = self.findings.lines.get(int(row))
         return text_of(line.cells.get(its_field)) if line else ""
+
+    def says(self, record: Record, field: str) -> bool:
+        """Return whether the row states a value for the field. What only stands in for an empty cell is none."""
+        value = record.values.get(field)
+        if value in (None, "", ()) or (record.row, field) in self.findings.assumed:
+            return False
+        empty = next((column.empty for column in self.layout.columns if column.field == field), None)
+        return value not in (False, empty) or bool(self.cell(f"cell:{record.row}:{field}"))
 
     def skip(self, record: Record, why: str) -> None:
         """Leave a record out, with whatever was found about its row."""
@@ -274,6 +297,8 @@ class ListReader:
             if self.layout.complete:
                 self.layout.complete(self)
             self._tell_apart_in_their_years()
+            columns = frozenset(self.fields.values())
+            self.records = [Record(record.row, record.values, columns | record.columns) for record in self.records]
         self._account_for_columns()
         return self.records
 
@@ -313,6 +338,8 @@ class ListReader:
             return False
         self.findings.warn("value_for_all", row, column.words[0], value=text, field=key)
         for line in self.body.lines:
+            if column.for_all and key not in line.cells:
+                self.findings.assumed.add((line.row, key))
             line.cells.setdefault(key, text)
         return True
 

@@ -48,6 +48,7 @@ class OpinionsImporter(ReplacingImporter):
     kind = "opinions"
     button = gettext_lazy("Import list")
     totals_are = gettext_lazy("Opinions in these spreadsheets")
+    overwrites = False
 
     def __init__(self, by: Membership, target: str = "") -> None:
         super().__init__(by, target)

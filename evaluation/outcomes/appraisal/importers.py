@@ -1,6 +1,6 @@
 """Importing ratings, and the outcomes of earlier years."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from typing import Any, cast
 
@@ -14,6 +14,7 @@ from evaluation.base.roster.errors import ImportBuiltOn
 from evaluation.base.roster.hooks import ISSUED_SINCE_IMPORT
 from evaluation.base.roster.importing.differences import Row
 from evaluation.base.roster.importing.importer import Saved
+from evaluation.base.roster.importing.on_record import OnRecord
 from evaluation.base.roster.importing.replacing import History, Replacement, ReplacingImporter
 from evaluation.base.roster.models import Membership, TableImport
 from evaluation.base.roster.queries.lists import names_by_mandate
@@ -31,12 +32,14 @@ from evaluation.base.table_reader.records import Reading
 from evaluation.outcomes.appraisal.actions.spreadsheets import (
     mandates_in,
     outcomes_in,
+    outcomes_on_record,
     take_earlier_years,
     take_ratings,
 )
 from evaluation.outcomes.appraisal.models import Appraisal, Rating, YearOutcome
 from evaluation.outcomes.appraisal.schemes import presets
 from evaluation.outcomes.appraisal.sheets.columns import EARLIER_RESULTS, ratings_in, ratings_layout
+from evaluation.outcomes.appraisal.sheets.year_columns import lacks_column_for
 from evaluation.outcomes.appraisal.transitions import TAKE_EARLIER, TAKE_RATINGS
 from evaluation.outcomes.appraisal.working_out import work_out
 from evaluation.outcomes.points.wording import number
@@ -77,6 +80,7 @@ class RatingsImporter(ReplacingImporter):
         return Saved(_("Scores imported."), changes(before, snapshot(self.rows, ["points"])) or None)
 
     def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:
+        """Return a row for each cell. The scores of a source that the file has no column for are not compared."""
         names = names_by_mandate(self.by.congress_id)
         titles = {source.key: source.title for source in self.appraisal.scheme.sources}
 
@@ -85,9 +89,8 @@ class RatingsImporter(ReplacingImporter):
             return Row((mandate, source), cells, names[mandate], cells, pk, imported=imported)
 
         owners = _owners(self.rows, ["points"], history)
-        stored = [
-            row(each.mandate_id, each.source, each.points, each.pk, owners.get(each.pk, 0)) for each in self.rows.all()
-        ]
+        ratings = self.rows.filter(source__in={field for record in reading.records for field in record.columns})
+        stored = [row(each.mandate_id, each.source, each.points, each.pk, owners.get(each.pk, 0)) for each in ratings]
         rated = (line for line in ratings_in(reading) if line.name in self._mandates)
         return stored, [row(self._mandates[line.name], line.source, line.points) for line in rated]
 
@@ -132,6 +135,9 @@ class EarlierResultsImporter(ReplacingImporter):
     def back(self) -> str:
         return reverse("appraisals")
 
+    def on_record(self, reading: Reading) -> Iterator[OnRecord]:
+        return outcomes_on_record(reading, self.by.congress)
+
     def check(self, reading: Reading) -> None:
         self._outcomes = outcomes_in(reading, self.by.congress, ask=True)
 
@@ -141,7 +147,7 @@ class EarlierResultsImporter(ReplacingImporter):
         take_earlier_years(congress=self.by.congress, reading=reading, by=self.by)
         return Saved(_("Past results imported."), changes(before, snapshot(self.rows, OUTCOME)) or None)
 
-    def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:  # noqa: ARG002 - `check` has read it
+    def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:
         names, owners = names_by_mandate(self.by.congress_id), _owners(self.rows, OUTCOME, history)
 
         def row(outcome: YearOutcome) -> Row:
@@ -149,7 +155,9 @@ class EarlierResultsImporter(ReplacingImporter):
             key, values = (outcome.mandate_id, outcome.year), (cells, outcome.is_poor)
             return Row(key, values, names[outcome.mandate_id], cells, outcome.pk, imported=owners.get(outcome.pk, 0))
 
-        return [row(each) for each in self.rows.filter(appraisal=None).order_by("pk")], list(map(row, self._outcomes))
+        imported = self.rows.filter(appraisal=None).order_by("pk")
+        stored = [row(outcome) for outcome in imported if not lacks_column_for(reading, outcome.year)]
+        return stored, list(map(row, self._outcomes))
 
     def check_replacement(self, replacement: Replacement) -> None:
         """A final appraisal has counted consecutive poor years with the results as they were."""

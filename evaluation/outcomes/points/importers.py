@@ -103,6 +103,7 @@ class LedgerImporter(ReplacingImporter):
     totals_are = gettext_lazy("Points for the year")
     shares: ClassVar[tuple[str, ...]] = SHARED_QUESTIONS
     sure_likeness = 1  # the same deputy, day and item
+    overwrites = False
 
     def __init__(self, by: Membership, target: str = "") -> None:
         super().__init__(by, target)
@@ -396,6 +397,7 @@ class BalancesImporter(LedgerImporter):
     kind = "balances"
     shares = ()
     sure_likeness = 0
+    overwrites = True
     button = gettext_lazy("Import opening balances")
     our_total = gettext_lazy("After the import")
 

@@ -75,7 +75,8 @@ class ImportedAttendance:
                 entry.stays = "" if is_as_imported else str(CHANGED_BY_HAND)
                 stored.append(entry)
                 mark = marks.get(mandate)
-                if entry.stays and mark and mark.presence == Presence.ABSENT and values[0] == Answer.EXCUSED:
+                lacks_leave = mark and mark.presence == Presence.ABSENT and values[0] == Answer.EXCUSED
+                if entry.imported and entry.stays and lacks_leave:
                     beneath[mandate] = ["", *values[1:]]  # a file that lacks the leave is shown to differ
         for mandate, mark in marks.items():
             values = entry_after(beneath.get(mandate, BLANK), mark)

@@ -177,6 +177,7 @@ class SuggestionsImporter(ReplacingImporter):
     rows_named_by = gettext_lazy("Suggestion number")
     totals_are = gettext_lazy("Suggestions in these spreadsheets")
     at_once = 100
+    overwrites = False
 
     def __init__(self, by: Membership, target: str = "") -> None:
         super().__init__(by, target)

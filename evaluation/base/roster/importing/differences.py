@@ -6,6 +6,8 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, NamedTuple
 
+from evaluation.base.table_reader.records import Overwritten
+
 
 @dataclass(slots=True)
 class Row:
@@ -97,6 +99,13 @@ def compare_part(replaced: Sequence[Row], others: Sequence[Row], listed: Sequenc
     """Compare a file that has only some rows: none is gone, and only the first `sure` of the looser keys pair any."""
     whole = compare(replaced, others, [replace(row, alike=row.alike[:sure]) for row in listed])
     return replace(whole, gone=[], staying=[(before, after) for before, after in whole.staying if after])
+
+
+def overwritten(stored: Sequence[Row], listed: Sequence[Row]) -> list[Overwritten]:
+    """Return the stored rows that have the key of a row of the file, and other cells."""
+    cells = {row.key: row.cells for row in stored}
+    differing = (row for row in listed if cells.get(row.key, row.cells) != row.cells)
+    return [Overwritten(row.key, row.name, cells[row.key], row.cells) for row in differing]
 
 
 def _likeness(level: int, row: Row) -> Hashable:

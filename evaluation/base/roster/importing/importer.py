@@ -18,12 +18,13 @@ from django.utils.translation import gettext_lazy
 from documents.names import marked
 from evaluation.base.roster.errors import ImportBuiltOn, UnreadableTable
 from evaluation.base.roster.hooks import IMPORTERS, ISSUED_SINCE_IMPORT
+from evaluation.base.roster.importing.on_record import OnRecord, demand_needed, fill_in, identifying_only
 from evaluation.base.roster.models import Deputy, KnownAnswer, Membership, TableImport
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.namesakes import Namesake, Namesakes
-from evaluation.base.table_reader.records import Reading, read_records
-from evaluation.base.table_reader.sheets import UnreadableFile
+from evaluation.base.table_reader.records import Reading, records_of
+from evaluation.base.table_reader.sheets import UnreadableFile, open_file
 
 _MOST = 0.75  # of a file's days, for it to be about their year
 
@@ -85,6 +86,10 @@ class Importer(ABC):
         """Return the target that an unchecked upload is meant for, which need not be that of the page."""
         return self.target
 
+    def on_record(self, reading: Reading) -> Iterable[OnRecord]:  # noqa: ARG002 - for subclasses
+        """Yield the rows of the file that are about something stored. `check` and `save` get them completed."""
+        return ()
+
     def check(self, reading: Reading) -> None:  # noqa: B027 - optional
         """Add what only the database can tell to `reading.findings`."""
 
@@ -140,15 +145,29 @@ class Importer(ABC):
 
         Raises UnreadableTable.
         """
-        answers = self.remembered() | (answers or {})
+        reading = self._read(data, self.remembered() | (answers or {}))
+        if checked:
+            fill_in(reading, list(self.on_record(reading)))
+            self.check(reading)
+        return reading
+
+    def _read(self, data: bytes, answers: dict[str, str]) -> Reading:
+        """Return what the file itself says. A list about stored rows needs only what identifies them."""
         try:
-            shared = {name: people for name, people in self.namesakes.items() if len(people) > 1}
-            reading = read_records(data, replace(self.layout, printed=self.printed, namesakes=shared), answers)
+            sheets = open_file(data)
         except UnreadableFile as unreadable:
             raise UnreadableTable.of(unreadable) from unreadable
-        reading.findings.answers = answers
-        if checked:
-            self.check(reading)
+        shared = {name: people for name, people in self.namesakes.items() if len(people) > 1}
+        layout = replace(self.layout, printed=self.printed, namesakes=shared)
+        reading = records_of(sheets, layout, answers)
+        lacking = {error.code for error in reading.errors} & {"columns_lacking", "column_unsaid"}
+        if lacking:
+            short = replace(records_of(sheets, identifying_only(layout), answers), layout=layout)
+            rows = list(self.on_record(short))
+            # For new rows, one value for all is less work than one for each.
+            if rows and ("columns_lacking" in lacking or len(rows) == len(short.records)):
+                demand_needed(short)
+                return short
         return reading
 
 

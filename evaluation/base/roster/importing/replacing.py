@@ -14,12 +14,20 @@ from django.utils.translation import gettext_lazy
 
 from evaluation.base.roster.errors import PreviewChanged
 from evaluation.base.roster.hooks import ISSUED_ABOUT_YEAR
-from evaluation.base.roster.importing.differences import ChangedTotal, Differences, Row, compare, compare_part
+from evaluation.base.roster.importing.differences import (
+    ChangedTotal,
+    Differences,
+    Row,
+    compare,
+    compare_part,
+    overwritten,
+)
 from evaluation.base.roster.importing.importer import Importer, Saved, check_not_built_on
+from evaluation.base.roster.importing.on_record import fill_in
 from evaluation.base.roster.models import TableImport
 from evaluation.base.roster.saving.undoing import Removal, put_back
 from evaluation.base.roster.transitions import UNDO_TABLE_IMPORT
-from evaluation.base.table_reader.records import Reading
+from evaluation.base.table_reader.records import Overwritten, Reading
 
 FEW_ROWS = 5  # a file with no more is as likely to correct rows as to add them
 CHANGED_BY_HAND = gettext_lazy("Entered or changed in the system")
@@ -50,12 +58,18 @@ class Replacement:
         return bool(self.replaced) and self.reading.is_settled
 
     @property
+    def overwritten(self) -> list[Overwritten]:
+        """Return the rows that change although they belong to none of the replaced imports."""
+        keys = {row.key for row in self.differences.known}
+        return [row for row in self.reading.overwritten if row.key in keys]
+
+    @property
     def digest(self) -> str:
         """Changes with anything that would be saved or removed."""
         differences, replaced = self.differences, [done.pk for done in self.replaced]
         groups = differences.outgoing, differences.incoming, differences.overruled
         rows = ((group, row.key, row.values) for group, members in enumerate(groups) for row in members)
-        return self.reading.digest(chain([replaced], self.notes, rows))
+        return self.reading.digest(chain([replaced], self.notes, rows, self.overwritten))
 
 
 class ReplacingImporter(Importer):
@@ -67,6 +81,27 @@ class ReplacingImporter(Importer):
     rows_named_by: ClassVar[Promise | str] = gettext_lazy("Name")  # the heading of `Row.name`
     totals_are: ClassVar[Promise | str] = ""  # what `Row.counts_for` counts
     sure_likeness: ClassVar[int] = 0  # how many of `Row.alike` tell a corrected row even in a part of the file
+    overwrites: ClassVar[bool] = True  # whether adding writes over a stored row with the same key, or leaves it alone
+    _data = b""  # the file that was read last
+
+    def read(self, data: bytes, answers: dict[str, str] | None = None, *, checked: bool = True) -> Reading:
+        reading = super().read(data, answers, checked=checked)
+        self._data = data
+        if checked:
+            self._list_overwritten(reading)
+        return reading
+
+    def _read_as_whole(self, added: Reading) -> Reading:
+        """Read the file again as one that replaces, where an empty cell removes the stored value."""
+        reading = self._read(self._data, added.findings.answers)
+        fill_in(reading, list(self.on_record(reading)), replacing=True)
+        self.check(reading)
+        self._list_overwritten(reading)
+        return reading
+
+    def _list_overwritten(self, reading: Reading) -> None:
+        if self.overwrites and not reading.errors:
+            reading.overwritten[:] = overwritten(*self.rows_to_compare(reading, ()))
 
     def imports(self) -> QuerySet[TableImport]:
         """Those of the same file in earlier versions, whatever became of them."""
@@ -75,7 +110,10 @@ class ReplacingImporter(Importer):
 
     @abstractmethod
     def rows_to_compare(self, reading: Reading, history: History) -> tuple[list[Row], list[Row]]:
-        """What the earlier imports left, as it is stored now; and the rows of the file. Called after `check`."""
+        """Return the stored rows as they are now, and the rows of the file. Called after `check`.
+
+        Stored rows that no import of the `history` left are needed only where the file has their key.
+        """
 
     def shared_keys(self, done: TableImport, stored: list[Row]) -> set[Hashable]:  # noqa: ARG002 - for subclasses
         """Return the keys of other imports' rows that the file of `done` had too."""
@@ -149,6 +187,9 @@ class ReplacingImporter(Importer):
         chosen = set(chosen) & owners - {0}
         if not chosen:
             return Replacement(reading, offered, [])
+        if reading.findings.has_kept_cells and not in_part:
+            reading = self._read_as_whole(reading)
+            stored, listed = self.rows_to_compare(reading, history)
         findings = copy(reading.findings)
         findings.keep_only(finding for finding in findings.all if "adding" not in finding.facts)
         reading = replace(reading, records=list(reading.records), findings=findings, totals=list(reading.totals))

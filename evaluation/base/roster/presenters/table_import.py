@@ -20,13 +20,14 @@ from evaluation.base.roster.presenters.preview import SHOWN, CellLine, corrected
 from evaluation.base.roster.wording import reason_of, reason_on_sheet, row_in_sentence, row_label
 from evaluation.base.table_reader.headers import plain_word
 from evaluation.base.table_reader.layouts import Column
-from evaluation.base.table_reader.records import Comparison, Reading, Record
+from evaluation.base.table_reader.records import Comparison, Overwritten, Reading, Record
 from evaluation.base.table_reader.rows import FURTHER_NAME, SHEET
 
 # -- The head of a preview: what a corrected file changes.
 
 
-LONGEST_CELL = 200
+LONGEST_CELL = 200  # of a cell that does not change
+MOST_LOST = 1_000  # changed and removed rows, until somebody asks for all
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,12 +42,13 @@ class ChangeRow:
 
 
 class ReplacementPage:
-    def __init__(self, replacement: Replacement) -> None:
+    def __init__(self, replacement: Replacement, most_lost: int | None) -> None:
         self.replacement, differences = replacement, replacement.differences
         self._differences, self._changed = differences, differences.visibly_changed
         self.counts = {"new": len(differences.new), "changed": len(self._changed), "gone": len(differences.gone)}
         self.unchanged = differences.unchanged + len(differences.known) + len(differences.changed) - len(self._changed)
-        self.rows = list(islice(self._rows(), SHOWN))
+        self.unchanged -= len(replacement.overwritten)
+        self.rows = [*islice(self._lost_rows(), most_lost), *islice(self._other_rows(), SHOWN)]
         self.more = sum(self.counts.values()) + len(differences.staying) - len(self.rows)
         self.totals = replacement.totals[:SHOWN]
         self.more_totals = len(replacement.totals) - len(self.totals)
@@ -74,27 +76,37 @@ class ReplacementPage:
         """Whether the file has more of the stored rows than it lacks: some may have been deleted on purpose."""
         return self.unchanged > self.counts["gone"]
 
-    def _rows(self) -> Iterator[ChangeRow]:
+    def _lost_rows(self) -> Iterator[ChangeRow]:
+        """Yield the rows that lose a value."""
+        yield from (_change(_("Removed"), row, None) for row in self._differences.gone)
+        yield from (_change(_("Changed"), before, after) for before, after in self._changed)
+
+    def _other_rows(self) -> Iterator[ChangeRow]:
         """New rows come last: they are many, and seldom a surprise."""
         differences = self._differences
-        yield from (_change(_("Removed"), row, None) for row in differences.gone)
-        yield from (_change(_("Changed"), before, after) for before, after in self._changed)
         yield from (_change(_("Stays as it is"), before, after) for before, after in differences.staying)
         yield from (_change(_("Newly added"), None, row) for row in differences.new)
 
 
 def _change(what: str, before: Row | None, after: Row | None) -> ChangeRow:
     name = " → ".join(dict.fromkeys(row.name for row in (before, after) if row))
-    return ChangeRow(what, name, _cells(before, after), _cells(after, before), before.stays if before else "")
+    old, new = before.cells if before else (), after.cells if after else ()
+    return ChangeRow(what, name, _cells(old, new), _cells(new, old), before.stays if before else "")
 
 
-def _cells(row: Row | None, other: Row | None) -> list[tuple[str, bool]]:
-    pairs = zip_longest(row.cells if row else (), other.cells if other else ())
-    return [(_text(cell), other is not None and cell != opposite) for cell, opposite in pairs if cell not in {None, ""}]
+def _overwriting(row: Overwritten) -> ChangeRow:
+    return ChangeRow(_("Changed"), row.name, _cells(row.before, row.after), _cells(row.after, row.before))
 
 
-def _text(cell: object) -> str:
-    return date_format(cell) if isinstance(cell, date) else Truncator(str(cell)).chars(LONGEST_CELL)
+def _cells(cells: tuple[object, ...], others: tuple[object, ...]) -> list[tuple[str, bool]]:
+    marked = ((cell, bool(others) and cell != opposite) for cell, opposite in zip_longest(cells, others))
+    return [(_text(cell, in_full=differs), differs) for cell, differs in marked if cell not in {None, ""}]
+
+
+def _text(cell: object, *, in_full: bool) -> str:
+    if isinstance(cell, date):
+        return date_format(cell)
+    return str(cell) if in_full else Truncator(str(cell)).chars(LONGEST_CELL)
 
 
 # -- The preview of any declared kind of table: questions, findings and records.
@@ -120,12 +132,17 @@ class ImportPage:
         remembered: Mapping[str, str],
         replacement: Replacement | None = None,
         earlier: Mapping[str, str] | None = None,
+        *,
+        most_lost: int | None = MOST_LOST,
     ) -> None:
         self._added, self.can_add, self.replacement = reading, reading.is_settled, replacement
         reading = replacement.reading if replacement else reading
         self.can_add &= not any("doubt" in finding.facts for finding in reading.findings.all)
         self._earlier = earlier or {}
-        self.changes = ReplacementPage(replacement) if replacement and replacement.replaced else None
+        self.changes = ReplacementPage(replacement, most_lost) if replacement and replacement.replaced else None
+        overwritten = self.changes.replacement.overwritten if self.changes else reading.overwritten
+        self.overwritten = [_overwriting(row) for row in overwritten[:most_lost]]
+        self.hides_lost = most_lost is not None and most_lost < max(len(overwritten), self._count_lost())
         self.reading, self._answers, self._remembered = reading, answers, remembered
         self._columns = reading.layout.by_key
         self.labels = {key: column.words[0] for key, column in self._columns.items()}
@@ -143,7 +160,10 @@ class ImportPage:
     def digest(self) -> str:
         """Changes with anything that would be saved, and with any finding."""
         warnings = [each for each in self._added.warnings if each.code != "column_unread"]
-        return self._added.digest([*warnings, *self._added.totals])
+        return self._added.digest([*warnings, *self._added.totals, *self._added.overwritten])
+
+    def _count_lost(self) -> int:
+        return self.changes.counts["gone"] + self.changes.counts["changed"] if self.changes else 0
 
     @property
     def differing(self) -> list[Comparison]:

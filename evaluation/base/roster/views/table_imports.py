@@ -23,7 +23,7 @@ from evaluation.base.roster.forms.tables import UndoForm
 from evaluation.base.roster.importing.importer import Importer, importer_of
 from evaluation.base.roster.importing.replacing import Replacement, ReplacingImporter
 from evaluation.base.roster.models import TableImport
-from evaluation.base.roster.presenters.table_import import ImportPage
+from evaluation.base.roster.presenters.table_import import MOST_LOST, ImportPage
 from evaluation.base.roster.requests import MemberRequest
 from evaluation.base.roster.transitions import UNDO_TABLE_IMPORT
 from evaluation.base.table_reader.records import Reading
@@ -155,7 +155,8 @@ def _preview(
     request: MemberRequest, importer: Importer, table: TableImport, reading: Reading, status: int = 200
 ) -> HttpResponse:
     replacement = actions.replacement_of(importer, table, reading)
-    page = ImportPage(reading, table.answers, importer.remembered(), replacement, actions.earlier_answers(table))
+    earlier, most_lost = actions.earlier_answers(table), None if "all" in request.GET else MOST_LOST
+    page = ImportPage(reading, table.answers, importer.remembered(), replacement, earlier, most_lost=most_lost)
     errors = [(error.place, error.column, error.reason) for error in page.errors]
     context = {"table": table, "importer": importer, "page": page, "errors": errors}
     return render(request, "roster/table_import.html", context, status=status)

@@ -1,7 +1,7 @@
 """Importing ratings, and the outcomes of earlier years."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from datetime import date
 
 from django.db.models import Q
@@ -9,6 +9,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from evaluation.base.core.transitions import Logged, action
+from evaluation.base.roster.importing.on_record import OnRecord
 from evaluation.base.roster.models import Congress, Mandate, Membership, Term
 from evaluation.base.table_reader.records import Reading
 from evaluation.outcomes.appraisal.errors import (
@@ -70,8 +71,7 @@ def outcomes_in(reading: Reading, congress: Congress, *, ask: bool = False) -> l
 
     The band says whether a year was poor; the points do where there is none. `ask`: an unknown band is a question.
     """
-    people, last = MandatesByName.of(congress.pk), congress.appraisals.first()
-    bands = (last.scheme if last else presets()["rongchang"]).bands
+    people, bands = MandatesByName.of(congress.pk), _bands_of(congress)
     known = _poor_by_title(bands)
     appraised = set(YearOutcome.objects.filter(appraisal__congress=congress).values_list("mandate", "year"))
     outcomes = []
@@ -106,6 +106,24 @@ def outcomes_in(reading: Reading, congress: Congress, *, ask: bool = False) -> l
             )
         )
     return outcomes
+
+
+def outcomes_on_record(reading: Reading, congress: Congress) -> Iterator[OnRecord]:
+    """Yield the rows about imported outcomes. A band that the stored points give follows corrected points."""
+    people, bands = MandatesByName.of(congress.pk), _bands_of(congress)
+    imported = YearOutcome.objects.filter(mandate__deputy__congress=congress, appraisal=None)
+    outcomes = {(outcome.mandate_id, outcome.year): outcome for outcome in imported}
+    for record, line in zip(reading.records, earlier_in(reading), strict=True):
+        mandate = _mandate_of(people, line.name, line.year or None)
+        if mandate and (outcome := outcomes.get((mandate.pk, line.year))):
+            reached = band_of(bands, outcome.points) if outcome.points is not None else None
+            follows = reached and reached.title == outcome.band and line.points not in {None, outcome.points}
+            yield OnRecord(record, {"points": outcome.points, "band": "" if follows else outcome.band})
+
+
+def _bands_of(congress: Congress) -> Sequence[Band]:
+    last = congress.appraisals.first()
+    return (last.scheme if last else presets()["rongchang"]).bands
 
 
 def _poor_by_title(bands: Sequence[Band]) -> dict[str, bool]:

@@ -12,7 +12,7 @@ from evaluation.base.table_reader.layouts import Column, Layout, read_number
 from evaluation.base.table_reader.namesakes import WHEREABOUTS
 from evaluation.base.table_reader.records import ListReader, Reading
 from evaluation.outcomes.appraisal.rules import HUNDRED, Source
-from evaluation.outcomes.appraisal.sheets.year_columns import years_side_by_side
+from evaluation.outcomes.appraisal.sheets.year_columns import YEAR_OF_HEADING, years_side_by_side
 
 MOST_POINTS = 10_000
 PER_CENT_OR_POINTS = ("百分比", "分数")
@@ -95,7 +95,7 @@ EARLIER_RESULTS = Layout(
         NAME,
         Column(
             "year",
-            ("年度", "年份"),
+            ("年度", "年份", YEAR_OF_HEADING),
             like=r"^(?:考核|评议|述职|所属)年[度份]$",
             read=_year,
             wrong="year_unreadable",

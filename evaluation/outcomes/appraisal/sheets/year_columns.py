@@ -6,8 +6,10 @@ from itertools import zip_longest
 from evaluation.base.table_reader.cells import NOTHING, squeezed
 from evaluation.base.table_reader.headers import SEARCHED_LINES, word_of
 from evaluation.base.table_reader.layouts import read_number
+from evaluation.base.table_reader.records import Reading
 from evaluation.base.table_reader.sheets import Cells
 
+YEAR_OF_HEADING = "年度栏"  # heads the years of a file that has columns for each
 _YEAR = re.compile(r"(20\d\d)(?:年度?)?(\D{0,6})")
 _NAME = re.compile(r"(?:.*代表)?姓名|代表")
 Years = dict[str, dict[int, str]]  # year → place of a column → its word
@@ -35,10 +37,16 @@ def years_side_by_side(cells: Cells, *, no_year: str = "") -> Cells:
         taken = {name_at, *(at for columns in years.values() for at in columns)}
         shared = [at for at in range(max([len(pairs), *map(len, rows)])) if at not in taken]
         header: list[object] = [pairs[at][1] or pairs[at][0] if at < len(pairs) else "" for at in shared]
-        header += [word for columns in years.values() for word in ("姓名", "年度", *columns.values())]
+        header += [word for columns in years.values() for word in ("姓名", YEAR_OF_HEADING, *columns.values())]
         above: Cells = [*cells[:line], []] if has_two_lines else cells[:line]
         return [*above, header, *(_row(row, name_at, shared, years, no_year) for row in rows)]
     return cells
+
+
+def lacks_column_for(reading: Reading, year: int) -> bool:
+    """Return whether the file has columns for each year, and gives no result for this one."""
+    is_side_by_side = any(use.word == YEAR_OF_HEADING for use in reading.findings.columns)
+    return is_side_by_side and all(record.values["year"] != year for record in reading.records)
 
 
 def _years(pairs: list[tuple[str, str]], rows: Cells) -> Years:

@@ -14,7 +14,7 @@ from evaluation.base.table_reader.namesakes import WHEREABOUTS
 from evaluation.base.table_reader.records import ListReader, Record
 from evaluation.base.table_reader.rows import PERSONAL_COLUMNS
 from evaluation.base.table_reader.sheets import Cells
-from evaluation.outcomes.appraisal.sheets.year_columns import years_side_by_side
+from evaluation.outcomes.appraisal.sheets.year_columns import YEAR_OF_HEADING, years_side_by_side
 
 REPORTED, NOT_REPORTED, DONE, OPEN = "已述职", "未述职", "已完成", "未完成"
 MOST_VOTERS = 100_000
@@ -251,7 +251,13 @@ REPORTS = Layout(
     "reported",
     (
         Column("name", ("姓名", "代表姓名", "代表", "述职代表", "述职人"), like=r"代表姓名$|^被评议"),
-        Column("year", ("年度", "年份"), like=r"^已?(?:述职|评议|所属)*年[度份]$", read=_year, wrong="year_unreadable"),
+        Column(
+            "year",
+            ("年度", "年份", YEAR_OF_HEADING),
+            like=r"^已?(?:述职|评议|所属)*年[度份]$",
+            read=_year,
+            wrong="year_unreadable",
+        ),
         Column(
             "day", ("述职日期", "日期", "时间"), like=r"^(?:述职|评议|测评|会议)+(?:日期|时间)$", read=lambda cell: cell
         ),

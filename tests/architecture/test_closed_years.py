@@ -127,9 +127,7 @@ def given(people: People) -> dict[str, Any]:
     attendee = Attendee.objects.create(meeting=meeting, name="卢采风", votes=True, order=1)
     result = make_result(about, ("优秀", 28), state="fed_back", notified_at=timezone.now())
     item = Item.objects.create(assessment=about, problem="走访偏少", source="opinion", state="under_way")
-    form = plan.copies_kept.create(
-        congress=plan.congress, key="x", kind="name_cards", is_form=True, lines=[], by=people.insider
-    )
+    form = plan.copies_kept.create(key="x", kind="name_cards", is_form=True, lines=[], by=people.insider)
     key, day = OfficerPin(1, "271828"), date(2026, 11, 8)
     return {
         "congress": people.town,

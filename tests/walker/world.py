@@ -137,14 +137,7 @@ class World(Cycle):
         later = factories.make_plan(self.people.town, year=next(self.cast.years))
         paper = Paper.objects.create(plan=later, kind="presidium_report", sha256="00", size=1, made_by=self.by)
         return later.copies_kept.create(
-            congress=later.congress,
-            key="upward",
-            kind=paper.kind,
-            paper=paper,
-            lines=["旧"],
-            edition=edition(),
-            by=self.by,
-            **facts,
+            key="upward", kind=paper.kind, paper=paper, lines=["旧"], edition=edition(), by=self.by, **facts
         )
 
     @cached_property

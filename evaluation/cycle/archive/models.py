@@ -1,3 +1,5 @@
+from typing import cast
+
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
@@ -66,17 +68,18 @@ class Paper(models.Model):
         return self.file_name
 
 
+Holder = Plan | Congress  # of a kept copy
 OF_A_FINAL = models.Q(is_sent=False, paper__final__isnull=False)  # copies that stand for a final version
 
 
 class KeptCopy(models.Model):
     """A paper as it was printed, signed as a final version, sent, or made final (留存件). Never slips or key cards.
 
-    Without a plan it is one of `OFFICE_PAPERS`, and its key names what it belongs to.
+    It has either a plan or a congress. A congress's copy is one of `OFFICE_PAPERS`, and its key names its subject.
     """
 
     code = CodeField()
-    congress = models.ForeignKey(Congress, models.PROTECT, related_name="copies_kept")
+    congress = models.ForeignKey(Congress, models.PROTECT, null=True, blank=True, related_name="copies_kept")
     plan = models.ForeignKey(Plan, models.PROTECT, null=True, blank=True, related_name="copies_kept", db_index=False)
     key = models.CharField(max_length=80)  # of the paper in the catalogue
     kind = models.CharField(max_length=40)
@@ -109,11 +112,6 @@ class KeptCopy(models.Model):
             models.UniqueConstraint(
                 fields=["plan", "key"], condition=models.Q(is_sent=True, is_replaced=False), name="copy_sent_once"
             ),
-            models.UniqueConstraint(
-                fields=["congress", "key"],
-                condition=models.Q(is_sent=True, is_replaced=False, plan=None),
-                name="copy_without_plan_sent_once",
-            ),
             models.CheckConstraint(
                 condition=models.Q(is_form=True, paper=None) | models.Q(is_form=False, paper__isnull=False),
                 name="copy_has_file_unless_form",
@@ -122,6 +120,11 @@ class KeptCopy(models.Model):
 
     def __str__(self) -> str:
         return self.title
+
+    @property
+    def holder(self) -> Holder:
+        """Return the plan or the congress that has this copy."""
+        return cast("Holder", self.plan or self.congress)
 
     @property
     def is_final(self) -> bool:

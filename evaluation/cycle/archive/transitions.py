@@ -1,11 +1,12 @@
 """Who may do what with the archive of a year, when, and where it leads: the stage on one page."""
 
 from functools import partial
+from typing import Any
 
 from django.db.models import Exists, OuterRef, Q
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.base.core.transitions import Condition, Transition
+from evaluation.base.core.transitions import NOBODY, Condition, Transition
 from evaluation.base.core.undoing.way_back import NO_CHANGE, REPEAT, Correction, Ground, Irreversible
 from evaluation.base.roster.models import Congress, Membership
 from evaluation.base.roster.relations import staff
@@ -20,6 +21,7 @@ from evaluation.cycle.archive.errors import (
     NotReportedYet,
     Sealed,
 )
+from evaluation.cycle.archive.filing.register import lock_holder
 from evaluation.cycle.archive.models import Bundle, KeptCopy, Supplement
 from evaluation.cycle.archive.queries import SEALED, bundles, holding_own_untold, without_result
 from evaluation.cycle.meeting import transitions as meeting
@@ -133,8 +135,25 @@ TAKE_TEMPLATE = of_congress("archive.take_template", back=Correction("archive.gi
 GIVE_UP_TEMPLATE = of_congress("archive.give_up_template", back=Correction("archive.take_template"))
 UPLOAD_FINAL = of_congress("archive.upload_final", back=Correction("archive.withdraw_final"))
 WITHDRAW_FINAL = of_congress("archive.withdraw_final", back=Correction("archive.upload_final"))
+
+
+class CopyTransition(Transition[KeptCopy]):
+    """A transition of a kept copy. PostgreSQL cannot lock through a join that may be empty, so `locks` does not do."""
+
+    def _lock_rows(self, pk: Any) -> None:
+        copy = KeptCopy.objects.select_related("plan", "congress").defer("lines").get(pk=pk)
+        lock_holder(copy.holder)
+        super()._lock_rows(pk)
+
+
+def office_of_copy(by: Membership) -> Q:
+    """Select the copies of this organiser's plans and congress."""
+    of_plans = office(by)
+    return NOBODY if of_plans == NOBODY else of_plans | Q(congress=by.congress_id)
+
+
 of_copy = partial(
-    Transition, rows=lambda: KeptCopy.objects.select_related("plan__congress"), who=office, locks=["plan"]
+    CopyTransition, rows=lambda: KeptCopy.objects.select_related("plan__congress", "congress"), who=office_of_copy
 )
 SENT = Condition(Q(is_sent=True, is_replaced=False, plan__state__in=OUT), NotOutdated)
 ACCEPT_OUTDATED = of_copy(

@@ -162,7 +162,6 @@ def _add_copy(
 ) -> KeptCopy:
     about = f"（{entry.about}）" if entry.about else ""
     return KeptCopy.objects.create(
-        congress_id=plan.congress_id,
         plan=plan,
         key=entry.key,
         kind=entry.kind,

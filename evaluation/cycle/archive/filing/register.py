@@ -20,7 +20,8 @@ from django.db.models.functions import Replace
 
 from documents import zipping
 from documents.stored_pictures import as_handed_out
-from evaluation.cycle.archive.models import Paper, PrunedPapers
+from evaluation.base.roster.models import Congress
+from evaluation.cycle.archive.models import Holder, Paper, PrunedPapers
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.states import PlanState
 
@@ -111,3 +112,10 @@ def prune_papers(plan: Plan) -> None:
 def lock_plan(plan: Plan) -> Plan:
     """The plan as it is now; it is not sealed or pruned until the transaction ends."""
     return Plan.objects.select_for_update(no_key=True).get(pk=plan.pk)
+
+
+def lock_holder(holder: Holder) -> Holder:
+    """Return the plan or congress as it is now. Nobody else changes its copies until the transaction ends."""
+    if isinstance(holder, Plan):
+        return lock_plan(holder)
+    return Congress.objects.select_for_update(no_key=True).get(pk=holder.pk)

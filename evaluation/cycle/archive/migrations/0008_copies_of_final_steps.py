@@ -10,7 +10,23 @@ class Migration(migrations.Migration):
             model_name="keptcopy",
             name="congress",
             field=models.ForeignKey(
-                null=True, on_delete=django.db.models.deletion.PROTECT, related_name="copies_kept", to="roster.congress"
+                blank=True,
+                null=True,
+                on_delete=django.db.models.deletion.PROTECT,
+                related_name="copies_kept",
+                to="roster.congress",
+            ),
+        ),
+        migrations.AlterField(
+            model_name="keptcopy",
+            name="plan",
+            field=models.ForeignKey(
+                blank=True,
+                db_index=False,
+                null=True,
+                on_delete=django.db.models.deletion.PROTECT,
+                related_name="copies_kept",
+                to="plan.plan",
             ),
         ),
         migrations.AddField(

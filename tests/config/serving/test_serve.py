@@ -15,6 +15,7 @@ from dataclasses import replace
 from datetime import date
 from http.client import HTTPConnection, HTTPSConnection
 from pathlib import Path
+from threading import Thread
 
 import pytest
 from django.core.management import CommandError, call_command
@@ -60,6 +61,14 @@ class Site:
             text=True,
         )
         self.said = ""
+        self._listener = Thread(target=self._listen, daemon=True)
+        self._listener.start()
+
+    def _listen(self):
+        """Read the output as a terminal does: a pipe that nobody reads fills up and halts the program."""
+        with self.process.stdout as output:
+            for line in output:
+                self.said += line
 
     def wait_until_it_serves(self) -> None:
         deadline = time.monotonic() + WITHIN
@@ -70,7 +79,9 @@ class Site:
 
     def rest(self) -> str:
         """Wait for its end; everything that it said."""
-        self.said += self.process.communicate(timeout=WITHIN)[0]
+        self.process.wait(timeout=WITHIN)
+        self._listener.join(WITHIN)
+        assert not self._listener.is_alive(), "a program that it started still runs"
         return self.said
 
     def children(self) -> list[int]:
@@ -95,8 +106,6 @@ def sites() -> Iterator[list[Site]]:
     for site in started:
         if site.process.poll() is None:
             site.process.kill()
-        if site.process.stdout:
-            site.process.stdout.close()
         site.process.wait()
 
 

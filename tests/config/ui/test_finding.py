@@ -62,14 +62,14 @@ def test_a_meeting_is_found_by_its_title_and_a_project_is_no_deputy(people):
 
 def hits(browser, typed):
     groups = browser.get(reverse("find"), {"q": typed}).context["groups"]
-    return {hit.title: hit.url for group in groups if group.label != "帮助" for hit in group.hits}
+    return {hit.title: hit.url for group in groups if group.label != "使用帮助" for hit in group.hits}
 
 
 @pytest.mark.slow
 def test_every_paper_and_area_is_found_by_its_name(people):
     clerk = sign_in(people.insider)
     areas = {str(area.label) for area in optional_areas()} | {
-        str(entry.area.label) for entry in menu_entries if entry.area
+        str(entry.area.label) for entry in menu_entries if entry.area and people.insider.role in entry.roles
     }
     assert [kind.name for kind in KINDS.values() if kind.name not in hits(clerk, kind.name)] == []
     assert [name for name in areas if not hits(clerk, name)] == []

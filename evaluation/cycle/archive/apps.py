@@ -8,7 +8,7 @@ from evaluation.base.core.hooks import FINAL_FILE, ISSUED_FILE, RENDER_FOR_OFFIC
 from evaluation.base.core.signals import event_logged
 from evaluation.cycle.meeting.hooks import TO_PRINT_AGAIN
 from evaluation.cycle.meeting.signals import about_to_begin, held_on_another_day
-from evaluation.cycle.result.hooks import GIVEN_OUT
+from evaluation.cycle.result.hooks import DOWNLOADED, GIVEN_OUT
 from voting.hooks import FINAL_BALLOT, PAPER_BALLOT
 
 
@@ -23,7 +23,7 @@ class ArchiveConfig(AppConfig):
         from evaluation.cycle.archive.comparing.outdated import to_print_again  # noqa: PLC0415
         from evaluation.cycle.archive.letters.outgoing import final_file, issued_file  # noqa: PLC0415
         from evaluation.cycle.archive.receivers.changes import keep_place, note_change, note_deleted_item  # noqa: PLC0415
-        from evaluation.cycle.archive.receivers.given_out import has_left_office  # noqa: PLC0415
+        from evaluation.cycle.archive.receivers.given_out import downloaded_titles, has_left_office  # noqa: PLC0415
         from evaluation.cycle.archive.receivers.paper_ballot import final_ballot, paper_ballot  # noqa: PLC0415
         from evaluation.cycle.archive.receivers.stale_drafts import ask_for_comparison  # noqa: PLC0415
         from evaluation.cycle.archive.receivers.upgrading import after_upgrade  # noqa: PLC0415
@@ -43,6 +43,7 @@ class ArchiveConfig(AppConfig):
         about_to_begin.connect(compare_before_meeting)
         held_on_another_day.connect(note_another_day)
         GIVEN_OUT.register(has_left_office)
+        DOWNLOADED.register(downloaded_titles)
         event_logged.connect(note_change)
         post_migrate.connect(after_upgrade, sender=self)
         event_logged.connect(ask_for_supplement)

@@ -29,5 +29,8 @@ OFFICE_WORDINGS: Registry[Callable[[Assessment], Mapping[str, str]]] = Registry(
 # Whether one of these results of a plan was given out after this moment.
 GIVEN_OUT: Registry[Callable[[Plan, QuerySet[Result], datetime], bool]] = Registry()
 
+# The titles of the papers that tell of these results of a plan, were made after this moment, and were downloaded.
+DOWNLOADED: Registry[Callable[[Plan, QuerySet[Result], datetime], list[str]]] = Registry()
+
 # By `Plan.process`: how a process delivers its results, if it does so formally.
 DELIVERIES: Registry[Deliveries] = Registry()

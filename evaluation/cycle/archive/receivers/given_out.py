@@ -12,11 +12,25 @@ from evaluation.cycle.result.models import Result
 
 def has_left_office(plan: Plan, results: QuerySet[Result], since: datetime) -> bool:
     """Sealed, reported upward, issued with a number, or signed as a final version."""
-    plans = {plan.pk, holder_of(plan).pk, plan.part_of_id or plan.pk}
-    about = Q(assessment=None) | Q(assessment__in=results.values("assessment"))
-    copies = KeptCopy.objects.filter(Q(is_sent=True, final_step="") | OF_A_FINAL, about, plan__in=plans, at__gt=since)
+    plans = _plans_of(plan)
+    copies = _copies_about(plan, results, since).filter(Q(is_sent=True, final_step="") | OF_A_FINAL)
     return (
         Bundle.objects.filter(plan__in=plans, sealed_at__gt=since).exists()
         or UpwardReport.objects.filter(plan__in=plans, at__gt=since).exists()
         or any(map(tells_results, copies.values_list("kind", flat=True)))
     )
+
+
+def downloaded_titles(plan: Plan, results: QuerySet[Result], since: datetime) -> list[str]:
+    """Return the titles of the copies that the office has taken away with these results."""
+    copies = _copies_about(plan, results, since).exclude(downloaded_at=None)
+    return list(dict.fromkeys(title for kind, title in copies.values_list("kind", "title") if tells_results(kind)))
+
+
+def _plans_of(plan: Plan) -> set[int]:
+    return {plan.pk, holder_of(plan).pk, plan.part_of_id or plan.pk}
+
+
+def _copies_about(plan: Plan, results: QuerySet[Result], since: datetime) -> QuerySet[KeptCopy]:
+    about = Q(assessment=None) | Q(assessment__in=results.values("assessment"))
+    return KeptCopy.objects.filter(about, plan__in=_plans_of(plan), at__gt=since)

@@ -66,7 +66,7 @@ from evaluation.cycle.result.tally.errors import (
 )
 from evaluation.cycle.result.tally.signed_sheet import RatedDeputy, SignedSheet, mistakes_in
 from evaluation.cycle.result.tally.transitions import CORRECT_TALLY, FILE_SIGNED_TALLY, RECORD_TALLY
-from evaluation.cycle.result.tally.typing_mistakes import fault_of, figures_before
+from evaluation.cycle.result.tally.typing_mistakes import changed_subjects, fault_of, figures_before
 from voting.models import Poll
 from voting.states import State
 
@@ -140,7 +140,7 @@ def correct_tally(
         raise ReasonMissing
     _check(meeting, sheet, by)
     decide_with_correction(meeting, sheet, by)
-    changed = _changed(before, sheet)
+    changed = changed_subjects(before, sheet)
     fault = fault_of(fault, former, changed)
     facts: Facts = {
         "corrects": former.pk,
@@ -163,20 +163,6 @@ def _mark_guests(meeting: Meeting, sheet: SignedSheet) -> bool:
     missed = guests.filter(is_away, presence=Presence.EXPECTED).update(presence=Presence.ABSENT)
     came = guests.filter(~is_away, presence=Presence.ABSENT).update(presence=Presence.EXPECTED)
     return bool(missed or came)
-
-
-def _changed(before: SignedSheet, sheet: SignedSheet) -> set[str]:
-    """The codes of the assessments about whose votes the two sheets differ."""
-    old, new = _by_subject(before), _by_subject(sheet)
-    return {code for code in old | new if old.get(code) != new.get(code)}
-
-
-def _by_subject(sheet: SignedSheet) -> dict[str, object]:
-    lines, heads = sheet.totals.scores or sheet.totals.rows, replace(sheet.totals, rows=(), scores=())
-    size = len(lines) // len(sheet.deputies)
-    return {
-        deputy.assessment.code: (heads, lines[at * size : (at + 1) * size]) for at, deputy in enumerate(sheet.deputies)
-    }
 
 
 def check_recordable(meeting: Meeting) -> None:

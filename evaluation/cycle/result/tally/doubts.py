@@ -30,6 +30,7 @@ from evaluation.cycle.result.follow_up.queries import talks_visible_to
 from evaluation.cycle.result.grading.poor_results import is_poor_result
 from evaluation.cycle.result.queries import results_of
 from evaluation.cycle.result.tally.signed_sheet import SignedSheet
+from evaluation.cycle.result.tally.typing_mistakes import changed_subjects, downloads_in_doubt
 from voting.specs import CertifiedTally
 
 
@@ -42,6 +43,18 @@ def new_doubts(sheet: SignedSheet, before: SignedSheet | None, plan: Plan, meeti
     unfit = () if is_as_before else _unfit_abstentions(sheet, rules_at(meeting) if meeting else rules_of(plan))
     early = _before_the_tie(sheet, meeting) if meeting else ()
     return [doubt for doubt in (*doubts_in(sheet, plan), *undone, *copied, *early, *unfit) if doubt not in known]
+
+
+def doubts_about_downloads(sheet: SignedSheet, before: SignedSheet | None, meeting: Meeting) -> Iterator[str]:
+    """Ask whoever calls a change a mere slip whether the papers that were downloaded with it stayed in the office."""
+    former = meeting.tallies.last()
+    changed = changed_subjects(before, sheet) if before else None
+    if former and changed != set() and (titles := downloads_in_doubt(former, changed)):
+        words = _(
+            "These documents were downloaded with the wrong figures, and were given to nobody: %s. "
+            "If somebody has one, choose the second answer under “What was wrong with the earlier entry?”."
+        )
+        yield words % join_words(titles)
 
 
 def _unfit_abstentions(sheet: SignedSheet, rules: Rules) -> Iterator[str]:

@@ -24,7 +24,7 @@ from evaluation.cycle.plan.queries import rules_of
 from evaluation.cycle.plan.states import Delivery
 from evaluation.cycle.result.queries import IN_PUBLIC, results_of
 from evaluation.cycle.result.tally.cells import Cells, Counted, figure_field, sheet_of_lines
-from evaluation.cycle.result.tally.doubts import new_doubts
+from evaluation.cycle.result.tally.doubts import doubts_about_downloads, new_doubts
 from evaluation.cycle.result.tally.signed_sheet import RatedDeputy, SignedSheet, mistakes_in
 from evaluation.cycle.result.tally.typed_ballots import check_same, read_ballots, sums_of
 from voting.count.totals import SheetTotals
@@ -246,7 +246,10 @@ class TallyForm(DetailFields):
         if is_changed and data.get("fault") == "":
             self.add_error("fault", _("Choose what was wrong. It decides whether the documents mention a correction."))
         if not self.errors:
-            question(self, new_doubts(sheet, self.before, self.plan, self.meeting))
+            doubts = new_doubts(sheet, self.before, self.plan, self.meeting)
+            if self.meeting and data.get("fault") == Fault.TYPING:
+                doubts += doubts_about_downloads(sheet, self.before, self.meeting)
+            question(self, doubts)
         return {"sheet": sheet} | ({"fault": data["fault"]} if "fault" in data else {})
 
     def _sum_ballots(self) -> None:

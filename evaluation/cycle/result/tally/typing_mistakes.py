@@ -1,6 +1,7 @@
 """Whether a change to a recorded tally is a slip of the typing, of which no paper speaks, or a correction."""
 
 from collections.abc import Collection
+from dataclasses import replace
 from datetime import datetime
 
 from django.db.models import Q, QuerySet
@@ -13,10 +14,25 @@ from evaluation.cycle.meeting.models import Fault, RecordedTally
 from evaluation.cycle.meeting.papers.script import standing_votes
 from evaluation.cycle.meeting.recorded import graded
 from evaluation.cycle.meeting.requirements.own_rules import rules_at
-from evaluation.cycle.result.hooks import GIVEN_OUT
+from evaluation.cycle.result.hooks import DOWNLOADED, GIVEN_OUT
 from evaluation.cycle.result.models import Result
 from evaluation.cycle.result.queries import results_of
+from evaluation.cycle.result.tally.signed_sheet import SignedSheet
 from evaluation.cycle.result.transitions import ACKNOWLEDGE, OBJECT
+
+
+def changed_subjects(before: SignedSheet, sheet: SignedSheet) -> set[str]:
+    """Return the codes of the assessments about whose votes the two sheets differ."""
+    old, new = _by_subject(before), _by_subject(sheet)
+    return {code for code in old | new if old.get(code) != new.get(code)}
+
+
+def _by_subject(sheet: SignedSheet) -> dict[str, object]:
+    lines, heads = sheet.totals.scores or sheet.totals.rows, replace(sheet.totals, rows=(), scores=())
+    size = len(lines) // len(sheet.deputies)
+    return {
+        deputy.assessment.code: (heads, lines[at * size : (at + 1) * size]) for at, deputy in enumerate(sheet.deputies)
+    }
 
 
 def fault_of(stated: str, former: RecordedTally, changed: Collection[str] | None = None) -> str:
@@ -34,13 +50,27 @@ def was_given_out(entry: RecordedTally, changed: Collection[str] | None = None) 
     The order of entry decides, and no stated day. A telling that the entry itself states came from the signed sheet.
     What the hall's screen showed only the office knows.
     """
-    meeting = entry.meeting.adds_to or entry.meeting
-    results, since = results_of(meeting), _typed_at(entry, changed)
-    if changed and rules_at(meeting).is_plain_vote:  # on another ballot one row moves the places of all
-        results = results.filter(assessment__code__in=changed)
+    results, since = _affected_results(entry, changed), _typed_at(entry, changed)
     if changed != set() and _reached_somebody(results, since):
         return True
-    return any(is_given_out(meeting.plan, results, since) for is_given_out in GIVEN_OUT.values())
+    plan = (entry.meeting.adds_to or entry.meeting).plan
+    return any(is_given_out(plan, results, since) for is_given_out in GIVEN_OUT.values())
+
+
+def downloads_in_doubt(entry: RecordedTally, changed: Collection[str] | None = None) -> list[str]:
+    """Return the titles of papers that were downloaded with these figures. Only the office knows where they went."""
+    if fault_of(Fault.TYPING, entry, changed) != Fault.TYPING:
+        return []
+    results, since = _affected_results(entry, changed), _typed_at(entry, changed)
+    plan = (entry.meeting.adds_to or entry.meeting).plan
+    return [title for downloaded in DOWNLOADED.values() for title in downloaded(plan, results, since)]
+
+
+def _affected_results(entry: RecordedTally, changed: Collection[str] | None) -> QuerySet[Result]:
+    meeting = entry.meeting.adds_to or entry.meeting
+    if changed and rules_at(meeting).is_plain_vote:  # on another ballot one row moves the places of all
+        return results_of(meeting).filter(assessment__code__in=changed)
+    return results_of(meeting)
 
 
 def _reached_somebody(results: QuerySet[Result], since: datetime) -> bool:

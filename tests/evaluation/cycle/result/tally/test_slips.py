@@ -223,6 +223,25 @@ def test_the_form_asks_what_was_wrong_and_not_whether_those_who_were_told_are(pe
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    ("downloaded_row", "fault", "is_asked"),
+    [(0, Fault.TYPING, True), (1, Fault.TYPING, False), (None, Fault.TYPING, False), (0, Fault.GIVEN_OUT, False)],
+)
+def test_the_form_asks_about_a_download_with_the_wrong_figure(people, signed_in, downloaded_row, fault, is_asked):
+    entered, clerk = Entered(people), signed_in(people.insider)
+    if downloaded_row is not None:
+        letter = f"feedback_letter-{entered.rated[downloaded_row].code}"
+        assert clerk.get(reverse("paper", args=[entered.plan.code, letter])).status_code == 200
+    address, code = reverse("correct_tally", args=[entered.meeting.code]), entered.rated[0].code
+    typed = {name: "" if value is None else value for name, value in clerk.get(address).context["form"].initial.items()}
+    typed |= {f"{code}-0": 19, f"{code}-3": 10, "fault": fault}
+    assert ("没有交给任何人" in clerk.post(address, typed).text) == is_asked
+    if is_asked:
+        confirming(clerk, address, typed)
+    assert (tally_of(entered.meeting).fault, entered.speaks_of_correction()) == (fault, fault != Fault.TYPING)
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("told", [False, True])
 def test_the_sheet_that_is_signed_in_the_hall_leaves_the_announcing_to_the_chair(people, told):
     entered = Entered(people, told=told, days=0)

@@ -4,6 +4,8 @@ from collections import Counter
 from collections.abc import Sequence
 from itertools import chain, count
 
+from documents.spelling import comparable
+
 
 def distinct_names(people: Sequence[Sequence[str]]) -> list[str]:
     """The name of each person, for namesakes with a distinguishing mark: 王伟（石桥村）.
@@ -20,6 +22,11 @@ def marked(name: str, mark: str) -> str:
 
 def unmarked(name: str) -> str:
     return name.replace("(", "（").partition("（")[0] or name
+
+
+def bare_key(name: str) -> str:
+    """Return what namesakes have in common, whatever their marks and spellings."""
+    return comparable(unmarked(name))
 
 
 def distinguishing_marks(people: Sequence[Sequence[str]]) -> list[str]:

@@ -7,6 +7,7 @@ from typing import Annotated
 from documents.characters import PAGE_TO_COME
 from documents.facts.base import ByDeputy, OfRound
 from documents.placeholder import P
+from documents.spelling import any_spelling
 
 _ONE = re.compile(r"[一二三四五六七八九十]{1,3}、")
 _TWO = re.compile(r"（[一二三四五六七八九十]{1,3}）|\([一二三四五六七八九十]{1,3}\)")
@@ -90,7 +91,7 @@ class DutyReport(ByDeputy):
     def _parts(self) -> tuple[str, list[str]]:
         """The greeting, and the paragraphs without title, name, date and signature, which the paper prints itself."""
         rest = [line for raw in self.text.splitlines() if (line := raw.strip())]
-        name = self.deputy.replace(" ", "")
+        name = self.deputy
         while rest and (
             _TITLE.fullmatch(first := _squeezed(rest[0])) or _is_name(first, name) or _DATE.fullmatch(first)
         ):
@@ -153,5 +154,5 @@ def _take_greeting(lines: list[str]) -> str:
 
 def _is_name(line: str, name: str) -> bool:
     """Whether a line is the deputy's name, perhaps with what they are: “青禾镇人大代表 张伟”."""
-    before = _NAMED.sub("", line).removesuffix(name)
-    return line != before and bool(_OFFICE.fullmatch(before)) and _NAMED.sub("", line).endswith(name)
+    before, count = re.subn(f"{any_spelling(name)}$", "", _NAMED.sub("", line))
+    return bool(count and line != before and _OFFICE.fullmatch(before))

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from django.contrib.auth.hashers import make_password
 from django.db import transaction
 
+from documents.spelling import comparable
 from voting.errors import AlreadyEnrolled, BadPin, PinChosen, WrongRole, WrongState
 from voting.models import Officer, Poll
 from voting.specs import Actor, EnrolledOfficer
@@ -26,8 +27,9 @@ def enrol_officer(
     if role is Role.ORGANISER:
         raise WrongRole
     check_not_rated(poll, ref)
-    enrolled = poll.officers.filter(name=name.strip()) | poll.officers.exclude(ref="").filter(ref=ref)
-    if not name.strip() or enrolled.exists():
+    enrolled = poll.officers.values_list("name", "ref")
+    is_enrolled = any(comparable(other) == comparable(name) or (ref and ref == its_ref) for other, its_ref in enrolled)
+    if not name.strip() or is_enrolled:
         raise AlreadyEnrolled
     new_pin = _check_pin(pin) if pin else "" if pin_later else _random_pin()
     pin_hash = make_password(new_pin or None)

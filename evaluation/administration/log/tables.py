@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 class EventsTable(Table):
     list_key = "log.events"
     title = _("Audit log")
-    search = ("user__name__contains",)
+    search = ("user__name__mentions",)
     looks = "cards brief"
     what = Column(_("Action"), accessor="action")
     who = Column(_("Person"), accessor="user__name")

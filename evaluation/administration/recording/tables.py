@@ -9,7 +9,7 @@ from evaluation.base.core.tables import Column, Table
 class RecordingsTable(Table):
     list_key = "recording.recordings"
     title = _("Recorded entries")
-    search = ("owner_name__contains", "about__contains")
+    search = ("owner_name__mentions", "about__contains")
     looks = "cards brief"
     what = Column(_("Action"), accessor="action", linkify=("recording", [A("code")]))
     owner = Column(_("Recorded for"))

@@ -1,7 +1,9 @@
 from django.apps import AppConfig
 from django.db.backends.signals import connection_created
+from django.db.models import CharField
 from django.db.models.signals import post_migrate
 
+from evaluation.base.core.lists.name_lookups import Matches, Mentions
 from evaluation.base.core.lists.natural_order import teach_sqlite
 
 
@@ -14,3 +16,5 @@ class CoreConfig(AppConfig):
 
         post_migrate.connect(make_indexes)
         connection_created.connect(teach_sqlite)
+        CharField.register_lookup(Matches)
+        CharField.register_lookup(Mentions)

@@ -46,6 +46,7 @@ from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
 from documents.downloads import download
+from documents.spelling import comparable
 from documents.tables import MEDIA_TYPE, Sheet, Value, to_xlsx
 from evaluation.base.core.lists.cells import exportable, percent_of, values_of
 from evaluation.base.core.lists.columns import Offer, choice_page, columns_asked
@@ -173,8 +174,7 @@ class Table(django_tables2.Table):
         """The rows that `?q=` asks for."""
         if texts := self.text_search(typed):
             return texts.matches()
-        words = {typed, "".join(typed.split())}  # some write 唐 小溪
-        return reduce(or_, (word_filter(lookup, word) for lookup in self.search for word in words))
+        return reduce(or_, (word_filter(lookup, typed) for lookup in self.search))
 
     @cached_property
     def cell_context(self) -> Context:
@@ -191,16 +191,22 @@ class Table(django_tables2.Table):
 def word_filter(lookup: str, word: str) -> Q:
     """Chinese has no capitals. For `icontains` PostgreSQL would still put every row into capitals, which is slow.
 
-    A constituency or a group is also found by another spelling of its number.
+    A constituency or a group is also found by another spelling of its number. Other text is also found without the
+    spaces that were typed, as in “tang xiao”.
     """
-    if lookup.endswith(("constituency__name__contains", "group__name__contains")) and (pattern := any_numerals(word)):
-        return Q(**{lookup: word}) | Q(**{lookup.replace("__contains", "__regex"): pattern})
-    return Q(**{lookup.replace("__icontains", "__contains") if word.lower() == word.upper() else lookup: word})
+    if lookup.endswith(("constituency__name__mentions", "group__name__mentions")) and (pattern := any_numerals(word)):
+        return Q(**{lookup: word}) | Q(**{lookup.replace("__mentions", "__regex"): pattern})
+    if lookup.endswith("__mentions"):
+        return Q(**{lookup: word})
+    if word.lower() == word.upper():
+        lookup = lookup.replace("__icontains", "__contains")
+    spellings = dict.fromkeys(filter(None, (word, comparable(word))))
+    return Q(*((lookup, spelling) for spelling in spellings), _connector=Q.OR)
 
 
 def by_name(path: str = "") -> tuple[str, ...]:
     """For `search`: a part of the name, or the beginning of its pinyin or initials. `path` leads to the person."""
-    return f"{path}name__contains", f"{path}pinyin__istartswith", f"{path}initials__istartswith"
+    return f"{path}name__mentions", f"{path}pinyin__istartswith", f"{path}initials__istartswith"
 
 
 def number_of(rows: QuerySet[Any], field: str, outer: str = "pk") -> Coalesce:

@@ -25,7 +25,7 @@ from evaluation.base.roster.seats.holding import has_ended
 from evaluation.base.roster.seats.own_terms import own_term
 from evaluation.base.roster.states import Role
 
-LOOKUPS = (*by_name("deputy__"), "deputy__employer_title__contains", "constituency__name__contains")
+LOOKUPS = (*by_name("deputy__"), "deputy__employer_title__contains", "constituency__name__mentions")
 
 
 def search(by: Membership, typed: str) -> QuerySet[Mandate]:

@@ -153,7 +153,7 @@ class UsersTable(Table):
     list_key = "roster.users"
     title = _("People and roles")
     sorts_by_index = False
-    search = "name__contains", "username__istartswith"
+    search = "name__mentions", "username__istartswith"
     looks = "cards brief"
     name = Column(_("Name"), order_by="username", linkify=("user", [A("pk")]))
     username = Column(_("Username"))
@@ -187,7 +187,7 @@ class PersonalLinksTable(Table):
 
     list_key = "roster.personal_links"
     title = _("Sign-in cards")
-    search = "user__name__contains", "user__username__istartswith"
+    search = "user__name__mentions", "user__username__istartswith"
     name = Column(_("Name"), order_by="user__username")
     made_at = Column(_("Date created"), order_by="made_at")
     expires_at = Column(_("Valid until"), order_by="expires_at")
@@ -224,7 +224,7 @@ class DepartmentsTable(Table):
 
     list_key = "roster.departments"
     title = _("Handling units")
-    search = ("name__contains",)
+    search = ("name__mentions",)
     name = Column(_("Handling unit"), order_by="name")
     people = Column(_("People"), accessor="people")
 

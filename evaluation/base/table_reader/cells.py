@@ -8,11 +8,12 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from documents.numerals import read_numeral
+from documents.spelling import DOTS, INVISIBLE, usual_characters
 
 HAN = "\u3007\u3400-\u4dbf\u4e00-\u9fff\uf900-\ufaff\U00020000-\U0003ffff"
-_BLANKS = re.compile(r"[\s\u00a0\u3000\u200b-\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff]+")
+_BLANKS = re.compile(rf"[\s{INVISIBLE}]+")
 _AS_TEXT = re.compile(r"^=\"([^\"]*)\"$|^'(?=\d)")  # ="0139…" and '0139… keep their nought in a .csv
-_DOTS = re.compile(r"\s*[·•‧∙・･⋅．]\s*")
+_DOTS = re.compile(rf"(?<=[{HAN}])\s*[{DOTS}]\s*(?=[{HAN}])|\s*(?!\.)[{DOTS}]\s*")  # J. Smith keeps the full stop
 _BETWEEN_HAN = re.compile(rf"(?<=[{HAN}）])\s+(?=[{HAN}（])")
 # letters, the dot of minority names, and a mark that tells namesakes apart in brackets
 _NAME = re.compile(r"^[^\W\d_](?:[^\W\d_]|[·\- '.])*(（[^\W_]+）)?$")
@@ -22,12 +23,6 @@ EXCEL_EPOCH = date(1899, 12, 30)
 _DIGITS = str.maketrans("〇零○一二三四五六七八九", "000123456789")
 _ENGLISH = re.compile(r"([A-Z][a-z]{2})-(\d\d)")  # how Excel shows 1975-03 in a .csv
 _ENGLISH_MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
-# Windows used to map these 80 characters (including 䶮) to the Private Use Area
-_ONCE_PRIVATE = {
-    0xE815 + place: sign
-    for place, low in enumerate([*range(0x50, 0x7F), *range(0x80, 0xA1)])
-    if not "\ue000" <= (sign := bytes([0xFE, low]).decode("gb18030")) < "\uf900"
-}
 
 # placeholders for an empty value. Where things are counted, a word for none is 0, and a dash is 0 or unknown
 DASHES = frozenset(["-", "--", "---", "—", "——", "–", "―", "─", "−", "/", "\\"])
@@ -90,6 +85,11 @@ def is_formula(text: str) -> bool:
     return text.startswith("=") or bool(re.fullmatch(r"#(?:N/A|REF!|VALUE!|DIV/0!|NAME\?|NULL!|NUM!)", text))
 
 
+def with_usual_dots(text: str) -> str:
+    """Return the text with · for each kind of dot that stands inside a name."""
+    return _DOTS.sub("·", text)
+
+
 def squeezed(value: object) -> str:
     """A cell without any blank, full-width letters and digits as plain ones: for headers and closed lists."""
     return _without_blanks(value if isinstance(value, str) else text_of(value))
@@ -97,13 +97,12 @@ def squeezed(value: object) -> str:
 
 @lru_cache(maxsize=4096)
 def _without_blanks(text: str) -> str:
-    return _BLANKS.sub("", unicodedata.normalize("NFKC", _one_line(text)))
+    return _BLANKS.sub("", usual_characters(_one_line(text)))
 
 
 def read_name(value: object) -> str | None:
     """“姜 家玲” → 姜家玲; “阿依古丽 • 买买提” → 阿依古丽·买买提; None for what is no name."""
-    name = _DOTS.sub("·", text_of(value)).translate(_ONCE_PRIVATE)
-    name = unicodedata.normalize("NFKC", name)  # a PDF holds ⽅ for 方
+    name = with_usual_dots(usual_characters(text_of(value)))
     name = _STARS.sub("", name).replace("(", "（").replace(")", "）")
     name = _BETWEEN_HAN.sub("", name)
     name = re.sub(r"\s*（\s*", "（", re.sub(r"\s*）", "）", name))

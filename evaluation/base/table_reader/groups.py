@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Sequence
 
 from documents.numerals import read_numeral
+from documents.spelling import Spellings
 from evaluation.base.table_reader.cells import squeezed
 
 _DIGITS = "一二三四五六七八九"
@@ -32,8 +33,9 @@ def _name_in(heading: str) -> str:
 def known_as(name: str, names: Iterable[str]) -> str:
     """The one of `names` that means the same group: “一组” is 第一代表小组; else `name` itself."""
     names = list(names)
-    number = _number(name)
-    if name in names or number is None:
+    if stored := Spellings(names).find(name):
+        return stored
+    if (number := _number(name)) is None:
         return name
     return next((other for other in names if _number(other) == number), name)
 

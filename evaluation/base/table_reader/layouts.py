@@ -7,6 +7,7 @@ from decimal import Decimal, InvalidOperation
 from typing import TYPE_CHECKING
 
 from documents.numerals import read_numeral
+from documents.spelling import NO_NAMES, Spellings
 from evaluation.base.table_reader.cells import squeezed, text_of
 from evaluation.base.table_reader.headers import Like, plain_word
 from evaluation.base.table_reader.namesakes import Namesakes
@@ -85,7 +86,8 @@ class Layout:
     carried      keys that a row without a name takes from the row above it
     rearrange    turns a sheet of another shape into lists, keeping the numbers of its rows
     complete     reads what depends on several cells, and changes the values of a list's records
-    printed      the roster's names with marks, which are accepted whatever signs they hold
+    printed      the roster's names with marks
+    spellings    the names on record: a name is read as it is spelt there, whatever signs that holds
     namesakes    what the roster knows of those who share a name
     year         the one year that is imported; of a file with sheets for several, the others are left
     """
@@ -104,6 +106,7 @@ class Layout:
     rearrange: Callable[[Cells], Cells] | None = None
     complete: Callable[["ListReader"], None] | None = None
     printed: tuple[str, ...] = ()
+    spellings: Spellings = NO_NAMES
     namesakes: Namesakes = field(default_factory=dict)
     year: int = 0
 

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator, Mapping
 
+from documents.spelling import NO_NAMES, Spellings
 from evaluation.base.table_reader.births import settle_months
 from evaluation.base.table_reader.cells import DITTO, NOTHING, squeezed, text_of, with_marks
 from evaluation.base.table_reader.entitlement import meanings
@@ -48,8 +49,9 @@ class Body:
         *,
         people: bool = True,
         carried: tuple[str, ...] = (),
+        spellings: Spellings = NO_NAMES,
     ) -> None:
-        self._carried = carried
+        self._carried, self._spellings = carried, spellings
         self._last: tuple[int, dict[str, object]] = (0, {})
         self._leaders: dict[int, dict[str, str]] = {}  # row → name → role
         self.lines: list[Line] = []
@@ -159,7 +161,9 @@ class Body:
     def _names(self, cell: object) -> list[object]:
         if not squeezed(cell):
             return []
-        return list(names_in(cell)) or [cell] if self._people and isinstance(cell, str) else [cell]
+        if not self._people or not isinstance(cell, str) or self._spellings.find(cell):
+            return [cell]
+        return list(names_in(cell)) or [cell]
 
     def _is_awaited(self, values: list[object], texts: list[str], name: str) -> bool:
         """Whether the row begins with a name that the reader waits for, and has more than that or its sum."""

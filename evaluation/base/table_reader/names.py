@@ -1,11 +1,11 @@
 """People's names in a cell: with notes in brackets, several together, or in the running text of an announcement."""
 
 import re
-import unicodedata
 from collections.abc import Collection
 from difflib import get_close_matches
 from functools import lru_cache
 
+from documents.spelling import DOTS, Spellings
 from evaluation.base.table_reader import cells
 from evaluation.base.table_reader.entitlement import meanings
 
@@ -15,8 +15,8 @@ _LOST = re.compile("[?？□■\ufffd\ue000-\uf8ff]")
 _NOTE = r"[(（][^()（）]*[)）]"
 _BRACKETS = rf"(?:[(（](?:[^()（）]|{_NOTE})*[)）]|[(（][^()（）]*{_NOTE})"  # a mark may hold a note, or its beginning
 _PARTS = re.compile(rf"(?:{_BRACKETS}|[^、，,;；。])+")
-_WORDS = re.compile(rf"(?:\s*{_BRACKETS}|\s*[·•・]\s*|\S)+")
-_HAN = re.compile(rf"[{cells.HAN}·•・?？□\ufffd\ue000-\uf8ff]+")
+_WORDS = re.compile(rf"(?:\s*{_BRACKETS}|\s*(?!\.)[{DOTS}]\s*|\S)+")
+_HAN = re.compile(rf"[{cells.HAN}·?？□\ufffd\ue000-\uf8ff]+")
 _SERIAL = re.compile(r"(?:^|(?<=[\s,，、;；]))[(（]?\d{1,4}[.、．,)）\s]\s*(?=[^\d\s人名])")
 _NO_PERSON = re.compile(r".*(?:[村镇乡县组团局区]|街道|名单|名册|人员|代表|委员|空白|[合小总]计|[出缺列]席|请假)")
 _COMPOUND = (
@@ -59,16 +59,12 @@ def person_in(text: str) -> tuple[str, tuple[str, ...]] | None:
     return (name, tuple(marks)) if name else None
 
 
-def as_printed(text: str, printed: Collection[str]) -> str | None:
-    """The name with a mark that this text is, however it is punctuated. A mark may hold any sign."""
-    if text in printed:
-        return text
-    same = [name for name in printed if _letters(name) == _letters(text)] if re.search("[(（]", text) else []
-    return same[0] if len(same) == 1 else None
-
-
-def _letters(text: str) -> str:
-    return "".join(filter(str.isalnum, unicodedata.normalize("NFKC", text)))
+def name_on_record(text: str, spellings: Spellings) -> str | None:
+    """Return the name in a text, in its stored spelling if it has one. None for what is no name."""
+    if stored := spellings.find(text):
+        return stored
+    person = person_in(text)
+    return spellings.of(person[0]) if person else None
 
 
 def meant_by(name: str, names: Collection[str]) -> tuple[bool, list[str]]:
@@ -130,4 +126,4 @@ def _split_at_blanks(text: str) -> list[str]:
 
 
 def _bare(text: str) -> str:
-    return re.sub(_BRACKETS, "", cells.squeezed(text)).strip("*★☆●▲△#").replace("•", "·").replace("・", "·")
+    return re.sub(_BRACKETS, "", cells.with_usual_dots(cells.squeezed(text))).strip("*★☆●▲△#")

@@ -14,7 +14,7 @@ from evaluation.base.table_reader.headers import FIELDS, find_header, plain_word
 from evaluation.base.table_reader.layouts import Column, Layout, may_be_thousands
 from evaluation.base.table_reader.lines import Body
 from evaluation.base.table_reader.lists import Lists, SheetList
-from evaluation.base.table_reader.names import as_printed, meant_by, person_in, why_no_name
+from evaluation.base.table_reader.names import meant_by, name_on_record, why_no_name
 from evaluation.base.table_reader.namesakes import ROW_BY_ROW, WHEREABOUTS, Namesake, question_about, told_apart
 from evaluation.base.table_reader.rows import FURTHER_CELL, FURTHER_NAME, SHEET, Line, in_order, typed_cells
 from evaluation.base.table_reader.sheets import Sheet, open_file
@@ -266,7 +266,15 @@ class ListReader:
     def __init__(self, listed: SheetList, layout: Layout, answers: Mapping[str, str], findings: Findings) -> None:
         self.header, self.layout, self.answers, self.findings = listed.header, layout, answers, findings
         self._cells, self._typed = listed.cells, typed_cells(answers)
-        self.body = Body(listed.cells, self.header, findings, self._typed, people=layout.people, carried=layout.carried)
+        self.body = Body(
+            listed.cells,
+            self.header,
+            findings,
+            self._typed,
+            people=layout.people,
+            carried=layout.carried,
+            spellings=layout.spellings,
+        )
         self.sources: dict[int, str] = {}  # row of a record → word of the `apart` column that it comes from
         self.records: list[Record] = []
         self._columns, self._names = layout.by_key, layout.names(answers)
@@ -436,10 +444,8 @@ class ListReader:
     def _name(self, line: Line) -> str | None:
         text = text_of(line.cells["name"])
         untitled = re.sub(r"(?<=\S\S)\s*(?:同志|代表)$", "", text)
-        if printed := as_printed(untitled, self.layout.printed):
-            return printed
-        if person := person_in(untitled):
-            return told_apart(person[0], line.row, self.findings, self.layout.namesakes)
+        if name := name_on_record(untitled, self.layout.spellings):
+            return told_apart(name, line.row, self.findings, self.layout.namesakes)
         self.findings.error(why_no_name(text), line.row, self.header.word("name"), value=text[:40], field="name")
         return None
 

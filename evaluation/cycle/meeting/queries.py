@@ -9,6 +9,7 @@ from itertools import chain, combinations
 from django.db.models import Exists, Q, QuerySet, prefetch_related_objects
 from django.utils import timezone
 
+from documents.spelling import comparable
 from evaluation.base.core.pages.per_page import once_per_page
 from evaluation.base.roster.models import DeputyGroup, Membership
 from evaluation.base.roster.seats.holding import not_ended
@@ -227,7 +228,7 @@ def unresolved_namesakes(meeting: Meeting) -> list[tuple[Attendee, Attendee]]:
     """Lines of one name of which nobody has said yet whether they are one person."""
     by_name: dict[str, list[Attendee]] = {}
     for person in people_listed(meeting):
-        by_name.setdefault(person.plain_name, []).append(person)
+        by_name.setdefault(comparable(person.plain_name), []).append(person)
     alike = [people for people in by_name.values() if len(people) > 1]
     known = ("others", "deputy", "member__other_deputies", "voter__other_deputies")
     prefetch_related_objects(list(chain.from_iterable(alike)), *known)
@@ -258,10 +259,10 @@ def _in_roster(listed: Attendee, deputy: Attendee) -> bool:
 def find_attendees(meeting: Meeting, typed: str) -> QuerySet[Attendee]:
     """People whose name, pinyin, initials or invitation code begins like, or contains, what was typed."""
     words = typed.strip().rstrip("/").rpartition("/")[2]  # a scanner types the whole address
-    folded = words.replace(" ", "").lower()
+    folded = comparable(words)
     if not folded:
         return meeting.attendees.all()
-    fits = Q(name__icontains=words) | Q(initials__startswith=folded) | Q(pinyin__startswith=folded)
+    fits = Q(name__mentions=words) | Q(initials__startswith=folded) | Q(pinyin__startswith=folded)
     return meeting.attendees.filter(fits | Q(code=words.upper()))
 
 

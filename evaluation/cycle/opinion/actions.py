@@ -11,6 +11,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from documents.errors import Refusal
+from documents.names import unmarked
 from evaluation.base.core.actions import atomic_action
 from evaluation.base.core.audit import log_events
 from evaluation.base.core.codes import new_private_code, private_code_digest
@@ -34,7 +35,6 @@ from evaluation.base.core.todos import refresh
 from evaluation.base.core.transitions import Facts, Logged, action
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Congress, Membership
-from evaluation.base.roster.queries.lists import plain
 from evaluation.base.roster.states import Role
 from evaluation.base.table_reader.names import meant_by
 from evaluation.cycle.opinion import checks
@@ -245,8 +245,8 @@ def homes_in(plan: Plan, by: Membership) -> dict[str, Assessment]:
     homes = {about.subject.name: about for about in within_reach(by).filter(plan=plan)}
     if not any("（" in name for name in homes):
         return homes
-    people = Counter(map(plain, taking_part(plan).values_list(subject_name(), flat=True)))
-    return {plain(name): about for name, about in homes.items() if people[plain(name)] == 1} | homes
+    people = Counter(map(unmarked, taking_part(plan).values_list(subject_name(), flat=True)))
+    return {unmarked(name): about for name, about in homes.items() if people[unmarked(name)] == 1} | homes
 
 
 def errors_in(plan: Plan, rows: Sequence[OpinionRow], by: Membership) -> list[tuple[int, str, str]]:

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date, timedelta
+from functools import cached_property
 
 from django.db.models import Q
 from django.shortcuts import get_object_or_404
@@ -13,6 +14,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from documents.errors import Refusal
+from documents.spelling import Spellings
 from documents.vocabulary import PEOPLE
 from evaluation.base.roster.errors import ImportBuiltOn
 from evaluation.base.roster.importing.differences import Row
@@ -58,6 +60,11 @@ class OpinionsImporter(ReplacingImporter):
     @property
     def layout(self) -> Layout:
         return OPINIONS if self.plan.subjects in PEOPLE else replace(OPINIONS, people=False, begun_by=("name",))
+
+    @cached_property
+    def spellings(self) -> Spellings:
+        """The plan's names, which need not be on the roster."""
+        return Spellings([*homes_in(self.plan, self.by), *self.printed])
 
     @property
     def back(self) -> str:

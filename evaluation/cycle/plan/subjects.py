@@ -316,7 +316,7 @@ def subject_key() -> Case:
 
 def subject_search(path: str = "", *, spelt: bool = True) -> tuple[str, ...]:
     """For `search` of a table: a part of the name, or with `spelt` the beginning of its pinyin or initials."""
-    lookups = ("name__contains", "pinyin__istartswith", "initials__istartswith") if spelt else ("name__contains",)
+    lookups = ("name__mentions", "pinyin__istartswith", "initials__istartswith") if spelt else ("name__mentions",)
     return tuple(f"{path}{holder}{lookup}" for holder in ("mandate__deputy__", "") for lookup in lookups)
 
 

@@ -10,14 +10,14 @@ from dataclasses import dataclass, replace
 from enum import Enum
 from pathlib import PurePath
 
-# separators inside names, as people type them: 张　伟, 阿依古丽•买买提
-_SEPARATOR = re.compile(r"[\s·•・．.‧_\-]+")
+from documents.spelling import comparable
+
 _HAN = r"\u3400-\u9fff\U00020000-\U0003ffff"
 # what may come directly before and after a name; any other character may be part of a longer name
 _BEFORE = re.compile(rf"(?:^|[^{_HAN}]|[镇乡村县区市州省局院校所组团司厂店会办长员记任表人是叫年届])$")
 _AFTER = re.compile(rf"[^{_HAN}]|$|述职|履职|代表|同志|先生|女士|的|报告|工作|发言|总结|年|第|[初终定修改新旧副]")
-_INTRODUCTION = re.compile(r"(?:我是|我叫|本人)[^。；！]{0,40}")
-_SIGNATURE = re.compile(rf"(?:述职人|报告人|述职代表|汇报人|姓名)[:：]?([{_HAN}]{{2,4}})$")
+_INTRODUCTION = re.compile(r"(?:我是|我叫|本人)[^。;!]{0,40}")
+_SIGNATURE = re.compile(rf"(?:述职人|报告人|述职代表|汇报人|姓名):?([{_HAN}]{{2,4}})$")
 HEAD, TAIL, LINE = 6, 4, 40  # lines searched for the title and signature; their maximum length
 
 
@@ -60,17 +60,17 @@ def match_files(files: Iterable[tuple[str, str]], candidates: Sequence[Candidate
 
 
 def match_file(file_name: str, text: str, candidates: Sequence[Candidate]) -> Match:
-    stem = _SEPARATOR.sub("", PurePath(file_name.replace("\\", "/")).stem)
-    lines = [_SEPARATOR.sub("", line) for line in text.splitlines() if line.strip()]
+    stem = _joined(PurePath(file_name.replace("\\", "/")).stem)
+    lines = [_joined(line) for line in text.splitlines() if line.strip()]
     short = [line for line in (*lines[:HEAD], *lines[HEAD:][-TAIL:]) if len(line) <= LINE]
     introductions = _INTRODUCTION.findall("\n".join(lines[:HEAD]))
-    names = {_SEPARATOR.sub("", candidate.name) for candidate in candidates}
+    names = {_joined(candidate.name) for candidate in candidates}
     by_file = _named([stem], names)
     by_text = _named([*short, *introductions], names)
     signed = {found[1] for line in short if (found := _SIGNATURE.search(line))}
 
     def pks(wanted: Collection[str]) -> tuple[int, ...]:
-        return tuple(one.pk for one in candidates if _SEPARATOR.sub("", one.name) in wanted)
+        return tuple(one.pk for one in candidates if _joined(one.name) in wanted)
 
     if (by_file and by_text and by_file != by_text) or (signed and (by_file | by_text) and not signed & names):
         return Match(pks(by_text | by_file), Doubt.CONTRADICTION)
@@ -88,11 +88,18 @@ def match_file(file_name: str, text: str, candidates: Sequence[Candidate]) -> Ma
     )
 
 
+def _joined(text: str) -> str:
+    """Return the text as names are compared, also without the lines that file names have for spaces."""
+    return comparable(re.sub("[_-]", "", text))
+
+
 def _tell_apart(people: Collection[int], candidates: Sequence[Candidate], hints: str) -> Match:
     """Tell namesakes apart by a unit or group mentioned in the title."""
     namesakes = [one for one in candidates if one.pk in people]
     often = Counter(mark for one in namesakes for mark in set(one.marks))
-    fitting = [one.pk for one in namesakes if any(mark and often[mark] == 1 and mark in hints for mark in one.marks)]
+    fitting = [
+        one.pk for one in namesakes if any(mark and often[mark] == 1 and _joined(mark) in hints for mark in one.marks)
+    ]
     if len(fitting) == 1:
         return Match((fitting[0],))
     return Match(tuple(people), Doubt.NAMESAKES)

@@ -10,7 +10,6 @@ from django.utils.translation import gettext
 from documents.names import unmarked
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.accounts.lapsing import in_force
-from evaluation.base.roster.queries.lists import plain
 from evaluation.base.roster.states import Level, Role
 from evaluation.cycle.plan.ballots.words import is_decision
 from evaluation.cycle.plan.forms.people import with_post
@@ -47,13 +46,13 @@ def _doubts(outline: Outline) -> Iterator[str]:
         yield gettext("%s both reports and votes. (For two people, add a village or unit in brackets.)") % name
     apart = gettext("%(name)s and the voter %(voter)s are two people. (For one person, write the name the same way.)")
     for name in (person.name for person in outline.reporting if person.name not in voters):
-        for voter in sorted(voter for voter in voters if name == plain(voter) or voter == plain(name)):
+        for voter in sorted(voter for voter in voters if name == unmarked(voter) or voter == unmarked(name)):
             yield apart % {"name": name, "voter": voter}
     for people in (outline.reporting, outline.voters):
         by_post: dict[str, list[str]] = defaultdict(list)
         for person in people:
             if person.name == with_post(person):
-                by_post[plain(person.name)].append(person.name)
+                by_post[unmarked(person.name)].append(person.name)
         for names in (names for names in by_post.values() if len(names) > 1):
             yield gettext("%s are different people. (For one person, keep only one line.)") % join_words(names)
 

@@ -14,6 +14,7 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import DayField, NumberField, TimeOfDayField
 from documents.forms.limits import LongTextField
+from documents.names import unmarked
 from documents.speaking import speaking_of
 from documents.strokes import stroke_key
 from documents.vocabulary import DEPUTY, PEOPLE, reword
@@ -25,7 +26,7 @@ from evaluation.cycle.meeting.attendees.invitees import Invitee
 from evaluation.cycle.meeting.forms.meeting import DetailFields
 from evaluation.cycle.meeting.models import DETAIL_NAMES, Meeting
 from evaluation.cycle.meeting.states import VotingBy
-from evaluation.cycle.plan.actions.bare_names import TypedName, marked_names, name_errors
+from evaluation.cycle.plan.actions.bare_names import TypedName, name_errors, roster_names
 from evaluation.cycle.plan.ballots.known_rules import CARDS, KNOWN, OWN, VOTES_ONLY
 from evaluation.cycle.plan.ballots.words import is_decision
 from evaluation.cycle.plan.forms.ballot import ELECTIONS, USUAL_SCALE, BallotFields
@@ -129,10 +130,11 @@ class DetailsForm(DetailFields):
     _known = KnownNames(())
 
     def _know_names(self, congress_id: int | None, before: Outline | None) -> None:
-        """Have the marks read back that the roster, or the meeting that is being changed, gave to namesakes."""
+        """Have the roster's names recognised, and the marks that the meeting being changed gave to namesakes."""
         if self.is_bound:
             shown = [person.name for person in (*before.reporting, *before.voters)] if before else []
-            self._known = KnownNames([*shown, *(marked_names(congress_id) if congress_id else ())])
+            marked = [name for name in shown if name != unmarked(name)]
+            self._known = KnownNames([*marked, *(roster_names(congress_id) if congress_id else ())])
 
     def _typed(self, field: str) -> str:
         return self._known.hidden(self.data.get(field, "")[:LONGEST_LIST])
@@ -187,6 +189,7 @@ class DetailsForm(DetailFields):
     def _people(self, typed: str, *, beside: str) -> tuple[TypedName, ...]:
         others, _written = written_apart(self._typed(beside))
         people = [TypedName(*map(self._known.restored, person)) for person in people_in(typed, beside=others)]
+        people = [person._replace(name=self._known.spellings.of(person.name)) for person in people]
         return _checked(told_apart(people), self._known.names)
 
     def _counted(self, typed: str) -> int | tuple[TypedName, ...]:
@@ -482,7 +485,7 @@ def _by_strokes(people: tuple[TypedName, ...]) -> tuple[TypedName, ...]:
     return tuple(sorted(people, key=lambda person: stroke_key(person.name)))
 
 
-def _checked(people: list[TypedName], known: list[str]) -> tuple[TypedName, ...]:
+def _checked(people: list[TypedName], known: set[str]) -> tuple[TypedName, ...]:
     errors = list(name_errors(people, set(), known)) if people else [gettext("No name was found here.")]
     if errors:
         raise forms.ValidationError(errors)

@@ -13,6 +13,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from documents.forms.limits import LongTextField
+from documents.spelling import comparable
 from evaluation.base.core.forms.doubts import question
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import DeputyGroup
@@ -26,7 +27,6 @@ from evaluation.cycle.plan.actions.bare_names import LONGEST_POST
 from evaluation.cycle.plan.actions.choosing import LONGEST_NAME
 from evaluation.cycle.plan.models import Plan
 from evaluation.cycle.plan.queries import reviewers, rules_of, schedule_of
-from evaluation.cycle.plan.selection.matching import bearers_of
 from evaluation.cycle.plan.selection.proposal import eligible
 from evaluation.cycle.plan.states import MAY_RETURN, Stage
 from evaluation.cycle.single.corrections import correction_doubts
@@ -183,9 +183,9 @@ class NewcomerForm(forms.Form):
 
     def clean(self) -> dict[str, Any]:
         data, name = self.cleaned_data, self.cleaned_data.get("name")
-        seated = (mandate.deputy.distinct_name for mandate in eligible(self.plan))
+        seated = (comparable(spelling) for mandate in eligible(self.plan) for spelling in mandate.deputy.names)
         if not self.errors and bool(data.get("mandate")) == bool(data["name"]):
             self.add_error("name", _("Choose a deputy or enter a name, but not both."))
-        elif name and "mandate" in data and bearers_of(name, seated):
+        elif name and "mandate" in data and comparable(name) in seated:
             self.add_error("name", _("The roster has this name. Choose the deputy above, unless already on the list."))
         return data

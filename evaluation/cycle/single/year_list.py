@@ -6,7 +6,8 @@ from datetime import date
 
 from django.utils.translation import gettext as _
 
-from documents.names import unmarked
+from documents.names import marked, unmarked
+from documents.spelling import Spellings
 from evaluation.base.roster.models import Mandate
 from evaluation.cycle.meeting.models import Meeting
 from evaluation.cycle.meeting.queries import deputies_without_meeting
@@ -29,17 +30,17 @@ class Speaker:
 
 
 def as_known(people: Sequence[TypedName], known: Iterable[str]) -> tuple[TypedName, ...]:
-    """张伟（村会计） is read as a name and a post. Where a known namesake is marked by that post, it is this person."""
-    marked = {_letters(name): name for name in known if "（" in name}
-    found = (marked.get(_letters(person.name + person.post)) if person.post else None for person in people)
+    """Spell the names as they are known.
+
+    张伟（村会计） is read as a name and a post. Where a known namesake is marked by that post, it is this person.
+    """
+    spellings = Spellings(known)
+    people = [person._replace(name=spellings.of(person.name)) for person in people]
+    found = (spellings.find(marked(*person)) if person.post else None for person in people)
     typed = {person.name for person in people}
     return tuple(
         TypedName(name) if name and name not in typed else person for person, name in zip(people, found, strict=True)
     )
-
-
-def _letters(text: str) -> str:
-    return "".join(filter(str.isalnum, text))
 
 
 def _as_on_roster(typed: TypedName, seated: Iterable[str], listed: set[str], others: Sequence[TypedName]) -> TypedName:

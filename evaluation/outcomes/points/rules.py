@@ -7,7 +7,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Literal
-from unicodedata import normalize
+
+from documents.spelling import comparable
 
 Period = Literal["month", "quarter", "half_year", "year"]
 Unit = Literal["time", "half_day", "day", "item"]
@@ -137,8 +138,8 @@ class Table:
 
     def named(self, written: str, role: str = "") -> Line | None:
         """Find a line by its code, title or alternative name."""
-        name = _plain(written)
-        named = [line for line in self.lines if name in map(_plain, (line.code, line.title, *line.also))]
+        name = comparable(written)
+        named = [line for line in self.lines if name in map(comparable, (line.code, line.title, *line.also))]
         return _of_role(role, named)
 
     def counting(self, kind: str, role: str = "") -> Line | None:
@@ -167,11 +168,6 @@ def ranks_of(scores: Iterable[Decimal]) -> dict[Decimal, int]:
     """Map points to ranks. Ties share a rank and leave a gap: 1, 2, 2, 4."""
     in_order = sorted(scores, reverse=True)
     return {points: place for place, points in reversed(list(enumerate(in_order, 1)))}
-
-
-def _plain(name: str) -> str:
-    """A cell is read without blanks, and with brackets and commas of half width."""
-    return "".join(normalize("NFKC", name).split())
 
 
 def _of_role(role: str, lines: Sequence[Line]) -> Line | None:

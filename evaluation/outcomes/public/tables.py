@@ -34,7 +34,7 @@ class DeputiesTable(Table):
     list_key = "public.deputies"
     title = _("Deputies")
     looks = "cards brief"
-    search = (*by_name("deputy__"), "constituency__name__contains", "group__name__contains")
+    search = (*by_name("deputy__"), "constituency__name__mentions", "group__name__mentions")
     name = Column(_("Name"), accessor="public_name", order_by="deputy__pinyin")
     level = Column(_("Level"))
     group = Column(_("Group"), accessor="group__name", order_by="group__order")
@@ -51,7 +51,7 @@ class DeputiesTable(Table):
 class SuggestionsTable(Table):
     list_key = "public.suggestions"
     title = _("Suggestions")
-    search = ("approval__title__contains", "first_signer__contains", "lead__contains")
+    search = ("approval__title__contains", "first_signer__mentions", "lead__mentions")
     name = Column(_("Title"), accessor="approval__title", order_by="approval__title")
     number = Column(_("Suggestion number"), order_by=("term", "series", "number"))
     first_signer = Column(_("Deputy"), accessor="public_name")

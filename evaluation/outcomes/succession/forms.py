@@ -10,6 +10,7 @@ from django.utils.html import format_html
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from documents.characters import printable
 from documents.forms.fields import DayField, NumberField, TermNumberField
 from documents.forms.limits import LongTextField
 from evaluation.base.core.forms.scans import ScansField
@@ -17,6 +18,7 @@ from evaluation.base.core.wording import join_words
 from evaluation.base.roster.forms.deputies import clean_name
 from evaluation.base.roster.forms.office import EndsTermForm
 from evaluation.base.roster.models import Deputy, Mandate, Membership, Term
+from evaluation.base.table_reader.cells import LONGEST_NAME
 from evaluation.outcomes.succession.actions.exits import LONGEST, REQUIRED
 from evaluation.outcomes.succession.grounds import Grounds
 from evaluation.outcomes.succession.models import ExitStep
@@ -135,8 +137,9 @@ class ByElectionForm(forms.Form):
 
     def __init__(self, *args: Any, by: Membership) -> None:
         super().__init__(*args)
-        typed = "".join(self.data.get("name", "").split())
-        self.known = {str(deputy.pk): deputy for deputy in Deputy.objects.filter(congress=by.congress_id, name=typed)}
+        typed = printable(self.data.get("name", "")[:LONGEST_NAME])
+        namesakes = Deputy.objects.filter(congress=by.congress_id, name__matches=typed)
+        self.known = {str(deputy.pk): deputy for deputy in namesakes}
         if self.known:
             people = [(key, f"{deputy.distinct_name} {deputy.title_beside_name}") for key, deputy in self.known.items()]
             self.fields["person"] = forms.ChoiceField(

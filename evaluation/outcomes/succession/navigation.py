@@ -22,7 +22,7 @@ from evaluation.base.roster.states import Role
 from evaluation.outcomes.succession.models import ByElection, ExitCase
 from evaluation.outcomes.succession.queries import READERS, by_elections
 
-LOOKUPS = (*by_name("vacancy__deputy__"), *by_name("successor__deputy__"), "vacancy__constituency__name__contains")
+LOOKUPS = (*by_name("vacancy__deputy__"), *by_name("successor__deputy__"), "vacancy__constituency__name__mentions")
 
 
 def search(by: Membership, typed: str) -> QuerySet[ByElection]:

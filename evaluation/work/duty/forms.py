@@ -13,6 +13,8 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import DayAndTimeField, DayField, DecimalNumberField, NumberField, ReasonField
 from documents.forms.limits import LongTextField, UploadField
+from documents.names import unmarked
+from documents.spelling import Spellings
 from evaluation.base.core.forms.photos import PhotosField
 from evaluation.base.core.forms.recording import OWNER, add_recording_fields
 from evaluation.base.core.forms.rules import DeclaredRulesForm
@@ -148,8 +150,9 @@ class RecordForm(forms.Form):
                 self.add_error(None, _("Your mandate has ended."))
             return data | {"mandate": own}
         name = data.pop("name", "")
-        named = {one.deputy_id: one for one in running.filter(deputy__name=name.partition("（")[0])}
-        namesakes = MandatesByName.of(self.member.congress_id, deputy__name=name.partition("（")[0])
+        named = {one.deputy_id: one for one in running.filter(deputy__name__matches=unmarked(name))}
+        namesakes = MandatesByName.of(self.member.congress_id, deputy__name__matches=unmarked(name))
+        name = Spellings(namesakes.names).of(name)
         found = namesakes.serving(name, data.get("day") or timezone.localdate()) or [
             one for one in named.values() if name in (one.deputy.name, one.deputy.distinct_name)
         ]

@@ -1,12 +1,10 @@
 """Forms for stations and concerns."""
 
-import re
 from datetime import date
 from secrets import token_hex
 from typing import Any
 
 from django import forms
-from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
@@ -17,7 +15,7 @@ from evaluation.base.core.forms.photos import PhotosField
 from evaluation.base.core.free_text.submissions import LONGEST
 from evaluation.base.core.lists.name_order import name_key
 from evaluation.base.core.lists.natural_order import Natural
-from evaluation.base.core.wording import join_words
+from evaluation.base.roster.forms.named_deputies import mandates_named
 from evaluation.base.roster.models import Department, DeputyGroup, Mandate, Membership
 from evaluation.base.roster.public_names import public_name, public_name_of
 from evaluation.base.roster.seats.holding import not_ended, seated
@@ -28,8 +26,6 @@ from evaluation.work.station.ratings.stars import scheme
 from evaluation.work.station.rules import LIMITS, Rules
 from evaluation.work.station.states import Channel
 from evaluation.work.station.wording import LIMIT_WORDS
-
-BETWEEN_NAMES = re.compile(r"[\s,，、;；]+")
 
 
 class StationForm(forms.Form):
@@ -76,18 +72,6 @@ class StationForm(forms.Form):
         chosen = {one.deputy_id: one for one in _running(self.by).filter(group=group)} if group else {}
         chosen |= {one.deputy_id: one for one in data.pop("names", ())}
         return data | {"deputies": list(chosen.values())}
-
-
-def mandates_named(typed: str, among: QuerySet[Mandate]) -> list[Mandate]:
-    """One mandate for each of the names. Raises ValidationError."""
-    names = dict.fromkeys(name for name in BETWEEN_NAMES.split(typed) if name)
-    bare = {name.partition("（")[0] for name in names}
-    known = list(among.filter(deputy__name__in=bare).select_related("deputy").order_by("pk"))
-    alike = {name: [row for row in known if name in (row.deputy.name, row.deputy.distinct_name)] for name in names}
-    if unknown := sorted(name for name, rows in alike.items() if len({row.deputy_id for row in rows}) != 1):
-        words = _("Not found, or shared by several deputies: %(names)s. Enter names as they appear on the roster.")
-        raise forms.ValidationError(words, params={"names": join_words(unknown)})
-    return [rows[0] for rows in alike.values()]
 
 
 def _running(by: Membership) -> Any:

@@ -29,7 +29,7 @@ class StationsTable(Table):
     list_key = "station.stations"
     looks = "cards brief"
     title = _("Liaison stations")
-    search = ("name__contains", "address__contains")
+    search = ("name__mentions", "address__contains")
     name = Column(_("Station name"), linkify=("station", [A("code")]), order_by="name")
     address = Column(_("Address"))
     keeper = Column(_("Liaison officer"), accessor="keeper__user__name")

@@ -194,7 +194,7 @@ class SuggestionsImporter(ReplacingImporter):
 
     @property
     def layout(self) -> Layout:
-        raisers = partial(read_raisers, printed=self.printed)
+        raisers = partial(read_raisers, spellings=self.spellings)
         columns = (replace(each, read=raisers) if each.read is read_raisers else each for each in WHOLE_LIST.columns)
         return replace(WHOLE_LIST, columns=(*columns, *outcome_columns(RuleBook(self.by.congress_id).on().classes)))
 

@@ -84,7 +84,7 @@ class PromisesTable(Table):
 
     list_key = "suggestion.promises"
     title = _("Promises")
-    search = ("text__contains", "case__title__contains", "lead__contains")
+    search = ("text__contains", "case__title__contains", "lead__mentions")
     text = Column(_("Promised action"), linkify=("suggestion", [A("case__code")]))
     of = Column(_("Suggestion"), accessor="case__title")
     lead = Column(_("Handling unit"), order_by="lead")

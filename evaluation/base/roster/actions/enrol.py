@@ -113,7 +113,7 @@ def add_departments(*, congress: Congress, contacts: Sequence[Contact], by: Memb
     new = []
     for contact in contacts:
         department, _made = Department.objects.get_or_create(congress=congress, name=contact.department)
-        known = department.memberships.filter(user__name=contact.name, ended_at=None).values("user")
+        known = department.memberships.filter(user__name__matches=contact.name, ended_at=None).values("user")
         if contact.phone:  # not of somebody with another role, whose notices would go to it
             others = Membership.objects.exclude(role=Role.DEPARTMENT, congress=congress).values("user")
             User.objects.filter(pk__in=known).exclude(pk__in=others).update(phone=contact.phone)

@@ -54,7 +54,8 @@ def add_deputy(
     Raises NameOnRoster for a name that is there, unless somebody said that this is a `namesake`, or the
     `same_person` with a further mandate. Raises NoSuchDeputy, HasThatMandate.
     """
-    if not namesake and not same_person and Deputy.objects.filter(congress=congress, name=name).exists():
+    known = Deputy.objects.filter(congress=congress, name__matches=name).first()
+    if known and not namesake and not same_person:
         raise NameOnRoster(name=name)
     term = running_term(congress)
     if started_on and started_on < term.started_on and term.started_on > timezone.localdate():
@@ -62,6 +63,7 @@ def add_deputy(
     if same_person:
         deputy = _known_without(term, name, level)
     else:
+        name = known.name if known else name  # namesakes are spelt alike, so that they get their marks
         deputy = Deputy.objects.create(congress=congress, name=name, pinyin=pinyin_of(name), initials=initials_of(name))
     ending = {"ended_on": term.ended_on, "end_reason": gettext("The term ended.")} if term.ended_on else {}
     with changing_seats(congress.pk):
@@ -75,7 +77,7 @@ def add_deputy(
 
 def _known_without(term: Term, name: str, level: Level) -> Deputy:
     """The one person of this name, who has no mandate of this level in the term."""
-    people = list(Deputy.objects.filter(congress=term.congress_id, name=name))
+    people = list(Deputy.objects.filter(congress=term.congress_id, name__matches=name))
     if len(people) != 1:
         raise NoSuchDeputy(name=name)
     if term.mandates.filter(deputy=people[0], level=level).exists():
@@ -136,7 +138,7 @@ def move_mandate(
     """
     if name := "".join(new_group.split()):
         groups = mandate.deputy.congress.groups
-        group, _made = groups.get_or_create(name=name, defaults={"order": groups.count() + 1})
+        group = groups.filter(name__matches=name).first() or groups.create(name=name, order=groups.count() + 1)
     was = mandate.group_id
     mandate.group, mandate.group_role, mandate.constituency = group, group_role, constituency
     with following_leaders(mandate.deputy.congress_id, by):

@@ -2,10 +2,11 @@
 
 import hashlib
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Generic
 
+from documents.spelling import Spellings, comparable
 from evaluation.base.roster.comparing.steps import Answers, P, R
 from evaluation.base.roster.parsing.identity import (
     Marks,
@@ -74,7 +75,7 @@ class Identifier(Generic[R, P]):
             self.people[person.name].append((person, marks))
 
     def identify(self, rows: Iterable[R]) -> Identified[R, P]:
-        found: Identified[R, P] = Identified([Entry(row, first=row.row) for row in rows])
+        found: Identified[R, P] = Identified([Entry(row, first=row.row) for row in self._in_one_spelling(rows)])
         lines: dict[str, list[Entry[R, P]]] = defaultdict(list)
         for entry in found.entries:
             lines[entry.row.name].append(entry)
@@ -89,6 +90,13 @@ class Identifier(Generic[R, P]):
                 found.findings.append(_take_into_first(entry, lines[entry.row.name]))
         found.entries = [entry for entry in found.entries if not entry.repeats]
         return found
+
+    def _in_one_spelling(self, rows: Iterable[R]) -> Iterator[R]:
+        """Spell each name as it is stored, or else as the table first spells it."""
+        stored, new = Spellings(self.people), dict[str, str]()
+        for row in rows:
+            name = stored.find(row.name) or new.setdefault(comparable(row.name), row.name)
+            yield row if name == row.name else replace(row, name=name)
 
     def _certain(self, entries: list[Entry[R, P]], people: list[tuple[P, Marks]]) -> list[Entry[R, P]]:
         """The lines whose person is beyond doubt."""

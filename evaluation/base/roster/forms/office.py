@@ -61,10 +61,10 @@ class RoleForm(forms.Form):
         group_field.queryset = groups_visible_to(by)
 
     def clean_deputy(self) -> Deputy | None:
-        name = "".join(self.cleaned_data["deputy"].split())
+        name = self.cleaned_data["deputy"]
         if not name:
             return None
-        deputy = deputies_visible_to(self.by).filter(name=name).first()
+        deputy = deputies_visible_to(self.by).filter(name__matches=name).first()
         if deputy is None:
             raise forms.ValidationError(_("No one with this name is on the roster."))
         return deputy

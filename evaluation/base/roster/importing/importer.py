@@ -16,6 +16,7 @@ from django.utils.module_loading import autodiscover_modules
 from django.utils.translation import gettext_lazy
 
 from documents.names import marked
+from documents.spelling import Spellings
 from evaluation.base.roster.errors import ImportBuiltOn, UnreadableTable
 from evaluation.base.roster.hooks import IMPORTERS, ISSUED_SINCE_IMPORT
 from evaluation.base.roster.importing.on_record import OnRecord, demand_needed, fill_in, identifying_only
@@ -118,6 +119,12 @@ class Importer(ABC):
         return tuple(person.printed for people in self.namesakes.values() for person in people)
 
     @cached_property
+    def spellings(self) -> Spellings:
+        """The names that a file may mean."""
+        names = Deputy.objects.filter(congress=self.by.congress_id).values_list("name", flat=True)
+        return Spellings([*names, *self.printed])
+
+    @cached_property
     def namesakes(self) -> Namesakes:
         """What the roster knows of each, over all terms."""
         traits = ("mark", "employer_title", "township", "mandates__group__name", "mandates__constituency__name")
@@ -158,7 +165,7 @@ class Importer(ABC):
         except UnreadableFile as unreadable:
             raise UnreadableTable.of(unreadable) from unreadable
         shared = {name: people for name, people in self.namesakes.items() if len(people) > 1}
-        layout = replace(self.layout, printed=self.printed, namesakes=shared)
+        layout = replace(self.layout, printed=self.printed, spellings=self.spellings, namesakes=shared)
         reading = records_of(sheets, layout, answers)
         lacking = {error.code for error in reading.errors} & {"columns_lacking", "column_unsaid"}
         if lacking:

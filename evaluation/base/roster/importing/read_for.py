@@ -4,6 +4,7 @@ import re
 
 from django.utils import timezone
 
+from documents.spelling import Spellings
 from evaluation.base.roster.comparing.steps import Answers
 from evaluation.base.roster.errors import UnreadableTable
 from evaluation.base.roster.models import Congress, KnownAnswer, UploadedTable
@@ -23,11 +24,10 @@ def read_for(
     known = KnownAnswer.objects.filter(congress=congress, memory=MEMORY)
     answers = {**dict(known.values_list("question", "answer")), **(answers or {})}
     year = timezone.localdate().year
+    level, city = deputies_level(congress), _county_level_city(congress)
+    spellings = Spellings(congress.deputies.values_list("name", flat=True))
     try:
-        return read_table(
-            data,
-            ReadOptions(kind, deputies_level(congress), columns, answers, name, year, _county_level_city(congress)),
-        )
+        return read_table(data, ReadOptions(kind, level, columns, answers, name, year, city, spellings))
     except UnreadableFile as unreadable:
         raise UnreadableTable.of(unreadable) from unreadable
 

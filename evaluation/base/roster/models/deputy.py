@@ -64,6 +64,11 @@ class Deputy(models.Model):
         return marked(self.name, self.mark)
 
     @property
+    def names(self) -> set[str]:
+        """What a list may call this deputy: the name, with or without the mark."""
+        return {self.name, self.distinct_name}
+
+    @property
     def title_beside_name(self) -> str:
         """The unit and post, for a line that begins with the distinct name; empty where the name says it already."""
         return "" if self.mark and self.employer_title.startswith(self.mark) else self.employer_title

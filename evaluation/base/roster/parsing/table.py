@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import cast
 
+from documents.spelling import NO_NAMES, Spellings
 from evaluation.base.roster.parsing.deputies import read_deputies
 from evaluation.base.roster.parsing.repeats import once
 from evaluation.base.roster.parsing.voters import read_attendance, read_voters
@@ -71,6 +72,7 @@ class ReadOptions:
     name: str = ""
     this_year: int = 0  # by which ages are judged
     own_city: str = ""  # the county-level city that this is or lies in; its deputies are 市人大代表 too
+    spellings: Spellings = NO_NAMES  # the deputies' names
 
     @property
     def typed(self) -> dict[int, dict[str, str]]:
@@ -141,7 +143,7 @@ def _numbered(rows: list[AnyRow]) -> list[AnyRow]:
 
 
 def _people(kind: Kind, cells: Cells, header: Header, findings: Findings, wanted: ReadOptions) -> Sequence[AnyRow]:
-    body = Body(cells, header, findings, wanted.typed)
+    body = Body(cells, header, findings, wanted.typed, spellings=wanted.spellings)
     if kind == "voters":
         return read_voters(body, header, findings)
     if kind == "attendance":

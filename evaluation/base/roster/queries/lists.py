@@ -6,6 +6,7 @@ from dataclasses import dataclass
 
 from django.db.models import Count, F, Q, QuerySet
 
+from documents.names import bare_key
 from evaluation.base.roster.models import (
     Congress,
     Deputy,
@@ -112,7 +113,7 @@ def pairs_of(congress: Congress) -> list[Pair]:
     """Every such pair of the congress, those without an answer first."""
     alike: dict[str, list[Deputy]] = defaultdict(list)
     for deputy in Deputy.objects.filter(congress=congress, mandates__ended_on=None).distinct():
-        for mark in filter(None, (plain(deputy.name), deputy.phone)):
+        for mark in filter(None, (bare_key(deputy.name), deputy.phone)):
             alike[mark].append(deputy)
     found = [pair for listed in LISTS for pair in _pairs(listed, congress, alike)]
     return sorted(found, key=lambda pair: pair.same is not None)
@@ -121,11 +122,6 @@ def pairs_of(congress: Congress) -> list[Pair]:
 def open_pairs(congress: Congress) -> int:
     """The number of unanswered pairs."""
     return sum(pair.same is None for pair in pairs_of(congress))
-
-
-def plain(name: str) -> str:
-    """A name without the mark in brackets that offices give to namesakes."""
-    return name.partition("（")[0]
 
 
 def _pairs(listed: str, congress: Congress, alike: dict[str, list[Deputy]]) -> Iterator[Pair]:
@@ -137,7 +133,7 @@ def _pairs(listed: str, congress: Congress, alike: dict[str, list[Deputy]]) -> I
             yield Pair(listed, person, person.deputy, same=True)
             continue
         others = set(person.other_deputies.all())
-        similar = [*alike.get(plain(person.name), []), *alike.get(getattr(person, "phone", ""), [])]
+        similar = [*alike.get(bare_key(person.name), []), *alike.get(getattr(person, "phone", ""), [])]
         for deputy in dict.fromkeys(similar):
             if deputy not in taken:
                 yield Pair(listed, person, deputy, same=False if deputy in others else None)

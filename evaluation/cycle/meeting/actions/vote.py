@@ -7,9 +7,9 @@ from typing import Any
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from documents.names import bare_key
 from evaluation.base.core.transitions import Logged, action
 from evaluation.base.roster.models import Membership
-from evaluation.base.roster.queries.lists import plain
 from evaluation.cycle.meeting import steps
 from evaluation.cycle.meeting.actions.roll import organiser
 from evaluation.cycle.meeting.attendees.constituencies import other_constituency
@@ -194,8 +194,8 @@ def reopen_vote_steps(meeting: Meeting, by: Membership) -> None:
 
 def _refuse_unfit(meeting: Meeting, person: AgreedOfficer) -> None:
     who, attendee = {"name": person.name}, person.attendee
-    evaluated = (plain(item.assessment.subject.plain_name) for item in agenda_of(meeting))
-    if attendee.reports if attendee else plain(person.name) in evaluated:
+    evaluated = (bare_key(item.assessment.subject.plain_name) for item in agenda_of(meeting))
+    if attendee.reports if attendee else bare_key(person.name) in evaluated:
         raise ScrutineersUnfit(error=_("%(name)s is being evaluated.") % who)
     if attendee and attendee.presence != Presence.PRESENT:
         raise ScrutineersUnfit(error=_("%(name)s has not checked in.") % who)

@@ -6,7 +6,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import NumberField
-from evaluation.base.roster.queries.lists import plain
+from documents.names import bare_key
 from evaluation.cycle.meeting import steps
 from evaluation.cycle.meeting.actions.vote import AgreedOfficer
 from evaluation.cycle.meeting.models import Attendee, Meeting
@@ -100,7 +100,7 @@ class OfficerNamesForm(forms.Form):
     def __init__(self, *args: Any, meeting: Meeting, offices: list[Role], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         listed = meeting.attendees.filter(votes=False) if meeting.voters_expected else meeting.attendees.all()
-        self.listed = {plain(person.name): person for person in listed}
+        self.listed = {bare_key(person.name): person for person in listed}
         self.names = [p.name for p in self.listed.values() if p.presence == Presence.PRESENT and not p.reports]
         self.offices = {f"officer{number}": office for number, office in enumerate(offices)}
         for name, office in self.offices.items():
@@ -114,7 +114,7 @@ class OfficerNamesForm(forms.Form):
     def people(self) -> list[AgreedOfficer]:
         typed = {name: self.cleaned_data[name] for name in self.offices}
         return [
-            AgreedOfficer(self.listed.get(plain(typed[name])), office, no_relative=True, typed_name=typed[name])
+            AgreedOfficer(self.listed.get(bare_key(typed[name])), office, no_relative=True, typed_name=typed[name])
             for name, office in self.offices.items()
         ]
 

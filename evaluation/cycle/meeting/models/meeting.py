@@ -9,11 +9,11 @@ from django.utils.functional import cached_property
 from django.utils.text import capfirst
 from django.utils.translation import gettext_lazy as _
 
+from documents.names import unmarked
 from documents.speaking import in_chinese
 from documents.vocabulary import PEOPLE
 from evaluation.base.core.codes import CodeField
 from evaluation.base.roster.models import Congress, Deputy, DeputyGroup, Membership, StandingMember, VoterRep
-from evaluation.base.roster.queries.lists import plain
 from evaluation.cycle.meeting.states import (
     Capacity,
     Changed,
@@ -262,7 +262,7 @@ class Attendee(models.Model):
 
     @property
     def plain_name(self) -> str:
-        return plain(self.name)
+        return unmarked(self.name)
 
     def is_subject_of(self, assessment: Assessment) -> bool:
         """`on_agenda` for one assessment."""

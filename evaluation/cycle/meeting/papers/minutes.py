@@ -8,8 +8,10 @@ from typing import Any
 from documents.facts import Invitation, LeaveRequest, MeetingRecord, MeetingSummary, ReplySlip, SpokenRow
 from documents.facts.grid import NO_GRID, Grid, GridRow
 from documents.finals import lines_of_draft
+from documents.names import bare_key
 from documents.papers import render
 from documents.speaking import in_chinese
+from documents.spelling import comparable
 from documents.statements.speeches import comment_on, paragraphs_of
 from evaluation.base.core.free_text.personal_details import marks_in, without_marks, without_numbers
 from evaluation.cycle.meeting import steps
@@ -199,8 +201,8 @@ def meeting_summary(meeting: Meeting) -> MeetingSummary:
     summary = with_meetings_aftermath(MeetingSummary(**minutes), meeting, with_votes=bool(minutes["outcomes"]))
     if not minutes["correction"]:
         return summary
-    text = "".join("".join(lines_of_draft(render(replace(summary, correction="")))).split())  # it names only some
-    named = [each.now for each in corrections_of(meeting) if "".join(each.now.partition("（")[0].split()) in text]
+    text = comparable("".join(lines_of_draft(render(replace(summary, correction="")))))  # it names only some
+    named = [each.now for each in corrections_of(meeting) if bare_key(each.now) in text]
     note = summary.correction.replace(minutes["correction"], correction_note(meeting, named))
     return replace(summary, correction=note)
 

@@ -6,6 +6,8 @@ from typing import NamedTuple
 from django.db.models import Max
 from django.utils.translation import gettext as _
 
+from documents.names import marked
+from documents.spelling import comparable
 from documents.strokes import stroke_key
 from evaluation.base.core.texts import clean_text
 from evaluation.base.roster.models import Deputy
@@ -46,6 +48,12 @@ def rename(assessment: Assessment, name: str, *, post: str | None = None) -> Non
     assessment.save(update_fields=columns)
 
 
+def roster_names(congress_id: int) -> set[str]:
+    """Return the roster's names, those of namesakes also with their marks."""
+    rows = Deputy.objects.filter(congress=congress_id).values_list("name", "mark")
+    return {spelling for name, mark in rows for spelling in (name, marked(name, mark))}
+
+
 def marked_names(congress_id: int) -> list[str]:
     """Return the names of the roster's namesakes, each with its mark."""
     return [deputy.distinct_name for deputy in Deputy.objects.filter(congress=congress_id).exclude(mark="")]
@@ -53,19 +61,19 @@ def marked_names(congress_id: int) -> list[str]:
 
 def name_errors(names: Sequence[TypedName], listed: set[str], known: Container[str] = ()) -> Iterator[str]:
     """Why these cannot stand on a list beside the `listed` names. The `known` ones are names as they stand."""
-    taken = set(listed)
+    taken = set(map(comparable, listed))
     for typed, post in names:
         name = typed if typed in known else read_name(typed)
         if name is None:
             yield _("“%(name)s” cannot be read as a name. Enter one name a line.") % {"name": typed[:60]}
             continue
-        if name in taken:
+        if comparable(name) in taken:
             words = _("%(name)s is on the list twice. If these are two people, add a village or unit in brackets.")
             yield words % {"name": name}
         if len(post) > LONGEST_POST:
             words = _("The post of %(name)s is longer than %(longest)s characters.")
             yield words % {"name": name, "longest": LONGEST_POST}
-        taken.add(name)
+        taken.add(comparable(name))
 
 
 def _names_in(plan: Plan) -> set[str]:

@@ -6,6 +6,7 @@ from operator import attrgetter
 from django.db import IntegrityError, transaction
 from django.utils.translation import gettext as _
 
+from documents.spelling import comparable
 from evaluation.base.core.errors import ChangedMeanwhile
 from evaluation.base.core.lists.name_order import as_listed
 from evaluation.base.core.transitions import Logged, action
@@ -116,10 +117,10 @@ def list_subjects(plan: Plan, names: Sequence[TypedName]) -> list[Assessment]:
     """
     if errors := list(subject_errors(names)):
         raise WrongSubjects(errors)
-    known = {about.name: about for about in plan.assessments.all()}
+    known = {comparable(about.name): about for about in plan.assessments.all()}
     listed = []
     for order, (name, post) in enumerate(names, 1):
-        about = known.get(name) or Assessment(plan=plan, kind=plan.subjects, name=name)
+        about = known.get(comparable(name)) or Assessment(plan=plan, kind=plan.subjects, name=name)
         about.post, about.order = post, order
         _name(about, name)
         unit = KINDS[plan.subjects](about).unit_name

@@ -5,7 +5,8 @@ import unicodedata
 from collections import Counter
 from collections.abc import Callable, Container, Iterable, Iterator
 
-from evaluation.base.roster.queries.lists import plain
+from documents.names import unmarked
+from documents.spelling import Spellings, any_spelling, comparable
 from evaluation.base.table_reader.cells import read_name, squeezed
 from evaluation.base.table_reader.entitlement import meanings
 from evaluation.base.table_reader.names import has_form_of_name, looks_like_name, names_in, person_in, without_serials
@@ -48,15 +49,22 @@ _DELIVERY_SECTION = re.compile(rf"{_NUMBERING}(?:{_DELIVERY.pattern})(?:的?(?:�
 
 
 class KnownNames:
-    """Names with a namesake's mark, which may hold any sign. While a list is read, a plain mark stands in for it."""
+    """Names on record. A namesake's mark may hold any sign, so a plain mark stands in for it while a list is read."""
 
     def __init__(self, names: Iterable[str]) -> None:
-        self.names = sorted({name for name in names if name != plain(name)}, key=len, reverse=True)
-        self._stand_ins = {name: f"{plain(name)}（mark{at}）" for at, name in enumerate(self.names)}
+        self.names = set(names)
+        self.spellings = Spellings(self.names)
+        self._with_signs = sorted((name for name in self.names if not name.isalpha()), key=len, reverse=True)
+        marked = (name for name in self._with_signs if name != unmarked(name))
+        self._stand_ins = {name: f"{_name(unmarked(name))}（mark{at}）" for at, name in enumerate(marked)}
 
     def hidden(self, text: str) -> str:
-        for name, stand_in in self._stand_ins.items():
-            text = text.replace(name, stand_in).replace(name.replace("（", "(").replace("）", ")"), stand_in)
+        """Return the text with the stand-ins. A name with a dot gets its dot, so that it is read as one name."""
+        whole = comparable(text)
+        for name in self._with_signs:
+            if comparable(name) in whole:
+                readable = self._stand_ins.get(name) or _name(name)
+                text = readable.join(re.split(any_spelling(name), text))
         return text
 
     def restored(self, text: str) -> str:
@@ -141,19 +149,19 @@ def told_apart(people: list[TypedName]) -> list[TypedName]:
 def with_post(person: TypedName) -> str:
     """王伟（委员）; empty without a post, or where that is no name."""
     post = "".join(filter(str.isalnum, person.post))
-    return (read_name(f"{plain(person.name)}（{post}）") or "") if post else ""
+    return (read_name(f"{unmarked(person.name)}（{post}）") or "") if post else ""
 
 
 def _namesakes(lists: tuple[list[TypedName], ...]) -> set[str]:
     """Names that stand twice on one list, or with two different units on any."""
-    counts = [Counter(plain(name) for name, _post in people) for people in lists]
+    counts = [Counter(unmarked(name) for name, _post in people) for people in lists]
     units = {
-        name if name != plain(name) else f"{name}（{post}）"
+        name if name != unmarked(name) else f"{name}（{post}）"
         for people in lists
         for name, post in people
-        if name != plain(name) or _UNIT.fullmatch(post)
+        if name != unmarked(name) or _UNIT.fullmatch(post)
     }
-    return {name for count in (*counts, Counter(map(plain, units))) for name in count if count[name] > 1}
+    return {name for count in (*counts, Counter(map(unmarked, units))) for name in count if count[name] > 1}
 
 
 def perhaps_posts(text: str) -> Iterator[tuple[str, str]]:

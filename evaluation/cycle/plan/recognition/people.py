@@ -4,6 +4,7 @@ import re
 from collections.abc import Collection, Iterator
 from typing import Any
 
+from documents.spelling import comparable
 from evaluation.cycle.plan.recognition.findings import Finding
 from evaluation.cycle.plan.recognition.quantities import SHARE, Amount, amounts, bounds, number, share
 from evaluation.cycle.plan.recognition.text import Line, SchemeText, Sentence
@@ -186,9 +187,9 @@ _A_HEADING = 20  # signs
 
 def named_as_reporting(text: SchemeText, names: Collection[str]) -> set[str]:
     """Those of the names that stand in a sentence about who reports, or under such a heading."""
-    known = {"".join(name.split()): name for name in names}
+    known = {comparable(name): name for name in names}
     longest_first = re.compile("|".join(map(re.escape, sorted(known, key=len, reverse=True))))
-    parts = (re.sub(r"\s", "", part) for part in _about_who_reports(text)) if known else ()
+    parts = map(comparable, _about_who_reports(text)) if known else ()
     return {known[name] for part in parts for name in longest_first.findall(part)}
 
 

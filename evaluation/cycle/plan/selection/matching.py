@@ -8,6 +8,8 @@ from django.db.models import QuerySet
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
+from documents.names import bare_key, unmarked
+from documents.spelling import Spellings
 from evaluation.base.core.lists.name_order import name_key
 from evaluation.base.core.wording import join_words
 from evaluation.base.roster.models import Mandate, Term
@@ -47,7 +49,7 @@ def _seats(plan: Plan) -> QuerySet[Mandate]:
 
 def bearers_of(name: str, distinct_names: Iterable[str]) -> list[str]:
     """Return those of the deputies' distinct names that a typed name may mean. It means one only if there is one."""
-    return [other for other in distinct_names if name in (other, _without_mark(other))]
+    return [other for other in distinct_names if name in (other, unmarked(other))]
 
 
 class Matching:
@@ -57,12 +59,16 @@ class Matching:
         self._plan, self.mandates = plan, list(free_mandates(plan))
         self._by_name: dict[str, list[Mandate]] = defaultdict(list)
         for mandate in self.mandates:
-            self._by_name[_without_mark(mandate.deputy.name)].append(mandate)
+            self._by_name[bare_key(mandate.deputy.name)].append(mandate)
 
     @cached_property
     def in_office(self) -> list[str]:
         """The distinct name for each seat of that day, also of those who are in the plan already."""
         return [mandate.deputy.distinct_name for mandate in _seats(self._plan)]
+
+    @cached_property
+    def _spellings(self) -> Spellings:
+        return Spellings([*self.in_office, *map(unmarked, self.in_office)])
 
     @cached_property
     def waiting(self) -> list[Mandate]:
@@ -76,16 +82,12 @@ class Matching:
 
     def namesakes(self, name: str) -> list[Mandate]:
         """Every seat of a deputy with this name, whatever follows it in brackets."""
-        return self._by_name.get(_without_mark(name), [])
+        return self._by_name.get(bare_key(name), [])
 
     def proposed(self, name: str) -> Mandate | None:
         """The free seat of the only deputy in office with this name. Anything less is a question for the office."""
-        bearers = bearers_of(name, self.in_office)
+        bearers = bearers_of(self._spellings.of(name), self.in_office)
         return next((seat for seat in self.namesakes(name) if bearers == [seat.deputy.distinct_name]), None)
-
-
-def _without_mark(name: str) -> str:
-    return name.partition("（")[0]
 
 
 def why_untied(plan: Plan, meeting_id: int | None = None) -> list[str]:
@@ -94,8 +96,8 @@ def why_untied(plan: Plan, meeting_id: int | None = None) -> list[str]:
     names = [about.name for about in (untied.filter(agenda_items__meeting=meeting_id) if meeting_id else untied)]
     if not names or not (matching := Matching(plan)).in_office:
         return []
-    known = set(map(_without_mark, matching.in_office))
-    proposed = {name: matching.proposed(name) for name in names if _without_mark(name) in known}
+    known = set(map(bare_key, matching.in_office))
+    proposed = {name: matching.proposed(name) for name in names if bare_key(name) in known}
     unclear = _("The roster does not tell which deputy %(name)s is.")
     mandates = [mandate for mandate in proposed.values() if mandate]
     reasons = reporting_elsewhere(plan, mandates)

@@ -9,6 +9,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from documents.forms.limits import LongTextField
+from documents.spelling import comparable
 from evaluation.base.core.recording import event_day_error
 from evaluation.base.table_reader.cells import squeezed
 from evaluation.base.table_reader.days import in_year, read_date
@@ -84,8 +85,9 @@ class SubjectCell(ChoiceCell):
         self.choices = [(assessment, assessment.subject.name) for assessment in assessments]
 
     def _meant_by(self, typed: str) -> list[Any]:
-        return [about for about, name in self.choices if squeezed(name) == typed] or [
-            about for about, _name in self.choices if squeezed(about.subject.plain_name) == typed
+        wanted = comparable(typed)
+        return [about for about, name in self.choices if comparable(name) == wanted] or [
+            about for about, _name in self.choices if comparable(about.subject.plain_name) == wanted
         ]
 
     def _fault(self, typed: str, meant: list[Any]) -> str:

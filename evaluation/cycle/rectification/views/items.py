@@ -119,7 +119,7 @@ def _earlier_shown(request: MemberRequest, show: str, year: int | None, group: i
     if group is not None:
         wanted &= Q(mandate__group=group or None)
     if typed := looked_for(request):
-        wanted &= Q(problem__contains=typed) | Q(mandate__deputy__name__contains=typed)
+        wanted &= Q(problem__contains=typed) | Q(mandate__deputy__name__mentions=typed)
     return list(earlier_problems(request.membership).filter(wanted))
 
 

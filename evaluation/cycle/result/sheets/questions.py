@@ -7,6 +7,7 @@ from difflib import get_close_matches
 
 from django.utils.translation import gettext as _
 
+from documents.spelling import comparable
 from evaluation.base.table_reader.cells import squeezed
 from evaluation.base.table_reader.findings import Findings, Severity
 from evaluation.base.table_reader.rows import SHEET
@@ -70,7 +71,7 @@ def on_ballot(rows: Mapping[str, int], known: Sequence[str], kind: str, findings
     """Each name or criterion, given with its first row → the one on the ballot. Without those that are not counted."""
     meant = {}
     for written, row in rows.items():
-        same = [name for name in known if squeezed(name) == squeezed(written)]
+        same = [name for name in known if comparable(name) == comparable(written)]
         if len(same) > 1:
             reason = _("Several on the ballot are called %s. Enter their figures by hand.") % written
             findings.error("refused", row, reason=reason)

@@ -7,6 +7,7 @@ from fractions import Fraction
 
 from django.utils.translation import gettext as _
 
+from documents.spelling import comparable
 from evaluation.base.table_reader.cells import squeezed
 from evaluation.base.table_reader.findings import Findings
 from evaluation.base.table_reader.layouts import Column, Layout
@@ -203,7 +204,7 @@ def _read_across(listed: SheetList, cover: list[Note], expected: Expected, findi
     for note in notes:
         label, *figures = note.text.removeprefix(NOTE).split() or [""]
         if re.fullmatch(_MEAN, label) and len(figures) == len(names) and None not in map(read_score, figures):
-            means = {squeezed(name): (note.row, mean) for name, mean in zip(names.values(), figures, strict=True)}
+            means = {comparable(name): (note.row, mean) for name, mean in zip(names.values(), figures, strict=True)}
     rows = score_ballots.noted_void(sorted(rows, key=lambda row: row.row), notes, findings)
     return ScoreSheets(rows, criteria, stated_ballots(notes, findings), means)
 

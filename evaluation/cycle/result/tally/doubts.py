@@ -9,6 +9,7 @@ from django.utils.formats import date_format
 from django.utils.html import format_html, format_html_join
 from django.utils.translation import gettext as _
 
+from documents.spelling import comparable
 from documents.statements.shortfalls import Shortfall
 from evaluation.base.core.wording import join_clauses, join_words
 from evaluation.base.roster.models import Membership
@@ -103,9 +104,9 @@ def doubts_in(sheet: SignedSheet, plan: Plan) -> Iterator[str]:
     if late:
         words = _("The meeting was on %(day)s, before the duty reports of %(names)s were submitted.")
         yield words % {"day": day, "names": join_words(about.subject.name for about in late)}
-    signers = {"".join(name.split()) for name in (*sheet.scrutineers, *sheet.tellers, sheet.chief)}
+    signers = {comparable(name) for name in (*sheet.scrutineers, *sheet.tellers, sheet.chief)}
     for subject in (about.subject for about in rated):
-        if signers & {subject.plain_name, subject.name}:
+        if signers & {comparable(subject.plain_name), comparable(subject.name)}:
             words = _("%(name)s signed as scrutineer or teller, and is rated on this sheet.")
             yield words % {"name": subject.plain_name}
 

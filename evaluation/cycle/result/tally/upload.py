@@ -7,8 +7,8 @@ from fractions import Fraction
 
 from django.utils.translation import gettext as _
 
+from documents.spelling import comparable
 from evaluation.base.roster.errors import UnreadableTable
-from evaluation.base.table_reader.cells import squeezed
 from evaluation.base.table_reader.findings import Findings
 from evaluation.base.table_reader.layouts import Layout
 from evaluation.base.table_reader.records import Comparison, Reading, Record
@@ -122,7 +122,7 @@ def _compared(rows: list[ScoredRow], counted: ScoreCount, sheets: ScoreSheets, r
     if stated := [row.stated for row in rows if row.stated is not None and not row.remark]:
         comparisons.append(Comparison(name, number_text(sum(stated, Fraction(0))), str(points), why))
     kept = counted.valid - len(counted.highest) - len(counted.lowest)
-    if (mean := sheets.means.get(squeezed(name))) and kept > 0:
+    if (mean := sheets.means.get(comparable(name))) and kept > 0:
         ours = Fraction(points - sum(counted.highest) - sum(counted.lowest), kept)
         ours /= len(counted.sums) if rules.ballot.averaged else 1
         theirs = decimal_text(ours) if agrees(mean[1], ours) else mean[1]

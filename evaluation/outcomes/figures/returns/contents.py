@@ -9,6 +9,8 @@ from dataclasses import asdict, dataclass, field, replace
 from datetime import date
 from typing import Any, Self
 
+from documents.spelling import comparable
+
 Scale = tuple[str, ...]  # the grades of a ballot, the best first
 Counts = tuple[tuple[str, int], ...]  # (grade, how many), the best first; empty: not stated
 
@@ -57,7 +59,7 @@ class NamedResult:
     def may_be(self, other: Self) -> bool:
         """Tell whether both rows can be about the same person."""
         details = ((self.level, other.level), (self.constituency, other.constituency))
-        return (self.name, self.office) == (other.name, other.office) and all(
+        return (comparable(self.name), self.office) == (comparable(other.name), other.office) and all(
             mine == theirs or not (mine and theirs) for mine, theirs in details
         )
 

@@ -7,6 +7,7 @@ from difflib import get_close_matches
 
 from django.db.models import Q, QuerySet
 
+from documents.names import bare_key, unmarked
 from evaluation.base.roster.lower_offices import place_of
 from evaluation.base.roster.models import Congress, Mandate, Membership
 from evaluation.base.roster.queries.people import deputies_behind
@@ -58,16 +59,16 @@ def matches_in(congress: Congress, year: int) -> list[Match]:
     by_tier: dict[int | None, list[Mandate]] = defaultdict(list)
     for mandate in _seats_of_year(congress, year):
         by_tier[_TIERS[mandate.level]].append(mandate)
-        by_name[_bare(mandate.deputy.name)].append(mandate)
+        by_name[bare_key(mandate.deputy.name)].append(mandate)
     matches = []
     for stored in returns:
         for position, result in enumerate(stored.contents.named):
-            answer, namesakes = answers.get((stored.pk, position)), by_name.get(_bare(result.name), [])
+            answer, namesakes = answers.get((stored.pk, position)), by_name.get(bare_key(result.name), [])
             is_higher = bool(result.level) and _TIERS[result.level] > _TIERS[stored.sender.level]
             is_likely = is_higher or (namesakes and not result.level)
             if not (answer or is_likely or _may_be_misplaced(stored, position, namesakes)):
                 continue
-            similar = [] if namesakes else get_close_matches(_bare(result.name), list(by_name), cutoff=0.5)
+            similar = [] if namesakes else get_close_matches(bare_key(result.name), list(by_name), cutoff=0.5)
             seats = _one_each([*namesakes, *(seat for name in similar for seat in by_name[name])], result, congress)
             if not namesakes:
                 offered = {seat.deputy_id for seat in seats}
@@ -108,7 +109,7 @@ def sorted_by_roster(stored: OfficeReturn, later: Contents) -> Contents:
     complete = {level for level, count in stated.items() if count == names[level] and not (count and was_mixed)}
     seats, rows = list(_seats_of_year(stored.congress, stored.year)), []
     for row in later.named:
-        namesakes = [seat for seat in seats if _bare(seat.deputy.name) == _bare(row.name)]
+        namesakes = [seat for seat in seats if bare_key(seat.deputy.name) == bare_key(row.name)]
         seat = _proposed(_one_each(namesakes, row, stored.congress), replace(row, level="", office=stored.sender.name))
         if seat and seat.level not in complete and not any(map(row.may_be, earlier.named)):
             rows.append(replace(row, level=seat.level))
@@ -138,10 +139,6 @@ def _seats_of_year(congress: Congress, year: int) -> QuerySet[Mandate]:
     begun_later = Q(started_on__year__gt=year) | Q(term__started_on__year__gt=year)
     seats = Mandate.objects.filter(deputy__congress=congress).exclude(ended | begun_later)
     return seats.select_related("deputy", "term", "group", "constituency")
-
-
-def _bare(name: str) -> str:
-    return name.partition("（")[0]
 
 
 def _one_each(seats: Sequence[Mandate], result: NamedResult, congress: Congress) -> list[Mandate]:
@@ -226,7 +223,7 @@ def roster_names(returns: Sequence[OfficeReturn]) -> dict[int, dict[NamedResult,
     names: dict[int, dict[NamedResult, str]] = defaultdict(dict)
     answers = ReturnedDeputy.objects.filter(office_return__in=returns).exclude(mandate=None)
     for pk, position, name in answers.values_list("office_return", "position", "mandate__deputy__name"):
-        names[pk][rows[pk][position]] = _bare(name)
+        names[pk][rows[pk][position]] = unmarked(name)
     return names
 
 
@@ -261,7 +258,7 @@ def rows_about(reader: Membership, returns: Sequence[OfficeReturn], *, bare_too:
             row = stored.pk, position
             if not (bare_too or result.votes or result.grade):
                 continue
-            if answers[row] in own if row in answers else _bare(result.name) == reader.user.name:
+            if answers[row] in own if row in answers else bare_key(result.name) == bare_key(reader.user.name):
                 positions[stored.pk].add(position)
     return positions
 

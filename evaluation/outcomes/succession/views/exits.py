@@ -54,7 +54,7 @@ def exit_cases(request: MemberRequest) -> HttpResponse:
     may_open, named = transitions.OPEN_CASE.role_may(by), []
     if may_open and (typed := looked_for(request)):
         free = transitions.OPEN_CASE.open_to(by).filter(term=latest_term(by))
-        named = list(free.filter(deputy__name__contains="".join(typed.split()))[:MOST_NAMED])
+        named = list(free.filter(deputy__name__mentions=typed)[:MOST_NAMED])
     context = {
         "flagged": flagged(by),
         "grounds": Grounds(by.congress_id).used.values(),

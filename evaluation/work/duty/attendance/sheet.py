@@ -6,6 +6,7 @@ Nobody is present by default, unless the list gives nothing but names and remark
 import re
 from collections.abc import Iterator, Mapping
 
+from documents.spelling import comparable
 from evaluation.base.table_reader.cells import DITTO, NOTHING, squeezed, text_of, with_marks
 from evaluation.base.table_reader.layouts import Column, Layout, read_yes
 from evaluation.base.table_reader.records import ListReader, Record
@@ -142,7 +143,8 @@ class _Rows:
         return self._answered(record, word, text)
 
     def _is_signature(self, text: str, name: object, word: str) -> bool:
-        is_signed = text == squeezed(name) or (self.columns.get(word) == "signed" and _TIME.fullmatch(text))
+        is_name = comparable(text) == comparable(text_of(name))
+        is_signed = is_name or (self.columns.get(word) == "signed" and _TIME.fullmatch(text))
         return bool(read_yes(text) or is_signed)
 
     def _answered(self, record: Record, word: str, text: str) -> Entry | None:

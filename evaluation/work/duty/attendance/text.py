@@ -7,6 +7,8 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 
+from documents.spelling import Spellings, any_spelling, comparable
+
 PRESENT, PARTLY, ABSENT = "present", "partly", "absent"
 
 
@@ -92,15 +94,22 @@ def _read_clause(clause: str, names: Sequence[str], parsed: ParsedLine) -> None:
 
 def _tokens(clause: str, names: Sequence[str], parsed: ParsedLine) -> Iterator[str | Mark | None]:
     """Yield names, marks and None (for 其余, “the rest”) in order. Other words go to `parsed.unknown`."""
-    by_length = sorted(names, key=len, reverse=True)
-    parts = [f"(?P<name>{'|'.join(map(re.escape, by_length))})"] if names else []
+    whole = comparable(clause)
+    mentioned = sorted((name for name in names if comparable(name) in whole), key=len, reverse=True)
+    spellings = Spellings(mentioned)
+    parts = [f"(?P<name>{'|'.join(map(any_spelling, mentioned))})"] if mentioned else []
     parts += [f"(?P<rest>{REST})", *(f"(?P<w{number}>{words})" for number, (words, _mark) in enumerate(WORDS))]
     place = 0
     for found in re.finditer("|".join(parts), clause, re.IGNORECASE):
         parsed.unknown += _unknown(clause[place : found.start()])
         place = found.end()
         kind = found.lastgroup or ""
-        yield found.group() if kind == "name" else None if kind == "rest" else WORDS[int(kind[1:])][1]
+        if kind != "name":
+            yield None if kind == "rest" else WORDS[int(kind[1:])][1]
+        elif name := spellings.find(found.group()):
+            yield name
+        else:
+            parsed.unknown.append(found.group())
     parsed.unknown += _unknown(clause[place:])
 
 

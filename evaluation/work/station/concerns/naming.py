@@ -6,9 +6,10 @@ A surname with a title fits everybody of that surname. Keeping a concern from on
 import re
 from functools import lru_cache
 
+from documents.spelling import any_spelling, comparable
+
 OF_DEPUTY = ("代表", "同志", "组长")
 OF_STAFF = ("主任", "站长", "联络员", "同志")
-SPACES = (" ", "\u3000")
 SURNAME_LENGTHS = (1, 2)  # 方, 欧阳
 GIVEN_LENGTH = 2  # a given name of one character would fit almost any text
 # Given names that are everyday words count only before 同志 or 代表.
@@ -39,12 +40,12 @@ def titles_of_deputy(post: str) -> tuple[str, ...]:
 @lru_cache(maxsize=1024)
 def pattern_of(name: str, titles: tuple[str, ...]) -> str:
     """A regular expression for the ways of naming one person, which Python and the databases read alike."""
-    name = "".join(name.split())
+    name = comparable(name)
     forms = [name, *(name[:length] + title for length in SURNAME_LENGTHS for title in titles)]
     if len(name) > GIVEN_LENGTH:
         given = name[-GIVEN_LENGTH:]
         forms += [given + title for title in AFTER_EVERYDAY] if given in EVERYDAY else [given]
-    return "|".join(f"[{''.join(SPACES)}]*".join(map(re.escape, form)) for form in forms)
+    return "|".join(map(any_spelling, forms))
 
 
 def is_named(text: str, name: str, titles: tuple[str, ...]) -> bool:

@@ -9,10 +9,11 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.forms.limits import LongTextField
 from evaluation.base.core.forms.recording import DAY, add_recording_fields
+from evaluation.base.roster.forms.named_deputies import mandates_named
 from evaluation.base.roster.models import Mandate, Membership
 from evaluation.base.roster.seats.holding import seated
 from evaluation.work.suggestion.forms.fields import area
-from evaluation.work.suggestion.forms.writing import initial_of, mandates_named
+from evaluation.work.suggestion.forms.writing import initial_of
 from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.states import Kind
 

@@ -1,23 +1,20 @@
 """The form for writing a suggestion."""
 
-import re
 from typing import Any
 
 from django import forms
-from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from documents.forms.limits import LongTextField
 from evaluation.base.core.forms.photos import PhotosField
 from evaluation.base.core.wording import join_words
+from evaluation.base.roster.forms.named_deputies import mandates_named
 from evaluation.base.roster.models import DeputyGroup, Mandate
 from evaluation.base.roster.seats.holding import not_ended
 from evaluation.work.suggestion.forms.fields import MOST_PHOTOS, area
 from evaluation.work.suggestion.models import Suggestion
 from evaluation.work.suggestion.rules import motion_signers
 from evaluation.work.suggestion.states import Kind
-
-BETWEEN_NAMES = re.compile(r"[\s,，、;；]+")
 
 
 class SuggestionForm(forms.Form):
@@ -82,24 +79,6 @@ class SuggestionForm(forms.Form):
         serving = Mandate.objects.filter(not_ended(), term=self.mandate.term_id)
         named = mandates_named(self.cleaned_data["others"], serving)
         return [mandate for mandate in named if mandate.deputy_id != self.mandate.deputy_id]
-
-
-def mandates_named(typed: str, serving: QuerySet[Mandate]) -> list[Mandate]:
-    """One mandate for each deputy named. Raises ValidationError for a name that is unknown or shared."""
-    names = [name for name in BETWEEN_NAMES.split(typed) if name]
-    unmarked = {name.partition("（")[0] for name in names}
-    known = serving.filter(deputy__name__in={*names, *unmarked}).select_related("deputy")
-    by_deputy: dict[int, Mandate] = {}
-    unknown = []
-    for name in names:
-        alike = {one.deputy_id: one for one in known if name in (one.deputy.name, one.deputy.distinct_name)}
-        if len(alike) != 1:
-            unknown.append(name)
-        by_deputy |= alike
-    if unknown:
-        words = _("Not found, or shared by several deputies: %(names)s. Enter names as they appear on the roster.")
-        raise forms.ValidationError(words, params={"names": join_words(unknown)})
-    return list(by_deputy.values())
 
 
 def initial_of(suggestion: Suggestion) -> dict[str, Any]:

@@ -14,6 +14,7 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 from django.utils.translation import override
 
+from documents.spelling import comparable
 from evaluation.base.core.forms.scans import ScannedFile
 from evaluation.base.core.recording import event_day_error
 from evaluation.base.core.wording import join_clauses
@@ -339,7 +340,9 @@ class ListCheck:
             held = [mandate for mandate in self.mandates.get(name, ()) if holds_seat(mandate, day)]
             deputies = {mandate.deputy_id: mandate for mandate in sorted(held, key=lambda mandate: mandate.pk)}
             if reason := self._why_not(name, list(deputies.values()), day):
-                is_apart = place and written in squeezed(self.reading.cell(f"cell:{record.row}:co_signers"))
+                is_apart = place and comparable(written) in comparable(
+                    self.reading.cell(f"cell:{record.row}:co_signers")
+                )
                 key = "co_signers" if is_apart else "raisers"
                 asked = self.reading.whom_to_ask(name, record.row) if len(deputies) > 1 else {}
                 self.reading.findings.error(

@@ -6,11 +6,12 @@ from datetime import date
 
 from django.utils.translation import gettext as _
 
+from documents.spelling import NO_NAMES, Spellings
 from evaluation.base.table_reader.cells import squeezed, text_of
 from evaluation.base.table_reader.days import read_date
 from evaluation.base.table_reader.headers import SEARCHED_LINES, plain_word
 from evaluation.base.table_reader.layouts import Column, Layout, read_number, read_text, read_yes
-from evaluation.base.table_reader.names import as_printed, names_in, person_in
+from evaluation.base.table_reader.names import name_on_record, names_in
 from evaluation.base.table_reader.records import ListReader, Record
 from evaluation.base.table_reader.sheets import Cells
 
@@ -33,14 +34,14 @@ def read_suggestion_number(value: object) -> int | None:
     return int(number) if number and number == int(number) and 0 < number <= HIGHEST else None
 
 
-def read_raisers(value: object, printed: tuple[str, ...] = ()) -> tuple[str, ...] | None:
+def read_raisers(value: object, spellings: Spellings = NO_NAMES) -> tuple[str, ...] | None:
     """The names in a cell, one marked 领衔 first. Of “柳承安等12人” only the one name is known."""
     text = _OTHERS.sub("", "、".join(filter(None, map(text_of, re.split(r"[\n/]", read_text(value))))))
     text = _ROLE.sub(lambda role: "（领衔）" if role[1] == "领衔" else "、", text)
     written = sorted(names_in(text), key=lambda name: "（领衔）" not in name)
     untitled = [re.sub(r"（领衔）|(?<=\S\S)\s*(?:同志|代表)$", "", name) for name in written]
-    people = [(known, ()) if (known := as_printed(name, printed)) else person_in(name) for name in untitled]
-    return tuple(dict.fromkeys(person[0] for person in people if person)) if people and all(people) else None
+    names = [name_on_record(name, spellings) for name in untitled]
+    return tuple(dict.fromkeys(filter(None, names))) if names and all(names) else None
 
 
 def _read_key(value: object) -> bool | None:
@@ -79,7 +80,7 @@ def _complete(reader: ListReader) -> None:
                 reason = _("“%(value)s” does not name everybody. Only those named are recorded as signers.")
                 findings.warn("refused", record.row, word(key), reason=reason % {"value": cells[key]}, field=key)
         if isinstance(raisers, tuple) and squeezed(cells.get("co_signers")):
-            others = read_raisers(cells["co_signers"], reader.layout.printed)
+            others = read_raisers(cells["co_signers"], reader.layout.spellings)
             record.values["raisers"] = others and tuple(dict.fromkeys((*raisers, *others)))
             if others is None:
                 value = text_of(cells["co_signers"])[:40]
@@ -92,7 +93,7 @@ def _add_raisers(reader: ListReader, further: list[tuple[Record, int]]) -> None:
     for record, row in further:
         for key in ("raisers", "co_signers"):
             cell, known = findings.lines[row].cells.get(key), record.values["raisers"]
-            if squeezed(cell) and (names := read_raisers(cell, reader.layout.printed)) is None:
+            if squeezed(cell) and (names := read_raisers(cell, reader.layout.spellings)) is None:
                 findings.error("unreadable", row, word(key), value=text_of(cell)[:40], field=key)
             elif squeezed(cell) and isinstance(known, tuple):
                 record.values["raisers"] = tuple(dict.fromkeys((*known, *(names or ()))))

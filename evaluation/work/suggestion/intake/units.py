@@ -5,8 +5,8 @@ from difflib import get_close_matches
 
 from django.utils.translation import gettext as _
 
+from documents.spelling import comparable
 from evaluation.base.roster.models import Department
-from evaluation.base.table_reader.cells import squeezed
 from evaluation.base.table_reader.records import Reading, Record
 
 LONGEST_UNIT = 60
@@ -21,7 +21,7 @@ class UnitNames:
     def __init__(self, reading: Reading, congress_id: int) -> None:
         self.reading = reading
         names = Department.objects.filter(congress=congress_id).values_list("name", flat=True)
-        self.known = {squeezed(name): name for name in names}
+        self.known = {comparable(name): name for name in names}
         written = (name for record in reading.records for key in COLUMNS for name in self._written(record, key))
         self.all = list(dict.fromkeys([*self.known.values(), *map(self._meant, written)]))
         self.mentioned: set[str] = set()
@@ -46,23 +46,23 @@ class UnitNames:
 
     def _written(self, record: Record, key: str) -> list[str]:
         text = str(record.values.get(key) or "")
-        names = [text] if squeezed(text) in self.known else re.split(r"[\s、,，;；/]+", _ROLE.sub(" ", text))
+        names = [text] if comparable(text) in self.known else re.split(r"[\s、,，;；/]+", _ROLE.sub(" ", text))
         return list(filter(None, names))
 
     def _meant(self, name: str) -> str:
         """Follow the answers: the name that was chosen may itself have been corrected."""
         passed = set()
-        while squeezed(name) not in self.known and name not in passed:
+        while comparable(name) not in self.known and name not in passed:
             passed.add(name)
             answer = self.reading.findings.answers.get(_question(name))
             name = answer if answer and answer != ANOTHER else name
-        return self.known.get(squeezed(name), name)
+        return self.known.get(comparable(name), name)
 
     def _check(self, record: Record, key: str, name: str) -> None:
         findings, column = self.reading.findings, self.reading.word(key)
         if len(name) > LONGEST_UNIT:
             findings.error("too_long", record.row, column, longest=LONGEST_UNIT, field=key)
-        elif squeezed(name) not in self.known and name not in self.mentioned:
+        elif comparable(name) not in self.known and name not in self.mentioned:
             self.mentioned.add(name)
             others = [other for other in self.all if other != name and len(other) <= LONGEST_UNIT]
             is_another = findings.answers.get(_question(name)) == ANOTHER

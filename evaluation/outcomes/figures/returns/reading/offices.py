@@ -4,6 +4,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable
 
+from documents.spelling import comparable
 from evaluation.base.table_reader.cells import HAN, in_digits, squeezed
 
 _TOWN = "(?:镇|乡|街道|苏木)"
@@ -46,7 +47,7 @@ class Offices:
 
     def __init__(self, names: Iterable[str] = (), levels: Iterable[str] = (), *, is_city: bool = False) -> None:
         self.names, self.levels, self.is_city = tuple(names), tuple(dict.fromkeys(levels)), is_city
-        self._exact = {squeezed(name): name for name in self.names}
+        self._exact = {comparable(name): name for name in self.names}
         spellings = defaultdict(set)
         for name in self.names:
             for spelling in (short_name(name), re.sub(f"(?<=..)(?:{_TOWN}|{_HIGHER})$", "", short_name(name))):
@@ -54,16 +55,16 @@ class Offices:
         self._spelt = {spelling: names.pop() for spelling, names in spellings.items() if len(names) == 1}
 
     def __contains__(self, name: str) -> bool:
-        return self._exact.get(squeezed(name)) == name
+        return self._exact.get(comparable(name)) == name
 
     def in_cell(self, text: str) -> str:
         """For a text that is meant to be an office's name, and nothing else."""
-        return self._exact.get(squeezed(text)) or self._spelt.get(in_digits(short := short_name(text)), short)
+        return self._exact.get(comparable(text)) or self._spelt.get(in_digits(short := short_name(text)), short)
 
     def in_title(self, text: str) -> str:
         """Empty if it names none."""
         place = _place_in(text)
-        if known := self._exact.get(squeezed(text)) or self._spelt.get(in_digits(place)):
+        if known := self._exact.get(comparable(text)) or self._spelt.get(in_digits(place)):
             return known
         pieces = () if is_town(place) else map(in_digits, _BETWEEN.split(squeezed(text)))
         return next((self._spelt[piece] for piece in pieces if piece in self._spelt), place)

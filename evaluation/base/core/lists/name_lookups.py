@@ -1,0 +1,29 @@
+"""Lookups that compare a column with a name as `documents.spelling` does, however either of them is spelt."""
+
+from typing import Any
+
+from django.db.models import Lookup
+from django.db.models.lookups import Regex
+
+from documents.spelling import any_spelling
+
+
+class Mentions(Lookup):  # type: ignore[type-arg]  # Django's class takes no argument when it runs
+    """`name__mentions="热合曼"` selects the rows that have this in their name."""
+
+    lookup_name = "mentions"
+
+    def pattern(self) -> str:
+        return any_spelling(self.rhs)
+
+    def as_sql(self, compiler: Any, connection: Any) -> Any:  # noqa: ARG002 - Django's own signature
+        return compiler.compile(Regex(self.lhs, self.pattern()))
+
+
+class Matches(Mentions):
+    """`name__matches="闵 秋实"` selects the rows of this name."""
+
+    lookup_name = "matches"
+
+    def pattern(self) -> str:
+        return rf"^\s*{any_spelling(self.rhs)}\s*$"

@@ -145,7 +145,7 @@ class TableErrors(Refusal):
 class OpenQuestions(Refusal):
     code = "roster.open_questions"
     what = _("The spreadsheet was not imported. Nothing was saved.")
-    why = _("Unanswered questions about who votes or people with the same name: %(count)s.")
+    why = _("Unanswered questions about who votes, namesakes or renamed groups: %(count)s.")
     now = _("Answer each one in the preview.")
 
 

@@ -103,12 +103,14 @@ def import_roster(
         raise PreviewStale
     _correct_names(preview, by)
     before = rows_of(congress)
+    for was, now in preview.renamed_groups.items():
+        congress.groups.filter(name=was).update(name=now)
     if preview.kind == "deputies" and preview.term is not None:
         with following_leaders(congress.pk, by), changing_seats(congress.pk):
             save_deputies(congress, preview.term, preview.steps)
-        mark_namesakes(congress)
     else:
         save_listed(LISTED[preview.kind], congress, preview.steps, preview.absent_members if preview.leaving else ())
+    mark_namesakes(congress)
     repeats = [KnownRepeat(congress=congress, digest=digest) for digest in set(preview.identified.one_person)]
     KnownRepeat.objects.bulk_create(repeats, ignore_conflicts=True)
     changes = difference(before, rows_of(congress))

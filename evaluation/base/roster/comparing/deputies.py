@@ -1,6 +1,6 @@
 """Compares the deputies in a table with the roster."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from datetime import date
 
@@ -21,9 +21,14 @@ from evaluation.base.table_reader.rows import DETAIL_NAMES
 
 
 def compare(
-    congress: Congress, term: Term, rows: Iterable[DeputyRow], answers: Answers, decided: Collection[str]
+    congress: Congress,
+    term: Term,
+    rows: Iterable[DeputyRow],
+    answers: Answers,
+    decided: Collection[str],
+    groups: Mapping[str, str],
 ) -> tuple[list[Step[DeputyRow, Deputy]], list[Finding], Identified[DeputyRow, Deputy]]:
-    """Few queries for any number of people."""
+    """Compare in few queries for any number of people. `groups` has the table's new names for whole groups."""
     mandates: dict[int, list[Mandate]] = {}
     fetched = with_re_election(Mandate.objects.filter(term=term)).select_related("group", "constituency", "term")
     for mandate in fetched.prefetch_related("prior_reports"):
@@ -32,7 +37,7 @@ def compare(
     findings: list[Finding] = []
     earlier = _earlier_seats(congress, term)
     known = [
-        (deputy, _marks(deputy, mandates.get(deputy.pk, []), earlier.get(deputy.pk, {})))
+        (deputy, _marks(deputy, mandates.get(deputy.pk, []), earlier.get(deputy.pk, {})).regrouped(groups))
         for deputy in Deputy.objects.filter(congress=congress)
     ]
     identified = Identifier(known, answers, decided).identify(rows)

@@ -1,6 +1,6 @@
 """Compares imported voter representatives and committee attendees with the stored lists."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from typing import Any, TypeVar
 
@@ -16,15 +16,19 @@ Row = TypeVar("Row", bound=VoterRow | AttendanceRow)
 
 
 def compare_listed(
-    model: type[ListedPerson], congress: Congress, rows: Iterable[Row], answers: Answers, decided: Collection[str]
+    model: type[ListedPerson],
+    congress: Congress,
+    rows: Iterable[Row],
+    answers: Answers,
+    decided: Collection[str],
+    groups: Mapping[str, str],
 ) -> tuple[list[Step[Any, Any]], Identified[Any, Any]]:
     """Compare rows with the list. On who votes, the user's answers override the table."""
     people: QuerySet[ListedPerson] = QuerySet(model).filter(congress=congress)
     if "group" in model.FROM_TABLE:
         people = people.select_related("group", "constituency")  # type: ignore[misc]  # of voter representatives
-    identified = Identifier[Any, Any]([(person, marks_of(person)) for person in people], answers, decided).identify(
-        rows
-    )
+    known = [(person, marks_of(person).regrouped(groups)) for person in people]
+    identified = Identifier[Any, Any](known, answers, decided).identify(rows)
     steps = []
     for entry in identified.entries:
         row = _with_votes(entry.row, entry.person, answers)

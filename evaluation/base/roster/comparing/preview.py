@@ -10,6 +10,7 @@ from django.db.models import QuerySet
 
 from documents.names import marked
 from evaluation.base.roster.comparing.deputies import compare
+from evaluation.base.roster.comparing.groups import GroupQuestion, group_questions
 from evaluation.base.roster.comparing.listed import compare_listed
 from evaluation.base.roster.comparing.persons import Identified, Question
 from evaluation.base.roster.comparing.steps import Answers, Step
@@ -59,6 +60,7 @@ class Preview:
     doubted_term: DoubtedTerm | None = None  # the page asks about it, and the command only warns
     levels_without_term: Sequence[Level] = ()  # of higher congresses
     absent_names: Sequence[str] = ()  # of deputies and voter representatives
+    group_questions: Sequence[GroupQuestion] = ()
 
     def _with(self, outcome: str) -> list[AnyStep]:
         return [step for step in self.steps if step.outcome == outcome]
@@ -96,7 +98,14 @@ class Preview:
 
     @property
     def unanswered(self) -> int:
-        return sum(question.answer is None for question in self.questions) + self.totals.doubtful
+        people = sum(question.answer is None for question in self.questions)
+        groups = sum(question.is_renamed is None for question in self.group_questions)
+        return people + groups + self.totals.doubtful
+
+    @property
+    def renamed_groups(self) -> dict[str, str]:
+        """Return the new name of each group that the user has called renamed."""
+        return {question.was: question.now for question in self.group_questions if question.is_renamed}
 
     @property
     def digest(self) -> str:
@@ -106,7 +115,7 @@ class Preview:
             for step in self.steps
         ]
         left = [member.pk for member in self.absent_members if self.leaving]
-        return hashlib.sha256(repr((shown, left)).encode()).hexdigest()
+        return hashlib.sha256(repr((shown, left, self.renamed_groups)).encode()).hexdigest()
 
 
 def preview_of(congress: Congress, parsed: ParsedTable, answers: Answers | None = None) -> Preview:
@@ -116,9 +125,11 @@ def preview_of(congress: Congress, parsed: ParsedTable, answers: Answers | None 
         return Preview(parsed.kind, parsed, [], None, 0)
     kind, parsed = parsed.kind, _with_known_groups(congress, parsed)
     decided = set(KnownRepeat.objects.filter(congress=congress).values_list("digest", flat=True))
+    asked = list(group_questions(congress, kind, [*parsed.deputies(), *parsed.voters()], answers))
+    groups = {question.was: question.now for question in asked}  # renamed or not, their members are the same people
     if kind == "deputies":
         term = running_term(congress)
-        steps, odd, who = compare(congress, term, parsed.deputies(), answers, decided)
+        steps, odd, who = compare(congress, term, parsed.deputies(), answers, decided, groups)
         own_terms, levels = OwnTerms(congress), {row.level for row in parsed.deputies()}
         unknown = [level for level in higher_levels(levels, congress) if not own_terms.recorded(term, level)]
         doubted = list(_doubted_terms(own_terms, term, parsed))
@@ -140,10 +151,11 @@ def preview_of(congress: Congress, parsed: ParsedTable, answers: Answers | None 
             doubted_term=doubted[0] if doubted and answers.get("term") != "yes" else None,
             levels_without_term=unknown,
             absent_names=names,
+            group_questions=asked,
         )
     model = LISTED[kind]
     rows: list[VoterRow | AttendanceRow] = [*parsed.voters(), *parsed.attendance()]
-    listed, people = compare_listed(model, congress, rows, answers, decided)
+    listed, people = compare_listed(model, congress, rows, answers, decided, groups)
     parsed = replace(parsed, findings=(*parsed.findings, *people.findings))
     seen = {step.person.pk for step in listed if step.person is not None}
     active: QuerySet[ListedPerson] = QuerySet(model).filter(congress=congress, is_active=True)
@@ -151,7 +163,18 @@ def preview_of(congress: Congress, parsed: ParsedTable, answers: Answers | None 
     leaving = bool(gone) and answers.get("absent") == "no"
     on_list = gone if parsed.kind == "attendance" else []
     names = [] if on_list else [person.name for person in gone]
-    return Preview(parsed.kind, parsed, listed, None, len(gone), people, on_list, leaving=leaving, absent_names=names)
+    return Preview(
+        parsed.kind,
+        parsed,
+        listed,
+        None,
+        len(gone),
+        people,
+        on_list,
+        leaving=leaving,
+        absent_names=names,
+        group_questions=asked,
+    )
 
 
 def _doubted_terms(own_terms: OwnTerms, roster: Term, parsed: ParsedTable) -> Iterator[DoubtedTerm]:

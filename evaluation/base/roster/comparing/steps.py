@@ -14,10 +14,10 @@ P = TypeVar("P", Deputy, VoterRep, StandingMember)
 # What a person answered in the preview. "votes:12" (a row) or "absent" → "yes" or "no"; "person:12" → the number of a
 # candidate, 0 for nobody; "level" → of all mandates; "cell:12:phone" → what should stand there; "term" →
 # "yes" if a roster that names another term belongs to the running one. "own_term:city:number" and its like
-# hold what was typed of a higher congress's term.
+# hold what was typed of a higher congress's term. "group:12" → "yes" if the group of that row was renamed.
 Answers = Mapping[str, str]
 ANSWER = re.compile(
-    r"((?:votes:\d+|sheet:\d+|absent|term)(?==(?:yes|no)$)|person:\d+(?==\d{1,3}$)|level(?==(?:province|city|district|county|town)$)|cell:\d+:[a-z_]+|own_term:[a-z]+:(?:place|number|started_on))=(.{0,200})"
+    r"((?:votes:\d+|sheet:\d+|group:\d+|absent|term)(?==(?:yes|no)$)|person:\d+(?==\d{1,3}$)|level(?==(?:province|city|district|county|town)$)|cell:\d+:[a-z_]+|own_term:[a-z]+:(?:place|number|started_on))=(.{0,200})"
 )
 Value = str | int | bool | None
 

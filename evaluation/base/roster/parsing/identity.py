@@ -1,5 +1,6 @@
 """Whether two entries of one name are one person. A name alone never decides."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from operator import ne
 from typing import Literal
@@ -29,6 +30,13 @@ class Marks:
     def __str__(self) -> str:
         details = (self.unit, self.trade, self.group, self.constituency, self.birth_month, self.phone)
         return "，".join(filter(None, details))
+
+    def regrouped(self, names: Mapping[str, str]) -> "Marks":
+        """Return the marks with the names under which a table lists whole groups."""
+        if not names:
+            return self
+        seats = tuple((names.get(group, group), constituency) for group, constituency in self.seats)
+        return replace(self, group=names.get(self.group, self.group), seats=seats)
 
     def compared(self, other: "Marks") -> tuple[set[str], set[str]]:
         """The marks that both have and that agree, and those that differ."""

@@ -61,11 +61,15 @@ def _person(step: Step[Any, Any]) -> dict[str, Any]:
 
 
 def _questions(preview: Preview) -> Iterator[dict[str, Any]]:
-    """What the page asks: whether somebody votes, and whether a namesake is the same person; with the answer's form."""
+    """Yield what the page asks about votes, groups and namesakes, with the form of each answer."""
     for row in (step.row for step in preview.steps if getattr(step.row, "votes", True) is None):
         facts = {"row": row.row, "name": row.name, "reason": doubt_of(row.entitlement)}
         text = _("Does %(name)s vote? %(reason)s Answer with --answer votes:%(row)s=yes or =no.") % facts
         yield _finding(row.row, "", text)
+    for group in preview.group_questions:
+        if group.is_renamed is None:
+            text = _("Has “%(was)s” been renamed “%(now)s”? Answer with --answer %(key)s=yes or =no.")
+            yield _finding(group.row, "", text % {"was": group.was, "now": group.now, "key": group.key})
     for question in preview.questions:
         if question.answer is None:
             choices = join_clauses(f"{number}: {marks}" for number, marks in enumerate(question.candidates, start=1))

@@ -215,7 +215,10 @@ def revert(done: RosterImport) -> None:
             values = {field: before for field, (before, _after) in fields.items()}
             if COUNTER in row:
                 values[COUNTER] = row[COUNTER] + 1
-            QuerySet(apps.get_model("roster", name)).filter(pk=number).update(**values)
+            try:
+                QuerySet(apps.get_model("roster", name)).filter(pk=number).update(**values)
+            except IntegrityError:  # another group has taken the former name
+                raise ImportInUse from None
     for model, _path in reversed(TABLES):
         created: QuerySet[Model] = QuerySet(model).filter(pk__in=done.created[model.__name__])
         relations = model._meta.get_fields(include_hidden=True)  # noqa: SLF001 - Django documents it

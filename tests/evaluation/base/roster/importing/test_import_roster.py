@@ -277,5 +277,5 @@ def test_somebody_who_left_the_last_term_early_is_pointed_out(people: People, da
     Term.objects.update(ended_on=last)
     term = Term.objects.create(congress=people.town, number=people.term.number + 1, started_on=date(2026, 1, 1))
     rows = [step.row for step in preview_of(people.town, read_for(people.town, roster(TANG))).steps]
-    _steps, findings, _identified = compare(people.town, term, rows, {}, ())
+    _steps, findings, _identified = compare(people.town, term, rows, {}, (), {})
     assert [finding.code for finding in findings] == ["left_early"] * days_before
